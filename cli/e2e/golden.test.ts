@@ -13,6 +13,7 @@ function essence(report: GradeReport, dir: string): unknown {
     id: "",
     ...(report.freshSeed === undefined ? {} : { freshSeed: 0 }),
     specHash: "",
+    referenceHash: "",
     environment: {},
     protections: [],
     times: {},

@@ -12,7 +12,7 @@ const PLANNED = join(PACKAGE_ROOT, "templates/worksheets/planned-katas.json");
 
 test.skipIf(!existsSync(CATALOGUE))("planned-katas.json is the catalogue", () => {
   const titles = readdirSync(CATALOGUE)
-    .filter((file) => file.endsWith(".md") && file !== "README.md")
+    .filter((file) => file.endsWith(".md") && !["README.md", "building.md"].includes(file))
     .map((file) => readFileSync(join(CATALOGUE, file), "utf8").split("\n")[0] ?? "")
     .map((line) => /^# ([a-z0-9-]+): (.*)$/.exec(line)?.slice(1) ?? [line, ""])
     .map(([slug = "", title = ""]) => [slug, title.replaceAll("`", "")]);
