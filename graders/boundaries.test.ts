@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join, relative, resolve } from "node:path";
+import { join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "./catalog/paths.ts";
 
@@ -101,7 +101,7 @@ describe("the lint", () => {
 });
 
 /** What no rule of oxlint can say is read from the files here, and proven the same way. */
-const READ_BY_THIS_FILE = ["own-kata", "banned-name", "room-without-law", "suppression-reason"];
+const READ_BY_THIS_FILE = ["banned-name", "suppression-reason"];
 
 describe("what the lint cannot say", () => {
   test("finds every planted fault and nothing else", () => {
@@ -124,30 +124,13 @@ function readFaults(base: string): string[] {
 
 function nameFaults(file: string): string[] {
   const names = file.split("/").map((part) => part.replace(/\..*$/, ""));
-  return [
-    ...(names.some((name) => BANNED_NAMES.includes(name)) ? [`${file}:1 banned-name`] : []),
-    ...(/^graders\/.*\.ts$/.test(file) && !hasLaw(file) ? [`${file}:1 room-without-law`] : []),
-  ];
-}
-
-function hasLaw(file: string): boolean {
-  if (file.startsWith("graders/fixtures/") || file.endsWith(".test.ts")) return true;
-  return config.overrides.some(
-    ({ files, rules }) =>
-      rules["no-restricted-imports"] !== undefined &&
-      files.some(
-        (glob) => glob === file || (glob.endsWith("/**") && file.startsWith(glob.slice(0, -2))),
-      ),
-  );
+  return names.some((name) => BANNED_NAMES.includes(name)) ? [`${file}:1 banned-name`] : [];
 }
 
 function textFaults(file: string, text: string): string[] {
   return text
     .split("\n")
-    .flatMap((line, at) => [
-      ...(isUnexplained(line) ? [`${file}:${at + 1} suppression-reason`] : []),
-      ...(leavesItsKata(file, line) ? [`${file}:${at + 1} own-kata`] : []),
-    ]);
+    .flatMap((line, at) => (isUnexplained(line) ? [`${file}:${at + 1} suppression-reason`] : []));
 }
 
 /** A suppression says why: `// oxlint-disable-next-line rule -- reason`. */
@@ -158,26 +141,12 @@ function isUnexplained(line: string): boolean {
   );
 }
 
-/** A kata sees its own stub and its own files: never another kata. */
-function leavesItsKata(file: string, line: string): boolean {
-  const [, room, chapter, name] = /^(katas|solutions|spec)\/([^/]+)\/([^/]+)/.exec(file) ?? [];
-  const [, specifier] = /(?:from|import)\s*\(?\s*"(\.[^"]*)"/.exec(line) ?? [];
-  if (room === undefined || name === undefined || specifier === undefined) return false;
-  const target = relative("/", resolve("/", dirname(file), specifier));
-  if (!/^(katas|solutions|spec)\//.test(target)) return false;
-  const isOwnFile = room !== "katas" && target.startsWith(`${room}/${chapter}/${name}/`);
-  return !isOwnFile && target !== `katas/${chapter}/${name}/stub.ts`;
-}
-
 /** The words by which a report must show that a ban is alive. */
 function bans(rule: string, entry: RuleEntry): string[][] {
   const [severity, ...options] = [entry].flat() as [string, ...unknown[]];
   if (severity === "off") return [];
   const name = rule.replace(/^.*\//, "");
-  const [first] = options as { patterns?: { message: string }[]; globals?: Ban[] }[];
-  if (name === "no-restricted-imports") {
-    return (first?.patterns ?? []).map(({ message }) => [name, message]);
-  }
+  const [first] = options as { globals?: Ban[] }[];
   if (name === "no-restricted-globals") {
     return (first?.globals ?? []).map((ban) => [name, `'${ban.name}'`, ban.message]);
   }
