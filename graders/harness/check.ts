@@ -249,7 +249,13 @@ export class Check {
   ): void {
     this.#add(id, meta, vectors.length, {
       kind: "table",
-      rows: vectors.map((vector) => ({ input: literal(vector), run: () => judge(vector) })),
+      rows: vectors.map((vector) => ({
+        // A vector can be long, and most wrong answers never come to it.
+        get input() {
+          return literal(vector);
+        },
+        run: () => judge(vector),
+      })),
     });
   }
 

@@ -5,9 +5,9 @@ import { Check, type Runner } from "./check.ts";
 import { watchHandlers } from "../kit/sim/node-runtime.ts";
 import { runProperty } from "./run-property.ts";
 import type { MutationPlan } from "../model/mutation.ts";
-import type { SpecPlan } from "../model/outcome.ts";
+import type { DeclaredProperty, SpecPlan } from "../model/outcome.ts";
 import { watchIntrinsics } from "./intrinsics.ts";
-import { captureConsole, emit, openChannel } from "./sink.ts";
+import { captureConsole, emit, isChannelOpen, openChannel } from "./sink.ts";
 import { watchSubject } from "./watch-subject.ts";
 
 const { cpuUsage } = process;
@@ -59,12 +59,11 @@ export function defineSpec<Stub extends object>(
         if (plan.tracesExample !== true || check.tellExample === undefined) return;
         emit({ t: "example", subject: name, ...withGuard(check.tellExample) });
       });
-      for (const { id } of plan.tracesExample === true ? [] : declared) {
+      for (const { id, random } of plan.tracesExample === true ? [] : declared) {
+        if ((seed !== undefined && !random) || only?.includes(id) === false) continue;
         test(id, { timeout: 0 }, async (context) => {
           const runner = runners?.get(id);
           if (runner === undefined) return context.skip("the subject was not loaded");
-          if (seed !== undefined && runner.judge.kind === "table") return undefined;
-          if (only?.includes(id) === false) return undefined;
           emit({ t: "started", subject: name, id });
           const seeded = { ...plan, seed: seed ?? plan.seed };
           const before = counter.total;
@@ -76,7 +75,7 @@ export function defineSpec<Stub extends object>(
           if (what !== undefined) emit({ t: "tampered", subject: name, what });
           emit(record);
           if (record.outcome !== "held") allHeld = false;
-          if (record.outcome === "held") return undefined;
+          if (record.outcome === "held" || isChannelOpen()) return undefined;
           // For plain `vitest run`, where the channel is closed.
           throw new Error(`${record.outcome}: ${JSON.stringify(record.failure, null, 2)}`);
         });
@@ -112,7 +111,7 @@ function announce<Stub extends object>(
   slug: string,
   define: (subject: Stub, check: Check) => void,
   plan: SpecPlan,
-): { id: string }[] {
+): DeclaredProperty[] {
   try {
     const { runners } = collect(define, noSubjectYet<Stub>());
     const properties = runners.map((runner) => runner.declared);

@@ -115,7 +115,9 @@ async function judgeRandom(
     cutShort ||= isLate;
     return isLate;
   };
-  const explained = judge.explain && withGuard(() => judge.explain?.(input, isOver));
+  const explained = briefly
+    ? undefined
+    : judge.explain && withGuard(() => judge.explain?.(input, isOver));
   const { error = told.errorInstance, input: small = input } = explained ?? {};
   const { outcome, failure } = describe(error, literal(small));
   return {
@@ -131,11 +133,11 @@ async function judgeRandom(
 async function judgeTable(rows: readonly TableRow[], limitMs: number): Promise<Judged> {
   const startedMs = now();
   let runs = 0;
-  for (const row of rows) {
+  for (const { input, run } of rows) {
     try {
-      await withGuard(row.run);
+      await withGuard(run);
     } catch (error) {
-      return { ...describe(error, row.input), runs: runs + 1, shrinks: 0 };
+      return { ...describe(error, input), runs: runs + 1, shrinks: 0 };
     }
     runs += 1;
     if (now() - startedMs > limitMs && runs < rows.length) {

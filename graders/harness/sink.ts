@@ -19,6 +19,10 @@ const { ownKeys } = Reflect;
 
 let nonce: string | undefined;
 
+export function isChannelOpen(): boolean {
+  return nonce !== undefined;
+}
+
 /** Tells the grader. Without a grader (plain `vitest run`) the test results alone speak. */
 export function emit(record: SpecRecord | BenchRecord | MutationRecord | HuntRecord): void {
   if (nonce === undefined) return;

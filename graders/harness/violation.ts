@@ -82,7 +82,12 @@ export interface Verbatim {
 
 /** Text that a story shows as it is, without quotes. */
 export function verbatim(text: string): Verbatim {
-  return { text, [fc.toStringMethod]: () => text };
+  return { text, [fc.toStringMethod]: ownText };
+}
+
+/** Shared: a new function under a symbol for each text took a tenth of the time of some specs. */
+function ownText(this: Verbatim): string {
+  return this.text;
 }
 
 /** A value as a JavaScript literal, cut when it is very long. */

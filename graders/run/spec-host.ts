@@ -11,6 +11,14 @@ import { poolWorker } from "./pool-worker.ts";
 import { replacedSource } from "./replaced-source.ts";
 
 const SIGNALS: NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP"];
+const CONTENT = "(spec|katas|solutions)/";
+/** Node loads harness and kit itself: vite would transform them each time, and slow every call in them. */
+const NATIVE = below(PACKAGE_ROOT, "dist/graders/(harness|kit|model)/");
+/** Except what leads to the import of a subject, which is TypeScript and must pass the fence. */
+const THROUGH_VITE = below(
+  PACKAGE_ROOT,
+  "dist/graders/(harness/(index|define-spec)\\.js|(?!harness|kit|model))",
+);
 
 /**
  * Serves the modules of one spec and its subjects to contained processes that run them. It can serve
@@ -42,7 +50,7 @@ export class SpecHost {
       // Loaded late: the worker boots while vitest is read.
       const { createVitest } = await import("vitest/node");
       const forget = rememberListeners();
-      const vitest = await createVitest(
+      const creating = createVitest(
         "test",
         {
           config: false,
@@ -59,12 +67,21 @@ export class SpecHost {
           disableConsoleIntercept: true,
           // A worker looks whether there are snapshots, and may look only where it may read.
           resolveSnapshotPath: () => `${BUILT.specWorker}.snap`,
-          server: { deps: { inline: [PACKAGE_ROOT, kata.root].map(ownModules) } },
+          server: {
+            deps: {
+              inline: [
+                THROUGH_VITE,
+                ...[PACKAGE_ROOT, kata.root].map((root) => below(root, CONTENT)),
+              ],
+              external: [NATIVE],
+            },
+          },
         },
         viteConfig(cacheDir, [moduleFence(kata, subjectFiles), replacedSource(replaced)]),
       );
+      // vitest listens from its first step on, and a signal may come while it is still starting.
       forget();
-      return new SpecHost(vitest, kata.paths.spec, cacheDir, turn);
+      return new SpecHost(await creating, kata.paths.spec, cacheDir, turn);
     } catch (error) {
       rmSync(cacheDir, { recursive: true, force: true });
       throw error;
@@ -163,10 +180,10 @@ function rememberListeners(): () => void {
   };
 }
 
-/** Modules of a collection pass through vite, also below node_modules; what they depend on does not. */
-function ownModules(collection: string): RegExp {
-  const root = collection.replaceAll("\\", "/").replace(/[.*+?^${}()|[\]]/g, "\\$&");
-  return new RegExp(`^${root}/(dist|spec|katas|solutions)/`);
+/** Matches a pattern of paths in a folder, which may itself lie below node_modules. */
+function below(folder: string, pattern: string): RegExp {
+  const root = folder.replaceAll("\\", "/").replace(/[.*+?^${}()|[\]]/g, "\\$&");
+  return new RegExp(`^${root}/${pattern}`);
 }
 
 function pause(ms: number): Promise<void> {

@@ -105,7 +105,10 @@ function readModule(file: string): Module {
 
 function parseModule(file: string): Module {
   const source = readFileSync(file, "utf8");
-  const code = file.endsWith(".ts") ? transformSync(file, source).code : source;
+  // A clone has a tsconfig.json above its specs and an installed package has none, or somebody else's.
+  const code = file.endsWith(".ts")
+    ? transformSync(file, source, { tsconfig: false }).code
+    : source;
   const { program } = parseSync("module.js", code, { preserveParens: false });
   const runs: string[] = [];
   const imported = new Map<string, Source>();
