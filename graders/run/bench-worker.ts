@@ -1,7 +1,7 @@
 import { pathToFileURL } from "node:url";
 import type { Bench } from "../harness/define-bench.ts";
 import { captureConsole, emit, openChannel } from "../harness/sink.ts";
-import { DeclaredBudget, type BenchPlan, type BenchRecord } from "../model/outcome.ts";
+import type { BenchPlan, BenchRecord, DeclaredBudget } from "../model/outcome.ts";
 import { plantCost } from "./plant-cost.ts";
 import { measureCount } from "./measure-count.ts";
 import { measureGrowth } from "./measure-growth.ts";
@@ -63,6 +63,7 @@ function select(bench: Bench<object>, ids: ReadonlySet<string>): Bench<object> {
   };
 }
 
+/** The grader validates them: with zod on this heap, every collection would take longer. */
 function declare({
   workloads,
   growth = [],
@@ -71,18 +72,18 @@ function declare({
 }: Bench<object>): DeclaredBudget[] {
   return [
     ...workloads.map(({ id, rule, what, maxRatio }) => {
-      return { kind: "time", id, rule, what, maxRatio };
+      return { kind: "time" as const, id, rule, what, maxRatio };
     }),
     ...growth.map(({ id, rule, what, sizes, maxExcess }) => {
-      return { kind: "growth", id, rule, what, sizes, maxExcess };
+      return { kind: "growth" as const, id, rule, what, sizes: [...sizes], maxExcess };
     }),
     ...counts.map(({ id, rule, what, maxRatio }) => {
-      return { kind: "count", id, rule, what, maxRatio };
+      return { kind: "count" as const, id, rule, what, maxRatio };
     }),
     ...memory.map(({ id, rule, what, elements, maxBytes }) => {
-      return { kind: "memory", id, rule, what, elements, maxBytes };
+      return { kind: "memory" as const, id, rule, what, elements, maxBytes };
     }),
-  ].map((budget) => DeclaredBudget.parse(budget));
+  ];
 }
 
 async function measure(id: string, find: () => BenchRecord | Promise<BenchRecord>): Promise<void> {

@@ -106,6 +106,7 @@ function attemptFolders(paths: KataPaths, attemptFile: string): string[] {
 async function runWorker(plan: BenchPlan, options: MeasureOptions): Promise<BudgetMeasurement> {
   const { signal, onProgress } = options;
   const log = new BenchLog(onProgress);
+  let isInvalid = false;
   const worker = new ContainedProcess({
     args: [...(plan.measures === "memory" ? ["--expose-gc"] : []), BUILT.benchWorker],
     plan,
@@ -114,7 +115,11 @@ async function runWorker(plan: BenchPlan, options: MeasureOptions): Promise<Budg
     outputBytes: OUTPUT_BYTES,
     ipc: false,
     onRecord: (json) => {
-      log.add(BenchRecord.parse(json));
+      if (isInvalid) return;
+      const { data, error } = BenchRecord.safeParse(json);
+      log.add(data ?? { t: "bench-failed", message: String(error) });
+      isInvalid = data === undefined;
+      if (isInvalid) return worker.kill("exited");
       worker.deadline(log.running === undefined ? LOAD_MS : WORKLOAD_MS);
     },
   });

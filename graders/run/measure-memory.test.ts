@@ -2,7 +2,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Memory } from "../harness/define-bench.ts";
-import { measureMemory } from "./measure-memory.ts";
+import { isSettled, measureMemory } from "./measure-memory.ts";
 
 const ELEMENTS = 20_000;
 
@@ -36,15 +36,28 @@ test("what is kept counts, what was dropped does not", async () => {
 
 test("nothing of an earlier reading is alive in the next", async () => {
   const filled: WeakRef<object>[] = [];
-  const alive: number[] = [];
-  const memory = memoryOf(() => {
-    alive.push(filled.filter((one) => one.deref() !== undefined).length);
+  const [attempt, reference]: [number[], number[]] = [[], []];
+  const memory = memoryOf((side) => {
+    (side as number[]).push(filled.filter((one) => one.deref() !== undefined).length);
     const one = { rows: rows() };
     filled.push(new WeakRef(one));
     return one;
   });
-  await measureMemory(memory, { attempt: {}, reference: {}, warmers: [] });
+  await measureMemory(memory, { attempt, reference, warmers: [] });
   // The warm-ups of a side come one right after the other.
-  const readings = [...alive.slice(4, 13), ...alive.slice(17)];
+  const readings = [...attempt.slice(4), ...reference.slice(4)];
+  expect(readings.length).toBeGreaterThanOrEqual(4);
   expect(readings).toEqual(readings.map(() => 0));
+});
+
+test.each([
+  [[50, 50.5, 49.5], true],
+  [[200, 260, 200, 200], true],
+  [[50, 50], false],
+  [[50, 50, 60], false],
+  [[10, 20, 50, 50, 50, 70, 80], false],
+  [[95, 95, 95], false],
+  [[105, 105, 105], false],
+])("against a limit of 100, the readings %j are enough: %s", (readings, expected) => {
+  expect(isSettled(readings, 100)).toBe(expected);
 });

@@ -4,7 +4,11 @@ import { median } from "../judge/statistics.ts";
 import type { Sides } from "./measure-workload.ts";
 
 const WARM_UPS = 3;
-const READINGS = 10;
+const FEWEST_READINGS = 3;
+const MOST_READINGS = 10;
+/** As shares of the limit: how close readings must be to each other, and how far from the limit. */
+const AGREEMENT = 0.01;
+const MARGIN = 0.1;
 /** The second takes what finalizers and weak references of the first let go. */
 const COLLECTIONS = 2;
 
@@ -19,16 +23,16 @@ export interface Weight {
  * caches come and go, less what the same procedure finds for a structure of nothing.
  */
 export async function measureMemory(memory: Memory<object>, sides: Sides): Promise<Weight> {
-  const nothing = await weigh(() => ({}), memory.elements);
-  const attempt = await weigh(() => memory.fill(sides.attempt), memory.elements);
-  const reference = await weigh(() => memory.fill(sides.reference), memory.elements);
+  const nothing = await weigh(() => ({}), memory);
+  const attempt = await weigh(() => memory.fill(sides.attempt), memory);
+  const reference = await weigh(() => memory.fill(sides.reference), memory);
   return { attemptBytes: attempt - nothing, referenceBytes: reference - nothing };
 }
 
-async function weigh(fill: () => unknown, elements: number): Promise<number> {
+async function weigh(fill: () => unknown, { elements, maxBytes }: Memory<object>): Promise<number> {
   for (let i = 0; i < WARM_UPS; i += 1) fill();
   const readings: number[] = [];
-  for (let i = 0; i < READINGS; i += 1) {
+  while (readings.length < MOST_READINGS && !isSettled(readings, maxBytes)) {
     const before = await retainedBytes();
     const kept = [fill()];
     const after = await retainedBytes();
@@ -37,6 +41,15 @@ async function weigh(fill: () => unknown, elements: number): Promise<number> {
     kept.length = 0;
   }
   return median(readings);
+}
+
+/** Whether most readings agree, so far from the limit that more would not change the verdict. */
+export function isSettled(readings: readonly number[], limit: number): boolean {
+  if (readings.length < FEWEST_READINGS) return false;
+  const middle = median(readings);
+  const agreeing = readings.filter((bytes) => Math.abs(bytes - middle) <= AGREEMENT * limit).length;
+  const isClear = Math.abs(middle - limit) > MARGIN * limit;
+  return isClear && agreeing >= FEWEST_READINGS && 2 * agreeing > readings.length;
 }
 
 async function retainedBytes(): Promise<number> {
