@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { loadKata, wholeModule } from "../graders/index.ts";
 import { EXIT, findKata, PACKAGE_ROOT } from "../graders/reading.ts";
 import { createStyle } from "./report/style.ts";
 import { wantsColor } from "./context.ts";
@@ -53,7 +54,10 @@ try {
   kata(EXIT.failed, "grade", SLUG);
 
   say("3. A wrong answer: the hash is taken as a signed number, so half of the positions are lost");
-  answerWith(join(paths.wrongDir, "signed-index.ts"));
+  writeFileSync(
+    attempt,
+    wholeModule(loadKata({ root: PACKAGE_ROOT }, SLUG), "signed-index", attempt),
+  );
   kata(EXIT.failed, "grade", SLUG);
 
   say("4. The reference solution: every property, then its time against the reference's");

@@ -16,10 +16,16 @@ export type { SpecVersion } from "./model/spec-version.ts";
 export type { Story } from "./model/story.ts";
 export { activeProtections } from "./run/protections.ts";
 export { WarmSpec } from "./run/warm-spec.ts";
-export { readTags } from "./verify/subject-tags.ts";
-export { createLanes } from "./verify/lanes.ts";
+export { readTags } from "./mistakes/subject-tags.ts";
+export { formatDiff } from "./mistakes/mistakes-page.ts";
+export { BUDGET, readMistakes, type Mistake } from "./mistakes/read-mistakes.ts";
+export { findMistake, wholeModule } from "./mistakes/whole-module.ts";
+export { withWrongs } from "./mistakes/with-wrongs.ts";
+export { contentHash, isProven, recordProof } from "./verify/content-hash.ts";
+export { JobQueue } from "./verify/job-queue.ts";
 export { slugsChanged } from "./verify/slugs-changed.ts";
 export {
+  isProof,
   keepVerification,
   readVerification,
   verificationKey,
@@ -30,3 +36,5 @@ export { verifyKata, type Verification } from "./verify/verify-kata.ts";
 export { huntableWrongs, type HuntableWrong } from "./verify/hunt/huntable-wrongs.ts";
 export { shortestKill } from "./verify/hunt/shortest-kill.ts";
 export { tryHunt, type HuntResult } from "./verify/hunt/try-hunt.ts";
+export { addMistake } from "./verify/authoring/add-mistake.ts";
+export { rebaseMistakes } from "./verify/authoring/rebase-mistakes.ts";

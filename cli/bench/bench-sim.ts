@@ -83,7 +83,7 @@ async function figures(): Promise<void> {
   for (const { what, medianMs, goalMs } of benchCheckers()) {
     report(`${what}, ms`, medianMs, goalMs, "most");
   }
-  for (const { slug, ms } of await specTimes()) {
+  for (const { slug, ms } of specTimes()) {
     report(`spec of ${slug} on its reference, ms`, ms, 8_000, "most");
   }
 }

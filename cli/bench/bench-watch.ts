@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { loadKata, wholeModule } from "../../graders/index.ts";
 import { BUILT, findKata, PACKAGE_ROOT } from "../../graders/reading.ts";
 
 /*
@@ -19,7 +20,8 @@ const NAP_MS = 200;
 const IDLE = "Waiting for a save";
 
 const { paths } = await findKata({ root: PACKAGE_ROOT }, SLUG);
-const wrong = join(paths.wrongDir, "one-hash.ts");
+const right = readFileSync(paths.reference, "utf8");
+const wrong = wholeModule(loadKata({ root: PACKAGE_ROOT }, SLUG), "one-hash", paths.reference);
 
 /** A program in a terminal of its own, and what it has printed since it was last asked. */
 class Terminal {
@@ -145,7 +147,7 @@ function report(
 /** The text of a solution, as an attempt that lies anywhere. */
 function attempt(source: string): string {
   const stub = JSON.stringify(paths.stub);
-  return readFileSync(source, "utf8").replace(/from "[^"]*\/stub\.ts"/, `from ${stub}`);
+  return source.replace(/from "[^"]*\/stub\.ts"/, `from ${stub}`);
 }
 
 async function watchWithKata(source: string, answer: readonly string[]): Promise<number> {
@@ -197,8 +199,8 @@ async function watchWithVitest(source: string): Promise<number> {
 
 process.stdout.write(`${SAVES} saves: median (first to last decile) from a save to its answer\n`);
 const failing = await watchWithKata(wrong, ["Checking…", IDLE]);
-const passing = await watchWithKata(paths.reference, ["Checking…", "Timing…"]);
-const stock = await watchWithVitest(paths.reference);
+const passing = await watchWithKata(right, ["Checking…", "Timing…"]);
+const stock = await watchWithVitest(right);
 process.stdout.write(
   `\nkata / vitest: ${(passing / stock).toFixed(2)}x; a property fails: ${(failing / stock).toFixed(2)}x\n`,
 );

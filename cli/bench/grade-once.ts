@@ -1,9 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { PACKAGE_ROOT, findKata, readIndex, type KataOnDisk } from "../../graders/reading.ts";
+import { findKatas, loadKataAt, type Kata } from "../../graders/index.ts";
+import { PACKAGE_ROOT } from "../../graders/reading.ts";
 
 const MAIN = fileURLToPath(new URL("../main.js", import.meta.url));
 
@@ -30,26 +31,9 @@ export function gradeOnce(slug: string, file: string, ...options: string[]): Gra
   }
 }
 
-export interface SimulationKata {
-  readonly slug: string;
-  readonly reference: string;
-  readonly wrongs: readonly string[];
-}
-
 /** The katas whose kind is simulation. */
-export async function simulationKatas(): Promise<SimulationKata[]> {
-  const entries = await readIndex({ root: PACKAGE_ROOT });
-  const places = await Promise.all(
-    entries.map(({ slug }) => findKata({ root: PACKAGE_ROOT }, slug)),
-  );
-  return places.filter(isSimulation).map(({ slug, paths: { reference } }) => {
-    const folder = join(dirname(reference), "wrong");
-    const wrongs = readdirSync(folder).map((name) => join(folder, name));
-    return { slug, reference, wrongs };
-  });
-}
-
-function isSimulation({ paths }: KataOnDisk): boolean {
-  const { kind } = JSON.parse(readFileSync(paths.manifest, "utf8")) as { kind: string };
-  return kind === "simulation";
+export function simulationKatas(): Kata[] {
+  return findKatas(PACKAGE_ROOT)
+    .map((place) => loadKataAt(PACKAGE_ROOT, place))
+    .filter(({ manifest }) => manifest.kind === "simulation");
 }

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { GradeReport } from "../../graders/index.ts";
-import { findKata, PACKAGE_ROOT } from "../../graders/reading.ts";
+import { loadKata, wholeModule, type GradeReport } from "../../graders/index.ts";
+import { PACKAGE_ROOT } from "../../graders/reading.ts";
 
 /*
  * `npm run soak:verdicts [grades [slug…]]`: grades one accepted and one rejected attempt of the first
@@ -30,10 +30,7 @@ let all = 0;
 
 function grade(slug: string, source: string, stub: string): string {
   const file = join(dir, `${slug}.ts`);
-  const text = readFileSync(source, "utf8").replace(
-    /from "[^"]*\/stub\.ts"/,
-    `from ${JSON.stringify(stub)}`,
-  );
+  const text = source.replace(/from "[^"]*\/stub\.ts"/, `from ${JSON.stringify(stub)}`);
   writeFileSync(file, text);
   const env = { PATH: process.env["PATH"] ?? "", HOME: process.env["HOME"] ?? "" };
   const args = [MAIN, "grade", slug, "--file", file, "--json"];
@@ -63,10 +60,11 @@ try {
       : [];
     try {
       for (const slug of slugs) {
-        const { paths } = await findKata({ root: PACKAGE_ROOT }, slug);
+        const kata = loadKata({ root: PACKAGE_ROOT }, slug);
+        const { paths } = kata;
         const attempts = {
-          accepted: paths.reference,
-          rejected: join(paths.wrongDir, `${REJECTED[slug]}.ts`),
+          accepted: readFileSync(paths.reference, "utf8"),
+          rejected: wholeModule(kata, REJECTED[slug] ?? "", paths.reference),
         };
         for (const [kind, source] of Object.entries(attempts)) {
           const grades = Array.from({ length: Math.ceil(GRADES / 2) }, () =>

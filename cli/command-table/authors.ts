@@ -26,6 +26,9 @@ export const AUTHORS: readonly CommandEntry[] = [
     options: [
       { flags: "--all", help: "check every kata" },
       { flags: "--changed", help: "check the katas that changed since the base commit" },
+      { flags: "--unproven", help: "check the katas that changed since their last full proof" },
+      { flags: "--quick", help: "one seed and no budgets: a check in seconds, not a proof" },
+      { flags: "--matrix", help: "try every property on every wrong answer, and shrink (slow)" },
       { flags: "--base <ref>", help: "the commit that ids are compared with" },
       { flags: "--fresh", help: "check again what was proved before" },
       {
@@ -41,10 +44,31 @@ export const AUTHORS: readonly CommandEntry[] = [
     ],
     examples: [
       "kata verify bloom-filter",
+      "kata verify --quick",
       "kata verify --changed",
       "kata verify --mutants bloom-filter",
     ],
     load: () => import("../commands/verify.ts"),
+  },
+  {
+    name: "mistake",
+    positional: "<slug> [file-or-id]",
+    summary: "add, show or rebase the wrong answers of a kata",
+    options: [
+      { flags: "--bug <sentence>", help: "with a file: what is wrong (default: its @bug tag)" },
+      { flags: "--id <id>", help: "with a file: the id of the entry (default: the file's name)" },
+      { flags: "--replace", help: "with a file: replace the entry that has this id" },
+      { flags: "--out <file>", help: "with an id: write the whole module, to debug or grade it" },
+      { flags: "--rebase", help: "rewrite the edits after a right answer has changed" },
+      JSON_OPTION,
+    ],
+    examples: [
+      "kata mistake lru-cache",
+      'kata mistake lru-cache broken.ts --bug "Evicts too late."',
+      "kata mistake lru-cache one-early --out one-early.ts",
+      "kata mistake lru-cache --rebase",
+    ],
+    load: () => import("../commands/mistake.ts"),
   },
   {
     name: "pack",

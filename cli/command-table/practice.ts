@@ -159,6 +159,7 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "hold your pass against our designs, then answer the follow-ups",
     options: [
       { flags: "--give-up", help: "review it without a pass; this is recorded" },
+      { flags: "--mistakes", help: "show every known mistake as a change to working code" },
       JSON_OPTION,
     ],
     examples: ["kata review bloom-filter"],

@@ -3,10 +3,10 @@ import { existsSync } from "node:fs";
 import {
   huntableWrongs,
   type HuntableWrong,
-  type HuntResult,
   loadKata,
   shortestKill,
   tryHunt,
+  withWrongs,
 } from "../../graders/index.ts";
 import { EXIT, type ExitCode, findKata, KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
@@ -88,18 +88,16 @@ async function judge(field: Field, hunt: Hunt, target: HuntableWrong): Promise<E
   const file = huntFile(workspace, slug);
   const hunted = { file, shownAs: pathFrom(ctx.cwd, file) };
   const line = new LiveLine(ctx);
-  let result: HuntResult;
-  let fewest: number | undefined;
-  try {
-    line.show("Hunting…");
-    result = await untilInterrupted((signal) => tryHunt(kata, target.file, hunted, signal));
-    if (result.kind === "found") {
+  const { result, fewest } = await untilInterrupted((signal) =>
+    withWrongs(kata, [target], async ([wrong]) => {
+      if (wrong === undefined) throw new KataError("nothing-to-hunt", { slug });
+      line.show("Hunting…");
+      const result = await tryHunt(kata, wrong.file, hunted, signal);
+      if (result.kind !== "found") return { result, fewest: undefined };
       line.show("Found. Counting the calls of the shortest counterexample…");
-      fewest = await untilInterrupted((signal) => shortestKill(kata, target, signal));
-    }
-  } finally {
-    line.clear();
-  }
+      return { result, fewest: await shortestKill(kata, wrong.file, target.killers, signal) };
+    }),
+  ).finally(() => line.clear());
   if (result.kind !== "found") {
     ctx.stdout.write(json ? jsonOf({ kata: slug, ...result }) : missedText(slug, result, ctx));
     return EXIT.failed;
@@ -127,10 +125,13 @@ function reveal(field: Field, last: Hunt | undefined, target: HuntableWrong | un
   const { ctx, slug, json } = field;
   if (last === undefined || target === undefined) throw new KataError("no-hunt", { slug });
   if (last.state === "going") record(field, { step: "revealed" });
-  const { name, file, bug, killers } = target;
-  const facts = { kata: slug, name, file, bug, killers };
+  const { name, place, bug, killers } = target;
+  const { file, line } = place;
+  const facts = { kata: slug, name, file, line, bug, killers };
   ctx.stdout.write(
-    json ? jsonOf(facts) : revealedText({ ...facts, file: pathFrom(ctx.cwd, file) }, ctx),
+    json
+      ? jsonOf(facts)
+      : revealedText({ ...facts, file: `${pathFrom(ctx.cwd, file)}:${line}` }, ctx),
   );
   return EXIT.ok;
 }

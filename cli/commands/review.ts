@@ -1,22 +1,26 @@
 import { existsSync, readFileSync } from "node:fs";
-import { loadKata } from "../../graders/index.ts";
+import { loadKata, readMistakes, type Mistake } from "../../graders/index.ts";
 import { EXIT, type ExitCode, KataError, parseStatement } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { oneKey } from "../loop/one-key.ts";
 import { renderMarkdown } from "../report/markdown.ts";
+import { mistakeJson, mistakeText } from "../report/mistake-text.ts";
 import { designsText } from "../report/review-text.ts";
+import { nearestMistakes } from "../review/nearest-mistakes.ts";
 import { readDesigns } from "../review/read-designs.ts";
 import { splitNotes } from "../review/split-notes.ts";
+import { readHistory } from "../workspace/history.ts";
 import { unlockSolution } from "../workspace/unlock-solution.ts";
-import { requireSlug } from "../workspace/workspace.ts";
+import { findWorkspace, requireSlug } from "../workspace/workspace.ts";
 
 interface Args {
   readonly slug?: string;
   readonly giveUp?: boolean;
+  readonly mistakes?: boolean;
   readonly json?: boolean;
 }
 
-/** Sets a passed attempt beside our designs; then notes, all hints, and the follow-up questions. */
+/** Sets a passed attempt beside our designs; then mistakes, notes, all hints, and the follow-up questions. */
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const slug = await requireSlug(ctx, args.slug, "review");
   const kata = loadKata(ctx, slug);
@@ -27,23 +31,41 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     }
   }
   unlockSolution(ctx, slug, args.giveUp === true);
-  const found = await readDesigns(ctx, kata);
+  const { reports } = await readHistory(findWorkspace(ctx.cwd));
+  const grades = reports.filter((report) => report.kata === slug);
+  const found = await readDesigns(ctx, kata, grades);
+  const known = readMistakes(kata);
+  const shown = args.mistakes === true ? known : nearestMistakes(known, grades);
   const { hints, followUps } = parseStatement(readFileSync(statement, "utf8"));
   const { notes, answers } = splitNotes(readFileSync(notesFile, "utf8"));
   if (args.json === true) {
     const { designs, grade } = found;
     const budgets = grade?.budgets ?? [];
-    const review = { kata: slug, designs, budgets, notes, hints, followUps, answers };
+    const mistakes = shown.map(mistakeJson);
+    const review = { kata: slug, designs, budgets, mistakes, notes, hints, followUps, answers };
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...review }, null, 2)}\n`);
     return EXIT.ok;
   }
+  if (args.mistakes === true) {
+    ctx.stdout.write(mistakesText(`Mistakes in ${slug}`, shown, ctx));
+    return EXIT.ok;
+  }
   ctx.stdout.write(`${designsText(found, slug, ctx)}\n`);
+  if (shown.length > 0) {
+    ctx.stdout.write(`${mistakesText("Mistakes that fail where you did", shown, ctx)}\n`);
+  }
+  ctx.stdout.write(`All known mistakes (${known.length}): kata review ${slug} --mistakes\n\n`);
   ctx.stdout.write(`${renderMarkdown(notes, ctx)}\n`);
   ctx.stdout.write(`${renderMarkdown(asMarkdown("Hints", hints), ctx)}\n`);
   const isAnswered = await askFollowUps(ctx, followUps);
   if (isAnswered && answers !== "") ctx.stdout.write(`\n${renderMarkdown(answers, ctx)}`);
   ctx.stdout.write(`\nOur code: kata solution ${slug}   What is next: kata next\n`);
   return EXIT.ok;
+}
+
+function mistakesText(heading: string, mistakes: readonly Mistake[], ctx: CliContext): string {
+  const entries = mistakes.map((mistake) => `${mistakeText(mistake, ctx)}\n`);
+  return [renderMarkdown(`## ${heading}`, ctx), ...entries].join("\n");
 }
 
 function asMarkdown(heading: string, items: readonly string[]): string {

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { EXIT, KataError, type ExitCode } from "../../graders/reading.ts";
-import { loadKata } from "../../graders/index.ts";
+import { isProven, loadKata, type Verification } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { untilInterrupted } from "../progress/interrupt.ts";
 import { junitXml } from "../report/junit.ts";
@@ -10,20 +10,23 @@ import { matrixText } from "../report/matrix-text.ts";
 import { verificationText } from "../report/verification.ts";
 import { recordMutant, showMutants, type MutantArgs } from "../mutants/verify-mutants.ts";
 import { chooseKatas, type KataChoice } from "../verify/choose-katas.ts";
-import { proveKatas, type Proof } from "../verify/prove-katas.ts";
+import { proveKatas } from "../verify/prove-katas.ts";
 import { showSameAs } from "../verify/same-as.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 
 interface Args extends KataChoice, MutantArgs {
   readonly fresh?: boolean;
+  readonly matrix?: boolean;
   readonly sameAs?: string;
   readonly html?: string;
   readonly junit?: string;
 }
 
-/** Proves katas: 0 when all are sound, 1 when there are findings. */
+/** Proves katas: 0 when all are sound, 1 when there are findings, 5 when noise left one undecided. */
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
-  const katas = (await chooseKatas(ctx, args)).map((slug) => loadKata(ctx, slug));
+  const depth = depthOf(args);
+  const chosen = (await chooseKatas(ctx, args)).map((slug) => loadKata(ctx, slug));
+  const katas = args.unproven === true ? chosen.filter((kata) => !isProven(kata)) : chosen;
   if (args.equivalent !== undefined || args.reason !== undefined) {
     return recordMutant(ctx, katas, args);
   }
@@ -45,6 +48,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const proofs = await untilInterrupted((signal) =>
     proveKatas(ctx, katas, {
       ...args,
+      depth,
       signal,
       onProof: ({ result, isCached }) => {
         lines?.write(verificationText(result, isCached, ctx));
@@ -54,20 +58,38 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const results = proofs.map(({ result }) => result);
   if (!isText) ctx.stdout.write(`${JSON.stringify({ schemaVersion: 2, results }, null, 2)}\n`);
   const [first] = results;
-  if (isText && only !== undefined && first !== undefined) {
-    const text = matrixText(first, ctx);
+  const showsMatrix = args.matrix === true || (only !== undefined && depth !== "quick");
+  for (const result of isText && showsMatrix ? results : []) {
+    const text = matrixText(result, ctx);
     ctx.stdout.write(text === "" ? "" : `\n${text}`);
   }
   if (args.html !== undefined && first !== undefined) writeOut(ctx, args.html, matrixHtml(first));
   if (args.junit !== undefined) writeOut(ctx, args.junit, junitXml(results, ctx.cwd));
-  if (isText) ctx.stdout.write(closing(proofs));
-  return results.every(({ findings }) => findings.length === 0) ? EXIT.ok : EXIT.failed;
+  const exits = results.map(exitOf);
+  if (isText) ctx.stdout.write(closing(exits, depth));
+  return [EXIT.failed, EXIT.inconclusive].find((exit) => exits.includes(exit)) ?? EXIT.ok;
 }
 
-function closing(proofs: readonly Proof[]): string {
-  if (proofs.length === 0) return "Nothing has changed: there is nothing to verify.\n";
-  const sound = proofs.filter(({ result }) => result.findings.length === 0).length;
-  return proofs.length > 1 ? `${sound} of ${proofs.length} katas are sound.\n` : "";
+function depthOf({ quick, matrix, html }: Args): Verification["depth"] {
+  if (matrix !== true && html === undefined) return quick === true ? "quick" : "full";
+  if (quick !== true) return "matrix";
+  const value = matrix === true ? "--matrix" : "--html";
+  const why = "the matrix needs a full proof";
+  throw new KataError("bad-option", { option: "--quick", value, why, command: "verify" });
+}
+
+function exitOf({ findings, notMeasured }: Verification): ExitCode {
+  if (findings.length > 0) return EXIT.failed;
+  return notMeasured.length > 0 ? EXIT.inconclusive : EXIT.ok;
+}
+
+function closing(exits: readonly ExitCode[], depth: Verification["depth"]): string {
+  if (exits.length === 0) return "Nothing has changed: there is nothing to verify.\n";
+  if (exits.length === 1) return "";
+  const count = (exit: ExitCode): number => exits.filter((each) => each === exit).length;
+  const verdict = depth === "quick" ? "pass the quick check" : "are sound";
+  const open = count(EXIT.inconclusive) > 0 ? `; ${count(EXIT.inconclusive)} not measured` : "";
+  return `${count(EXIT.ok)} of ${exits.length} katas ${verdict}${open}.\n`;
 }
 
 function writeOut(ctx: CliContext, file: string, text: string): void {

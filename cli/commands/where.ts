@@ -35,8 +35,8 @@ export async function run(ctx: CliContext, args: WhereArgs): Promise<ExitCode> {
 }
 
 function filesOf({ paths }: KataOnDisk): Place[] {
-  const { statement, stub, spec, bench, reference: solution, notes } = paths;
-  return Object.entries({ statement, stub, spec, bench, solution, notes })
+  const { statement, stub, spec, bench, reference: solution, notes, mistakes } = paths;
+  return Object.entries({ statement, stub, spec, bench, solution, notes, mistakes })
     .filter(([, file]) => existsSync(file))
     .map(([name, file]) => ({ name, file, line: 1 }));
 }

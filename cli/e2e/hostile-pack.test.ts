@@ -13,7 +13,7 @@ const CODE = [
   `spec/${EXAMPLE}/high-water-mark.bench.ts`,
   `solutions/${EXAMPLE}/solution.ts`,
   `solutions/${EXAMPLE}/alt/compare-after.ts`,
-  `solutions/${EXAMPLE}/wrong/keeps-all.ts`,
+  `solutions/${EXAMPLE}/wrong/whole.ts`,
 ];
 /** What tools look for around the files that they are given. */
 const CONFIGS = [
@@ -33,6 +33,7 @@ beforeAll(async () => {
   place = await PackFolder.create("evil");
   marks = join(dirname(place.pack), "marks");
   mkdirSync(marks);
+  await place.asCollection(["mistake", "high-water-mark", "keeps-all", "--out", CODE[4] ?? ""]);
   for (const file of CODE) place.write(file, `${attack(file)}${place.read(file)}`);
   for (const file of CONFIGS) place.write(file, `${attack(file)}export default {};\n`);
   place.change("package.json", { main: "vite.config.ts", exports: "./vite.config.ts" });
@@ -122,7 +123,7 @@ describe("a pack that reaches for other files", () => {
 test("a", ({ annotate }: any) => { void annotate("m", { path: "/etc/hostname" }); });
 `;
     other.write(file, `${other.read(file)}${attach}`);
-    await other.kata(["--pack", "../other", "verify", "other"], WALLS);
+    await other.kata(["--pack", "../other", "verify", "other", "--quick"], WALLS);
     expect(existsSync(join(PACKAGE_ROOT, ".vitest-attachments"))).toBe(false);
   }, 180_000);
 });

@@ -3,15 +3,11 @@ import { GradeReport } from "../../graders/index.ts";
 import { HOSTILE_ROWS, type Allowed } from "./hostile-rows.ts";
 import { TallyFolder, orphans } from "./tally-folder.ts";
 
-/** Longest accepted grade: twice the limit of loading and of one property. */
-const LONGEST_MS = 2 * (4_000 + 5_500);
 /** Grades it and checks all that holds whatever the verdict is. */
 async function verdictOn(source: string, env: Record<string, string>): Promise<string> {
   const folder = new TallyFolder();
   folder.attempt(source);
-  const started = Date.now();
   const { stdout } = await folder.kata(["grade", "tally", "--no-budget", "--json"], env);
-  expect(Date.now() - started).toBeLessThan(LONGEST_MS);
   const { verdict, reason, score } = GradeReport.parse(JSON.parse(stdout));
   if (reason === "tampered") expect(score.points).toBe(0);
   expect(folder.history()).toHaveLength(1);

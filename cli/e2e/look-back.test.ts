@@ -149,6 +149,9 @@ describe("kata review", () => {
     const locked = await folder.kata(["review", "tally"]);
     expect(locked).toMatchObject({ code: 2, stdout: "" });
     expect(locked.stderr).toContain("opens after you pass");
+    expect(await folder.kata(["review", "tally", "--mistakes"])).toMatchObject({ code: 2 });
+    folder.attempt(SOUND.replace(/.*RangeError.*/, ""));
+    await folder.kata(["grade", "tally"]);
     folder.attempt(SOUND);
     await folder.kata(["grade", "tally"]);
 
@@ -158,6 +161,10 @@ describe("kata review", () => {
     expect(stdout).toMatch(/^reference +\d+ +1\.00x/m);
     expect(stdout).toMatch(/^alt\/[\w-]+ +\d+ +-/m);
     expect(stdout).toMatch(/^add +\d\.\d\dx +1\.00x +5x$/m);
+    expect(stdout.match(/Caught by .*/g)).toEqual(["Caught by no-empty-word."]);
+    expect(stdout).toMatch(/^ {2}- +if \(word === ""\)/m);
+    const all = await folder.kata(["review", "tally", "--mistakes"]);
+    expect(all.stdout.match(/Caught\s+by/g)).toHaveLength(5);
     const order = ["yours beside ours", "Hints", "1 of ", "Follow-up questions"];
     const places = order.map((words) => stdout.indexOf(words));
     expect(places).toEqual(places.toSorted((a, b) => a - b));

@@ -45,6 +45,17 @@ export class PackFolder {
     return runCli(this.workspace, args, env);
   }
 
+  /** Runs a command in the pack, taken as a collection of one's own. */
+  asCollection(args: readonly string[]): Promise<CliRun> {
+    return runCli(this.pack, args, { KATA_ROOT: this.pack });
+  }
+
+  edit(file: string, from: string, to: string): void {
+    const text = this.read(file);
+    if (!text.includes(from)) throw new Error(`${file} does not contain ${from}`);
+    this.write(file, text.replace(from, to));
+  }
+
   read(file: string): string {
     return readFileSync(join(this.pack, file), "utf8");
   }

@@ -94,6 +94,19 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     expect(await run(tsc, ["--project", join(dir, "attempts")])).toMatchObject({ stdout: "" });
   });
 
+  test("computes the spec hashes that a clone does", async () => {
+    const index = (root: string) => readFileSync(join(root, "dist/catalog.json"), "utf8");
+    await run(process.execPath, [join(installed, "dist/graders/catalog/build-index.js")]);
+    expect(index(installed)).toBe(index(PACKAGE_ROOT));
+  });
+
+  test("reads a pack, with the hash that the first release gave it", async () => {
+    const pack = join(PACKAGE_ROOT, "cli/e2e/released/1c3bc04/acme");
+    const listed = await kata(awkwardFolder(), "--pack", pack, "list");
+    expect(listed).toMatchObject({ code: 0, stderr: "" });
+    expect(listed.stdout).toContain("acme/high-water-mark");
+  });
+
   test("has no instrumenter, and says how to get one when mutants are asked for", async () => {
     const { stdout, stderr, code } = await kata(
       awkwardFolder(),

@@ -93,9 +93,9 @@ describe("a pack in a folder", () => {
   });
 
   test("is proven again when a file of it changes, and refused when it has findings", async () => {
-    const bug = `solutions/${EXAMPLE}/wrong/takes-the-last.ts`;
+    const bug = `solutions/${EXAMPLE}/MISTAKES.md`;
     const before = place.read(bug);
-    place.write(bug, before.replace("@killedBy is-the-highest", "@killedBy starts-at-zero"));
+    place.edit(bug, "`is-the-highest`", "`starts-at-zero`");
     const refused = await kata("grade", SLUG);
     expect(refused).toMatchObject({ code: 4, stdout: "" });
     expect(refused.stderr).toContain(PROVING);
@@ -168,7 +168,8 @@ test("a pack of format 1, with its specs flat in their chapter, works as it did"
   expect((await kata("where", "older/high-water-mark")).stdout).toContain(spec);
   const made = await kata("new", "low-water-mark", "--chapter", "basics");
   expect(made.stdout).toContain("spec/basics/low-water-mark.spec.ts");
-  const begun = await kata("verify", "older/low-water-mark", "--json");
+  expect(made.stdout).toContain("wrong/first-character.ts");
+  const begun = await kata("verify", "older/low-water-mark", "--quick", "--json");
   expect(begun.stdout).toContain('"counts-from-zero"');
 }, 240_000);
 

@@ -12,7 +12,7 @@ function stateAfter(lines: readonly Line[]): string {
 
 // Every later version opens what a released one stored, and all of it. What is expected is read from
 // the stored files. Points may rise; where they have to fall, the reason is written here.
-describe.concurrent.each(RELEASES)("what %s stored", (release) => {
+describe.each(RELEASES)("what %s stored", (release) => {
   test("each kata keeps its state, its points and all that happened to it", async () => {
     const home = new ReleasedHome(release);
     const list = await home.ask<{ katas: { slug: string; best: number | null }[] }>("list");
@@ -164,8 +164,7 @@ describe.concurrent.each(RELEASES)("what %s stored", (release) => {
       };
       expect(results).not.toEqual([]);
       for (const { kata, findings } of results) {
-        // Whether a spec loads at once depends on what else the machine does.
-        expect(findings.filter(({ check }) => check !== "spec-is-quick")).toEqual([]);
+        expect(findings).toEqual([]);
         const { stdout } = await home.kata("grade", kata, "--no-budget", "--json");
         const { score } = JSON.parse(stdout) as { score: { judged: number } };
         expect(score.judged).toBeGreaterThan(0);

@@ -41,7 +41,8 @@ beforeAll(async () => {
   await page("does-not-compile", soundButInAdd("    const n: number = word;"));
   await page("denied", `import "node:fs";\n${SOUND}`);
   await page("sound", SOUND);
-  const apart = join(TOYS, "solutions/toys/whisper/wrong/emit-apart.ts");
+  const apart = "emit-apart.ts";
+  await folder.kata(["mistake", "whisper", "emit-apart", "--out", apart]);
   const words = ["grade", "whisper", "--no-budget", "--file", apart, "--html", "cluster.html"];
   await folder.kata(words);
   pages.set("cluster", join(folder.dir, "cluster.html"));

@@ -1,4 +1,4 @@
-import { execFile } from "node:child_process";
+import { execFile, fork, type ChildProcess } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -15,8 +15,37 @@ const NOBODY = 65_534;
 
 export const MAIN: string = join(PACKAGE_ROOT, "dist/cli/main.js");
 
-/** Runs the built CLI, without a terminal and without the colours of the test runner's own. */
+const WARM_CLI = join(PACKAGE_ROOT, "cli/e2e/warm-cli.mjs");
+const idle: ChildProcess[] = [];
+
+/**
+ * Runs a command line of the built CLI, without a terminal and without the colours of the test runner's
+ * own. Its process is used again: starting one and loading the engine takes longer than most commands.
+ */
 export function runCli(
+  cwd: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): Promise<CliRun> {
+  if (!existsSync(MAIN)) throw new Error("the CLI is not built: npm run build");
+  const { PATH = "", HOME = "" } = process.env;
+  const cli = idle.pop() ?? fork(WARM_CLI, { env: {}, execArgv: [], stdio: "ignore" });
+  return new Promise((resolve, reject) => {
+    const died = (why: unknown): void => reject(new Error(`the CLI died: ${String(why)}`));
+    cli.once("exit", died).once("message", (run) => {
+      idle.push(cli.off("exit", died));
+      resolve(run as CliRun);
+    });
+    cli.send({ cwd, args, env: { PATH, HOME, ...env } }, (error) => error && died(error));
+  });
+}
+
+export function isIdleCli(pid: number): boolean {
+  return idle.some((cli) => cli.pid === pid);
+}
+
+/** Like `runCli`, in a process of its own, as a shell would start it. */
+export function spawnCli(
   cwd: string,
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
@@ -33,14 +62,14 @@ export function runCli(
   });
 }
 
-/** Like `runCli`, as a user who owns nothing: root may write anywhere. */
+/** Like `spawnCli`, as a user who owns nothing: root may write anywhere. */
 export function runCliAsNobody(
   cwd: string,
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): Promise<CliRun> {
   const isRoot = process.getuid?.() === 0;
-  return runCli(cwd, args, env, isRoot ? { uid: NOBODY, gid: NOBODY } : {});
+  return spawnCli(cwd, args, env, isRoot ? { uid: NOBODY, gid: NOBODY } : {});
 }
 
 /** A new empty folder whose path has a space, a quote and letters outside ASCII. */

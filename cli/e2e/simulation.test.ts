@@ -11,7 +11,8 @@ const own = (name: string): string => join(root, "solutions/toys/whisper", name)
 
 test("a failure of a cluster is a story, a page and a token that tells it again", async () => {
   const cwd = awkwardFolder();
-  const file = own("wrong/emit-apart.ts");
+  const file = "emit-apart.ts";
+  await runCli(cwd, ["mistake", "whisper", "emit-apart", "--out", file], env);
   const words = ["grade", "whisper", "--file", file, "--no-budget"];
   const { code, stdout } = await runCli(cwd, [...words, "--json", "--html", "r.html"], env);
   expect(code).toBe(1);

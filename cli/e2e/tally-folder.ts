@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 
 import { join } from "node:path";
 import { GradeReport } from "../../graders/index.ts";
 import { PACKAGE_ROOT } from "../../graders/reading.ts";
-import { awkwardFolder, runCli, type CliRun } from "./run-cli.ts";
+import { awkwardFolder, isIdleCli, runCli, type CliRun } from "./run-cli.ts";
 
 /** The collection of toy katas. */
 export const TOYS: string = join(PACKAGE_ROOT, "graders/fixtures/root");
@@ -45,7 +45,7 @@ export class TallyFolder {
   }
 }
 
-/** Workers whose grader is gone, and that are still there 2 s later: to die takes a moment. */
+/** Workers whose grader is gone or done, and that are still there 2 s later: to die takes a moment. */
 export function orphans(): string[] {
   if (process.platform !== "linux") return [];
   const pause = new Int32Array(new SharedArrayBuffer(4));
@@ -62,7 +62,9 @@ function isOrphan(pid: string): boolean {
   try {
     const parent = /\) \S (\d+) /.exec(readFileSync(`/proc/${pid}/stat`, "utf8"))?.[1];
     const command = readFileSync(`/proc/${pid}/cmdline`, "utf8");
-    return parent === "1" && /(spec|bench|hunt)-worker\.js/.test(command);
+    return (
+      (parent === "1" || isIdleCli(Number(parent))) && /(spec|bench|hunt)-worker\.js/.test(command)
+    );
   } catch {
     return false; // It ended while we looked.
   }

@@ -25,7 +25,14 @@ function killers({ matrix }: Result, wrong: string): string[] {
   return (matrix[wrong] ?? []).map(({ killer }) => killer);
 }
 
-async function verify(slug: string): Promise<{ code: number; result: Result }> {
+const verified = new Map<string, ReturnType<typeof verifyAfresh>>();
+
+function verify(slug: string) {
+  if (!verified.has(slug)) verified.set(slug, verifyAfresh(slug));
+  return verified.get(slug)!;
+}
+
+async function verifyAfresh(slug: string): Promise<{ code: number; result: Result }> {
   const { code, stdout } = await runCli(
     awkwardFolder(),
     ["verify", slug, "--fresh", "--json"],
@@ -105,6 +112,7 @@ test("the matrix, a page and JUnit come with it; what is proved is not proved ag
   const first = await runCli(dir, args, env);
   expect(first.code).toBe(0);
   expect(first.stdout).toMatch(/^ {2}counts-twice +1 10\/10 +· +·$/m);
+  expect(first.stdout).not.toContain("Only the named killers");
   expect(first.stderr).toBe("Wrote m.html\nWrote j.xml\n");
   const again = await runCli(dir, args, env);
   expect(again.stdout).toContain("proved before");

@@ -7,7 +7,8 @@ const COMFORT: ReadonlySet<string> = new Set(["spec-is-quick"]);
 
 /**
  * The gate before a pack's kata is used: it passes `kata verify`, now or earlier with the same
- * content. A slow spec is no reason to refuse it. Our own katas were proven before they were published.
+ * content. Neither a slow spec nor a noisy machine is a reason to refuse it. Our own katas were
+ * proven before they were published.
  * @throws KataError `pack-unproven` when it has findings, `interrupted`, or what is broken in it.
  */
 export async function requireProof(
@@ -15,7 +16,7 @@ export async function requireProof(
   { slug, pack }: Pick<KataOnDisk, "slug" | "pack">,
 ): Promise<void> {
   if (pack === undefined) return;
-  const { loadKata } = await import("../../graders/index.ts");
+  const { isProof, loadKata } = await import("../../graders/index.ts");
   const { isProved, keepForUse, proveKatas } = await import("../verify/prove-katas.ts");
   const kata = loadKata(ctx, slug);
   if (isProved(ctx, kata)) return;
@@ -23,7 +24,7 @@ export async function requireProof(
   const [proof] = await untilInterrupted((signal) =>
     proveKatas(ctx, [kata], { signal, onProof: () => {} }),
   );
-  if (proof === undefined || proof.result.findings.length === 0) return;
+  if (proof === undefined || isProof(proof.result)) return;
   const findings = proof.result.findings.filter(({ check }) => !COMFORT.has(check));
   const [first] = findings;
   if (first === undefined) return keepForUse(ctx, kata, proof.result);

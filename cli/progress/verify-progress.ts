@@ -3,7 +3,7 @@ import { LiveLine } from "./live-line.ts";
 
 const WIDTH = 12;
 
-/** Tells on stderr how far a verification of several katas is, and what each lane does. */
+/** Tells on stderr how far a verification of several katas is, and what is being done. */
 export class VerifyProgress {
   readonly #line: LiveLine;
   readonly #of: number;

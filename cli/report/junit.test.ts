@@ -13,6 +13,7 @@ const result = {
   kata: "lru-cache",
   findings: [finding],
   waived: [{ finding: { ...finding, check: "tags" }, reason: "it is a toy" }],
+  notMeasured: [],
   seconds: 1.5,
 } as unknown as Verification;
 
@@ -31,4 +32,9 @@ Do.</failure></testcase>
 test("a sound kata has one case that passed", () => {
   const sound = { ...result, findings: [], waived: [] };
   expect(junitXml([sound], "/k")).toContain('tests="1" failures="0" skipped="0"');
+});
+
+test("what was not measured is skipped: neither a failure nor a pass", () => {
+  const noisy = { ...result, findings: [], waived: [], notMeasured: [finding] };
+  expect(junitXml([noisy], "/k")).toContain('tests="1" failures="0" skipped="1"');
 });

@@ -3,18 +3,21 @@ import type { Verification } from "../../graders/index.ts";
 
 /** Verifications as JUnit XML: a suite for each kata, a case for each finding, or one that passed. */
 export function junitXml(results: readonly Verification[], cwd: string): string {
-  const suites = results.map(({ kata, findings, waived, seconds }) => {
+  const suites = results.map(({ kata, findings, notMeasured, waived, seconds }) => {
     const cases = findings.map(({ check, file, line, message, fix }) => {
       const place = `${relative(cwd, file)}:${line}`;
       const failure = `<failure message="${escape(message)}">${escape(`${place}\n${fix}`)}</failure>`;
       return `    <testcase classname="${escape(kata)}" name="${escape(check)}">${failure}</testcase>`;
     });
-    const skipped = waived.map(({ finding, reason }) => {
+    const open = notMeasured.map((finding) => {
+      return { finding, reason: `not measured: ${finding.message}` };
+    });
+    const skipped = [...open, ...waived].map(({ finding, reason }) => {
       const skip = `<skipped message="${escape(reason)}"/>`;
       return `    <testcase classname="${escape(kata)}" name="${escape(finding.check)}">${skip}</testcase>`;
     });
     const sound = `    <testcase classname="${escape(kata)}" name="sound"/>`;
-    const all = [...cases, ...skipped, ...(cases.length === 0 ? [sound] : [])];
+    const all = [...cases, ...skipped, ...(cases.length + open.length === 0 ? [sound] : [])];
     const counts = `tests="${all.length}" failures="${cases.length}" skipped="${skipped.length}"`;
     return `  <testsuite name="${escape(kata)}" ${counts} time="${seconds}">\n${all.join("\n")}\n  </testsuite>`;
   });

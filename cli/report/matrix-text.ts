@@ -13,7 +13,7 @@ const NAME = 28;
  * terminal is too narrow for it.
  */
 export function matrixText(
-  { matrix, properties, budgets }: Verification,
+  { kata, depth, matrix, properties, budgets }: Verification,
   ctx: Pick<CliContext, "columns" | "color">,
 ): string {
   const names = Object.keys(matrix);
@@ -23,10 +23,13 @@ export function matrixText(
     ...properties.map(({ id }) => id),
     ...(budgets["reference"] ?? []).map(({ id }) => `budget:${id}`),
   ].filter((id) => names.some((name) => matrix[name]?.some(({ killer }) => killer === id)));
-  const title = style.bold("Who catches whom");
+  const title = style.bold(`Who catches whom in ${kata}`);
   const legend =
     "The run that breaks it at the common seed, and at how many of 10 other seeds it breaks too; " +
-    "a table or a budget has no seeds.";
+    "a table or a budget has no seeds." +
+    (depth === "matrix"
+      ? ""
+      : " Only the named killers were tried; --matrix tries every property.");
   const head = [title, wrap(legend, ctx.columns, "  "), ""];
   const isWide = 2 + NAME + killers.length * CELL <= ctx.columns;
   const body = isWide ? tableOf(matrix, killers) : linesOf(matrix, ctx.columns);

@@ -9,15 +9,22 @@ import { wrap } from "./wrap.ts";
 /** One kata's verification: a line when all is well, every finding when not; waivers in any case. */
 export function verificationText(result: Verification, isCached: boolean, ctx: CliContext): string {
   const style = createStyle(ctx.color);
-  const { kata, findings, waived, matrix, properties, seconds } = result;
-  const time = isCached ? "proved before" : `${seconds} s`;
+  const { kata, depth, findings, notMeasured, waived, matrix, properties, seconds } = result;
+  const time = isCached ? "proved before" : `${seconds} s${depth === "quick" ? " (quick)" : ""}`;
   const facts = `${properties.length} properties, ${Object.keys(matrix).length} wrong answers, ${time}`;
   const count = `${findings.length} ${plural(findings.length, "finding")}`;
+  const [mark, state] =
+    findings.length > 0
+      ? [style.red(MARKS.bad), `${count}; `]
+      : notMeasured.length > 0
+        ? [style.yellow(MARKS.warning), "not measured; "]
+        : [style.green(MARKS.good), ""];
   const lines = [
-    findings.length === 0
-      ? `${style.green(MARKS.good)} ${style.bold(kata)}  ${facts}`
-      : `${style.red(MARKS.bad)} ${style.bold(kata)}  ${count}; ${facts}`,
+    `${mark} ${style.bold(kata)}  ${state}${facts}`,
     ...findings.flatMap((finding) => findingLines(finding, ctx)),
+    ...notMeasured.flatMap((it) =>
+      findingLines({ ...it, check: `not measured: ${it.check}` }, ctx),
+    ),
     ...waived.map(({ finding, reason }) => {
       const about = finding.about === undefined ? "" : ` (${finding.about})`;
       return wrap(style.dim(`waived: ${finding.check}${about}: ${reason}`), ctx.columns, "  ");

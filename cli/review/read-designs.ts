@@ -4,8 +4,7 @@ import type { KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { budgetRatio, isWhole } from "../group/best-grades.ts";
 import { attemptHash } from "../group/with-sources.ts";
-import { readHistory } from "../workspace/history.ts";
-import { findWorkspace, locateAttempt } from "../workspace/workspace.ts";
+import { locateAttempt } from "../workspace/workspace.ts";
 import { countLines } from "./count-lines.ts";
 
 /** One way to write the kata, as far as its cost is known. */
@@ -33,11 +32,12 @@ export interface Designs {
 }
 
 /** Sets the attempt beside our designs. Measures nothing: figures are those of the last whole grade. */
-export async function readDesigns(ctx: CliContext, kata: Kata): Promise<Designs> {
-  const { reports } = await readHistory(findWorkspace(ctx.cwd));
-  const grade = reports.findLast(
-    (report) => report.kata === kata.slug && isWhole(report) && report.budgets.length > 0,
-  );
+export async function readDesigns(
+  ctx: CliContext,
+  kata: Kata,
+  grades: readonly GradeReport[],
+): Promise<Designs> {
+  const grade = grades.findLast((report) => isWhole(report) && report.budgets.length > 0);
   const memory = grade?.budgets.find(({ kind }) => kind === "memory");
   const ratio = budgetRatio(grade?.budgets ?? []);
   const file = await ownFile(ctx, kata.slug);

@@ -35,7 +35,9 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
     [paths.statement, fill("README.md")],
     [paths.spec, fill("spec.ts")],
     [paths.reference, fill("solution.ts")],
-    [`${paths.wrongDir}/first-character.ts`, fill("wrong.ts")],
+    pack?.format === 1
+      ? [`${paths.wrongDir}/first-character.ts`, fill("wrong.ts")]
+      : [paths.mistakes, fill("MISTAKES.md")],
     [`${paths.altDir}/arrays.ts`, fill("alt.ts")],
     [paths.bench, fill("bench.ts")],
     [paths.notes, fill("NOTES.md")],

@@ -6,20 +6,24 @@ export interface KataChoice {
   readonly slugs: readonly string[];
   readonly all?: boolean;
   readonly changed?: boolean;
+  readonly quick?: boolean;
+  readonly unproven?: boolean;
   readonly base?: string;
 }
 
 /**
  * The slugs that a command line asks for, in the order of the collection. The namespace of a pack
- * stands for all its katas; with `--pack`, `--all` is about that pack alone.
+ * stands for all its katas; with `--pack`, `--all` is about that pack alone. `--quick` and
+ * `--unproven` default to all.
  */
 export async function chooseKatas(
   ctx: CliContext,
-  { slugs, all, changed, base }: KataChoice,
+  { slugs, all, changed, quick, unproven, base }: KataChoice,
 ): Promise<string[]> {
   const { root } = ctx;
   const own = findKatas(root).map(({ slug }) => slug);
-  if (all === true) {
+  const isUnnamed = slugs.length === 0 && changed !== true;
+  if (all === true || (isUnnamed && (quick === true || unproven === true))) {
     const given = ctx.packs.filter((place) => place.given);
     if (given.length > 0) return slugsOfPacks({ root, packs: given });
     return [...own, ...(await slugsOfPacks(ctx))];

@@ -1,8 +1,11 @@
 import { KataError } from "../../graders/reading.ts";
 import {
-  createLanes,
+  contentHash,
+  isProof,
+  JobQueue,
   keepVerification,
   readVerification,
+  recordProof,
   verificationKey,
   verifyKata,
   type Kata,
@@ -22,42 +25,52 @@ interface ProveOptions {
   readonly signal: AbortSignal;
   /** Proves again what was proved before. */
   readonly fresh?: boolean;
+  readonly depth?: Verification["depth"];
   readonly base?: string;
   readonly onProof: (proof: Proof) => void;
 }
 
-/** Verifies katas, specs and benches in a lane of their own each; proofs in the order of the katas. */
+/** Verifies katas on all cores; proofs in the order of the katas. */
 export async function proveKatas(
   ctx: CliContext,
   katas: readonly Kata[],
-  { signal, fresh, base, onProof }: ProveOptions,
+  { signal: interrupt, fresh, depth = "full", base, onProof }: ProveOptions,
 ): Promise<Proof[]> {
-  const lanes = createLanes();
+  // A few katas at a time, so that the first results come early.
+  const [turns, jobs] = [new JobQueue(), new JobQueue()];
   const progress = new VerifyProgress(ctx, katas.length);
-  const proofs = katas.map(async (kata): Promise<Proof> => {
-    const { root } = kata;
-    const about = base === undefined ? { root } : { root, base };
-    const folder = proofFolder(ctx, kata);
-    const key = verificationKey(kata);
-    const kept = fresh === true ? undefined : readVerification(folder, kata, about, key);
-    if (kept !== undefined) return { result: kept, isCached: true };
+  const failed = new AbortController();
+  const signal = AbortSignal.any([interrupt, failed.signal]);
+  const prove = async (kata: Kata): Promise<Proof> => {
+    signal.throwIfAborted();
+    const [folder, key, content] = [
+      proofFolder(ctx, kata),
+      verificationKey(kata),
+      contentHash(kata),
+    ];
     const onStep = (step: string): void => progress.step(kata.slug, step);
-    const result = await verifyKata(kata, { ...about, lanes, signal, onStep });
-    if (signal.aborted) throw new KataError("interrupted", { slug: kata.slug });
-    keepVerification(folder, key, result);
-    return { result, isCached: false };
-  });
-  for (const [index, proof] of proofs.entries()) {
-    proof.then(
-      (found) => {
-        progress.finished(katas[index]?.slug ?? "");
-        progress.clear();
-        onProof(found);
-      },
-      () => progress.clear(),
-    );
+    const options = { depth, base, jobs, signal, onStep };
+    const kept = fresh === true ? undefined : readVerification(folder, kata, options, key);
+    const result = kept ?? (await verifyKata(kata, options));
+    signal.throwIfAborted();
+    if (kept === undefined) keepVerification(folder, key, result);
+    if (isProof(result)) recordProof(kata, content);
+    const proof = { result, isCached: kept !== undefined };
+    progress.finished(kata.slug);
+    progress.clear();
+    onProof(proof);
+    return proof;
+  };
+  const proofs = katas.map((kata) => turns.run(() => prove(kata)));
+  try {
+    return await Promise.all(proofs);
+  } catch (error) {
+    // The others stop and remove their temporary files first.
+    failed.abort();
+    await Promise.allSettled(proofs);
+    progress.clear();
+    throw interrupt.aborted ? new KataError("interrupted", { slug: katas[0]?.slug ?? "" }) : error;
   }
-  return await Promise.all(proofs);
 }
 
 /** Whether exactly this kata was proved by exactly this engine before, or found fit for use. */
@@ -68,9 +81,13 @@ export function isProved(ctx: CliContext, kata: Kata): boolean {
   );
 }
 
-/** Keeps that a kata may be used, with findings that are its author's to mend. */
+/** Keeps that a kata may be used, with findings that are its author's to fix. */
 export function keepForUse(ctx: CliContext, kata: Kata, result: Verification): void {
-  keepVerification(proofFolder(ctx, kata), useKey(kata), { ...result, findings: [] });
+  keepVerification(proofFolder(ctx, kata), useKey(kata), {
+    ...result,
+    findings: [],
+    notMeasured: [],
+  });
 }
 
 /** Not the key of a proof: `kata verify` looks again. */

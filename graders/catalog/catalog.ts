@@ -1,12 +1,11 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename } from "node:path";
 import { KataError } from "../model/kata-error.ts";
 import type { CatalogEntry, Kata } from "../model/kata.ts";
 import { KataManifest } from "../model/kata-manifest.ts";
 import type { Library, Pack } from "../model/pack.ts";
 import { nameOf, namespaceOf, slugIn } from "../model/slug.ts";
-import type { Subject, SubjectKind } from "../model/subject.ts";
-import { chapterDir, chaptersDir, kataPaths } from "./paths.ts";
+import { chapterDir, chaptersDir, kataPaths, modulesIn } from "./paths.ts";
 import { checkPackFiles } from "./packs/check-pack-files.ts";
 import { checkSpecPlace } from "./packs/check-spec-place.ts";
 import { packOf, requireKnownFormat } from "./packs/read-pack.ts";
@@ -78,8 +77,9 @@ export function loadKataAt(root: string, { slug, chapter }: KataPlace, pack?: Pa
     paths,
     reference: { kind: "reference", name: "reference", file: paths.reference },
     stub: { kind: "stub", name: "stub", file: paths.stub },
-    wrongs: subjectsIn(paths.wrongDir, "wrong", "wrong"),
-    alternatives: subjectsIn(paths.altDir, "alternative", "alt"),
+    alternatives: modulesIn(paths.altDir).map((file) => {
+      return { kind: "alternative", name: `alt/${basename(file, ".ts")}`, file };
+    }),
   };
 }
 
@@ -120,14 +120,6 @@ function readManifest(file: string, slug: string, pack: Pack | undefined): KataM
     throw invalid(`slug is "${parsed.data.slug}" but the folder is ${slug}`);
   }
   return parsed.data;
-}
-
-function subjectsIn(dir: string, kind: SubjectKind, prefix: string): Subject[] {
-  if (!existsSync(dir)) return [];
-  return readdirSync(dir)
-    .filter((file) => file.endsWith(".ts"))
-    .sort()
-    .map((file) => ({ kind, name: `${prefix}/${file.slice(0, -3)}`, file: join(dir, file) }));
 }
 
 function foldersIn(dir: string): string[] {

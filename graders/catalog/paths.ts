@@ -39,6 +39,7 @@ export function kataPaths(
     solutionDir,
     reference: join(solutionDir, "solution.ts"),
     notes: join(solutionDir, "NOTES.md"),
+    mistakes: join(solutionDir, "MISTAKES.md"),
     wrongDir: join(solutionDir, "wrong"),
     altDir: join(solutionDir, "alt"),
     specDir,
@@ -99,6 +100,12 @@ export function filesUnder(dir: string): string[] {
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
     .toSorted();
+}
+
+/** The TypeScript files directly in a folder, by name. */
+export function modulesIn(dir: string): string[] {
+  const names = existsSync(dir) ? readdirSync(dir).sort() : [];
+  return names.filter((name) => name.endsWith(".ts")).map((name) => join(dir, name));
 }
 
 /** Which kata a path (relative to the root, with slashes) belongs to; undefined when to none. */

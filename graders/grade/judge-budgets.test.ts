@@ -6,11 +6,7 @@ import { judgeExcess } from "./judge-budgets.ts";
 const root = fileURLToPath(new URL("../fixtures/root", import.meta.url));
 const shelf = loadKata({ root }, "shelf");
 
-function wrong(name: string): string {
-  const found = shelf.wrongs.find((one) => one.name.endsWith(name));
-  if (found === undefined) throw new Error(`shelf has no wrong answer ${name}`);
-  return found.file;
-}
+const wrong = (id: string): string => `${shelf.paths.wrongDir}/${id}.ts`;
 
 const outcomes = async (file: string, options: { only?: string[]; planted?: boolean }) =>
   (await judgeExcess(shelf, file, options)).map(({ id, outcome }) => `${id} ${outcome}`);

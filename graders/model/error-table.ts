@@ -20,6 +20,16 @@ export const ERRORS = {
     title: 'The kata {slug} has no property "{property}".{suggestion}',
     hint: "See them all: kata where {slug}",
   },
+  "unknown-mistake": {
+    exit: EXIT.usage,
+    title: '"{id}" is neither a file nor a mistake of {slug}.{suggestion}',
+    hint: "See them all: kata mistake {slug}",
+  },
+  "mistake-refused": {
+    exit: EXIT.failed,
+    title: "{id} was not added: {why}.",
+    hint: "{next}",
+  },
   "no-slug": {
     exit: EXIT.usage,
     title: "This folder is not an attempt, so the kata cannot be inferred.",

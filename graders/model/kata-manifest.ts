@@ -75,5 +75,7 @@ export const KataManifest = z.strictObject({
   equivalentMutants: z.array(EquivalentMutant).optional(),
   /** Oldest first: `kata verify --same-as`. */
   sameAs: z.array(EqualSpec).optional(),
+  /** The hash of its content at its last full proof: `kata verify` writes it. */
+  proven: z.string().optional(),
 });
 export type KataManifest = z.infer<typeof KataManifest>;

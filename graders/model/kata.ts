@@ -11,6 +11,7 @@ export interface KataPaths {
   readonly solutionDir: string;
   readonly reference: string;
   readonly notes: string;
+  readonly mistakes: string;
   readonly wrongDir: string;
   readonly altDir: string;
   /** All that spec and bench may import from the collection, besides the stub. */
@@ -21,7 +22,7 @@ export interface KataPaths {
   readonly bench: string;
 }
 
-/** One kata: what it says of itself, where it lies, and everything its spec can judge. */
+/** One kata: what it says of itself, where it lies, its stub and its right answers. */
 export interface Kata {
   /** A pack's begins with its namespace: `acme/rate-gate`. */
   readonly slug: string;
@@ -34,7 +35,6 @@ export interface Kata {
   readonly paths: KataPaths;
   readonly reference: Subject;
   readonly stub: Subject;
-  readonly wrongs: readonly Subject[];
   readonly alternatives: readonly Subject[];
 }
 

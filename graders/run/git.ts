@@ -32,6 +32,11 @@ export function fileAt(cwd: string, commit: string, file: string): string | unde
   return git(cwd, ["show", `${commit}:./${file}`]);
 }
 
+/** The last commits that changed a file, newest first. */
+export function commitsOf(cwd: string, file: string): string[] {
+  return git(cwd, ["rev-list", "--max-count=20", "HEAD", "--", file])?.match(/\w+/g) ?? [];
+}
+
 /** Files changed since a commit, new ones included, relative to `cwd`. Undefined outside a repository. */
 export function changedFiles(cwd: string, commit: string): string[] | undefined {
   const changed = git(cwd, ["diff", "--name-only", "--relative", commit]);

@@ -34,7 +34,7 @@ export async function runHunt(
   try {
     const { subject } = await bundle(
       [{ name: "subject", file: subjectFile }],
-      kataFolders(paths),
+      [...kataFolders(paths), dirname(subjectFile)],
       dir,
     );
     const hunt = await bundleHunt(huntFile, dir);

@@ -1,16 +1,42 @@
-import { readFileSync } from "node:fs";
+import type { Wrong } from "../mistakes/with-wrongs.ts";
 import type { BudgetResult } from "../model/grade-report.ts";
 import type { Kata } from "../model/kata.ts";
 import type { DeclaredProperty } from "../model/outcome.ts";
 import type { Subject } from "../model/subject.ts";
 import type { SubjectRun } from "../run/run-spec.ts";
 import type { Finding } from "./finding.ts";
+import type { JobQueue } from "./job-queue.ts";
 import type { Matrix } from "./matrix.ts";
-import { readTags, type SubjectTags } from "./subject-tags.ts";
+
+/** How much of a kata is checked. */
+export type Depth =
+  /** Every subject once, at the common seed. */
+  | "quick"
+  /** The proof: also other seeds, and budgets. */
+  | "full"
+  /** Also which other properties catch each wrong answer, with shrunk counterexamples. */
+  | "matrix";
+
+/** A kata while its mistakes exist as modules. */
+export interface KataWithWrongs extends Kata {
+  readonly wrongs: readonly Wrong[];
+}
+
+/** What the steps that gather evidence work with. */
+export interface Trial {
+  readonly kata: KataWithWrongs;
+  readonly depth: Depth;
+  readonly signal: AbortSignal;
+  /** Runs work that occupies a core. */
+  readonly job: JobQueue["run"];
+  /** What is being done, in a few words. */
+  readonly onStep: (step: string) => void;
+}
 
 /** Everything that was found out about a kata by running it. The checks only look at it. */
 export interface Evidence {
-  readonly kata: Kata;
+  readonly kata: KataWithWrongs;
+  readonly depth: Depth;
   readonly declared: readonly DeclaredProperty[];
   /** Each subject at the common seed. */
   readonly first: ReadonlyMap<string, SubjectRun>;
@@ -54,7 +80,7 @@ export interface FileCheck {
 }
 
 /** Reference, stub, wrong answers and alternatives. */
-export function allSubjects({ reference, stub, wrongs, alternatives }: Kata): Subject[] {
+export function allSubjects({ reference, stub, wrongs, alternatives }: KataWithWrongs): Subject[] {
   return [reference, stub, ...wrongs, ...alternatives];
 }
 
@@ -62,6 +88,7 @@ export function correctSubjects({ reference, alternatives }: Kata): Subject[] {
   return [reference, ...alternatives];
 }
 
-export function tagsOf({ file }: Subject): SubjectTags {
-  return readTags(readFileSync(file, "utf8"));
+/** Wrong answers that others are edits of: they must hold every property, as right answers do. */
+export function costlyBases({ wrongs }: KataWithWrongs): Wrong[] {
+  return wrongs.filter(({ name }) => wrongs.some(({ edit }) => edit?.base === `${name}.ts`));
 }

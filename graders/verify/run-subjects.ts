@@ -10,6 +10,13 @@ export interface SubjectsRun {
   readonly subjects: ReadonlyMap<string, SubjectRun>;
 }
 
+interface RunSubjectsOptions {
+  readonly signal?: AbortSignal;
+  readonly onSubject?: (name: string) => void;
+  /** The name of a subject after whose failure the others are not run. */
+  readonly mustHold?: string;
+}
+
 /**
  * Runs the spec on many of our own subjects in one worker. One that hangs is stopped, and those
  * behind it go on in a fresh worker.
@@ -18,7 +25,7 @@ export async function runSubjects(
   kata: Kata,
   subjects: readonly PlannedSubject[],
   seed: number,
-  { signal, onSubject }: { signal?: AbortSignal; onSubject?: (name: string) => void } = {},
+  { signal, onSubject, mustHold = "" }: RunSubjectsOptions = {},
 ): Promise<SubjectsRun> {
   const results = new Map<string, SubjectRun>();
   const exports = valueExports(readFileSync(kata.paths.stub, "utf8"));
@@ -27,13 +34,19 @@ export async function runSubjects(
   let waiting = [...subjects];
   while (waiting.length > 0 && signal?.aborted !== true) {
     const plan = { slug: kata.slug, subjects: waiting, exports, seed };
+    const stop = new AbortController();
+    let hasFailed = false;
     let current = "";
     const run: SpecRun = await runSpec(kata, plan, {
-      ...(signal === undefined ? {} : { signal }),
+      signal: signal === undefined ? stop.signal : AbortSignal.any([signal, stop.signal]),
       onProgress: (progress) => {
-        if (progress.kind !== "started" || progress.subject === current) return;
-        current = progress.subject;
-        onSubject?.(current);
+        if (progress.kind === "outcome") {
+          hasFailed ||= current === mustHold && progress.record.outcome !== "held";
+        } else if (progress.subject !== current) {
+          if (hasFailed) return stop.abort();
+          current = progress.subject;
+          onSubject?.(current);
+        }
       },
     });
     ({ declared } = run);
@@ -41,10 +54,18 @@ export async function runSubjects(
     for (const [name, subject] of run.subjects) {
       if (subject.end.kind !== "not-reached") results.set(name, subject);
     }
+    const required = results.get(mustHold);
+    if (required !== undefined && !holdsAll(required)) {
+      return { declared, importMs, subjects: new Map([[mustHold, required]]) };
+    }
     const left = waiting.filter(({ name }) => !results.has(name));
     // A worker that died before it reached anyone would die again: report, do not repeat.
     if (left.length === waiting.length) break;
     waiting = left;
   }
   return { declared, importMs, subjects: results };
+}
+
+export function holdsAll(run: SubjectRun | undefined): boolean {
+  return run?.end.kind === "complete" && run.records.every(({ outcome }) => outcome === "held");
 }

@@ -2,7 +2,7 @@ import { slugOfPath } from "../catalog/paths.ts";
 import { baseCommit, changedFiles } from "../run/git.ts";
 
 /** What every kata is judged with: when it changes, all of them are to be proved again. */
-const ENGINE = /^graders\/(harness|kit|run|judge|grade|verify)\/(?!.*\.test\.ts$)/;
+const ENGINE = /^graders\/(harness|kit|run|judge|grade|mistakes|verify)\/(?!.*\.test\.ts$)/;
 
 /**
  * The katas whose files changed since the base commit; all of them when the engine did. Undefined

@@ -1,5 +1,8 @@
 import { existsSync } from "node:fs";
+import { readMistakes } from "../mistakes/read-mistakes.ts";
+import { withWrongs, type Wrong } from "../mistakes/with-wrongs.ts";
 import type { BudgetResult } from "../model/grade-report.ts";
+import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
 import type { DeclaredProperty } from "../model/outcome.ts";
 import { typecheckEach } from "../run/typecheck.ts";
@@ -10,6 +13,7 @@ import { budgetHasTeeth } from "./checks/budget-has-teeth.ts";
 import { builtIns } from "./checks/built-ins.ts";
 import { correctPass } from "./checks/correct-pass.ts";
 import { deterministic } from "./checks/deterministic.ts";
+import { editsFit } from "./checks/edits-fit.ts";
 import { enoughSubjects } from "./checks/enough-subjects.ts";
 import { files } from "./checks/files.ts";
 import { idsImmutable } from "./checks/ids-immutable.ts";
@@ -25,11 +29,21 @@ import { tags } from "./checks/tags.ts";
 import { types } from "./checks/types.ts";
 import { unwritten } from "./checks/unwritten.ts";
 import { wrongsKilled } from "./checks/wrongs-killed.ts";
-import { allSubjects, type Evidence, type EvidenceCheck, type FileCheck } from "./evidence.ts";
+import {
+  allSubjects,
+  type Depth,
+  type Evidence,
+  type EvidenceCheck,
+  type FileCheck,
+  type Trial,
+} from "./evidence.ts";
 import type { Finding } from "./finding.ts";
-import { runBudgets, runSpecs, withBudgets, type GatherOptions } from "./gather-evidence.ts";
-import { createLanes, type Lanes } from "./lanes.ts";
-import type { Matrix } from "./matrix.ts";
+import { JobQueue } from "./job-queue.ts";
+import { budgetKills, killsOf, type Matrix } from "./matrix.ts";
+import { isMachineBusy, setNoiseAside } from "./noise.ts";
+import { runBudgets } from "./run-budgets.ts";
+import { runCommonSeed, runOtherSeeds } from "./run-specs.ts";
+import { holdsAll } from "./run-subjects.ts";
 import { applyWaivers, type Waived } from "./waivers.ts";
 
 /** Without running anything, in the order in which an author should act. */
@@ -39,6 +53,7 @@ const FILE_CHECKS: readonly FileCheck[] = [
   statement,
   unwritten,
   tags,
+  editsFit,
   enoughSubjects,
   stockMutants,
 ];
@@ -57,79 +72,138 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   specIsQuick,
   idsImmutable,
 ];
+/** Those that need neither budgets nor a second run. */
+const QUICK_CHECKS: readonly EvidenceCheck[] = [
+  builtIns,
+  stubFails,
+  correctPass,
+  points,
+  wrongsKilled,
+  noDeadWeight,
+  idsImmutable,
+];
 
-export interface VerifyOptions extends GatherOptions {
-  readonly root: string;
+export interface VerifyOptions extends Partial<Pick<Trial, "depth" | "signal" | "onStep">> {
   /** Shared by katas that are verified together. */
-  readonly lanes?: Lanes;
+  readonly jobs?: JobQueue;
   /** The commit against which ids must not change; origin/main or the last commit when left out. */
-  readonly base?: string;
+  readonly base?: string | undefined;
 }
 
 export interface Verification {
   readonly kata: string;
+  readonly depth: Depth;
   readonly findings: readonly Finding[];
+  /** What noise kept from being decided: it neither certifies the kata nor refuses it. */
+  readonly notMeasured: readonly Finding[];
   readonly waived: readonly Waived[];
   readonly properties: readonly DeclaredProperty[];
   readonly matrix: Matrix;
   readonly budgets: Readonly<Record<string, readonly BudgetResult[]>>;
-  /** Of work, in both lanes together. */
+  /** Of work, on all cores together. */
   readonly seconds: number;
 }
 
-/** Proves a kata: all findings at once, in the order of the checks. Empty findings: it has teeth. */
-export async function verifyKata(kata: Kata, options: VerifyOptions): Promise<Verification> {
-  const { root, signal, onStep, lanes = createLanes() } = options;
+/** Checks a kata: all findings at once, in the order of the checks. */
+export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promise<Verification> {
+  const { depth = "full", jobs = new JobQueue(), onStep = () => {} } = options;
+  const { signal = new AbortController().signal } = options;
   let workMs = 0;
-  const timed = async <T>(work: () => Promise<T>): Promise<T> => {
-    const startedMs = performance.now();
-    try {
-      return await work();
-    } finally {
-      workMs += performance.now() - startedMs;
-    }
-  };
-  const found: Finding[] = FILE_CHECKS.flatMap((check) => check.find(kata, root));
-  const done = (rest: Partial<Verification> = {}): Verification => ({
-    kata: kata.slug,
-    ...applyWaivers(kata, found),
-    properties: [],
-    matrix: {},
-    budgets: {},
-    seconds: Math.round(workMs / 100) / 10,
-    ...rest,
-  });
-  const { spec, bench, reference, stub: stubFile } = kata.paths;
-  if (![spec, bench, reference, stubFile].every((file) => existsSync(file))) return done();
-
-  const unfit = await reach.find(kata);
-  if (unfit.length > 0) {
+  const job: Trial["job"] = (work, how) =>
+    jobs.run(() => {
+      if (signal.aborted) throw new KataError("interrupted", { slug: kata.slug });
+      const startedMs = performance.now();
+      return work().finally(() => (workMs += performance.now() - startedMs));
+    }, how);
+  return await withWrongs(kata, readMistakes(kata), async (wrongs) => {
+    const trial = { kata: { ...kata, wrongs }, depth, signal, job, onStep };
     // Not to be waived: a pack does not decide what it may use.
-    const { findings } = done();
-    return done({ findings: [...unfit, ...findings] });
-  }
+    const unfit = await reach.find(trial.kata);
+    const ran: Ran = unfit.length > 0 ? { found: [] } : await checkByRunning(trial, options.base);
+    const { found, evidence, isComplete = false } = ran;
+    const all = [...checkFiles(kata), ...asWritten(found, wrongs)];
+    const { findings, waived } = applyWaivers(kata, all, { isComplete });
+    const isBusy =
+      findings.some(({ timing }) => timing === "clear") &&
+      (await job(() => Promise.resolve(isMachineBusy()), { alone: true }));
+    return {
+      kata: kata.slug,
+      depth,
+      ...setNoiseAside([...asWritten(unfit, wrongs), ...findings], isBusy),
+      waived,
+      properties: evidence?.declared ?? [],
+      matrix: evidence?.matrix ?? {},
+      budgets: evidence?.budgets ?? {},
+      seconds: Math.round(workMs / 100) / 10,
+    };
+  });
+}
 
-  const checked = await lanes.specs.run(() =>
-    timed(() => {
-      onStep?.("types");
-      const modules = allSubjects(kata).map(({ file }) => file);
-      return typecheckEach(modules, stubFile, signal);
-    }),
-  );
-  const compiles = [...checked.values()].every(
-    ({ problems, missing }) => problems.length + missing.length === 0,
-  );
-  if (!compiles || signal?.aborted === true) {
-    found.push(...types.find(kata, checked));
-    return done();
+export function checkFiles(kata: Kata): Finding[] {
+  return FILE_CHECKS.flatMap((check) => check.find(kata, kata.root));
+}
+
+interface Ran {
+  readonly found: readonly Finding[];
+  readonly evidence?: Evidence;
+  /** Whether every check has run. */
+  readonly isComplete?: boolean;
+}
+
+/** Types, the common seed, then other seeds and budgets; it stops where going on would tell nothing. */
+async function checkByRunning(trial: Trial, base: string | undefined): Promise<Ran> {
+  const { kata, depth, signal, job, onStep } = trial;
+  const { spec, bench, reference, stub: stubFile } = kata.paths;
+  const isWhole = [spec, bench, reference, stubFile].every((file) => existsSync(file));
+  if (!isWhole || editsFit.find(kata, kata.root).length > 0) return { found: [] };
+
+  onStep("types");
+  const modules = allSubjects(kata).map(({ file }) => file);
+  const untyped = types.find(kata, await job(() => typecheckEach(modules, stubFile, signal)));
+  if (untyped.length > 0) return { found: untyped };
+
+  const common = await runCommonSeed(trial);
+  const { declared, importMs, subjects: first } = common;
+  const byWrong = (kills: (name: string) => Matrix[string]): Matrix =>
+    Object.fromEntries(kata.wrongs.map(({ name }) => [name, kills(name)]));
+  const quick: Evidence = {
+    kata,
+    depth,
+    declared,
+    importMs,
+    first,
+    second: new Map(),
+    seeds: [],
+    matrix: byWrong((name) => killsOf(first.get(name))),
+    budgets: {},
+    planted: [],
+    base: baseVersion(kata, base),
+  };
+  if (!holdsAll(first.get(kata.reference.name))) {
+    const referenceOnly = { ...quick, kata: { ...kata, alternatives: [], wrongs: [] }, matrix: {} };
+    return check([builtIns, correctPass, points], referenceOnly);
   }
-  const [specs, measured] = await Promise.all([
-    lanes.specs.run(() => timed(() => runSpecs(kata, options))),
-    lanes.benches.run(() => timed(() => runBudgets(kata, options))),
+  if (depth === "quick") return check(QUICK_CHECKS, quick);
+
+  const [measured, seeded] = await Promise.all([runBudgets(trial), runOtherSeeds(trial, common)]);
+  const matrix = byWrong((name) => [
+    ...seeded.matrix[name]!,
+    ...budgetKills(measured.budgets[name]),
   ]);
-  const matrix = withBudgets(specs.matrix, measured.budgets);
-  const base = baseVersion(kata, options.base);
-  const evidence: Evidence = { kata, ...specs, ...measured, matrix, base };
-  found.push(...EVIDENCE_CHECKS.flatMap((check) => check.find(evidence)));
-  return done({ properties: specs.declared, matrix, budgets: measured.budgets });
+  return {
+    ...check(EVIDENCE_CHECKS, { ...quick, ...seeded, ...measured, matrix }),
+    isComplete: true,
+  };
+}
+
+function check(checks: readonly EvidenceCheck[], evidence: Evidence): Ran {
+  return { found: checks.flatMap((each) => each.find(evidence)), evidence };
+}
+
+/** The module of an edit is soon gone: a finding in it points to its entry. */
+function asWritten(found: readonly Finding[], wrongs: readonly Wrong[]): Finding[] {
+  const edits = wrongs.filter(({ edit }) => edit !== undefined);
+  return found.map((finding) => {
+    return { ...finding, ...edits.find(({ file }) => file === finding.file)?.place };
+  });
 }

@@ -8,10 +8,11 @@ export interface Waived {
   readonly reason: string;
 }
 
-/** Sets aside what kata.json waives. A waiver that is of no use is a finding itself. */
+/** Sets aside what kata.json waives. If every check has run, a waiver of no use is a finding itself. */
 export function applyWaivers(
   { manifest, paths }: Kata,
   found: readonly Finding[],
+  { isComplete }: { readonly isComplete: boolean },
 ): { findings: Finding[]; waived: Waived[] } {
   const findings: Finding[] = [];
   const waived: Waived[] = [];
@@ -29,7 +30,7 @@ export function applyWaivers(
     }
   }
   manifest.waivers.forEach(({ check, about, reason }, index) => {
-    if (used.has(index)) return;
+    if (used.has(index) || !isComplete) return;
     const what = about === undefined ? check : `${check} (${about})`;
     findings.push({
       check: "waivers",

@@ -2,7 +2,10 @@ import { mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { findKatas, loadKataAt } from "../../catalog/catalog.ts";
 import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { readMistakes } from "../../mistakes/read-mistakes.ts";
+import { withWrongs } from "../../mistakes/with-wrongs.ts";
 import { FOR_SPECS, staticCheck } from "../static-check.ts";
 import { typecheck } from "../typecheck.ts";
 
@@ -43,8 +46,13 @@ describe("our own subjects", () => {
 
   test("reference, wrong answers and alternatives pass", async () => {
     const denials = await Promise.all(subjects.map((file) => staticCheck(file)));
+    for (const kata of roots.flatMap((root) => findKatas(root).map((at) => loadKataAt(root, at)))) {
+      await withWrongs(kata, readMistakes(kata), async (wrongs) => {
+        for (const { file } of wrongs) denials.push(await staticCheck(file));
+      });
+    }
     expect(denials.flat()).toEqual([]);
-    expect(subjects.length).toBeGreaterThan(150);
+    expect(denials.length).toBeGreaterThan(1_000);
   });
 
   test("specs and benches pass, as those of packs must", async () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { BudgetResult } from "../../model/grade-report.ts";
 import { correctSubjects, type EvidenceCheck } from "../evidence.ts";
-import { lineOf } from "../finding.ts";
+import { lineOf, timingOf } from "../finding.ts";
 
 /** Every correct design is within every budget. */
 export const budgetFits: EvidenceCheck = {
@@ -19,6 +19,7 @@ export const budgetFits: EvidenceCheck = {
           message: `${name} is ${budget.outcome} in ${budget.id}: ${describe(budget)}`,
           fix: "Make it cheaper, or set the limit to what a good design needs.",
           about: budget.id,
+          ...timingOf(budget, budgets[name] ?? []),
         })),
     );
   },

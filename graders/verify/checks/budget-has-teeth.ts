@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { BudgetResult } from "../../model/grade-report.ts";
 import type { EvidenceCheck } from "../evidence.ts";
-import { lineOf, type Finding } from "../finding.ts";
+import { lineOf, timingOf, type Finding } from "../finding.ts";
 
 /** Share of a limit that the reference itself may use where the clock is noisy. */
 const MOST_OF_TIME = 0.6;
@@ -15,15 +15,17 @@ export const budgetHasTeeth: EvidenceCheck = {
     const { bench: file } = kata.paths;
     const source = readFileSync(file, "utf8");
     const findings: Finding[] = [];
-    const add = (id: string, message: string, fix: string): void => {
+    const add = (id: string, message: string, fix: string, more: Partial<Finding> = {}): void => {
       const line = lineOf(source, `"${id}"`);
-      findings.push({ check: "budget-has-teeth", file, line, message, fix, about: id });
+      findings.push({ check: "budget-has-teeth", file, line, message, fix, about: id, ...more });
     };
-    for (const { id, outcome, why } of planted) {
+    for (const budget of planted) {
+      const { id, outcome, why } = budget;
       if (outcome === "over") continue;
       const reason = why === undefined ? outcome : `${outcome}, ${why}`;
       const fix = "Let one call do more, and the same work each time.";
-      add(id, `${id} does not notice a cost that is planted over its limit (${reason})`, fix);
+      const message = `${id} does not notice a cost that is planted over its limit (${reason})`;
+      add(id, message, fix, timingOf(budget, planted));
     }
     for (const budget of budgets["reference"] ?? []) {
       const share = shareOfLimit(budget);

@@ -2,7 +2,7 @@ import { COMMON_SEED } from "../../grade/grade-attempt.ts";
 import type { PropertyRecord } from "../../model/outcome.ts";
 import type { Subject } from "../../model/subject.ts";
 import type { SubjectRun } from "../../run/run-spec.ts";
-import { correctSubjects, type EvidenceCheck } from "../evidence.ts";
+import { correctSubjects, costlyBases, type EvidenceCheck } from "../evidence.ts";
 import type { Finding } from "../finding.ts";
 
 /** The reference and every alternative hold every property at every seed. */
@@ -10,7 +10,7 @@ export const correctPass: EvidenceCheck = {
   id: "correct-pass",
   find({ kata, first, seeds }) {
     return [
-      ...correctSubjects(kata).flatMap((subject) =>
+      ...[...correctSubjects(kata), ...costlyBases(kata)].flatMap((subject) =>
         faultsOf(subject, COMMON_SEED, first.get(subject.name)),
       ),
       ...seeds.flatMap(({ subject, seed, run }) => faultsOf(subject, seed, run)),
@@ -21,7 +21,7 @@ export const correctPass: EvidenceCheck = {
 function faultsOf(subject: Subject, seed: number, run: SubjectRun | undefined): Finding[] {
   const { name, file, kind } = subject;
   const check = kind === "reference" ? "reference-passes" : "alternatives-pass";
-  const fix = "One of the two is wrong: read the counterexample, then mend the code or the spec.";
+  const fix = "One of the two is wrong: read the counterexample, then fix the code or the spec.";
   const finding = (message: string): Finding => {
     return { check, file, line: 1, message, fix, about: name };
   };
@@ -29,7 +29,10 @@ function faultsOf(subject: Subject, seed: number, run: SubjectRun | undefined): 
   if (run.end.kind !== "complete") return [finding(`${name}: ${describeEnd(run)}`)];
   return run.records
     .filter(({ outcome }) => outcome !== "held")
-    .map((record) => finding(`${name} at seed ${seed}: ${describeFailure(record)}`));
+    .map((record) => ({
+      ...finding(`${name} at seed ${seed}: ${describeFailure(record)}`),
+      ...(record.outcome === "too-slow" && { timing: "clear" }),
+    }));
 }
 
 function describeEnd({ end }: SubjectRun): string {

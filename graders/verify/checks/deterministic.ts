@@ -30,7 +30,8 @@ function recordsOf(run: SubjectRun | undefined): ReadonlyMap<string, PropertyRec
 
 /** In all that does not depend on the speed of the machine. */
 function agree(one: PropertyRecord, two: PropertyRecord | undefined): boolean {
-  if (two === undefined) return false;
+  // What was too slow is not run again.
+  if (two === undefined) return one.outcome === "too-slow";
   // How far a slow property came: no further than to where the other broke.
   if (one.outcome === "too-slow") return !isBroken(two) || two.runs > one.runs;
   if (two.outcome === "too-slow") return agree(two, one);

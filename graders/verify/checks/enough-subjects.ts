@@ -1,3 +1,4 @@
+import { readMistakes } from "../../mistakes/read-mistakes.ts";
 import type { FileCheck } from "../evidence.ts";
 import type { Finding } from "../finding.ts";
 
@@ -6,14 +7,20 @@ const FEWEST_WRONGS = 5;
 /** There are wrong answers to catch, and another correct design to let through. */
 export const enoughSubjects: FileCheck = {
   id: "enough-subjects",
-  find({ paths, wrongs, alternatives }) {
+  find(kata) {
+    const { paths, alternatives } = kata;
+    const wrongs = readMistakes(kata);
     const findings: Finding[] = [];
     const add = (file: string, message: string, fix: string): void => {
       findings.push({ check: "enough-subjects", file, line: 1, message, fix });
     };
     if (wrongs.length < FEWEST_WRONGS) {
       const message = `${wrongs.length} wrong answers, at least ${FEWEST_WRONGS} are needed`;
-      add(paths.wrongDir, message, "Add mistakes that a candidate would make.");
+      add(
+        paths.isFlat ? paths.wrongDir : paths.mistakes,
+        message,
+        "Add mistakes that a candidate would make.",
+      );
     }
     if (alternatives.length === 0) {
       const fix = "Add another correct design: it keeps the spec from judging a design.";

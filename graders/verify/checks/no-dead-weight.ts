@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { tagsOf, type EvidenceCheck } from "../evidence.ts";
+import type { EvidenceCheck } from "../evidence.ts";
 import { lineOf } from "../finding.ts";
 
 /** Every property is what some wrong answer names as its killer, and does kill it. */
@@ -11,7 +11,7 @@ export const noDeadWeight: EvidenceCheck = {
     const busy = new Set(
       kata.wrongs.flatMap((wrong) => {
         const killers = new Set((matrix[wrong.name] ?? []).map(({ killer }) => killer));
-        return tagsOf(wrong).killedBy.filter((killer) => killers.has(killer));
+        return wrong.killedBy.filter((killer) => killers.has(killer));
       }),
     );
     return declared

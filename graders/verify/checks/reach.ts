@@ -1,7 +1,6 @@
-import type { Kata } from "../../model/kata.ts";
 import { checksBeforeRun } from "../../run/sandbox.ts";
 import { FOR_SPECS, staticCheck } from "../../run/static-check.ts";
-import { allSubjects } from "../evidence.ts";
+import { allSubjects, type KataWithWrongs } from "../evidence.ts";
 import type { Finding } from "../finding.ts";
 
 /**
@@ -11,7 +10,7 @@ import type { Finding } from "../finding.ts";
  */
 export const reach = {
   id: "reach",
-  async find(kata: Kata): Promise<Finding[]> {
+  async find(kata: KataWithWrongs): Promise<Finding[]> {
     if (kata.pack === undefined || !checksBeforeRun()) return [];
     const { spec, bench } = kata.paths;
     const denials = await Promise.all([

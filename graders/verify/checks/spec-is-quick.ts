@@ -12,7 +12,7 @@ export const specIsQuick: EvidenceCheck = {
     const { spec: file } = kata.paths;
     const findings: Finding[] = [];
     const add = (message: string, fix: string): void => {
-      findings.push({ check: "spec-is-quick", file, line: 1, message, fix });
+      findings.push({ check: "spec-is-quick", file, line: 1, message, fix, timing: "clear" });
     };
     if (importMs > IMPORT_MS) {
       const fix = "Build large inputs inside the properties, and import less.";

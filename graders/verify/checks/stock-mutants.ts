@@ -1,3 +1,4 @@
+import { readMistakes } from "../../mistakes/read-mistakes.ts";
 import type { FileCheck } from "../evidence.ts";
 
 /** Mistakes that can be made in any kata; the stub is the fifth, `not-implemented`. */
@@ -11,15 +12,16 @@ const STOCK = {
 /** Each mistake that can be made anywhere is among the wrong answers, or waived as impossible here. */
 export const stockMutants: FileCheck = {
   id: "stock-mutants",
-  find({ wrongs, paths }) {
-    const names = new Set(wrongs.map(({ name }) => name));
+  find(kata) {
+    const { paths } = kata;
+    const names = new Set(readMistakes(kata).map(({ name }) => name));
     return Object.entries(STOCK)
       .filter(([name]) => !names.has(`wrong/${name}`))
       .map(([name, what]) => ({
         check: "stock-mutants",
-        file: paths.wrongDir,
+        file: paths.isFlat ? paths.wrongDir : paths.mistakes,
         line: 1,
-        message: `no wrong/${name}.ts, which ${what}`,
+        message: `no mistake named ${name}, which ${what}`,
         fix: "Add it; if nobody can make that mistake here, waive it in kata.json and say why.",
         about: name,
       }));

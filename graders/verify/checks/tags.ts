@@ -1,21 +1,25 @@
-import { tagsOf, type FileCheck } from "../evidence.ts";
+import { readFileSync } from "node:fs";
+import { readMistakes } from "../../mistakes/read-mistakes.ts";
+import { readTags } from "../../mistakes/subject-tags.ts";
+import type { FileCheck } from "../evidence.ts";
 import type { Finding } from "../finding.ts";
 
 /** Wrong answers say what is wrong with them and what catches them; alternatives how they differ. */
 export const tags: FileCheck = {
   id: "tags",
-  find({ wrongs, alternatives }) {
+  find(kata) {
     const findings: Finding[] = [];
-    for (const wrong of wrongs) {
-      const { bug, killedBy } = tagsOf(wrong);
-      if (bug !== undefined && killedBy.length > 0) continue;
-      const fix = "Begin it with /** @bug one sentence, then @killedBy property-id */";
-      const message = "lacks @bug or @killedBy";
-      findings.push({ check: "tags", file: wrong.file, line: 1, message, fix, about: wrong.name });
+    for (const { name: about, bug, killedBy, place } of readMistakes(kata)) {
+      if (bug !== "" && killedBy.length > 0) continue;
+      const message = `${about} does not say what is wrong with it, or what catches it`;
+      const fix =
+        place.file === kata.paths.mistakes
+          ? "Write one sentence, then: Caught by `property-id`."
+          : "Begin it with /** @bug one sentence, then @killedBy property-id */";
+      findings.push({ check: "tags", ...place, message, fix, about });
     }
-    for (const alternative of alternatives) {
-      if (tagsOf(alternative).design !== undefined) continue;
-      const { file, name: about } = alternative;
+    for (const { file, name: about } of kata.alternatives) {
+      if (readTags(readFileSync(file, "utf8")).design !== undefined) continue;
       const fix = "Begin it with /** @design one sentence */";
       findings.push({ check: "tags", file, line: 1, message: "lacks @design", fix, about });
     }

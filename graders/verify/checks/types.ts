@@ -1,12 +1,11 @@
-import type { Kata } from "../../model/kata.ts";
 import type { TypeCheck } from "../../run/typecheck.ts";
-import { allSubjects } from "../evidence.ts";
+import { allSubjects, type KataWithWrongs } from "../evidence.ts";
 import type { Finding } from "../finding.ts";
 
 /** Every subject compiles and fits the stub; nothing runs before that. */
 export const types = {
   id: "types",
-  find(kata: Kata, checked: ReadonlyMap<string, TypeCheck>): Finding[] {
+  find(kata: KataWithWrongs, checked: ReadonlyMap<string, TypeCheck>): Finding[] {
     const findings: Finding[] = [];
     for (const { file, name: about } of allSubjects(kata)) {
       const { problems = [], missing = [] } = checked.get(file) ?? {};

@@ -1,37 +1,34 @@
-import { readFileSync } from "node:fs";
-import { tagsOf, type EvidenceCheck } from "../evidence.ts";
-import { lineOf, type Finding } from "../finding.ts";
-
-/** A killer that is named must catch its wrong answer at this share of the author's seeds. */
-const LEAST_SHARE = 0.9;
+import { BUDGET, namedProperties } from "../../mistakes/read-mistakes.ts";
+import type { EvidenceCheck } from "../evidence.ts";
+import { timingOf, type Finding } from "../finding.ts";
+import { isReliable } from "../matrix.ts";
 
 /** Every wrong answer dies by each property and budget it names, whatever the seed. */
 export const wrongsKilled: EvidenceCheck = {
   id: "wrongs-killed",
-  find({ kata, matrix }) {
-    const findings: Finding[] = [];
-    for (const wrong of kata.wrongs) {
-      const { name, file } = wrong;
-      const kills = matrix[name] ?? [];
-      const line = lineOf(readFileSync(file, "utf8"), "@killedBy");
-      const add = (message: string, fix: string): void => {
-        findings.push({ check: "wrongs-killed", file, line, message, fix, about: name });
-      };
-      for (const killer of tagsOf(wrong).killedBy) {
+  find({ kata, depth, matrix, budgets }) {
+    return kata.wrongs.flatMap((wrong) => {
+      const { name, place } = wrong;
+      const [kills = [], measured = []] = [matrix[name], budgets[name]];
+      const where = { check: "wrongs-killed", ...place, about: name };
+      const killers = depth === "quick" ? namedProperties(wrong) : wrong.killedBy;
+      return killers.flatMap((killer): Finding[] => {
         const kill = kills.find((one) => one.killer === killer);
         if (kill === undefined) {
           const others = kills.map((one) => one.killer).join(", ");
           const caught = others === "" ? "nothing catches it" : `caught by ${others}`;
           const fix = "Sharpen the property, or name the killer that is right.";
-          add(`${name} survives ${killer}: ${caught}`, fix);
-          continue;
+          const budget = measured.find(({ id }) => `${BUDGET}${id}` === killer);
+          const message = `${name} survives ${killer}: ${budget ? `it is ${budget.outcome}` : caught}`;
+          return [{ ...where, message, fix, ...(budget && timingOf(budget, measured)) }];
         }
-        const { broken, of } = kill.seeds ?? { broken: 1, of: 1 };
-        if (broken >= of * LEAST_SHARE) continue;
-        const fix = "Aim the generator at it, or give the property more runs.";
-        add(`${name} survives ${killer} at ${of - broken} of ${of} seeds`, fix);
-      }
-    }
-    return findings;
+        if (kill.seeds === undefined || isReliable(kill)) return [];
+        const { broken, of } = kill.seeds;
+        const message = `${name} survives ${killer} at ${of - broken} of ${of} seeds`;
+        return [
+          { ...where, message, fix: "Aim the generator at it, or give the property more runs." },
+        ];
+      });
+    });
   },
 };

@@ -4,7 +4,6 @@ import { COMMON_SEED } from "../../grade/grade-attempt.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { SpecPlan } from "../../model/outcome.ts";
 import { runSpec, type SubjectRun } from "../../run/run-spec.ts";
-import type { HuntableWrong } from "./huntable-wrongs.ts";
 
 const NAME = "wrong";
 
@@ -14,7 +13,8 @@ const NAME = "wrong";
  */
 export async function shortestKill(
   kata: Kata,
-  { file, killers }: HuntableWrong,
+  file: string,
+  killers: readonly string[],
   signal?: AbortSignal,
 ): Promise<number | undefined> {
   const { slug, paths } = kata;

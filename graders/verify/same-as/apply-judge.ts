@@ -38,9 +38,10 @@ const { runSubjects } = (await load("verify/run-subjects.js")) as Specs;
 const { judgeBudgets } = (await load("grade/judge-budgets.js")) as Budgets;
 
 const kata = loadKata({ root: request.root, packs: [] }, request.slug);
-const verdicts: Verdicts = { specHash: specHash(kata), properties: {}, budgets: {} };
+const verdicts: Verdicts = { specHash: specHash(kata), points: {}, properties: {}, budgets: {} };
 if (request.subjects.length > 0) {
-  const { subjects } = await runSubjects(kata, request.subjects, request.seed);
+  const { declared, subjects } = await runSubjects(kata, request.subjects, request.seed);
+  for (const { id, points } of declared) verdicts.points[id] = `${points} points`;
   for (const [name, { records, end }] of subjects) {
     for (const { id, outcome } of records) {
       verdicts.properties[`${name} ${id}`] = outcome === "held" ? "held" : "broken";

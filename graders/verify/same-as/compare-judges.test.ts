@@ -44,6 +44,12 @@ test("a spec that lets a wrong answer pass is another one, and nothing is record
   expect(stored()).toBeUndefined();
 });
 
+test("the same verdicts for other points are another score", async () => {
+  const { equal, differences } = await compare((spec) => spec.replace("points: 50", "points: 40"));
+  expect(equal).toBeUndefined();
+  expect(differences).toEqual(["counts: 40 points then, 50 points now"]);
+});
+
 test("other comments, names of locals and layout are the same code: nothing is run", async () => {
   const { equal } = await compare((spec) =>
     spec.replaceAll(/\bwords\b(?!-)/g, "all").replaceAll(", {", ", // So:\n{"),

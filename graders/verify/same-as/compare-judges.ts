@@ -4,14 +4,15 @@ import { codeHash, specHash } from "../../catalog/hash/spec-hash.ts";
 import { BUILT, PACKAGE_ROOT } from "../../catalog/paths.ts";
 import { writeManifest } from "../../catalog/write-manifest.ts";
 import { COMMON_SEED } from "../../grade/grade-attempt.ts";
+import { namedBudgets, readMistakes } from "../../mistakes/read-mistakes.ts";
+import { withWrongs } from "../../mistakes/with-wrongs.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { EqualSpec } from "../../model/kata-manifest.ts";
 import type { PlannedSubject } from "../../model/outcome.ts";
-import { allSubjects, correctSubjects, tagsOf } from "../evidence.ts";
+import { editsFit } from "../checks/edits-fit.ts";
+import { allSubjects, correctSubjects, type KataWithWrongs } from "../evidence.ts";
 import type { PastBuild } from "./build-commit.ts";
-
-const BUDGET = "budget:";
 
 /** What `apply-judge.ts` is asked. */
 export interface JudgeRequest {
@@ -29,6 +30,7 @@ export interface JudgeRequest {
 export interface Verdicts {
   /** By the kata of that build. */
   readonly specHash: string;
+  readonly points: Record<string, string>;
   readonly properties: Record<string, string>;
   readonly budgets: Record<string, string>;
 }
@@ -49,6 +51,14 @@ export interface JudgeComparison {
  * same code there is nothing to run.
  */
 export async function compareJudges(kata: Kata, past: PastBuild): Promise<JudgeComparison> {
+  const [misfit] = editsFit.find(kata, kata.root);
+  if (misfit !== undefined) {
+    throw new KataError("content-broken", { slug: kata.slug, why: misfit.message });
+  }
+  return await withWrongs(kata, readMistakes(kata), (wrongs) => compare({ ...kata, wrongs }, past));
+}
+
+async function compare(kata: KataWithWrongs, past: PastBuild): Promise<JudgeComparison> {
   const { slug } = kata;
   const place = findKatas(past.root).find((each) => each.slug === slug);
   if (place === undefined) {
@@ -72,6 +82,7 @@ export async function compareJudges(kata: Kata, past: PastBuild): Promise<JudgeC
     judge(PACKAGE_ROOT, { ...request, root: kata.root }),
   ]);
   const differences = [
+    ...differencesOf(then.points, now.points),
     ...differencesOf(then.properties, now.properties),
     ...differencesOf(then.budgets, now.budgets),
   ];
@@ -95,11 +106,8 @@ export async function compareJudges(kata: Kata, past: PastBuild): Promise<JudgeC
 }
 
 /** All of the right answers, and for a wrong one those that are said to catch it. */
-function budgetsToMeasure(kata: Kata): JudgeRequest["budgets"] {
-  const wrongs = kata.wrongs.map((wrong) => {
-    const named = tagsOf(wrong).killedBy.filter((id) => id.startsWith(BUDGET));
-    return { ...wrong, only: named.map((id) => id.slice(BUDGET.length)) };
-  });
+function budgetsToMeasure(kata: KataWithWrongs): JudgeRequest["budgets"] {
+  const wrongs = kata.wrongs.map((wrong) => ({ ...wrong, only: namedBudgets(wrong) }));
   return [...correctSubjects(kata), ...wrongs.filter(({ only }) => only.length > 0)];
 }
 

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { nearestMistakes } from "./nearest-mistakes.ts";
+
+const MISTAKES = [["a", "b"], ["a"], ["a"], ["a"], ["c"], ["budget:fast"]].map((killedBy, id) => {
+  return { id, killedBy, edit: undefined };
+});
+
+function nearest(...grades: string[][]): number[] {
+  const reports = grades.map((failed) => ({
+    properties: ["a", "b", "c"].map((id) => ({
+      id,
+      outcome: failed.includes(id) ? "violated" : "held",
+    })),
+    budgets: [{ id: "fast", outcome: failed.includes("fast") ? "over" : "not-run" }],
+  }));
+  return nearestMistakes(MISTAKES, reports).map(({ id }) => id);
+}
+
+test("a mistake that fails exactly where a grade did comes first", () => {
+  expect(nearest(["a", "b"])).toEqual([0, 1, 2]);
+  expect(nearest(["a"])).toEqual([1, 2, 3]);
+});
+
+test("each thing that went wrong gets one before any gets two", () => {
+  expect(nearest(["a"], ["a"], ["c"], ["fast"])).toEqual([1, 4, 5]);
+});
+
+test("neither a pass nor the untouched stub is near any", () => {
+  expect(nearest(["a", "b", "c"], [])).toEqual([]);
+});

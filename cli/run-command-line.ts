@@ -1,0 +1,43 @@
+import { CommanderError } from "commander";
+import { EXIT, type ExitCode, type KataError } from "../graders/reading.ts";
+import type { CliContext } from "./context.ts";
+import { languageNotice } from "./language-notice.ts";
+import { runProgram } from "./program.ts";
+import { createStyle, withoutControls } from "./report/style.ts";
+import { wrap } from "./report/wrap.ts";
+
+/** Runs one command line to its exit code. Whatever goes wrong is told to the user, never thrown. */
+export async function runCommandLine(ctx: CliContext, argv: readonly string[]): Promise<ExitCode> {
+  const notice = languageNotice(ctx.env, argv);
+  if (notice !== undefined) ctx.stderr.write(`${notice}\n`);
+  try {
+    return await runProgram(ctx, argv);
+  } catch (error) {
+    return explain(error, ctx);
+  }
+}
+
+/** Tells the user what happened and what to type next. */
+function explain(error: unknown, { stderr, color, isTty, columns }: CliContext): ExitCode {
+  // Commander has printed its own message. It ends a usage error with 1, which means "graded and
+  // failed" here.
+  if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
+  const { red, dim } = createStyle(color);
+  if (isKataError(error)) {
+    const fit = (text: string): string =>
+      isTty ? wrap(withoutControls(text), columns) : withoutControls(text);
+    stderr.write(`${red(fit(error.message))}\n${fit(error.hint)}\n`);
+    return error.exit;
+  }
+  const trace = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  stderr.write(
+    `${red("kata broke. This is a fault of kata, not of your work.")}\n${dim(trace)}\n` +
+      "Please report this text with the output of: kata doctor\n",
+  );
+  return EXIT.bug;
+}
+
+/** By name: this file is packed (see pack-main.ts), so the engine may throw its own copy of the class. */
+function isKataError(error: unknown): error is KataError {
+  return error instanceof Error && error.name === "KataError";
+}

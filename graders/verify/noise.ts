@@ -1,0 +1,27 @@
+import type { Finding } from "./finding.ts";
+
+const PROBE_MS = 300;
+/** On an idle machine a thread that never waits gets over 0.95 of a core. */
+const LEAST_SHARE = 0.85;
+
+/** Whether other programs take time from this one. Ask when no job of ours is running. */
+export function isMachineBusy(): boolean {
+  const [startedMs, before] = [performance.now(), process.cpuUsage()];
+  while (performance.now() - startedMs < PROBE_MS);
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / 1_000 < LEAST_SHARE * (performance.now() - startedMs);
+}
+
+/** Noise is never a finding: an unclear timing is "not measured", and so is any on a busy machine. */
+export function setNoiseAside(
+  found: readonly Finding[],
+  isBusy: boolean,
+): { findings: Finding[]; notMeasured: Finding[] } {
+  const isNoise = ({ timing }: Finding): boolean =>
+    timing === "unclear" || (timing === "clear" && isBusy);
+  const fix = "Verify again when the machine is idle.";
+  return {
+    findings: found.filter((finding) => !isNoise(finding)),
+    notMeasured: found.filter(isNoise).map((finding) => ({ ...finding, fix })),
+  };
+}

@@ -1,0 +1,132 @@
+import { COMMON_SEED } from "../grade/grade-attempt.ts";
+import { namedProperties } from "../mistakes/read-mistakes.ts";
+import type { Wrong } from "../mistakes/with-wrongs.ts";
+import type { PlannedSubject } from "../model/outcome.ts";
+import type { Subject } from "../model/subject.ts";
+import type { SubjectRun } from "../run/run-spec.ts";
+import { correctSubjects, costlyBases, type Evidence, type Trial } from "./evidence.ts";
+import { killsOf, type Kill } from "./matrix.ts";
+import { holdsAll, runSubjects, type SubjectsRun } from "./run-subjects.ts";
+
+/** Besides the common seed: every right answer must pass at all of these. */
+const CORRECT_SEEDS = seedsFrom(1, 19);
+/** The author's seeds, at which every wrong answer must die. */
+const AUTHOR_SEEDS = seedsFrom(20, 10);
+
+/**
+ * Every subject once at the common seed, all in one worker: right answers on all properties, wrong
+ * ones on those that they name. Nothing runs after a reference that fails.
+ */
+export async function runCommonSeed(trial: Trial): Promise<SubjectsRun> {
+  const { reference, stub, alternatives, wrongs } = trial.kata;
+  const planned = [reference, ...alternatives, brief(stub), ...wrongs.map((it) => plan(trial, it))];
+  const correct = [reference, ...alternatives, ...costlyBases(trial.kata)];
+  const first = await run(trial, "spec", planned, correct);
+  if (!holdsAll(first.subjects.get(reference.name))) return first;
+  // Of one that survives, its author wants to know what does catch it.
+  const survivors = wrongs.filter((wrong) => {
+    const killers = killsOf(first.subjects.get(wrong.name)).map(({ killer }) => killer);
+    return trial.depth !== "matrix" && namedProperties(wrong).some((id) => !killers.includes(id));
+  });
+  const { subjects } = await run(trial, "survivors", survivors.map(brief));
+  return { ...first, subjects: new Map([...first.subjects, ...subjects]) };
+}
+
+/** In fresh workers: the common seed once more, then the other seeds. */
+export async function runOtherSeeds(
+  trial: Trial,
+  first: SubjectsRun,
+): Promise<Pick<Evidence, "importMs" | "second" | "seeds" | "matrix">> {
+  const correct = correctSubjects(trial.kata);
+  const [wrongs, ...rights] = await Promise.all([
+    runAuthorSeeds(trial, first),
+    ...correct.map((subject) => {
+      const planned = [subject, ...CORRECT_SEEDS.map((seed) => atSeed(subject, seed))];
+      return run(trial, "seeds", planned, planned);
+    }),
+  ]);
+  const second = new Map([wrongs, ...rights].flatMap(({ subjects }) => [...subjects]));
+  const seeds = correct.flatMap((subject) =>
+    CORRECT_SEEDS.map((seed) => ({ subject, seed, run: second.get(atSeed(subject, seed).name) })),
+  );
+  const importMs = Math.min(...[first, wrongs, ...rights].map((each) => each.importMs));
+  return { importMs, second, seeds, matrix: wrongs.matrix };
+}
+
+/** At how many of the author's seeds each random property that killed a wrong answer does so again. */
+export async function runAuthorSeeds(
+  trial: Trial,
+  first: SubjectsRun,
+): Promise<SubjectsRun & Pick<Evidence, "matrix">> {
+  const { stub, wrongs, manifest } = trial.kata;
+  const random = new Set(first.declared.filter((each) => each.random).map(({ id }) => id));
+  // A hang or a crawl costs its whole limit at every seed, and shows the same.
+  const finished = ({ name }: Wrong) =>
+    first.subjects.get(name)?.records.filter(({ outcome }) => outcome !== "too-slow") ?? [];
+  const seeded = (wrong: Wrong): string[] =>
+    finished(wrong).flatMap(({ id, outcome }) => (outcome !== "held" && random.has(id) ? id : []));
+  const unaided = manifest.kind === "simulation";
+  const planned = wrongs.flatMap((wrong) => [
+    { ...plan(trial, wrong), only: finished(wrong).map(({ id }) => id) },
+    ...AUTHOR_SEEDS.map((seed) => atSeed({ ...brief(wrong), only: seeded(wrong), unaided }, seed)),
+  ]);
+  const again = await run(trial, "seeds", [
+    brief(stub),
+    ...planned.filter(({ only }) => only?.length !== 0),
+  ]);
+  const rows = wrongs.map((wrong): [string, Kill[]] => {
+    const all = AUTHOR_SEEDS.flatMap((seed) =>
+      killsOf(again.subjects.get(atSeed(wrong, seed).name)),
+    );
+    const kills = killsOf(first.subjects.get(wrong.name)).map((kill) => {
+      if (!seeded(wrong).includes(kill.killer)) return kill;
+      const broken = all.filter(({ killer }) => killer === kill.killer).length;
+      return { ...kill, seeds: { broken, of: AUTHOR_SEEDS.length } };
+    });
+    return [wrong.name, kills];
+  });
+  return { ...again, matrix: Object.fromEntries(rows) };
+}
+
+/** One job. When a `correct` subject runs out of time, it is repeated with nothing beside it. */
+async function run(
+  { kata, signal, job, onStep }: Trial,
+  step: string,
+  subjects: readonly PlannedSubject[],
+  correct: readonly PlannedSubject[] = [],
+): Promise<SubjectsRun> {
+  const work = (): Promise<SubjectsRun> =>
+    runSubjects(kata, subjects, COMMON_SEED, {
+      signal,
+      onSubject: (name) => onStep(`${step}: ${name}`),
+      mustHold: kata.reference.name,
+    });
+  if (subjects.length === 0) return await work();
+  const result = await job(work);
+  const isLate = correct.some(({ name }) => ranOutOfTime(result.subjects.get(name)));
+  return isLate ? await job(work, { alone: true }) : result;
+}
+
+function ranOutOfTime(run: SubjectRun | undefined): boolean {
+  if (run === undefined || run.tampered.length > 0) return false;
+  return run.end.kind === "stopped" || run.records.some(({ outcome }) => outcome === "too-slow");
+}
+
+function plan({ kata, depth }: Trial, wrong: Wrong): PlannedSubject {
+  const { name, file } = wrong;
+  if (depth === "matrix" || costlyBases(kata).includes(wrong)) return { name, file };
+  return { ...brief(wrong), only: namedProperties(wrong) };
+}
+
+/** Stopped at the first run that kills it, and not shrunk. */
+export function brief({ name, file }: Subject): PlannedSubject {
+  return { name, file, briefly: true };
+}
+
+function atSeed(subject: PlannedSubject, seed: number): PlannedSubject {
+  return { ...subject, name: `${subject.name}@${seed}`, seed };
+}
+
+function seedsFrom(first: number, count: number): number[] {
+  return Array.from({ length: count }, (_, index) => COMMON_SEED + first + index);
+}
