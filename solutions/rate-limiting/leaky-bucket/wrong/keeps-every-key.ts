@@ -40,7 +40,7 @@ export class LeakyBucket {
 
   /** How many requests leave after now, when the last of them leaves at `last`. */
   #waiting(last: number): number {
-    return last > this.#nowMs ? Math.ceil((last - this.#nowMs) / this.#intervalMs) : 0;
+    return Math.max(0, Math.ceil((last - this.#nowMs) / this.#intervalMs));
   }
 }
 

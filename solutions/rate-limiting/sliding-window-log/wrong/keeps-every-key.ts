@@ -46,8 +46,10 @@ export class SlidingWindowLog {
   }
 
   #logOf(key: string): Log {
-    let log = this.#logs.get(key);
-    if (log === undefined) this.#logs.set(key, (log = { entries: [], head: 0, sum: 0 }));
+    const known = this.#logs.get(key);
+    if (known !== undefined) return known;
+    const log = { entries: [], head: 0, sum: 0 };
+    this.#logs.set(key, log);
     return log;
   }
 
