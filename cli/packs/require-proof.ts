@@ -27,7 +27,12 @@ export async function requireProof(
   if (proof === undefined || isProof(proof.result)) return;
   const findings = proof.result.findings.filter(({ check }) => !COMFORT.has(check));
   const [first] = findings;
-  if (first === undefined) return keepForUse(ctx, kata, proof.result);
+  if (first === undefined) {
+    // Nothing is checked after a reference that ran out of time: that is tried again at the next use.
+    const stoppedEarly = proof.result.notMeasured.some(({ check }) => check === "reference-passes");
+    if (!stoppedEarly) keepForUse(ctx, kata, proof.result);
+    return;
+  }
   const count = findings.length === 1 ? "1 finding" : `${findings.length} findings, first`;
   const finding = `${count}: ${first.message}`;
   throw new KataError("pack-unproven", { slug, finding, author: pack.author });

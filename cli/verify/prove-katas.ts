@@ -68,6 +68,7 @@ export async function proveKatas(
     // The others stop and remove their temporary files first.
     failed.abort();
     await Promise.allSettled(proofs);
+    await jobs.run(() => Promise.resolve(), { alone: true });
     progress.clear();
     throw interrupt.aborted ? new KataError("interrupted", { slug: katas[0]?.slug ?? "" }) : error;
   }

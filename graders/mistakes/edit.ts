@@ -18,6 +18,8 @@ export interface Change {
 
 /** Changes that are at most this many lines apart read better as one hunk. */
 const NEAR_LINES = 2;
+/** Enough of a hunk to guess where it belongs. */
+const COMPARED_LINES = 10;
 
 /** The base with all hunks applied. What a hunk removes or shows must occur exactly once in it. */
 export function applyHunks(base: string, hunks: readonly Hunk[]): string | Misfit {
@@ -111,8 +113,9 @@ function placesOf(lines: readonly string[], wanted: readonly string[]): number[]
 }
 
 function nearest(lines: readonly string[], wanted: readonly string[]): number {
+  const start = wanted.slice(0, COMPARED_LINES);
   const distances = lines.map((_, at) =>
-    wanted.reduce((sum, line, i) => sum + distance(line.trim(), lines[at + i]?.trim() ?? ""), 0),
+    start.reduce((sum, line, i) => sum + distance(line.trim(), lines[at + i]?.trim() ?? ""), 0),
   );
   return distances.indexOf(Math.min(...distances));
 }

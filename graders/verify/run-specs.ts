@@ -91,7 +91,7 @@ export async function runAuthorSeeds(
 /** One job. When a `correct` subject runs out of time, it is repeated with nothing beside it. */
 async function run(
   { kata, signal, job, onStep }: Trial,
-  step: string,
+  step: "spec" | "survivors" | "seeds",
   subjects: readonly PlannedSubject[],
   correct: readonly PlannedSubject[] = [],
 ): Promise<SubjectsRun> {
@@ -99,7 +99,7 @@ async function run(
     runSubjects(kata, subjects, COMMON_SEED, {
       signal,
       onSubject: (name) => onStep(`${step}: ${name}`),
-      mustHold: kata.reference.name,
+      ...(step === "spec" && { mustHold: kata.reference.name }),
     });
   if (subjects.length === 0) return await work();
   const result = await job(work);

@@ -26,7 +26,10 @@ function faultsOf(subject: Subject, seed: number, run: SubjectRun | undefined): 
     return { check, file, line: 1, message, fix, about: name };
   };
   if (run === undefined) return [finding(`${name} did not run`)];
-  if (run.end.kind !== "complete") return [finding(`${name}: ${describeEnd(run)}`)];
+  if (run.end.kind !== "complete") {
+    const ended = finding(`${name}: ${describeEnd(run)}`);
+    return [run.end.kind === "stopped" ? { ...ended, timing: "clear" } : ended];
+  }
   return run.records
     .filter(({ outcome }) => outcome !== "held")
     .map((record) => ({
