@@ -55,7 +55,8 @@ export const bench = defineBench<Subject>("graphql-executor", {
       id: "merge-grows",
       rule: 12,
       what: "validating, by the number of selections",
-      sizes: [300, 1_200, 4_800],
+      // Below this, the fixed cost of a call flattens the reference's slope and linear looks steep.
+      sizes: [1_200, 4_800, 19_200],
       maxExcess: 0.4,
       setup: validate,
     },
