@@ -23,3 +23,5 @@ export type { CatalogEntry } from "./model/kata.ts";
 export type { Library, LibraryEntry, Pack, PackPlace } from "./model/pack.ts";
 export { plural } from "./model/plural.ts";
 export { isSlug, nameOf, slugIn } from "./model/slug.ts";
+export { replaceFile } from "./catalog/replace-file.ts";
+export { lineOf, type Finding } from "./model/finding.ts";

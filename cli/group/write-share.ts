@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { join, resolve } from "node:path";
-import { KataError } from "../../graders/reading.ts";
+import { replaceFile, KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../report/path-from.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
@@ -37,13 +37,11 @@ export function writeShare(
   const file = join(dir, `${name}${SHARE_SUFFIX}`);
   requireOurs(file, as, ctx.cwd);
   try {
-    mkdirSync(dir, { recursive: true });
     for (const [path, content] of [
       [detailsFile(file), details],
       [file, share],
     ] as const) {
-      writeFileSync(`${path}.new`, `${JSON.stringify(content, null, 2)}\n`);
-      renameSync(`${path}.new`, path);
+      replaceFile(path, `${JSON.stringify(content, null, 2)}\n`);
     }
   } catch (error) {
     throw cannotWrite(pathFrom(ctx.cwd, file), error);

@@ -1,6 +1,6 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { KataError, isSlug } from "../../graders/reading.ts";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { replaceFile, KataError, isSlug } from "../../graders/reading.ts";
 import { STATE } from "../workspace/workspace.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 
@@ -52,10 +52,7 @@ export function readRecords(workspace: string): PackRecord[] {
 export function writeRecords(workspace: string, packs: readonly PackRecord[]): void {
   const file = recordsFile(workspace);
   try {
-    mkdirSync(dirname(file), { recursive: true });
-    const fresh = `${file}.${process.pid}`;
-    writeFileSync(fresh, `${JSON.stringify({ formatVersion: FORMAT, packs }, null, 2)}\n`);
-    renameSync(fresh, file);
+    replaceFile(file, `${JSON.stringify({ formatVersion: FORMAT, packs }, null, 2)}\n`);
   } catch (error) {
     throw cannotWrite(file, error);
   }

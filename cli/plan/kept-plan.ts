@@ -1,7 +1,7 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { KataError, LEVEL_ORDER } from "../../graders/reading.ts";
+import { replaceFile, KataError, LEVEL_ORDER } from "../../graders/reading.ts";
 import { STATE } from "../workspace/workspace.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { isCalendarDate } from "./calendar-date.ts";
@@ -39,11 +39,8 @@ export function readKeptPlan(workspace: string): KeptPlan | undefined {
 /** @throws KataError `cannot-write`. */
 export function keepPlan(workspace: string, plan: KeptPlan): void {
   const file = planFile(workspace);
-  const fresh = `${file}.${process.pid}`;
   try {
-    mkdirSync(join(workspace, STATE), { recursive: true });
-    writeFileSync(fresh, `${JSON.stringify(plan)}\n`);
-    renameSync(fresh, file);
+    replaceFile(file, `${JSON.stringify(plan)}\n`);
   } catch (error) {
     throw cannotWrite(file, error);
   }

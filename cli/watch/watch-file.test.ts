@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { replaceFile } from "../../graders/reading.ts";
 import { FileWatch } from "./watch-file.ts";
 
 let dir: string;
@@ -32,8 +33,7 @@ test("sees plain saves, atomic ones, a file beside it, deletion and return", asy
   await open();
   writeFileSync(file, "1");
   await vi.waitFor(() => expect(onSave).toHaveBeenCalledTimes(1), WAIT);
-  writeFileSync(`${file}.new`, "22");
-  renameSync(`${file}.new`, file);
+  replaceFile(file, "22");
   await vi.waitFor(() => expect(onSave).toHaveBeenCalledTimes(2), WAIT);
   writeFileSync(join(dir, "helper.ts"), "3");
   await vi.waitFor(() => expect(onSave).toHaveBeenCalledTimes(3), WAIT);

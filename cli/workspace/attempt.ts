@@ -10,6 +10,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import {
+  replaceFile,
   ATTEMPT_GLOBALS,
   BUILT,
   type KataOnDisk,
@@ -129,7 +130,5 @@ function writeTsconfig(parent: string): void {
     kitTypes: BUILT.kitTypes,
     globals: ATTEMPT_GLOBALS,
   });
-  const fresh = `${file}.${process.pid}`;
-  writeFileSync(fresh, text);
-  renameSync(fresh, file);
+  replaceFile(file, text);
 }

@@ -1,5 +1,6 @@
-import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import type { KataManifest } from "../model/kata-manifest.ts";
+import { replaceFile } from "./replace-file.ts";
 
 const LINE_WIDTH = 100;
 
@@ -9,8 +10,7 @@ export function writeManifest(
   change: (manifest: KataManifest) => Partial<KataManifest>,
 ): void {
   const manifest = JSON.parse(readFileSync(file, "utf8")) as KataManifest;
-  writeFileSync(`${file}.new`, layOut({ ...manifest, ...change(manifest) }));
-  renameSync(`${file}.new`, file);
+  replaceFile(file, layOut({ ...manifest, ...change(manifest) }));
 }
 
 /** JSON as prettier leaves it: a list of texts stands on one line where it fits. */

@@ -1,4 +1,5 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
+import { replaceFile } from "../catalog/replace-file.ts";
 import { KataError } from "../model/kata-error.ts";
 import { linesOf, type Hunk } from "./edit.ts";
 
@@ -47,8 +48,7 @@ export function parsePage(page: string): (Entry & { readonly line: number })[] {
 export function saveEntries(file: string, entries: readonly Entry[]): void {
   const page = existsSync(file) ? readFileSync(file, "utf8") : EMPTY_PAGE;
   try {
-    writeFileSync(`${file}.new`, entries.reduce(withEntry, page));
-    renameSync(`${file}.new`, file);
+    replaceFile(file, entries.reduce(withEntry, page));
   } catch (error) {
     throw new KataError("cannot-write", { file, why: (error as Error).message }, error);
   }

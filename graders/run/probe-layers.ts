@@ -1,9 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { createHash, randomUUID } from "node:crypto";
+import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import { release, tmpdir } from "node:os";
 import { join } from "node:path";
 import { BUILT, packageVersion } from "../catalog/paths.ts";
+import { replaceFile } from "../catalog/replace-file.ts";
 import { packageView } from "./package-view.ts";
 import { LAYERS, wrap, type Layer, type LayerId, type Layers } from "./wrap.ts";
 
@@ -91,15 +92,8 @@ function tryWorker(layers: Layers): string | undefined {
 }
 
 function keep(layers: Layers): void {
-  tryTo(() => {
-    // Written aside and renamed: a name that anyone could foresee is never opened for writing.
-    const draft = `${keptFile()}.${randomUUID()}`;
-    fs.writeFileSync(draft, JSON.stringify({ key: keptKey(), at: Date.now(), layers }), {
-      flag: "wx",
-      mode: 0o600,
-    });
-    fs.renameSync(draft, keptFile());
-  });
+  const text = JSON.stringify({ key: keptKey(), at: Date.now(), layers });
+  tryTo(() => replaceFile(keptFile(), text, 0o600));
 }
 
 function readKept(): Layers | undefined {

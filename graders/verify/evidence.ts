@@ -1,10 +1,10 @@
 import type { Wrong } from "../mistakes/with-wrongs.ts";
+import type { Finding } from "../model/finding.ts";
 import type { BudgetResult } from "../model/grade-report.ts";
 import type { Kata } from "../model/kata.ts";
 import type { DeclaredProperty } from "../model/outcome.ts";
 import type { Subject } from "../model/subject.ts";
 import type { SubjectRun } from "../run/run-spec.ts";
-import type { Finding } from "./finding.ts";
 import type { JobQueue } from "./job-queue.ts";
 import type { Matrix } from "./matrix.ts";
 

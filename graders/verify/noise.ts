@@ -1,4 +1,5 @@
-import type { Finding } from "./finding.ts";
+import type { Finding } from "../model/finding.ts";
+import type { BudgetResult } from "../model/grade-report.ts";
 
 const PROBE_MS = 300;
 /** On an idle machine a thread that never waits gets over 0.95 of a core. */
@@ -24,4 +25,16 @@ export function setNoiseAside(
     findings: found.filter((finding) => !isNoise(finding)),
     notMeasured: found.filter(isNoise).map((finding) => ({ ...finding, fix })),
   };
+}
+
+/** How far the result of a budget, one of `all` of its subject, rests on the clock. */
+export function timingOf(
+  { kind, outcome }: BudgetResult,
+  all: readonly BudgetResult[],
+): Pick<Finding, "timing"> {
+  if (outcome === "inconclusive") return { timing: "unclear" };
+  if (kind === "time" || kind === "growth") return { timing: "clear" };
+  // Memory is not weighed after another budget was over its limit.
+  const cause = outcome === "not-run" ? all.find((other) => other.outcome === "over") : undefined;
+  return cause === undefined ? {} : timingOf(cause, all);
 }

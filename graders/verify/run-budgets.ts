@@ -3,7 +3,7 @@ import { namedBudgets } from "../mistakes/read-mistakes.ts";
 import type { BudgetResult } from "../model/grade-report.ts";
 import type { MeasureOptions } from "../run/measure-budgets.ts";
 import { correctSubjects, type Evidence, type Trial } from "./evidence.ts";
-import { timingOf } from "./finding.ts";
+import { timingOf } from "./noise.ts";
 
 /** All budgets on the right answers and on a planted cost; on a wrong answer, those that it names. */
 export async function runBudgets(trial: Trial): Promise<Pick<Evidence, "budgets" | "planted">> {

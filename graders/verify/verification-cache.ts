@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { BUILT, filesUnder, packageVersion, verificationCacheFile } from "../catalog/paths.ts";
 import { specHash } from "../catalog/hash/spec-hash.ts";
+import { BUILT, filesUnder, packageVersion, verificationCacheFile } from "../catalog/paths.ts";
+import { replaceFile } from "../catalog/replace-file.ts";
 import type { Kata } from "../model/kata.ts";
 import { checksBeforeRun } from "../run/sandbox.ts";
 import { contentHash } from "./content-hash.ts";
@@ -60,9 +61,7 @@ export function keepVerification(folder: string, key: string, verification: Veri
   if (!isProof(verification)) return;
   const file = verificationCacheFile(folder, verification.kata);
   try {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(`${file}.new`, JSON.stringify({ key, verification }));
-    renameSync(`${file}.new`, file);
+    replaceFile(file, JSON.stringify({ key, verification }));
   } catch {
     // A read-only collection is proved anew each time.
   }

@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import { readMistakes } from "../mistakes/read-mistakes.ts";
 import { withWrongs, type Wrong } from "../mistakes/with-wrongs.ts";
+import type { Finding } from "../model/finding.ts";
 import type { BudgetResult } from "../model/grade-report.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
 import type { DeclaredProperty } from "../model/outcome.ts";
 import { typecheckEach } from "../run/typecheck.ts";
 import { baseVersion } from "./base-version.ts";
-import { reach } from "./checks/reach.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
 import { budgetHasTeeth } from "./checks/budget-has-teeth.ts";
 import { builtIns } from "./checks/built-ins.ts";
@@ -19,6 +19,7 @@ import { files } from "./checks/files.ts";
 import { idsImmutable } from "./checks/ids-immutable.ts";
 import { noDeadWeight } from "./checks/no-dead-weight.ts";
 import { points } from "./checks/points.ts";
+import { reach } from "./checks/reach.ts";
 import { rulesCovered } from "./checks/rules-covered.ts";
 import { specIsQuick } from "./checks/spec-is-quick.ts";
 import { statement } from "./checks/statement.ts";
@@ -37,7 +38,6 @@ import {
   type FileCheck,
   type Trial,
 } from "./evidence.ts";
-import type { Finding } from "./finding.ts";
 import { JobQueue } from "./job-queue.ts";
 import { budgetKills, killsOf, type Matrix } from "./matrix.ts";
 import { isMachineBusy, setNoiseAside } from "./noise.ts";

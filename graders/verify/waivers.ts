@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
+import { lineOf, type Finding } from "../model/finding.ts";
 import type { Kata } from "../model/kata.ts";
-import { lineOf, type Finding } from "./finding.ts";
 
 /** A finding that the kata says is right here. */
 export interface Waived {

@@ -1,5 +1,5 @@
 import { scaleLinear } from "d3-scale";
-import { escapeXml } from "../story/escape-xml.ts";
+import { escapeMarkup } from "../escape-markup.ts";
 import { type Plot, bottomAxis, frameSvg, round } from "./frame.ts";
 
 /** A bar to the right for each value, its figure at the end. */
@@ -27,9 +27,9 @@ export function barsChart({ id, title, label, unit, bars }: BarsChart): string {
   const drawn = bars.map(({ value }, index) => {
     const y = TOP + index * ROW;
     return [
-      `<text class="tick left" x="${round(left - 8)}" y="${y + 17}">${escapeXml(names[index] ?? "")}</text>`,
+      `<text class="tick left" x="${round(left - 8)}" y="${y + 17}">${escapeMarkup(names[index] ?? "")}</text>`,
       `<rect class="bar" x="${round(left)}" y="${y + 5}" width="${round(scale(value) - left)}" height="16"/>`,
-      `<text class="tick" x="${round(scale(value) + 6)}" y="${y + 17}">${value} ${escapeXml(unit)}</text>`,
+      `<text class="tick" x="${round(scale(value) + 6)}" y="${y + 17}">${value} ${escapeMarkup(unit)}</text>`,
     ].join("");
   });
   const told = bars.map(({ name, value }) => `${name} ${value} ${unit}`);

@@ -1,5 +1,5 @@
 import type { ScaleContinuousNumeric, ScaleTime } from "d3-scale";
-import { escapeXml } from "../story/escape-xml.ts";
+import { escapeMarkup } from "../escape-markup.ts";
 
 /** A value or, on an axis of time, an instant in ms. */
 export type Scale = ScaleContinuousNumeric<number, number> | ScaleTime<number, number>;
@@ -28,11 +28,11 @@ export function frameSvg(
   { id, title, description }: { id: string; title: string; description: string },
   parts: readonly string[],
 ): string {
-  const names = `aria-labelledby="${escapeXml(id)}-title ${escapeXml(id)}-desc"`;
+  const names = `aria-labelledby="${escapeMarkup(id)}-title ${escapeMarkup(id)}-desc"`;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" class="chart" viewBox="0 0 ${width} ${height}" role="img" ${names}>`,
-    `<title id="${escapeXml(id)}-title">${escapeXml(title)}</title>`,
-    `<desc id="${escapeXml(id)}-desc">${escapeXml(description)}</desc>`,
+    `<title id="${escapeMarkup(id)}-title">${escapeMarkup(title)}</title>`,
+    `<desc id="${escapeMarkup(id)}-desc">${escapeMarkup(description)}</desc>`,
     ...parts,
     "</svg>",
   ].join("\n");
@@ -43,9 +43,9 @@ export function leftAxis({ label, ticks }: Axis, { left, right, top }: Plot): st
   const lines = ticks.map(
     ({ at, text }) =>
       `<line class="grid" x1="${left}" y1="${round(at)}" x2="${right}" y2="${round(at)}"/>` +
-      `<text class="tick left" x="${left - 8}" y="${round(at + 4)}">${escapeXml(text)}</text>`,
+      `<text class="tick left" x="${left - 8}" y="${round(at + 4)}">${escapeMarkup(text)}</text>`,
   );
-  return `${lines.join("")}<text class="label" x="8" y="${top - 14}">${escapeXml(label)}</text>`;
+  return `${lines.join("")}<text class="label" x="8" y="${top - 14}">${escapeMarkup(label)}</text>`;
 }
 
 /** A line down the plot for each tick, its text and the axis' label below. */
@@ -53,10 +53,10 @@ export function bottomAxis({ label, ticks }: Axis, { left, right, top, bottom }:
   const lines = ticks.map(
     ({ at, text }) =>
       `<line class="grid" x1="${round(at)}" y1="${top}" x2="${round(at)}" y2="${bottom}"/>` +
-      `<text class="tick below" x="${round(at)}" y="${bottom + 18}">${escapeXml(text)}</text>`,
+      `<text class="tick below" x="${round(at)}" y="${bottom + 18}">${escapeMarkup(text)}</text>`,
   );
   const middle = (left + right) / 2;
-  return `${lines.join("")}<text class="label below" x="${middle}" y="${bottom + 42}">${escapeXml(label)}</text>`;
+  return `${lines.join("")}<text class="label below" x="${middle}" y="${bottom + 42}">${escapeMarkup(label)}</text>`;
 }
 
 export function round(value: number): number {

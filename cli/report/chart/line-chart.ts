@@ -1,5 +1,5 @@
 import { line, symbol, symbolCircle, symbolDiamond, symbolSquare } from "d3-shape";
-import { escapeXml } from "../story/escape-xml.ts";
+import { escapeMarkup } from "../escape-markup.ts";
 import { type Axis, PLOT, type Scale, bottomAxis, frameSvg, leftAxis, round } from "./frame.ts";
 
 /** Looks of a mark; told apart by shape, not by colour alone. */
@@ -59,7 +59,7 @@ export function lineChart(chart: LineChart): string {
 function legendEntry({ name, look, mark }: Series, x: number): string {
   const y = 12;
   const stroke = `<path class="line ${look}" d="M${x} ${y}h24"/>`;
-  const text = `<text class="tick" x="${x + 30}" y="${y + 4}">${escapeXml(name)}</text>`;
+  const text = `<text class="tick" x="${x + 30}" y="${y + 4}">${escapeMarkup(name)}</text>`;
   return stroke + (mark === undefined ? "" : drawMark(mark, look, x + 12, y, {})) + text;
 }
 
@@ -81,6 +81,6 @@ function drawMark(
   { fill = "full", title }: Partial<ChartPoint>,
 ): string {
   const shape = symbol(SYMBOLS[mark], MARK_AREA)() ?? "";
-  const said = title === undefined ? "" : `<title>${escapeXml(title)}</title>`;
+  const said = title === undefined ? "" : `<title>${escapeMarkup(title)}</title>`;
   return `<path class="mark ${look} ${fill}" transform="translate(${x} ${y})" d="${shape}">${said}</path>`;
 }

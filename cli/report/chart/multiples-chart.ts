@@ -1,5 +1,5 @@
 import type { BudgetResult } from "../../../graders/index.ts";
-import { escapeXml } from "../story/escape-xml.ts";
+import { escapeMarkup } from "../escape-markup.ts";
 import { type Plot, bottomAxis, frameSvg, round } from "./frame.ts";
 import { logAxis } from "./log-axis.ts";
 
@@ -78,9 +78,9 @@ function drawRow(
       ? ""
       : `<line class="interval" x1="${at(interval[0])}" y1="${y}" x2="${at(interval[1])}" y2="${y}"/>`;
   return [
-    `<text class="tick left" x="${left - 10}" y="${y + 4}">${escapeXml(id)}</text>`,
+    `<text class="tick left" x="${left - 10}" y="${y + 4}">${escapeMarkup(id)}</text>`,
     range,
     `<path class="line limit-mark" d="M${at(limit)} ${y - 10}v20"/>`,
-    `<circle class="mark mine full" cx="${at(mine)}" cy="${y}" r="5"><title>${escapeXml(`${id}: ${mine.toFixed(2)}x, limit ${limit.toFixed(2)}x`)}</title></circle>`,
+    `<circle class="mark mine full" cx="${at(mine)}" cy="${y}" r="5"><title>${escapeMarkup(`${id}: ${mine.toFixed(2)}x, limit ${limit.toFixed(2)}x`)}</title></circle>`,
   ].join("");
 }

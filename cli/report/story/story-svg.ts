@@ -1,5 +1,5 @@
 import type { Story } from "../../../graders/index.ts";
-import { escapeXml } from "./escape-xml.ts";
+import { escapeMarkup } from "../escape-markup.ts";
 
 type Row = Story["rows"][number];
 
@@ -24,12 +24,12 @@ export function storySvg(story: Story): string {
     const place = x.get(lane) ?? 0;
     return (
       `<line class="lane" x1="${place}" y1="${TOP - 12}" x2="${place}" y2="${height - 8}"/>` +
-      `<text class="head" x="${place}" y="${TOP - 22}">${escapeXml(lane)}</text>`
+      `<text class="head" x="${place}" y="${TOP - 22}">${escapeMarkup(lane)}</text>`
     );
   });
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" class="story" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
-    `<title>${escapeXml(`What happened: ${story.setting}`)}</title>`,
+    `<title>${escapeMarkup(`What happened: ${story.setting}`)}</title>`,
     `<defs><marker id="arrow" viewBox="0 0 10 10" refX="9" refY="5" markerWidth="7" markerHeight="7" orient="auto-start-reverse"><path class="tip" d="M0 0 10 5 0 10z"/></marker></defs>`,
     `<text class="time" x="${LEFT - 12}" y="${TOP - 22}">ms</text>`,
     ...heads,
@@ -46,7 +46,7 @@ function drawRow(
   width: number,
 ): string {
   if (row.lane === "") {
-    return `<text class="gap" x="${width / 2}" y="${y}">${escapeXml(row.text)}</text>`;
+    return `<text class="gap" x="${width / 2}" y="${y}">${escapeMarkup(row.text)}</text>`;
   }
   const place = x.get(row.lane) ?? 0;
   const time = `<text class="time" x="${LEFT - 12}" y="${y + 4}">${row.at}</text>`;
@@ -81,9 +81,9 @@ function caption(text: string, x: number, y: number, isRight: boolean, style: st
   const most = Math.floor((LANE - 24) / LETTER);
   const letters = Array.from(text);
   const shown = letters.length > most ? `${letters.slice(0, most - 1).join("")}…` : text;
-  const full = shown === text ? "" : `<title>${escapeXml(text)}</title>`;
+  const full = shown === text ? "" : `<title>${escapeMarkup(text)}</title>`;
   const shift = isRight ? 10 : 12;
-  return `<text class="${style}" x="${x + shift}" y="${y + 4}">${full}${escapeXml(shown)}</text>`;
+  return `<text class="${style}" x="${x + shift}" y="${y + 4}">${full}${escapeMarkup(shown)}</text>`;
 }
 
 /** Where an instant lies among the rows, in rows from the top. */

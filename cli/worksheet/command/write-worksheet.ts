@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { EXIT, type ExitCode, KataError } from "../../../graders/reading.ts";
+import { existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { replaceFile, EXIT, type ExitCode, KataError } from "../../../graders/reading.ts";
 import type { CliContext } from "../../context.ts";
 import { pathFrom } from "../../report/path-from.ts";
 import { shellWord } from "../../report/shell-word.ts";
@@ -95,10 +95,7 @@ function place(ctx: CliContext, file: string, text: string, request: MarkdownReq
         throw new KataError("worksheet-exists", { file: shown, slug });
       }
     }
-    mkdirSync(dirname(file), { recursive: true });
-    const fresh = `${file}.${process.pid}.new`;
-    writeFileSync(fresh, text);
-    renameSync(fresh, file);
+    replaceFile(file, text);
   } catch (error) {
     throw cannotWrite(shown, error);
   }

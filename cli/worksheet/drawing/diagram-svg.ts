@@ -1,5 +1,5 @@
+import { escapeMarkup } from "../../report/escape-markup.ts";
 import type { Component, Edge, System } from "../definition/system.ts";
-import { escapeHtml } from "../page/escape-html.ts";
 import { type Point, layOutDiagram } from "./lay-out-diagram.ts";
 import { boxLabel } from "./model-diagram.ts";
 
@@ -20,7 +20,7 @@ export function diagramSvg({ title, components, edges }: System): string {
   const { width, height, nodes, arrows: paths } = layOutDiagram(components.length, arrows, SPACING);
   const text = `Diagram of ${title}: ${edges.map((edge) => sentence(edge, components)).join("; ")}.`;
   return [
-    `<svg class="diagram" viewBox="0 0 ${round(width)} ${round(height)}" width="${round(width)}" height="${round(height)}" role="img" aria-label="${escapeHtml(text)}">`,
+    `<svg class="diagram" viewBox="0 0 ${round(width)} ${round(height)}" width="${round(width)}" height="${round(height)}" role="img" aria-label="${escapeMarkup(text)}">`,
     '<defs><marker id="tip" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto-start-reverse"><path d="M0 0 8 4 0 8z"/></marker></defs>',
     ...paths.map((path, index) => arrow(path, edges[index])),
     ...components.map((component, index) => box(component, nodes[index] ?? { x: 0, y: 0 })),
@@ -99,7 +99,7 @@ function box(component: Component, { x, y }: Point): string {
   const lines = wrapLabel(boxLabel(component), CHARACTERS_IN_A_LINE);
   return [
     `<g class="box ${component.role}">`,
-    `<title>${escapeHtml(`${boxLabel(component)}: ${component.duty}`)}</title>`,
+    `<title>${escapeMarkup(`${boxLabel(component)}: ${component.duty}`)}</title>`,
     several ? shape(component, { x: x + 4, y: y - 4 }) : "",
     shape(component, { x, y }),
     textLines(lines, { x, y: STORES.has(component.role) ? y + RIM : y }, "box-label", LINE_HEIGHT),
@@ -126,7 +126,7 @@ function textLines(lines: readonly string[], { x, y }: Point, name: string, step
   const first = y - ((lines.length - 1) * step) / 2;
   const spans = lines.map(
     (line, index) =>
-      `<tspan x="${round(x)}" y="${round(first + index * step)}">${escapeHtml(line)}</tspan>`,
+      `<tspan x="${round(x)}" y="${round(first + index * step)}">${escapeMarkup(line)}</tspan>`,
   );
   return `<text class="${name}">${spans.join("")}</text>`;
 }

@@ -10,7 +10,7 @@ import { createVariant } from "../definition/variant.ts";
 import { kataRows } from "../render/kata-rows.ts";
 import { renderMarkdown } from "../render/render-markdown.ts";
 import { conductSession } from "./conduct-session.ts";
-import { copySheet, createFolder, readSheet, replaceFile, viewSheet } from "./interview-folder.ts";
+import { copySheet, createFolder, readSheet, saveFile, viewSheet } from "./interview-folder.ts";
 import { interviewReport } from "./interview-report.ts";
 import type { LineSource } from "./line-source.ts";
 import { type InterviewArgs, type OpenSession, openSession } from "./open-session.ts";
@@ -162,7 +162,7 @@ function finish(ctx: CliContext, { session, folder }: OpenSession): string {
     after: readSheet(folder.worksheet),
     file: "worksheet.md",
   });
-  replaceFile(folder.report, report);
+  saveFile(folder.report, report);
   const at = (file: string): string => shellWord(pathFrom(ctx.cwd, file));
   return [
     "",

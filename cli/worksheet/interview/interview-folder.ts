@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { KataError } from "../../../graders/reading.ts";
+import { replaceFile, KataError } from "../../../graders/reading.ts";
 import { cannotWrite } from "../../workspace/write-problem.ts";
 import { type Worksheet, parseWorksheet } from "../document/parse-worksheet.ts";
 import { MAX_WORKSHEET_BYTES, SLOT_IDS } from "../document/slots.ts";
@@ -49,11 +49,9 @@ export function createFolder(folder: InterviewFolder, worksheet: string, shown: 
 }
 
 /** Whole or not at all: a crash leaves the old text. @throws KataError `cannot-write` */
-export function replaceFile(file: string, text: string): void {
+export function saveFile(file: string, text: string): void {
   try {
-    const fresh = `${file}.${process.pid}.new`;
-    writeFileSync(fresh, text);
-    renameSync(fresh, file);
+    replaceFile(file, text);
   } catch (error) {
     throw cannotWrite(file, error);
   }
@@ -61,7 +59,7 @@ export function replaceFile(file: string, text: string): void {
 
 /** Keeps a worksheet as it is now; without one there is nothing to keep. */
 export function copySheet(from: string, to: string): void {
-  if (existsSync(from)) replaceFile(to, readFileSync(from, "utf8"));
+  if (existsSync(from)) saveFile(to, readFileSync(from, "utf8"));
 }
 
 /** Undefined when there is none that can be read. */

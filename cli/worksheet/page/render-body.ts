@@ -1,6 +1,6 @@
 import { Marked, type Token, type Tokens } from "marked";
+import { escapeMarkup } from "../../report/escape-markup.ts";
 import { COLUMNS, SLOT_MARKER } from "../document/slots.ts";
-import { escapeHtml } from "./escape-html.ts";
 
 export interface BodyOptions {
   /** Whether empty cells and slots become fields. */
@@ -18,7 +18,7 @@ export function renderBody(markdown: string, options: BodyOptions): string {
 }
 
 /** Definitions are text: what looks like HTML in them is shown, not obeyed. */
-const MARKED = new Marked({ renderer: { html: ({ text }) => escapeHtml(text) } });
+const MARKED = new Marked({ renderer: { html: ({ text }) => escapeMarkup(text) } });
 const NOTE = /^<!-- note: (.*) -->/;
 const FIELDS: readonly string[] = [COLUMNS.yours, COLUMNS.answer, COLUMNS.how];
 
@@ -66,19 +66,19 @@ class BodyWriter {
       return "";
     }
     const note = NOTE.exec(raw)?.[1];
-    if (note === undefined) return `<p>${escapeHtml(raw)}</p>`;
-    return `<textarea class="note" rows="3" data-kind="note" data-line="${this.#line}" aria-label="Notes: ${escapeHtml(note)}"></textarea>`;
+    if (note === undefined) return `<p>${escapeMarkup(raw)}</p>`;
+    return `<textarea class="note" rows="3" data-kind="note" data-line="${this.#line}" aria-label="Notes: ${escapeMarkup(note)}"></textarea>`;
   }
 
   #code({ text, raw }: Tokens.Code): string {
     const slot = this.#slot;
     this.#slot = undefined;
-    const source = `<pre><code>${escapeHtml(text)}</code></pre>`;
+    const source = `<pre><code>${escapeMarkup(text)}</code></pre>`;
     if (slot === undefined) return source;
     if (this.#options.fillable) {
       const info = /^`+(\w*)/.exec(raw)?.[1] ?? "";
       const size = slot === "diagram" ? 14 : 8;
-      return `<textarea rows="${size}" spellcheck="false" data-kind="slot" data-info="${info}" data-line="${this.#line}" aria-label="${escapeHtml(this.#heading)}"></textarea>`;
+      return `<textarea rows="${size}" spellcheck="false" data-kind="slot" data-info="${info}" data-line="${this.#line}" aria-label="${escapeMarkup(this.#heading)}"></textarea>`;
     }
     if (slot !== "diagram" || this.#options.diagram === undefined) return source;
     return `<figure class="scroll" tabindex="0" role="group" aria-label="Diagram">${this.#options.diagram}</figure><details><summary>Its Mermaid source</summary>${source}</details>`;
@@ -95,11 +95,11 @@ class BodyWriter {
         const name = names[column] ?? "";
         const isField = this.#options.fillable && text === "" && FIELDS.includes(name);
         if (!isField) return `<td>${this.#inline(tokens)}</td>`;
-        return `<td><input data-kind="cell" data-line="${this.#line + 2 + index}" data-column="${column}" aria-label="${escapeHtml(`${id}: ${name}`)}"></td>`;
+        return `<td><input data-kind="cell" data-line="${this.#line + 2 + index}" data-column="${column}" aria-label="${escapeMarkup(`${id}: ${name}`)}"></td>`;
       });
       return `<tr>${cells.join("")}</tr>`;
     });
-    const label = escapeHtml(`Table: ${this.#heading}`);
+    const label = escapeMarkup(`Table: ${this.#heading}`);
     return `<div class="scroll" tabindex="0" role="group" aria-label="${label}"><table><thead><tr>${head}</tr></thead><tbody>${body.join("\n")}</tbody></table></div>`;
   }
 
@@ -109,7 +109,7 @@ class BodyWriter {
     let line = this.#line;
     const items = list.items.map((item) => {
       const text = item.text.replace(/^\[[ x]\]\s*/, "");
-      const box = `<li><label><input type="checkbox" data-kind="check" data-line="${line}"> ${escapeHtml(text)}</label></li>`;
+      const box = `<li><label><input type="checkbox" data-kind="check" data-line="${line}"> ${escapeMarkup(text)}</label></li>`;
       line += countLines(item.raw);
       return box;
     });

@@ -2,10 +2,10 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../graders/reading.ts";
+import { escapeMarkup } from "../../report/escape-markup.ts";
 import { diagramSvg } from "../drawing/diagram-svg.ts";
 import { fillTemplate } from "../render/fill-template.ts";
 import type { MarkdownRequest } from "../render/render-markdown.ts";
-import { escapeHtml } from "./escape-html.ts";
 import { PAGE_MARK } from "./page-mark.ts";
 import { renderBody } from "./render-body.ts";
 
@@ -29,7 +29,7 @@ export function renderPage(markdown: string, { variant, audience }: MarkdownRequ
   };
   return fillTemplate("page/page.html.hbs", {
     mark: PAGE_MARK,
-    title: escapeHtml(`${system.title}: ${READERS[audience]}`),
+    title: escapeMarkup(`${system.title}: ${READERS[audience]}`),
     policy: `default-src 'none'; style-src '${hash(style)}'; script-src '${hash(script)}'; img-src data:; base-uri 'none'; form-action 'none'`,
     style,
     script,

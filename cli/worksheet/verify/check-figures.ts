@@ -9,7 +9,7 @@ import type { System } from "../definition/system.ts";
 import { createVariant } from "../definition/variant.ts";
 import type { Quantity } from "../quantity/dimension.ts";
 import { parseQuantity } from "../quantity/parse-quantity.ts";
-import type { Fault } from "./finding.ts";
+import type { Fault } from "./fault.ts";
 
 /** How far a figure of the sources may be off without a word on why. */
 const UNEXPLAINED = 1.025;

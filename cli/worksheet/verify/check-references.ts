@@ -1,6 +1,6 @@
 import type { System } from "../definition/system.ts";
 import { SLOT_IDS } from "../document/slots.ts";
-import type { Fault } from "./finding.ts";
+import type { Fault } from "./fault.ts";
 
 /** Everything that is named must exist, and everything that is required must be served. */
 export function checkReferences(system: System): Fault[] {

@@ -6,7 +6,7 @@ import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { gradeWorksheet } from "../grading/grade-worksheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
-import type { Fault } from "./finding.ts";
+import type { Fault } from "./fault.ts";
 import { keywordSalad } from "./keyword-salad.ts";
 import { machinePoints } from "./machine-points.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";

@@ -1,7 +1,7 @@
 import type { System } from "../definition/system.ts";
 import { judgeBottlenecks, judgeDecisions, judgeRequirements } from "../prose/judge-prose.ts";
 import { modelAnswer } from "../render/model-answer.ts";
-import type { Fault } from "./finding.ts";
+import type { Fault } from "./fault.ts";
 
 /** The model's own sentences must be known by the words of their concepts, when nobody calls them copied. */
 export function checkWords(system: System): Fault[] {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { KataError } from "../../../graders/reading.ts";
+import { lineOf, type Finding, KataError } from "../../../graders/reading.ts";
 import { readSystem } from "../definition/load-system.ts";
 import type { System } from "../definition/system.ts";
 import { kataRows } from "../render/kata-rows.ts";
@@ -8,7 +8,7 @@ import { checkFigures } from "./check-figures.ts";
 import { checkReferences } from "./check-references.ts";
 import { type Teeth, checkTeeth } from "./check-teeth.ts";
 import { checkWords } from "./check-words.ts";
-import { type Fault, type Finding, lineOf } from "./finding.ts";
+import type { Fault } from "./fault.ts";
 
 export interface SystemVerification {
   readonly system: string;

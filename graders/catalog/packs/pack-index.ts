@@ -1,15 +1,8 @@
-import {
-  lstatSync,
-  mkdirSync,
-  readFileSync,
-  readdirSync,
-  renameSync,
-  writeFileSync,
-} from "node:fs";
-import { dirname } from "node:path";
+import { lstatSync, readFileSync, readdirSync } from "node:fs";
 import type { CatalogEntry } from "../../model/kata.ts";
 import type { LibraryEntry, Pack } from "../../model/pack.ts";
 import { chapterDir, chaptersDir, kataPaths, packageVersion, specFiles } from "../paths.ts";
+import { replaceFile } from "../replace-file.ts";
 
 /** Raised when an entry gets other fields, or its hash is made in another way. */
 const ENTRIES_VERSION = 2;
@@ -70,10 +63,7 @@ function readStored(file: string, stamp: string): readonly CatalogEntry[] | unde
 /** Only saves time: a disk that refuses costs nothing else. */
 function store(file: string, index: StoredIndex): void {
   try {
-    mkdirSync(dirname(file), { recursive: true });
-    const fresh = `${file}.${process.pid}`;
-    writeFileSync(fresh, JSON.stringify(index));
-    renameSync(fresh, file);
+    replaceFile(file, JSON.stringify(index));
   } catch {
     // Read again next time.
   }

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
+import { lineOf } from "../../model/finding.ts";
 import type { BudgetResult } from "../../model/grade-report.ts";
 import { correctSubjects, type EvidenceCheck } from "../evidence.ts";
-import { lineOf, timingOf } from "../finding.ts";
+import { timingOf } from "../noise.ts";
 
 /** Every correct design is within every budget. */
 export const budgetFits: EvidenceCheck = {

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
+import { lineOf, type Finding } from "../../model/finding.ts";
 import type { BudgetResult } from "../../model/grade-report.ts";
 import type { EvidenceCheck } from "../evidence.ts";
-import { lineOf, timingOf, type Finding } from "../finding.ts";
+import { timingOf } from "../noise.ts";
 
 /** Share of a limit that the reference itself may use where the clock is noisy. */
 const MOST_OF_TIME = 0.6;

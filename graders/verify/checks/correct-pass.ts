@@ -1,9 +1,9 @@
 import { COMMON_SEED } from "../../grade/grade-attempt.ts";
+import type { Finding } from "../../model/finding.ts";
 import type { PropertyRecord } from "../../model/outcome.ts";
 import type { Subject } from "../../model/subject.ts";
 import type { SubjectRun } from "../../run/run-spec.ts";
 import { correctSubjects, costlyBases, type EvidenceCheck } from "../evidence.ts";
-import type { Finding } from "../finding.ts";
 
 /** The reference and every alternative hold every property at every seed. */
 export const correctPass: EvidenceCheck = {

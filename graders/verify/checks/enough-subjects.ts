@@ -1,6 +1,6 @@
 import { readMistakes } from "../../mistakes/read-mistakes.ts";
+import type { Finding } from "../../model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
-import type { Finding } from "../finding.ts";
 
 const FEWEST_WRONGS = 5;
 

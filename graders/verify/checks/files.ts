@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { chapterPage } from "../../catalog/paths.ts";
+import type { Finding } from "../../model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
-import type { Finding } from "../finding.ts";
 
 /** Every file is there, and no other. */
 export const files: FileCheck = {

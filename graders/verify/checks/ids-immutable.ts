@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
+import { lineOf, type Finding } from "../../model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
-import { lineOf, type Finding } from "../finding.ts";
 
 /**
  * An id of a stable kata keeps its meaning: it neither vanishes nor changes its points or rules,

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
+import { lineOf } from "../../model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
-import { lineOf } from "../finding.ts";
 
 /** Every property is what some wrong answer names as its killer, and does kill it. */
 export const noDeadWeight: EvidenceCheck = {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
+import { lineOf, type Finding } from "../../model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
-import { lineOf, type Finding } from "../finding.ts";
 
 /** The points sum to 100, and every id is written out, so that a search finds it. */
 export const points: EvidenceCheck = {

@@ -1,7 +1,7 @@
+import type { Finding } from "../../model/finding.ts";
 import { checksBeforeRun } from "../../run/sandbox.ts";
 import { FOR_SPECS, staticCheck } from "../../run/static-check.ts";
 import { allSubjects, type KataWithWrongs } from "../evidence.ts";
-import type { Finding } from "../finding.ts";
 
 /**
  * The code of a pack uses nothing of the machine it runs on; nothing runs before that. Its solutions

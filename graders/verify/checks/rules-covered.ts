@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { parseStatement } from "../../catalog/statement.ts";
+import { lineOf, type Finding } from "../../model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
-import { lineOf, type Finding } from "../finding.ts";
 
 /** Every rule of the statement is checked, and everything checked is a rule of the statement. */
 export const rulesCovered: EvidenceCheck = {

@@ -1,5 +1,5 @@
+import type { Finding } from "../../model/finding.ts";
 import { correctSubjects, type EvidenceCheck } from "../evidence.ts";
-import type { Finding } from "../finding.ts";
 
 const IMPORT_MS = 100;
 const SPEC_MS = 4_000;

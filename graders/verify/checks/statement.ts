@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { parseStatement, STATEMENT_HEADINGS } from "../../catalog/statement.ts";
+import type { Finding } from "../../model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
-import type { Finding } from "../finding.ts";
 
 const FEWEST_HINTS = 3;
 /** README.md has its headings, numbered rules, hints, and the stub as its interface. */

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { valueExports } from "../../catalog/stub-exports.ts";
+import { lineOf, type Finding } from "../../model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
-import { lineOf, type Finding } from "../finding.ts";
 
 /** stub.ts exports something to write, throws `unimplemented`, and has public members only. */
 export const stub: FileCheck = {

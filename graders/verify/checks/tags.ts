@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { readMistakes } from "../../mistakes/read-mistakes.ts";
 import { readTags } from "../../mistakes/subject-tags.ts";
+import type { Finding } from "../../model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
-import type { Finding } from "../finding.ts";
 
 /** Wrong answers say what is wrong with them and what catches them; alternatives how they differ. */
 export const tags: FileCheck = {

@@ -1,6 +1,6 @@
+import type { Finding } from "../../model/finding.ts";
 import type { TypeCheck } from "../../run/typecheck.ts";
 import { allSubjects, type KataWithWrongs } from "../evidence.ts";
-import type { Finding } from "../finding.ts";
 
 /** Every subject compiles and fits the stub; nothing runs before that. */
 export const types = {

@@ -1,7 +1,8 @@
 import { BUDGET, namedProperties } from "../../mistakes/read-mistakes.ts";
+import type { Finding } from "../../model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
-import { timingOf, type Finding } from "../finding.ts";
 import { isReliable } from "../matrix.ts";
+import { timingOf } from "../noise.ts";
 
 /** Every wrong answer dies by each property and budget it names, whatever the seed. */
 export const wrongsKilled: EvidenceCheck = {

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
-import type { Kata } from "../../model/kata.ts";
+import { lineOf, type Finding } from "../../model/finding.ts";
 import type { EquivalentMutant } from "../../model/kata-manifest.ts";
+import type { Kata } from "../../model/kata.ts";
 import type { TriedMutant, TriedMutants } from "../../model/mutation.ts";
 import { plural } from "../../model/plural.ts";
-import { lineOf, type Finding } from "../finding.ts";
 
 /** Percentage of mutants that the properties of a kata must notice. */
 const LEAST_SCORE = 95;

@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { mutantCacheFile } from "../../catalog/paths.ts";
 import { fileHash, specHash } from "../../catalog/hash/spec-hash.ts";
+import { mutantCacheFile } from "../../catalog/paths.ts";
+import { replaceFile } from "../../catalog/replace-file.ts";
 import type { Kata } from "../../model/kata.ts";
 import { TriedMutants } from "../../model/mutation.ts";
 import { instrumenterVersion } from "./make-mutants.ts";
@@ -33,9 +34,7 @@ export function readMutants(root: string, slug: string, key: string): TriedMutan
 export function keepMutants(root: string, slug: string, tried: TriedMutants): void {
   const file = mutantCacheFile(root, slug);
   try {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(`${file}.new`, JSON.stringify(tried));
-    renameSync(`${file}.new`, file);
+    replaceFile(file, JSON.stringify(tried));
   } catch {
     // A read-only collection is tried anew each time.
   }
