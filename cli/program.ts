@@ -1,11 +1,12 @@
+import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
 import { EXIT, type ExitCode, packageVersion } from "../graders/reading.ts";
 import type { CommandEntry } from "./command-table/command-entry.ts";
 import { COMMAND_GROUPS } from "./command-table/commands.ts";
 import type { CliContext } from "./context.ts";
 import { readShelf } from "./packs/read-shelf.ts";
+import { historyFile } from "./record/history-file.ts";
 import { usePlain } from "./report/marks.ts";
-import { readLines } from "./workspace/history.ts";
 import { findWorkspace } from "./workspace/workspace.ts";
 
 const WELCOME = `kata grades your answers to system-design exercises, on your own machine.
@@ -22,7 +23,7 @@ All commands:  kata --help
 export async function runProgram(ctx: CliContext, argv: readonly string[]): Promise<ExitCode> {
   if (argv.every((word) => word === "--plain")) {
     if (argv.length > 0) usePlain();
-    const isNew = readLines(findWorkspace(ctx.cwd)).lines.length === 0;
+    const isNew = !existsSync(historyFile(findWorkspace(ctx.cwd)));
     if (!isNew) return await (await import("./loop/welcome.ts")).welcome(ctx);
     ctx.stdout.write(WELCOME);
     return EXIT.ok;

@@ -29,7 +29,7 @@ const MAY_IMPORT = {
   "graders/run/*": `${BELOW_RUN} vitest/node vite tinybench rolldown rolldown/utils`,
   "graders/grade/*": `${BELOW_RUN} ${engine("run")} zod`,
   "graders/verify/*": `${BELOW_RUN} ${engine("run", "grade", "mistakes")} @stryker-mutator/*`,
-  "graders/reading.ts": engine("model", "catalog"),
+  "graders/reading.ts": engine("model", "catalog", "judge"),
   "graders/index.ts": `${engine("model", "catalog", "mistakes", "grade", "verify")}
     graders/run/protections.ts graders/run/warm-spec.ts`,
   "cli/*.test.ts": `${CLI} vitest fast-check axe-core prettier`,

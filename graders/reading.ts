@@ -25,3 +25,4 @@ export { plural } from "./model/plural.ts";
 export { isSlug, nameOf, slugIn } from "./model/slug.ts";
 export { replaceFile } from "./catalog/replace-file.ts";
 export { lineOf, type Finding } from "./model/finding.ts";
+export { BUDGET_POINTS, PROPERTY_POINTS, score } from "./judge/score.ts";

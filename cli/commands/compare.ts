@@ -5,7 +5,7 @@ import type { CliContext } from "../context.ts";
 import { compareShares, type Comparison } from "../group/compare-shares.ts";
 import { readShares } from "../group/read-shares.ts";
 import { regradeShares } from "../group/regrade-shares.ts";
-import { installedSpecs } from "../history/installed-specs.ts";
+import { installedSpecs } from "../record/installed-specs.ts";
 import { boardHtml } from "../report/board-html.ts";
 import { compareCsv, compareText } from "../report/compare-text.ts";
 import { pathFrom } from "../report/path-from.ts";

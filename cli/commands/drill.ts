@@ -2,9 +2,10 @@ import { join } from "node:path";
 import { EXIT, type ExitCode, findKata, nameOf, readIndex } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { planDrills, type Drill } from "../drill/plan-drills.ts";
+import { appendEvent } from "../record/history-file.ts";
+import { readRecords } from "../record/records.ts";
 import { drillText } from "../report/drill-text.ts";
 import { isUntouched } from "../workspace/attempt.ts";
-import { appendEvent, readLines } from "../workspace/history.ts";
 import { ATTEMPTS, findWorkspace } from "../workspace/workspace.ts";
 import { run as start } from "./start.ts";
 
@@ -40,14 +41,14 @@ export async function run(ctx: CliContext, { slug, list, json }: DrillArgs): Pro
 /** Every drill of the workspace, the first due first. */
 export async function drillsOf(ctx: CliContext): Promise<Drill[]> {
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
-  return planDrills(readLines(findWorkspace(ctx.cwd)).lines, index, ctx.now());
+  return planDrills(readRecords(ctx), index, ctx.now());
 }
 
 async function begin(ctx: CliContext, slug: string): Promise<ExitCode> {
   const workspace = findWorkspace(ctx.cwd);
   const kata = await findKata(ctx, slug);
   if (isUntouched(kata, join(workspace, ATTEMPTS, slug, `${nameOf(slug)}.ts`))) {
-    // `kata start` leaves a blank stub alone and records nothing; the go begins now all the same.
+    // `kata start` leaves a blank stub alone and records nothing; the attempt begins now all the same.
     appendEvent(ctx, workspace, { event: "started", kata: slug, at: ctx.now().toISOString() });
   }
   return await start(ctx, { slug, again: true });

@@ -1,12 +1,12 @@
 import { gradeAttempt, loadKata, type GradeReport } from "../../graders/index.ts";
 import { EXIT, type ExitCode } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
+import { requireProof } from "../packs/require-proof.ts";
 import { GradeProgressLine } from "../progress/grade-progress.ts";
 import { untilInterrupted } from "../progress/interrupt.ts";
+import { appendReport } from "../record/history-file.ts";
 import { gradeText } from "../report/grade-text.ts";
-import { requireProof } from "../packs/require-proof.ts";
 import { pathFrom } from "../report/path-from.ts";
-import { appendReport } from "../workspace/history.ts";
 import { locateAttempt } from "../workspace/workspace.ts";
 import { writePage } from "../workspace/write-page.ts";
 

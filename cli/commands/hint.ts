@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { EXIT, type ExitCode, KataError, findKata, parseStatement } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { readRounds } from "../drill/read-rounds.ts";
+import { appendEvent } from "../record/history-file.ts";
+import { passedBackThen } from "../record/kata-record.ts";
+import { readRecords } from "../record/records.ts";
 import { renderMarkdown } from "../report/markdown.ts";
-import { appendEvent, readLines } from "../workspace/history.ts";
-import { NO_PROGRESS, readProgress } from "../workspace/progress.ts";
 import { findWorkspace, requireSlug } from "../workspace/workspace.ts";
 
 export interface HintArgs {
@@ -18,8 +18,8 @@ export async function run(ctx: CliContext, args: HintArgs): Promise<ExitCode> {
   if (hints.length === 0) throw new KataError("content-broken", { slug, why: "it has no hints" });
 
   const workspace = findWorkspace(ctx.cwd);
-  const { hintLevel, state } = readProgress(ctx, workspace).get(slug) ?? NO_PROGRESS;
-  const all = state === "passed" || hintLevel >= hints.length;
+  const { hintLevel, state, grades, isBegun, isUnlocked } = readRecords(ctx).of(slug);
+  const all = state === "passed" || grades.some(passedBackThen) || hintLevel >= hints.length;
   const first = all ? 0 : hintLevel;
   const last = all ? hints.length : hintLevel + 1;
 
@@ -28,8 +28,8 @@ export async function run(ctx: CliContext, args: HintArgs): Promise<ExitCode> {
     .map((hint, index) => `**Hint ${first + index + 1} of ${hints.length}**\n\n${hint}`)
     .join("\n\n");
   ctx.stdout.write(renderMarkdown(text, ctx));
-  if (all && readRounds(readLines(workspace).lines).get(slug)?.isOpen === true) {
-    // They are known, but this go was not without them.
+  if (all && isBegun && isUnlocked) {
+    // They are known, but this attempt was not without them.
     appendEvent(ctx, workspace, { event: "hint", kata: slug, level: hintLevel, at: now(ctx) });
   }
   if (!all) {

@@ -1,11 +1,10 @@
 import { EXIT, type ExitCode, findKata } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { installedSpecs } from "../history/installed-specs.ts";
-import { type KataHistory, readAttempts } from "../history/read-attempts.ts";
+import { kataHistories, type KataHistory } from "../history/kata-history.ts";
+import { installedSpecs } from "../record/installed-specs.ts";
+import { readRecords } from "../record/records.ts";
 import { historyText, kataHistoryText } from "../report/history-text.ts";
 import { pathFrom } from "../report/path-from.ts";
-import { readHistory, readLines, warnOfDamage } from "../workspace/history.ts";
-import { findWorkspace } from "../workspace/workspace.ts";
 import { writePage } from "../workspace/write-page.ts";
 
 interface Args {
@@ -16,11 +15,8 @@ interface Args {
 
 /** Looks back on every attempt, or on those at one kata. */
 export async function run(ctx: CliContext, { slug, html, json }: Args): Promise<ExitCode> {
-  const workspace = findWorkspace(ctx.cwd);
-  const { reports, damaged } = await readHistory(workspace);
-  const { lines, problem } = readLines(workspace);
-  warnOfDamage(ctx, workspace, { damaged, problem });
-  const all = readAttempts(reports, lines, await installedSpecs(ctx, reports));
+  const records = readRecords(ctx).all;
+  const all = kataHistories(records, await installedSpecs(ctx, records));
   const katas = slug === undefined ? all : await ofOne(ctx, all, slug);
   if (html !== undefined) {
     const { historyHtml } = await import("../report/page/history-html.ts");

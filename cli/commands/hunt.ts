@@ -11,15 +11,16 @@ import {
 import { EXIT, type ExitCode, findKata, KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { disguise, drawWrong } from "../hunt/draw-wrong.ts";
-import { type Hunt, readHunts } from "../hunt/read-hunts.ts";
 import { huntFile, scaffoldHunt } from "../hunt/scaffold-hunt.ts";
 import { scoreHunt } from "../hunt/score-hunt.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { untilInterrupted } from "../progress/interrupt.ts";
 import { LiveLine } from "../progress/live-line.ts";
+import { appendEvent } from "../record/history-file.ts";
+import type { Hunt, HuntStep } from "../record/hunts.ts";
+import { readRecords } from "../record/records.ts";
 import { begunText, foundText, missedText, revealedText } from "../report/hunt-text.ts";
 import { pathFrom } from "../report/path-from.ts";
-import { appendEvent, type HuntStep, readLines } from "../workspace/history.ts";
 import { findWorkspace, requireSlug } from "../workspace/workspace.ts";
 
 export interface HuntArgs {
@@ -47,7 +48,7 @@ export async function run(ctx: CliContext, args: HuntArgs): Promise<ExitCode> {
   if (wrongs.length === 0) throw new KataError("nothing-to-hunt", { slug });
   const workspace = findWorkspace(ctx.cwd);
   const field = { ctx, slug, workspace, wrongs, json: args.json === true };
-  const hunts = readHunts(readLines(workspace).lines, slug);
+  const { hunts } = readRecords(ctx).of(slug);
   const last = hunts.at(-1);
   const target = last && wrongs.find(({ name }) => disguise(slug, name) === last.drawn);
   if (args.reveal === true) return reveal(field, last, target);

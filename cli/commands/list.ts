@@ -7,9 +7,10 @@ import {
   readIndex,
 } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
+import { chooseNext } from "../loop/next-kata.ts";
+import { isByOlderSpec } from "../record/kata-record.ts";
+import { readRecords } from "../record/records.ts";
 import { listTable } from "../report/list-table.ts";
-import { NO_PROGRESS, isByOlderSpec, readProgress } from "../workspace/progress.ts";
-import { findWorkspace } from "../workspace/workspace.ts";
 
 export interface ListArgs {
   readonly chapter?: string;
@@ -24,24 +25,24 @@ export async function run(ctx: CliContext, args: ListArgs): Promise<ExitCode> {
   requireOneOf("--chapter", args.chapter, chapters);
   requireOneOf("--level", args.level, LEVEL_ORDER);
 
-  const progress = readProgress(ctx, findWorkspace(ctx.cwd));
+  const records = readRecords(ctx);
   const rows = index
     .filter((entry) => args.chapter === undefined || entry.chapter === args.chapter)
     .filter((entry) => args.level === undefined || entry.level === args.level)
     .sort(byChapterThenDifficulty)
-    .map((entry) => ({ ...entry, progress: progress.get(entry.slug) ?? NO_PROGRESS }));
+    .map((entry) => ({ ...entry, record: records.of(entry.slug) }));
 
   if (args.json === true) {
-    const katas = rows.map(({ progress, pack, ...entry }) => ({
+    const katas = rows.map(({ record, pack, ...entry }) => ({
       ...entry,
       pack: pack ?? null,
-      state: progress.state,
-      best: progress.best ?? null,
-      isByOlderSpec: isByOlderSpec(progress, entry),
+      state: record.state,
+      best: record.best?.points ?? null,
+      isByOlderSpec: isByOlderSpec(record, entry),
     }));
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, katas }, null, 2)}\n`);
   } else {
-    ctx.stdout.write(listTable(rows, ctx));
+    ctx.stdout.write(listTable(rows, chooseNext(rows, records), ctx));
   }
   return EXIT.ok;
 }

@@ -1,7 +1,6 @@
 import { EXIT, type ExitCode, findKata } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { nextKata } from "../loop/next-kata.ts";
-import { nextCommand } from "../report/status-text.ts";
+import { nextCommand, nextKata } from "../loop/next-kata.ts";
 
 /** Names the kata to go on with, and what to type. */
 export async function run(ctx: CliContext): Promise<ExitCode> {

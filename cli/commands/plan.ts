@@ -1,16 +1,16 @@
 import { EXIT, type ExitCode, KataError, LEVEL_ORDER, readIndex } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { readRounds } from "../drill/read-rounds.ts";
 import { type CalendarDate, dateOf, isCalendarDate } from "../plan/calendar-date.ts";
 import { keepPlan, readKeptPlan, type KeptPlan } from "../plan/kept-plan.ts";
 import { layOutPlan, type PlannedDate } from "../plan/lay-out-plan.ts";
 import { planCalendar } from "../plan/plan-calendar.ts";
 import { findWork, hasWorksheet, type PlanItem } from "../plan/plan-work.ts";
 import { loadPlan, type Plan, type PlanDay } from "../plan/plan.ts";
+import { isPass } from "../record/grade.ts";
+import { type Records, readRecords } from "../record/records.ts";
 import { pathFrom } from "../report/path-from.ts";
 import { planText } from "../report/plan-text.ts";
-import { readLines } from "../workspace/history.ts";
-import { type KataState, readProgress } from "../workspace/progress.ts";
+import { instantOf } from "../workspace/instant.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { writePage } from "../workspace/write-page.ts";
 
@@ -35,14 +35,13 @@ export async function run(ctx: CliContext, args: PlanArgs): Promise<ExitCode> {
 
   const plan = loadPlan();
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
-  const progress = readProgress(ctx, workspace);
-  const stateOf = (slug: string): KataState => progress.get(slug)?.state ?? "new";
+  const records = readRecords(ctx);
   const isDone = ({ kind, slug }: PlanItem): boolean =>
-    kind === "kata" ? stateOf(slug) === "passed" : hasWorksheet(workspace, slug);
-  const work = findWork(daysOf(plan, chosen.track), index, stateOf);
+    kind === "kata" ? records.of(slug).state === "passed" : hasWorksheet(workspace, slug);
+  const work = findWork(daysOf(plan, chosen.track), index, (slug) => records.of(slug).state);
   const { start, minutes, track } = chosen;
   const spentToday = minutesSpent(
-    workspace,
+    records,
     work.flatMap(({ items }) => items),
     today,
   );
@@ -120,13 +119,12 @@ function daysOf(plan: Plan, track: KeptPlan["track"]): readonly PlanDay[] {
 }
 
 /** Minutes that the katas stand for that were first passed today. */
-function minutesSpent(workspace: string, items: readonly PlanItem[], today: CalendarDate): number {
-  const rounds = readRounds(readLines(workspace).lines);
+function minutesSpent(records: Records, items: readonly PlanItem[], today: CalendarDate): number {
   return items
     .filter(({ kind, slug }) => {
       if (kind !== "kata") return false;
-      const first = rounds.get(slug)?.rounds.find(({ outcome }) => outcome === "passed");
-      return first?.endedOn === today;
+      const passedAt = instantOf(records.of(slug).grades.find(isPass)?.at);
+      return passedAt !== undefined && dateOf(passedAt) === today;
     })
     .reduce((sum, { minutes }) => sum + minutes, 0);
 }

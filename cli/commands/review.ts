@@ -3,15 +3,15 @@ import { loadKata, readMistakes, type Mistake } from "../../graders/index.ts";
 import { EXIT, type ExitCode, KataError, parseStatement } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { oneKey } from "../loop/one-key.ts";
+import { readRecords } from "../record/records.ts";
+import { unlockSolution } from "../record/unlock-solution.ts";
 import { renderMarkdown } from "../report/markdown.ts";
 import { mistakeJson, mistakeText } from "../report/mistake-text.ts";
 import { designsText } from "../report/review-text.ts";
 import { nearestMistakes } from "../review/nearest-mistakes.ts";
 import { readDesigns } from "../review/read-designs.ts";
 import { splitNotes } from "../review/split-notes.ts";
-import { readHistory } from "../workspace/history.ts";
-import { unlockSolution } from "../workspace/unlock-solution.ts";
-import { findWorkspace, requireSlug } from "../workspace/workspace.ts";
+import { requireSlug } from "../workspace/workspace.ts";
 
 interface Args {
   readonly slug?: string;
@@ -30,17 +30,16 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
       throw new KataError("content-broken", { slug, why: `${file} is missing` });
     }
   }
-  unlockSolution(ctx, slug, args.giveUp === true);
-  const { reports } = await readHistory(findWorkspace(ctx.cwd));
-  const grades = reports.filter((report) => report.kata === slug);
+  const record = readRecords(ctx).of(slug);
+  unlockSolution(ctx, record, args.giveUp === true);
+  const { grades } = record;
   const found = await readDesigns(ctx, kata, grades);
   const known = readMistakes(kata);
   const shown = args.mistakes === true ? known : nearestMistakes(known, grades);
   const { hints, followUps } = parseStatement(readFileSync(statement, "utf8"));
   const { notes, answers } = splitNotes(readFileSync(notesFile, "utf8"));
   if (args.json === true) {
-    const { designs, grade } = found;
-    const budgets = grade?.budgets ?? [];
+    const { designs, budgets } = found;
     const mistakes = shown.map(mistakeJson);
     const review = { kata: slug, designs, budgets, mistakes, notes, hints, followUps, answers };
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...review }, null, 2)}\n`);

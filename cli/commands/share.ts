@@ -3,10 +3,9 @@ import type { CliContext } from "../context.ts";
 import { bestGrades } from "../group/best-grades.ts";
 import { withSources } from "../group/with-sources.ts";
 import { writeShare } from "../group/write-share.ts";
-import { byOldestSpec, installedSpecs } from "../history/installed-specs.ts";
+import { installedSpecs } from "../record/installed-specs.ts";
+import { readRecords } from "../record/records.ts";
 import { pathFrom } from "../report/path-from.ts";
-import { readHistory, readLines, warnOfDamage } from "../workspace/history.ts";
-import { readStories } from "../workspace/stories.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 
 interface Args {
@@ -17,17 +16,13 @@ interface Args {
 
 /** Writes one file with the best grade of each kata, for a group to compare. */
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
-  const workspace = findWorkspace(ctx.cwd);
-  const { reports, damaged } = await readHistory(workspace);
-  warnOfDamage(ctx, workspace, { damaged, problem: undefined });
-  const specs = await installedSpecs(ctx, reports);
-  const best = bestGrades(
-    reports.map((report) => byOldestSpec(report, specs)),
-    readStories(readLines(workspace).lines),
-  );
+  const records = readRecords(ctx);
+  const best = bestGrades(records.all, await installedSpecs(ctx, records.all));
   if (best.length === 0) throw new KataError("nothing-to-share", {});
   const { grades, missing } =
-    args.withSource === true ? withSources(best, reports) : { grades: best, missing: [] };
+    args.withSource === true
+      ? withSources(best, records, findWorkspace(ctx.cwd))
+      : { grades: best, missing: [] };
   const file = writeShare(ctx, grades, args);
   for (const kata of missing) {
     ctx.stderr.write(`The source of ${kata} is not the one that was graded best: left out.\n`);

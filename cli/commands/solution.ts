@@ -1,10 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { EXIT, type ExitCode, KataError, findKata } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
+import { readRecords } from "../record/records.ts";
+import { unlockSolution } from "../record/unlock-solution.ts";
 import { renderMarkdown } from "../report/markdown.ts";
 import { pathFrom } from "../report/path-from.ts";
 import { createStyle, withoutControls } from "../report/style.ts";
-import { unlockSolution } from "../workspace/unlock-solution.ts";
 import { requireSlug } from "../workspace/workspace.ts";
 
 export interface SolutionArgs {
@@ -19,7 +20,7 @@ export async function run(ctx: CliContext, args: SolutionArgs): Promise<ExitCode
     if (!existsSync(file))
       throw new KataError("content-broken", { slug, why: `${file} is missing` });
   }
-  unlockSolution(ctx, slug, args.giveUp === true);
+  unlockSolution(ctx, readRecords(ctx).of(slug), args.giveUp === true);
   const { bold } = createStyle(ctx.color);
   const code = withoutControls(readFileSync(paths.reference, "utf8")).trimEnd();
   ctx.stdout.write(`${bold(`// ${pathFrom(ctx.cwd, paths.reference)}`)}\n\n${code}\n\n`);

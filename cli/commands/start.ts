@@ -10,10 +10,10 @@ import {
 import type { CliContext } from "../context.ts";
 import { carryPack } from "../packs/carry-pack.ts";
 import { requireProof } from "../packs/require-proof.ts";
+import { appendEvent } from "../record/history-file.ts";
 import { pathFrom } from "../report/path-from.ts";
 import { shellWord } from "../report/shell-word.ts";
 import { isUntouched, writeAttempt } from "../workspace/attempt.ts";
-import { appendEvent } from "../workspace/history.ts";
 import { ATTEMPTS, claimWorkspace, findWorkspace } from "../workspace/workspace.ts";
 
 export interface StartArgs {

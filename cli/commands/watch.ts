@@ -1,14 +1,15 @@
-import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
 import { gradeAttempt, loadKata, WarmSpec } from "../../graders/index.ts";
+import { EXIT, type ExitCode } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
+import { appendReport } from "../record/history-file.ts";
+import { readRecords } from "../record/records.ts";
 import { isPlain } from "../report/marks.ts";
 import { clockText, watchScreen } from "../report/watch-screen.ts";
-import { FileWatch } from "../watch/watch-file.ts";
 import { readKeys } from "../watch/read-keys.ts";
 import { runKey, type KeyAction } from "../watch/run-key.ts";
+import { FileWatch } from "../watch/watch-file.ts";
 import { WatchSession, type WatchView } from "../watch/watch-session.ts";
-import { appendReport, readLines } from "../workspace/history.ts";
-import { NO_STORY, readStories } from "../workspace/stories.ts";
+import { instantOf } from "../workspace/instant.ts";
 import { locateAttempt } from "../workspace/workspace.ts";
 
 interface Args {
@@ -36,7 +37,8 @@ async function watchOne(
 ): Promise<string | undefined> {
   const { slug, file, workspace } = await locateAttempt(ctx, wanted, undefined, "watch");
   const kata = loadKata(ctx, slug);
-  const story = readStories(readLines(workspace).lines).get(slug) ?? NO_STORY;
+  const attempt = readRecords(ctx).of(slug).attempts.at(-1);
+  const [startedAt, timedMinutes] = [instantOf(attempt?.startedAt), attempt?.timedMinutes];
   const warm = new WarmSpec();
   const hasKeys = process.stdin.isTTY && ctx.isTty;
   let isCovered = false;
@@ -46,11 +48,10 @@ async function watchOne(
     if (isCovered) return;
     // A log of reports where there is no screen to draw on.
     if (!hasKeys && (view.state === "grading" || view.state === "timing")) return;
-    const { startedAt, timedMinutes } = story;
     const clock =
       startedAt === undefined || timedMinutes === undefined
         ? undefined
-        : clockText(parseInstant(startedAt), timedMinutes, ctx.now());
+        : clockText(startedAt, timedMinutes, ctx.now());
     const columns = process.stdout.columns || ctx.columns;
     const scene = { slug, file, clock, hasKeys };
     const text = watchScreen(view, scene, { ...ctx, columns });
@@ -95,11 +96,4 @@ async function watchOne(
     await session.stop();
     await warm.close();
   }
-}
-
-function parseInstant(text: string): Date {
-  const instant = new Date(text); // oxlint-disable-line no-restricted-globals -- reads a written instant
-  if (Number.isNaN(instant.getTime()))
-    throw new KataError("grader-broken", { slug: "", why: text });
-  return instant;
 }

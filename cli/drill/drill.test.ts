@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import type { LibraryEntry } from "../../graders/reading.ts";
-import type { HistoryLine } from "../workspace/history.ts";
+import { sampleReport } from "../e2e/sample-report.ts";
+import { gradeOf } from "../record/grade.ts";
+import type { HistoryLine } from "../record/history-line.ts";
+import { recordsOf } from "../record/records.ts";
 import { planDrills } from "./plan-drills.ts";
-import { rateRound } from "./rate-round.ts";
-import { readRounds } from "./read-rounds.ts";
+import { rateAttempt } from "./rate-attempt.ts";
 
 const DAY = 24 * 60;
 /** `minute` counts from noon of 1 November 2026, in UTC. */
@@ -25,60 +27,21 @@ const gaveUp = (minute: number, kata = "lru-cache"): object => ({
   kata,
   at: at(minute),
 });
-const graded = (
-  minute: number,
-  verdict = "passed",
-  options: object = {},
-  kata = "lru-cache",
-): object => ({
-  kata,
+const graded = (minute: number, verdict = "passed", kata = "lru-cache"): object => ({
+  ...gradeOf(sampleReport({ kata })),
   verdict,
-  options,
-  times: { startedAt: at(minute) },
-});
-
-function lines(...values: object[]): HistoryLine[] {
-  return values.map((value, index) => ({ line: index + 1, value: value as HistoryLine["value"] }));
-}
-
-function goes(...values: object[]): string[] {
-  const { rounds, isOpen } = readRounds(lines(...values)).get("lru-cache") ?? {
-    rounds: [],
-    isOpen: false,
-  };
-  const told = rounds.map(
-    ({ outcome, minutes, hints }) => `${outcome} after ${minutes} min, ${hints} hints`,
-  );
-  return isOpen ? [...told, "open"] : told;
-}
-
-test("a go lasts from a blank stub to the first whole pass or to the solution", () => {
-  expect(goes(started(0), graded(5, "failed"), hint(6), graded(20), graded(30))).toEqual([
-    "passed after 20 min, 1 hints",
-  ]);
-  expect(goes(started(0), gaveUp(9), graded(20))).toEqual(["gave-up after 9 min, 0 hints"]);
-  expect(goes(started(0), graded(20), started(60), hint(61))).toEqual([
-    "passed after 20 min, 0 hints",
-    "open",
-  ]);
-  expect(goes(started(0), graded(1, "passed", { only: "x" }), started(5))).toEqual([]);
-  expect(goes(graded(20))).toEqual(["passed after undefined min, 0 hints"]);
-  // The clock was set back.
-  expect(goes(started(100), graded(120), started(50), graded(60))).toEqual([
-    "passed after 20 min, 0 hints",
-    "passed after 70 min, 0 hints",
-  ]);
+  at: at(minute),
 });
 
 test("the rating comes from give-ups, hints and minutes", () => {
-  const go = { outcome: "passed", ended: new Date(0), endedOn: "", minutes: 20, hints: 0 } as const;
-  expect(rateRound({ ...go, outcome: "gave-up" }, 20)).toBe("again");
-  expect(rateRound({ ...go, hints: 1, minutes: 1 }, 20)).toBe("hard");
-  expect(rateRound({ ...go, minutes: 41 }, 20)).toBe("hard");
-  expect(rateRound({ ...go, minutes: 40 }, 20)).toBe("good");
-  expect(rateRound({ ...go, minutes: undefined }, 20)).toBe("good");
-  expect(rateRound({ ...go, minutes: 11 }, 20)).toBe("good");
-  expect(rateRound({ ...go, minutes: 10 }, 20)).toBe("easy");
+  const end = { outcome: "passed", at: "", minutes: 20, hints: 0 } as const;
+  expect(rateAttempt({ ...end, outcome: "gave-up" }, 20)).toBe("again");
+  expect(rateAttempt({ ...end, hints: 1, minutes: 1 }, 20)).toBe("hard");
+  expect(rateAttempt({ ...end, minutes: 41 }, 20)).toBe("hard");
+  expect(rateAttempt({ ...end, minutes: 40 }, 20)).toBe("good");
+  expect(rateAttempt({ ...end, minutes: undefined }, 20)).toBe("good");
+  expect(rateAttempt({ ...end, minutes: 11 }, 20)).toBe("good");
+  expect(rateAttempt({ ...end, minutes: 10 }, 20)).toBe("easy");
 });
 
 const INDEX = ["lru-cache", "bloom-filter"].map(
@@ -86,7 +49,7 @@ const INDEX = ["lru-cache", "bloom-filter"].map(
 );
 
 async function due(now: number, ...values: object[]): Promise<string[]> {
-  const drills = await planDrills(lines(...values), INDEX, new Date(at(now)));
+  const drills = await planDrills(recordsOf(values as HistoryLine[]), INDEX, new Date(at(now)));
   return drills.map(({ slug, due: date, inDays, last }) => `${slug} ${date} ${inDays} ${last}`);
 }
 
@@ -113,11 +76,16 @@ test("the one that is due first comes first; unknown and unfinished katas are le
     graded(20),
     started(0, "bloom-filter"),
     gaveUp(10, "bloom-filter"),
-    graded(10, "passed", {}, "gone-kata"),
+    graded(10, "passed", "gone-kata"),
   ];
   expect(await due(5 * DAY, ...history)).toEqual([
     "bloom-filter 2026-11-02 -4 again",
     "lru-cache 2026-11-04 -2 good",
   ]);
   expect(await due(0, started(0), graded(5, "failed"))).toEqual([]);
+});
+
+test("after the clock was set back, an attempt counts as if it ended with the one before", async () => {
+  const first = [started(5 * DAY), graded(5 * DAY + 20)];
+  expect(await due(0, ...first, started(0), graded(20))).toEqual(await due(0, ...first, ...first));
 });

@@ -1,7 +1,7 @@
 import { appendFileSync, chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
-import { GradeReport } from "../../graders/index.ts";
+import type { GradeReport } from "../../graders/index.ts";
 import { runCli, runCliAsNobody } from "./run-cli.ts";
 import { SOUND, TOYS, TallyFolder, orphans } from "./tally-folder.ts";
 
@@ -182,7 +182,7 @@ describe("the history", () => {
     const lines = folder.history();
     expect(lines).toHaveLength(3);
     expect(lines[1]).toBe('{"half a li');
-    for (const line of [lines[0], lines[2]]) GradeReport.parse(JSON.parse(line ?? ""));
+    expect((await folder.kata(["history"])).stderr).toContain("line 2 of");
   });
 });
 

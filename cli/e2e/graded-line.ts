@@ -1,10 +1,19 @@
-/** A line of the history, as little as `kata list` and `kata solution` look at. */
+import type { GradeReport } from "../../graders/index.ts";
+import { PACKAGE_ROOT, readIndex } from "../../graders/reading.ts";
+import { gradeOf } from "../record/grade.ts";
+import { sampleReport } from "./sample-report.ts";
+
+const index = await readIndex({ root: PACKAGE_ROOT });
+
+/** A line of the history, by today's spec of that kata. */
 export function gradedLine(
   kata: string,
-  verdict: string,
+  verdict: GradeReport["verdict"],
   points: number,
   options: object = {},
+  at = "",
 ): string {
-  const score = { points, of: 100 };
-  return `${JSON.stringify({ schemaVersion: 1, kata, verdict, score, options })}\n`;
+  const specHash = index.find(({ slug }) => slug === kata)?.specHash ?? "0";
+  const report = sampleReport({ kata, specHash, verdict, options: { budget: true, ...options } });
+  return `${JSON.stringify({ ...gradeOf(report), points, at })}\n`;
 }

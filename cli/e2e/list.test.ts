@@ -89,13 +89,13 @@ describe("kata list", () => {
     const run = await kata("list");
     expect(run).toMatchObject({ code: 0, stderr: "" });
     expect(run.stdout).toMatch(/^probabilistic$/m);
-    expect(run.stdout).toMatch(/^ {2}bloom-filter +beginner +30 min +~ tried 62$/m);
+    expect(run.stdout).toMatch(/^ {2}bloom-filter +beginner +30 min +~ begun 62$/m);
   });
 
   test("a pass of one property is no pass of the kata", async () => {
     writeHistory(gradedLine(SLUG, "passed", 5, { only: "empty-is-empty" }));
     appendFileSync(history(), gradedLine(SLUG, "passed", 100, { runs: 1 }));
-    expect(stateIn(await kata("list", "--json"))).toEqual({ state: "new", best: null });
+    expect(stateIn(await kata("list", "--json"))).toEqual({ state: "tried", best: null });
     appendFileSync(history(), gradedLine(SLUG, "passed", 100));
     appendFileSync(history(), gradedLine(SLUG, "failed", 10));
     expect(stateIn(await kata("list", "--json"))).toEqual({ state: "passed", best: 100 });

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
-import type { KataHistory } from "../history/read-attempts.ts";
+import type { KataHistory } from "../history/kata-history.ts";
 import { SOUND, TallyFolder, orphans } from "./tally-folder.ts";
 
 const WRONG = SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1");
@@ -52,10 +52,10 @@ describe("kata history", () => {
     ]);
     expect(tally?.attempts[0]?.grades.map(({ verdict }) => verdict)).toEqual(["failed", "passed"]);
     expect(tally?.attempts[0]?.ratio).toBeGreaterThan(0.1);
-    expect(tally?.attempts[1]).not.toHaveProperty("best");
+    expect(tally?.attempts[1]).toMatchObject({ best: 0, grades: [{ isWhole: false }] });
 
     const all = await folder.kata(["history"]);
-    expect(all.stdout).toMatch(/^tally +2 +\S*█ +100 +\d\.\d\dx +0 min +1$/m);
+    expect(all.stdout).toMatch(/^tally +2 +\S█▁ +100 +\d\.\d\dx +0 min +1$/m);
     const one = await folder.kata(["history", "tally"]);
     expect(one.stdout).toContain("tally: 2 attempts");
     expect(one.stdout).toMatch(/failed: rejected +\d/);

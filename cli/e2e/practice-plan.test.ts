@@ -4,6 +4,7 @@ import { beforeEach, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { runProgram } from "../program.ts";
+import { gradedLine } from "./graded-line.ts";
 import { awkwardFolder } from "./run-cli.ts";
 
 /** A user whose clock is ours. */
@@ -38,17 +39,9 @@ class Candidate {
 
   /** As a whole grade at half past twelve leaves it in the history. */
   passes(kata: string, minute = 30): void {
-    const report = {
-      kata,
-      verdict: "passed",
-      score: { points: 100 },
-      options: { budget: true },
-      times: { startedAt: this.at(12, minute).toISOString() },
-    };
+    const line = gradedLine(kata, "passed", 100, {}, this.at(12, minute).toISOString());
     mkdirSync(join(this.dir, ".kata"), { recursive: true });
-    writeFileSync(join(this.dir, ".kata/history.ndjson"), `${JSON.stringify(report)}\n`, {
-      flag: "a",
-    });
+    writeFileSync(join(this.dir, ".kata/history.ndjson"), line, { flag: "a" });
   }
 }
 

@@ -1,13 +1,13 @@
 import { dirname } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { KataHistory } from "../history/read-attempts.ts";
+import type { KataHistory } from "../history/kata-history.ts";
 import { RELEASES, ReleasedHome, type Line, type Share } from "./released-home.ts";
 
 /** Where the lines of one kata leave it. */
 function stateAfter(lines: readonly Line[]): string {
   if (lines.some(({ verdict }) => verdict === "passed")) return "passed";
   if (lines.some(({ event }) => event === "gave-up")) return "gave-up";
-  return lines.some(({ verdict }) => verdict !== undefined) ? "tried" : "new";
+  return lines.some(({ verdict, event }) => verdict ?? event === "started") ? "tried" : "new";
 }
 
 // Every later version opens what a released one stored, and all of it. What is expected is read from

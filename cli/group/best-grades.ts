@@ -1,107 +1,60 @@
-import type { GradeReport } from "../../graders/index.ts";
-import { NO_STORY, type KataStory } from "../workspace/stories.ts";
+import { minutesBetween } from "../record/attempts.ts";
+import { type Grade, isWhole, isPass } from "../record/grade.ts";
+import { type InstalledSpecs, byOldestSpec } from "../record/installed-specs.ts";
+import type { KataRecord } from "../record/kata-record.ts";
+import { timeRatio } from "../record/time-ratio.ts";
 import type { MemberGrade } from "./read-shares.ts";
 
 /** The best whole grade of each kata under each spec, ordered by kata. */
-export function bestGrades(
-  reports: readonly GradeReport[],
-  stories: ReadonlyMap<string, KataStory>,
-): MemberGrade[] {
-  const best = new Map<string, GradeReport>();
-  for (const report of reports.filter(isWhole)) {
-    const key = `${report.kata} ${report.specHash}`;
-    const before = best.get(key);
-    if (before === undefined || isBetter(report, before)) best.set(key, report);
-  }
-  const grades = [...best.values()].map((report) => {
-    const passes = reports.filter(
-      ({ kata, verdict, specHash }) =>
-        kata === report.kata && specHash === report.specHash && verdict === "passed",
-    );
-    return sharedGrade(report, passes.find(isWhole), stories.get(report.kata) ?? NO_STORY);
-  });
-  return grades.toSorted((a, b) => (a.kata < b.kata ? -1 : a.kata > b.kata ? 1 : 0));
+export function bestGrades(records: readonly KataRecord[], specs: InstalledSpecs): MemberGrade[] {
+  return records
+    .toSorted((a, b) => (a.kata < b.kata ? -1 : 1))
+    .flatMap((record) => {
+      const whole = record.grades.filter(isWhole).map((grade) => byOldestSpec(grade, specs));
+      return [...new Set(whole.map(({ specHash }) => specHash))].map((hash) => {
+        const grades = whole.filter(({ specHash }) => specHash === hash);
+        return sharedGrade(grades.reduce(better), grades.find(isPass)?.at, record);
+      });
+    });
 }
 
-/** Whether a grade judged everything, so that it can be compared. */
-export function isWhole({ options, score }: GradeReport): boolean {
-  const { only, runs, replay, budget } = options;
-  const isPart = only !== undefined || runs !== undefined || replay !== undefined;
-  return !isPart && budget && score.judged === 100;
-}
-
-function isBetter(report: GradeReport, before: GradeReport): boolean {
-  if (report.score.points !== before.score.points) return report.score.points > before.score.points;
+function better(older: Grade, newer: Grade): Grade {
+  if (newer.points !== older.points) return newer.points > older.points ? newer : older;
   // Times against another reference say nothing: the newer grade counts.
-  if (report.referenceHash !== before.referenceHash) return true;
-  return budgetRatio(report.budgets) < budgetRatio(before.budgets);
+  if (newer.referenceHash !== older.referenceHash) return newer;
+  return (timeRatio(newer) ?? Infinity) < (timeRatio(older) ?? Infinity) ? newer : older;
 }
 
-/**
- * One number for the budgets of a grade: the geometric mean of its time ratios, so that twice as
- * fast here makes up for twice as slow there. Infinity when no time was measured.
- */
-export function budgetRatio(
-  budgets: readonly {
-    readonly kind: string;
-    readonly ratio?: number | undefined;
-  }[],
-): number {
-  const logs = budgets.flatMap(({ kind, ratio }) =>
-    kind === "time" && ratio !== undefined ? [Math.log(ratio)] : [],
-  );
-  if (logs.length === 0) return Infinity;
-  return Math.exp(logs.reduce((sum, log) => sum + log, 0) / logs.length);
-}
-
+/** Minutes and hints count from the very first start: starting over does not reset them. */
 function sharedGrade(
-  {
-    kata,
-    specHash,
-    referenceHash,
-    subject,
-    verdict,
-    score,
-    seed,
-    environment,
-    times,
-    ...report
-  }: GradeReport,
-  firstPass: GradeReport | undefined,
-  { startedAt, timedMinutes, hints, gaveUpAt }: KataStory,
+  grade: Grade,
+  passedAt: string | undefined,
+  { attempts, hintLevel }: KataRecord,
 ): MemberGrade {
-  const passedAt = firstPass?.times.startedAt;
-  const minutes = minutesBetween(startedAt, passedAt);
+  const { kata, specHash, referenceHash, attemptHash, verdict, points, seed, versions } = grade;
+  const minutes = minutesBetween(attempts.find((it) => it.startedAt)?.startedAt, passedAt);
+  const timedMinutes = attempts.find((it) => it.timedMinutes)?.timedMinutes;
   return {
     kata,
     specHash,
     referenceHash,
-    attemptHash: subject.hash,
+    attemptHash,
     verdict,
-    points: score.points,
-    properties: report.properties.map(({ id, points, outcome }) => {
+    points,
+    properties: grade.properties.map(([id, outcome, points]) => {
       return { id, points, held: outcome === "held" };
     }),
-    budgets: report.budgets.map(({ id, kind, outcome, ratio }) => {
+    budgets: grade.budgets.map(([id, outcome, kind, ratio]) => {
       return { id, kind, outcome, ...(ratio === undefined ? {} : { ratio }) };
     }),
-    hints,
+    hints: hintLevel,
     ...(minutes === undefined ? {} : { minutes }),
     ...(timedMinutes === undefined ? {} : { timedMinutes }),
-    gaveUp: gaveUpAt !== undefined && (passedAt === undefined || gaveUpAt < passedAt),
-    gradedAt: times.startedAt,
+    gaveUp: attempts.some(
+      ({ end }) => end?.outcome === "gave-up" && (passedAt === undefined || end.at < passedAt),
+    ),
+    gradedAt: grade.at,
     seed,
-    versions: { kata: environment.kata, node: environment.node },
+    versions,
   };
-}
-
-/** Whole minutes from one instant to a later one, when both are known. */
-export function minutesBetween(
-  from: string | undefined,
-  to: string | undefined,
-): number | undefined {
-  if (from === undefined || to === undefined) return undefined;
-  // oxlint-disable-next-line no-restricted-globals -- reads a written instant, not the clock
-  const minutes = Math.round((Date.parse(to) - Date.parse(from)) / 60_000);
-  return Number.isFinite(minutes) && minutes >= 0 ? minutes : undefined;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { InstalledSpecs } from "../record/installed-specs.ts";
 import { compareGrades, compareShares } from "./compare-shares.ts";
-import type { InstalledSpecs } from "../history/installed-specs.ts";
 import type { MemberGrade, Share } from "./read-shares.ts";
 import type { SharedGrade } from "./share-file.ts";
 

@@ -1,9 +1,7 @@
-import { budgetRatio } from "./best-grades.ts";
-import { byOldestSpec, type InstalledSpecs } from "../history/installed-specs.ts";
+import { score } from "../../graders/reading.ts";
+import { byOldestSpec, type InstalledSpecs } from "../record/installed-specs.ts";
+import { budgetRatio } from "../record/time-ratio.ts";
 import type { MemberGrade, Share } from "./read-shares.ts";
-
-/** Points that a kata's properties share; budgets share the rest. */
-const PROPERTY_POINTS = 70;
 
 /** One member's grade of one kata, among the others'. */
 export interface Standing {
@@ -121,21 +119,13 @@ function tenths(ratio: number): number {
 
 /** A member's file is only a claim: whether its own numbers agree with each other. */
 function doubtOf({ points, properties, budgets, verdict }: MemberGrade): string | undefined {
-  const all = properties.reduce((sum, property) => sum + property.points, 0);
-  const held = properties.reduce((sum, property) => sum + (property.held ? property.points : 0), 0);
-  const allHold = all > 0 && held === all;
-  const within = budgets.filter(({ outcome }) => outcome === "within").length;
-  const share = budgets.length === 0 ? 1 : within / budgets.length;
-  const expected =
-    (all === 0 ? 0 : (PROPERTY_POINTS * held) / all) +
-    (allHold ? (100 - PROPERTY_POINTS) * share : 0);
+  const results = properties.map(
+    (it) => ({ ...it, outcome: it.held ? "held" : "violated" }) as const,
+  );
+  const expected = score(results, budgets).points;
   if (verdict !== "ungradable" && points > expected + 0.1) {
-    return `claims ${points} points where its properties and budgets give ${round(expected)}`;
+    return `claims ${points} points where its properties and budgets give ${expected}`;
   }
   if (verdict === "passed" && points < 100) return `claims a pass with ${points} points`;
   return undefined;
-}
-
-function round(points: number): number {
-  return Math.round(points * 10) / 10;
 }

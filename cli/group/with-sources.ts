@@ -1,18 +1,21 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import type { GradeReport } from "../../graders/index.ts";
+import { resolve } from "node:path";
+import type { Records } from "../record/records.ts";
 import type { MemberGrade } from "./read-shares.ts";
 
 /** Adds each attempt's source where the file is still the one that was graded. */
 export function withSources(
   grades: readonly MemberGrade[],
-  reports: readonly GradeReport[],
+  records: Records,
+  workspace: string,
 ): { grades: MemberGrade[]; missing: string[] } {
   const missing: string[] = [];
   const added = grades.map((grade): MemberGrade => {
-    const source = reports
-      .filter(({ kata, subject }) => kata === grade.kata && subject.hash === grade.attemptHash)
-      .map(({ subject }) => sourceOf(subject.file, grade.attemptHash))
+    const source = records
+      .of(grade.kata)
+      .grades.filter((each) => each.attemptHash === grade.attemptHash)
+      .map(({ file }) => sourceOf(resolve(workspace, file), grade.attemptHash))
       .find((text) => text !== undefined);
     if (source === undefined) missing.push(grade.kata);
     return source === undefined ? grade : { ...grade, source };

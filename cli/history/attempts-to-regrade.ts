@@ -1,11 +1,12 @@
 import { type KataError, readIndex } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { isByOlderSpec, NO_PROGRESS, readProgress } from "../workspace/progress.ts";
-import { type Attempt, findWorkspace, locateAttempt } from "../workspace/workspace.ts";
+import { isByOlderSpec } from "../record/kata-record.ts";
+import { readRecords } from "../record/records.ts";
+import { type Attempt, locateAttempt } from "../workspace/workspace.ts";
 
 export interface RegradeChoice {
   readonly slugs?: readonly string[];
-  /** Every attempt that is here and was graded whole before. */
+  /** Every attempt that is here and has points. */
   readonly all?: boolean;
 }
 
@@ -22,9 +23,9 @@ export async function attemptsToRegrade(
     return await Promise.all(named.map((slug) => locateAttempt(ctx, slug, undefined, "regrade")));
   }
   const index = await readIndex(ctx);
-  const progress = readProgress(ctx, findWorkspace(ctx.cwd));
+  const records = readRecords(ctx);
   const meant = index.filter((entry) => {
-    const reached = progress.get(entry.slug) ?? NO_PROGRESS;
+    const reached = records.of(entry.slug);
     return reached.best !== undefined && (all === true || isByOlderSpec(reached, entry));
   });
   const found = await Promise.all(meant.map(({ slug }) => attemptAt(ctx, slug)));

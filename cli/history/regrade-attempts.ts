@@ -1,12 +1,13 @@
 import { gradeAttempt, loadKata, type GradeReport } from "../../graders/index.ts";
 import type { KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { isWhole } from "../group/best-grades.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { VerifyProgress } from "../progress/verify-progress.ts";
-import { appendEvent, appendReport, readHistory } from "../workspace/history.ts";
+import { type Grade, gradeOf, isWhole } from "../record/grade.ts";
+import { appendEvent, appendReport } from "../record/history-file.ts";
+import { byOldestSpec, installedSpecs } from "../record/installed-specs.ts";
+import { readRecords } from "../record/records.ts";
 import type { Attempt } from "../workspace/workspace.ts";
-import { byOldestSpec, installedSpecs } from "./installed-specs.ts";
 
 /** A grade of an attempt now, next to the last one before. */
 export interface Regraded {
@@ -24,9 +25,7 @@ export interface Regraded {
   readonly isWorse: boolean;
 }
 
-type PastResult = Pick<GradeReport, "verdict" | "reason" | "specHash"> & {
-  readonly points: number;
-};
+type PastResult = Pick<Grade, "verdict" | "reason" | "specHash" | "points">;
 
 /**
  * Grades attempts again, one after the other, and keeps each grade at once: what was done stays done
@@ -40,8 +39,7 @@ export async function regradeAttempts(
   onDone: (regraded: Regraded) => void,
 ): Promise<readonly Regraded[]> {
   const progress = new VerifyProgress(ctx, attempts.length);
-  const [workspace] = attempts.map((attempt) => attempt.workspace);
-  const { reports } = workspace === undefined ? { reports: [] } : await readHistory(workspace);
+  const records = readRecords(ctx);
   const specs = await installedSpecs(
     ctx,
     attempts.map(({ slug }) => ({ kata: slug })),
@@ -50,13 +48,13 @@ export async function regradeAttempts(
   try {
     for (const attempt of attempts) {
       const { slug, file } = attempt;
-      const last = reports.findLast((report) => report.kata === slug && isWhole(report));
+      const last = records.of(slug).grades.findLast(isWhole);
       const before = last === undefined ? undefined : resultOf(last);
       const base = { kata: slug, file, before };
       let regraded: Regraded;
       try {
         const report = await gradeAgain(ctx, attempt, signal, (step) => progress.step(slug, step));
-        const after = resultOf(report);
+        const after = resultOf(gradeOf(report));
         const isByNewerSpec =
           last !== undefined &&
           byOldestSpec(last, specs).specHash !== byOldestSpec(report, specs).specHash;
@@ -109,8 +107,8 @@ async function gradeAgain(
   return report;
 }
 
-function resultOf({ verdict, reason, specHash, score }: GradeReport): PastResult {
-  return { verdict, reason, specHash, points: score.points };
+function resultOf({ verdict, reason, specHash, points }: Grade): PastResult {
+  return { verdict, reason, specHash, points };
 }
 
 /** A grade without a verdict is no worse: it says nothing. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { HistoryLine } from "../workspace/history.ts";
+import type { HistoryLine } from "../record/history-line.ts";
+import { recordsOf } from "../record/records.ts";
 import { disguise, drawWrong } from "./draw-wrong.ts";
-import { readHunts } from "./read-hunts.ts";
 import { scoreHunt } from "./score-hunt.ts";
 
 const WRONGS = ["a", "b", "c", "d"].map((name) => {
@@ -40,11 +40,8 @@ test("the history tells how each hunt went, and the fewest calls on the same wro
     event({ step: "found", calls: 12 }),
     event({ step: "drawn", seed: 1, drawn: "aa" }),
   ];
-  const lines = values.map((value, index): HistoryLine => ({
-    line: index + 1,
-    value: value as HistoryLine["value"],
-  }));
-  expect(readHunts(lines, "k").map(({ state, bestCalls }) => [state, bestCalls])).toEqual([
+  const { hunts } = recordsOf(values as HistoryLine[]).of("k");
+  expect(hunts.map(({ state, bestCalls }) => [state, bestCalls])).toEqual([
     ["found", 9],
     ["revealed", undefined],
     ["found", 9],

@@ -1,7 +1,7 @@
 import { type LibraryEntry, readIndex } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { NO_PROGRESS, readProgress, type Progress } from "../workspace/progress.ts";
-import { findWorkspace } from "../workspace/workspace.ts";
+import type { KataRecord } from "../record/kata-record.ts";
+import { type Records, readRecords } from "../record/records.ts";
 
 /** What to do next, and with which kata. */
 export interface NextKata {
@@ -13,27 +13,26 @@ export interface NextKata {
 /** The kata to go on with, other than `besides`; undefined when every one is passed or given up. */
 export async function nextKata(ctx: CliContext, besides?: string): Promise<NextKata | undefined> {
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
-  const progress = readProgress(ctx, findWorkspace(ctx.cwd));
-  return chooseNext(index, (slug) => progress.get(slug) ?? NO_PROGRESS, besides);
+  return chooseNext(index, readRecords(ctx), besides);
 }
 
 /**
- * What was begun comes first, then the easiest kata whose prerequisites are passed, then the easiest
- * of all.
+ * The kata that was begun last comes first, then the easiest whose prerequisites are passed, then the
+ * easiest of all.
  */
 export function chooseNext(
   entries: readonly LibraryEntry[],
-  progressOf: (slug: string) => Progress,
+  records: Records,
   besides?: string,
 ): NextKata | undefined {
   const others = entries.filter(({ slug }) => slug !== besides);
-  const begun = others.find(({ slug }) => progressOf(slug).state === "tried");
-  if (begun !== undefined) return { slug: begun.slug, verb: "grade" };
+  const begun = begunOf(others, records)[0];
+  if (begun !== undefined) return { slug: begun.kata, verb: "grade" };
   const known = new Set(entries.map(({ slug }) => slug));
   const isReady = ({ prerequisites }: LibraryEntry): boolean =>
-    prerequisites.every((slug) => !known.has(slug) || progressOf(slug).state === "passed");
+    prerequisites.every((slug) => !known.has(slug) || records.of(slug).state === "passed");
   const [easiest] = others
-    .filter(({ slug }) => progressOf(slug).state === "new")
+    .filter(({ slug }) => records.of(slug).state === "new")
     .toSorted(
       (a, b) =>
         Number(isReady(b)) - Number(isReady(a)) ||
@@ -41,4 +40,16 @@ export function chooseNext(
         (a.slug < b.slug ? -1 : 1),
     );
   return easiest === undefined ? undefined : { slug: easiest.slug, verb: "start" };
+}
+
+/** What to type to go on. */
+export function nextCommand({ slug, verb }: NextKata): string {
+  return verb === "grade" ? `kata watch ${slug}` : `kata start ${slug}`;
+}
+
+/** Those of some katas that are begun, the one that was begun last first. */
+export function begunOf(entries: readonly LibraryEntry[], records: Records): KataRecord[] {
+  return records.all.filter(
+    ({ kata, isBegun }) => isBegun && entries.some(({ slug }) => slug === kata),
+  );
 }

@@ -4,7 +4,7 @@ import { withoutControls } from "../report/style.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { describePack } from "./describe-pack.ts";
 import { type LocatedPack, locatePack, sourceOf } from "./locate-pack.ts";
-import { readRecords, writeRecords } from "./pack-records.ts";
+import { readPackRecords, writePackRecords } from "./pack-records.ts";
 
 /**
  * Adds a pack to the workspace, once all of it that can be read is in order. Nothing of it is run.
@@ -12,7 +12,7 @@ import { readRecords, writeRecords } from "./pack-records.ts";
  */
 export async function addPack(ctx: CliContext, source: string): Promise<void> {
   const workspace = findWorkspace(ctx.cwd);
-  const records = readRecords(workspace);
+  const records = readPackRecords(workspace);
   const located = locatePack(ctx.cwd, workspace, source);
   const pack = readPack(located.dir, source);
   const { namespace } = pack;
@@ -21,7 +21,7 @@ export async function addPack(ctx: CliContext, source: string): Promise<void> {
   const { checkPack } = await import("../../graders/index.ts");
   const katas = checkPack(pack);
   if (known === undefined) {
-    writeRecords(workspace, [...records, { namespace, ...located.at }]);
+    writePackRecords(workspace, [...records, { namespace, ...located.at }]);
   }
   const slugs = katas.filter(({ manifest }) => manifest.status === "stable").map((it) => it.slug);
   const verb = known === undefined ? "Added" : "Already here:";

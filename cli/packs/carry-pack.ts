@@ -1,5 +1,5 @@
 import type { Pack } from "../../graders/reading.ts";
-import { readRecords, writeRecords } from "./pack-records.ts";
+import { readPackRecords, writePackRecords } from "./pack-records.ts";
 
 /**
  * Makes a pack known in the workspace where an attempt at one of its katas was put, so that it can
@@ -7,7 +7,7 @@ import { readRecords, writeRecords } from "./pack-records.ts";
  * @throws KataError `pack-records` or `cannot-write`.
  */
 export function carryPack(workspace: string, { namespace, root }: Pack): void {
-  const records = readRecords(workspace);
+  const records = readPackRecords(workspace);
   if (records.some((record) => record.namespace === namespace)) return;
-  writeRecords(workspace, [...records, { namespace, folder: root }]);
+  writePackRecords(workspace, [...records, { namespace, folder: root }]);
 }

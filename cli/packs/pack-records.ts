@@ -24,7 +24,7 @@ function recordsFile(workspace: string): string {
 }
 
 /** The packs of a workspace, in the order they were added. @throws KataError `pack-records`. */
-export function readRecords(workspace: string): PackRecord[] {
+export function readPackRecords(workspace: string): PackRecord[] {
   const file = recordsFile(workspace);
   const refuse = (why: string, cause?: unknown): KataError =>
     new KataError("pack-records", { file, why }, cause);
@@ -49,7 +49,7 @@ export function readRecords(workspace: string): PackRecord[] {
 }
 
 /** @throws KataError `cannot-write`. */
-export function writeRecords(workspace: string, packs: readonly PackRecord[]): void {
+export function writePackRecords(workspace: string, packs: readonly PackRecord[]): void {
   const file = recordsFile(workspace);
   try {
     replaceFile(file, `${JSON.stringify({ formatVersion: FORMAT, packs }, null, 2)}\n`);

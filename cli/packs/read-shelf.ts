@@ -3,7 +3,7 @@ import { KataError, type PackPlace, readPack } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { STATE, findWorkspace } from "../workspace/workspace.ts";
 import { folderOf, sourceOf } from "./locate-pack.ts";
-import { type PackRecord, readRecords } from "./pack-records.ts";
+import { type PackRecord, readPackRecords } from "./pack-records.ts";
 
 /**
  * The packs that a command can use: those of `--pack`, which come first and stand in for one of the
@@ -42,7 +42,7 @@ export function readShelf(
 /** A damaged list of packs costs the packs and a warning, never the command. */
 function recordsOf({ stderr }: Pick<CliContext, "stderr">, workspace: string): PackRecord[] {
   try {
-    return readRecords(workspace);
+    return readPackRecords(workspace);
   } catch (error) {
     if (!(error instanceof KataError)) throw error;
     stderr.write(`Warning: ${error.message} ${error.hint}\n`);

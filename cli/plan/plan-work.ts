@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type LibraryEntry, PACKAGE_ROOT } from "../../graders/reading.ts";
-import type { KataState } from "../workspace/progress.ts";
+import type { KataRecord } from "../record/kata-record.ts";
 import type { PlanDay } from "./plan.ts";
 
 /** What a worksheet takes, as long as the interview that it prepares for. */
@@ -31,7 +31,7 @@ export interface WorkDay {
 export function findWork(
   days: readonly PlanDay[],
   index: readonly LibraryEntry[],
-  stateOf: (slug: string) => KataState,
+  stateOf: (slug: string) => KataRecord["state"],
 ): WorkDay[] {
   const titles = plannedTitles();
   const known = new Set(index.map(({ slug }) => slug));
@@ -57,7 +57,7 @@ function isStep({ id }: PlanDay): boolean {
   return /^[a-z]/.test(id);
 }
 
-function commandFor(slug: string, state: KataState): string {
+function commandFor(slug: string, state: KataRecord["state"]): string {
   if (state === "gave-up") return `kata start ${slug} --again`;
   return state === "tried" ? `kata watch ${slug}` : `kata start ${slug}`;
 }

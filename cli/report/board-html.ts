@@ -1,6 +1,6 @@
-import { budgetRatio } from "../group/best-grades.ts";
 import type { Comparison } from "../group/compare-shares.ts";
 import type { Regrade } from "../group/regrade-shares.ts";
+import { budgetRatio } from "../record/time-ratio.ts";
 import { renderPage } from "../scaffold/render.ts";
 
 /** The board of a group as one page that needs nothing else. Everything in it is escaped. */

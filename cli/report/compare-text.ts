@@ -1,8 +1,8 @@
 import { plural } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { budgetRatio } from "../group/best-grades.ts";
 import type { Comparison, KataComparison, Standing } from "../group/compare-shares.ts";
 import type { Regrade } from "../group/regrade-shares.ts";
+import { budgetRatio } from "../record/time-ratio.ts";
 import { layTable } from "./lay-table.ts";
 import { MARKS } from "./marks.ts";
 import { createStyle, withoutControls } from "./style.ts";

@@ -1,13 +1,4 @@
-import type { GradeReport, PropertyResult } from "../../graders/index.ts";
-
-/** Points that the properties of a kata share. */
-const PROPERTY_POINTS = 70;
-
-/** Points of the score that a property gives when it holds. */
-export function worthOf({ points }: PropertyResult, properties: readonly PropertyResult[]): number {
-  const all = properties.reduce((sum, one) => sum + one.points, 0);
-  return (PROPERTY_POINTS * points) / all;
-}
+import type { GradeReport } from "../../graders/index.ts";
 
 /** What to type to see one failure again. */
 export function replayCommand({ kata, subject }: GradeReport, token: string): string {

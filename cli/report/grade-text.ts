@@ -1,9 +1,11 @@
 import type { GradeReport, PropertyResult } from "../../graders/index.ts";
+import { BUDGET_POINTS, PROPERTY_POINTS } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
+import { scopeOf } from "../record/grade.ts";
 import { aroundDifference } from "./around-difference.ts";
-import { frameIn, number, plain, replayCommand, worthOf } from "./grade-facts.ts";
-import { budgetText } from "./budget-text.ts";
 import { breakLongWords } from "./break-long-words.ts";
+import { budgetText } from "./budget-text.ts";
+import { frameIn, number, plain, replayCommand } from "./grade-facts.ts";
 import { MARKS } from "./marks.ts";
 import { pathFrom } from "./path-from.ts";
 import { storyText } from "./story/story-text.ts";
@@ -85,7 +87,7 @@ function propertyBlock(
   const isNarrow = wide + NARROW_REST + MARKS.none.length > width;
   const lines = shown.map((property) => {
     const { id, outcome } = property;
-    const worth = number(worthOf(property, properties));
+    const worth = number(property.worth);
     const got = outcome === "held" ? worth : "0";
     const note = outcome === "held" ? "" : `  ${outcome}`;
     const value = `${got.padStart(4)} of ${worth.padStart(4)}${note}`;
@@ -221,7 +223,7 @@ function verdictBlock(report: GradeReport, style: Style, width: number): string 
   const lines = [headline];
   if (detail !== undefined) lines.push(wrap(withoutControls(detail), width, "  "));
   if (verdict !== "ungradable") {
-    const parts = `properties ${number(score.properties)}/70, budgets ${number(score.budgets)}/30`;
+    const parts = `properties ${number(score.properties)}/${PROPERTY_POINTS}, budgets ${number(score.budgets)}/${BUDGET_POINTS}`;
     lines.push(wrap(`Score ${style.bold(`${number(score.points)}/100`)}  (${parts})`, width, "  "));
     if (score.judged < 100) {
       lines.push(wrap(`This grade judged ${number(score.judged)} of 100 points.`, width, "  "));
@@ -230,6 +232,8 @@ function verdictBlock(report: GradeReport, style: Style, width: number): string 
   if (options.runs !== undefined) {
     const runs = `With --runs ${options.runs} this grade is a trial: it does not count as a pass.`;
     lines.push(wrap(runs, width, "  "));
+  } else if (verdict === "passed" && scopeOf(report) === "properties") {
+    lines.push(wrap("Without budgets, it does not count as a pass.", width, "  "));
   }
   const run = `${(times.totalMs / 1000).toFixed(1)} s, seed ${report.seed}, spec ${report.specHash}`;
   lines.push(style.dim(wrap(run, width, "  ")));
@@ -238,8 +242,9 @@ function verdictBlock(report: GradeReport, style: Style, width: number): string 
   return lines.join("\n");
 }
 
-function nextStep({ kata, verdict, reason, score, options }: GradeReport): string {
-  if (verdict === "passed" && score.judged === 100 && options.runs === undefined)
+function nextStep(report: GradeReport): string {
+  const { kata, verdict, reason, score } = report;
+  if (verdict === "passed" && scopeOf(report) === "whole")
     return `Compare with ours: kata review ${kata}`;
   if (verdict === "passed") return `Grade it whole: kata grade ${kata}`;
   if (reason === "over-budget") return `Where the time goes is told in: kata hint ${kata}`;

@@ -1,6 +1,7 @@
-import type { KataHistory, PastAttempt, PastGrade } from "../history/read-attempts.ts";
 import { plural } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
+import type { KataHistory, PastAttempt, PastGrade } from "../history/kata-history.ts";
+import { bestOf } from "../record/grade.ts";
 import { layTable } from "./lay-table.ts";
 import { localTime } from "./local-time.ts";
 import { sparkline } from "./sparkline.ts";
@@ -20,7 +21,7 @@ export function historyText(katas: readonly KataHistory[], ctx: Where): string {
   const head = ["kata", "tries", "points", "best", "ratio", "to pass", "hints"];
   const rows = katas.map((history) => {
     const { kata, tries, best, ratio, toPass, hints } = summaryOf(history);
-    const bars = sparkline(points(wholeGrades(history.attempts)), 100, SPARK_WIDTH);
+    const bars = sparkline(points(scoredGrades(history.attempts)), 100, SPARK_WIDTH);
     return [withoutControls(kata), tries, bars, best, ratio, toPass, hints];
   });
   const align = ["left", "right", "left", "right", "right", "right", "right"] as const;
@@ -33,11 +34,8 @@ export function historyText(katas: readonly KataHistory[], ctx: Where): string {
 
 /** A kata's history in a line of figures. */
 export function summaryOf({ kata, attempts }: KataHistory): Record<Figure, string> {
-  const grades = wholeGrades(attempts);
-  const best = grades.reduce<PastGrade | undefined>(
-    (top, grade) => (top === undefined || grade.points >= top.points ? grade : top),
-    undefined,
-  );
+  const grades = scoredGrades(attempts);
+  const best = bestOf(grades);
   const fastest = smallest(attempts.map(({ minutesToPass }) => minutesToPass));
   return {
     kata,
@@ -68,7 +66,7 @@ function attemptBlock(attempt: PastAttempt, number: number, style: Style, column
   const { startedAt, grades } = attempt;
   const start = startedAt === undefined ? "" : `, started ${localTime(startedAt)}`;
   const lines = [style.bold(`Attempt ${number}${start}`)];
-  const bars = sparkline(points(wholeGrades([attempt])), 100, 40);
+  const bars = sparkline(points(scoredGrades([attempt])), 100, 40);
   if (bars !== "") lines.push(`  ${bars}`);
   lines.push(wrap(factsOf(attempt).join(", "), columns, "  "));
   const shown = grades.slice(-MOST_GRADES);
@@ -98,7 +96,7 @@ export function factsOf(attempt: PastAttempt): string[] {
   const over = timedMinutes === undefined ? 0 : (minutesToPass ?? 0) - timedMinutes;
   const isNever = minutesToPass === undefined;
   return [
-    best === undefined ? "no whole grade" : `best ${best}`,
+    best === undefined ? "no points yet" : `best ${best}`,
     ...(isNever ? [] : [`first pass after ${minutesToPass} min`]),
     ...(timedMinutes === undefined ? [] : [`clock of ${timedMinutes} min`]),
     ...(over > 0 ? [`${over} min over`] : []),
@@ -109,14 +107,14 @@ export function factsOf(attempt: PastAttempt): string[] {
 }
 
 /** What there is to say of a grade besides its figures. */
-export function noteOf({ isWhole, isRegrade }: PastGrade): string {
+export function noteOf({ scope, isRegrade }: PastGrade): string {
   if (isRegrade) return "graded again";
-  return isWhole ? "" : "in part";
+  return { whole: "", properties: "no budgets", trial: "in part" }[scope];
 }
 
-/** The grades of attempts that judged everything, oldest first. */
-export function wholeGrades(attempts: readonly PastAttempt[]): PastGrade[] {
-  return attempts.flatMap(({ grades }) => grades.filter(({ isWhole }) => isWhole));
+/** The grades whose points count, oldest first. */
+export function scoredGrades(attempts: readonly PastAttempt[]): PastGrade[] {
+  return attempts.flatMap(({ grades }) => grades.filter(({ scope }) => scope !== "trial"));
 }
 
 /** A ratio to the reference, in two decimals; a dash for none. */

@@ -1,17 +1,19 @@
 import { type LibraryEntry, type Pack, plural } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { type Progress, isByOlderSpec } from "../workspace/progress.ts";
+import { type NextKata, nextCommand } from "../loop/next-kata.ts";
+import { type KataRecord, isByOlderSpec } from "../record/kata-record.ts";
 import { MARKS } from "./marks.ts";
 import { type Style, createStyle, textWidth } from "./style.ts";
 import { wrap } from "./wrap.ts";
 
 export interface ListRow extends LibraryEntry {
-  readonly progress: Progress;
+  readonly record: KataRecord;
 }
 
 /** The katas by chapter, one to a line; one to two lines on a narrow terminal. */
 export function listTable(
   rows: readonly ListRow[],
+  next: NextKata | undefined,
   { color, columns }: Pick<CliContext, "color" | "columns">,
 ): string {
   const style = createStyle(color);
@@ -36,7 +38,7 @@ export function listTable(
     if (narrow) lines.push(`  ${row.slug}`, `    ${facts}`.trimEnd());
     else lines.push(`  ${row.slug.padEnd(slugWidth)}${title}  ${facts}`.trimEnd());
   }
-  lines.push("", wrap(summary(rows), columns));
+  lines.push("", wrap(summary(rows, next), columns));
   if (rows.some(isOld)) {
     lines.push(wrap(`${OLDER} graded by an older spec. Grade again: kata regrade`, columns));
   }
@@ -59,32 +61,23 @@ const FACTS_WIDTH = 2 + 12 + 2 + 7 + 2 + 13;
 /** Behind the points of a grade by a spec that the kata no longer has. */
 const OLDER = "*";
 
-function isOld({ progress, ...entry }: ListRow): boolean {
-  return isByOlderSpec(progress, entry);
+function isOld({ record, ...entry }: ListRow): boolean {
+  return isByOlderSpec(record, entry);
 }
 
 function status(row: ListRow, style: Style): string {
-  const { state, best } = row.progress;
-  const points = best === undefined ? "" : ` ${best}${isOld(row) ? OLDER : ""}`;
+  const { state, best } = row.record;
+  const points = best === undefined ? "" : ` ${best.points}${isOld(row) ? OLDER : ""}`;
   if (state === "passed") return style.green(`${MARKS.good} passed${points}`);
-  if (state === "tried") return style.yellow(`${MARKS.part} tried${points}`);
+  if (state === "tried") return style.yellow(`${MARKS.part} begun${points}`);
   if (state === "gave-up") return style.dim(`${MARKS.bad} gave up${points}`);
   return `${MARKS.none} new`;
 }
 
-function summary(rows: readonly ListRow[]): string {
-  const passed = rows.filter((row) => row.progress.state === "passed").length;
+function summary(rows: readonly ListRow[], next: NextKata | undefined): string {
+  const passed = rows.filter((row) => row.record.state === "passed").length;
   const count = `${rows.length} ${plural(rows.length, "kata")}`;
   if (rows.length === 0) return "No kata fits. See them all: kata list";
-  const next =
-    rows.find((row) => row.progress.state === "tried") ??
-    rows
-      .filter((row) => row.progress.state === "new")
-      .reduce<ListRow | undefined>(
-        (easiest, row) => (easiest && easiest.difficulty <= row.difficulty ? easiest : row),
-        undefined,
-      );
   if (next === undefined) return `${count}, ${passed} passed.`;
-  const verb = next.progress.state === "new" ? "start" : "grade";
-  return `${count}, ${passed} passed. Next: kata ${verb} ${next.slug}`;
+  return `${count}, ${passed} passed. Next: ${nextCommand(next)}`;
 }

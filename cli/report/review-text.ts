@@ -12,7 +12,7 @@ type Where = Pick<CliContext, "cwd" | "columns" | "color">;
 /** Your attempt beside our designs: length, time, memory, and how each alternative differs. */
 export function designsText(found: Designs, slug: string, ctx: Where): string {
   const style = createStyle(ctx.color);
-  const { designs, grade, isGradedFile } = found;
+  const { designs, grade, budgets, isGradedFile } = found;
   const weighs = designs.some(({ bytes }) => bytes !== undefined);
   const head = ["design", "lines", "time", ...(weighs ? ["bytes each"] : [])];
   const rows = designs.map(({ name, lines, ratio, bytes }) => [
@@ -38,7 +38,7 @@ export function designsText(found: Designs, slug: string, ctx: Where): string {
     layTable([head, ...rows], align, ctx.columns, style),
     wrap(remark, ctx.columns),
     staleRemark(grade !== undefined, isGradedFile, slug, ctx.columns),
-    budgetTable(grade?.budgets ?? [], ctx),
+    budgetTable(budgets, ctx),
     alternatives.join("\n"),
   ];
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;

@@ -1,5 +1,5 @@
 import type { CliContext } from "../context.ts";
-import type { NextKata } from "../loop/next-kata.ts";
+import { type NextKata, nextCommand } from "../loop/next-kata.ts";
 import { isPlain } from "./marks.ts";
 import { createStyle } from "./style.ts";
 import { wrap } from "./wrap.ts";
@@ -25,7 +25,9 @@ export function statusText(
   const bar = `[${"#".repeat(filled)}${".".repeat(BAR - filled)}]`;
   const lines = [`${isPlain() ? "" : `${bar} `}${passed} of ${katas} katas passed`];
   if (begun.length > 0) {
-    const list = begun.map(({ slug, best }) => `${slug} (${best} points)`).join(", ");
+    const list = begun
+      .map(({ slug, best }) => (best === 0 ? slug : `${slug} (${best} points)`))
+      .join(", ");
     lines.push(wrap(`Begun: ${list}`, ctx.columns, "", "  "));
   }
   if (due.length > 0) {
@@ -37,9 +39,4 @@ export function statusText(
       : `Next: ${style.bold(nextCommand(next))}`,
   );
   return `${lines.join("\n")}\n`;
-}
-
-/** What to type to go on. */
-export function nextCommand({ slug, verb }: NextKata): string {
-  return verb === "grade" ? `kata watch ${slug}` : `kata start ${slug}`;
 }

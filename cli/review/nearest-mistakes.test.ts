@@ -7,11 +7,10 @@ const MISTAKES = [["a", "b"], ["a"], ["a"], ["a"], ["c"], ["budget:fast"]].map((
 
 function nearest(...grades: string[][]): number[] {
   const reports = grades.map((failed) => ({
-    properties: ["a", "b", "c"].map((id) => ({
-      id,
-      outcome: failed.includes(id) ? "violated" : "held",
-    })),
-    budgets: [{ id: "fast", outcome: failed.includes("fast") ? "over" : "not-run" }],
+    properties: ["a", "b", "c"].map(
+      (id) => [id, failed.includes(id) ? "violated" : "held"] as const,
+    ),
+    budgets: [["fast", failed.includes("fast") ? "over" : "not-run"] as const],
   }));
   return nearestMistakes(MISTAKES, reports).map(({ id }) => id);
 }

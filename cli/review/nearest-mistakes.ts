@@ -2,7 +2,7 @@ import { BUDGET, type Mistake } from "../../graders/index.ts";
 
 const MOST_SHOWN = 3;
 
-type Outcomes = readonly { readonly id: string; readonly outcome: string }[];
+type Outcomes = readonly (readonly [id: string, outcome: string, ...unknown[]])[];
 type Grade = { readonly properties: Outcomes; readonly budgets: Outcomes };
 
 /**
@@ -14,7 +14,7 @@ export function nearestMistakes<Known extends Pick<Mistake, "killedBy" | "edit">
   grades: readonly Grade[],
 ): Known[] {
   const failures = grades
-    .filter(({ properties }) => properties.some(({ outcome }) => outcome === "held"))
+    .filter(({ properties }) => properties.some(([, outcome]) => outcome === "held"))
     .map(failedIn);
   const ranked = mistakes
     .map((mistake) => ({
@@ -35,10 +35,8 @@ export function nearestMistakes<Known extends Pick<Mistake, "killedBy" | "edit">
 
 function failedIn({ properties, budgets }: Grade): string[] {
   return [
-    ...properties
-      .filter(({ outcome }) => !["held", "not-run"].includes(outcome))
-      .map(({ id }) => id),
-    ...budgets.filter(({ outcome }) => outcome === "over").map(({ id }) => `${BUDGET}${id}`),
+    ...properties.filter(([, outcome]) => !["held", "not-run"].includes(outcome)).map(([id]) => id),
+    ...budgets.filter(([, outcome]) => outcome === "over").map(([id]) => `${BUDGET}${id}`),
   ];
 }
 

@@ -1,10 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
-import { readTags, type GradeReport, type Kata } from "../../graders/index.ts";
+import { type BudgetResult, readTags, type Kata } from "../../graders/index.ts";
 import type { KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { budgetRatio, isWhole } from "../group/best-grades.ts";
 import { attemptHash } from "../group/with-sources.ts";
-import { locateAttempt } from "../workspace/workspace.ts";
+import { type Grade, isWhole } from "../record/grade.ts";
+import { readBudgets } from "../record/last-report.ts";
+import { timeRatio } from "../record/time-ratio.ts";
+import { findWorkspace, locateAttempt } from "../workspace/workspace.ts";
 import { countLines } from "./count-lines.ts";
 
 /** One way to write the kata, as far as its cost is known. */
@@ -26,7 +28,8 @@ export interface Designs {
   /** Yours first, when its file is there, then the reference, then the alternatives. */
   readonly designs: readonly Design[];
   /** The last whole grade with budgets. */
-  readonly grade: GradeReport | undefined;
+  readonly grade: Grade | undefined;
+  readonly budgets: readonly BudgetResult[];
   /** Whether your file is still the one of that grade. */
   readonly isGradedFile: boolean;
 }
@@ -35,16 +38,16 @@ export interface Designs {
 export async function readDesigns(
   ctx: CliContext,
   kata: Kata,
-  grades: readonly GradeReport[],
+  grades: readonly Grade[],
 ): Promise<Designs> {
-  const grade = grades.findLast((report) => isWhole(report) && report.budgets.length > 0);
-  const memory = grade?.budgets.find(({ kind }) => kind === "memory");
-  const ratio = budgetRatio(grade?.budgets ?? []);
+  const grade = grades.findLast((each) => isWhole(each) && each.budgets.length > 0);
+  const budgets = grade === undefined ? [] : readBudgets(findWorkspace(ctx.cwd), grade);
+  const memory = budgets.find(({ kind }) => kind === "memory");
   const file = await ownFile(ctx, kata.slug);
   const source = file === undefined ? "" : readFileSync(file, "utf8");
   const yours = file === undefined ? [] : [{ name: "yours", what: undefined, file }];
   const measured = {
-    yours: { ratio: Number.isFinite(ratio) ? ratio : undefined, bytes: memory?.bytes },
+    yours: { ratio: grade && timeRatio(grade), bytes: memory?.bytes },
     reference: { ratio: 1, bytes: memory?.referenceBytes },
   };
   const places = [
@@ -58,7 +61,8 @@ export async function readDesigns(
   return {
     designs: places.map((one) => ({ ...one, lines: countLines(readFileSync(one.file, "utf8")) })),
     grade,
-    isGradedFile: grade !== undefined && attemptHash(source) === grade.subject.hash,
+    budgets,
+    isGradedFile: grade !== undefined && attemptHash(source) === grade.attemptHash,
   };
 }
 

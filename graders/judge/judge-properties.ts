@@ -1,5 +1,6 @@
 import type { PropertyResult } from "../model/grade-report.ts";
 import type { DeclaredProperty, PropertyRecord } from "../model/outcome.ts";
+import { worthOf } from "./score.ts";
 
 /** The property that was running when the attempt was stopped or stopped itself. */
 export interface StoppedAt {
@@ -22,7 +23,13 @@ export function judgeProperties(
   return declared.map((property) => {
     const { id, points } = property;
     const rulesText = property.rules.map((rule) => rules.get(rule)?.text ?? "");
-    const base = { id, rules: property.rules, rulesText, points };
+    const base = {
+      id,
+      rules: property.rules,
+      rulesText,
+      points,
+      worth: worthOf(property, declared),
+    };
     if (stoppedAt?.property === id) {
       const { outcome, why } = stoppedAt;
       return { ...base, outcome, runs: 0, ms: 0, failure: { what: why } };

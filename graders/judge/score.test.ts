@@ -11,6 +11,7 @@ const property = (
   points,
   outcome,
   rules: [1],
+  worth: 0,
   rulesText: [""],
   runs: 1,
   ms: 1,

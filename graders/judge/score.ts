@@ -1,8 +1,16 @@
 import type { BudgetResult, PropertyResult, Score } from "../model/grade-report.ts";
 
 /** Of 100 points, 70 are for properties and 30 for budgets. */
-const PROPERTY_POINTS = 70;
-const BUDGET_POINTS = 30;
+export const PROPERTY_POINTS = 70;
+export const BUDGET_POINTS = 30;
+
+type Weighted = Pick<PropertyResult, "points">;
+type Budget = Pick<BudgetResult, "outcome">;
+
+/** The points of the score that one of a kata's properties gives when it holds. */
+export function worthOf({ points }: Weighted, all: readonly Weighted[]): number {
+  return round(scaled(points, sum(all)));
+}
 
 /**
  * Scores a grade. Properties share 70 points by their own points, budgets share 30 equally; a kata
@@ -14,8 +22,8 @@ const BUDGET_POINTS = 30;
  * @param only the one property that the grade was asked for
  */
 export function score(
-  properties: readonly PropertyResult[],
-  budgets: readonly BudgetResult[] | undefined,
+  properties: readonly Pick<PropertyResult, "id" | "points" | "outcome">[],
+  budgets: readonly Budget[] | undefined,
   {
     only,
     nothingCounts = false,
@@ -25,7 +33,7 @@ export function score(
   const all = sum(properties);
   const held = nothingCounts ? 0 : sum(properties.filter(({ outcome }) => outcome === "held"));
   const asked = sum(properties.filter(({ id }) => only === undefined || id === only));
-  const share = (points: number): number => (all === 0 ? 0 : (PROPERTY_POINTS * points) / all);
+  const share = (points: number): number => scaled(points, all);
   const allHold = all > 0 && held === all && !stopped;
   const budgetPoints = budgets !== undefined && allHold ? BUDGET_POINTS * withinShare(budgets) : 0;
   return {
@@ -37,12 +45,16 @@ export function score(
   };
 }
 
-function withinShare(budgets: readonly BudgetResult[]): number {
+function scaled(points: number, all: number): number {
+  return all === 0 ? 0 : (PROPERTY_POINTS * points) / all;
+}
+
+function withinShare(budgets: readonly Budget[]): number {
   if (budgets.length === 0) return 1;
   return budgets.filter(({ outcome }) => outcome === "within").length / budgets.length;
 }
 
-function sum(properties: readonly PropertyResult[]): number {
+function sum(properties: readonly Weighted[]): number {
   return properties.reduce((total, { points }) => total + points, 0);
 }
 

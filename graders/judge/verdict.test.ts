@@ -7,6 +7,7 @@ const property = (outcome: PropertyResult["outcome"]): PropertyResult => ({
   points: 1,
   outcome,
   rules: [1],
+  worth: 0,
   rulesText: [""],
   runs: 1,
   ms: 1,

@@ -108,7 +108,7 @@ export const ERRORS = {
   "solution-locked": {
     exit: EXIT.usage,
     title: "The solution of {slug} opens after you pass.",
-    hint: "Grade your attempt: kata grade {slug}. To see it now, recorded as given up: kata solution {slug} --give-up",
+    hint: "Grade your attempt, budgets included: kata grade {slug}. To see it now, recorded as given up: kata solution {slug} --give-up",
   },
   "unknown-system": {
     exit: EXIT.usage,

@@ -27,7 +27,10 @@ export const PropertyResult = z.strictObject({
   rules: z.array(z.int()),
   /** Text of the rules in the statement. */
   rulesText: z.array(z.string()),
+  /** Its weight among the properties, as the spec declares it: they add up to 100. */
   points: z.number(),
+  /** What it adds to the score when it holds: its share of the 70 points for properties. */
+  worth: z.number(),
   outcome: z.enum(PROPERTY_OUTCOMES),
   runs: z.int(),
   ms: z.number(),
@@ -94,7 +97,7 @@ export const Protection = z.strictObject({
 });
 export type Protection = z.infer<typeof Protection>;
 
-/** Everything one grade found: `kata grade --json`, and one line of the history. */
+/** Everything one grade found: `kata grade --json`. */
 export const GradeReport = z.strictObject({
   schemaVersion: z.literal(1),
   id: z.string(),

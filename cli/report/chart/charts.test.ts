@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { BudgetResult } from "../../../graders/index.ts";
-import type { KataHistory, PastGrade } from "../../history/read-attempts.ts";
+import type { KataHistory, PastGrade } from "../../history/kata-history.ts";
 import { barsChart } from "./bars-chart.ts";
 import { duration, growthChart } from "./growth-chart.ts";
 import { multiplesChart } from "./multiples-chart.ts";
@@ -95,6 +95,7 @@ const past: PastGrade = {
   verdict: "passed",
   reason: undefined,
   points: 100,
+  scope: "whole",
   isWhole: true,
   ratio: 2,
   specHash: "0",

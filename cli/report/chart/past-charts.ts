@@ -1,5 +1,5 @@
 import { scaleLinear } from "d3-scale";
-import type { KataHistory, PastGrade } from "../../history/read-attempts.ts";
+import type { KataHistory, PastGrade } from "../../history/kata-history.ts";
 import { localTime } from "../local-time.ts";
 import { PLOT } from "./frame.ts";
 import { type ChartPoint, type Series, lineChart } from "./line-chart.ts";
@@ -69,7 +69,7 @@ function bySpec(grades: readonly PastGrade[], valueOf: (grade: PastGrade) => num
   const pointOf = (grade: PastGrade): ChartPoint => ({
     x: instant(grade.at),
     y: valueOf(grade),
-    fill: grade.verdict === "passed" ? "full" : "hollow",
+    fill: grade.isWhole && grade.verdict === "passed" ? "full" : "hollow",
     title: `${localTime(grade.at)}: ${said(grade)}`,
   });
   const older = grades.filter(({ isByOlderSpec }) => isByOlderSpec).map(pointOf);
@@ -81,8 +81,8 @@ function bySpec(grades: readonly PastGrade[], valueOf: (grade: PastGrade) => num
   return series.filter(({ points }) => points.length > 0);
 }
 
-function said({ verdict, points, isByOlderSpec }: PastGrade): string {
-  return `${verdict} ${points}${isByOlderSpec ? " by an older spec" : ""}`;
+function said({ verdict, points, isWhole, isByOlderSpec }: PastGrade): string {
+  return `${verdict} ${points}${isWhole ? "" : " without budgets"}${isByOlderSpec ? " by an older spec" : ""}`;
 }
 
 /** A history is a file, and files are edited. */

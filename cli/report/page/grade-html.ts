@@ -1,11 +1,12 @@
 import type { GradeReport, PropertyResult } from "../../../graders/index.ts";
+import { BUDGET_POINTS, PROPERTY_POINTS } from "../../../graders/reading.ts";
 import { renderPage } from "../../scaffold/render.ts";
 import { PAGE_MARK } from "../../workspace/write-page.ts";
 import { aroundDifference } from "../around-difference.ts";
 import { numbersOf } from "../budget-text.ts";
 import { duration, growthChart } from "../chart/growth-chart.ts";
 import { multiplesChart } from "../chart/multiples-chart.ts";
-import { frameIn, number, plain, replayCommand, worthOf } from "../grade-facts.ts";
+import { frameIn, number, plain, replayCommand } from "../grade-facts.ts";
 import { pathFrom } from "../path-from.ts";
 import { STORY_CSS } from "../story/story-css.ts";
 import { storySection } from "../story/story-html.ts";
@@ -35,6 +36,8 @@ export function gradeHtml(report: GradeReport, cwd: string): string {
       points: number(score.points),
       properties: number(score.properties),
       budgets: number(score.budgets),
+      ofProperties: PROPERTY_POINTS,
+      ofBudgets: BUDGET_POINTS,
       judged: score.judged < 100 ? number(score.judged) : undefined,
     },
     denials: report.denials.map((one) => ({ ...one, file: pathFrom(cwd, one.file) })),
@@ -43,8 +46,8 @@ export function gradeHtml(report: GradeReport, cwd: string): string {
       ...property,
       mark: markOf(property.outcome),
       kind: kindOf(property.outcome),
-      got: property.outcome === "held" ? number(worthOf(property, properties)) : "0",
-      worth: number(worthOf(property, properties)),
+      got: property.outcome === "held" ? number(property.worth) : "0",
+      worth: number(property.worth),
       runs: property.runs.toLocaleString("en"),
       time: duration(Math.max(0.001, property.ms)),
     })),

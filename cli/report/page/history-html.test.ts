@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
-import { type KataHistory, type PastGrade, readAttempts } from "../../history/read-attempts.ts";
 import { sampleReport } from "../../e2e/sample-report.ts";
+import { type KataHistory, type PastGrade, kataHistories } from "../../history/kata-history.ts";
+import { gradeOf } from "../../record/grade.ts";
+import { recordsOf } from "../../record/records.ts";
 import { historyHtml } from "./history-html.ts";
 
 const LARGEST_BYTES = 500_000;
@@ -8,12 +10,14 @@ const LARGEST_BYTES = 500_000;
 /** A kata that was tried time and again: a start, then grades, a day for each attempt. */
 function practised(kata: string, attempts: number, gradesEach: number): KataHistory {
   const day = (index: number): string => `2026-${String(1 + (index % 12)).padStart(2, "0")}-01`;
-  const lines = Array.from({ length: attempts }, (_, index) => ({
-    line: index,
-    value: { event: "started", kata, at: `${day(index)}T08:00:00.000Z` },
+  const starts = Array.from({ length: attempts }, (_, index) => ({
+    event: "started" as const,
+    kata,
+    at: `${day(index)}T08:00:00.000Z`,
   }));
-  const reports = lines.flatMap((_, index) =>
-    Array.from({ length: gradesEach }, (__, minute) =>
+  const lines = starts.flatMap((start, index) => [
+    start,
+    ...Array.from({ length: gradesEach }, (__, minute) =>
       sampleReport({
         kata,
         specHash: minute % 2 === 0 ? "0123456789ab" : "ba9876543210",
@@ -30,10 +34,10 @@ function practised(kata: string, attempts: number, gradesEach: number): KataHist
           totalMs: 0,
         },
       }),
-    ),
-  );
+    ).map(gradeOf),
+  ]);
   const specs = new Map([[kata, [{ specHash: "0123456789ab", reference: undefined }]]]);
-  const [history] = readAttempts(reports, lines, specs);
+  const [history] = kataHistories(recordsOf(lines).all, specs);
   if (history === undefined) throw new Error("no history was read");
   return history;
 }

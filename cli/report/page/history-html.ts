@@ -1,9 +1,9 @@
-import type { KataHistory, PastAttempt } from "../../history/read-attempts.ts";
+import type { KataHistory, PastAttempt } from "../../history/kata-history.ts";
 import { renderPage } from "../../scaffold/render.ts";
 import { PAGE_MARK } from "../../workspace/write-page.ts";
 import { barsChart } from "../chart/bars-chart.ts";
 import { ratioChart, scoreChart } from "../chart/past-charts.ts";
-import { factsOf, noteOf, ratioText, summaryOf, wholeGrades } from "../history-text.ts";
+import { factsOf, noteOf, ratioText, summaryOf, scoredGrades } from "../history-text.ts";
 import { localTime } from "../local-time.ts";
 import { STORY_CSS } from "../story/story-css.ts";
 import { PAGE_CSS } from "./page-css.ts";
@@ -59,7 +59,7 @@ function latestFirst(katas: readonly KataHistory[]): KataHistory[] {
 
 function kataOf(history: KataHistory, limits: Limits): object {
   const { kata, attempts, specHash } = history;
-  const grades = wholeGrades(attempts).slice(-limits.points);
+  const grades = scoredGrades(attempts).slice(-limits.points);
   return {
     kata,
     specHash,

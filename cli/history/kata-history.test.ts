@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import type { GradeReport } from "../../graders/index.ts";
 import { sampleReport } from "../e2e/sample-report.ts";
-import type { HistoryLine } from "../workspace/history.ts";
-import { readAttempts } from "./read-attempts.ts";
+import { gradeOf } from "../record/grade.ts";
+import type { HistoryLine } from "../record/history-line.ts";
+import { recordsOf } from "../record/records.ts";
+import { kataHistories } from "./kata-history.ts";
 
 const SPECS = new Map([
   [
@@ -30,7 +32,12 @@ function grade(time: string, points: number, changes: Partial<GradeReport> = {})
 }
 
 function event(name: string, time: string, more: object = {}): HistoryLine {
-  return { line: 1, value: { event: name, kata: "lru-cache", at: at(time), ...more } };
+  return { event: name, kata: "lru-cache", at: at(time), ...more } as HistoryLine;
+}
+
+function historiesOf(reports: GradeReport[], events: HistoryLine[]) {
+  const lines = [...reports.map(gradeOf), ...events].sort((a, b) => a.at.localeCompare(b.at));
+  return kataHistories(recordsOf(lines).all, SPECS);
 }
 
 test("a start begins an attempt: its grades, hints and minutes are its own", () => {
@@ -42,7 +49,7 @@ test("a start begins an attempt: its grades, hints and minutes are its own", () 
     event("hint", "11:01", { level: 3 }),
   ];
   const grades = [grade("09:20", 40), grade("09:45", 100), grade("10:00", 100), grade("11:09", 70)];
-  const [kata, ...others] = readAttempts(grades, lines, SPECS);
+  const [kata, ...others] = historiesOf(grades, lines);
   expect(others).toEqual([]);
   expect(kata?.attempts).toMatchObject([
     { startedAt: at("09:00"), timedMinutes: 30, hints: 2, best: 100, minutesToPass: 45 },
@@ -53,7 +60,7 @@ test("a start begins an attempt: its grades, hints and minutes are its own", () 
 
 test("grades without a start are an attempt of unknown beginning", () => {
   const lines = [event("started", "10:00")];
-  const [kata] = readAttempts([grade("09:00", 100), grade("10:30", 100)], lines, SPECS);
+  const [kata] = historiesOf([grade("09:00", 100), grade("10:30", 100)], lines);
   expect(kata?.attempts).toMatchObject([
     { startedAt: undefined, minutesToPass: undefined, best: 100 },
     { startedAt: at("10:00"), minutesToPass: 30 },
@@ -64,10 +71,10 @@ test("a part of a grade, or a regrade, is no first pass", () => {
   const lines = [
     event("started", "09:00"),
     event("regraded", "09:21", { report: "09:20" }),
-    event("gave-up", "09:25"),
+    event("gave-up", "09:15"),
   ];
   const part = grade("09:10", 100, { options: { budget: false } });
-  const [kata] = readAttempts([part, grade("09:20", 100), grade("09:30", 100)], lines, SPECS);
+  const [kata] = historiesOf([part, grade("09:20", 100), grade("09:30", 100)], lines);
   const [attempt] = kata?.attempts ?? [];
   expect(attempt).toMatchObject({ minutesToPass: 30, gaveUp: true });
   expect(attempt?.grades.map(({ isWhole, isRegrade }) => [isWhole, isRegrade])).toEqual([
@@ -79,7 +86,7 @@ test("a part of a grade, or a regrade, is no first pass", () => {
 
 test("a solution that is opened after the pass is no giving up", () => {
   const lines = [event("started", "09:00"), event("gave-up", "09:50")];
-  const [kata] = readAttempts([grade("09:30", 100)], lines, SPECS);
+  const [kata] = historiesOf([grade("09:30", 100)], lines);
   expect(kata?.attempts[0]?.gaveUp).toBe(false);
 });
 
@@ -87,7 +94,7 @@ test("grades by another spec are marked; of a kata that is gone nothing is claim
   const old = grade("09:00", 100, { specHash: "old" });
   const gone = grade("09:00", 100, { kata: "gone", specHash: "old" });
   const equal = grade("11:00", 70, { specHash: "equal" });
-  const [first, second] = readAttempts([old, grade("10:00", 40), equal, gone], [], SPECS);
+  const [first, second] = historiesOf([old, grade("10:00", 40), equal, gone], []);
   expect(first).toMatchObject({ kata: "gone", specHash: undefined });
   expect(first?.attempts[0]?.grades[0]?.isByOlderSpec).toBe(false);
   expect(second?.attempts[0]?.grades.map(({ isByOlderSpec }) => isByOlderSpec)).toEqual([
@@ -104,15 +111,6 @@ test("the ratio is the geometric mean of the time budgets", () => {
     { ...time, id: "a", ratio: 4 },
     { ...time, id: "b", ratio: 1 },
   ];
-  const [kata] = readAttempts([grade("09:00", 100, { budgets })], [], SPECS);
+  const [kata] = historiesOf([grade("09:00", 100, { budgets })], []);
   expect(kata?.attempts[0]?.ratio).toBe(2);
-});
-
-test("an event that is damaged is left out", () => {
-  const lines = [
-    { line: 1, value: { event: "started", kata: 3, at: at("09:00") } },
-    { line: 2, value: { event: "started", kata: "lru-cache" } },
-  ];
-  const [kata] = readAttempts([grade("10:00", 100)], lines, SPECS);
-  expect(kata?.attempts).toMatchObject([{ startedAt: undefined }]);
 });

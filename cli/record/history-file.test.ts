@@ -1,14 +1,20 @@
 import { spawn } from "node:child_process";
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import {
+  readFileSync,
+  appendFileSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { resolve, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { GradeReport } from "../../graders/index.ts";
 import { PACKAGE_ROOT } from "../../graders/reading.ts";
 import { sampleReport } from "../e2e/sample-report.ts";
-import { appendEvent, appendReport, historyFile, readHistory, readLines } from "./history.ts";
-import { readProgress } from "./progress.ts";
+import { appendEvent, appendReport, historyFile, readHistory } from "./history-file.ts";
 
 let workspace: string;
 let warnings: string;
@@ -27,81 +33,72 @@ function report(id: string, points: number): GradeReport {
   });
 }
 
-test("keeps grades and events apart, in order", async () => {
+const ids = () => readHistory(ctx, workspace).map((line) => line.event ?? line.id);
+
+test("keeps grades and events in order", () => {
   appendReport(ctx, workspace, report("a", 40));
   appendEvent(ctx, workspace, { event: "hint", kata: "lru-cache", level: 2, at: "" });
   appendReport(ctx, workspace, report("b", 70));
-  const { reports, damaged } = await readHistory(workspace);
-  expect(reports.map(({ id }) => id)).toEqual(["a", "b"]);
-  expect(damaged).toEqual([]);
-  const progress = readProgress(ctx, workspace).get("lru-cache");
-  expect(progress).toEqual({ state: "tried", best: 70, hintLevel: 2, specHash: "0" });
+  expect(ids()).toEqual(["a", "hint", "b"]);
   expect(warnings).toBe("");
 });
 
-test("a pass stays a pass, whatever comes after", () => {
-  for (const points of [100, 10]) appendReport(ctx, workspace, report("x", points));
-  appendEvent(ctx, workspace, { event: "gave-up", kata: "lru-cache", at: "" });
-  const progress = readProgress(ctx, workspace).get("lru-cache");
-  expect(progress).toMatchObject({ state: "passed", best: 100 });
+test("grades that took 9 to 16 KB in format 1 take at most 1.5 KB, and read the same", () => {
+  const released = join(PACKAGE_ROOT, "cli/e2e/released/1c3bc04/practice");
+  const linesOf = (dir: string) => readFileSync(historyFile(dir), "utf8").trim().split("\n");
+  const reports = linesOf(released).filter((line) => line.length > 9_000);
+  expect(reports).toHaveLength(4);
+  for (const line of reports) appendReport(ctx, workspace, JSON.parse(line) as GradeReport);
+  for (const line of linesOf(workspace)) expect(line.length).toBeLessThanOrEqual(1_500);
+  const grades = (dir: string) =>
+    readHistory(ctx, dir).flatMap((line) =>
+      line.event ? [] : { ...line, schemaVersion: 0, measured: [], file: resolve(dir, line.file) },
+    );
+  expect(grades(workspace)).toEqual(grades(released));
 });
 
-test("knows by which spec a state was reached: the last pass, else the best grade", () => {
-  const specHash = (): string | undefined =>
-    readProgress(ctx, workspace).get("lru-cache")?.specHash;
-  const grade = (points: number, hash: string): boolean =>
-    appendReport(ctx, workspace, { ...report("x", points), specHash: hash });
-  grade(40, "a");
-  expect(specHash()).toBe("a");
-  grade(70, "b");
-  grade(10, "c");
-  expect(specHash()).toBe("b");
-  grade(100, "c");
-  grade(70, "d");
-  expect(specHash()).toBe("c");
-  appendEvent(ctx, workspace, { event: "regraded", kata: "lru-cache", report: "x", at: "" });
-  grade(100, "d");
-  expect(specHash()).toBe("d");
-  expect(warnings).toBe("");
-});
-
-test("skips a damaged line and says which", async () => {
+test.each([
+  '{"kata":',
+  "[1]",
+  "null",
+  '{"schemaVersion":1,"kata":"x"}',
+  '{"schemaVersion":2,"kata":"x"}',
+  '{"event":"started","kata":3,"at":""}',
+  '{"event":"started","kata":"x"}',
+  '{"event":"hint","kata":"x","at":""}',
+])("skips a damaged line and says which: %s", (line) => {
   appendReport(ctx, workspace, report("a", 40));
-  appendFileSync(historyFile(workspace), '{"kata":\n[1]\n\n{"schemaVersion":1,"kata":"x"}\n');
+  appendFileSync(historyFile(workspace), `${line}\n\n${line}\n`);
   appendReport(ctx, workspace, report("b", 70));
-  const { reports, damaged } = await readHistory(workspace);
-  expect(reports.map(({ id }) => id)).toEqual(["a", "b"]);
-  expect(damaged).toEqual([2, 3, 5]);
-  readProgress(ctx, workspace);
-  expect(warnings).toContain("lines 2, 3, 5 of");
+  expect(ids()).toEqual(["a", "b"]);
+  expect(warnings).toContain("lines 2, 4 of");
 });
 
-test("a half-written line never swallows the next", async () => {
+test("a half-written line never swallows the next", () => {
   appendReport(ctx, workspace, report("a", 40));
   appendFileSync(historyFile(workspace), JSON.stringify(report("torn", 50)).slice(0, 60));
   appendReport(ctx, workspace, report("b", 70));
-  const { reports, damaged } = await readHistory(workspace);
-  expect(reports.map(({ id }) => id)).toEqual(["a", "b"]);
-  expect(damaged).toEqual([2]);
+  expect(ids()).toEqual(["a", "b"]);
+  expect(warnings).toContain("line 2 of");
 });
 
 test("a disk that refuses is a warning, never an error", () => {
   writeFileSync(join(workspace, ".kata"), "in the way");
   expect(appendReport(ctx, workspace, report("a", 40))).toBe(false);
   expect(warnings).toContain("This grade was not kept");
-  expect(readLines(workspace)).toEqual({ lines: [], damaged: [], problem: undefined });
+  expect(ids()).toEqual([]);
 });
 
 test("a history that is a folder is a warning, never an error", () => {
   mkdirSync(historyFile(workspace), { recursive: true });
   expect(appendReport(ctx, workspace, report("a", 40))).toBe(false);
   warnings = "";
-  expect(readProgress(ctx, workspace).size).toBe(0);
+  expect(ids()).toEqual([]);
   expect(warnings).toContain("cannot be read: a folder stands");
 });
 
 test("200 appends from 8 processes at once lose and mix nothing", async () => {
-  const built = pathToFileURL(join(PACKAGE_ROOT, "dist/cli/workspace/history.js")).href;
+  const built = pathToFileURL(join(PACKAGE_ROOT, "dist/cli/record/history-file.js")).href;
   const child = join(workspace, "child.mjs");
   writeFileSync(
     child,
@@ -119,14 +116,14 @@ test("200 appends from 8 processes at once lose and mix nothing", async () => {
     }),
   );
   expect(codes).toEqual(Array(8).fill(0));
-  const { lines, damaged } = readLines(workspace);
-  expect(damaged).toEqual([]);
-  const names = new Set(lines.map(({ value }) => String(value["kata"]).split("é")[0]));
+  const lines = readHistory(ctx, workspace);
+  expect(warnings).toBe("");
+  const names = new Set(lines.map(({ kata }) => kata.split("é")[0]));
   expect(names.size).toBe(200);
 }, 30_000);
 
 test("kill -9 in the middle of 1,000 writes loses no write that was done, and mixes none", async () => {
-  const built = pathToFileURL(join(PACKAGE_ROOT, "dist/cli/workspace/history.js")).href;
+  const built = pathToFileURL(join(PACKAGE_ROOT, "dist/cli/record/history-file.js")).href;
   const child = join(workspace, "child.mjs");
   const kata = "é".repeat(20_000);
   writeFileSync(
@@ -153,13 +150,12 @@ test("kill -9 in the middle of 1,000 writes loses no write that was done, and mi
     for (const name of said.split("\n").slice(0, -1)) done.add(name);
   }
   appendEvent(ctx, workspace, { event: "hint", kata, level: 0, at: "after" });
-  const { lines, damaged } = readLines(workspace);
-  const found = new Set(
-    lines.map(({ value }) => `${String(value["kata"]).split(":")[0]}:${String(value["level"])}`),
-  );
+  const lines = readHistory(ctx, workspace).filter((line) => line.event === "hint");
+  const found = new Set(lines.map((line) => `${line.kata.split(":")[0]}:${line.level}`));
   expect([...done].filter((name) => !found.has(name))).toEqual([]);
   // Every readable line is whole, and a torn one is only ever what a kill cut off.
-  for (const { value } of lines) expect(String(value["kata"])).toMatch(/^(\d+:)?é{20000}$/);
-  expect(damaged.length).toBeLessThanOrEqual(10);
-  expect(lines.at(-1)?.value["at"]).toBe("after");
+  for (const line of lines) expect(line.kata).toMatch(/^(\d+:)?é{20000}$/);
+  const written = readFileSync(historyFile(workspace), "utf8").trim().split("\n");
+  expect(written.length - lines.length).toBeLessThanOrEqual(10);
+  expect(lines.at(-1)?.at).toBe("after");
 }, 60_000);

@@ -1,0 +1,67 @@
+import { instantOf } from "../workspace/instant.ts";
+import { type Grade, isPass } from "./grade.ts";
+import type { HistoryLine } from "./history-line.ts";
+
+/** The work on a kata from one `kata start` to the next. */
+export interface AttemptRecord {
+  /** Undefined when it was graded without having been started. */
+  readonly startedAt: string | undefined;
+  /** Minutes of the interview clock, when it ran. */
+  readonly timedMinutes: number | undefined;
+  readonly hints: number;
+  readonly grades: readonly Grade[];
+  /** Its first pass, or the look at the solution if that came first. */
+  readonly end: AttemptEnd | undefined;
+}
+
+export interface AttemptEnd {
+  readonly outcome: "passed" | "gave-up";
+  readonly at: string;
+  /** From the start; undefined when there was none, or when `kata regrade` brought the pass. */
+  readonly minutes: number | undefined;
+  /** Taken until then. */
+  readonly hints: number;
+}
+
+/** The attempts in the lines of one kata. The order of the lines counts: a clock can be set back. */
+export function attemptsOf(
+  lines: readonly HistoryLine[],
+  regraded: ReadonlySet<string>,
+): AttemptRecord[] {
+  const parts: HistoryLine[][] = [];
+  for (const line of lines) {
+    if (line.event === "hunt") continue;
+    if (line.event === "started" || parts.length === 0) parts.push([]);
+    parts.at(-1)?.push(line);
+  }
+  return parts.map((part) => {
+    const start = part[0]?.event === "started" ? part[0] : undefined;
+    const last = part.find((line) => (line.event ? line.event === "gave-up" : isPass(line)));
+    return {
+      startedAt: start?.at,
+      timedMinutes: start?.timedMinutes,
+      hints: hintsIn(part),
+      grades: part.filter((line) => line.event === undefined),
+      end: last && {
+        outcome: last.event === "gave-up" ? "gave-up" : "passed",
+        at: last.at,
+        minutes:
+          !last.event && regraded.has(last.id) ? undefined : minutesBetween(start?.at, last.at),
+        hints: hintsIn(part.slice(0, part.indexOf(last))),
+      },
+    };
+  });
+}
+
+/** Whole minutes from one instant to a later one, when both are known. */
+export function minutesBetween(
+  from: string | undefined,
+  to: string | undefined,
+): number | undefined {
+  const minutes = Math.round((Number(instantOf(to)) - Number(instantOf(from))) / 60_000);
+  return minutes >= 0 ? minutes : undefined;
+}
+
+function hintsIn(lines: readonly HistoryLine[]): number {
+  return lines.filter(({ event }) => event === "hint").length;
+}

@@ -1,0 +1,68 @@
+import type { GradeReport } from "../../graders/index.ts";
+import { type Grade, gradeOf } from "./grade.ts";
+import type { HuntStep } from "./hunts.ts";
+
+/** What happened to a kata besides grades. */
+export type HistoryEvent = { readonly kata: string; readonly at: string } &
+  /** `timedMinutes` are those of the interview clock, when it was asked for. */
+  (
+    | { readonly event: "started"; readonly timedMinutes?: number }
+    | { readonly event: "hint"; readonly level: number }
+    | { readonly event: "gave-up" }
+    /** The grade with this id came from `kata regrade`, not from new work. */
+    | { readonly event: "regraded"; readonly report: string }
+    | ({ readonly event: "hunt" } & HuntStep)
+  );
+
+export type HistoryLine = Grade | HistoryEvent;
+
+/**
+ * Reads a line of either format; undefined when it is damaged. Checked by hand: loading zod takes
+ * longer than all of `kata list`.
+ */
+export function parseLine(text: string): HistoryLine | undefined {
+  try {
+    const value = JSON.parse(text) as HistoryEvent | GradeReport | (Grade & { schemaVersion: 2 });
+    if ("event" in value && value.event !== undefined) return isEvent(value) ? value : undefined;
+    const grade: Grade =
+      value.schemaVersion === 1
+        ? { ...gradeOf(value), schemaVersion: 1, measured: value.budgets }
+        : value;
+    return isGrade(grade) ? grade : undefined;
+  } catch {
+    return undefined; // Not JSON, or a part is missing.
+  }
+}
+
+function isEvent(line: HistoryEvent): boolean {
+  if (!isText(line.kata) || !isText(line.at)) return false;
+  switch (line.event) {
+    case "started":
+      return Number.isFinite(line.timedMinutes ?? 0);
+    case "hint":
+      return Number.isFinite(line.level);
+    case "hunt":
+      if (line.step === "drawn") return Number.isFinite(line.seed) && isText(line.drawn);
+      return line.step === "found" ? Number.isFinite(line.calls) : line.step === "revealed";
+    case "gave-up":
+    case "regraded":
+      return true;
+    default:
+      return false;
+  }
+}
+
+function isGrade(grade: Grade): boolean {
+  const { id, kata, at, scope, verdict, specHash, attemptHash, file, versions } = grade;
+  return (
+    grade.schemaVersion <= 2 &&
+    [id, kata, at, scope, verdict, specHash, attemptHash, file, versions.kata].every(isText) &&
+    Number.isFinite(grade.points) &&
+    grade.properties.every(Array.isArray) &&
+    grade.budgets.every(Array.isArray)
+  );
+}
+
+function isText(value: unknown): boolean {
+  return typeof value === "string";
+}

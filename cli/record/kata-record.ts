@@ -1,0 +1,60 @@
+import type { CatalogEntry } from "../../graders/reading.ts";
+import { type AttemptRecord, attemptsOf } from "./attempts.ts";
+import { bestOf, type Grade, isPass } from "./grade.ts";
+import type { HistoryLine } from "./history-line.ts";
+import { type Hunt, huntsOf } from "./hunts.ts";
+
+/** All that a workspace knows of one kata. Lists are oldest first. */
+export interface KataRecord {
+  readonly kata: string;
+  /** `tried` is the released name for begun and never passed. A pass stays, whatever follows. */
+  readonly state: "new" | "tried" | "passed" | "gave-up";
+  /** Whether its last attempt was started or graded, and has not ended. */
+  readonly isBegun: boolean;
+  /** Whether our solution may be shown. */
+  readonly isUnlocked: boolean;
+  readonly best: Grade | undefined;
+  /** The last hint taken, 0 for none. */
+  readonly hintLevel: number;
+  readonly attempts: readonly AttemptRecord[];
+  readonly grades: readonly Grade[];
+  /** Ids of the grades that came from `kata regrade`. */
+  readonly regraded: ReadonlySet<string>;
+  readonly hunts: readonly Hunt[];
+}
+
+/** Builds the record from the lines of that kata. */
+export function kataRecord(kata: string, lines: readonly HistoryLine[]): KataRecord {
+  const grades = lines.filter((line) => line.event === undefined);
+  const events = lines.filter((line) => line.event !== undefined);
+  const regraded = new Set(events.flatMap((it) => (it.event === "regraded" ? it.report : [])));
+  const attempts = attemptsOf(lines, regraded);
+  const last = attempts.at(-1);
+  const isBegun = last?.end === undefined && (last?.startedAt !== undefined || grades.length > 0);
+  const pass = grades.findLast(isPass);
+  return {
+    kata,
+    state: pass ? "passed" : isBegun ? "tried" : (last?.end?.outcome ?? "new"),
+    isBegun,
+    isUnlocked: attempts.some(({ end }) => end !== undefined) || grades.some(passedBackThen),
+    best: pass ?? bestOf(grades),
+    hintLevel: Math.max(0, ...events.flatMap((it) => (it.event === "hint" ? it.level : []))),
+    attempts,
+    grades,
+    regraded,
+    hunts: huntsOf(events.filter((it) => it.event === "hunt")),
+  };
+}
+
+/** The first release took a `--no-budget` grade for a pass. What that opened stays open. */
+export function passedBackThen({ schemaVersion, scope, verdict }: Grade): boolean {
+  return schemaVersion === 1 && scope === "properties" && verdict === "passed";
+}
+
+/** Whether the best grade was given by a spec whose scores do not count any more. */
+export function isByOlderSpec(
+  { best }: KataRecord,
+  now: Pick<CatalogEntry, "specHash" | "equalHashes">,
+): boolean {
+  return best !== undefined && ![now.specHash, ...now.equalHashes].includes(best.specHash);
+}
