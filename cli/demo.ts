@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { loadKata, wholeModule } from "../graders/index.ts";
 import { EXIT, findKata, PACKAGE_ROOT } from "../graders/reading.ts";
-import { createStyle } from "./report/style.ts";
 import { wantsColor } from "./context.ts";
+import { createStyle } from "./terminal/style.ts";
 
 /*
  * `npm run demo`: the main job, on real input, in a temporary folder. The commands are those that a

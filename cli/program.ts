@@ -4,9 +4,9 @@ import { EXIT, type ExitCode, packageVersion } from "../graders/reading.ts";
 import type { CommandEntry } from "./command-table/command-entry.ts";
 import { COMMAND_GROUPS } from "./command-table/commands.ts";
 import type { CliContext } from "./context.ts";
-import { readShelf } from "./packs/read-shelf.ts";
+import { resolvePacks } from "./packs/resolve-packs.ts";
 import { historyFile } from "./record/history-file.ts";
-import { usePlain } from "./report/marks.ts";
+import { usePlain } from "./terminal/marks.ts";
 import { findWorkspace } from "./workspace/workspace.ts";
 
 const WELCOME = `kata grades your answers to system-design exercises, on your own machine.
@@ -24,7 +24,7 @@ export async function runProgram(ctx: CliContext, argv: readonly string[]): Prom
   if (argv.every((word) => word === "--plain")) {
     if (argv.length > 0) usePlain();
     const isNew = !existsSync(historyFile(findWorkspace(ctx.cwd)));
-    if (!isNew) return await (await import("./loop/welcome.ts")).welcome(ctx);
+    if (!isNew) return await (await import("./practice/welcome.ts")).welcome(ctx);
     ctx.stdout.write(WELCOME);
     return EXIT.ok;
   }
@@ -100,7 +100,7 @@ function addCommand(
     });
     const { pack } = program.opts<{ pack: readonly string[] }>();
     const { run } = await load();
-    done(await run({ ...ctx, packs: readShelf(ctx, pack) }, args as never));
+    done(await run({ ...ctx, packs: resolvePacks(ctx, pack) }, args as never));
   });
 }
 

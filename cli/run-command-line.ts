@@ -3,8 +3,8 @@ import { EXIT, type ExitCode, type KataError } from "../graders/reading.ts";
 import type { CliContext } from "./context.ts";
 import { languageNotice } from "./language-notice.ts";
 import { runProgram } from "./program.ts";
-import { createStyle, withoutControls } from "./report/style.ts";
-import { wrap } from "./report/wrap.ts";
+import { createStyle, withoutControls } from "./terminal/style.ts";
+import { wrap } from "./terminal/wrap.ts";
 
 /** Runs one command line to its exit code. Whatever goes wrong is told to the user, never thrown. */
 export async function runCommandLine(ctx: CliContext, argv: readonly string[]): Promise<ExitCode> {

@@ -12,7 +12,7 @@ import { PACKAGE_ROOT } from "./catalog/paths.ts";
  */
 const PLANTED = join(PACKAGE_ROOT, "graders/fixtures/bad-imports");
 const CONFIG = join(PACKAGE_ROOT, ".oxlintrc.json");
-const ROOMS = ["cli", "graders", "katas", "solutions", "spec", "templates"];
+const TREES = ["cli", "graders", "katas", "solutions", "spec", "templates"];
 const BANNED_NAMES = ["utils", "helpers", "common", "misc", "shared", "manager", "core", "lib"];
 /**
  * cli/bench/peers stands on packages that are installed for it alone: their types are not there.
@@ -201,9 +201,9 @@ function marked(base: string): string[] {
 }
 
 function filesUnder(base: string): string[] {
-  return ROOMS.flatMap((room) => {
+  return TREES.flatMap((tree) => {
     try {
-      return readdirSync(join(base, room), { recursive: true, withFileTypes: true });
+      return readdirSync(join(base, tree), { recursive: true, withFileTypes: true });
     } catch {
       return [];
     }

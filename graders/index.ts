@@ -13,7 +13,7 @@ export { GradeReport, type BudgetResult, type PropertyResult } from "./model/gra
 export { KataManifest } from "./model/kata-manifest.ts";
 export type { Kata } from "./model/kata.ts";
 export type { SpecVersion } from "./model/spec-version.ts";
-export type { Story } from "./model/story.ts";
+export type { Trace } from "./model/trace.ts";
 export { activeProtections } from "./run/protections.ts";
 export { WarmSpec } from "./run/warm-spec.ts";
 export { readTags } from "./mistakes/subject-tags.ts";

@@ -6,7 +6,7 @@ import { filesUnder, PACKAGE_ROOT } from "./catalog/paths.ts";
 
 const engine = (...layers: string[]) => layers.map((layer) => `graders/${layer}/*`).join(" ");
 const BELOW_RUN = `node:* ${engine("model", "kit", "harness", "catalog", "judge")}`;
-const CLI = "cli/* node:* graders/index.ts graders/reading.ts";
+const CLI = "cli/* node:* graders/index.ts graders/reading.ts graders/worksheet/*";
 const STUB = "type:katas/OWN/stub.ts";
 
 /**
@@ -17,7 +17,7 @@ const MAY_IMPORT = {
   "katas/OWN/stub.ts": "type:kata/kit",
   "solutions/OWN/*": `${STUB} kata/kit`,
   "spec/OWN/*": `${STUB} kata/kit kata/harness kata/harness/* fast-check`,
-  "graders/*.test.ts": "graders/* node:* vitest vitest/* fast-check rolldown/utils",
+  "graders/*.test.ts": "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils",
   "graders/model/*": "zod",
   "graders/kit/*": "",
   "graders/judge/*": engine("model", "kit"),
@@ -29,13 +29,14 @@ const MAY_IMPORT = {
   "graders/run/*": `${BELOW_RUN} vitest/node vite tinybench rolldown rolldown/utils`,
   "graders/grade/*": `${BELOW_RUN} ${engine("run")} zod`,
   "graders/verify/*": `${BELOW_RUN} ${engine("run", "grade", "mistakes")} @stryker-mutator/*`,
+  "graders/worksheet/*": "graders/reading.ts node:* handlebars zod",
   "graders/reading.ts": engine("model", "catalog", "judge"),
   "graders/index.ts": `${engine("model", "catalog", "mistakes", "grade", "verify")}
     graders/run/protections.ts graders/run/warm-spec.ts`,
   "cli/*.test.ts": `${CLI} vitest fast-check axe-core prettier`,
   "cli/pack-main.ts": "node:* rolldown",
   "cli/bench/*": `${CLI} ${engine("kit", "harness")} fast-check rolldown`,
-  "cli/worksheet/*": "cli/* node:* graders/reading.ts handlebars marked zod",
+  "cli/worksheet/*": "cli/* node:* graders/reading.ts graders/worksheet/* handlebars marked zod",
   "cli/*": `${CLI} commander handlebars marked marked-terminal @clack/prompts zod chokidar
     d3-scale d3-shape ts-fsrs`,
 };

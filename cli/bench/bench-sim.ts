@@ -7,7 +7,7 @@ import type { CreateNode } from "../../graders/kit/sim/node.ts";
 import { createRaft, type RaftBug, type RaftOutput } from "../../graders/kit/sim/protocols/raft.ts";
 import { simulate } from "../../graders/kit/sim/simulate.ts";
 import type { EventKind, Invariant } from "../../graders/kit/sim/trace-event.ts";
-import { storySvg } from "../report/story/story-svg.ts";
+import { traceSvg } from "../trace/trace-svg.ts";
 import { benchCheckers } from "./bench-checkers.ts";
 import { killRates } from "./kill-rates.ts";
 import { specTimes } from "./spec-times.ts";
@@ -108,7 +108,7 @@ function explainOne(): void {
   const told = explainFailure(counterexample[0], raft("forgets-vote"), () => {
     return performance.now() > until;
   });
-  if (told === undefined || storySvg(told.story).length === 0) throw new Error("no diagram");
+  if (told === undefined || traceSvg(told.story).length === 0) throw new Error("no diagram");
 }
 
 function tracedMb(): number {

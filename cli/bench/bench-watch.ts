@@ -15,7 +15,7 @@ import { BUILT, findKata, PACKAGE_ROOT } from "../../graders/reading.ts";
 const SAVES = Number(process.argv[2] ?? 20);
 const SLUG = "bloom-filter";
 const MAIN = fileURLToPath(new URL("../main.js", import.meta.url));
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const NAP_MS = 200;
 const IDLE = "Waiting for a save";
 
@@ -57,7 +57,7 @@ class Terminal {
         from = at < 0 ? -1 : at + text.length;
       }
       if (from >= 0) return;
-      if (performance.now() - started > PATIENCE_MS) {
+      if (performance.now() - started > TIMEOUT_MS) {
         throw new Error(`no answer: ${texts.join(", ")}; ${this.#printed.slice(-400)}`);
       }
       await new Promise<void>((resolve) => {

@@ -17,7 +17,7 @@ export const AUTHORS: readonly CommandEntry[] = [
       { flags: "--class <Name>", help: "the class that a candidate writes" },
     ],
     examples: ["kata new bloom-filter", "kata new bloom-filter --chapter probabilistic"],
-    load: () => import("../commands/new.ts"),
+    load: () => import("../new/new-command.ts"),
   },
   {
     name: "verify",
@@ -48,7 +48,7 @@ export const AUTHORS: readonly CommandEntry[] = [
       "kata verify --changed",
       "kata verify --mutants bloom-filter",
     ],
-    load: () => import("../commands/verify.ts"),
+    load: () => import("../verify/verify-command.ts"),
   },
   {
     name: "mistake",
@@ -68,7 +68,7 @@ export const AUTHORS: readonly CommandEntry[] = [
       "kata mistake lru-cache one-early --out one-early.ts",
       "kata mistake lru-cache --rebase",
     ],
-    load: () => import("../commands/mistake.ts"),
+    load: () => import("../mistake/mistake-command.ts"),
   },
   {
     name: "pack",
@@ -87,13 +87,13 @@ export const AUTHORS: readonly CommandEntry[] = [
       "kata pack new acme",
       "kata --pack ../acme-katas list  without adding it",
     ],
-    load: () => import("../commands/pack.ts"),
+    load: () => import("../packs/pack-command.ts"),
   },
   {
     name: "docs",
     summary: "write the generated parts of the documents",
     options: [{ flags: "--check", help: "write nothing; exit 1 when something is out of date" }],
     examples: ["kata docs", "kata docs --check"],
-    load: () => import("../commands/docs.ts"),
+    load: () => import("../docs/docs-command.ts"),
   },
 ];

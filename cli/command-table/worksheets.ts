@@ -1,5 +1,5 @@
-import { integerFrom } from "../integer-from.ts";
 import { collect, type CommandEntry } from "./command-entry.ts";
+import { integerFrom } from "./integer-from.ts";
 
 /** Design-interview worksheets. */
 export const WORKSHEETS: readonly CommandEntry[] = [
@@ -42,7 +42,7 @@ export const WORKSHEETS: readonly CommandEntry[] = [
       "kata worksheet new ticket-booking   begin a system of your own",
       "kata worksheet grade worksheets/twitter.md",
     ],
-    load: () => import("../commands/worksheet.ts"),
+    load: () => import("../worksheet/worksheet-command.ts"),
   },
   {
     name: "interview",
@@ -75,6 +75,6 @@ export const WORKSHEETS: readonly CommandEntry[] = [
       "kata interview uber --minutes 35 --level mid --plan",
       "kata interview --resume interviews/twitter-20261121-0900",
     ],
-    load: () => import("../commands/interview.ts"),
+    load: () => import("../worksheet/interview/interview-command.ts"),
   },
 ];

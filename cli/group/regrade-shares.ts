@@ -4,8 +4,8 @@ import { basename, join } from "node:path";
 import { gradeAttempt, loadKata } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { requireProof } from "../packs/require-proof.ts";
-import { untilInterrupted } from "../progress/interrupt.ts";
-import { LiveLine } from "../progress/live-line.ts";
+import { untilInterrupted } from "../terminal/interrupt.ts";
+import { LiveLine } from "../terminal/live-line.ts";
 import type { Comparison } from "./compare-shares.ts";
 import { attemptHash } from "./with-sources.ts";
 

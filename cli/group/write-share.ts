@@ -3,7 +3,7 @@ import { userInfo } from "node:os";
 import { join, resolve } from "node:path";
 import { replaceFile, KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { pathFrom } from "../report/path-from.ts";
+import { pathFrom } from "../terminal/path-from.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { SHARE_SUFFIX, type MemberGrade } from "./read-shares.ts";
 import { detailsFile, type ShareDetails } from "./share-details.ts";

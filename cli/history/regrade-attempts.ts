@@ -2,11 +2,11 @@ import { gradeAttempt, loadKata, type GradeReport } from "../../graders/index.ts
 import type { KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { requireProof } from "../packs/require-proof.ts";
-import { VerifyProgress } from "../progress/verify-progress.ts";
 import { type Grade, gradeOf, isWhole } from "../record/grade.ts";
 import { appendEvent, appendReport } from "../record/history-file.ts";
 import { byOldestSpec, installedSpecs } from "../record/installed-specs.ts";
 import { readRecords } from "../record/records.ts";
+import { BatchProgress } from "../terminal/batch-progress.ts";
 import type { Attempt } from "../workspace/workspace.ts";
 
 /** A grade of an attempt now, next to the last one before. */
@@ -38,7 +38,7 @@ export async function regradeAttempts(
   signal: AbortSignal,
   onDone: (regraded: Regraded) => void,
 ): Promise<readonly Regraded[]> {
-  const progress = new VerifyProgress(ctx, attempts.length);
+  const progress = new BatchProgress(ctx, attempts.length);
   const records = readRecords(ctx);
   const specs = await installedSpecs(
     ctx,

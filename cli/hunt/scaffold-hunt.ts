@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type KataOnDisk, KataError, nameOf, stubExports } from "../../graders/reading.ts";
-import { run as start } from "../commands/start.ts";
 import type { CliContext } from "../context.ts";
-import { pathFrom } from "../report/path-from.ts";
-import { render } from "../scaffold/render.ts";
+import { run as start } from "../practice/start-command.ts";
+import { pathFrom } from "../terminal/path-from.ts";
+import { render } from "../workspace/render-template.ts";
 import { ATTEMPTS } from "../workspace/workspace.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 

@@ -1,8 +1,8 @@
-import { KataError } from "../../graders/reading.ts";
 import { findKatas, KataManifest } from "../../graders/index.ts";
+import { KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { classNameOf, titleOf, type NewKata } from "../scaffold/kata-files.ts";
 import type { Asked } from "./ask.ts";
+import { classNameOf, titleOf, type NewKata } from "./kata-files.ts";
 
 /** What `kata new` was told on the command line. */
 export interface NewArgs extends Partial<Asked> {

@@ -1,6 +1,6 @@
 import { KataError, type Pack, findKata, readPack } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { withoutControls } from "../report/style.ts";
+import { withoutControls } from "../terminal/style.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { describePack } from "./describe-pack.ts";
 import { type LocatedPack, locatePack, sourceOf } from "./locate-pack.ts";

@@ -1,6 +1,6 @@
 import { type Pack, checkPackFiles, openPack } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { shellWord } from "../report/shell-word.ts";
+import { shellWord } from "../terminal/shell-word.ts";
 
 /** What an author's command writes to. */
 export interface AuthoredCollection {

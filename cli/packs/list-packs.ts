@@ -1,6 +1,6 @@
 import { type KataError, type LibraryEntry, openPack, readIndex } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { wrap } from "../report/wrap.ts";
+import { wrap } from "../terminal/wrap.ts";
 import { describePack } from "./describe-pack.ts";
 
 /** Prints the packs of the workspace and of `--pack`: what they are, whose, and what ails them. */

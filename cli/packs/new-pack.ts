@@ -9,9 +9,9 @@ import {
   packageVersion,
 } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { pathFrom } from "../report/path-from.ts";
-import { shellWord } from "../report/shell-word.ts";
-import { render } from "../scaffold/render.ts";
+import { pathFrom } from "../terminal/path-from.ts";
+import { shellWord } from "../terminal/shell-word.ts";
+import { render } from "../workspace/render-template.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 
 interface NewPack {

@@ -1,6 +1,6 @@
 import { KataError, type KataOnDisk } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { untilInterrupted } from "../progress/interrupt.ts";
+import { untilInterrupted } from "../terminal/interrupt.ts";
 
 /** Says nothing of fairness, and much of how busy this machine is. */
 const COMFORT: ReadonlySet<string> = new Set(["spec-is-quick"]);

@@ -1,4 +1,3 @@
-import { KataError } from "../../graders/reading.ts";
 import {
   contentHash,
   isProof,
@@ -11,9 +10,10 @@ import {
   type Kata,
   type Verification,
 } from "../../graders/index.ts";
+import { KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
+import { BatchProgress } from "../terminal/batch-progress.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
-import { VerifyProgress } from "../progress/verify-progress.ts";
 
 export interface Proof {
   readonly result: Verification;
@@ -38,7 +38,7 @@ export async function proveKatas(
 ): Promise<Proof[]> {
   // A few katas at a time, so that the first results come early.
   const [turns, jobs] = [new JobQueue(), new JobQueue()];
-  const progress = new VerifyProgress(ctx, katas.length);
+  const progress = new BatchProgress(ctx, katas.length);
   const failed = new AbortController();
   const signal = AbortSignal.any([interrupt, failed.signal]);
   const prove = async (kata: Kata): Promise<Proof> => {

@@ -6,10 +6,10 @@ import {
 } from "../../graders/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
-import { VerifyProgress } from "../progress/verify-progress.ts";
-import { MARKS } from "../report/marks.ts";
-import { createStyle } from "../report/style.ts";
-import { wrap } from "../report/wrap.ts";
+import { BatchProgress } from "../terminal/batch-progress.ts";
+import { MARKS } from "../terminal/marks.ts";
+import { createStyle } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
 
 const MOST_DIFFERENCES = 10;
 
@@ -28,7 +28,7 @@ export async function showSameAs(
     const why = `${foreign.slug} is of a pack, whose scores hang on its own files`;
     throw new KataError("bad-option", { option: "--same-as", value: ref, why, command: "verify" });
   }
-  const progress = new VerifyProgress(ctx, katas.length);
+  const progress = new BatchProgress(ctx, katas.length);
   const results: JudgeComparison[] = [];
   progress.step(ref, "building it");
   const past = await buildCommit(ref);

@@ -1,10 +1,10 @@
 import type { ExitCode } from "../../graders/reading.ts";
+import { run as list } from "../browse/list-command.ts";
+import { run as show } from "../browse/show-command.ts";
 import type { CliContext } from "../context.ts";
-import { run as hint } from "../commands/hint.ts";
-import { run as list } from "../commands/list.ts";
-import { run as show } from "../commands/show.ts";
-import { run as start } from "../commands/start.ts";
-import { nextKata } from "../loop/next-kata.ts";
+import { run as hint } from "../practice/hint-command.ts";
+import { nextKata } from "../practice/next-kata.ts";
+import { run as start } from "../practice/start-command.ts";
 import type { WatchSession } from "./watch-session.ts";
 
 /** What a key leads to. */

@@ -17,9 +17,9 @@ import {
   KataError,
   nameOf,
 } from "../../graders/reading.ts";
-import { pathFrom } from "../report/path-from.ts";
-import { withoutHints } from "../report/without-hints.ts";
-import { render } from "../scaffold/render.ts";
+import { withoutHints } from "../browse/without-hints.ts";
+import { pathFrom } from "../terminal/path-from.ts";
+import { render } from "./render-template.ts";
 import { cannotWrite } from "./write-problem.ts";
 
 /** An attempt that was written, and where the one before it went. */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { KataError, type Library, findKata, nameOf, readIndex } from "../../graders/reading.ts";
-import { pathFrom } from "../report/path-from.ts";
+import { pathFrom } from "../terminal/path-from.ts";
 
 /** Where attempts are kept, below the workspace. */
 export const ATTEMPTS = "attempts";

@@ -1,26 +1,26 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { cpus } from "node:os";
-import { packageVersion } from "../catalog/paths.ts";
 import { codeHash, fileHash, specHash } from "../catalog/hash/spec-hash.ts";
+import { packageVersion } from "../catalog/paths.ts";
 import { parseStatement } from "../catalog/statement.ts";
 import { valueExports } from "../catalog/stub-exports.ts";
 import { suggest } from "../catalog/suggest.ts";
 import { judgeProperties } from "../judge/judge-properties.ts";
 import { score } from "../judge/score.ts";
 import { judgeVerdict } from "../judge/verdict.ts";
+import type { ForbiddenUse } from "../model/forbidden-use.ts";
 import type { BudgetResult, GradeReport, PropertyResult } from "../model/grade-report.ts";
-import type { Denial } from "../model/denial.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
 import type { SpecPlan } from "../model/outcome.ts";
 import type { SubjectKind } from "../model/subject.ts";
 import { activeProtections } from "../run/protections.ts";
+import { runSpec, type SpecProgress, type SpecRun } from "../run/run-spec.ts";
 import { checksBeforeRun } from "../run/sandbox.ts";
 import { staticCheck } from "../run/static-check.ts";
-import { runSpec, type SpecProgress, type SpecRun } from "../run/run-spec.ts";
-import type { WarmSpec } from "../run/warm-spec.ts";
 import { typecheck, type TypeCheck } from "../run/typecheck.ts";
+import type { WarmSpec } from "../run/warm-spec.ts";
 import { judgeBudgets } from "./judge-budgets.ts";
 import {
   FRESH,
@@ -75,7 +75,7 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
 
   request.onProgress?.({ kind: "phase", phase: "properties" });
   const plan = specPlan(request, token);
-  const denials = await findDenials(request);
+  const denials = await findForbiddenUses(request);
   const { types, typesMs, run } = await judgeCorrectness(request, plan, denials.length > 0);
   throwIfInterrupted(request);
   const propertiesMs = performance.now() - started;
@@ -143,7 +143,10 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
 }
 
 /** What the attempt must not use. Our own subjects are held to the lint instead. */
-async function findDenials({ file, kind = "attempt" }: GradeRequest): Promise<Denial[]> {
+async function findForbiddenUses({
+  file,
+  kind = "attempt",
+}: GradeRequest): Promise<ForbiddenUse[]> {
   return kind === "attempt" && checksBeforeRun() ? staticCheck(file) : [];
 }
 

@@ -1,6 +1,6 @@
 import type { StoppedAt } from "../judge/judge-properties.ts";
 import type { Judgement, Stop } from "../judge/verdict.ts";
-import type { Denial } from "../model/denial.ts";
+import type { ForbiddenUse } from "../model/forbidden-use.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { SpecPlan } from "../model/outcome.ts";
 import { plural } from "../model/plural.ts";
@@ -57,7 +57,7 @@ export function stoppedAt(run: SpecRun, call?: string): StoppedAt | undefined {
 
 /** What makes an attempt ungradable, or undefined. */
 export function judgeGradable(
-  denials: readonly Denial[],
+  denials: readonly ForbiddenUse[],
   types: TypeCheck,
   run: SpecRun,
 ): Judgement | undefined {

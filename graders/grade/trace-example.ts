@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import { valueExports } from "../catalog/stub-exports.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
-import type { Story } from "../model/story.ts";
+import type { Trace } from "../model/trace.ts";
 import { runSpec } from "../run/run-spec.ts";
 import { COMMON_SEED } from "./grade-attempt.ts";
 
 /** The calm run of a kata, as some file's nodes play it. */
 export interface TracedExample {
-  readonly story: Story;
+  readonly story: Trace;
   /** What ended it early. */
   readonly broken?: string;
 }

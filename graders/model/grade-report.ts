@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Denial } from "./denial.ts";
+import { ForbiddenUse } from "./forbidden-use.ts";
 import { Failure, GrowthPoint, PROPERTY_OUTCOMES } from "./outcome.ts";
 
 export const VERDICTS = ["passed", "failed", "inconclusive", "ungradable"] as const;
@@ -126,7 +126,7 @@ export const GradeReport = z.strictObject({
   }),
   protections: z.array(Protection),
   /** What the attempt must not use; nothing of it was run then. */
-  denials: z.array(Denial),
+  denials: z.array(ForbiddenUse),
   typeProblems: z.array(TypeProblem),
   properties: z.array(PropertyResult),
   budgets: z.array(BudgetResult),

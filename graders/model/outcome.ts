@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { MutationPlan } from "./mutation.ts";
-import { Story } from "./story.ts";
+import { Trace } from "./trace.ts";
 
 /**
  * How one property ended. `violated`: a counterexample broke the rule. `errored`: the subject threw
@@ -46,7 +46,7 @@ export const Failure = z.strictObject({
   /** Where an exception came from. */
   stack: z.string().optional(),
   /** What led to it, in a simulated cluster. */
-  story: Story.optional(),
+  story: Trace.optional(),
 });
 export type Failure = z.infer<typeof Failure>;
 
@@ -95,7 +95,7 @@ export const SpecRecord = z.discriminatedUnion("t", [
   z.strictObject({
     t: z.literal("example"),
     subject: z.string(),
-    story: Story,
+    story: Trace,
     broken: z.string().optional(),
   }),
   /** A handler of a simulated node is about to run. */

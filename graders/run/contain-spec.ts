@@ -2,8 +2,9 @@ import type { Kata } from "../model/kata.ts";
 import type { SpecPlan } from "../model/outcome.ts";
 import type { ContainedProcess, ProcessEnd } from "./contained-process.ts";
 import { LIMITS } from "./limits.ts";
+import { SpareWorker } from "./spare-worker.ts";
 import { SpecHost } from "./spec-host.ts";
-import { SpareWorker, type WarmSpec } from "./warm-spec.ts";
+import type { WarmSpec } from "./warm-spec.ts";
 
 export interface ContainSpecOptions {
   readonly signal?: AbortSignal;

@@ -9,7 +9,7 @@ export const LIMITS = {
   /** Time for making a counterexample small and telling it. */
   shrinkMs: 4_000,
   /** Time for the test runner to wind up after the last property. */
-  windUpMs: 5_000,
+  teardownMs: 5_000,
   heapMb: 256,
   /** Resident memory, with everything that is not on the heap. */
   rssMb: 512,

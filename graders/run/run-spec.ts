@@ -6,7 +6,7 @@ import {
   type PropertyRecord,
   type SpecPlan,
 } from "../model/outcome.ts";
-import type { Story } from "../model/story.ts";
+import type { Trace } from "../model/trace.ts";
 import { containSpec } from "./contain-spec.ts";
 import type { ProcessEnd } from "./contained-process.ts";
 import { LIMITS } from "./limits.ts";
@@ -39,7 +39,7 @@ export interface SubjectRun {
   /** Calls on the subject in the property that ran last, if they are counted. */
   calls?: number;
   /** The example that was asked for. */
-  story?: { readonly story: Story; readonly broken?: string };
+  story?: { readonly story: Trace; readonly broken?: string };
   end: SubjectEnd;
 }
 
@@ -86,7 +86,7 @@ export async function runSpec(
       if (log.isTampered) return;
       log.add(record);
       if (log.isTampered) return worker.kill("exited");
-      worker.deadline(log.patienceMs(record));
+      worker.deadline(log.timeoutMs(record));
     },
   });
   if (log.broken !== undefined) {
@@ -200,7 +200,7 @@ class SpecLog {
   }
 
   /** How long the worker may stay silent after this record. */
-  patienceMs(record: SpecRecord): number {
+  timeoutMs(record: SpecRecord): number {
     switch (record.t) {
       case "loading":
         return LIMITS.loadMs;
@@ -213,7 +213,7 @@ class SpecLog {
       case "shrinking":
         return LIMITS.shrinkMs + LIMITS.graceMs;
       default:
-        return LIMITS.windUpMs;
+        return LIMITS.teardownMs;
     }
   }
 

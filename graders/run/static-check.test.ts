@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { Denial } from "../model/denial.ts";
+import { ForbiddenUse } from "../model/forbidden-use.ts";
 import { staticCheck } from "./static-check.ts";
 
 const dir = realpathSync(mkdtempSync(join(tmpdir(), "kata-static-")));
@@ -12,7 +12,7 @@ afterAll(() => rmSync(dir, { recursive: true, force: true }));
 async function check(source: string): Promise<string[]> {
   writeFileSync(file, source);
   const denials = await staticCheck(file);
-  for (const denial of denials) expect(Denial.parse(denial).file).toBe(file);
+  for (const use of denials) expect(ForbiddenUse.parse(use).file).toBe(file);
   return denials.map(({ line, column, what }) => `${line}:${column} ${what}`);
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync, realpathSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import type { Denial } from "../model/denial.ts";
+import type { ForbiddenUse } from "../model/forbidden-use.ts";
 import { readImports, type Reach } from "./static/imports.ts";
 import type { Found } from "./static/names.ts";
 import { applyRules } from "./static/rules.ts";
@@ -32,27 +32,27 @@ export const FOR_SPECS: readonly string[] = [
 export async function staticCheck(
   entry: string,
   modules: Reach["modules"] = FOR_ATTEMPTS,
-): Promise<Denial[]> {
+): Promise<ForbiddenUse[]> {
   const first = realPath(entry);
   if (first === undefined) return [];
   const folder = dirname(first);
   // Named as the candidate named it, unless the entry is a link to somewhere else.
   const shown = realPath(dirname(entry)) === folder ? resolve(dirname(entry)) : folder;
-  const denials: Denial[] = [];
+  const denials: ForbiddenUse[] = [];
   const files = new Set([first]);
   for (const file of files) {
     const name = join(shown, relative(folder, file));
     if (files.size > MOST_FILES) return [...denials, { file: name, ...START, ...TOO_MANY }];
     const checked = await checkFile(file, { folder, modules });
     for (const own of checked.files) files.add(own);
-    denials.push(...checked.denials.map((denial) => ({ file: name, ...denial })));
+    denials.push(...checked.denials.map((use) => ({ file: name, ...use })));
   }
   return denials;
 }
 
 const START = { line: 1, column: 1 };
 
-type Place = Omit<Denial, "file">;
+type Place = Omit<ForbiddenUse, "file">;
 type Checked = { denials: Place[]; files: readonly string[] };
 
 async function checkFile(file: string, reach: Reach): Promise<Checked> {
@@ -68,7 +68,7 @@ async function checkFile(file: string, reach: Reach): Promise<Checked> {
   return { denials: inOrder(found, text), files: imports.files };
 }
 
-/** One denial for each place, first to last. */
+/** One use for each place, first to last. */
 function inOrder(found: readonly Found[], text: string): Place[] {
   const ends = [...text.matchAll(/\r\n|[\n\r\u2028\u2029]/g)].map(
     (end) => end.index + end[0].length,

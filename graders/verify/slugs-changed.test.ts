@@ -57,7 +57,7 @@ test.each([
   ["solutions/caching/lru-cache/wrong/fifo.ts", "lru-cache"],
   ["spec/caching/lru-cache/stories.ts", "lru-cache"],
   ["spec/caching/lru-cache.stories.ts", "lru-cache"],
-  ["cli/commands/list.ts", undefined],
+  ["cli/browse/list-command.ts", undefined],
 ])("%s belongs to %s", (path, slug) => {
   expect(slugOfPath(path)).toBe(slug);
 });

@@ -9,7 +9,7 @@ import type { DeclaredProperty } from "../model/outcome.ts";
 import { typecheckEach } from "../run/typecheck.ts";
 import { baseVersion } from "./base-version.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
-import { budgetHasTeeth } from "./checks/budget-has-teeth.ts";
+import { budgetSensitivity } from "./checks/budget-sensitivity.ts";
 import { builtIns } from "./checks/built-ins.ts";
 import { correctPass } from "./checks/correct-pass.ts";
 import { deterministic } from "./checks/deterministic.ts";
@@ -67,7 +67,7 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   wrongsKilled,
   noDeadWeight,
   budgetFits,
-  budgetHasTeeth,
+  budgetSensitivity,
   deterministic,
   specIsQuick,
   idsImmutable,

@@ -1,7 +1,7 @@
-import { escapeMarkup } from "../../report/escape-markup.ts";
-import type { Component, Edge, System } from "../definition/system.ts";
+import type { Component, Edge, System } from "../../../graders/worksheet/definition/system.ts";
+import { boxLabel } from "../../../graders/worksheet/diagram/model-diagram.ts";
+import { escapeMarkup } from "../../page/escape-markup.ts";
 import { type Point, layOutDiagram } from "./lay-out-diagram.ts";
-import { boxLabel } from "./model-diagram.ts";
 
 const BOX = { width: 142, height: 52 };
 const SPACING = { column: 206, row: 78, lane: 48 };

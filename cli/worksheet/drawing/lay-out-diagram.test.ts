@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/reading.ts";
-import { findSystems } from "../definition/find-systems.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
+import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
 import { diagramSvg } from "./diagram-svg.ts";
 import { type Layout, layOutDiagram } from "./lay-out-diagram.ts";
 import { countCrossings, orderLayers } from "./order-layers.ts";

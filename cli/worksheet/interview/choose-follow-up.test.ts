@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/reading.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
 import { chooseFollowUp, followUpsOf } from "./choose-follow-up.ts";
 import { LEVELS, type Level } from "./session-event.ts";
 

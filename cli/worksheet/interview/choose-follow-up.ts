@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { System } from "../definition/system.ts";
+import type { System } from "../../../graders/worksheet/definition/system.ts";
 import type { SectionId } from "./plan-sections.ts";
 import { LEVELS, type Level } from "./session-event.ts";
 

@@ -1,8 +1,8 @@
-import type { WorksheetRow } from "../document/parse-worksheet.ts";
+import type { WorksheetRow } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { chooseFollowUp, followUpsOf, seededNumber } from "./choose-follow-up.ts";
 import type { Command } from "./read-command.ts";
-import type { Session } from "./session.ts";
 import type { Happening, SessionEvent } from "./session-event.ts";
+import type { Session } from "./session.ts";
 
 /** What the interview needs to know of the worksheet that is being filled in. */
 export interface SheetView {

@@ -1,9 +1,12 @@
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { replaceFile, KataError } from "../../../graders/reading.ts";
+import {
+  type Worksheet,
+  parseWorksheet,
+} from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { MAX_WORKSHEET_BYTES, SLOT_IDS } from "../../../graders/worksheet/document/slots.ts";
 import { cannotWrite } from "../../workspace/write-problem.ts";
-import { type Worksheet, parseWorksheet } from "../document/parse-worksheet.ts";
-import { MAX_WORKSHEET_BYTES, SLOT_IDS } from "../document/slots.ts";
 import type { SheetView } from "./conduct.ts";
 
 /** The files of one session. */

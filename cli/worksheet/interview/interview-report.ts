@@ -1,12 +1,15 @@
-import type { Worksheet } from "../document/parse-worksheet.ts";
-import { gradeWorksheet } from "../grading/grade-worksheet.ts";
-import type { Score, WorksheetReport } from "../grading/worksheet-report.ts";
-import { formatQuantity } from "../quantity/format-quantity.ts";
+import type { Worksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
+import type {
+  Score,
+  WorksheetReport,
+} from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { formatQuantity } from "../../../graders/worksheet/quantity/format-quantity.ts";
 import { worksheetText } from "../report/worksheet-text.ts";
 import type { SectionId } from "./plan-sections.ts";
-import type { Session } from "./session.ts";
 import type { SessionEvent } from "./session-event.ts";
 import { clockText, titleOf } from "./session-text.ts";
+import type { Session } from "./session.ts";
 
 /** The worksheet as it stood at the twist, and as it stands at the end. */
 export interface Sheets {

@@ -1,15 +1,15 @@
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/reading.ts";
-import { loadSystem } from "../definition/load-system.ts";
-import { createVariant } from "../definition/variant.ts";
-import { parseWorksheet } from "../document/parse-worksheet.ts";
-import { renderMarkdown } from "../render/render-markdown.ts";
+import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
+import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
+import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { renderMarkdown } from "../../../graders/worksheet/render/render-markdown.ts";
 import { conductSession } from "./conduct-session.ts";
 import { interviewReport } from "./interview-report.ts";
 import { planSections } from "./plan-sections.ts";
-import { Session } from "./session.ts";
 import type { SessionEvent, SessionSetup } from "./session-event.ts";
 import { clockText } from "./session-text.ts";
+import { Session } from "./session.ts";
 
 const TWITTER = loadSystem(PACKAGE_ROOT, "twitter");
 const MINUTE = 60_000;

@@ -1,14 +1,14 @@
 import { join, resolve } from "node:path";
 import { KataError } from "../../../graders/reading.ts";
+import { openSystem } from "../../../graders/worksheet/definition/open-system.ts";
+import { readOverrides } from "../../../graders/worksheet/definition/read-overrides.ts";
 import type { CliContext } from "../../context.ts";
-import { openSystem } from "../definition/open-system.ts";
-import { readOverrides } from "../definition/read-overrides.ts";
 import { seededNumber } from "./choose-follow-up.ts";
 import { type InterviewFolder, interviewFolder, resumedFolder } from "./interview-folder.ts";
 import { planSections } from "./plan-sections.ts";
-import { Session } from "./session.ts";
 import { LENGTHS, LEVELS, ROLES, type SessionSetup } from "./session-event.ts";
 import { readSessionLog } from "./session-log.ts";
+import { Session } from "./session.ts";
 
 export interface InterviewArgs {
   readonly system?: string;

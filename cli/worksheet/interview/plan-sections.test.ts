@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/reading.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
 import { planSections } from "./plan-sections.ts";
 
 const { sections } = loadSystem(PACKAGE_ROOT, "twitter");

@@ -1,4 +1,4 @@
-import type { System } from "../definition/system.ts";
+import type { System } from "../../../graders/worksheet/definition/system.ts";
 
 export type SectionId = System["sections"][number]["id"];
 

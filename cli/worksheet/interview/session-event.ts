@@ -1,5 +1,5 @@
-import type { Overrides } from "../definition/assumption-values.ts";
-import { type PlannedSection, type SectionId } from "./plan-sections.ts";
+import type { Overrides } from "../../../graders/worksheet/definition/assumption-values.ts";
+import type { PlannedSection, SectionId } from "./plan-sections.ts";
 
 export const LEVELS = ["mid", "senior", "staff"] as const;
 export type Level = (typeof LEVELS)[number];

@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/reading.ts";
-import { createStyle } from "../../report/style.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
+import { createStyle } from "../../terminal/style.ts";
 import { planSections } from "./plan-sections.ts";
-import { Session } from "./session.ts";
 import type { SessionEvent } from "./session-event.ts";
 import {
   COMMANDS_TEXT,
@@ -13,6 +12,7 @@ import {
   scheduleText,
   timeText,
 } from "./session-text.ts";
+import { Session } from "./session.ts";
 
 const TWITTER = loadSystem(PACKAGE_ROOT, "twitter");
 const MINUTE = 60_000;

@@ -1,9 +1,9 @@
-import type { Style } from "../../report/style.ts";
-import { wrap } from "../../report/wrap.ts";
-import { TAGS } from "./read-command.ts";
-import type { Session } from "./session.ts";
+import type { Style } from "../../terminal/style.ts";
+import { wrap } from "../../terminal/wrap.ts";
 import type { SectionId } from "./plan-sections.ts";
+import { TAGS } from "./read-command.ts";
 import type { SessionEvent } from "./session-event.ts";
+import type { Session } from "./session.ts";
 
 const TITLES: Readonly<Record<SectionId, string>> = {
   requirements: "Requirements",

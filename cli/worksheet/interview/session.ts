@@ -1,4 +1,4 @@
-import type { System } from "../definition/system.ts";
+import type { System } from "../../../graders/worksheet/definition/system.ts";
 import { type PlannedSection, type SectionId, planSections } from "./plan-sections.ts";
 import type { SessionEvent, SessionSetup } from "./session-event.ts";
 

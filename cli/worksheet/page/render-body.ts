@@ -1,6 +1,6 @@
 import { Marked, type Token, type Tokens } from "marked";
-import { escapeMarkup } from "../../report/escape-markup.ts";
-import { COLUMNS, SLOT_MARKER } from "../document/slots.ts";
+import { COLUMNS, SLOT_MARKER } from "../../../graders/worksheet/document/slots.ts";
+import { escapeMarkup } from "../../page/escape-markup.ts";
 
 export interface BodyOptions {
   /** Whether empty cells and slots become fields. */

@@ -2,10 +2,10 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../graders/reading.ts";
-import { escapeMarkup } from "../../report/escape-markup.ts";
+import { fillTemplate } from "../../../graders/worksheet/render/fill-template.ts";
+import type { MarkdownRequest } from "../../../graders/worksheet/render/render-markdown.ts";
+import { escapeMarkup } from "../../page/escape-markup.ts";
 import { diagramSvg } from "../drawing/diagram-svg.ts";
-import { fillTemplate } from "../render/fill-template.ts";
-import type { MarkdownRequest } from "../render/render-markdown.ts";
 import { PAGE_MARK } from "./page-mark.ts";
 import { renderBody } from "./render-body.ts";
 

@@ -1,5 +1,5 @@
-import type { FlowVerdict } from "../diagram/judge-diagram.ts";
-import type { WorksheetReport } from "../grading/worksheet-report.ts";
+import type { FlowVerdict } from "../../../graders/worksheet/diagram/judge-diagram.ts";
+import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
 import type { ReportLine } from "./report-line.ts";
 
 export function diagramLines({ diagram }: WorksheetReport): ReportLine[] {

@@ -1,6 +1,6 @@
-import type { EstimateGrade } from "../grading/estimates/grade-estimates.ts";
-import type { WorksheetReport } from "../grading/worksheet-report.ts";
-import { formatQuantity } from "../quantity/format-quantity.ts";
+import type { EstimateGrade } from "../../../graders/worksheet/grading/estimates/grade-estimates.ts";
+import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { formatQuantity } from "../../../graders/worksheet/quantity/format-quantity.ts";
 import type { ReportLine } from "./report-line.ts";
 
 /** What cost points, each with its line; the rest in one line. */

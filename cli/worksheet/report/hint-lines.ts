@@ -1,4 +1,7 @@
-import type { RuledHit, WorksheetReport } from "../grading/worksheet-report.ts";
+import type {
+  RuledHit,
+  WorksheetReport,
+} from "../../../graders/worksheet/grading/worksheet-report.ts";
 import type { ReportLine } from "./report-line.ts";
 
 const MOST_UNRECOGNISED = 8;

@@ -1,6 +1,6 @@
-import type { OperationVerdict } from "../grading/api/judge-api.ts";
-import type { EntityVerdict } from "../grading/data-model/judge-data-model.ts";
-import type { WorksheetReport } from "../grading/worksheet-report.ts";
+import type { OperationVerdict } from "../../../graders/worksheet/grading/api/judge-api.ts";
+import type { EntityVerdict } from "../../../graders/worksheet/grading/data-model/judge-data-model.ts";
+import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
 import type { ReportLine } from "./report-line.ts";
 
 export function matchLines({ api, dataModel }: WorksheetReport): ReportLine[] {

@@ -1,4 +1,4 @@
-import type { MARKS } from "../../report/marks.ts";
+import type { MARKS } from "../../terminal/marks.ts";
 
 /** One thing said in a report: a mark, then text that is wrapped below itself. */
 export interface ReportLine {

@@ -1,8 +1,11 @@
+import type {
+  Score,
+  WorksheetReport,
+} from "../../../graders/worksheet/grading/worksheet-report.ts";
 import type { CliContext } from "../../context.ts";
-import { MARKS } from "../../report/marks.ts";
-import { type Style, createStyle, withoutControls } from "../../report/style.ts";
-import { wrap } from "../../report/wrap.ts";
-import type { Score, WorksheetReport } from "../grading/worksheet-report.ts";
+import { MARKS } from "../../terminal/marks.ts";
+import { type Style, createStyle, withoutControls } from "../../terminal/style.ts";
+import { wrap } from "../../terminal/wrap.ts";
 import { diagramLines } from "./diagram-lines.ts";
 import { estimateLines } from "./estimate-lines.ts";
 import { hintLines } from "./hint-lines.ts";

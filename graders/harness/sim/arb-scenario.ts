@@ -46,7 +46,7 @@ export interface OpSpec<Req> {
 
 const MOST_NODES = 9;
 
-/** Scenarios as data that shrinks: fewer nodes, operations and faults, calmer weather. */
+/** Scenarios as data that shrinks: fewer nodes, operations and faults, a calmer network. */
 export function arbScenario<Req = never, Setup = null>(
   spec: ScenarioSpec<Req, Setup>,
 ): fc.Arbitrary<Scenario<Req, Setup>> {

@@ -1,15 +1,15 @@
-import { minimise } from "../../kit/sim/minimise/minimise.ts";
+import { minimise } from "../../kit/sim/shrink-scenario.ts";
 import type { Run } from "../../kit/sim/run.ts";
 import type { Scenario } from "../../kit/sim/scenario.ts";
 import { simulate } from "../../kit/sim/simulate.ts";
-import { tellStory, type Story } from "../../kit/sim/story/tell-story.ts";
+import { tellStory, type Trace } from "../../kit/sim/trace/tell-trace.ts";
 import { judgeRun, runOptions, type SimulationSpec } from "./judge-run.ts";
 
 /** A failure of a simulation, made small and told. */
 export interface Explained {
   readonly error: unknown;
   readonly input: unknown;
-  readonly story: Story;
+  readonly story: Trace;
 }
 
 /**

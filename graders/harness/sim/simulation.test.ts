@@ -4,7 +4,7 @@ import { calm } from "../../kit/sim/calm.ts";
 import type { CreateNode, Json } from "../../kit/sim/node.ts";
 import type { Scenario } from "../../kit/sim/scenario.ts";
 import type { PropertyRecord, SpecPlan } from "../../model/outcome.ts";
-import { Story } from "../../model/story.ts";
+import { Trace } from "../../model/trace.ts";
 import { Check } from "../check.ts";
 import { runProperty } from "../run-property.ts";
 import { equal } from "../violation.ts";
@@ -77,7 +77,7 @@ test.each<[string, CreateNode, string, string]>([
   async (_, createNode, what, actual) => {
     const record = await judge({ createNode });
     expect(record).toMatchObject({ outcome: "errored", failure: { what, actual } });
-    expect(Story.parse(record.failure?.story).faults).toEqual([]);
+    expect(Trace.parse(record.failure?.story).faults).toEqual([]);
   },
 );
 

@@ -1,10 +1,10 @@
 import type { Scenario } from "../../kit/sim/scenario.ts";
 import { simulate } from "../../kit/sim/simulate.ts";
-import { tellStory, type Story } from "../../kit/sim/story/tell-story.ts";
+import { tellStory, type Trace } from "../../kit/sim/trace/tell-trace.ts";
 import { runOptions, type SimulationSpec } from "./judge-run.ts";
 
 export interface ToldExample {
-  readonly story: Story;
+  readonly story: Trace;
   /** What ended it early. */
   readonly broken?: string;
 }

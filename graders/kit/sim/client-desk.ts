@@ -20,7 +20,7 @@ interface Ticket {
 }
 
 /** What the desk asks of the cluster. */
-export interface Desk {
+export interface ClientHost {
   readonly now: number;
   readonly recorder: Recorder;
   schedule: Schedule;
@@ -29,7 +29,7 @@ export interface Desk {
 /** The clients, their requests and what became of them. */
 export class ClientDesk {
   readonly history: ClientOp[] = [];
-  readonly #cluster: Desk;
+  readonly #cluster: ClientHost;
   readonly #options: SimulateOptions;
   readonly #seed: number;
   readonly #links: ClientLinks;
@@ -37,7 +37,7 @@ export class ClientDesk {
   readonly #clients: readonly Client[];
   readonly #tickets = new Map<string, Ticket>();
 
-  constructor(cluster: Desk, scenario: Scenario<unknown, unknown>, options: SimulateOptions) {
+  constructor(cluster: ClientHost, scenario: Scenario<unknown, unknown>, options: SimulateOptions) {
     const { seed, ops, nodes } = scenario;
     this.#cluster = cluster;
     this.#options = options;

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { calm } from "./calm.ts";
-import { concretise } from "./minimise/minimise.ts";
+import { concretise } from "./shrink-scenario.ts";
 import type { CreateNode, Json } from "./node.ts";
 import type { Fault, Scenario } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
-import { tellFault } from "./story/tell-fault.ts";
+import { tellFault } from "./trace/tell-fault.ts";
 
 /** Answers each request with how many it has had. */
 const counter: CreateNode = (ctx) => {

@@ -1,9 +1,9 @@
-import { ClientDesk, type Desk } from "./client-desk.ts";
+import { ClientDesk, type ClientHost } from "./client-desk.ts";
 import type { ClientOp } from "./clients.ts";
 import type { Event } from "./event.ts";
 import { mix } from "./mix.ts";
 import type { CreateNode, NodeId } from "./node.ts";
-import { NodeDriver, type Stage } from "./node-driver.ts";
+import { NodeDriver, type NodeHost } from "./node-driver.ts";
 import type { NodeRuntime } from "./node-runtime.ts";
 import { EventQueue } from "./queue.ts";
 import { Recorder } from "./recorder.ts";
@@ -14,7 +14,7 @@ import type { NodeOutput, World } from "./trace-event.ts";
 const TIMER_TIE = 9;
 
 /** A whole cluster, its network, disks and clients in one queue of events. */
-export class Cluster implements Stage, World, Desk {
+export class Cluster implements NodeHost, World, ClientHost {
   readonly seed: number;
   readonly nodeIds: readonly NodeId[];
   readonly outputs: NodeOutput[] = [];
@@ -88,7 +88,7 @@ export class Cluster implements Stage, World, Desk {
     return this.#driver.nodes[this.nodeIds.indexOf(node)]?.boot ?? 0;
   }
 
-  schedule: Stage["schedule"] = (
+  schedule: NodeHost["schedule"] = (
     time,
     kind,
     to,

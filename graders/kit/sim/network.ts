@@ -136,7 +136,7 @@ function linkOf(from: number, to: number): number {
   return from * 16 + to;
 }
 
-/** An integer from 0 to `most`: in proportion, so that calmer weather shortens each delay. */
+/** An integer from 0 to `most`: in proportion, so that less jitter shortens each delay. */
 export function share(chance: number, most: number): number {
   return Math.floor((chance / 2 ** 32) * (most + 1));
 }

@@ -19,7 +19,7 @@ import type { NodeOutput } from "./trace-event.ts";
 import { Traffic } from "./traffic.ts";
 
 /** Where the nodes run. */
-export interface Stage extends Host {
+export interface NodeHost extends Host {
   readonly recorder: Recorder;
   readonly outputs: NodeOutput[];
   readonly desk: ClientDesk;
@@ -34,7 +34,7 @@ export interface Stage extends Host {
 export class NodeDriver {
   readonly nodes: readonly NodeRuntime[];
   readonly traffic = new Traffic();
-  readonly #stage: Stage;
+  readonly #stage: NodeHost;
   readonly #scenario: Scenario<unknown, unknown>;
   readonly #createNode: CreateNode;
   readonly #options: unknown;
@@ -45,7 +45,7 @@ export class NodeDriver {
   #down = 0;
 
   constructor(
-    stage: Stage,
+    stage: NodeHost,
     scenario: Scenario<unknown, unknown>,
     createNode: CreateNode,
     options: unknown,

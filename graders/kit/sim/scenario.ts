@@ -27,7 +27,7 @@ export interface Scenario<Req = Json, Setup = Json> {
   readonly limits?: Partial<Limits>;
 }
 
-/** The weather of a run. */
+/** The network conditions and faults of a run. */
 export interface Profile {
   /** Every message takes this long, in ms; `jitter` adds 0 to so many ms. */
   readonly base: number;

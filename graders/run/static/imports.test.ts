@@ -140,8 +140,8 @@ describe("own files", () => {
   test("an attempt that is a link lies where it leads", async () => {
     await check(`import "./a.ts";`, { "mine/a.ts": BAD, "links/a.ts": "" });
     symlinkSync(join(dir, "mine/attempt.ts"), join(dir, "links/attempt.ts"));
-    const [denial] = await staticCheck(join(dir, "links/attempt.ts"));
-    expect(denial?.file).toBe(join(dir, "mine/a.ts"));
+    const [use] = await staticCheck(join(dir, "links/attempt.ts"));
+    expect(use?.file).toBe(join(dir, "mine/a.ts"));
   });
 
   test("are at most a hundred", async () => {

@@ -1,7 +1,7 @@
-import { checksBeforeRun } from "../../run/sandbox.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import { runHunt, type HuntEnd } from "../../run/run-hunt.ts";
+import { checksBeforeRun } from "../../run/sandbox.ts";
 import { staticCheck } from "../../run/static-check.ts";
 
 /** What a hunt is worth. */
@@ -34,9 +34,9 @@ export async function tryHunt(
   const unusable = (why: string): KataError =>
     new KataError("hunt-unusable", { file: shownAs, why, slug });
   const denials = checksBeforeRun() ? await staticCheck(huntFile) : [];
-  const [denial] = denials;
-  if (denial !== undefined) {
-    const { line, column, what, why } = denial;
+  const [use] = denials;
+  if (use !== undefined) {
+    const { line, column, what, why } = use;
     throw unusable(`${what} in ${line}:${column} is not allowed, ${why}`);
   }
   const hunt = async (file: string): Promise<Exclude<HuntEnd, { kind: "broken" }>> => {

@@ -13,10 +13,10 @@ export class MutantLog {
   isDone = false;
   trying: { readonly mutant?: string | undefined; readonly by: string } | undefined;
   /** How long the worker may stay silent now. */
-  patienceMs: number = LIMITS.loadMs;
+  timeoutMs: number = LIMITS.loadMs;
 
   add(record: MutationRecord | SpecRecord): void {
-    this.patienceMs = LIMITS.loadMs;
+    this.timeoutMs = LIMITS.loadMs;
     switch (record.t) {
       case "declared":
         this.declared = record.properties;
@@ -27,7 +27,7 @@ export class MutantLog {
         break;
       case "trying":
         this.trying = record;
-        this.patienceMs = record.limitMs + LIMITS.graceMs;
+        this.timeoutMs = record.limitMs + LIMITS.graceMs;
         break;
       case "mutant":
         this.fates.set(record.mutant, record);

@@ -35,7 +35,7 @@ export async function runMutants(
       isFinished: () => log.isDone,
       onRecord: (json, worker) => {
         log.add(MutationRecord.or(SpecRecord).parse(json));
-        worker.deadline(log.patienceMs);
+        worker.deadline(log.timeoutMs);
         onTried?.(log.fates.size);
       },
     });

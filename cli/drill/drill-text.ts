@@ -1,0 +1,32 @@
+import type { CliContext } from "../context.ts";
+import { layTable } from "../terminal/lay-table.ts";
+import { createStyle } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+import type { Drill } from "./plan-drills.ts";
+
+/** What is due again, and what comes back when. */
+export function drillText(
+  drills: readonly Drill[],
+  ctx: Pick<CliContext, "columns" | "color">,
+): string {
+  const width = Math.min(ctx.columns, 100);
+  if (drills.length === 0) {
+    const text =
+      "Nothing to drill yet: a kata that you passed or gave up comes back here. Next: kata next";
+    return `${wrap(text, width)}\n`;
+  }
+  const due = drills.filter(({ inDays }) => inDays <= 0).length;
+  const [first] = drills;
+  const headline =
+    due > 0
+      ? `${due} due, each from a blank stub.`
+      : `Nothing is due. The next comes on ${first?.due}: ${first?.slug}.`;
+  const rows = drills.map(({ slug, due: date, inDays, last, minutes, rounds }) => {
+    const when = inDays < 0 ? `${-inDays} d over` : inDays === 0 ? "today" : `in ${inDays} d`;
+    return [slug, date, when, last, `${rounds}`, `${minutes}`];
+  });
+  const head = ["kata", "due", "", "last go", "goes", "min"];
+  const align = ["left", "left", "right", "left", "right", "right"] as const;
+  const table = layTable([head, ...rows], align, width, createStyle(ctx.color));
+  return `${wrap(headline, width)}\n\n${table}\n`;
+}

@@ -1,0 +1,52 @@
+import { EXIT, type ExitCode, findKata } from "../../graders/reading.ts";
+import type { CliContext } from "../context.ts";
+import { writePage } from "../page/write-page.ts";
+import { installedSpecs } from "../record/installed-specs.ts";
+import { readRecords } from "../record/records.ts";
+import { pathFrom } from "../terminal/path-from.ts";
+import { historyText, kataHistoryText } from "./history-text.ts";
+import { kataHistories, type KataHistory } from "./kata-history.ts";
+
+interface Args {
+  readonly slug?: string;
+  readonly html?: string;
+  readonly json?: boolean;
+}
+
+/** Looks back on every attempt, or on those at one kata. */
+export async function run(ctx: CliContext, { slug, html, json }: Args): Promise<ExitCode> {
+  const records = readRecords(ctx).all;
+  const all = kataHistories(records, await installedSpecs(ctx, records));
+  const katas = slug === undefined ? all : await ofOne(ctx, all, slug);
+  if (html !== undefined) {
+    const { historyHtml } = await import("./history-html.ts");
+    const page = writePage(ctx.cwd, html, historyHtml(katas));
+    ctx.stderr.write(`The history as a page: ${pathFrom(ctx.cwd, page)}\n`);
+  }
+  ctx.stdout.write(json === true ? asJson(katas) : asText(ctx, katas, slug));
+  return EXIT.ok;
+}
+
+/** One kata's, which may be gone since. @throws KataError `unknown-kata` when it was never here. */
+async function ofOne(
+  ctx: CliContext,
+  all: readonly KataHistory[],
+  slug: string,
+): Promise<readonly KataHistory[]> {
+  const found = all.filter(({ kata }) => kata === slug);
+  if (found.length === 0) await findKata(ctx, slug);
+  return found;
+}
+
+function asJson(katas: readonly KataHistory[]): string {
+  return `${JSON.stringify({ schemaVersion: 1, katas }, null, 2)}\n`;
+}
+
+function asText(ctx: CliContext, katas: readonly KataHistory[], slug: string | undefined): string {
+  const [only] = katas;
+  if (only === undefined) {
+    const begin = `kata start ${slug ?? "bloom-filter"}`;
+    return `No attempt yet${slug === undefined ? "" : ` at ${slug}`}. Begin one: ${begin}\n`;
+  }
+  return slug === undefined ? historyText(katas, ctx) : kataHistoryText(only, ctx);
+}

@@ -1,0 +1,44 @@
+import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
+import type { CliContext } from "../context.ts";
+import { addPack } from "./add-pack.ts";
+import { listPacks } from "./list-packs.ts";
+import { newPack } from "./new-pack.ts";
+import { removePack } from "./remove-pack.ts";
+
+export interface PackArgs {
+  readonly action?: string;
+  readonly name?: string;
+  readonly author?: string;
+  readonly license?: string;
+  readonly json?: boolean;
+}
+
+/** Adds, lists, removes and begins packs: collections of katas from outside this package. */
+export async function run(ctx: CliContext, args: PackArgs): Promise<ExitCode> {
+  const { action = "list", name, json } = args;
+  switch (action) {
+    case "list":
+      await listPacks(ctx, json === true);
+      return EXIT.ok;
+    case "add":
+      await addPack(ctx, required(name, "a folder or an npm package"));
+      return EXIT.ok;
+    case "remove":
+      removePack(ctx, required(name, "the namespace of a pack"));
+      return EXIT.ok;
+    case "new":
+      newPack(ctx, required(name, "a name for the pack, in kebab-case"), args);
+      return EXIT.ok;
+    default: {
+      const why = "it is one of list, add, remove and new";
+      throw new KataError("bad-option", { ...PACK, value: `"${action}"`, why });
+    }
+  }
+}
+
+const PACK = { option: "pack", command: "pack" };
+
+function required(name: string | undefined, what: string): string {
+  if (name !== undefined && name.trim() !== "") return name;
+  throw new KataError("bad-option", { ...PACK, value: "nothing", why: `name ${what}` });
+}

@@ -1,0 +1,49 @@
+import { readFileSync } from "node:fs";
+import { EXIT, type ExitCode, KataError, findKata, parseStatement } from "../../graders/reading.ts";
+import type { CliContext } from "../context.ts";
+import { appendEvent } from "../record/history-file.ts";
+import { passedBackThen } from "../record/kata-record.ts";
+import { readRecords } from "../record/records.ts";
+import { renderMarkdown } from "../terminal/markdown.ts";
+import { findWorkspace, requireSlug } from "../workspace/workspace.ts";
+
+export interface HintArgs {
+  readonly slug?: string;
+}
+
+/** Shows the next hint; all of them once the last was shown, or after a pass. */
+export async function run(ctx: CliContext, args: HintArgs): Promise<ExitCode> {
+  const { slug, paths } = await findKata(ctx, await requireSlug(ctx, args.slug, "hint"));
+  const { hints } = parseStatement(readFileSync(paths.statement, "utf8"));
+  if (hints.length === 0) throw new KataError("content-broken", { slug, why: "it has no hints" });
+
+  const workspace = findWorkspace(ctx.cwd);
+  const { hintLevel, state, grades, isBegun, isUnlocked } = readRecords(ctx).of(slug);
+  const all = state === "passed" || grades.some(passedBackThen) || hintLevel >= hints.length;
+  const first = all ? 0 : hintLevel;
+  const last = all ? hints.length : hintLevel + 1;
+
+  const text = hints
+    .slice(first, last)
+    .map((hint, index) => `**Hint ${first + index + 1} of ${hints.length}**\n\n${hint}`)
+    .join("\n\n");
+  ctx.stdout.write(renderMarkdown(text, ctx));
+  if (all && isBegun && isUnlocked) {
+    // They are known, but this attempt was not without them.
+    appendEvent(ctx, workspace, { event: "hint", kata: slug, level: hintLevel, at: now(ctx) });
+  }
+  if (!all) {
+    appendEvent(ctx, workspace, { event: "hint", kata: slug, level: last, at: now(ctx) });
+    ctx.stdout.write(`\n${nextStep(slug, hints.length - last)}\n`);
+  }
+  return EXIT.ok;
+}
+
+function nextStep(slug: string, left: number): string {
+  if (left > 0) return `${left} more: kata hint ${slug}`;
+  return `That was the last one. Still stuck: kata solution ${slug} --give-up`;
+}
+
+function now(ctx: CliContext): string {
+  return ctx.now().toISOString();
+}

@@ -1,0 +1,42 @@
+import type { CliContext } from "../context.ts";
+import { isPlain } from "../terminal/marks.ts";
+import { createStyle } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+import { type NextKata, nextCommand } from "./next-kata.ts";
+
+export interface Status {
+  readonly katas: number;
+  readonly passed: number;
+  readonly begun: readonly { readonly slug: string; readonly best: number }[];
+  /** Katas to do again from a blank stub. */
+  readonly due: readonly string[];
+  readonly next: NextKata | null;
+}
+
+const BAR = 20;
+
+/** Where the user stands, in a few lines. */
+export function statusText(
+  { katas, passed, begun, due, next }: Status,
+  ctx: Pick<CliContext, "columns" | "color">,
+): string {
+  const style = createStyle(ctx.color);
+  const filled = katas === 0 ? 0 : Math.round((BAR * passed) / katas);
+  const bar = `[${"#".repeat(filled)}${".".repeat(BAR - filled)}]`;
+  const lines = [`${isPlain() ? "" : `${bar} `}${passed} of ${katas} katas passed`];
+  if (begun.length > 0) {
+    const list = begun
+      .map(({ slug, best }) => (best === 0 ? slug : `${slug} (${best} points)`))
+      .join(", ");
+    lines.push(wrap(`Begun: ${list}`, ctx.columns, "", "  "));
+  }
+  if (due.length > 0) {
+    lines.push(wrap(`Due again: ${due.join(", ")} (kata drill)`, ctx.columns, "", "  "));
+  }
+  lines.push(
+    next === null
+      ? "Every kata is passed. Write one: kata new <slug>"
+      : `Next: ${style.bold(nextCommand(next))}`,
+  );
+  return `${lines.join("\n")}\n`;
+}

@@ -1,0 +1,92 @@
+import { existsSync, readFileSync } from "node:fs";
+import { loadKata, readMistakes, type Mistake } from "../../graders/index.ts";
+import { EXIT, type ExitCode, KataError, parseStatement } from "../../graders/reading.ts";
+import type { CliContext } from "../context.ts";
+import { mistakeJson, mistakeText } from "../mistake/mistake-text.ts";
+import { readRecords } from "../record/records.ts";
+import { unlockSolution } from "../record/unlock-solution.ts";
+import { renderMarkdown } from "../terminal/markdown.ts";
+import { oneKey } from "../terminal/one-key.ts";
+import { requireSlug } from "../workspace/workspace.ts";
+import { nearestMistakes } from "./nearest-mistakes.ts";
+import { readDesigns } from "./read-designs.ts";
+import { designsText } from "./review-text.ts";
+import { splitNotes } from "./split-notes.ts";
+
+interface Args {
+  readonly slug?: string;
+  readonly giveUp?: boolean;
+  readonly mistakes?: boolean;
+  readonly json?: boolean;
+}
+
+/** Sets a passed attempt beside our designs; then mistakes, notes, all hints, and the follow-up questions. */
+export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+  const slug = await requireSlug(ctx, args.slug, "review");
+  const kata = loadKata(ctx, slug);
+  const { statement, notes: notesFile, reference } = kata.paths;
+  for (const file of [statement, notesFile, reference]) {
+    if (!existsSync(file)) {
+      throw new KataError("content-broken", { slug, why: `${file} is missing` });
+    }
+  }
+  const record = readRecords(ctx).of(slug);
+  unlockSolution(ctx, record, args.giveUp === true);
+  const { grades } = record;
+  const found = await readDesigns(ctx, kata, grades);
+  const known = readMistakes(kata);
+  const shown = args.mistakes === true ? known : nearestMistakes(known, grades);
+  const { hints, followUps } = parseStatement(readFileSync(statement, "utf8"));
+  const { notes, answers } = splitNotes(readFileSync(notesFile, "utf8"));
+  if (args.json === true) {
+    const { designs, budgets } = found;
+    const mistakes = shown.map(mistakeJson);
+    const review = { kata: slug, designs, budgets, mistakes, notes, hints, followUps, answers };
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...review }, null, 2)}\n`);
+    return EXIT.ok;
+  }
+  if (args.mistakes === true) {
+    ctx.stdout.write(mistakesText(`Mistakes in ${slug}`, shown, ctx));
+    return EXIT.ok;
+  }
+  ctx.stdout.write(`${designsText(found, slug, ctx)}\n`);
+  if (shown.length > 0) {
+    ctx.stdout.write(`${mistakesText("Mistakes that fail where you did", shown, ctx)}\n`);
+  }
+  ctx.stdout.write(`All known mistakes (${known.length}): kata review ${slug} --mistakes\n\n`);
+  ctx.stdout.write(`${renderMarkdown(notes, ctx)}\n`);
+  ctx.stdout.write(`${renderMarkdown(asMarkdown("Hints", hints), ctx)}\n`);
+  const isAnswered = await askFollowUps(ctx, followUps);
+  if (isAnswered && answers !== "") ctx.stdout.write(`\n${renderMarkdown(answers, ctx)}`);
+  ctx.stdout.write(`\nOur code: kata solution ${slug}   What is next: kata next\n`);
+  return EXIT.ok;
+}
+
+function mistakesText(heading: string, mistakes: readonly Mistake[], ctx: CliContext): string {
+  const entries = mistakes.map((mistake) => `${mistakeText(mistake, ctx)}\n`);
+  return [renderMarkdown(`## ${heading}`, ctx), ...entries].join("\n");
+}
+
+function asMarkdown(heading: string, items: readonly string[]): string {
+  const numbered = items.map((item, index) => `**${index + 1} of ${items.length}**\n\n${item}`);
+  return `## ${heading}\n\n${numbered.join("\n\n")}\n`;
+}
+
+/** One by one where there is somebody to answer, else all at once. False when the user left. */
+async function askFollowUps(ctx: CliContext, questions: readonly string[]): Promise<boolean> {
+  if (!ctx.isTty || !process.stdin.isTTY) {
+    ctx.stdout.write(renderMarkdown(asMarkdown("Follow-up questions", questions), ctx));
+    return true;
+  }
+  ctx.stdout.write(renderMarkdown("## Follow-up questions", ctx));
+  for (const [index, question] of questions.entries()) {
+    const number = `**${index + 1} of ${questions.length}**`;
+    ctx.stdout.write(`\n${renderMarkdown(`${number} ${question}`, ctx)}`);
+    const isLast = index === questions.length - 1;
+    ctx.stdout.write(`\nSay it aloud, then Enter ${isLast ? "for the answers" : "goes on"}. `);
+    const key = await oneKey();
+    ctx.stdout.write("\n");
+    if (key !== "return" && key !== "enter") return false;
+  }
+  return true;
+}

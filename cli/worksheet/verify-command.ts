@@ -1,0 +1,46 @@
+import { relative } from "node:path";
+import { EXIT, type ExitCode, plural } from "../../graders/reading.ts";
+import { findSystems } from "../../graders/worksheet/definition/find-systems.ts";
+import { findSystem } from "../../graders/worksheet/definition/open-system.ts";
+import {
+  type SystemVerification,
+  verifySystem,
+} from "../../graders/worksheet/verify/verify-system.ts";
+import type { CliContext } from "../context.ts";
+import { MARKS } from "../terminal/marks.ts";
+import { createStyle } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+
+/** Checks one definition, or all: 0 when all are sound, 1 when there are findings. */
+export async function verifySystems(
+  ctx: CliContext,
+  workspace: string,
+  { target, json }: { readonly target?: string; readonly json?: boolean },
+): Promise<ExitCode> {
+  const files =
+    target === undefined ? [...findSystems(workspace).values()] : [findSystem(workspace, target)];
+  const results: SystemVerification[] = [];
+  for (const file of files) {
+    const result = await verifySystem(ctx.root, file);
+    results.push(result);
+    if (json !== true) ctx.stdout.write(verificationText(result, ctx));
+  }
+  if (json === true) {
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, results }, null, 2)}\n`);
+  }
+  return results.every(({ findings }) => findings.length === 0) ? EXIT.ok : EXIT.failed;
+}
+
+function verificationText(result: SystemVerification, ctx: CliContext): string {
+  const style = createStyle(ctx.color);
+  const { system, findings, estimates, wrongWorksheets, salad } = result;
+  const tried = `${estimates} estimates, ${wrongWorksheets} wrong worksheets, keyword stuffing ${Math.round(salad * 100)} %`;
+  if (findings.length === 0) return `${style.green(MARKS.good)} ${style.bold(system)}  ${tried}\n`;
+  const count = `${findings.length} ${plural(findings.length, "finding")}`;
+  const lines = [`${style.red(MARKS.bad)} ${style.bold(system)}  ${count}`];
+  for (const { check, file, line, message, fix } of findings) {
+    lines.push(`  ${style.cyan(check)}  ${relative(ctx.cwd, file)}:${line}`);
+    lines.push(wrap(message, ctx.columns, "    "), wrap(style.dim(fix), ctx.columns, "    "));
+  }
+  return `${lines.join("\n")}\n`;
+}
