@@ -1,4 +1,4 @@
-import { PACKAGE_ROOT, type PackPlace } from "../graders/reading.ts";
+import { PACKAGE_ROOT, type PackPlace } from "../graders/index.ts";
 
 /** Where text goes. */
 export interface Output {

@@ -3,8 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { loadKata, wholeModule } from "../graders/index.ts";
-import { EXIT, findKata, PACKAGE_ROOT } from "../graders/reading.ts";
+import { loadKata, wholeModule, EXIT, findKata, PACKAGE_ROOT } from "../graders/index.ts";
 import { wantsColor } from "./context.ts";
 import { createStyle } from "./terminal/style.ts";
 

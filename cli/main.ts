@@ -1,6 +1,5 @@
 #!/usr/bin/env node
-import { createContext } from "./context.ts";
-import { runCommandLine } from "./run-command-line.ts";
+import { createContext, runCommandLine } from "./run-command-line.ts";
 
 for (const stream of [process.stdout, process.stderr]) {
   // `kata list | head` closes the pipe early; that is nobody's fault.

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
-import { EXIT, type ExitCode, packageVersion } from "../graders/reading.ts";
-import type { CommandEntry } from "./command-table/command-entry.ts";
-import { COMMAND_GROUPS } from "./command-table/commands.ts";
+import { EXIT, type ExitCode, packageVersion } from "../graders/index.ts";
+import { COMMAND_GROUPS } from "./commands/all-commands.ts";
+import { collect, type CommandEntry } from "./commands/command-entry.ts";
 import type { CliContext } from "./context.ts";
 import { resolvePacks } from "./packs/resolve-packs.ts";
 import { historyFile } from "./record/history-file.ts";
@@ -64,7 +64,10 @@ function buildProgram(
     .configureHelp({
       minWidthToWrap: 20,
       subcommandTerm: (command) =>
-        `${command.name()} ${command.usage().replace("[options]", "").trim()}`.trimEnd(),
+        `${command.name()} ${command
+          .usage()
+          .replace(/\[(options|command)\]/g, "")
+          .trim()}`.trimEnd(),
     })
     .showHelpAfterError("See the commands: kata --help")
     .addHelpText("after", "\nStart here: kata start bloom-filter");
@@ -76,35 +79,31 @@ function buildProgram(
 }
 
 function addCommand(
-  program: Command,
-  { name, positional, summary, options, examples, load }: CommandEntry,
+  parent: Command,
+  { name, positional, summary, options, examples, load, subcommands = [] }: CommandEntry,
   ctx: CliContext,
   done: (exit: ExitCode) => void,
 ): void {
-  const command = program
+  const path = parent.parent === null ? name : `${parent.name()} ${name}`;
+  const command = parent
     .command(positional === undefined ? name : `${name} ${positional}`)
     .description(`${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`)
     .summary(summary)
-    .showHelpAfterError(`See the options: kata ${name} --help`)
+    .showHelpAfterError(`See the options: kata ${path} --help`)
     .addHelpText("after", ["", "Examples:", ...examples.map((line) => `  ${line}`)].join("\n"));
-  for (const { flags, help, parse } of options) {
-    const option = new Option(flags, help);
-    if (parse !== undefined) option.argParser(parse);
-    command.addOption(option);
+  // The options of a subcommand may stand before its name, too.
+  for (const entry of new Set([...options, ...subcommands.flatMap((sub) => sub.options)])) {
+    const option = new Option(entry.flags, entry.help).hideHelp(!options.includes(entry));
+    command.addOption(entry.parse === undefined ? option : option.argParser(entry.parse));
   }
+  for (const entry of subcommands) addCommand(command, entry, ctx, done);
   command.action(async () => {
-    const args: Record<string, unknown> = { ...command.opts() };
+    const args = command.optsWithGlobals<{ pack: string[]; [name: string]: unknown }>();
     command.registeredArguments.forEach((argument, index) => {
-      const value: unknown = command.processedArgs[index];
-      if (value !== undefined) args[argument.name()] = value;
+      const key = argument.name().replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+      if (command.processedArgs[index] !== undefined) args[key] = command.processedArgs[index];
     });
-    const { pack } = program.opts<{ pack: readonly string[] }>();
     const { run } = await load();
-    done(await run({ ...ctx, packs: resolvePacks(ctx, pack) }, args as never));
+    done(await run({ ...ctx, packs: resolvePacks(ctx, args.pack) }, args));
   });
-}
-
-/** For an option that may be given several times. */
-function collect(value: string, before: readonly string[]): string[] {
-  return [...before, value];
 }

@@ -1,10 +1,12 @@
 import { CommanderError } from "commander";
-import { EXIT, type ExitCode, type KataError } from "../graders/reading.ts";
+import { KataError, EXIT, type ExitCode } from "../graders/index.ts";
 import type { CliContext } from "./context.ts";
 import { languageNotice } from "./language-notice.ts";
 import { runProgram } from "./program.ts";
 import { createStyle, withoutControls } from "./terminal/style.ts";
 import { wrap } from "./terminal/wrap.ts";
+
+export { createContext } from "./context.ts";
 
 /** Runs one command line to its exit code. Whatever goes wrong is told to the user, never thrown. */
 export async function runCommandLine(ctx: CliContext, argv: readonly string[]): Promise<ExitCode> {
@@ -23,7 +25,7 @@ function explain(error: unknown, { stderr, color, isTty, columns }: CliContext):
   // failed" here.
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
   const { red, dim } = createStyle(color);
-  if (isKataError(error)) {
+  if (error instanceof KataError) {
     const fit = (text: string): string =>
       isTty ? wrap(withoutControls(text), columns) : withoutControls(text);
     stderr.write(`${red(fit(error.message))}\n${fit(error.hint)}\n`);
@@ -35,9 +37,4 @@ function explain(error: unknown, { stderr, color, isTty, columns }: CliContext):
       "Please report this text with the output of: kata doctor\n",
   );
   return EXIT.bug;
-}
-
-/** By name: this file is packed (see pack-main.ts), so the engine may throw its own copy of the class. */
-function isKataError(error: unknown): error is KataError {
-  return error instanceof Error && error.name === "KataError";
 }

@@ -6,7 +6,7 @@ import { filesUnder, PACKAGE_ROOT } from "./catalog/paths.ts";
 
 const engine = (...layers: string[]) => layers.map((layer) => `graders/${layer}/*`).join(" ");
 const BELOW_RUN = `node:* ${engine("model", "kit", "harness", "catalog", "judge")}`;
-const CLI = "cli/* node:* graders/index.ts graders/reading.ts graders/worksheet/*";
+const CLI = "cli/* node:* graders/index.ts graders/worksheet/*";
 const STUB = "type:katas/OWN/stub.ts";
 
 /**
@@ -29,14 +29,12 @@ const MAY_IMPORT = {
   "graders/run/*": `${BELOW_RUN} vitest/node vite tinybench rolldown rolldown/utils`,
   "graders/grade/*": `${BELOW_RUN} ${engine("run")} zod`,
   "graders/verify/*": `${BELOW_RUN} ${engine("run", "grade", "mistakes")} @stryker-mutator/*`,
-  "graders/worksheet/*": "graders/reading.ts node:* handlebars zod",
-  "graders/reading.ts": engine("model", "catalog", "judge"),
-  "graders/index.ts": `${engine("model", "catalog", "mistakes", "grade", "verify")}
+  "graders/worksheet/*": `${engine("model", "catalog")} node:* handlebars zod`,
+  "graders/index.ts": `${engine("model", "catalog", "judge", "mistakes", "grade", "verify")}
     graders/run/protections.ts graders/run/warm-spec.ts`,
   "cli/*.test.ts": `${CLI} vitest fast-check axe-core prettier`,
-  "cli/pack-main.ts": "node:* rolldown",
+  "cli/bundle-cli.ts": "node:* rolldown",
   "cli/bench/*": `${CLI} ${engine("kit", "harness")} fast-check rolldown`,
-  "cli/worksheet/*": "cli/* node:* graders/reading.ts graders/worksheet/* handlebars marked zod",
   "cli/*": `${CLI} commander handlebars marked marked-terminal @clack/prompts zod chokidar
     d3-scale d3-shape ts-fsrs`,
 };
@@ -60,11 +58,11 @@ test.each([
   ["graders/kit/sim/one.ts", 'import type { Kata } from "../../model/kata.ts"'],
   ["graders/harness/one.ts", 'import fs from "node:fs"'],
   ["graders/run/one.ts", 'export * from "../grade/grade-attempt.ts"'],
-  ["graders/reading.ts", 'export { a } from "./run/bundle.ts"'],
+  ["graders/index.ts", 'export { a } from "./run/bundle.ts"'],
   ["graders/verify/one.test.ts", 'import "../../cli/context.ts"'],
   ["graders/new-layer/one.ts", "export {}"],
   ["cli/commands/one.ts", 'import "../../graders/run/bundle.ts"'],
-  ["cli/worksheet/one.ts", 'import "../../graders/index.ts"'],
+  ["graders/worksheet/one.ts", 'import "../index.ts"'],
 ])("%s may not: %s", (file, source) => {
   expect(faultsOf(file, source)).toHaveLength(1);
 });

@@ -1,9 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { BUILT, findKata, PACKAGE_ROOT } from "../../graders/reading.ts";
+import { BUILT, findKata, PACKAGE_ROOT } from "../../graders/index.ts";
+import { historyFile } from "../record/history-file.ts";
 
 /*
  * `npm run bench:cli`: how fast the commands answer, as ratios to a yardstick measured in the same
@@ -45,11 +46,12 @@ function timeOf(
   command: string,
   args: readonly string[],
   env: Record<string, string> = {},
+  cwd = dir,
 ): number {
   const { PATH = "", HOME = "" } = process.env;
   const started = performance.now();
   const { status, stderr } = spawnSync(command, args, {
-    cwd: dir,
+    cwd,
     env: { PATH, HOME, ...env },
     encoding: "utf8",
   });
@@ -58,9 +60,18 @@ function timeOf(
 }
 
 const node = process.execPath;
+
+/** Two workspaces beside each other: a new one, and one in which a real grade stands 10,000 times. */
+const [fresh, used] = [join(dir, "fresh"), join(dir, "used")];
+for (const workspace of [fresh, used]) mkdirSync(join(workspace, ".kata"), { recursive: true });
+timeOf(node, [MAIN, "grade", SLUG, "--file", file], {}, used);
+const line = readFileSync(historyFile(used), "utf8");
+writeFileSync(historyFile(used), line.repeat(10_000));
+
 const commands = {
   "node -e 0": () => timeOf(node, ["-e", "0"]),
-  "kata list": () => timeOf(node, [MAIN, "list"]),
+  "kata list": () => timeOf(node, [MAIN, "list"], {}, fresh),
+  "kata list, 10,000 grades": () => timeOf(node, [MAIN, "list"], {}, used),
   "kata worksheet twitter": () => timeOf(node, [MAIN, "worksheet", "twitter"]),
   "npx vitest run": () =>
     timeOf("npx", ["--prefix", PACKAGE_ROOT, "vitest", "run", "--config", config], {
@@ -99,6 +110,8 @@ for (const name of times.keys())
 process.stdout.write(`\nmedians of ${ROUNDS} interleaved rounds\n`);
 const ratio = (a: Name, b: Name): string => `${(median(a) / median(b)).toFixed(2)}x`;
 row("kata list / node -e 0", ratio("kata list", "node -e 0"), "<= 2x");
+row("kata list, 10,000 grades / none", ratio("kata list, 10,000 grades", "kata list"), "<= 2x");
+row("a grade in the history", `${line.length} B`, "<= 1500 B");
 row("kata worksheet / node -e 0", ratio("kata worksheet twitter", "node -e 0"), "<= 4x");
 row(
   "kata grade --no-budget / npx vitest run",

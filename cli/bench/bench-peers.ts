@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
-import { BUILT, findKata, PACKAGE_ROOT } from "../../graders/reading.ts";
+import { BUILT, findKata, PACKAGE_ROOT } from "../../graders/index.ts";
 
 /*
  * `npm run bench:peers [slug…]`: the reference solutions beside the packages that people would use for

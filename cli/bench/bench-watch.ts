@@ -3,8 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { loadKata, wholeModule } from "../../graders/index.ts";
-import { BUILT, findKata, PACKAGE_ROOT } from "../../graders/reading.ts";
+import { loadKata, wholeModule, BUILT, findKata, PACKAGE_ROOT } from "../../graders/index.ts";
 
 /*
  * `npm run bench:watch [saves]`: how long `kata watch bloom-filter` takes from a save to what the

@@ -3,8 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findKatas, loadKataAt, type Kata } from "../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { findKatas, loadKataAt, type Kata, PACKAGE_ROOT } from "../../graders/index.ts";
 
 const MAIN = fileURLToPath(new URL("../main.js", import.meta.url));
 

@@ -3,8 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { BudgetResult, GradeReport } from "../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { type BudgetResult, type GradeReport, PACKAGE_ROOT } from "../../graders/index.ts";
 
 /*
  * `npm run soak:budgets [grades] [time|growth|count|memory] [idle|busy]`: whole grades of attempts

@@ -3,8 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { loadKata, wholeModule, type GradeReport } from "../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { loadKata, wholeModule, type GradeReport, PACKAGE_ROOT } from "../../graders/index.ts";
 
 /*
  * `npm run soak:verdicts [grades [slug…]]`: grades one accepted and one rejected attempt of the first

@@ -5,27 +5,22 @@ import {
   LEVEL_ORDER,
   type LibraryEntry,
   readIndex,
-} from "../../graders/reading.ts";
+} from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { chooseNext } from "../practice/next-kata.ts";
 import { isByOlderSpec } from "../record/kata-record.ts";
-import { readRecords } from "../record/records.ts";
+import { skimRecords } from "../record/records.ts";
 import { listTable } from "./list-table.ts";
 
-export interface ListArgs {
-  readonly chapter?: string;
-  readonly level?: string;
-  readonly json?: boolean;
-}
-
 /** Shows the katas and where the user stands with each. Loads nothing heavy. */
-export async function run(ctx: CliContext, args: ListArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"list">): Promise<ExitCode> {
   const index = (await readIndex(ctx, warnOf(ctx))).filter((entry) => entry.status !== "draft");
   const chapters = [...new Set(index.map((entry) => entry.chapter))].sort();
   requireOneOf("--chapter", args.chapter, chapters);
   requireOneOf("--level", args.level, LEVEL_ORDER);
 
-  const records = readRecords(ctx);
+  const records = skimRecords(ctx);
   const rows = index
     .filter((entry) => args.chapter === undefined || entry.chapter === args.chapter)
     .filter((entry) => args.level === undefined || entry.level === args.level)

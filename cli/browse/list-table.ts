@@ -1,13 +1,13 @@
-import { type LibraryEntry, type Pack, plural } from "../../graders/reading.ts";
+import { type LibraryEntry, type Pack, plural } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { type NextKata, nextCommand } from "../practice/next-kata.ts";
-import { type KataRecord, isByOlderSpec } from "../record/kata-record.ts";
+import { type KataStanding, isByOlderSpec } from "../record/kata-record.ts";
 import { MARKS } from "../terminal/marks.ts";
 import { type Style, createStyle, textWidth } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 
 export interface ListRow extends LibraryEntry {
-  readonly record: KataRecord;
+  readonly record: KataStanding;
 }
 
 /** The katas by chapter, one to a line; one to two lines on a narrow terminal. */

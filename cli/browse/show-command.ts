@@ -1,17 +1,13 @@
 import { readFileSync } from "node:fs";
-import { EXIT, type ExitCode, findKata } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, findKata } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { renderMarkdown } from "../terminal/markdown.ts";
 import { withoutControls } from "../terminal/style.ts";
 import { withoutHints } from "./without-hints.ts";
 
-export interface ShowArgs {
-  readonly slug: string;
-  readonly raw?: boolean;
-}
-
 /** Prints the statement; the hints in it are left to `kata hint`. */
-export async function run(ctx: CliContext, { slug, raw }: ShowArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, { slug, raw }: ArgsOf<"show">): Promise<ExitCode> {
   const { paths } = await findKata(ctx, slug);
   const markdown = readFileSync(paths.statement, "utf8");
   ctx.stdout.write(

@@ -1,24 +1,20 @@
 import { existsSync, readFileSync } from "node:fs";
 import {
+  suggest,
   EXIT,
   type ExitCode,
   KataError,
   type KataOnDisk,
   findKata,
   parseStatement,
-} from "../../graders/reading.ts";
+} from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { type PropertyPlace, findProperties } from "./find-properties.ts";
 import { type Place, placeTable } from "./place-table.ts";
 
-export interface WhereArgs {
-  readonly slug: string;
-  readonly property?: string;
-  readonly json?: boolean;
-}
-
 /** Prints the files and lines behind a kata, or behind one of its properties. */
-export async function run(ctx: CliContext, args: WhereArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"where">): Promise<ExitCode> {
   const kata = await findKata(ctx, args.slug);
   const { spec } = kata.paths;
   const properties = existsSync(spec) ? findProperties(readFileSync(spec, "utf8")) : [];
@@ -63,7 +59,6 @@ async function pick(
 ): Promise<PropertyPlace> {
   const found = properties.find((property) => property.id === id);
   if (found !== undefined) return found;
-  const { suggest } = await import("../../graders/index.ts");
   const nearest = suggest(
     id,
     properties.map((property) => property.id),

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { CommandEntry } from "../command-table/command-entry.ts";
-import { COMMAND_GROUPS } from "../command-table/commands.ts";
+import { COMMAND_GROUPS } from "../commands/all-commands.ts";
+import type { CommandEntry } from "../commands/command-entry.ts";
 import { completeWords } from "./complete-words.ts";
 
 const COMMANDS: readonly CommandEntry[] = COMMAND_GROUPS.flatMap(([, entries]) => entries);
@@ -43,4 +43,10 @@ test("values that can be listed; files are left to the shell", () => {
   expect(complete("pack", "")).toEqual(["add", "list"]);
   expect(complete("share", "--as", "")).toEqual([]);
   expect(complete("grade", "--html", "")).toEqual([]);
+});
+
+test("subcommands, each with its own options", () => {
+  expect(complete("worksheet", "g")).toEqual(["grade"]);
+  expect(complete("worksheet", "--t")).toEqual([]);
+  expect(complete("worksheet", "grade", "--t")).toEqual(["--threshold"]);
 });

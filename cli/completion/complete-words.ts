@@ -1,4 +1,4 @@
-import type { CommandEntry } from "../command-table/command-entry.ts";
+import type { CommandEntry } from "../commands/command-entry.ts";
 
 /** What there is to choose from, where the command table names a kind of thing: `<slug>`, `<level>`. */
 export interface Choices {
@@ -29,6 +29,9 @@ export function completeWords(
   }
   const command = commands.find((entry) => entry.name === name);
   if (command === undefined) return [];
+  const subcommands = command.subcommands ?? [];
+  const verbs = subcommands.map((entry) => entry.name);
+  if (verbs.includes(rest[0] ?? "")) return completeWords([...rest, current], subcommands, choices);
   const flags = command.options.map((option) => readFlags(option.flags));
   const given = operands(rest, flags);
   const slots = readSlots(command.positional ?? "");
@@ -36,7 +39,7 @@ export function completeWords(
   if (asked?.value !== undefined) return fitting(choices(kindOf(asked)));
   if (current.startsWith("-")) return fitting([...flags.map((flag) => flag.name), ...HELP]);
   const slot = slots[given.length] ?? slots.find(({ isRest }) => isRest);
-  return slot === undefined ? [] : fitting(choices(kindAt(name, slot.kind)));
+  return slot === undefined ? [] : fitting([...verbs, ...(choices(kindAt(name, slot.kind)) ?? [])]);
 }
 
 interface Flag {
@@ -77,7 +80,7 @@ function skipGlobals(words: readonly string[]): readonly string[] {
   return words.slice(index);
 }
 
-/** An `action` or a `target` means something else with each command. */
+/** An `action` means something else with each command. */
 function kindAt(command: string, kind: string): string {
   return kind === "action" ? `${command} action` : kind;
 }

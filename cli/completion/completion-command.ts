@@ -7,24 +7,23 @@ import {
   LEVEL_ORDER,
   type LibraryEntry,
   readIndex,
-} from "../../graders/reading.ts";
+} from "../../graders/index.ts";
 import { findSystems } from "../../graders/worksheet/definition/find-systems.ts";
 import { findProperties } from "../browse/find-properties.ts";
-import { COMMAND_GROUPS } from "../command-table/commands.ts";
+import { COMMAND_GROUPS } from "../commands/all-commands.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { completeWords, type Choices } from "./complete-words.ts";
 import { SHELL_SCRIPTS } from "./shell-scripts.ts";
 
-interface Args {
-  readonly shell?: string;
-  readonly words?: readonly string[];
-}
-
 const SHELLS = Object.keys(SHELL_SCRIPTS);
 
 /** Prints the script of a shell, or, for that script, the candidates for the last of the words. */
-export async function run(ctx: CliContext, { shell, words = [] }: Args): Promise<ExitCode> {
+export async function run(
+  ctx: CliContext,
+  { shell, words = [] }: ArgsOf<"completion">,
+): Promise<ExitCode> {
   if (shell === "words") {
     const commands = COMMAND_GROUPS.flatMap(([, entries]) => entries);
     const index = await readIndex(ctx);
@@ -72,7 +71,7 @@ function choicesOf(
       case "chapter":
         return [...new Set(index.map(({ chapter }) => chapter))];
       case "system":
-        return [...findSystems(findWorkspace(ctx.cwd)).keys(), "list", "grade", "verify", "new"];
+        return [...findSystems(findWorkspace(ctx.cwd)).keys()];
       case "pack action":
         return ["add", "list", "new", "remove"];
       case "group action":

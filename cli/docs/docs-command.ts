@@ -1,7 +1,6 @@
 import { lstatSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { catalogEntry, findKatas, loadKataAt } from "../../graders/index.ts";
-import { EXIT, type ExitCode } from "../../graders/reading.ts";
+import { catalogEntry, findKatas, loadKataAt, EXIT, type ExitCode } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { authoredCollection } from "../packs/authored-collection.ts";
 import { pathFrom } from "../terminal/path-from.ts";

@@ -1,4 +1,4 @@
-import { ERRORS, type CatalogEntry } from "../../graders/reading.ts";
+import { ERRORS, type CatalogEntry } from "../../graders/index.ts";
 
 /**
  * Replaces what stands between `<!-- name:begin … -->` and `<!-- name:end -->`.

@@ -1,16 +1,13 @@
-import { EXIT, type ExitCode } from "../../graders/reading.ts";
+import { EXIT, type ExitCode } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { MARKS } from "../terminal/marks.ts";
 import { createStyle } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { examine } from "./examine.ts";
 
-export interface DoctorArgs {
-  readonly json?: boolean;
-}
-
 /** Says whether this machine can grade, and what weakens a grade. */
-export async function run(ctx: CliContext, { json }: DoctorArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, { json }: ArgsOf<"doctor">): Promise<ExitCode> {
   const diagnoses = await examine(ctx);
   const blocked = diagnoses.some((diagnosis) => diagnosis.state === "bad");
   if (json === true) {

@@ -2,7 +2,13 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
-import { BUILT, packageVersion, plural, readIndex } from "../../graders/reading.ts";
+import {
+  activeProtections,
+  BUILT,
+  packageVersion,
+  plural,
+  readIndex,
+} from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { writeProblem } from "../workspace/write-problem.ts";
@@ -19,7 +25,6 @@ const DEPENDENCIES = ["vitest", "fast-check", "tinybench", "typescript"];
 
 /** Looks at all that a grade depends on. */
 export async function examine(ctx: CliContext): Promise<Diagnosis[]> {
-  const { activeProtections } = await import("../../graders/index.ts");
   const protections = activeProtections().map(({ id, active, detail }): Diagnosis => ({
     id: `protection:${id}`,
     state: active ? "good" : "warning",

@@ -1,5 +1,6 @@
 import { join } from "node:path";
-import { EXIT, type ExitCode, findKata, nameOf, readIndex } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, findKata, nameOf, readIndex } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { run as start } from "../practice/start-command.ts";
 import { appendEvent } from "../record/history-file.ts";
@@ -9,14 +10,11 @@ import { ATTEMPTS, findWorkspace } from "../workspace/workspace.ts";
 import { drillText } from "./drill-text.ts";
 import { planDrills, type Drill } from "./plan-drills.ts";
 
-export interface DrillArgs {
-  readonly slug?: string;
-  readonly list?: boolean;
-  readonly json?: boolean;
-}
-
 /** Names the katas that are due again and starts the first, or the one that is asked for, from a blank stub. */
-export async function run(ctx: CliContext, { slug, list, json }: DrillArgs): Promise<ExitCode> {
+export async function run(
+  ctx: CliContext,
+  { slug, list, json }: ArgsOf<"drill">,
+): Promise<ExitCode> {
   const drills = await drillsOf(ctx);
   if (json === true) {
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, drills }, null, 2)}\n`);

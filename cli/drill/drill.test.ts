@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LibraryEntry } from "../../graders/reading.ts";
+import type { LibraryEntry } from "../../graders/index.ts";
 import { sampleReport } from "../e2e/sample-report.ts";
 import { gradeOf } from "../record/grade.ts";
 import type { HistoryLine } from "../record/history-line.ts";

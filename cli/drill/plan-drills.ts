@@ -1,4 +1,4 @@
-import type { LibraryEntry } from "../../graders/reading.ts";
+import type { LibraryEntry } from "../../graders/index.ts";
 import { dateOf, daysBetween, type CalendarDate } from "../plan/calendar-date.ts";
 import type { Records } from "../record/records.ts";
 import { instantOf } from "../workspace/instant.ts";

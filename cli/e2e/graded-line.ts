@@ -1,5 +1,4 @@
-import type { GradeReport } from "../../graders/index.ts";
-import { PACKAGE_ROOT, readIndex } from "../../graders/reading.ts";
+import { type GradeReport, PACKAGE_ROOT, readIndex } from "../../graders/index.ts";
 import { gradeOf } from "../record/grade.ts";
 import { sampleReport } from "./sample-report.ts";
 

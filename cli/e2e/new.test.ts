@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { PACKAGE_ROOT } from "../../graders/index.ts";
 import { awkwardFolder, runCli, type CliRun } from "./run-cli.ts";
 
 const SLUG = "hit-counter";

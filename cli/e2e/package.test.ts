@@ -11,8 +11,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { beforeAll, describe, expect, test } from "vitest";
-import { GradeReport } from "../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { GradeReport, PACKAGE_ROOT } from "../../graders/index.ts";
 import { awkwardFolder } from "./run-cli.ts";
 
 /** The package as a stranger gets it: packed, installed globally, used in an empty folder. */

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { PACKAGE_ROOT } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { runProgram } from "../program.ts";
 import { gradedLine } from "./graded-line.ts";

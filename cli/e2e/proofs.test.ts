@@ -2,8 +2,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { isProven, loadKata } from "../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { isProven, loadKata, PACKAGE_ROOT } from "../../graders/index.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 import { awkwardFolder } from "./run-cli.ts";
 

@@ -1,8 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { GradeReport } from "../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { GradeReport, PACKAGE_ROOT } from "../../graders/index.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
 const root = join(PACKAGE_ROOT, "graders/fixtures/root");

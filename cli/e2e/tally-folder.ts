@@ -1,7 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { GradeReport } from "../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { GradeReport, PACKAGE_ROOT } from "../../graders/index.ts";
 import { awkwardFolder, isIdleCli, runCli, type CliRun } from "./run-cli.ts";
 
 /** The collection of toy katas. */

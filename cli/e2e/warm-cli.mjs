@@ -1,9 +1,8 @@
 // A process that runs one command line after another for runCli, with the engine loaded only once.
-const load = (file) => import(new URL(`../../dist/cli/${file}`, import.meta.url).href);
-const loaded = Promise.all([load("context.js"), load("run-command-line.js")]);
+const loaded = import(new URL("../../dist/cli/run-command-line.js", import.meta.url).href);
 
 async function run({ cwd, args, env }) {
-  const [{ createContext }, { runCommandLine }] = await loaded;
+  const { createContext, runCommandLine } = await loaded;
   process.chdir(cwd);
   for (const name of Object.keys(process.env)) delete process.env[name];
   Object.assign(process.env, env);

@@ -23,6 +23,22 @@ describe("kata worksheet grade", () => {
     for (const line of run.stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
   });
 
+  test("has a help of its own, and takes its options before its name too", async () => {
+    const help = async (...words: string[]) => (await runCli(dir, [...words, "--help"])).stdout;
+    expect(await help("worksheet")).not.toContain("--threshold");
+    expect(await help("worksheet", "grade")).toContain("--threshold");
+    expect(await help("worksheet", "grade")).not.toContain("--set");
+    const run = await runCli(dir, [
+      "worksheet",
+      "--threshold",
+      "0",
+      "grade",
+      "twitter",
+      "--binary",
+    ]);
+    expect(run).toMatchObject({ code: 0, stderr: "" });
+  });
+
   test("a blank one by its slug: exit 1, and it tells no answer that was not tried", async () => {
     const run = await runCli(dir, ["worksheet", "grade", "twitter"]);
     expect(run).toMatchObject({ code: 1, stderr: "" });

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { PACKAGE_ROOT } from "../../graders/index.ts";
 import { awkwardFolder, runCli, runCliAsNobody } from "./run-cli.ts";
 
 let folder = "";
@@ -155,7 +155,7 @@ describe("what cannot be done says so", () => {
     [["twiter"], 2, 'There is no worksheet "twiter". Did you mean twitter?'],
     [["../../etc/passwd"], 2, 'There is no worksheet "../../etc/passwd".'],
     [["__proto__"], 2, 'There is no worksheet "__proto__".'],
-    [["twitter", "uber"], 2, "it takes one system"],
+    [["twitter", "uber"], 2, "too many arguments"],
     [
       ["twitter", "--for", "boss"],
       2,

@@ -1,5 +1,11 @@
-import { gradeAttempt, loadKata, type GradeReport } from "../../graders/index.ts";
-import { EXIT, type ExitCode } from "../../graders/reading.ts";
+import {
+  gradeAttempt,
+  loadKata,
+  type GradeReport,
+  EXIT,
+  type ExitCode,
+} from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { writePage } from "../page/write-page.ts";
@@ -10,19 +16,6 @@ import { locateAttempt } from "../workspace/workspace.ts";
 import { GradeProgressLine } from "./grade-progress.ts";
 import { gradeText } from "./grade-text.ts";
 
-interface Args {
-  readonly slug?: string;
-  readonly file?: string;
-  readonly only?: string;
-  readonly seed?: number;
-  readonly runs?: number;
-  readonly replay?: string;
-  readonly budget: boolean;
-  readonly pins: boolean;
-  readonly html?: string;
-  readonly json?: boolean;
-}
-
 const EXIT_OF = {
   passed: EXIT.ok,
   failed: EXIT.failed,
@@ -31,8 +24,8 @@ const EXIT_OF = {
 } as const satisfies Record<GradeReport["verdict"], ExitCode>;
 
 /** Grades an attempt and keeps the report in the history. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
-  const { only, runs, replay, budget, json } = args;
+export async function run(ctx: CliContext, args: ArgsOf<"grade">): Promise<ExitCode> {
+  const { only, runs, replay, budget = true, pins = true, json } = args;
   const { slug, file, workspace } = await locateAttempt(ctx, args.slug, args.file);
   const kata = loadKata(ctx, slug);
   await requireProof(ctx, kata);
@@ -44,7 +37,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
         kata,
         file,
         budget,
-        pins: args.pins,
+        pins,
         signal,
         ...(args.seed === undefined ? {} : { seed: args.seed }),
         ...(only === undefined ? {} : { only }),

@@ -1,5 +1,9 @@
-import type { GradeReport, PropertyResult } from "../../graders/index.ts";
-import { BUDGET_POINTS, PROPERTY_POINTS } from "../../graders/reading.ts";
+import {
+  type GradeReport,
+  type PropertyResult,
+  BUDGET_POINTS,
+  PROPERTY_POINTS,
+} from "../../graders/index.ts";
 import { PAGE_CSS } from "../page/page-css.ts";
 import { renderPage } from "../page/render-page.ts";
 import { PAGE_MARK } from "../page/write-page.ts";

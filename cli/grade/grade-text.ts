@@ -1,5 +1,9 @@
-import type { GradeReport, PropertyResult } from "../../graders/index.ts";
-import { BUDGET_POINTS, PROPERTY_POINTS } from "../../graders/reading.ts";
+import {
+  type GradeReport,
+  type PropertyResult,
+  BUDGET_POINTS,
+  PROPERTY_POINTS,
+} from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { scopeOf } from "../record/grade.ts";
 import { MARKS } from "../terminal/marks.ts";

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { installedSpecs } from "../record/installed-specs.ts";
 import { pathFrom } from "../terminal/path-from.ts";
@@ -12,17 +13,8 @@ import { compareCsv, compareText } from "./compare-text.ts";
 import { readShares } from "./read-shares.ts";
 import { regradeShares } from "./regrade-shares.ts";
 
-interface Args {
-  readonly files: readonly string[];
-  readonly kata?: string;
-  readonly html?: string;
-  readonly csv?: boolean;
-  readonly json?: boolean;
-  readonly regrade?: boolean;
-}
-
 /** Compares members' files kata by kata: 0, or 1 when a regrade found what was not claimed. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"compare">): Promise<ExitCode> {
   const { shares, unreadable } = readShares(ctx.cwd, args.files);
   for (const { file, why } of unreadable) {
     const name = withoutControls(pathFrom(ctx.cwd, file));

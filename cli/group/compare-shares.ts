@@ -1,4 +1,4 @@
-import { score } from "../../graders/reading.ts";
+import { score } from "../../graders/index.ts";
 import { byOldestSpec, type InstalledSpecs } from "../record/installed-specs.ts";
 import { budgetRatio } from "../record/time-ratio.ts";
 import type { MemberGrade, Share } from "./read-shares.ts";

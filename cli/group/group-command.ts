@@ -1,19 +1,15 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { shellWord } from "../terminal/shell-word.ts";
 import { render } from "../workspace/render-template.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 
-interface Args {
-  readonly action: string;
-  readonly dir: string;
-}
-
 /** Prepares a folder in which a group shares its grades: one file a member, so nothing conflicts. */
-export async function run(ctx: CliContext, { action, dir }: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, { action, dir }: ArgsOf<"group">): Promise<ExitCode> {
   if (action !== "init") {
     const why = "say init, and name a folder";
     throw new KataError("bad-option", { option: "group", value: action, why, command: "group" });

@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 import { readDetails } from "./share-details.ts";
 import { MOST_BYTES, ShareFile, type SharedGrade } from "./share-file.ts";
 

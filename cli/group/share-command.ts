@@ -1,4 +1,5 @@
-import { EXIT, type ExitCode, KataError, plural } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError, plural } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { installedSpecs } from "../record/installed-specs.ts";
 import { readRecords } from "../record/records.ts";
@@ -8,14 +9,8 @@ import { bestGrades } from "./best-grades.ts";
 import { withSources } from "./with-sources.ts";
 import { writeShare } from "./write-share.ts";
 
-interface Args {
-  readonly as?: string;
-  readonly to?: string;
-  readonly withSource?: boolean;
-}
-
 /** Writes one file with the best grade of each kata, for a group to compare. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"share">): Promise<ExitCode> {
   const records = readRecords(ctx);
   const best = bestGrades(records.all, await installedSpecs(ctx, records.all));
   if (best.length === 0) throw new KataError("nothing-to-share", {});

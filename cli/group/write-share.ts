@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { join, resolve } from "node:path";
-import { replaceFile, KataError } from "../../graders/reading.ts";
+import { replaceFile, KataError } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";

@@ -1,4 +1,4 @@
-import { type KataError, readIndex } from "../../graders/reading.ts";
+import { KataError, readIndex } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { isByOlderSpec } from "../record/kata-record.ts";
 import { readRecords } from "../record/records.ts";
@@ -36,7 +36,7 @@ async function attemptAt(ctx: CliContext, slug: string): Promise<Attempt | undef
   try {
     return await locateAttempt(ctx, slug, undefined, "regrade");
   } catch (error) {
-    if ((error as KataError).code === "attempt-missing") return undefined;
+    if (error instanceof KataError && error.code === "attempt-missing") return undefined;
     throw error;
   }
 }

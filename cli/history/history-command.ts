@@ -1,4 +1,5 @@
-import { EXIT, type ExitCode, findKata } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, findKata } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { writePage } from "../page/write-page.ts";
 import { installedSpecs } from "../record/installed-specs.ts";
@@ -7,14 +8,11 @@ import { pathFrom } from "../terminal/path-from.ts";
 import { historyText, kataHistoryText } from "./history-text.ts";
 import { kataHistories, type KataHistory } from "./kata-history.ts";
 
-interface Args {
-  readonly slug?: string;
-  readonly html?: string;
-  readonly json?: boolean;
-}
-
 /** Looks back on every attempt, or on those at one kata. */
-export async function run(ctx: CliContext, { slug, html, json }: Args): Promise<ExitCode> {
+export async function run(
+  ctx: CliContext,
+  { slug, html, json }: ArgsOf<"history">,
+): Promise<ExitCode> {
   const records = readRecords(ctx).all;
   const all = kataHistories(records, await installedSpecs(ctx, records));
   const katas = slug === undefined ? all : await ofOne(ctx, all, slug);

@@ -1,4 +1,4 @@
-import { plural } from "../../graders/reading.ts";
+import { plural } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { bestOf } from "../record/grade.ts";
 import { layTable } from "../terminal/lay-table.ts";

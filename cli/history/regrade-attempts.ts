@@ -1,5 +1,4 @@
-import { gradeAttempt, loadKata, type GradeReport } from "../../graders/index.ts";
-import type { KataError } from "../../graders/reading.ts";
+import { KataError, gradeAttempt, loadKata, type GradeReport } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { type Grade, gradeOf, isWhole } from "../record/grade.ts";
@@ -61,12 +60,11 @@ export async function regradeAttempts(
         const compared = { isByNewerSpec, isWorse: isWorse(before, after) };
         regraded = { ...base, after, problem: undefined, ...compared };
       } catch (error) {
-        const { name, code, message } = error as KataError;
-        if (name !== "KataError" || code === "interrupted") throw error;
+        if (!(error instanceof KataError) || error.code === "interrupted") throw error;
         regraded = {
           ...base,
           after: undefined,
-          problem: message,
+          problem: error.message,
           isByNewerSpec: false,
           isWorse: false,
         };

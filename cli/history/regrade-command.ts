@@ -1,16 +1,13 @@
-import { EXIT, type ExitCode } from "../../graders/reading.ts";
+import { EXIT, type ExitCode } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
-import { attemptsToRegrade, type RegradeChoice } from "./attempts-to-regrade.ts";
+import { attemptsToRegrade } from "./attempts-to-regrade.ts";
 import { regradeAttempts } from "./regrade-attempts.ts";
 import { regradeLine, regradeSummary } from "./regrade-text.ts";
 
-interface Args extends RegradeChoice {
-  readonly json?: boolean;
-}
-
 /** Grades attempts again, after an upgrade: 1 when the same code came out worse than before. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"regrade">): Promise<ExitCode> {
   const isText = args.json !== true;
   const attempts = await attemptsToRegrade(ctx, args);
   if (attempts.length === 0 && isText) {

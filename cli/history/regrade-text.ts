@@ -1,4 +1,4 @@
-import { plural } from "../../graders/reading.ts";
+import { plural } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { MARKS } from "../terminal/marks.ts";
 import { createStyle, withoutControls } from "../terminal/style.ts";

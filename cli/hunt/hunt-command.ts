@@ -7,8 +7,12 @@ import {
   shortestKill,
   tryHunt,
   withWrongs,
+  EXIT,
+  type ExitCode,
+  findKata,
+  KataError,
 } from "../../graders/index.ts";
-import { EXIT, type ExitCode, findKata, KataError } from "../../graders/reading.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { appendEvent } from "../record/history-file.ts";
@@ -23,13 +27,6 @@ import { begunText, foundText, missedText, revealedText } from "./hunt-text.ts";
 import { huntFile, scaffoldHunt } from "./scaffold-hunt.ts";
 import { scoreHunt } from "./score-hunt.ts";
 
-export interface HuntArgs {
-  readonly slug?: string;
-  readonly reveal?: boolean;
-  readonly seed?: number;
-  readonly json?: boolean;
-}
-
 /** Everything that the steps of a hunt need. */
 interface Field {
   readonly ctx: CliContext;
@@ -40,7 +37,7 @@ interface Field {
 }
 
 /** Draws a wrong answer to hunt, then tries the user's hunt on it; or says what it was. */
-export async function run(ctx: CliContext, args: HuntArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"hunt">): Promise<ExitCode> {
   const slug = await requireSlug(ctx, args.slug, "hunt");
   const kata = loadKata(ctx, slug);
   await requireProof(ctx, kata);

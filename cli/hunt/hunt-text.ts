@@ -1,5 +1,4 @@
-import type { HuntResult } from "../../graders/index.ts";
-import { plural } from "../../graders/reading.ts";
+import { type HuntResult, plural } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { MARKS } from "../terminal/marks.ts";
 import { createStyle, withoutControls } from "../terminal/style.ts";

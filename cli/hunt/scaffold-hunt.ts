@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type KataOnDisk, KataError, nameOf, stubExports } from "../../graders/reading.ts";
+import { type KataOnDisk, KataError, nameOf, stubExports } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { run as start } from "../practice/start-command.ts";
 import { pathFrom } from "../terminal/path-from.ts";

@@ -9,8 +9,13 @@ import {
   rebaseMistakes,
   wholeModule,
   type Kata,
+  EXIT,
+  isSlug,
+  KataError,
+  plural,
+  type ExitCode,
 } from "../../graders/index.ts";
-import { EXIT, isSlug, KataError, plural, type ExitCode } from "../../graders/reading.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
 import { LiveLine } from "../terminal/live-line.ts";
@@ -22,17 +27,6 @@ import { wrap } from "../terminal/wrap.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { mistakeJson, mistakeText } from "./mistake-text.ts";
 
-interface Args {
-  readonly slug: string;
-  readonly "file-or-id"?: string;
-  readonly bug?: string;
-  readonly id?: string;
-  readonly replace?: boolean;
-  readonly out?: string;
-  readonly rebase?: boolean;
-  readonly json?: boolean;
-}
-
 interface Answer {
   readonly json: object;
   readonly text: string;
@@ -40,7 +34,7 @@ interface Answer {
 }
 
 /** An author's work on MISTAKES.md: list, show, add, write out as a module, rebase. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"mistake">): Promise<ExitCode> {
   const kata = loadKata(ctx, args.slug);
   const { json, text, exit = EXIT.ok } = await answer(ctx, kata, args);
   const document = { schemaVersion: 1, kata: kata.slug, ...json };
@@ -48,8 +42,8 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   return exit;
 }
 
-async function answer(ctx: CliContext, kata: Kata, args: Args): Promise<Answer> {
-  const { "file-or-id": target, out } = args;
+async function answer(ctx: CliContext, kata: Kata, args: ArgsOf<"mistake">): Promise<Answer> {
+  const { fileOrId: target, out } = args;
   if (args.rebase === true) {
     const extra = target ?? out;
     if (extra !== undefined)
@@ -81,7 +75,12 @@ function show(ctx: CliContext, kata: Kata, id: string, lead: string): Answer {
   return { json: { mistake: mistakeJson(mistake) }, text };
 }
 
-async function add(ctx: CliContext, kata: Kata, file: string, args: Args): Promise<Answer> {
+async function add(
+  ctx: CliContext,
+  kata: Kata,
+  file: string,
+  args: ArgsOf<"mistake">,
+): Promise<Answer> {
   const source = readFileSync(file, "utf8");
   const { id = parse(file).name, bug = readTags(source).bug ?? "", replace = false } = args;
   if (!isSlug(id)) throw badOption("--id", id, "an id is kebab-case, like evicts-newest");

@@ -1,5 +1,5 @@
 import { select, text } from "@clack/prompts";
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 
 /** The answers of an author, as they are typed. */
 export interface Asked {

@@ -1,14 +1,8 @@
-import { findKatas, KataManifest } from "../../graders/index.ts";
-import { KataError } from "../../graders/reading.ts";
+import { findKatas, KataManifest, KataError } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import type { Asked } from "./ask.ts";
 import { classNameOf, titleOf, type NewKata } from "./kata-files.ts";
-
-/** What `kata new` was told on the command line. */
-export interface NewArgs extends Partial<Asked> {
-  readonly slug: string;
-  readonly class?: string;
-}
 
 const DEFAULTS = {
   level: "intermediate",
@@ -23,7 +17,11 @@ const DEFAULTS = {
  * from the defaults.
  * @throws KataError `kata-exists`, or `bad-option` for an answer that kata.json would not accept.
  */
-export async function describeKata(ctx: CliContext, root: string, args: NewArgs): Promise<NewKata> {
+export async function describeKata(
+  ctx: CliContext,
+  root: string,
+  args: ArgsOf<"new">,
+): Promise<NewKata> {
   const { slug } = args;
   checkField("slug", "<slug>", slug);
   const katas = findKatas(root);

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { relative, sep } from "node:path";
-import { chapterPage, kataPaths, type Pack } from "../../graders/reading.ts";
+import { chapterPage, kataPaths, type Pack } from "../../graders/index.ts";
 import { render } from "../workspace/render-template.ts";
 
 /** All that the templates of a kata ask for. */

@@ -1,15 +1,16 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, sep } from "node:path";
-import { EXIT, KataError, type ExitCode, slugIn } from "../../graders/reading.ts";
+import { EXIT, KataError, type ExitCode, slugIn } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { authoredCollection } from "../packs/authored-collection.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
-import { describeKata, type NewArgs } from "./describe-kata.ts";
+import { describeKata } from "./describe-kata.ts";
 import { kataFiles } from "./kata-files.ts";
 
 /** Writes every file of a new kata: it compiles, runs, and is red where it is not written yet. */
-export async function run(ctx: CliContext, args: NewArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"new">): Promise<ExitCode> {
   const { root, pack, command } = authoredCollection(ctx);
   if (root.split(sep).includes("node_modules")) {
     throw new KataError("installed-collection", { root });

@@ -1,4 +1,4 @@
-import { KataError, type Pack, findKata, readPack } from "../../graders/reading.ts";
+import { checkPack, KataError, type Pack, findKata, readPack } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { withoutControls } from "../terminal/style.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
@@ -18,7 +18,6 @@ export async function addPack(ctx: CliContext, source: string): Promise<void> {
   const { namespace } = pack;
   const known = records.find((record) => record.namespace === namespace);
   await requireFree(ctx, pack, known === undefined ? undefined : sourceOf(known), located);
-  const { checkPack } = await import("../../graders/index.ts");
   const katas = checkPack(pack);
   if (known === undefined) {
     writePackRecords(workspace, [...records, { namespace, ...located.at }]);

@@ -1,4 +1,4 @@
-import { type Pack, checkPackFiles, openPack } from "../../graders/reading.ts";
+import { type Pack, checkPackFiles, openPack } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { shellWord } from "../terminal/shell-word.ts";
 

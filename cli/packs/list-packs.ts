@@ -1,4 +1,4 @@
-import { type KataError, type LibraryEntry, openPack, readIndex } from "../../graders/reading.ts";
+import { type KataError, type LibraryEntry, openPack, readIndex } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { describePack } from "./describe-pack.ts";

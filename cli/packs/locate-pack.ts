@@ -1,6 +1,6 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 import type { PackRecord } from "./pack-records.ts";
 
 /** A name that npm would take: `acme-katas`, `@acme/katas`. Nothing that leads anywhere. */

@@ -7,7 +7,7 @@ import {
   PACK_FORMAT,
   isSlug,
   packageVersion,
-} from "../../graders/reading.ts";
+} from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { shellWord } from "../terminal/shell-word.ts";

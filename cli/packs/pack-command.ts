@@ -1,20 +1,13 @@
-import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { addPack } from "./add-pack.ts";
 import { listPacks } from "./list-packs.ts";
 import { newPack } from "./new-pack.ts";
 import { removePack } from "./remove-pack.ts";
 
-export interface PackArgs {
-  readonly action?: string;
-  readonly name?: string;
-  readonly author?: string;
-  readonly license?: string;
-  readonly json?: boolean;
-}
-
 /** Adds, lists, removes and begins packs: collections of katas from outside this package. */
-export async function run(ctx: CliContext, args: PackArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"pack">): Promise<ExitCode> {
   const { action = "list", name, json } = args;
   switch (action) {
     case "list":

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFile, KataError, isSlug } from "../../graders/reading.ts";
+import { replaceFile, KataError, isSlug } from "../../graders/index.ts";
 import { STATE } from "../workspace/workspace.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 

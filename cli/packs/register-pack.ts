@@ -1,4 +1,4 @@
-import type { Pack } from "../../graders/reading.ts";
+import type { Pack } from "../../graders/index.ts";
 import { readPackRecords, writePackRecords } from "./pack-records.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { STATE, findWorkspace } from "../workspace/workspace.ts";
 import { readPackRecords, writePackRecords } from "./pack-records.ts";

@@ -1,5 +1,5 @@
 import { join, resolve } from "node:path";
-import { KataError, type PackPlace, readPack } from "../../graders/reading.ts";
+import { KataError, type PackPlace, readPack } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { STATE, findWorkspace } from "../workspace/workspace.ts";
 import { folderOf, sourceOf } from "./locate-pack.ts";

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 
 /** By this a page of ours is known, and may be written again. */

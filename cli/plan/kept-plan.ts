@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { replaceFile, KataError, LEVEL_ORDER } from "../../graders/reading.ts";
+import { replaceFile, KataError, LEVEL_ORDER } from "../../graders/index.ts";
 import { STATE } from "../workspace/workspace.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { isCalendarDate } from "./calendar-date.ts";

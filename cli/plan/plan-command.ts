@@ -1,4 +1,5 @@
-import { EXIT, type ExitCode, KataError, LEVEL_ORDER, readIndex } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError, LEVEL_ORDER, readIndex } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { writePage } from "../page/write-page.ts";
 import { isPass } from "../record/grade.ts";
@@ -14,18 +15,8 @@ import { planText } from "./plan-text.ts";
 import { findWork, hasWorksheet, type PlanItem } from "./plan-work.ts";
 import { loadPlan, type Plan, type PlanDay } from "./plan.ts";
 
-export interface PlanArgs {
-  /** A date, or `today`. */
-  readonly start?: string;
-  readonly minutes?: number;
-  readonly track?: string;
-  readonly ics?: string;
-  readonly all?: boolean;
-  readonly json?: boolean;
-}
-
 /** The 35-day plan, or a track of it: what stands on today, what moved, what is to come. */
-export async function run(ctx: CliContext, args: PlanArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"plan">): Promise<ExitCode> {
   const workspace = findWorkspace(ctx.cwd);
   const today = dateOf(ctx.now());
   const before = args.start === undefined ? readKeptPlan(workspace) : undefined;
@@ -75,7 +66,7 @@ export async function run(ctx: CliContext, args: PlanArgs): Promise<ExitCode> {
 
 /** What the options say, else what was begun before, else a plan that begins today. */
 function choose(
-  { start, minutes, track }: PlanArgs,
+  { start, minutes, track }: ArgsOf<"plan">,
   before: KeptPlan | undefined,
   today: CalendarDate,
 ): KeptPlan {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type LibraryEntry, PACKAGE_ROOT } from "../../graders/reading.ts";
+import { type LibraryEntry, PACKAGE_ROOT } from "../../graders/index.ts";
 import type { KataRecord } from "../record/kata-record.ts";
 import type { PlanDay } from "./plan.ts";
 

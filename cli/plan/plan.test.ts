@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, readIndex } from "../../graders/reading.ts";
+import { PACKAGE_ROOT, readIndex } from "../../graders/index.ts";
 import { addDays, dateOf, daysBetween, isCalendarDate, weekdayOf } from "./calendar-date.ts";
 import { layOutPlan, type PlannedDate } from "./lay-out-plan.ts";
 import { escapeText, foldLine, planCalendar } from "./plan-calendar.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { LEVEL_ORDER, PACKAGE_ROOT } from "../../graders/reading.ts";
+import { LEVEL_ORDER, PACKAGE_ROOT } from "../../graders/index.ts";
 
 const line = z.string().min(1).max(160);
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/);

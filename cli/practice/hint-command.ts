@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { EXIT, type ExitCode, KataError, findKata, parseStatement } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError, findKata, parseStatement } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { appendEvent } from "../record/history-file.ts";
 import { passedBackThen } from "../record/kata-record.ts";
@@ -7,12 +8,8 @@ import { readRecords } from "../record/records.ts";
 import { renderMarkdown } from "../terminal/markdown.ts";
 import { findWorkspace, requireSlug } from "../workspace/workspace.ts";
 
-export interface HintArgs {
-  readonly slug?: string;
-}
-
 /** Shows the next hint; all of them once the last was shown, or after a pass. */
-export async function run(ctx: CliContext, args: HintArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"hint">): Promise<ExitCode> {
   const { slug, paths } = await findKata(ctx, await requireSlug(ctx, args.slug, "hint"));
   const { hints } = parseStatement(readFileSync(paths.statement, "utf8"));
   if (hints.length === 0) throw new KataError("content-broken", { slug, why: "it has no hints" });

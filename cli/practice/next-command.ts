@@ -1,4 +1,4 @@
-import { EXIT, type ExitCode, findKata } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, findKata } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { nextCommand, nextKata } from "./next-kata.ts";
 

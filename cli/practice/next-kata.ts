@@ -1,7 +1,7 @@
-import { type LibraryEntry, readIndex } from "../../graders/reading.ts";
+import { type LibraryEntry, readIndex } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
-import type { KataRecord } from "../record/kata-record.ts";
-import { type Records, readRecords } from "../record/records.ts";
+import type { KataStanding } from "../record/kata-record.ts";
+import { type Records, skimRecords } from "../record/records.ts";
 
 /** What to do next, and with which kata. */
 export interface NextKata {
@@ -13,7 +13,7 @@ export interface NextKata {
 /** The kata to go on with, other than `besides`; undefined when every one is passed or given up. */
 export async function nextKata(ctx: CliContext, besides?: string): Promise<NextKata | undefined> {
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
-  return chooseNext(index, readRecords(ctx), besides);
+  return chooseNext(index, skimRecords(ctx), besides);
 }
 
 /**
@@ -22,7 +22,7 @@ export async function nextKata(ctx: CliContext, besides?: string): Promise<NextK
  */
 export function chooseNext(
   entries: readonly LibraryEntry[],
-  records: Records,
+  records: Records<KataStanding>,
   besides?: string,
 ): NextKata | undefined {
   const others = entries.filter(({ slug }) => slug !== besides);
@@ -48,7 +48,10 @@ export function nextCommand({ slug, verb }: NextKata): string {
 }
 
 /** Those of some katas that are begun, the one that was begun last first. */
-export function begunOf(entries: readonly LibraryEntry[], records: Records): KataRecord[] {
+export function begunOf(
+  entries: readonly LibraryEntry[],
+  records: Records<KataStanding>,
+): KataStanding[] {
   return records.all.filter(
     ({ kata, isBegun }) => isBegun && entries.some(({ slug }) => slug === kata),
   );

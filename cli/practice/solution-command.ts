@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
-import { EXIT, type ExitCode, KataError, findKata } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError, findKata } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { readRecords } from "../record/records.ts";
 import { unlockSolution } from "../record/unlock-solution.ts";
@@ -8,13 +9,8 @@ import { pathFrom } from "../terminal/path-from.ts";
 import { createStyle, withoutControls } from "../terminal/style.ts";
 import { requireSlug } from "../workspace/workspace.ts";
 
-export interface SolutionArgs {
-  readonly slug?: string;
-  readonly giveUp?: boolean;
-}
-
 /** Prints the reference and its notes, once the user has passed or given up. */
-export async function run(ctx: CliContext, args: SolutionArgs): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"solution">): Promise<ExitCode> {
   const { slug, paths } = await findKata(ctx, await requireSlug(ctx, args.slug, "solution"));
   for (const file of [paths.reference, paths.notes]) {
     if (!existsSync(file))

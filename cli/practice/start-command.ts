@@ -6,7 +6,8 @@ import {
   type KataOnDisk,
   findKata,
   nameOf,
-} from "../../graders/reading.ts";
+} from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { registerPack } from "../packs/register-pack.ts";
 import { requireProof } from "../packs/require-proof.ts";
@@ -16,19 +17,10 @@ import { shellWord } from "../terminal/shell-word.ts";
 import { isUntouched, writeAttempt } from "../workspace/attempt.ts";
 import { ATTEMPTS, claimWorkspace, findWorkspace } from "../workspace/workspace.ts";
 
-export interface StartArgs {
-  readonly slug: string;
-  /** Takes the place of attempts/. */
-  readonly dir?: string;
-  readonly again?: boolean;
-  /** Minutes of an interview clock. */
-  readonly timed?: number;
-}
-
 /** Writes the stub of a kata to fill in, never over the user's work. */
 export async function run(
   ctx: CliContext,
-  { slug, dir, again, timed }: StartArgs,
+  { slug, dir, again, timed }: ArgsOf<"start">,
 ): Promise<ExitCode> {
   const kata = await findKata(ctx, slug);
   await requireProof(ctx, kata);

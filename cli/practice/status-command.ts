@@ -1,16 +1,13 @@
-import { EXIT, type ExitCode, readIndex } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, readIndex } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { planDrills } from "../drill/plan-drills.ts";
 import { readRecords } from "../record/records.ts";
 import { begunOf, chooseNext } from "./next-kata.ts";
 import { statusText } from "./status-text.ts";
 
-interface Args {
-  readonly json?: boolean;
-}
-
 /** Where the user stands: what is passed, what is begun, what comes next. */
-export async function run(ctx: CliContext, { json }: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, { json }: ArgsOf<"status">): Promise<ExitCode> {
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
   const records = readRecords(ctx);
   const next = chooseNext(index, records);

@@ -1,4 +1,4 @@
-import type { ExitCode } from "../../graders/reading.ts";
+import type { ExitCode } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { oneKey } from "../terminal/one-key.ts";
 import { nextKata } from "./next-kata.ts";

@@ -11,10 +11,10 @@ import { tmpdir } from "node:os";
 import { resolve, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { GradeReport } from "../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { type GradeReport, PACKAGE_ROOT } from "../../graders/index.ts";
 import { sampleReport } from "../e2e/sample-report.ts";
 import { appendEvent, appendReport, historyFile, readHistory } from "./history-file.ts";
+import { parseLine, skimLine } from "./history-line.ts";
 
 let workspace: string;
 let warnings: string;
@@ -72,6 +72,16 @@ test.each([
   appendReport(ctx, workspace, report("b", 70));
   expect(ids()).toEqual(["a", "b"]);
   expect(warnings).toContain("lines 2, 4 of");
+});
+
+test("a skimmed line agrees with the whole one, and is damaged wherever it was torn", () => {
+  appendReport(ctx, workspace, { ...report("a", 100), referenceHash: "1" });
+  const text = readFileSync(historyFile(workspace), "utf8").trim();
+  expect(skimLine(text)).toMatchObject({ scope: "whole", points: 100, specHash: "0" });
+  expect(skimLine(text)).not.toHaveProperty("budgets");
+  expect(parseLine(text)).toMatchObject({ ...skimLine(text) });
+  for (let end = 1; end < text.length; end += 1)
+    expect(skimLine(text.slice(0, end))).toBeUndefined();
 });
 
 test("a half-written line never swallows the next", () => {

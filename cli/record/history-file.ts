@@ -1,7 +1,6 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import type { GradeReport } from "../../graders/index.ts";
-import { plural } from "../../graders/reading.ts";
+import { type GradeReport, plural } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { appendLine } from "../workspace/append-line.ts";
 import { STATE } from "../workspace/workspace.ts";
@@ -29,7 +28,11 @@ export function appendEvent(ctx: Warned, workspace: string, event: HistoryEvent)
 }
 
 /** Oldest first. A torn line, or a file that cannot be read, is a warning and never fatal. */
-export function readHistory(ctx: Warned, workspace: string): HistoryLine[] {
+export function readHistory(
+  ctx: Warned,
+  workspace: string,
+  parse: typeof parseLine = parseLine,
+): HistoryLine[] {
   const file = historyFile(workspace);
   const lines: HistoryLine[] = [];
   const damaged: number[] = [];
@@ -37,7 +40,7 @@ export function readHistory(ctx: Warned, workspace: string): HistoryLine[] {
     .split("\n")
     .forEach((text, index) => {
       if (text.trim() === "") return;
-      const line = parseLine(text.trim());
+      const line = parse(text.trim());
       if (line === undefined) damaged.push(index + 1);
       else lines.push(line);
     });

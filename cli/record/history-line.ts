@@ -34,6 +34,21 @@ export function parseLine(text: string): HistoryLine | undefined {
   }
 }
 
+/**
+ * Like `parseLine`, but of a grade it reads only the fields up to `specHash`, which say where the user
+ * stands. The rest is three quarters of the line.
+ */
+export function skimLine(text: string): HistoryLine | undefined {
+  const end = text.indexOf(',"referenceHash":');
+  if (end < 0 || !text.endsWith("]}")) return parseLine(text);
+  try {
+    const head = JSON.parse(`${text.slice(0, end)}}`) as Grade;
+    return hasHead(head) ? head : parseLine(text);
+  } catch {
+    return undefined;
+  }
+}
+
 function isEvent(line: HistoryEvent): boolean {
   if (!isText(line.kata) || !isText(line.at)) return false;
   switch (line.event) {
@@ -53,13 +68,28 @@ function isEvent(line: HistoryEvent): boolean {
 }
 
 function isGrade(grade: Grade): boolean {
-  const { id, kata, at, scope, verdict, specHash, attemptHash, file, versions } = grade;
   return (
-    grade.schemaVersion <= 2 &&
-    [id, kata, at, scope, verdict, specHash, attemptHash, file, versions.kata].every(isText) &&
-    Number.isFinite(grade.points) &&
+    hasHead(grade) &&
+    [grade.attemptHash, grade.file, grade.versions.kata].every(isText) &&
     grade.properties.every(Array.isArray) &&
     grade.budgets.every(Array.isArray)
+  );
+}
+
+function hasHead({
+  schemaVersion,
+  id,
+  kata,
+  at,
+  scope,
+  verdict,
+  points,
+  specHash,
+}: Grade): boolean {
+  return (
+    schemaVersion <= 2 &&
+    Number.isFinite(points) &&
+    [id, kata, at, scope, verdict, specHash].every(isText)
   );
 }
 

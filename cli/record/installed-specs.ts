@@ -1,5 +1,10 @@
-import { equalSpecs, loadKata, type SpecVersion } from "../../graders/index.ts";
-import { readIndex } from "../../graders/reading.ts";
+import {
+  KataError,
+  equalSpecs,
+  loadKata,
+  type SpecVersion,
+  readIndex,
+} from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 
 /** By kata: every spec whose scores count like those of the one that is here, which is the last. */
@@ -19,9 +24,7 @@ export async function installedSpecs(
     try {
       specs.set(slug, equalSpecs(loadKata(ctx, slug)));
     } catch (error) {
-      // By name: the module that threw may have its own copy of the class (see cli/pack-main.ts).
-      const isKnown = error instanceof Error && error.name === "KataError";
-      if (pack === undefined || !isKnown) throw error;
+      if (pack === undefined || !(error instanceof KataError)) throw error;
     }
   }
   return specs;

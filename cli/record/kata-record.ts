@@ -1,4 +1,4 @@
-import type { CatalogEntry } from "../../graders/reading.ts";
+import type { CatalogEntry } from "../../graders/index.ts";
 import { type AttemptRecord, attemptsOf } from "./attempts.ts";
 import { bestOf, type Grade, isPass } from "./grade.ts";
 import type { HistoryLine } from "./history-line.ts";
@@ -21,6 +21,11 @@ export interface KataRecord {
   /** Ids of the grades that came from `kata regrade`. */
   readonly regraded: ReadonlySet<string>;
   readonly hunts: readonly Hunt[];
+}
+
+/** The part of a record that says where the user stands. */
+export interface KataStanding extends Pick<KataRecord, "kata" | "state" | "isBegun"> {
+  readonly best: Pick<Grade, "points" | "specHash"> | undefined;
 }
 
 /** Builds the record from the lines of that kata. */
@@ -53,7 +58,7 @@ export function passedBackThen({ schemaVersion, scope, verdict }: Grade): boolea
 
 /** Whether the best grade was given by a spec whose scores do not count any more. */
 export function isByOlderSpec(
-  { best }: KataRecord,
+  { best }: KataStanding,
   now: Pick<CatalogEntry, "specHash" | "equalHashes">,
 ): boolean {
   return best !== undefined && ![now.specHash, ...now.equalHashes].includes(best.specHash);

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { BudgetResult, GradeReport } from "../../graders/index.ts";
-import { replaceFile } from "../../graders/reading.ts";
+import { type BudgetResult, type GradeReport, replaceFile } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { STATE } from "../workspace/workspace.ts";
 import { writeProblem } from "../workspace/write-problem.ts";

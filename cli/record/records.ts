@@ -1,19 +1,24 @@
 import type { CliContext } from "../context.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { readHistory } from "./history-file.ts";
-import type { HistoryLine } from "./history-line.ts";
-import { type KataRecord, kataRecord } from "./kata-record.ts";
+import { skimLine, type HistoryLine } from "./history-line.ts";
+import { type KataStanding, type KataRecord, kataRecord } from "./kata-record.ts";
 
-export interface Records {
+export interface Records<Part = KataRecord> {
   /** Every kata that the history names. The one that was begun last comes first. */
-  readonly all: readonly KataRecord[];
+  readonly all: readonly Part[];
   /** Empty for a kata that the history does not name. */
-  of(slug: string): KataRecord;
+  of(slug: string): Part;
 }
 
-/** The only way in which a command learns what happened in its workspace. */
+/** How a command learns what happened in its workspace. */
 export function readRecords(ctx: Pick<CliContext, "cwd" | "stderr">): Records {
   return recordsOf(readHistory(ctx, findWorkspace(ctx.cwd)));
+}
+
+/** The same records, for a command that needs only the standings and must answer at once. */
+export function skimRecords(ctx: Pick<CliContext, "cwd" | "stderr">): Records<KataStanding> {
+  return recordsOf(readHistory(ctx, findWorkspace(ctx.cwd), skimLine));
 }
 
 export function recordsOf(lines: readonly HistoryLine[]): Records {

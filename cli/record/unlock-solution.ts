@@ -1,4 +1,4 @@
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { appendEvent } from "./history-file.ts";

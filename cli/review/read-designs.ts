@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { type BudgetResult, readTags, type Kata } from "../../graders/index.ts";
-import type { KataError } from "../../graders/reading.ts";
+import { KataError, type BudgetResult, readTags, type Kata } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { attemptHash } from "../group/with-sources.ts";
 import { type Grade, isWhole } from "../record/grade.ts";
@@ -71,7 +70,7 @@ async function ownFile(ctx: CliContext, slug: string): Promise<string | undefine
     const { file } = await locateAttempt(ctx, slug, undefined, "review");
     return existsSync(file) ? file : undefined;
   } catch (error) {
-    if ((error as KataError).name === "KataError") return undefined;
+    if (error instanceof KataError) return undefined;
     throw error;
   }
 }

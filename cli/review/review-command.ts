@@ -1,6 +1,14 @@
 import { existsSync, readFileSync } from "node:fs";
-import { loadKata, readMistakes, type Mistake } from "../../graders/index.ts";
-import { EXIT, type ExitCode, KataError, parseStatement } from "../../graders/reading.ts";
+import {
+  loadKata,
+  readMistakes,
+  type Mistake,
+  EXIT,
+  type ExitCode,
+  KataError,
+  parseStatement,
+} from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { mistakeJson, mistakeText } from "../mistake/mistake-text.ts";
 import { readRecords } from "../record/records.ts";
@@ -13,15 +21,8 @@ import { readDesigns } from "./read-designs.ts";
 import { designsText } from "./review-text.ts";
 import { splitNotes } from "./split-notes.ts";
 
-interface Args {
-  readonly slug?: string;
-  readonly giveUp?: boolean;
-  readonly mistakes?: boolean;
-  readonly json?: boolean;
-}
-
 /** Sets a passed attempt beside our designs; then mistakes, notes, all hints, and the follow-up questions. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"review">): Promise<ExitCode> {
   const slug = await requireSlug(ctx, args.slug, "review");
   const kata = loadKata(ctx, slug);
   const { statement, notes: notesFile, reference } = kata.paths;

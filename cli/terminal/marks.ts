@@ -2,11 +2,7 @@ const GLYPHS = { good: "✓", bad: "✗", warning: "!", part: "~", none: " " } a
 /** Of one width, so that columns stay columns. */
 const WORDS = { good: "ok  ", bad: "FAIL", warning: "note", part: "part", none: "    " } as const;
 
-/**
- * Whether the user wants words for marks and no bars: `--plain`, or KATA_PLAIN set to anything. It is
- * read from the environment each time, as the packed frame and the commands have a copy of this file
- * each (see pack-main.ts).
- */
+/** Whether the user wants words for marks and no bars: `--plain`, or KATA_PLAIN set to anything. */
 export function isPlain(): boolean {
   return (process.env["KATA_PLAIN"] ?? "") !== "";
 }

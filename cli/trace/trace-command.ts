@@ -1,5 +1,13 @@
-import { gradeAttempt, loadKata, traceExample, type Trace } from "../../graders/index.ts";
-import { EXIT, KataError, type ExitCode } from "../../graders/reading.ts";
+import {
+  gradeAttempt,
+  loadKata,
+  traceExample,
+  type Trace,
+  EXIT,
+  KataError,
+  type ExitCode,
+} from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { writePage } from "../page/write-page.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
@@ -11,16 +19,6 @@ import { locateAttempt } from "../workspace/workspace.ts";
 import { traceMermaid } from "./trace-mermaid.ts";
 import { traceText } from "./trace-text.ts";
 
-interface Args {
-  readonly slug: string;
-  readonly mine?: boolean;
-  readonly file?: string;
-  readonly replay?: string;
-  readonly mermaid?: boolean;
-  readonly html?: string;
-  readonly json?: boolean;
-}
-
 interface Told {
   readonly title: string;
   readonly story?: Trace;
@@ -29,7 +27,7 @@ interface Told {
 }
 
 /** Shows a run of a cluster event by event: the kata's example, or a failure of the attempt. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"trace">): Promise<ExitCode> {
   const line = new LiveLine(ctx);
   line.show("Running the cluster…");
   let told: Told;
@@ -55,7 +53,7 @@ function json({ story, remark }: Told, kata: string): string {
 
 function text(
   ctx: CliContext,
-  { mermaid }: Args,
+  { mermaid }: ArgsOf<"trace">,
   { title, story }: Told,
   remark: string | undefined,
 ): string {
@@ -70,7 +68,7 @@ function text(
   return `${blocks.filter((block) => block !== "").join("\n")}\n`;
 }
 
-async function tellExample(ctx: CliContext, args: Args): Promise<Told> {
+async function tellExample(ctx: CliContext, args: ArgsOf<"trace">): Promise<Told> {
   const kata = loadKata(ctx, args.slug);
   const isOwn = args.mine === true || args.file !== undefined;
   const file = isOwn ? (await locateAttempt(ctx, args.slug, args.file)).file : kata.paths.reference;
@@ -83,7 +81,7 @@ async function tellExample(ctx: CliContext, args: Args): Promise<Told> {
   };
 }
 
-async function tellFailure(ctx: CliContext, args: Args): Promise<Told> {
+async function tellFailure(ctx: CliContext, args: ArgsOf<"trace">): Promise<Told> {
   const { slug, file } = await locateAttempt(ctx, args.slug, args.file);
   const kata = loadKata(ctx, slug);
   const { replay = "" } = args;

@@ -1,5 +1,4 @@
-import { KataError, readIndex } from "../../graders/reading.ts";
-import { findKatas, slugsChanged } from "../../graders/index.ts";
+import { KataError, readIndex, findKatas, slugsChanged } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 
 export interface KataChoice {

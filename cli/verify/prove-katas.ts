@@ -9,8 +9,8 @@ import {
   verifyKata,
   type Kata,
   type Verification,
+  KataError,
 } from "../../graders/index.ts";
-import { KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { BatchProgress } from "../terminal/batch-progress.ts";
 import { findWorkspace } from "../workspace/workspace.ts";

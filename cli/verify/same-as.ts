@@ -3,8 +3,10 @@ import {
   compareJudges,
   type JudgeComparison,
   type Kata,
+  EXIT,
+  type ExitCode,
+  KataError,
 } from "../../graders/index.ts";
-import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
 import type { CliContext } from "../context.ts";
 import { BatchProgress } from "../terminal/batch-progress.ts";
 import { MARKS } from "../terminal/marks.ts";

@@ -1,5 +1,4 @@
-import type { Verification } from "../../graders/index.ts";
-import { plural } from "../../graders/reading.ts";
+import { type Verification, plural } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { MARKS } from "../terminal/marks.ts";
 import { createStyle } from "../terminal/style.ts";

@@ -1,31 +1,32 @@
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { isProven, loadKata, type Verification } from "../../graders/index.ts";
-import { EXIT, KataError, type ExitCode } from "../../graders/reading.ts";
+import {
+  isProven,
+  loadKata,
+  type Verification,
+  EXIT,
+  KataError,
+  type ExitCode,
+} from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
-import { chooseKatas, type KataChoice } from "./choose-katas.ts";
+import { chooseKatas } from "./choose-katas.ts";
 import { junitXml } from "./junit.ts";
 import { matrixHtml } from "./matrix-html.ts";
 import { matrixText } from "./matrix-text.ts";
 import { proveKatas } from "./prove-katas.ts";
 import { showSameAs } from "./same-as.ts";
 import { verificationText } from "./verification-text.ts";
-import { recordMutant, showMutants, type MutantArgs } from "./verify-mutants.ts";
-
-interface Args extends KataChoice, MutantArgs {
-  readonly fresh?: boolean;
-  readonly matrix?: boolean;
-  readonly sameAs?: string;
-  readonly html?: string;
-  readonly junit?: string;
-}
+import { recordMutant, showMutants } from "./verify-mutants.ts";
 
 /** Proves katas: 0 when all are sound, 1 when there are findings, 5 when noise left one undecided. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"verify">): Promise<ExitCode> {
   const depth = depthOf(args);
-  const chosen = (await chooseKatas(ctx, args)).map((slug) => loadKata(ctx, slug));
+  const chosen = (await chooseKatas(ctx, { slugs: [], ...args })).map((slug) =>
+    loadKata(ctx, slug),
+  );
   const katas = args.unproven === true ? chosen.filter((kata) => !isProven(kata)) : chosen;
   if (args.equivalent !== undefined || args.reason !== undefined) {
     return recordMutant(ctx, katas, args);
@@ -70,7 +71,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   return [EXIT.failed, EXIT.inconclusive].find((exit) => exits.includes(exit)) ?? EXIT.ok;
 }
 
-function depthOf({ quick, matrix, html }: Args): Verification["depth"] {
+function depthOf({ quick, matrix, html }: ArgsOf<"verify">): Verification["depth"] {
   if (matrix !== true && html === undefined) return quick === true ? "quick" : "full";
   if (quick !== true) return "matrix";
   const value = matrix === true ? "--matrix" : "--html";

@@ -3,28 +3,22 @@ import {
   verifyMutants,
   type Kata,
   type MutantVerification,
+  EXIT,
+  KataError,
+  type ExitCode,
 } from "../../graders/index.ts";
-import { EXIT, KataError, type ExitCode } from "../../graders/reading.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { BatchProgress } from "../terminal/batch-progress.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { mutantsTable, mutantsText } from "./mutants-text.ts";
 
-export interface MutantArgs {
-  readonly mutants?: boolean;
-  readonly equivalent?: string;
-  readonly reason?: string;
-  /** Tries again what was tried before. */
-  readonly fresh?: boolean;
-  readonly json?: boolean;
-}
-
 /** `--mutants`: 0 when the specs notice enough, 1 when there are findings. */
 export async function showMutants(
   ctx: CliContext,
   katas: readonly Kata[],
-  { json, fresh = false }: MutantArgs,
+  { json, fresh = false }: ArgsOf<"verify">,
 ): Promise<ExitCode> {
   const results: MutantVerification[] = [];
   const progress = new BatchProgress(ctx, katas.length);
@@ -50,7 +44,7 @@ function closing(results: readonly MutantVerification[], ctx: CliContext): strin
 export async function recordMutant(
   ctx: CliContext,
   katas: readonly Kata[],
-  { equivalent: id, reason, json }: MutantArgs,
+  { equivalent: id, reason, json }: ArgsOf<"verify">,
 ): Promise<ExitCode> {
   const refuse = (option: string, value: string, why: string): KataError =>
     new KataError("bad-option", { option, value, why, command: "verify" });

@@ -1,4 +1,4 @@
-import type { ExitCode } from "../../graders/reading.ts";
+import type { ExitCode } from "../../graders/index.ts";
 import { run as list } from "../browse/list-command.ts";
 import { run as show } from "../browse/show-command.ts";
 import type { CliContext } from "../context.ts";

@@ -1,5 +1,5 @@
-import { gradeAttempt, loadKata, WarmSpec } from "../../graders/index.ts";
-import { EXIT, type ExitCode } from "../../graders/reading.ts";
+import { gradeAttempt, loadKata, WarmSpec, EXIT, type ExitCode } from "../../graders/index.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { appendReport } from "../record/history-file.ts";
 import { readRecords } from "../record/records.ts";
@@ -12,15 +12,10 @@ import { FileWatch } from "./watch-file.ts";
 import { clockText, watchScreen } from "./watch-screen.ts";
 import { WatchSession, type WatchView } from "./watch-session.ts";
 
-interface Args {
-  readonly slug?: string;
-  readonly poll?: boolean;
-}
-
 const WIPE = "\u001B[2J\u001B[3J\u001B[H";
 
 /** Grades an attempt at every save, until the user leaves. */
-export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<"watch">): Promise<ExitCode> {
   let slug = args.slug;
   for (;;) {
     const next = await watchOne(ctx, slug, args.poll === true);

@@ -1,33 +1,16 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import {
-  EXIT,
-  type ExitCode,
-  KataError,
-  packageVersion,
-  readIndex,
-} from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError, packageVersion, readIndex } from "../../graders/index.ts";
 import { openSystem } from "../../graders/worksheet/definition/open-system.ts";
 import { gradeWorksheet } from "../../graders/worksheet/grading/grade-worksheet.ts";
 import type { Ruling } from "../../graders/worksheet/grading/worksheet-report.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
+import { findWorkspace } from "../workspace/workspace.ts";
 import { readWorksheetFile } from "./read-worksheet-file.ts";
 import { worksheetText } from "./report/worksheet-text.ts";
 import { readRulings, requireHints, rulingsFile, writeRulings } from "./rulings.ts";
-
-export interface GradeFileArgs {
-  /** A worksheet, or the slug of one in worksheets/. */
-  readonly target?: string;
-  readonly json?: boolean;
-  /** False for `--no-hints`. */
-  readonly hints?: boolean;
-  /** Percent of the computed and matched points to reach. */
-  readonly threshold?: number;
-  readonly accept?: readonly string[];
-  readonly reject?: readonly string[];
-  readonly by?: string;
-}
 
 const THRESHOLD = 60;
 
@@ -35,12 +18,9 @@ const THRESHOLD = 60;
  * Grades a filled worksheet.
  * @throws KataError `worksheet-missing`, `worksheet-unreadable`, `unknown-system`, `bad-option`.
  */
-export async function gradeFile(
-  ctx: CliContext,
-  workspace: string,
-  args: GradeFileArgs,
-): Promise<ExitCode> {
-  const file = locate(ctx.cwd, workspace, args.target);
+export async function run(ctx: CliContext, args: ArgsOf<"worksheet grade">): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
+  const file = locate(ctx.cwd, workspace, args.file);
   const shown = pathFrom(ctx.cwd, file);
   const worksheet = readWorksheetFile(file, shown);
   const system = await openSystem(workspace, worksheet.front.system);
@@ -71,7 +51,7 @@ function locate(cwd: string, workspace: string, target: string | undefined): str
       option: "worksheet grade",
       value: "nothing",
       why: "name a worksheet: kata worksheet grade worksheets/twitter.md",
-      command: "worksheet",
+      command: "worksheet grade",
     });
   }
   const file = resolve(cwd, target);
@@ -81,7 +61,7 @@ function locate(cwd: string, workspace: string, target: string | undefined): str
 
 function givenRulings(
   ctx: CliContext,
-  { accept = [], reject = [], by, hints }: GradeFileArgs,
+  { accept = [], reject = [], by, hints }: ArgsOf<"worksheet grade">,
 ): Ruling[] {
   const all = [
     ...accept.map((id) => ({ id, ruling: "accept" as const })),
@@ -91,7 +71,11 @@ function givenRulings(
   if (first === undefined) return [];
   const who = by ?? ctx.env["USER"] ?? ctx.env["LOGNAME"];
   const refuse = (why: string): KataError => {
-    const named = { option: `--${first.ruling}`, value: `"${first.id}"`, command: "worksheet" };
+    const named = {
+      option: `--${first.ruling}`,
+      value: `"${first.id}"`,
+      command: "worksheet grade",
+    };
     return new KataError("bad-option", { ...named, why });
   };
   if (hints === false) throw refuse("without hints there is nothing to rule on");

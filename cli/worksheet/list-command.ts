@@ -1,9 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { KataError } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
 import { findSystems } from "../../graders/worksheet/definition/find-systems.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { createStyle, textWidth } from "../terminal/style.ts";
+import { findWorkspace } from "../workspace/workspace.ts";
 
 interface SystemHead {
   readonly slug: string;
@@ -17,13 +19,14 @@ interface SystemHead {
 const LEVEL_ORDER = ["beginner", "intermediate", "advanced"];
 
 /** Prints every system. Definitions are not checked here: that would take longer than the rest. */
-export function listSystems(ctx: CliContext, workspace: string, json: boolean): void {
+export async function run(ctx: CliContext, { json }: ArgsOf<"worksheet list">): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
   const systems = [...findSystems(workspace)]
     .map(([slug, file]) => readHead(workspace, slug, file))
     .toSorted((a, b) => LEVEL_ORDER.indexOf(a.level) - LEVEL_ORDER.indexOf(b.level));
   if (json) {
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, systems }, null, 2)}\n`);
-    return;
+    return EXIT.ok;
   }
   const { bold, dim } = createStyle(ctx.color);
   const width = Math.max(...systems.map(({ slug }) => textWidth(slug)));
@@ -36,6 +39,7 @@ export function listSystems(ctx: CliContext, workspace: string, json: boolean): 
   ctx.stdout.write(
     `${bold("Design-interview worksheets")}\n${lines.join("\n")}\n\nNext: kata worksheet ${next?.slug}\n`,
   );
+  return EXIT.ok;
 }
 
 function readHead(workspace: string, slug: string, file: string): SystemHead {

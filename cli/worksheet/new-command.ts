@@ -1,10 +1,12 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
 import { findSystems, ownSystemsFolder } from "../../graders/worksheet/definition/find-systems.ts";
 import { fillTemplate } from "../../graders/worksheet/render/fill-template.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
+import { findWorkspace } from "../workspace/workspace.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 
 const SLUG = /^[a-z0-9]+(-[a-z0-9]+)*$/;
@@ -15,11 +17,11 @@ const TAKEN = new Set(["list", "grade", "verify", "new"]);
  * Writes a small definition that works, for a coach to make their own of it.
  * @throws KataError `bad-option`, `worksheet-exists`, `cannot-write`.
  */
-export function scaffoldSystem(
+export async function run(
   ctx: CliContext,
-  workspace: string,
-  slug: string | undefined,
-): ExitCode {
+  { name: slug }: ArgsOf<"worksheet new">,
+): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
   const refuse = (why: string): KataError =>
     new KataError("bad-option", {
       option: "worksheet new",

@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from "node:fs";
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 import {
   type Worksheet,
   parseWorksheet,

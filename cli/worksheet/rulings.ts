@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 import type { Ruling, WorksheetReport } from "../../graders/worksheet/grading/worksheet-report.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 

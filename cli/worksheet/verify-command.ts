@@ -1,24 +1,26 @@
 import { relative } from "node:path";
-import { EXIT, type ExitCode, plural } from "../../graders/reading.ts";
+import { EXIT, type ExitCode, plural } from "../../graders/index.ts";
 import { findSystems } from "../../graders/worksheet/definition/find-systems.ts";
 import { findSystem } from "../../graders/worksheet/definition/open-system.ts";
 import {
   type SystemVerification,
   verifySystem,
 } from "../../graders/worksheet/verify/verify-system.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { MARKS } from "../terminal/marks.ts";
 import { createStyle } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
+import { findWorkspace } from "../workspace/workspace.ts";
 
 /** Checks one definition, or all: 0 when all are sound, 1 when there are findings. */
-export async function verifySystems(
+export async function run(
   ctx: CliContext,
-  workspace: string,
-  { target, json }: { readonly target?: string; readonly json?: boolean },
+  { system: slug, json }: ArgsOf<"worksheet verify">,
 ): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
   const files =
-    target === undefined ? [...findSystems(workspace).values()] : [findSystem(workspace, target)];
+    slug === undefined ? [...findSystems(workspace).values()] : [findSystem(workspace, slug)];
   const results: SystemVerification[] = [];
   for (const file of files) {
     const result = await verifySystem(ctx.root, file);

@@ -1,55 +1,113 @@
-import { EXIT, type ExitCode, KataError } from "../../graders/reading.ts";
+import { existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { replaceFile, EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import { openSystem } from "../../graders/worksheet/definition/open-system.ts";
+import { implausible, readOverrides } from "../../graders/worksheet/definition/read-overrides.ts";
+import { createVariant } from "../../graders/worksheet/definition/variant.ts";
+import { kataRows } from "../../graders/worksheet/render/kata-rows.ts";
+import {
+  AUDIENCES,
+  type Audience,
+  type MarkdownRequest,
+  renderMarkdown,
+} from "../../graders/worksheet/render/render-markdown.ts";
+import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
+import { pathFrom } from "../terminal/path-from.ts";
+import { shellWord } from "../terminal/shell-word.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
+import { cannotWrite } from "../workspace/write-problem.ts";
+import { isPristine } from "./is-pristine.ts";
+import { run as list } from "./list-command.ts";
 
-export interface WorksheetArgs {
-  /** A system, or what to do: list, grade, verify, new. */
-  readonly system?: string;
-  /** What to do it with. */
-  readonly target?: string;
-  readonly for?: string;
-  readonly format?: string;
-  readonly set?: readonly string[];
-  readonly setFile?: string;
-  readonly out?: string;
-  readonly hints?: boolean;
-  readonly binary?: boolean;
-  readonly json?: boolean;
-  readonly threshold?: number;
-  readonly accept?: readonly string[];
-  readonly reject?: readonly string[];
-  readonly by?: string;
-}
+const FORMATS = ["md", "html"] as const;
+type Format = (typeof FORMATS)[number];
 
-/** Lists the systems, writes a worksheet, or does what its first word says. */
-export async function run(ctx: CliContext, args: WorksheetArgs): Promise<ExitCode> {
+/**
+ * Writes a worksheet, never over one that somebody has worked on.
+ * @throws KataError `unknown-system`, `bad-option`, `unknown-assumption`, `worksheet-exists`, `cannot-write`.
+ */
+export async function run(ctx: CliContext, args: ArgsOf<"worksheet">): Promise<ExitCode> {
+  if (args.system === undefined) return list(ctx, args);
   const workspace = findWorkspace(ctx.cwd);
-  const { system, target } = args;
-  if (system === undefined || system === "list") {
-    const { listSystems } = await import("./list-command.ts");
-    listSystems(ctx, workspace, args.json === true);
+  const audience = oneOf("--for", args.for ?? "candidate", AUDIENCES);
+  const format = oneOf("--format", args.format ?? "md", FORMATS);
+  const system = await openSystem(workspace, args.system);
+  const overrides = readOverrides(system, { ...args, cwd: ctx.cwd });
+  for (const warning of implausible(system, overrides)) ctx.stderr.write(`${warning}\n`);
+  const request: MarkdownRequest = {
+    variant: createVariant(system, overrides),
+    audience,
+    prefix: args.binary === true ? "binary" : system.conventions.prefix,
+    hints: args.hints === true,
+    katas: await kataRows(ctx, system),
+  };
+  const text = await renderAs(format, request);
+  if (args.out === "-") {
+    ctx.stdout.write(text);
     return EXIT.ok;
   }
-  if (system === "grade") {
-    const { gradeFile } = await import("./grade-command.ts");
-    return gradeFile(ctx, workspace, args);
+  const file =
+    args.out === undefined
+      ? join(workspace, "worksheets", fileName(system.slug, audience, format))
+      : resolve(ctx.cwd, args.out);
+  place(ctx, file, text, request);
+  ctx.stdout.write(nextSteps(ctx, file, request, format));
+  return EXIT.ok;
+}
+
+async function renderAs(format: Format, request: MarkdownRequest): Promise<string> {
+  const markdown = renderMarkdown(request);
+  if (format === "md") return markdown;
+  const { renderPage } = await import("./page/render-page.ts");
+  return renderPage(markdown, request);
+}
+
+function oneOf<T extends string>(option: string, value: string, valid: readonly T[]): T {
+  const found = valid.find((known) => known === value);
+  if (found !== undefined) return found;
+  const why = `it is one of ${valid.join(", ")}`;
+  throw new KataError("bad-option", { option, value: `"${value}"`, why, command: "worksheet" });
+}
+
+function fileName(slug: string, audience: Audience, format: Format): string {
+  return audience === "candidate" ? `${slug}.${format}` : `${slug}.${audience}.${format}`;
+}
+
+function place(ctx: CliContext, file: string, text: string, request: MarkdownRequest): void {
+  const shown = pathFrom(ctx.cwd, file);
+  try {
+    if (existsSync(file)) {
+      const standing = readFileSync(file, "utf8");
+      if (standing === text) return;
+      if (!isPristine(standing, request)) {
+        const { slug } = request.variant.system;
+        throw new KataError("worksheet-exists", { file: shown, slug });
+      }
+    }
+    replaceFile(file, text);
+  } catch (error) {
+    throw cannotWrite(shown, error);
   }
-  if (system === "verify") {
-    const { verifySystems } = await import("./verify-command.ts");
-    return verifySystems(ctx, workspace, args);
+}
+
+function nextSteps(
+  ctx: CliContext,
+  file: string,
+  { variant, audience }: MarkdownRequest,
+  format: Format,
+): string {
+  const shown = pathFrom(ctx.cwd, file);
+  const { slug } = variant.system;
+  const lines = [`Wrote ${shown}`, ""];
+  if (audience === "candidate" && format === "md") {
+    lines.push(`Fill:    ${shown}`, `Grade:   kata worksheet grade ${shellWord(shown)}`);
+  } else if (audience === "candidate") {
+    lines.push(
+      "Fill:    open it in a browser; Save gives you the Markdown",
+      `Grade:   kata worksheet grade <what you saved>`,
+    );
   }
-  if (system === "new") {
-    const { scaffoldSystem } = await import("./new-command.ts");
-    return scaffoldSystem(ctx, workspace, target);
-  }
-  if (target !== undefined) {
-    throw new KataError("bad-option", {
-      option: "worksheet",
-      value: `"${system} ${target}"`,
-      why: "it takes one system",
-      command: "worksheet",
-    });
-  }
-  const { writeWorksheet } = await import("./write-worksheet.ts");
-  return writeWorksheet(ctx, workspace, { ...args, system });
+  if (audience !== "answers") lines.push(`Answers: kata worksheet ${slug} --for answers`);
+  return `${lines.join("\n").trimEnd()}\n`;
 }

@@ -10,7 +10,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { type KataOnDisk, PACKAGE_ROOT, findKata } from "../../graders/reading.ts";
+import { type KataOnDisk, PACKAGE_ROOT, findKata } from "../../graders/index.ts";
 import { isUntouched, writeAttempt } from "./attempt.ts";
 
 const SLUG = "bloom-filter";

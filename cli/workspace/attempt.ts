@@ -16,7 +16,7 @@ import {
   type KataOnDisk,
   KataError,
   nameOf,
-} from "../../graders/reading.ts";
+} from "../../graders/index.ts";
 import { withoutHints } from "../browse/without-hints.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { render } from "./render-template.ts";

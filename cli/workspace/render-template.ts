@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import Handlebars from "handlebars";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { PACKAGE_ROOT } from "../../graders/index.ts";
 
 /** Fills a template of templates/. A name that is missing from `data` is an error. */
 export function render(template: string, data: Readonly<Record<string, string>>): string {

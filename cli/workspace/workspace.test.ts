@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../graders/reading.ts";
+import { PACKAGE_ROOT } from "../../graders/index.ts";
 import { claimWorkspace, findWorkspace, inferSlug, locateAttempt } from "./workspace.ts";
 
 const SLUG = "bloom-filter";

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { KataError, type Library, findKata, nameOf, readIndex } from "../../graders/reading.ts";
+import { KataError, type Library, findKata, nameOf, readIndex } from "../../graders/index.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 
 /** Where attempts are kept, below the workspace. */

@@ -1,4 +1,4 @@
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 
 const REASONS: Readonly<Record<string, string>> = {
   EACCES: "you have no right to write there",

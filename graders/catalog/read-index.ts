@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { KataError } from "../model/kata-error.ts";
-import type { CatalogEntry, KataPaths } from "../model/kata.ts";
 import type { KataManifest } from "../model/kata-manifest.ts";
+import type { CatalogEntry, KataPaths } from "../model/kata.ts";
 import type { Library, LibraryEntry, Pack, PackPlace } from "../model/pack.ts";
 import { nameOf } from "../model/slug.ts";
 import { checkPackFiles } from "./packs/check-pack-files.ts";
@@ -38,16 +38,11 @@ export async function readIndex(
     try {
       entries.push(...(await indexPack(openPack(place), place.indexFile)));
     } catch (error) {
-      if (!isKataError(error)) throw error;
+      if (!(error instanceof KataError)) throw error;
       onBroken(place, error);
     }
   }
   return entries;
-}
-
-/** By name: the module that threw may have its own copy of the class (see cli/pack-main.ts). */
-function isKataError(error: unknown): error is KataError {
-  return error instanceof Error && error.name === "KataError";
 }
 
 async function readOwnIndex(root: string): Promise<readonly CatalogEntry[]> {

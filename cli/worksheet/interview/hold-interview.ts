@@ -1,9 +1,10 @@
 import { appendFileSync, existsSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT, type ExitCode } from "../../../graders/reading.ts";
+import { EXIT, type ExitCode } from "../../../graders/index.ts";
 import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
 import { kataRows } from "../../../graders/worksheet/render/kata-rows.ts";
 import { renderMarkdown } from "../../../graders/worksheet/render/render-markdown.ts";
+import type { ArgsOf } from "../../commands/args-of.ts";
 import type { CliContext } from "../../context.ts";
 import { pathFrom } from "../../terminal/path-from.ts";
 import { shellWord } from "../../terminal/shell-word.ts";
@@ -13,7 +14,7 @@ import { conductSession } from "./conduct-session.ts";
 import { copySheet, createFolder, readSheet, saveFile, viewSheet } from "./interview-folder.ts";
 import { interviewReport } from "./interview-report.ts";
 import type { LineSource } from "./line-source.ts";
-import { type InterviewArgs, type OpenSession, openSession } from "./open-session.ts";
+import { type OpenSession, openSession } from "./open-session.ts";
 import type { Command } from "./read-command.ts";
 import type { SessionEvent } from "./session-event.ts";
 import { appendSessionEvent } from "./session-log.ts";
@@ -36,7 +37,7 @@ import {
 export async function holdInterview(
   ctx: CliContext,
   workspace: string,
-  args: InterviewArgs,
+  args: ArgsOf<"interview">,
   lines: (() => LineSource) | undefined,
 ): Promise<ExitCode> {
   const open = await openSession(ctx, workspace, args);

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { replaceFile, KataError } from "../../../graders/reading.ts";
+import { replaceFile, KataError } from "../../../graders/index.ts";
 import {
   type Worksheet,
   parseWorksheet,

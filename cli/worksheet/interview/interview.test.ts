@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/reading.ts";
+import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
 import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
 import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";

@@ -1,7 +1,8 @@
 import { join, resolve } from "node:path";
-import { KataError } from "../../../graders/reading.ts";
+import { KataError } from "../../../graders/index.ts";
 import { openSystem } from "../../../graders/worksheet/definition/open-system.ts";
 import { readOverrides } from "../../../graders/worksheet/definition/read-overrides.ts";
+import type { ArgsOf } from "../../commands/args-of.ts";
 import type { CliContext } from "../../context.ts";
 import { seededNumber } from "./choose-follow-up.ts";
 import { type InterviewFolder, interviewFolder, resumedFolder } from "./interview-folder.ts";
@@ -9,19 +10,6 @@ import { planSections } from "./plan-sections.ts";
 import { LENGTHS, LEVELS, ROLES, type SessionSetup } from "./session-event.ts";
 import { readSessionLog } from "./session-log.ts";
 import { Session } from "./session.ts";
-
-export interface InterviewArgs {
-  readonly system?: string;
-  readonly minutes?: number;
-  readonly level?: string;
-  readonly role?: string;
-  readonly set?: readonly string[];
-  readonly seed?: number;
-  readonly out?: string;
-  readonly plan?: boolean;
-  /** The log of an earlier session, or its folder. */
-  readonly resume?: string;
-}
 
 /** A session that can be held, and where it is kept. */
 export interface OpenSession {
@@ -34,7 +22,7 @@ export interface OpenSession {
 export async function openSession(
   ctx: CliContext,
   workspace: string,
-  args: InterviewArgs,
+  args: ArgsOf<"interview">,
 ): Promise<OpenSession> {
   return args.resume === undefined
     ? begin(ctx, workspace, args)
@@ -52,7 +40,7 @@ async function begin(
     set = [],
     seed,
     out,
-  }: InterviewArgs,
+  }: ArgsOf<"interview">,
 ): Promise<OpenSession> {
   if (slug === undefined)
     throw refuse("interview", "nothing", "name a system: kata interview twitter");

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { KataError } from "../../../graders/reading.ts";
+import { KataError } from "../../../graders/index.ts";
 import { appendLine } from "../../workspace/append-line.ts";
 import { cannotWrite } from "../../workspace/write-problem.ts";
 import type { SessionEvent } from "./session-event.ts";

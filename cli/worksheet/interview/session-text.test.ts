@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/reading.ts";
+import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
 import { createStyle } from "../../terminal/style.ts";
 import { planSections } from "./plan-sections.ts";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/reading.ts";
+import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { fillTemplate } from "../../../graders/worksheet/render/fill-template.ts";
 import type { MarkdownRequest } from "../../../graders/worksheet/render/render-markdown.ts";
 import { escapeMarkup } from "../../page/escape-markup.ts";

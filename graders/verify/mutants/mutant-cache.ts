@@ -1,9 +1,8 @@
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { fileHash, specHash } from "../../catalog/hash/spec-hash.ts";
-import { mutantCacheFile } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT, mutantCacheFile } from "../../catalog/paths.ts";
 import { replaceFile } from "../../catalog/replace-file.ts";
 import type { Kata } from "../../model/kata.ts";
 import { TriedMutants } from "../../model/mutation.ts";
@@ -13,8 +12,8 @@ import { instrumenterVersion } from "./make-mutants.ts";
 export function mutantsKey(kata: Kata): string {
   const hash = createHash("sha256");
   hash.update([specHash(kata), fileHash(kata.reference.file), instrumenterVersion()].join(" "));
-  const ownDir = dirname(fileURLToPath(import.meta.url));
-  const own = readdirSync(ownDir).filter((file) => /(?<!\.test|\.d)\.[jt]s$/.test(file));
+  const ownDir = join(PACKAGE_ROOT, "dist/graders/verify/mutants");
+  const own = readdirSync(ownDir).filter((file) => file.endsWith(".js"));
   for (const file of own.toSorted()) hash.update(readFileSync(join(ownDir, file)));
   return hash.digest("hex").slice(0, 16);
 }

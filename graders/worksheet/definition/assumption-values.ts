@@ -1,4 +1,4 @@
-import { KataError } from "../../reading.ts";
+import { KataError } from "../../model/kata-error.ts";
 import { DIMENSIONS, type Quantity } from "../quantity/dimension.ts";
 import { parseQuantity } from "../quantity/parse-quantity.ts";
 import type { Assumption, System } from "./system.ts";

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { PACKAGE_ROOT } from "../../reading.ts";
+import { PACKAGE_ROOT } from "../../catalog/paths.ts";
 import { findSystems } from "./find-systems.ts";
 import { loadSystem } from "./load-system.ts";
 import { type CheckedSystem, checkedFile, hashSources } from "./open-system.ts";

@@ -1,4 +1,4 @@
-import { KataError } from "../../reading.ts";
+import { KataError } from "../../model/kata-error.ts";
 import { evaluateFormula } from "../formula/evaluate-formula.ts";
 import { FormulaError } from "../formula/formula-error.ts";
 import { type Formula, parseFormula } from "../formula/parse-formula.ts";

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { PACKAGE_ROOT } from "../../reading.ts";
+import { PACKAGE_ROOT } from "../../catalog/paths.ts";
 
 /** Where a coach keeps definitions, below the workspace. */
 export function ownSystemsFolder(workspace: string): string {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
-import { KataError } from "../../reading.ts";
+import { KataError } from "../../model/kata-error.ts";
 import { INTERVIEW_FILE, findSystem } from "./open-system.ts";
 import { System } from "./system.ts";
 

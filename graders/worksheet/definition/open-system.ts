@@ -1,7 +1,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { KataError, PACKAGE_ROOT, suggest } from "../../reading.ts";
+import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { suggest } from "../../catalog/suggest.ts";
+import { KataError } from "../../model/kata-error.ts";
 import { findSystems } from "./find-systems.ts";
 import type { System } from "./system.ts";
 

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { KataError, suggest } from "../../reading.ts";
+import { suggest } from "../../catalog/suggest.ts";
+import { KataError } from "../../model/kata-error.ts";
 import { parseFormula } from "../formula/parse-formula.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { type Overrides, assumptionValues, plausibleRange } from "./assumption-values.ts";

@@ -1,6 +1,6 @@
 import { format } from "prettier";
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../reading.ts";
+import { PACKAGE_ROOT } from "../../catalog/paths.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import type { Concept, System } from "../definition/system.ts";

@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import Handlebars from "handlebars";
-import { PACKAGE_ROOT } from "../../reading.ts";
+import { PACKAGE_ROOT } from "../../catalog/paths.ts";
 import { type SlotId, cell, writeSlot } from "../document/slots.ts";
 
 const TEMPLATES = join(PACKAGE_ROOT, "templates/worksheets");

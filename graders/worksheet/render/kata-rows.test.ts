@@ -1,7 +1,8 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, readIndex } from "../../reading.ts";
+import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { readIndex } from "../../catalog/read-index.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { kataRows } from "./kata-rows.ts";

@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Library, PACKAGE_ROOT, readIndex } from "../../reading.ts";
+import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { readIndex } from "../../catalog/read-index.ts";
+import type { Library } from "../../model/pack.ts";
 import type { System } from "../definition/system.ts";
 
 /** Katas that are designed but not in the collection yet: slug to title. */

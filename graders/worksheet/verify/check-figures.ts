@@ -1,4 +1,4 @@
-import { KataError } from "../../reading.ts";
+import { KataError } from "../../model/kata-error.ts";
 import {
   type Overrides,
   assumptionValues,

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../reading.ts";
+import { PACKAGE_ROOT } from "../../catalog/paths.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { fillTemplate } from "../render/fill-template.ts";
 import { LEAST_WRONG } from "./check-sensitivity.ts";

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { lineOf, type Finding, KataError } from "../../reading.ts";
+import { type Finding, lineOf } from "../../model/finding.ts";
+import { KataError } from "../../model/kata-error.ts";
 import { readSystem } from "../definition/load-system.ts";
 import type { System } from "../definition/system.ts";
 import { kataRows } from "../render/kata-rows.ts";

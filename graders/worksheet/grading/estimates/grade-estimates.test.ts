@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../reading.ts";
+import { PACKAGE_ROOT } from "../../../catalog/paths.ts";
 import { findSystems } from "../../definition/find-systems.ts";
 import { loadSystem } from "../../definition/load-system.ts";
 import type { WorksheetRow } from "../../document/parse-worksheet.ts";

@@ -1,7 +1,7 @@
-import { type CommandEntry, JSON_OPTION } from "./command-entry.ts";
+import { type Loaded, type CommandEntry, JSON_OPTION } from "./command-entry.ts";
 
 /** What a study group uses. */
-export const GROUP: readonly CommandEntry[] = [
+export const GROUP = [
   {
     name: "share",
     summary: "write your best grades to a file, for a group to compare",
@@ -11,7 +11,7 @@ export const GROUP: readonly CommandEntry[] = [
       { flags: "--with-source", help: "add your code, so that others can grade it again" },
     ],
     examples: ["kata share --as ada --to ../our-group"],
-    load: () => import("../group/share-command.ts"),
+    load: (): Loaded => import("../group/share-command.ts"),
   },
   {
     name: "group",
@@ -19,7 +19,7 @@ export const GROUP: readonly CommandEntry[] = [
     summary: "prepare a folder in which a group shares its grades",
     options: [],
     examples: ["kata group init ../our-group"],
-    load: () => import("../group/group-command.ts"),
+    load: (): Loaded => import("../group/group-command.ts"),
   },
   {
     name: "compare",
@@ -33,6 +33,6 @@ export const GROUP: readonly CommandEntry[] = [
       JSON_OPTION,
     ],
     examples: ["kata compare ../our-group", "kata compare ada.kata.json bob.kata.json --csv"],
-    load: () => import("../group/compare-command.ts"),
+    load: (): Loaded => import("../group/compare-command.ts"),
   },
-];
+] as const satisfies readonly CommandEntry[];

@@ -1,8 +1,8 @@
-import { type CommandEntry, JSON_OPTION } from "./command-entry.ts";
+import { type Loaded, type CommandEntry, JSON_OPTION } from "./command-entry.ts";
 import { integerFrom } from "./integer-from.ts";
 
 /** What a candidate uses, in the order they meet it. */
-export const PRACTICE: readonly CommandEntry[] = [
+export const PRACTICE = [
   {
     name: "list",
     summary: "show the katas and where you stand with each",
@@ -12,7 +12,7 @@ export const PRACTICE: readonly CommandEntry[] = [
       JSON_OPTION,
     ],
     examples: ["kata list", "kata list --level beginner"],
-    load: () => import("../browse/list-command.ts"),
+    load: (): Loaded => import("../browse/list-command.ts"),
   },
   {
     name: "show",
@@ -20,7 +20,7 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "read the statement of a kata",
     options: [{ flags: "--raw", help: "print the Markdown as it is, hints included" }],
     examples: ["kata show bloom-filter", "kata show bloom-filter --raw > bloom-filter.md"],
-    load: () => import("../browse/show-command.ts"),
+    load: (): Loaded => import("../browse/show-command.ts"),
   },
   {
     name: "start",
@@ -36,7 +36,7 @@ export const PRACTICE: readonly CommandEntry[] = [
       },
     ],
     examples: ["kata start bloom-filter", "kata start bloom-filter --again"],
-    load: () => import("../practice/start-command.ts"),
+    load: (): Loaded => import("../practice/start-command.ts"),
   },
   {
     name: "grade",
@@ -66,7 +66,7 @@ export const PRACTICE: readonly CommandEntry[] = [
       "kata grade            in attempts/bloom-filter",
       "kata grade bloom-filter --only no-false-negatives",
     ],
-    load: () => import("../grade/grade-command.ts"),
+    load: (): Loaded => import("../grade/grade-command.ts"),
   },
   {
     name: "watch",
@@ -74,21 +74,21 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "grade at every save, with a key for everything else",
     options: [{ flags: "--poll", help: "look at the file again and again, where no events come" }],
     examples: ["kata watch bloom-filter"],
-    load: () => import("../watch/watch-command.ts"),
+    load: (): Loaded => import("../watch/watch-command.ts"),
   },
   {
     name: "status",
     summary: "show where you stand and what comes next",
     options: [JSON_OPTION],
     examples: ["kata status"],
-    load: () => import("../practice/status-command.ts"),
+    load: (): Loaded => import("../practice/status-command.ts"),
   },
   {
     name: "next",
     summary: "name the kata to go on with",
     options: [],
     examples: ["kata next"],
-    load: () => import("../practice/next-command.ts"),
+    load: (): Loaded => import("../practice/next-command.ts"),
   },
   {
     name: "plan",
@@ -111,7 +111,7 @@ export const PRACTICE: readonly CommandEntry[] = [
       "kata plan --ics kata.ics",
       "kata plan --start 2027-01-04 --track beginner",
     ],
-    load: () => import("../plan/plan-command.ts"),
+    load: (): Loaded => import("../plan/plan-command.ts"),
   },
   {
     name: "drill",
@@ -119,7 +119,7 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "do a kata again from a blank stub, when it is due",
     options: [{ flags: "--list", help: "only show what is due when" }, JSON_OPTION],
     examples: ["kata drill", "kata drill --list", "kata drill bloom-filter"],
-    load: () => import("../drill/drill-command.ts"),
+    load: (): Loaded => import("../drill/drill-command.ts"),
   },
   {
     name: "hunt",
@@ -135,7 +135,7 @@ export const PRACTICE: readonly CommandEntry[] = [
       JSON_OPTION,
     ],
     examples: ["kata hunt bloom-filter", "kata hunt bloom-filter --reveal"],
-    load: () => import("../hunt/hunt-command.ts"),
+    load: (): Loaded => import("../hunt/hunt-command.ts"),
   },
   {
     name: "hint",
@@ -143,7 +143,7 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "show the next hint, one at a time",
     options: [],
     examples: ["kata hint bloom-filter"],
-    load: () => import("../practice/hint-command.ts"),
+    load: (): Loaded => import("../practice/hint-command.ts"),
   },
   {
     name: "solution",
@@ -151,7 +151,7 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "show a solution and its notes, after you pass",
     options: [{ flags: "--give-up", help: "show it now; this is recorded" }],
     examples: ["kata solution bloom-filter"],
-    load: () => import("../practice/solution-command.ts"),
+    load: (): Loaded => import("../practice/solution-command.ts"),
   },
   {
     name: "review",
@@ -163,7 +163,7 @@ export const PRACTICE: readonly CommandEntry[] = [
       JSON_OPTION,
     ],
     examples: ["kata review bloom-filter"],
-    load: () => import("../review/review-command.ts"),
+    load: (): Loaded => import("../review/review-command.ts"),
   },
   {
     name: "history",
@@ -171,7 +171,7 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "look back on your attempts: points, ratios, minutes, hints",
     options: [{ flags: "--html <file>", help: "also write it as a page with plots" }, JSON_OPTION],
     examples: ["kata history", "kata history bloom-filter --html history.html"],
-    load: () => import("../history/history-command.ts"),
+    load: (): Loaded => import("../history/history-command.ts"),
   },
   {
     name: "regrade",
@@ -179,7 +179,7 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "grade again what an older spec graded, after an upgrade",
     options: [{ flags: "--all", help: "every attempt that is here" }, JSON_OPTION],
     examples: ["kata regrade", "kata regrade --all", "kata regrade bloom-filter lru-cache"],
-    load: () => import("../history/regrade-command.ts"),
+    load: (): Loaded => import("../history/regrade-command.ts"),
   },
   {
     name: "where",
@@ -187,7 +187,7 @@ export const PRACTICE: readonly CommandEntry[] = [
     summary: "find the files and lines behind a kata",
     options: [JSON_OPTION],
     examples: ["kata where bloom-filter", "kata where bloom-filter no-false-negatives"],
-    load: () => import("../browse/where-command.ts"),
+    load: (): Loaded => import("../browse/where-command.ts"),
   },
   {
     name: "trace",
@@ -202,7 +202,7 @@ export const PRACTICE: readonly CommandEntry[] = [
       JSON_OPTION,
     ],
     examples: ["kata trace raft-election", "kata trace raft-election --replay <token>"],
-    load: () => import("../trace/trace-command.ts"),
+    load: (): Loaded => import("../trace/trace-command.ts"),
   },
   {
     name: "completion",
@@ -214,13 +214,13 @@ export const PRACTICE: readonly CommandEntry[] = [
       'eval "$(kata completion zsh)"         in ~/.zshrc, after compinit',
       "kata completion fish | source         in ~/.config/fish/config.fish",
     ],
-    load: () => import("../completion/completion-command.ts"),
+    load: (): Loaded => import("../completion/completion-command.ts"),
   },
   {
     name: "doctor",
     summary: "check that this machine can grade",
     options: [JSON_OPTION],
     examples: ["kata doctor"],
-    load: () => import("../doctor/doctor-command.ts"),
+    load: (): Loaded => import("../doctor/doctor-command.ts"),
   },
-];
+] as const satisfies readonly CommandEntry[];

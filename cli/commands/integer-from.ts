@@ -1,4 +1,4 @@
-import { KataError } from "../../graders/reading.ts";
+import { KataError } from "../../graders/index.ts";
 
 /** Reads an option that is a whole number. The parser throws KataError `bad-option`. */
 export function integerFrom(

@@ -1,7 +1,7 @@
-import { type CommandEntry, JSON_OPTION } from "./command-entry.ts";
+import { type Loaded, type CommandEntry, JSON_OPTION } from "./command-entry.ts";
 
 /** What a coach who writes katas uses. */
-export const AUTHORS: readonly CommandEntry[] = [
+export const AUTHORS = [
   {
     name: "new",
     positional: "<slug>",
@@ -17,7 +17,7 @@ export const AUTHORS: readonly CommandEntry[] = [
       { flags: "--class <Name>", help: "the class that a candidate writes" },
     ],
     examples: ["kata new bloom-filter", "kata new bloom-filter --chapter probabilistic"],
-    load: () => import("../new/new-command.ts"),
+    load: (): Loaded => import("../new/new-command.ts"),
   },
   {
     name: "verify",
@@ -48,7 +48,7 @@ export const AUTHORS: readonly CommandEntry[] = [
       "kata verify --changed",
       "kata verify --mutants bloom-filter",
     ],
-    load: () => import("../verify/verify-command.ts"),
+    load: (): Loaded => import("../verify/verify-command.ts"),
   },
   {
     name: "mistake",
@@ -68,7 +68,7 @@ export const AUTHORS: readonly CommandEntry[] = [
       "kata mistake lru-cache one-early --out one-early.ts",
       "kata mistake lru-cache --rebase",
     ],
-    load: () => import("../mistake/mistake-command.ts"),
+    load: (): Loaded => import("../mistake/mistake-command.ts"),
   },
   {
     name: "pack",
@@ -87,13 +87,13 @@ export const AUTHORS: readonly CommandEntry[] = [
       "kata pack new acme",
       "kata --pack ../acme-katas list  without adding it",
     ],
-    load: () => import("../packs/pack-command.ts"),
+    load: (): Loaded => import("../packs/pack-command.ts"),
   },
   {
     name: "docs",
     summary: "write the generated parts of the documents",
     options: [{ flags: "--check", help: "write nothing; exit 1 when something is out of date" }],
     examples: ["kata docs", "kata docs --check"],
-    load: () => import("../docs/docs-command.ts"),
+    load: (): Loaded => import("../docs/docs-command.ts"),
   },
-];
+] as const satisfies readonly CommandEntry[];

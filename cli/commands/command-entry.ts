@@ -1,10 +1,13 @@
-import type { ExitCode } from "../../graders/reading.ts";
+import type { ExitCode } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 
-/** What a command module exports. Each declares the arguments that it reads. */
+/** What a command module exports. Its `args` are typed by `ArgsOf`. */
 interface CommandModule {
-  run(ctx: CliContext, args: never): Promise<ExitCode>;
+  run(ctx: CliContext, args: object): Promise<ExitCode>;
 }
+
+/** Written out on each `load`: inferred, it would depend on the table that it is part of. */
+export type Loaded = Promise<CommandModule>;
 
 export interface CommandOption {
   readonly flags: string;
@@ -20,13 +23,14 @@ export interface CommandEntry {
   readonly summary: string;
   readonly options: readonly CommandOption[];
   readonly examples: readonly string[];
-  readonly load: () => Promise<CommandModule>;
+  readonly load: () => Loaded;
+  readonly subcommands?: readonly CommandEntry[];
 }
 
-export const JSON_OPTION: CommandOption = {
+export const JSON_OPTION = {
   flags: "--json",
   help: "print JSON for another program",
-};
+} as const;
 
 /** For an option that may be given as often as you like. */
 export function collect(value: string, previous: unknown): readonly string[] {

@@ -1,0 +1,113 @@
+import { type Loaded, JSON_OPTION, collect, type CommandEntry } from "./command-entry.ts";
+import { integerFrom } from "./integer-from.ts";
+
+/** Design-interview worksheets. */
+export const WORKSHEETS = [
+  {
+    name: "worksheet",
+    positional: "[system]",
+    summary: "write and grade design-interview worksheets",
+    options: [
+      { flags: "--for <reader>", help: "candidate (default), interviewer or answers" },
+      { flags: "--format <format>", help: "md, or html: one page that can be filled and printed" },
+      {
+        flags: "--set <name=value>",
+        help: "another value for an assumption; give it as often as you like",
+        parse: collect,
+      },
+      { flags: "--set-file <file>", help: "values for assumptions from a JSON file" },
+      { flags: "--out <file>", help: "write it there instead of in worksheets/; - prints it" },
+      { flags: "--hints", help: "show formulas and what there is to decide" },
+      { flags: "--binary", help: "print KiB, MiB, ... instead of KB, MB, ..." },
+      JSON_OPTION,
+    ],
+    examples: [
+      "kata worksheet                      all systems",
+      "kata worksheet twitter --set dau=100M --set retention=5y",
+      "kata worksheet twitter --for answers",
+      "kata worksheet grade worksheets/twitter.md",
+    ],
+    load: (): Loaded => import("../worksheet/worksheet-command.ts"),
+    subcommands: [
+      {
+        name: "list",
+        summary: "show all systems",
+        options: [JSON_OPTION],
+        examples: ["kata worksheet list"],
+        load: (): Loaded => import("../worksheet/list-command.ts"),
+      },
+      {
+        name: "grade",
+        positional: "[file]",
+        summary: "grade a filled worksheet",
+        options: [
+          { flags: "--no-hints", help: "leave out what is only found by keywords" },
+          {
+            flags: "--threshold <percent>",
+            help: "share of the computed and matched points to reach (default: 60)",
+            parse: integerFrom("worksheet grade", "--threshold", { least: 0, most: 100 }),
+          },
+          {
+            flags: "--accept <hint>",
+            help: "count a hint by hand, as bottlenecks.hotLink; kept beside the file",
+            parse: collect,
+          },
+          { flags: "--reject <hint>", help: "do not count it", parse: collect },
+          { flags: "--by <name>", help: "who accepted or rejected it" },
+          JSON_OPTION,
+        ],
+        examples: ["kata worksheet grade worksheets/twitter.md", "kata worksheet grade twitter"],
+        load: (): Loaded => import("../worksheet/grade-command.ts"),
+      },
+      {
+        name: "verify",
+        positional: "[system]",
+        summary: "check the definitions (for authors)",
+        options: [JSON_OPTION],
+        examples: ["kata worksheet verify", "kata worksheet verify twitter"],
+        load: (): Loaded => import("../worksheet/verify-command.ts"),
+      },
+      {
+        name: "new",
+        positional: "[name]",
+        summary: "start a system of your own",
+        options: [],
+        examples: ["kata worksheet new ticket-booking"],
+        load: (): Loaded => import("../worksheet/new-command.ts"),
+      },
+    ],
+  },
+  {
+    name: "interview",
+    positional: "[system]",
+    summary: "hold a timed mock interview on a worksheet",
+    options: [
+      {
+        flags: "--minutes <n>",
+        help: "35, 45 (default) or 60",
+        parse: integerFrom("interview", "--minutes", { least: 35, most: 60 }),
+      },
+      { flags: "--level <level>", help: "mid, senior (default) or staff" },
+      { flags: "--role <role>", help: "solo (default), interviewer or pair" },
+      {
+        flags: "--set <name=value>",
+        help: "another value for an assumption; give it as often as you like",
+        parse: collect,
+      },
+      {
+        flags: "--seed <n>",
+        help: "ask the same follow-ups and change the same requirement again",
+        parse: integerFrom("interview", "--seed", { least: 0, most: 2 ** 31 - 1 }),
+      },
+      { flags: "--out <folder>", help: "keep the session there instead of in interviews/" },
+      { flags: "--plan", help: "only print the schedule" },
+      { flags: "--resume <folder>", help: "go on with a session that was stopped or killed" },
+    ],
+    examples: [
+      "kata interview twitter",
+      "kata interview uber --minutes 35 --level mid --plan",
+      "kata interview --resume interviews/twitter-20261121-0900",
+    ],
+    load: (): Loaded => import("../worksheet/interview/interview-command.ts"),
+  },
+] as const satisfies readonly CommandEntry[];
