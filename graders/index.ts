@@ -60,3 +60,4 @@ export {
   verificationKey,
 } from "./verify/verification-cache.ts";
 export { verifyKata, type Verification } from "./verify/verify-kata.ts";
+export { withoutClaims } from "./catalog/without-claims.ts";

@@ -16,3 +16,8 @@ test("finds each id with its line and the rules it cites", () => {
     { id: "bad-input", line: 5, rules: [] },
   ]);
 });
+
+test("a claim may hold what looks like code", () => {
+  const spec = 'check.model("a", { claim: "rule: 9 gives {}", rule: 2, points: 1 })';
+  expect(findProperties(spec)).toEqual([{ id: "a", line: 1, rules: [2] }]);
+});

@@ -1,3 +1,5 @@
+import { withoutClaims } from "../../graders/index.ts";
+
 /** A property as it stands in a spec. */
 export interface PropertyPlace {
   readonly id: string;
@@ -11,7 +13,7 @@ const DECLARATION = /\bcheck\s*\.\s*\w+(?:<[^()]*>)?\(\s*(["'`])([a-z0-9-]+)\1\s
 
 /** The properties that a spec declares, in its order, without running it. */
 export function findProperties(spec: string): PropertyPlace[] {
-  return [...spec.matchAll(DECLARATION)].map((match) => {
+  return [...withoutClaims(spec).matchAll(DECLARATION)].map((match) => {
     const [whole, , id = "", meta = ""] = match;
     const before = spec.slice(0, match.index + whole.indexOf(id));
     const cited = /\brule:\s*(\d+|\[[\d\s,]*\])/.exec(meta)?.[1] ?? "";

@@ -28,13 +28,13 @@ test("writes a kata that runs, and verify lists what it lacks in the order to do
   const { results } = JSON.parse(stdout) as {
     results: { findings: { check: string }[]; properties: unknown[] }[];
   };
-  expect(results[0]?.properties).toHaveLength(4);
+  expect(results[0]?.properties).toHaveLength(5);
   const checks = results[0]?.findings.map(({ check }) => check);
   expect(checks).toEqual([
     ...Array<string>(6).fill("unwritten"),
     "enough-subjects",
     ...Array<string>(4).fill("stock-mutants"),
-    ...Array<string>(3).fill("no-dead-weight"),
+    ...Array<string>(4).fill("no-dead-weight"),
   ]);
 }, 120_000);
 

@@ -170,7 +170,7 @@ test("a pack of format 1, with its specs flat in their chapter, works as it did"
   expect(made.stdout).toContain("spec/basics/low-water-mark.spec.ts");
   expect(made.stdout).toContain("wrong/first-character.ts");
   const begun = await kata("verify", "older/low-water-mark", "--quick", "--json");
-  expect(begun.stdout).toContain('"counts-from-zero"');
+  expect(begun.stdout).toContain('"many-keys"');
 }, 240_000);
 
 test("kata pack new writes what npm publishes, and never over anything", async () => {

@@ -101,25 +101,24 @@ function failureOf(report: GradeReport, property: PropertyResult): object[] {
   const { what, input, stack, steps, story } = failure;
   const shown = aroundDifference(failure.expected, failure.actual, LONGEST_VALUE);
   const facts = [
+    ["Claim", property.claim] satisfies Fact,
     ...rules.map((rule, index): Fact => [`Rule ${rule}`, plain(rulesText[index] ?? "")]),
     ["Looked at", what] satisfies Fact,
-    [
-      "Input",
-      steps === undefined && story === undefined && input !== what ? input : undefined,
-    ] satisfies Fact,
+    ["Input", story === undefined && input !== what ? input : undefined] satisfies Fact,
     ["Expected", shown.expected] satisfies Fact,
     ["Got", shown.actual] satisfies Fact,
     ["Thrown", frameIn(report.subject.file, stack)] satisfies Fact,
   ]
     .filter((fact): fact is [string, string] => fact[1] !== undefined && fact[1] !== "")
     .map(([name, text]) => ({ name, text: clip(text, LONGEST_VALUE) }));
-  const more = (steps?.length ?? 0) - MOST_STEPS;
+  const more = (failure.earlierSteps ?? 0) + Math.max(0, (steps?.length ?? 0) - MOST_STEPS);
   return [
     {
       id,
       outcome,
       facts,
-      steps: steps?.slice(0, MOST_STEPS).map((step) => clip(step, LONGEST_VALUE)),
+      steps: steps?.slice(-MOST_STEPS).map((step) => clip(step, LONGEST_VALUE)),
+      firstStep: more + 1,
       more: more > 0 ? more : undefined,
       story: story === undefined ? undefined : traceSection(story),
       replay: replay === undefined ? undefined : replayCommand(report, replay),

@@ -10,14 +10,10 @@ import { MARKS } from "../terminal/marks.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { createStyle, withoutControls, type Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
-import { traceText } from "../trace/trace-text.ts";
-import { aroundDifference } from "./around-difference.ts";
-import { breakLongWords } from "./break-long-words.ts";
 import { budgetText } from "./budget-text.ts";
-import { frameIn, number, plain, replayCommand } from "./grade-facts.ts";
+import { failureBlock } from "./failure-text.ts";
+import { frameIn, number } from "./grade-facts.ts";
 
-const LONGEST_VALUE = 600;
-const MOST_RULES_IN_FULL = 2;
 const MOST_OUTPUT_LINES = 8;
 const MOST_TYPE_PROBLEMS = 5;
 /** What stands beside a name and its mark on a line: points and the longest outcome. */
@@ -131,56 +127,6 @@ function unwrittenBlock(
     .join("\n\n");
 }
 
-function failureBlock(
-  report: GradeReport,
-  { id, rules, rulesText, outcome, failure, replay }: PropertyResult,
-  style: Style,
-  width: number,
-): string {
-  const lines = [`${style.red(MARKS.bad)} ${style.bold(id)}  ${outcome}`];
-  lines.push(...ruleLines(rules, rulesText, width));
-  if (failure !== undefined) {
-    const { what, input, steps, stack } = failure;
-    const shown = aroundDifference(failure.expected, failure.actual, LONGEST_VALUE);
-    lines.push(field("Looked at", what, width));
-    const isTold = steps !== undefined || failure.story !== undefined;
-    if (!isTold && input !== what) lines.push(field("Input", input, width));
-    if (steps !== undefined) lines.push(...stepLines(input, steps, width));
-    lines.push(field("Expected", shown.expected, width), field("Got", shown.actual, width));
-    lines.push(field("Thrown", frameIn(report.subject.file, stack), width));
-    if (failure.story !== undefined) lines.push(traceText(failure.story, style, width));
-  }
-  if (replay !== undefined) {
-    // Not wrapped: it is there to be copied.
-    lines.push(`  Replay     ${replayCommand(report, replay)}`);
-  }
-  return lines.filter((line) => line !== "").join("\n");
-}
-
-/** A rule or two in full; of more, their names: the statement has the words. */
-function ruleLines(rules: readonly number[], texts: readonly string[], width: number): string[] {
-  if (rules.length <= MOST_RULES_IN_FULL) {
-    return rules.map((rule, index) =>
-      wrap(`Rule ${rule}: ${plain(texts[index] ?? "")}`, width, "  ", "    "),
-    );
-  }
-  const names = rules.map((rule, index) => {
-    const name = /^\*\*(.+?)\.?\*\*/.exec(texts[index] ?? "")?.[1];
-    return name === undefined ? String(rule) : `${rule} ${name}`;
-  });
-  return [wrap(`Rules ${names.join(", ")}`, width, "  ", "    ")];
-}
-
-function stepLines(input: string | undefined, steps: readonly string[], width: number): string[] {
-  const setup = /^\{"?setup"?:([\s\S]*),"?steps"?:\[/.exec(input ?? "")?.[1];
-  const numbered = steps.map((step, index) => {
-    const label = `  ${String(index + 1).padStart(3)}. `;
-    const shown = breakLongWords(withoutControls(step), width - label.length);
-    return wrap(shown, width, label, " ".repeat(label.length));
-  });
-  return [field("Set-up", setup, width), "  Steps", ...numbered];
-}
-
 function budgetBlock(
   { budgets, options, properties }: GradeReport,
   style: Style,
@@ -236,6 +182,10 @@ function verdictBlock(report: GradeReport, style: Style, width: number): string 
   if (options.runs !== undefined) {
     const runs = `With --runs ${options.runs} this grade is a trial: it does not count as a pass.`;
     lines.push(wrap(runs, width, "  "));
+  } else if (options.pins === false) {
+    lines.push(
+      wrap("With --no-pins this grade is a trial: it does not count as a pass.", width, "  "),
+    );
   } else if (verdict === "passed" && scopeOf(report) === "properties") {
     lines.push(wrap("Without budgets, it does not count as a pass.", width, "  "));
   }
@@ -252,7 +202,7 @@ function nextStep(report: GradeReport): string {
     return `Compare with ours: kata review ${kata}`;
   if (verdict === "passed") return `Grade it whole: kata grade ${kata}`;
   if (reason === "over-budget") return `Where the time goes is told in: kata hint ${kata}`;
-  if (verdict === "ungradable") return `Mend it and grade again: kata grade ${kata}`;
+  if (verdict === "ungradable") return `Fix it and grade again: kata grade ${kata}`;
   if (reason === "rejected" && score.properties === 0) return `Read the task: kata show ${kata}`;
   if (reason === "rejected") return `Stuck? kata hint ${kata}`;
   return "";
@@ -261,10 +211,4 @@ function nextStep(report: GradeReport): string {
 function markOf(outcome: string, style: Style): string {
   if (outcome === "held") return style.green(MARKS.good);
   return outcome === "not-run" ? style.dim(MARKS.part) : style.red(MARKS.bad);
-}
-
-function field(name: string, value: string | undefined, width: number): string {
-  if (value === undefined || value === "") return "";
-  const shown = breakLongWords(withoutControls(value), width - 13);
-  return wrap(shown, width, `  ${name.padEnd(10)} `, " ".repeat(13));
 }

@@ -4,7 +4,7 @@ import { untilInterrupted } from "../terminal/interrupt.ts";
 import { isProved, keepForUse, proveKatas } from "../verify/prove-katas.ts";
 
 /** Says nothing of fairness, and much of how busy this machine is. */
-const COMFORT: ReadonlySet<string> = new Set(["spec-is-quick"]);
+const COMFORT: ReadonlySet<string> = new Set(["spec-is-quick", "two-looks"]);
 
 /** Neither a slow spec nor a noisy machine is a reason to refuse a kata. */
 export async function proveForUse(ctx: CliContext, slug: string, pack: Pack): Promise<void> {

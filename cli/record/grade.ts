@@ -38,8 +38,8 @@ export interface Grade {
 }
 
 export function scopeOf({ options, score }: GradeReport): Scope {
-  const { only, runs, replay, budget } = options;
-  if (only !== undefined || runs !== undefined || replay !== undefined) return "trial";
+  const { only, runs, replay, pins, budget } = options;
+  if ([only, runs, replay, pins].some((option) => option !== undefined)) return "trial";
   return budget && score.judged === score.of ? "whole" : "properties";
 }
 

@@ -6,7 +6,12 @@ const INDENT = "  ";
 const NAME = 11;
 
 /** What happened in a simulated cluster, one event a line, as a terminal shows it. */
-export function traceText(story: Trace, style: Style, width: number): string {
+export function traceText(
+  story: Trace,
+  style: Style,
+  width: number,
+  { cutsRows = false } = {},
+): string {
   const { setting, faults, rows, hidden } = story;
   const wide = Math.max(0, ...rows.map((row) => place(row).length));
   const lines = [
@@ -17,7 +22,11 @@ export function traceText(story: Trace, style: Style, width: number): string {
   for (const row of rows) {
     const time = row.lane === "" ? "" : String(row.at);
     const first = `${INDENT}${time.padStart(NAME - 1)}  ${place(row).padEnd(wide)}  `;
-    const text = wrap(withoutControls(row.text), width, first, " ".repeat(first.length));
+    const whole = withoutControls(row.text);
+    const room = Math.max(40, width - first.length);
+    const shown =
+      cutsRows && whole.length > room ? `${whole.slice(0, room - 13)}…${whole.slice(-12)}` : whole;
+    const text = wrap(shown, width, first, " ".repeat(first.length));
     lines.push(paint(row.kind, text, style));
   }
   if (hidden > 0) {

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Trace } from "../../graders/index.ts";
 import { createStyle } from "../terminal/style.ts";
+import { condenseTrace } from "./condense-trace.ts";
 import { traceHtml } from "./trace-html.ts";
 import { traceMermaid } from "./trace-mermaid.ts";
 import { traceSvg } from "./trace-svg.ts";
@@ -82,4 +83,18 @@ test("as a page: the words of an attempt cannot become markup", () => {
   expect(page).not.toContain("<img");
   expect(page).not.toContain("<b>kata");
   expect(page).toContain("&lt;img src=x onerror=alert(1)&gt;");
+});
+
+test("a long trace fits a screen, and keeps its end and the value that the failure names", () => {
+  const rows = Array.from({ length: 60 }, (_, at) => {
+    return { at, lane: "n0", kind: "write" as const, text: `v${at} ${"long ".repeat(30)}` };
+  });
+  const brief = condenseTrace({ ...story, rows, faults: Array(90).fill("lost") }, "x is v3");
+  expect([brief.rows[0]?.at, brief.rows.at(-1)?.at, brief.faults.at(-1)]).toEqual([
+    3,
+    59,
+    "… and 87 more",
+  ]);
+  expect(traceText(brief, createStyle(false), 80, { cutsRows: true }).split("\n")).toHaveLength(30);
+  expect(condenseTrace(story, "")).toBe(story);
 });

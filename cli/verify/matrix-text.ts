@@ -13,7 +13,7 @@ const NAME = 28;
  * terminal is too narrow for it.
  */
 export function matrixText(
-  { kata, depth, matrix, properties, budgets }: Verification,
+  { kata, depth, matrix, properties, budgets, stock }: Verification,
   ctx: Pick<CliContext, "columns" | "color">,
 ): string {
   const names = Object.keys(matrix);
@@ -33,6 +33,11 @@ export function matrixText(
   const head = [title, wrap(legend, ctx.columns, "  "), ""];
   const isWide = 2 + NAME + killers.length * CELL <= ctx.columns;
   const body = isWide ? tableOf(matrix, killers) : linesOf(matrix, ctx.columns);
+  const fates = { caught: "caught by ", survived: "survived", "does-not-apply": "waived, as " };
+  const planted = stock.map(({ id, fate, why = "" }) =>
+    wrap(`${id}: ${fates[fate]}${why}`, ctx.columns, "  ", "    "),
+  );
+  if (planted.length > 0) body.push("", style.bold("Stock mistakes"), ...planted);
   return `${[...head, ...body].join("\n")}\n`;
 }
 

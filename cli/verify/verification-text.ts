@@ -1,7 +1,7 @@
 import { type Verification, plural } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { MARKS } from "../terminal/marks.ts";
-import { createStyle } from "../terminal/style.ts";
+import { createStyle, withoutControls } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { findingLines } from "./finding-lines.ts";
 
@@ -23,6 +23,9 @@ export function verificationText(result: Verification, isCached: boolean, ctx: C
     ...findings.flatMap((finding) => findingLines(finding, ctx)),
     ...notMeasured.flatMap((it) =>
       findingLines({ ...it, check: `not measured: ${it.check}` }, ctx),
+    ),
+    ...result.remarks.map(({ check, message }) =>
+      wrap(style.dim(withoutControls(`remark: ${check}: ${message}`)), ctx.columns, "  ", "    "),
     ),
     ...waived.map(({ finding, reason }) => {
       const about = finding.about === undefined ? "" : ` (${finding.about})`;

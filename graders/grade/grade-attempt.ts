@@ -1,12 +1,11 @@
 import { randomInt, randomUUID } from "node:crypto";
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { codeHash, fileHash, specHash } from "../catalog/hash/spec-hash.ts";
 import { packageVersion } from "../catalog/paths.ts";
 import { parseStatement } from "../catalog/statement.ts";
 import { valueExports } from "../catalog/stub-exports.ts";
-import { suggest } from "../catalog/suggest.ts";
-import { judgeProperties } from "../judge/judge-properties.ts";
+import { type StoppedAt, judgeProperties } from "../judge/judge-properties.ts";
 import { score } from "../judge/score.ts";
 import { judgeVerdict } from "../judge/verdict.ts";
 import type { ForbiddenUse } from "../model/forbidden-use.ts";
@@ -21,17 +20,13 @@ import { checksBeforeRun } from "../run/sandbox.ts";
 import { staticCheck } from "../run/static-check.ts";
 import { typecheck, type TypeCheck } from "../run/typecheck.ts";
 import type { WarmSpec } from "../run/warm-spec.ts";
+import { checkProperty, checkReadable, checkReplayed, readToken } from "./check-request.ts";
+import { explainStop } from "./explain-stop.ts";
+import { fitAdvice, fitTypeProblems } from "./fit-advice.ts";
 import { judgeBudgets } from "./judge-budgets.ts";
-import {
-  FRESH,
-  freshSeedOf,
-  judgeGradable,
-  judgeStop,
-  looksOf,
-  NOTHING_RAN,
-  stoppedAt,
-} from "./read-run.ts";
-import { decodeReplayToken, encodeReplayToken, type ReplayToken } from "./replay-token.ts";
+import { explainMissing } from "./missing-exports.ts";
+import { FRESH, freshSeedOf, judgeGradable, judgeStop, looksOf, NOTHING_RAN } from "./read-run.ts";
+import { encodeReplayToken, type ReplayToken } from "./replay-token.ts";
 
 /** The seed of every grade unless another is asked for: all candidates meet the same inputs. */
 export const COMMON_SEED = 20_260_101;
@@ -79,11 +74,15 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
   const { types, typesMs, run } = await judgeCorrectness(request, plan, denials.length > 0);
   throwIfInterrupted(request);
   const propertiesMs = performance.now() - started;
-  const call = await nameCall(request, plan, run);
-  const properties = propertyResults(kata, run, plan, hash, call);
-  checkProperty(request.only ?? token?.property, properties, kata.slug);
+  checkReplayed(plan, run);
+  const stopped = await explainStop(kata, plan, run, signal);
+  throwIfInterrupted(request);
+  const properties = propertyResults(kata, run, plan, hash, stopped);
+  checkProperty(plan.only, properties, kata.slug);
 
-  const ungradable = judgeGradable(denials, types, run);
+  const ungradable = await judgeGradable(denials, types, run, (missing) =>
+    explainMissing(file, kata.paths.stub, missing),
+  );
   const stop = ungradable === undefined ? judgeStop(run, kata.slug) : undefined;
   const partial = request.only !== undefined || token !== undefined;
   const allHold = properties.length > 0 && properties.every(({ outcome }) => outcome === "held");
@@ -115,6 +114,7 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
     ...freshSeedOf(plan),
     options: {
       budget: request.budget,
+      ...(request.pins === false && { pins: false }),
       ...(request.only === undefined ? {} : { only: request.only }),
       ...(request.runs === undefined ? {} : { runs: request.runs }),
       ...(request.replay === undefined ? {} : { replay: request.replay }),
@@ -122,11 +122,11 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
     environment: environment(),
     protections: activeProtections(),
     denials,
-    typeProblems: [...types.problems],
+    typeProblems: fitTypeProblems(types.problems, denials),
     properties,
     budgets: budgets ?? [],
     score: score(properties, budgets, {
-      only: request.only ?? token?.property,
+      only: plan.only,
       nothingCounts: ungradable !== undefined || judgement.reason === "tampered",
       stopped: stop !== undefined,
     }),
@@ -145,9 +145,12 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
 /** What the attempt must not use. Our own subjects are held to the lint instead. */
 async function findForbiddenUses({
   file,
+  kata,
   kind = "attempt",
 }: GradeRequest): Promise<ForbiddenUse[]> {
-  return kind === "attempt" && checksBeforeRun() ? staticCheck(file) : [];
+  if (kind !== "attempt" || !checksBeforeRun()) return [];
+  const stub = readFileSync(kata.paths.stub, "utf8");
+  return (await staticCheck(file)).map((use) => fitAdvice(use, stub));
 }
 
 /** Type check and spec side by side; what does not compile is not run to its end. */
@@ -189,42 +192,24 @@ function specPlan(
   { kata, file, seed, runs, only, pins, budget }: GradeRequest,
   token?: ReplayToken,
 ): SpecPlan {
-  const property = only ?? token?.property;
+  const property = token?.property ?? only;
+  const unaided = (token?.pins ?? pins) === false;
   return {
     slug: kata.slug,
     subjects: [
-      { name: "attempt", file, ...(pins === false ? { unaided: true } : {}) },
+      { name: "attempt", file, unaided },
       // Only a whole grade accepts an attempt; all others ask for one look.
       ...(property === undefined && seed === undefined && budget
-        ? [{ name: FRESH, file, seed: randomInt(2 ** 31), afterSuccess: true }]
+        ? [{ name: FRESH, file, unaided, seed: randomInt(2 ** 31), afterSuccess: true }]
         : []),
     ],
     exports: valueExports(readFileSync(kata.paths.stub, "utf8")),
     seed: seed ?? COMMON_SEED,
     ...(runs === undefined ? {} : { runs }),
     ...(property === undefined ? {} : { only: property }),
-    ...(token === undefined || token.path === ""
-      ? {}
-      : { replay: { seed: token.seed, path: token.path } }),
+    ...(token === undefined ? {} : { replay: { seed: token.seed, path: token.path } }),
+    announces: "runs",
   };
-}
-
-/** The handler of a simulated node in which a run ended: a second run tells of each before it begins. */
-async function nameCall(
-  { kata, signal }: GradeRequest,
-  plan: SpecPlan,
-  run: SpecRun,
-): Promise<string | undefined> {
-  const only = stoppedAt(run)?.property;
-  if (only === undefined || kata.manifest.kind !== "simulation") return undefined;
-  const subjects = plan.subjects.filter(({ name }) => name !== FRESH);
-  const again = await runSpec(
-    kata,
-    { ...plan, subjects, only, announcesCalls: true },
-    signal === undefined ? {} : { signal },
-  );
-  const look = again.subjects.get("attempt");
-  return look?.end.kind === "stopped" ? look.lastCall : undefined;
 }
 
 function propertyResults(
@@ -232,52 +217,30 @@ function propertyResults(
   run: SpecRun,
   plan: SpecPlan,
   hash: string,
-  call: string | undefined,
+  stopped: StoppedAt | undefined,
 ): PropertyResult[] {
   const { rules } = parseStatement(readFileSync(kata.paths.statement, "utf8"));
   const records = looksOf(run).flatMap((look) => look.records);
-  const results = judgeProperties(run.declared, records, rules, stoppedAt(run, call), ({ runs }) =>
-    // Where a replay does not fail any more, one run is all there was to it.
-    plan.replay === undefined ? Math.min(runs, plan.runs ?? runs) : 1,
+  const results = judgeProperties(run.declared, records, rules, stopped, ({ runs }) =>
+    plan.replay?.path ? 1 : Math.min(runs, plan.runs ?? runs),
   );
   return results.map((result) => {
     if (result.seed === undefined || result.outcome === "held") return result;
     const { id: property, seed, path = "" } = result;
-    const token = { kata: kata.slug, specHash: hash, property, seed, path };
+    const token = {
+      kata: kata.slug,
+      specHash: hash,
+      property,
+      seed,
+      path,
+      pins: plan.subjects[0]?.unaided !== true,
+    };
     return { ...result, replay: encodeReplayToken(token) };
   });
 }
 
 function throwIfInterrupted({ signal, kata }: GradeRequest): void {
   if (signal?.aborted === true) throw new KataError("interrupted", { slug: kata.slug });
-}
-
-function checkReadable(file: string, slug: string): void {
-  if (!existsSync(file)) throw new KataError("attempt-missing", { file, slug });
-  if (!statSync(file).isFile()) {
-    throw new KataError("attempt-unreadable", { file, slug, why: "it is not a file" });
-  }
-}
-
-function checkProperty(
-  id: string | undefined,
-  properties: readonly PropertyResult[],
-  slug: string,
-): void {
-  const ids = properties.map((property) => property.id);
-  if (id === undefined || ids.length === 0 || ids.includes(id)) return;
-  const nearest = suggest(id, ids);
-  const suggestion = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
-  throw new KataError("unknown-property", { slug, property: id, suggestion });
-}
-
-function readToken(text: string, kata: Kata, hash: string, request: GradeRequest): ReplayToken {
-  const token = decodeReplayToken(text);
-  if (token.kata !== kata.slug) {
-    throw new KataError("bad-token", { why: `it is of the kata ${token.kata}, not ${kata.slug}` });
-  }
-  if (token.specHash !== hash) request.onProgress?.({ kind: "spec-changed" });
-  return token;
 }
 
 function environment(): GradeReport["environment"] {

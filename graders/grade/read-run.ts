@@ -30,7 +30,7 @@ function stoppedEnd(run: SpecRun): SubjectEnd | undefined {
   return looksOf(run).find(({ end }) => end.kind === "stopped")?.end;
 }
 
-/** `call`: the handler of a simulated node in which the run ended, if that is known. */
+/** `call`: the one in which the run ended, if that is known. */
 export function stoppedAt(run: SpecRun, call?: string): StoppedAt | undefined {
   const { process } = run;
   const end = stoppedEnd(run);
@@ -56,11 +56,12 @@ export function stoppedAt(run: SpecRun, call?: string): StoppedAt | undefined {
 }
 
 /** What makes an attempt ungradable, or undefined. */
-export function judgeGradable(
+export async function judgeGradable(
   denials: readonly ForbiddenUse[],
   types: TypeCheck,
   run: SpecRun,
-): Judgement | undefined {
+  explainMissing: (names: readonly string[]) => Promise<string>,
+): Promise<Judgement | undefined> {
   if (denials.length > 0) {
     const count = `${denials.length} ${plural(denials.length, "thing")}`;
     const detail = `It uses ${count} that an attempt must not use, so nothing of it was run.`;
@@ -71,7 +72,7 @@ export function judgeGradable(
     types.missing.length > 0 ? types.missing : end?.kind === "load-failed" ? end.missing : [];
   const syntaxOnly = types.problems.some(({ code }) => /^TS1\d{3}$/.test(code));
   if (missing.length > 0 && !syntaxOnly) {
-    const detail = `It does not export ${missing.join(", ")}.`;
+    const detail = await explainMissing(missing);
     return { verdict: "ungradable", reason: "missing-export", detail };
   }
   const errors = types.problems.length;

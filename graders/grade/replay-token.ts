@@ -1,4 +1,4 @@
-import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { deflateSync, inflateSync, inflateRawSync } from "node:zlib";
 import { z } from "zod";
 import { KataError } from "../model/kata-error.ts";
 
@@ -8,26 +8,46 @@ export interface ReplayToken {
   readonly specHash: string;
   readonly property: string;
   readonly seed: number;
-  /** fast-check's path; empty for a property that is a table. */
+  /** fast-check's path, or the row of a table; empty for the whole property. */
   readonly path: string;
+  /** Whether the pinned examples came first: a path counts them. */
+  readonly pins: boolean;
 }
 
-const Fields = z.tuple([z.literal(1), z.string(), z.string(), z.string(), z.int(), z.string()]);
+const Path = z.string().regex(/^(\d{1,7}(:\d{1,7})*)?$/);
+const Fields = z.tuple([
+  z.literal([1, 2]),
+  z.string(),
+  z.string(),
+  z.string(),
+  z.int(),
+  Path,
+  z.boolean().optional(),
+]);
 
-/** A token as the report prints it: deflated, base64url. */
-export function encodeReplayToken({ kata, specHash, property, seed, path }: ReplayToken): string {
-  const json = JSON.stringify([1, kata, specHash, property, seed, path]);
-  return deflateRawSync(json, { level: 9 }).toString("base64url");
+/** A token as the report prints it: zlib, whose checksum notices a wrong letter, in base64url. */
+export function encodeReplayToken({
+  kata,
+  specHash,
+  property,
+  seed,
+  path,
+  pins,
+}: ReplayToken): string {
+  const json = JSON.stringify([2, kata, specHash, property, seed, path, pins]);
+  return deflateSync(json, { level: 9 }).toString("base64url");
 }
 
 /** @throws KataError `bad-token` */
 export function decodeReplayToken(token: string): ReplayToken {
   try {
-    const json = inflateRawSync(Buffer.from(token, "base64url"), { maxOutputLength: 65_536 });
-    const [, kata, specHash, property, seed, path] = Fields.parse(
+    // Version 1 is raw deflate, which never starts like zlib's header.
+    const inflate = token.startsWith("eN") ? inflateSync : inflateRawSync;
+    const json = inflate(Buffer.from(token, "base64url"), { maxOutputLength: 65_536 });
+    const [, kata, specHash, property, seed, path, pins = true] = Fields.parse(
       JSON.parse(json.toString("utf8")),
     );
-    return { kata, specHash, property, seed, path };
+    return { kata, specHash, property, seed, path, pins };
   } catch (error) {
     throw new KataError("bad-token", { why: "it is damaged or not complete" }, error);
   }

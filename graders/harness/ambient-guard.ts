@@ -65,9 +65,12 @@ interface Instead {
   readonly ctx: string;
 }
 
-const CLOCK: Instead = { kata: "the injected clock", ctx: "ctx.now()" };
-const CHANCE: Instead = { kata: "the injected random", ctx: "ctx.random()" };
-const SCHEDULER: Instead = { kata: "the injected scheduler", ctx: "ctx.setTimer(ms, tag)" };
+const CLOCK: Instead = { kata: "the injected clock, if there is one", ctx: "ctx.now()" };
+const CHANCE: Instead = { kata: "the injected random, if there is one", ctx: "ctx.random()" };
+const SCHEDULER: Instead = {
+  kata: "the injected scheduler, if there is one",
+  ctx: "ctx.setTimer(ms, tag)",
+};
 
 function forbid<Owner extends object>(
   owner: Owner,

@@ -1,9 +1,10 @@
-import { literal, verbatim, type Verbatim } from "./violation.ts";
+import { stringify, verbatim, type Verbatim } from "./violation.ts";
 
 /** A method call as a step of a script; a story shows it as it is written: `add("a", 2)`. */
 export interface Call<Method extends string = string> extends Verbatim {
   readonly method: Method;
   readonly args: readonly unknown[];
+  readonly isNew?: true;
 }
 
 type Receiver<Method extends string> = {
@@ -12,8 +13,14 @@ type Receiver<Method extends string> = {
 
 /** The step `method(...args)`. */
 export function call<Method extends string>(method: Method, ...args: unknown[]): Call<Method> {
-  const text = `${method}(${args.map(literal).join(", ")})`;
+  const text = `${method}(${args.map(stringify).join(", ")})`;
   return { ...verbatim(text), method, args };
+}
+
+/** The step `new Name(...args)`, on the exports of a subject. */
+export function construct<Name extends string>(name: Name, ...args: unknown[]): Call<Name> {
+  const made = call(name, ...args);
+  return { ...made, ...verbatim(`new ${made.text}`), isNew: true };
 }
 
 /** A call that is made when the clock shows `atMs`. */
@@ -34,7 +41,8 @@ export function callAt<Method extends string>(
 /** Makes the call on an object and returns its answer. */
 export function perform<Method extends string>(
   receiver: Receiver<Method>,
-  { method, args }: Call<Method>,
+  { method, args, isNew }: Call<Method>,
 ): unknown {
+  if (isNew === true) return Reflect.construct(receiver[method], args);
   return receiver[method](...(args as never[]));
 }

@@ -1,21 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { PropertyRecord, SpecPlan } from "../model/outcome.ts";
+import { judge, meta } from "../fixtures/judge-property.ts";
+import type { PropertyRecord } from "../model/outcome.ts";
 import { Check } from "./check.ts";
-import { runProperty } from "./run-property.ts";
 import { close, equal, holds, throws, within } from "./violation.ts";
-
-const plan: SpecPlan = { slug: "toy", subjects: [], exports: [], seed: 1 };
-const meta = { rule: 1, points: 10 };
-
-async function judge(
-  declare: (check: Check) => void,
-  over: Partial<SpecPlan> = {},
-): Promise<PropertyRecord> {
-  const check = new Check();
-  declare(check);
-  return runProperty({ name: "subject" }, check.runners[0]!, { ...plan, ...over });
-}
 
 describe("check.property", () => {
   test("holds for all, and counts its runs", async () => {

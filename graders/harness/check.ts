@@ -1,18 +1,26 @@
 import fc from "fast-check";
-import type { DeclaredProperty, Failure } from "../model/outcome.ts";
 import type { Scenario } from "../kit/sim/scenario.ts";
-import { explainFailure, type Explained } from "./sim/explain-failure.ts";
-import { tellExample, type ToldExample } from "./sim/tell-example.ts";
+import { withRareInputs } from "./draw-once.ts";
+import { judgeRudeCaller, withNeighbour, type RudeCaller } from "./laws/rude-caller.ts";
+import { playScript, type StepJudge } from "./play-script.ts";
+import { judgeThrow, refusalRows, type Refusals, type ThrowCase } from "./refusals.ts";
+import type { Guard, Judge, Runner, RandomProperty } from "./runner.ts";
+import { explainFailure } from "./sim/explain-failure.ts";
 import { judgeScenario, type SimulationSpec } from "./sim/judge-run.ts";
-import { StepThrew, Violation, equal, literal, throws } from "./violation.ts";
+import { tellExample, type ToldExample } from "./sim/tell-example.ts";
+import { equal, stringify } from "./violation.ts";
 
 const DEFAULT_RUNS = 100;
+/** Each plays its script five times. */
+const RUDE_RUNS = 30;
 const DEFAULT_LIMIT_MS = 4_000;
 const SIMULATION_LIMIT_MS = 8_000;
 /** Runs of a simulation that are repeated, to see that they depend on nothing but their input. */
 const REPEATED_RUNS = 5;
 
 export interface PropertyMeta {
+  /** What holds, in one sentence. Write it first: a failure prints it first. */
+  readonly claim?: string;
   /** Number of the rule in the statement, or several. */
   readonly rule: number | readonly number[];
   /** Points; those of one spec sum to 100. */
@@ -28,17 +36,8 @@ export interface PropertyMeta {
 export interface RandomMeta<T> extends PropertyMeta {
   /** Inputs tried before the random ones: the vectors of the kata, known hard cases. */
   readonly examples?: readonly T[];
-}
-
-/** One call that must throw. */
-export interface ThrowCase {
-  /** The call as the candidate would write it: `new LruCache({ capacity: 0 })`. */
-  readonly call: string;
-  /** Accepted error names: compared by name, as the subject may bring its own class. */
-  readonly error: string | readonly string[];
-  readonly run: () => unknown;
-  /** State that the failing call must leave as it was. */
-  readonly unchanged?: () => unknown;
+  /** Inputs that are too costly for every run: one is drawn from each, after the usual ones. */
+  readonly once?: readonly fc.Arbitrary<T>[];
 }
 
 /** A script of one system: how it is set up and the steps it is put through. */
@@ -49,35 +48,6 @@ export interface Script<Setup, Step> {
 
 /** Plays one step and returns all that can be observed of it. */
 export type Player<Step> = (step: Step) => unknown;
-
-/** What is said of the answer to one step. */
-interface StepJudge<Answer> {
-  readonly expected: () => string;
-  /** Throws a Violation when the answer is refused. */
-  readonly judge: (answer: Answer) => void;
-}
-
-/** How one property is judged, once there is a subject. */
-export interface Runner {
-  readonly declared: DeclaredProperty;
-  readonly judge: Judge;
-}
-export type Judge =
-  | {
-      readonly kind: "random";
-      readonly property: (guard: Guard) => RandomProperty;
-      readonly examples: readonly unknown[];
-      /** Makes a failing input smaller by means of its own, and tells what happens. */
-      readonly explain?: (input: unknown, isOver: () => boolean) => Explained | undefined;
-    }
-  | { readonly kind: "table"; readonly rows: readonly TableRow[] };
-/** Runs one input of a property. */
-export type Guard = <T>(body: () => T, input: unknown) => T;
-export type RandomProperty = fc.IRawProperty<[unknown]>;
-export interface TableRow {
-  readonly input: string;
-  readonly run: () => unknown;
-}
 
 /** Declares the properties of a spec. Ids are string literals, so that a search finds them. */
 export class Check {
@@ -95,23 +65,17 @@ export class Check {
     predicate: (value: T) => void | Promise<void>,
   ): void {
     const isAsync = predicate.constructor.name === "AsyncFunction";
-    this.#add(id, meta, meta.runs ?? DEFAULT_RUNS, {
-      kind: "random",
-      examples: meta.examples ?? [],
-      property: (guard) =>
-        (isAsync
-          ? fc.asyncProperty(
-              arbitrary,
-              (value) => guard(() => predicate(value), value) as Promise<void>,
-            )
-          : fc.property(arbitrary, (value) => {
-              const returned: unknown = guard(() => predicate(value), value);
-              // Nobody would await it, so whatever it finds would be lost.
-              if (!(returned instanceof Promise)) return;
-              returned.catch(() => undefined);
-              throw new Error(`write ${id} as an async function`);
-            })) as unknown as RandomProperty,
-    });
+    this.#addRandom(id, meta, arbitrary, (inputs, guard) =>
+      isAsync
+        ? fc.asyncProperty(inputs, (value) => guard(() => predicate(value), value) as Promise<void>)
+        : fc.property(inputs, (value) => {
+            const returned: unknown = guard(() => predicate(value), value);
+            // Nobody would await it, so whatever it finds would be lost.
+            if (!(returned instanceof Promise)) return;
+            returned.catch(() => undefined);
+            throw new Error(`write ${id} as an async function`);
+          }),
+    );
   }
 
   /**
@@ -132,7 +96,7 @@ export class Check {
       return (step) => {
         const expected = model(step);
         return {
-          expected: () => literal(expected),
+          expected: () => stringify(expected),
           judge: (actual) => equal(actual, expected, ""),
         };
       };
@@ -169,36 +133,23 @@ export class Check {
     open: (setup: Setup) => (step: Step) => Answer,
     prepare: (setup: Setup) => (step: Step) => StepJudge<Answer>,
   ): void {
-    this.property(id, meta, scripts, ({ setup, steps }) => {
-      const subject = open(setup);
-      const expect = prepare(setup);
-      const played: [Step, Answer][] = [];
-      for (const step of steps) {
-        const { expected, judge } = expect(step);
-        const story = (): Pick<Failure, "what"> & { steps: string[] } => ({
-          what: `step ${played.length + 1}: ${literal(step)}`,
-          steps: [
-            ...played.map(([past, seen]) => `${literal(past)} -> ${literal(seen)}`),
-            literal(step),
-          ],
-        });
-        let answer: Answer;
-        try {
-          answer = subject(step);
-        } catch (error) {
-          if (error instanceof Violation) throw error;
-          throw new StepThrew({ ...story(), expected: expected() }, error);
-        }
-        try {
-          judge(answer);
-        } catch (error) {
-          if (!(error instanceof Violation)) throw error;
-          const { what, steps } = story();
-          const about = error.failure.what === "" ? what : `${what}: ${error.failure.what}`;
-          throw new Violation({ ...error.failure, what: about, steps });
-        }
-        played.push([step, answer]);
-      }
+    this.property(id, meta, scripts, ({ setup, steps }) =>
+      playScript(steps, open(setup), prepare(setup)),
+    );
+  }
+
+  /**
+   * Each script gets the same answers when the caller changes options, arguments and results behind the
+   * subject's back, and when it keeps a second instance busy.
+   */
+  rudeCaller<Exports extends object, Setup, Step>(
+    id: string,
+    meta: PropertyMeta,
+    scripts: fc.Arbitrary<Script<Setup, Step>>,
+    caller: RudeCaller<Exports, Setup, Step>,
+  ): void {
+    this.property(id, { runs: RUDE_RUNS, ...meta }, withNeighbour(scripts), async (script) => {
+      await judgeRudeCaller(script, caller);
     });
   }
 
@@ -213,20 +164,19 @@ export class Check {
     scenarios: fc.Arbitrary<Scenario<Req, Setup>>,
     spec: SimulationSpec<Req, Setup, Options>,
   ): void {
-    this.#add(id, { limitMs: SIMULATION_LIMIT_MS, ...meta }, meta.runs ?? DEFAULT_RUNS, {
-      kind: "random",
-      examples: meta.examples ?? [],
-      property: (guard) => {
+    this.#addRandom(
+      id,
+      { limitMs: SIMULATION_LIMIT_MS, ...meta },
+      scenarios,
+      (inputs, guard) => {
         let left = REPEATED_RUNS;
-        return fc.property(scenarios, (scenario) => {
+        return fc.property(inputs, (scenario) => {
           left -= 1;
           guard(() => judgeScenario(scenario, spec, { repeats: left >= 0 }), scenario);
-        }) as unknown as RandomProperty;
+        });
       },
-      explain: (input, isOver) => {
-        return explainFailure(input as Scenario<Req, Setup>, spec, isOver);
-      },
-    });
+      { explain: (input, isOver) => explainFailure(input as Scenario<Req, Setup>, spec, isOver) },
+    );
   }
 
   /**
@@ -252,19 +202,46 @@ export class Check {
       rows: vectors.map((vector) => ({
         // A vector can be long, and most wrong answers never come to it.
         get input() {
-          return literal(vector);
+          return stringify(vector);
         },
         run: () => judge(vector),
       })),
     });
   }
 
-  /** Every call throws the named error and leaves the given state as it was. */
+  /** Every call throws the error that it is listed under, and leaves the state as it was. */
+  refuses<A, B = never, C = never>(
+    id: string,
+    meta: PropertyMeta,
+    ...groups: [Refusals<A>, Refusals<B>?, Refusals<C>?]
+  ): void {
+    const rows = (groups as Refusals<unknown>[]).flatMap(refusalRows);
+    this.#add(id, meta, rows.length, { kind: "table", rows });
+  }
+
+  /** Like `refuses`, for a case that is more than one call, or may throw one of several errors. */
   throws(id: string, meta: PropertyMeta, cases: readonly ThrowCase[]): void {
     this.#add(id, meta, cases.length, {
       kind: "table",
       rows: cases.map((row) => ({ input: row.call, run: () => judgeThrow(row) })),
     });
+  }
+
+  #addRandom<T>(
+    id: string,
+    meta: RandomMeta<T>,
+    arbitrary: fc.Arbitrary<T>,
+    build: (inputs: fc.Arbitrary<T>, guard: Guard) => fc.IRawProperty<[T]>,
+    more: Pick<Extract<Judge, { kind: "random" }>, "explain"> = {},
+  ): void {
+    const { runs = DEFAULT_RUNS, examples = [], once = [] } = meta;
+    const property = (guard: Guard): RandomProperty =>
+      withRareInputs(
+        build(arbitrary, guard),
+        runs,
+        once.map((rare) => build(rare, guard)),
+      );
+    this.#add(id, meta, runs + once.length, { kind: "random", examples, property, ...more });
   }
 
   #add(id: string, meta: PropertyMeta, runs: number, judge: Judge): void {
@@ -273,18 +250,12 @@ export class Check {
     }
     const rules = typeof meta.rule === "number" ? [meta.rule] : [...meta.rule];
     const limitMs = meta.limitMs ?? DEFAULT_LIMIT_MS;
-    const { points, replaces } = meta;
+    const { claim, points, replaces } = meta;
     const random = judge.kind === "random";
-    const declared = { id, rules, points, runs, limitMs, random };
+    const declared = { id, rules, points, runs, limitMs, random, ...(claim && { claim }) };
     this.runners.push({
       declared: replaces === undefined ? declared : { ...declared, replaces },
       judge,
     });
   }
-}
-
-function judgeThrow({ call, error, run, unchanged }: ThrowCase): void {
-  const before = unchanged?.();
-  throws(run, error, call);
-  if (unchanged !== undefined) equal(unchanged(), before, `the state after ${call} threw`);
 }

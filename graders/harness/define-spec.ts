@@ -1,12 +1,13 @@
 import { describe, test } from "vitest";
-import { installAmbientGuard, withGuard } from "./ambient-guard.ts";
-import { CallCounter } from "./call-counter.ts";
-import { Check, type Runner } from "./check.ts";
-import { watchHandlers } from "../kit/sim/node-runtime.ts";
-import { runProperty } from "./run-property.ts";
 import type { MutationPlan } from "../model/mutation.ts";
 import type { DeclaredProperty, SpecPlan } from "../model/outcome.ts";
+import { installAmbientGuard, withGuard } from "./ambient-guard.ts";
+import { announceCalls } from "./announce-calls.ts";
+import { CallCounter } from "./call-counter.ts";
+import { Check } from "./check.ts";
 import { watchIntrinsics } from "./intrinsics.ts";
+import { runProperty } from "./run-property.ts";
+import type { Runner } from "./runner.ts";
 import { captureConsole, emit, isChannelOpen, openChannel } from "./sink.ts";
 import { watchSubject } from "./watch-subject.ts";
 
@@ -50,10 +51,10 @@ export function defineSpec<Stub extends object>(
         emit({ t: "loading", subject: name });
         const loaded = await loadSubject<Stub>(name, file, plan.exports);
         const seen = plan.countsCalls === true ? watchSubject(loaded, counter) : loaded;
-        const check = collect(define, seen);
-        if (plan.announcesCalls === true) {
-          watchHandlers((call) => emit({ t: "call", subject: name, call }));
-        }
+        const check = collect(
+          define,
+          plan.announces === "calls" ? announceCalls(seen, name) : seen,
+        );
         runners = new Map(check.runners.map((runner) => [runner.declared.id, runner]));
         emit({ t: "loaded", subject: name });
         if (plan.tracesExample !== true || check.tellExample === undefined) return;
@@ -75,6 +76,8 @@ export function defineSpec<Stub extends object>(
           if (what !== undefined) emit({ t: "tampered", subject: name, what });
           emit(record);
           if (record.outcome !== "held") allHeld = false;
+          if (subject.untilFailure && !["held", "too-slow"].includes(record.outcome))
+            runners = undefined;
           if (record.outcome === "held" || isChannelOpen()) return undefined;
           // For plain `vitest run`, where the channel is closed.
           throw new Error(`${record.outcome}: ${JSON.stringify(record.failure, null, 2)}`);

@@ -8,24 +8,30 @@ export {
   type Memory,
   type Workload,
 } from "./define-bench.ts";
-export type { Check, Player, PropertyMeta, RandomMeta, Script, ThrowCase } from "./check.ts";
+export type { Check, Player, PropertyMeta, RandomMeta, Script } from "./check.ts";
+export type { Refusals, ThrowCase } from "./refusals.ts";
+export type { RudeCaller, Rudeness } from "./laws/rude-caller.ts";
 export {
   close,
   equal,
   holds,
-  literal,
+  stringify,
+  /** The released name of `stringify`. */
+  stringify as literal,
   throws,
   verbatim,
   within,
   type Verbatim,
 } from "./violation.ts";
 export { CallCounter } from "./call-counter.ts";
-export { call, callAt, perform, type Call, type TimedCall } from "./calls.ts";
+export { call, callAt, construct, perform, type Call, type TimedCall } from "./calls.ts";
 export { inBatches } from "./in-batches.ts";
 export { drainMicrotasks } from "./ambient-guard.ts";
 export { keys, keysOrEmpty } from "./arbitraries/keys.ts";
 export { names } from "./arbitraries/names.ts";
 export { badOptions, notIntegersIn } from "./arbitraries/bad-numbers.ts";
+export { edgeSizes, longScripts, longTexts } from "./arbitraries/large.ts";
+export { afterPause, hoursApart } from "./arbitraries/late.ts";
 export { zipfIndexes } from "./arbitraries/zipf.ts";
 export { arbScenario, type OpSpec, type ScenarioSpec } from "./sim/arb-scenario.ts";
 export type { SimulationSpec } from "./sim/judge-run.ts";

@@ -1,17 +1,36 @@
 import fc from "fast-check";
-import type { Failure, PlannedSubject, PropertyRecord, SpecPlan } from "../model/outcome.ts";
 import { hash32 } from "../kit/hash32.ts";
 import { HandlerError } from "../kit/sim/handler-error.ts";
+import type { Failure, PlannedSubject, PropertyRecord, SpecPlan } from "../model/outcome.ts";
 import { withGuard } from "./ambient-guard.ts";
-import type { Guard, Judge, Runner, TableRow } from "./check.ts";
 import { inputSize } from "./input-size.ts";
+import type { Guard, Judge, Runner, TableRow } from "./runner.ts";
 import { emit } from "./sink.ts";
-import { StepThrew, Violation, literal } from "./violation.ts";
+import { StepThrew, Violation, stringify } from "./violation.ts";
+import { inputAt, tellingPaths } from "./walk.ts";
 
 type Judged = Pick<
   PropertyRecord,
   "outcome" | "runs" | "shrinks" | "path" | "cutShort" | "failure"
 >;
+
+/** How one property is run on one subject. */
+interface Trial {
+  readonly seed: number;
+  readonly runs: number;
+  readonly limitMs: number;
+  /** The path of the one input to run, in a replay. */
+  readonly only: string | undefined;
+  readonly shrinks: boolean;
+  readonly briefly: boolean;
+  readonly unaided: boolean;
+  readonly onRun: (path: string) => void;
+  readonly onInput: (text: string) => void;
+  readonly onShrinking: () => void;
+}
+
+/** A replay whose path leads nowhere. Without a run, the grader does not take it as held. */
+const NO_SUCH_RUN: Judged = { outcome: "held", runs: 0, shrinks: 0 };
 
 const SHRINK_MS = 2_000;
 const EXPLAIN_MS = 1_500;
@@ -29,18 +48,22 @@ export async function runProperty(
 ): Promise<PropertyRecord> {
   const seed = plan.replay?.seed ?? signed(hash32(`${plan.slug}/${declared.id}`, plan.seed));
   const startedMs = now();
-  const judged =
-    judge.kind === "random"
-      ? await judgeRandom(
-          judge,
-          seed,
-          plan.runs ?? declared.runs,
-          declared.limitMs,
-          plan,
-          subject,
-          () => emit({ t: "shrinking", subject: subject.name, id: declared.id }),
-        )
-      : await judgeTable(judge.rows, declared.limitMs);
+  const { name, briefly = false, unaided = false } = subject;
+  const trial: Trial = {
+    seed,
+    runs: plan.runs ?? declared.runs,
+    limitMs: declared.limitMs,
+    only: plan.replay?.path || undefined,
+    shrinks: (plan.shrinks ?? true) && !briefly,
+    briefly,
+    unaided,
+    onRun: (path) => plan.announces && emit({ t: "run", subject: name, seed, path }),
+    onInput: (text) => plan.announces && emit({ t: "input", subject: name, input: text }),
+    onShrinking: () => emit({ t: "shrinking", subject: name, id: declared.id }),
+  };
+  const judged = await (judge.kind === "random"
+    ? judgeRandom(judge, trial)
+    : judgeTable(judge.rows, trial));
   return {
     t: "outcome",
     subject: subject.name,
@@ -53,12 +76,18 @@ export async function runProperty(
 
 async function judgeRandom(
   judge: Extract<Judge, { kind: "random" }>,
-  seed: number,
-  numRuns: number,
-  limitMs: number,
-  { replay, shrinks = replay === undefined }: SpecPlan,
-  { briefly = false, unaided = false }: Pick<PlannedSubject, "briefly" | "unaided">,
-  onShrinking: () => void,
+  {
+    seed,
+    runs: numRuns,
+    limitMs,
+    only,
+    shrinks,
+    briefly,
+    unaided,
+    onRun,
+    onInput,
+    onShrinking,
+  }: Trial,
 ): Promise<Judged> {
   const examples = unaided ? [] : judge.examples;
   const slowest = { ms: -1, input: undefined as unknown };
@@ -79,11 +108,16 @@ async function judgeRandom(
     examples: examples.map((example): [unknown] => [example]),
     markInterruptAsFailure: true,
   };
-  const search = await check(judge.property(timed), {
+  if (only !== undefined) {
+    const input = await inputAt(judge.property, { ...base, path: only });
+    if (input === undefined) return NO_SUCH_RUN;
+    onInput(stringify(input[0]));
+    Object.assign(base, { examples: [input], numRuns: 1 });
+  }
+  const search = await check(judge.property(tellingPaths(timed, only ?? "0", onRun)), {
     ...base,
     interruptAfterTimeLimit: limitMs,
     endOnFailure: true,
-    ...(replay === undefined ? {} : { path: replay.path }),
   });
   if (!search.failed) return { outcome: "held", runs: search.numRuns, shrinks: 0 };
   const { counterexample, counterexamplePath: path } = search;
@@ -93,14 +127,14 @@ async function judgeRandom(
     const ms = Math.round(slowest.ms);
     const took = `the input shown took longest: ${ms} ms${size === undefined ? "" : `, ${size}`}`;
     const what = `still running after ${limitMs} ms, ${place}; ${took}`;
-    const failure = { what, input: literal(slowest.input) };
+    const failure = { what, input: stringify(slowest.input) };
     return { outcome: "too-slow", runs: search.numRuns, shrinks: 0, failure };
   }
   onShrinking();
   // Shrinking has a time of its own, so a failure that is found late is still told briefly.
   const shrunk =
-    shrinks && !briefly
-      ? await check(judge.property(withGuard), {
+    shrinks && only === undefined
+      ? await check(judge.property(tellingPaths(withGuard, path, onRun)), {
           ...base,
           path,
           interruptAfterTimeLimit: SHRINK_MS,
@@ -110,8 +144,8 @@ async function judgeRandom(
   const [input] = told.counterexample ?? counterexample;
   let cutShort = shrunk.interrupted;
   const explainUntil = now() + EXPLAIN_MS;
-  const isOver = (): boolean => {
-    const isLate = now() > explainUntil;
+  const isOver = (graceMs = 0): boolean => {
+    const isLate = now() > explainUntil + graceMs;
     cutShort ||= isLate;
     return isLate;
   };
@@ -119,25 +153,34 @@ async function judgeRandom(
     ? undefined
     : judge.explain && withGuard(() => judge.explain?.(input, isOver));
   const { error = told.errorInstance, input: small = input } = explained ?? {};
-  const { outcome, failure } = describe(error, literal(small));
+  const { outcome, failure } = describe(error, stringify(small));
   return {
     outcome,
     failure: explained === undefined ? failure : { ...failure, story: explained.story },
     runs: search.numRuns,
     shrinks: shrunk.numShrinks,
-    path: told.counterexamplePath ?? path,
+    path: only ?? told.counterexamplePath ?? path,
     ...(cutShort ? { cutShort } : {}),
   };
 }
 
-async function judgeTable(rows: readonly TableRow[], limitMs: number): Promise<Judged> {
+async function judgeTable(
+  table: readonly TableRow[],
+  { limitMs, only, onRun, onInput }: Trial,
+): Promise<Judged> {
+  const rows = table.filter((_, index) => only === undefined || only === `${index}`);
   const startedMs = now();
   let runs = 0;
-  for (const { input, run } of rows) {
+  for (const row of rows) {
+    const path = only ?? `${runs}`;
+    // Before it runs: the subject may change what it is given.
+    const { input } = row;
+    onRun(path);
+    if (only !== undefined) onInput(input);
     try {
-      await withGuard(run);
+      await withGuard(row.run);
     } catch (error) {
-      return { ...describe(error, input), runs: runs + 1, shrinks: 0 };
+      return { ...describe(error, input), runs: runs + 1, shrinks: 0, path };
     }
     runs += 1;
     if (now() - startedMs > limitMs && runs < rows.length) {
@@ -163,7 +206,7 @@ function describe(error: unknown, input: string): Pick<Judged, "outcome"> & { fa
 }
 
 function thrown(error: unknown): Pick<Failure, "actual" | "stack"> {
-  if (!(error instanceof Error)) return { actual: `threw ${literal(error)}` };
+  if (!(error instanceof Error)) return { actual: `threw ${stringify(error)}` };
   const actual = `threw ${error.name}: ${error.message}`;
   return error.stack === undefined ? { actual } : { actual, stack: error.stack };
 }

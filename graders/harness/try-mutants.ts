@@ -1,8 +1,8 @@
 import type { Baseline, Coverage, MutantFate, MutationPlan } from "../model/mutation.ts";
 import type { SpecPlan } from "../model/outcome.ts";
-import type { Runner } from "./check.ts";
 import { MutantSwitch } from "./mutant-switch.ts";
 import { runProperty } from "./run-property.ts";
+import type { Runner } from "./runner.ts";
 import { emit } from "./sink.ts";
 
 /** With a mutant, a property may take so many times what it takes without, in visits and in time … */

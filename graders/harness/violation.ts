@@ -3,7 +3,9 @@ import type { Failure } from "../model/outcome.ts";
 import { deepEqual } from "./deep-equal.ts";
 
 const LONGEST = 4_000;
-const { stringify } = fc;
+/** One character, or one byte of a list, a hundred times over. */
+const RUN = /(\d{1,3},|.)\1{99,}/gu;
+const { stringify: toSource } = fc;
 
 /** A rule was broken; the subject did not throw. */
 export class Violation extends Error {
@@ -34,20 +36,20 @@ export class StepThrew extends Error {
  */
 export function equal(actual: unknown, expected: unknown, what: string): void {
   if (deepEqual(actual, expected)) return;
-  throw new Violation({ what, expected: literal(expected), actual: literal(actual) });
+  throw new Violation({ what, expected: stringify(expected), actual: stringify(actual) });
 }
 
 /** Holds when the numbers differ by at most `relative` of the larger, or 1e-12 near 0. */
 export function close(actual: number, expected: number, what: string, relative = 1e-9): void {
   const allowed = Math.max(relative * Math.max(Math.abs(actual), Math.abs(expected)), 1e-12);
   if (Object.is(actual, expected) || Math.abs(actual - expected) <= allowed) return;
-  throw new Violation({ what, expected: literal(expected), actual: literal(actual) });
+  throw new Violation({ what, expected: stringify(expected), actual: stringify(actual) });
 }
 
 /** Holds when `min <= actual <= max`; NaN never does. */
 export function within(actual: number, min: number, max: number, what: string): void {
   if (actual >= min && actual <= max) return;
-  throw new Violation({ what, expected: `${min} to ${max}`, actual: literal(actual) });
+  throw new Violation({ what, expected: `${min} to ${max}`, actual: stringify(actual) });
 }
 
 /** Holds when the condition is true; `expected` and `actual` are sentences. */
@@ -71,7 +73,7 @@ export function throws(call: () => unknown, error: string | readonly string[], w
     if (accepted.includes(name)) return;
     throw new Violation({ what, expected, actual: `threw ${String(thrown)}` });
   }
-  throw new Violation({ what, expected, actual: `returned ${literal(result)}` });
+  throw new Violation({ what, expected, actual: `returned ${stringify(result)}` });
 }
 
 /** Compared by its text. */
@@ -91,8 +93,12 @@ function ownText(this: Verbatim): string {
 }
 
 /** A value as a JavaScript literal, cut when it is very long. */
-export function literal(value: unknown): string {
-  const text = stringify(value);
+export function stringify(value: unknown): string {
+  const whole = toSource(value);
+  if (whole.length <= LONGEST) return whole;
+  const text = whole
+    .slice(0, 1_000_000)
+    .replace(RUN, (run, unit: string) => `${unit}…(${run.length / unit.length} times)`);
   if (text.length <= LONGEST) return text;
-  return `${text.slice(0, LONGEST)}… (${text.length} characters in all)`;
+  return `${text.slice(0, LONGEST)}… (${whole.length} characters in all)`;
 }

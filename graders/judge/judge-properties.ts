@@ -1,5 +1,5 @@
 import type { PropertyResult } from "../model/grade-report.ts";
-import type { DeclaredProperty, PropertyRecord } from "../model/outcome.ts";
+import type { Failure, DeclaredProperty, PropertyRecord } from "../model/outcome.ts";
 import { worthOf } from "./score.ts";
 
 /** The property that was running when the attempt was stopped or stopped itself. */
@@ -7,6 +7,10 @@ export interface StoppedAt {
   readonly property: string;
   readonly outcome: "timed-out" | "errored";
   readonly why: string;
+  /** Of the input that was running, as far as they are known. */
+  readonly seed?: number;
+  readonly path?: string;
+  readonly details?: Partial<Failure>;
 }
 
 /**
@@ -21,18 +25,19 @@ export function judgeProperties(
   runsOf: (property: DeclaredProperty) => number = ({ runs }) => runs,
 ): PropertyResult[] {
   return declared.map((property) => {
-    const { id, points } = property;
+    const { id, claim, points } = property;
     const rulesText = property.rules.map((rule) => rules.get(rule)?.text ?? "");
     const base = {
       id,
+      ...(claim && { claim }),
       rules: property.rules,
       rulesText,
       points,
       worth: worthOf(property, declared),
     };
     if (stoppedAt?.property === id) {
-      const { outcome, why } = stoppedAt;
-      return { ...base, outcome, runs: 0, ms: 0, failure: { what: why } };
+      const { outcome, why, seed, path, details } = stoppedAt;
+      return { ...base, outcome, runs: 0, ms: 0, seed, path, failure: { ...details, what: why } };
     }
     const own = records.filter((candidate) => candidate.id === id);
     // The first look and, at another seed, the second: what broke it in either counts.

@@ -42,8 +42,8 @@ export const ERRORS = {
   },
   "bad-token": {
     exit: EXIT.usage,
-    title: "That replay token cannot be read: {why}.",
-    hint: "Copy the whole token from the report, and grade the same kata.",
+    title: "That replay token cannot be used: {why}.",
+    hint: "Copy the whole token from a report of this kata, or grade without --replay to get a new one.",
   },
   "no-example": {
     exit: EXIT.usage,

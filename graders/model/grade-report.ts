@@ -24,6 +24,8 @@ export type Reason = (typeof REASONS)[number];
 
 export const PropertyResult = z.strictObject({
   id: z.string(),
+  /** What holds, in one sentence. */
+  claim: z.string().optional(),
   rules: z.array(z.int()),
   /** Text of the rules in the statement. */
   rulesText: z.array(z.string()),
@@ -114,6 +116,7 @@ export const GradeReport = z.strictObject({
     only: z.string().optional(),
     runs: z.int().optional(),
     replay: z.string().optional(),
+    pins: z.literal(false).optional(),
     budget: z.boolean(),
   }),
   environment: z.strictObject({

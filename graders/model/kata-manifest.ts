@@ -60,6 +60,8 @@ export const KataManifest = z.strictObject({
   /** Sources of the topic, for the coach. */
   seeds: z.array(z.string()),
   status: z.enum(["draft", "stable"]),
+  /** Written before claims and stock mistakes: what those checks find is only a remark. */
+  legacy: z.boolean().optional(),
   /** Findings of `kata verify` that are right here, each with its reason; shown in every report. */
   waivers: z
     .array(

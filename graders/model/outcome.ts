@@ -19,6 +19,8 @@ export const PROPERTY_OUTCOMES = [
 /** What a spec says of a property before any subject is loaded. */
 export const DeclaredProperty = z.strictObject({
   id: z.string(),
+  /** What holds, in one sentence. */
+  claim: z.string().optional(),
   /** Rule numbers of the statement. */
   rules: z.array(z.int().min(1)),
   points: z.number().min(0),
@@ -43,6 +45,8 @@ export const Failure = z.strictObject({
   input: z.string().optional(),
   /** The steps of a script up to the one that broke the rule. */
   steps: z.array(z.string()).optional(),
+  /** How many steps came before those. */
+  earlierSteps: z.int().optional(),
   /** Where an exception came from. */
   stack: z.string().optional(),
   /** What led to it, in a simulated cluster. */
@@ -59,7 +63,7 @@ export const PropertyRecord = z.strictObject({
   shrinks: z.int().min(0),
   ms: z.number(),
   seed: z.int(),
-  /** fast-check's path to the counterexample; replays it together with the seed. */
+  /** fast-check's path to the counterexample, or the row of a table; replays it together with the seed. */
   path: z.string().optional(),
   /** The clock ended the shrinking or the telling: how small the failure is depends on the machine. */
   cutShort: z.boolean().optional(),
@@ -98,8 +102,12 @@ export const SpecRecord = z.discriminatedUnion("t", [
     story: Trace,
     broken: z.string().optional(),
   }),
-  /** A handler of a simulated node is about to run. */
+  /** An input is about to run; a replay also says what it is. */
+  z.strictObject({ t: z.literal("run"), subject: z.string(), seed: z.int(), path: z.string() }),
+  z.strictObject({ t: z.literal("input"), subject: z.string(), input: z.string() }),
+  /** A call on the subject, or a handler of a simulated node, is about to run. */
   z.strictObject({ t: z.literal("call"), subject: z.string(), call: z.string() }),
+  z.strictObject({ t: z.literal("returned"), subject: z.string(), isStep: z.boolean() }),
   /** Calls on the subject in the property before. */
   z.strictObject({ t: z.literal("calls"), subject: z.string(), calls: z.int().min(0) }),
   z.strictObject({ t: z.literal("spec-broken"), message: z.string() }),
@@ -118,6 +126,8 @@ export interface PlannedSubject {
   readonly only?: readonly string[];
   /** Only whether it breaks counts: failures are not shrunk. */
   readonly briefly?: boolean;
+  /** No property runs after one that it broke. */
+  readonly untilFailure?: boolean;
   /** Without the fixed examples of each property: what random inputs find by themselves. */
   readonly unaided?: boolean;
 }
@@ -132,13 +142,13 @@ export interface SpecPlan {
   /** Runs of each random property, in place of its own number. */
   readonly runs?: number;
   readonly only?: string;
-  /** Tells of each handler of a node before it runs. */
-  readonly announcesCalls?: boolean;
+  /** Tells of each run before it starts, or of each call as well. */
+  readonly announces?: "runs" | "calls";
   /** Tells how many calls each property makes on the subject. */
   readonly countsCalls?: boolean;
   /** Runs the example of a simulation instead of the properties. */
   readonly tracesExample?: boolean;
-  /** Replays one counterexample of the property `only`. */
+  /** Runs one input of the property `only`; with an empty path, all of that seed. */
   readonly replay?: { readonly seed: number; readonly path: string };
   /** Whether a counterexample is made smaller; it is when this is not said. */
   readonly shrinks?: boolean;

@@ -7,7 +7,7 @@ export const LIMITS = {
   /** On top of a property's own limit, inside which it is cut off between two runs. */
   graceMs: 1_500,
   /** Time for making a counterexample small and telling it. */
-  shrinkMs: 4_000,
+  shrinkMs: 4_500,
   /** Time for the test runner to wind up after the last property. */
   teardownMs: 5_000,
   heapMb: 256,

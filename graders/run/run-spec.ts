@@ -7,6 +7,7 @@ import {
   type SpecPlan,
 } from "../model/outcome.ts";
 import type { Trace } from "../model/trace.ts";
+import { Announced } from "./announced.ts";
 import { containSpec } from "./contain-spec.ts";
 import type { ProcessEnd } from "./contained-process.ts";
 import { LIMITS } from "./limits.ts";
@@ -34,8 +35,9 @@ export interface SubjectRun {
   readonly records: PropertyRecord[];
   /** Built-ins that were found changed. */
   readonly tampered: string[];
-  /** The handler of a simulated node that ran last, if calls are announced. */
-  lastCall?: string;
+  /** The input that was started last in the last property, if runs are announced. */
+  running?: SpecPlan["replay"];
+  announced?: Announced;
   /** Calls on the subject in the property that ran last, if they are counted. */
   calls?: number;
   /** The example that was asked for. */
@@ -86,7 +88,8 @@ export async function runSpec(
       if (log.isTampered) return;
       log.add(record);
       if (log.isTampered) return worker.kill("exited");
-      worker.deadline(log.timeoutMs(record));
+      // All runs of a property share its time.
+      if (record.t !== "run" && record.t !== "input") worker.deadline(log.timeoutMs(record));
     },
   });
   if (log.broken !== undefined) {
@@ -155,6 +158,7 @@ class SpecLog {
         break;
       }
       case "started": {
+        delete this.#subjects.get(record.subject)?.running;
         this.#running = { subject: record.subject, property: record.id, during: "property" };
         const property = this.declared.find(({ id }) => id === record.id);
         if (property) this.#onProgress?.({ kind: "started", subject: record.subject, property });
@@ -176,9 +180,16 @@ class SpecLog {
         break;
       case "shrinking":
         break;
-      case "call": {
+      case "run": {
         const run = this.#subjects.get(record.subject);
-        if (run !== undefined) run.lastCall = record.call;
+        if (run !== undefined) run.running = { seed: record.seed, path: record.path };
+        break;
+      }
+      case "input":
+      case "call":
+      case "returned": {
+        const run = this.#subjects.get(record.subject);
+        if (run !== undefined) (run.announced ??= new Announced()).add(record);
         break;
       }
       case "calls": {
@@ -209,6 +220,7 @@ class SpecLog {
         return (property?.limitMs ?? 0) + LIMITS.graceMs;
       }
       case "call":
+      case "returned":
         return LIMITS.graceMs;
       case "shrinking":
         return LIMITS.shrinkMs + LIMITS.graceMs;

@@ -57,6 +57,7 @@ type Checked = { denials: Place[]; files: readonly string[] };
 
 async function checkFile(file: string, reach: Reach): Promise<Checked> {
   const text = readFileSync(file, "utf8");
+  if (LIKE_UTF_16.test(text)) return { denials: [{ ...START, ...UTF_16 }], files: [] };
   if (text.length > MOST_CHARACTERS) return { denials: [{ ...START, ...TOO_LARGE }], files: [] };
   const program = await parseModule(text);
   if (program === "broken") return { denials: [], files: [] };
@@ -91,6 +92,13 @@ function realPath(path: string): string | undefined {
   }
 }
 
+/** How it starts when read as UTF-8: with a byte order mark that is none, or with every other byte 0. */
+const LIKE_UTF_16 = /^\uFFFD\uFFFD|^[^]?\0[^]\0/;
+const UTF_16 = {
+  what: "UTF-16",
+  why: "attempts are read as UTF-8",
+  instead: "save the file as UTF-8",
+};
 const TOO_DEEP = {
   what: "deep nesting",
   why: "it is nested more deeply than the tools can read",

@@ -7,6 +7,7 @@ import { writeManifest } from "../catalog/write-manifest.ts";
 import { linesOf } from "../mistakes/edit.ts";
 import { readMistakes } from "../mistakes/read-mistakes.ts";
 import type { Kata } from "../model/kata.ts";
+import { isLegacy } from "./remarks.ts";
 
 /**
  * A hash of what a proof depends on in a kata's own files: code, edits and their killers, the numbers
@@ -24,6 +25,7 @@ export function contentHash(kata: Kata): string {
     mistakes: readMistakes(kata).map(({ id, killedBy, edit }) => [id, killedBy, edit]),
     rules: [...parseStatement(statement).rules.keys()],
     kind: manifest.kind,
+    ...(!isLegacy(kata) && { isStrict: true }),
     waivers: manifest.waivers.map(({ check, about }) => [check, about]),
   };
   return createHash("sha256").update(JSON.stringify(content)).digest("hex").slice(0, 16);

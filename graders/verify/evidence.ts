@@ -7,6 +7,7 @@ import type { Subject } from "../model/subject.ts";
 import type { SubjectRun } from "../run/run-spec.ts";
 import type { JobQueue } from "./job-queue.ts";
 import type { Matrix } from "./matrix.ts";
+import type { StockResult } from "./stock/try-stock-mistakes.ts";
 
 /** How much of a kata is checked. */
 export type Depth =
@@ -49,6 +50,7 @@ export interface Evidence {
   readonly budgets: Readonly<Record<string, readonly BudgetResult[]>>;
   /** The reference with a cost planted over every limit. */
   readonly planted: readonly BudgetResult[];
+  readonly stock: readonly StockResult[];
   /** What importing the spec takes. */
   readonly importMs: number;
   /** The kata at the base commit; undefined outside a repository or for a new kata. */

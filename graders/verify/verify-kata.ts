@@ -11,6 +11,7 @@ import { baseVersion } from "./base-version.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
 import { budgetSensitivity } from "./checks/budget-sensitivity.ts";
 import { builtIns } from "./checks/built-ins.ts";
+import { claims } from "./checks/claims.ts";
 import { correctPass } from "./checks/correct-pass.ts";
 import { deterministic } from "./checks/deterministic.ts";
 import { editsFit } from "./checks/edits-fit.ts";
@@ -23,10 +24,12 @@ import { reach } from "./checks/reach.ts";
 import { rulesCovered } from "./checks/rules-covered.ts";
 import { specIsQuick } from "./checks/spec-is-quick.ts";
 import { statement } from "./checks/statement.ts";
+import { stockMistakesCaught } from "./checks/stock-mistakes-caught.ts";
 import { stockMutants } from "./checks/stock-mutants.ts";
 import { stubFails } from "./checks/stub-fails.ts";
 import { stub } from "./checks/stub.ts";
 import { tags } from "./checks/tags.ts";
+import { twoLooks } from "./checks/two-looks.ts";
 import { types } from "./checks/types.ts";
 import { unwritten } from "./checks/unwritten.ts";
 import { wrongsKilled } from "./checks/wrongs-killed.ts";
@@ -41,9 +44,11 @@ import {
 import { JobQueue } from "./job-queue.ts";
 import { budgetKills, killsOf, type Matrix } from "./matrix.ts";
 import { isMachineBusy, setNoiseAside } from "./noise.ts";
+import { setRemarksAside } from "./remarks.ts";
 import { runBudgets } from "./run-budgets.ts";
 import { runCommonSeed, runOtherSeeds } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
+import { tryStockMistakes } from "./stock/try-stock-mistakes.ts";
 import { applyWaivers, type Waived } from "./waivers.ts";
 
 /** Without running anything, in the order in which an author should act. */
@@ -63,13 +68,16 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   stubFails,
   correctPass,
   points,
+  claims,
   rulesCovered,
   wrongsKilled,
+  stockMistakesCaught,
   noDeadWeight,
   budgetFits,
   budgetSensitivity,
   deterministic,
   specIsQuick,
+  twoLooks,
   idsImmutable,
 ];
 /** Those that need neither budgets nor a second run. */
@@ -78,6 +86,7 @@ const QUICK_CHECKS: readonly EvidenceCheck[] = [
   stubFails,
   correctPass,
   points,
+  claims,
   wrongsKilled,
   noDeadWeight,
   idsImmutable,
@@ -96,6 +105,9 @@ export interface Verification {
   readonly findings: readonly Finding[];
   /** What noise kept from being decided: it neither certifies the kata nor refuses it. */
   readonly notMeasured: readonly Finding[];
+  /** What a check found that is newer than the kata: it refuses nothing. */
+  readonly remarks: readonly Finding[];
+  readonly stock: Evidence["stock"];
   readonly waived: readonly Waived[];
   readonly properties: readonly DeclaredProperty[];
   readonly matrix: Matrix;
@@ -122,7 +134,8 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
     const ran: Ran = unfit.length > 0 ? { found: [] } : await checkByRunning(trial, options.base);
     const { found, evidence, isComplete = false } = ran;
     const all = [...checkFiles(kata), ...asWritten(found, wrongs)];
-    const { findings, waived } = applyWaivers(kata, all, { isComplete });
+    const { findings: left, waived } = applyWaivers(kata, all, { isComplete });
+    const { findings, remarks } = setRemarksAside(kata, left);
     const isBusy =
       findings.some(({ timing }) => timing === "clear") &&
       (await job(() => Promise.resolve(isMachineBusy()), { alone: true }));
@@ -130,6 +143,8 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
       kata: kata.slug,
       depth,
       ...setNoiseAside([...asWritten(unfit, wrongs), ...findings], isBusy),
+      remarks,
+      stock: evidence?.stock ?? [],
       waived,
       properties: evidence?.declared ?? [],
       matrix: evidence?.matrix ?? {},
@@ -177,6 +192,7 @@ async function checkByRunning(trial: Trial, base: string | undefined): Promise<R
     matrix: byWrong((name) => killsOf(first.get(name))),
     budgets: {},
     planted: [],
+    stock: [],
     base: baseVersion(kata, base),
   };
   if (!holdsAll(first.get(kata.reference.name))) {
@@ -185,13 +201,17 @@ async function checkByRunning(trial: Trial, base: string | undefined): Promise<R
   }
   if (depth === "quick") return check(QUICK_CHECKS, quick);
 
-  const [measured, seeded] = await Promise.all([runBudgets(trial), runOtherSeeds(trial, common)]);
+  const [measured, seeded, stock] = await Promise.all([
+    runBudgets(trial),
+    runOtherSeeds(trial, common),
+    tryStockMistakes(trial),
+  ]);
   const matrix = byWrong((name) => [
     ...seeded.matrix[name]!,
     ...budgetKills(measured.budgets[name]),
   ]);
   return {
-    ...check(EVIDENCE_CHECKS, { ...quick, ...seeded, ...measured, matrix }),
+    ...check(EVIDENCE_CHECKS, { ...quick, ...seeded, ...measured, stock, matrix }),
     isComplete: true,
   };
 }

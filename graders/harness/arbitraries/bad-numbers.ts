@@ -1,4 +1,4 @@
-import type { ThrowCase } from "../check.ts";
+import type { ThrowCase } from "../refusals.ts";
 
 /** Numbers that are not an integer in [min, max]. */
 export function notIntegersIn(min: number, max: number): number[] {

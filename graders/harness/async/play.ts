@@ -2,7 +2,7 @@ import { Calls } from "../../kit/async/calls.ts";
 import { Interleaving } from "../../kit/async/interleaving.ts";
 import { VirtualScheduler } from "../../kit/virtual-scheduler.ts";
 import { drainMicrotasks } from "../ambient-guard.ts";
-import { Violation, literal } from "../violation.ts";
+import { Violation, stringify } from "../violation.ts";
 import { watchRejections } from "./unheard-rejections.ts";
 
 /** What a script of promise calls is played on. */
@@ -86,7 +86,7 @@ function tell(calls: Calls, interleaving: Interleaving): string[] {
           ? "still pending"
           : call.state === "threw"
             ? `threw ${String(call.error)} at ${call.settledMs} ms`
-            : `${literal(call.value)} at ${call.settledMs} ms`;
+            : `${stringify(call.value)} at ${call.settledMs} ms`;
       return `${label} at ${startedMs} ms -> ${came}`;
     }),
   ];

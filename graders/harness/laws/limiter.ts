@@ -1,7 +1,8 @@
-import { VirtualClock } from "../../kit/virtual-clock.ts";
 import type { Clock } from "../../kit/ports.ts";
+import { VirtualClock } from "../../kit/virtual-clock.ts";
 import { notIntegersIn } from "../arbitraries/bad-numbers.ts";
-import type { Player, Script, ThrowCase } from "../check.ts";
+import type { Player, Script } from "../check.ts";
+import type { ThrowCase } from "../refusals.ts";
 import { equal, holds, within } from "../violation.ts";
 import type { LimiterCall } from "./limiter-scripts.ts";
 

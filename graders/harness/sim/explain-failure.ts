@@ -1,9 +1,11 @@
-import { minimise } from "../../kit/sim/shrink-scenario.ts";
+import { shrinkScenario, trimScenario, type Attempt } from "../../kit/sim/shrink-scenario.ts";
 import type { Run } from "../../kit/sim/run.ts";
 import type { Scenario } from "../../kit/sim/scenario.ts";
 import { simulate } from "../../kit/sim/simulate.ts";
-import { tellStory, type Trace } from "../../kit/sim/trace/tell-trace.ts";
+import { tellTrace, type Trace } from "../../kit/sim/trace/tell-trace.ts";
 import { judgeRun, runOptions, type SimulationSpec } from "./judge-run.ts";
+
+const TRIM_MS = 500;
 
 /** A failure of a simulation, made small and told. */
 export interface Explained {
@@ -19,22 +21,20 @@ export interface Explained {
 export function explainFailure<Req, Setup, Options>(
   scenario: Scenario<Req, Setup>,
   spec: SimulationSpec<Req, Setup, Options>,
-  isOver: () => boolean,
+  isOver: (graceMs?: number) => boolean,
 ): Explained | undefined {
   const first = attempt(scenario, spec, "off");
   if (first.error === undefined) return undefined;
   const kind = nameOf(first.error);
-  const input = minimise(
-    scenario,
-    (candidate) => {
-      const { run, error } = attempt(candidate, spec, "off");
-      return nameOf(error) === kind ? run.struck : undefined;
-    },
-    { isOver },
-  );
+  const fails: Attempt<Req, Setup> = (candidate) => {
+    const { run, error } = attempt(candidate, spec, "off");
+    return nameOf(error) === kind ? run.injected : undefined;
+  };
+  const shrunk = shrinkScenario(scenario, fails, { isOver });
+  const input = isOver() ? trimScenario(shrunk, fails, () => isOver(TRIM_MS)) : shrunk;
   const { run, error = first.error } = attempt(input, spec, "full");
   const last = run.outcome === "threw" ? run.trace.at(-1)?.index : run.violation?.event;
-  return { error, input, story: tellStory(input, run, last) };
+  return { error, input, story: tellTrace(input, run, last) };
 }
 
 function attempt<Req, Setup, Options>(

@@ -1,6 +1,6 @@
 import type { Scenario } from "../../kit/sim/scenario.ts";
 import { simulate } from "../../kit/sim/simulate.ts";
-import { tellStory, type Trace } from "../../kit/sim/trace/tell-trace.ts";
+import { tellTrace, type Trace } from "../../kit/sim/trace/tell-trace.ts";
 import { runOptions, type SimulationSpec } from "./judge-run.ts";
 
 export interface ToldExample {
@@ -15,7 +15,7 @@ export function tellExample<Req, Setup, Options>(
   spec: SimulationSpec<Req, Setup, Options>,
 ): ToldExample {
   const run = simulate(scenario, spec.createNode, { ...runOptions(scenario, spec), trace: "full" });
-  const story = tellStory(scenario, run);
+  const story = tellTrace(scenario, run);
   const broken = run.error?.message ?? run.violation?.detail ?? run.reason;
   return broken === undefined ? { story } : { story, broken };
 }

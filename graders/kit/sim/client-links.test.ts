@@ -56,11 +56,11 @@ test("a lost request never happened, a lost reply did, a late one comes later", 
   expect(tellFault(late)).toBe("2nd reply to c0 40 ms late");
 });
 
-test("the noise that struck, as faults, does the same without the noise", () => {
+test("the noise that was injected, as faults, does the same without the noise", () => {
   for (let seed = 0; seed < 50; seed += 1) {
     const profile = { ...calmly.profile, drop: 300, jitter: 400 };
     const noisy = { ...calmly, seed, profile, clientFaults: true };
-    const { struck } = simulate(noisy, counter);
-    expect(answers(concretise(noisy, struck))).toEqual(answers(noisy));
+    const { injected } = simulate(noisy, counter);
+    expect(answers(concretise(noisy, injected))).toEqual(answers(noisy));
   }
 });

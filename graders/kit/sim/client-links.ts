@@ -12,8 +12,8 @@ type ClientFault = Extract<Fault, { kind: "clientDrop" | "clientDelay" }>;
  * a connection carries each once.
  */
 export class ClientLinks {
-  /** The noise that struck, as faults. */
-  readonly struck: Fault[] = [];
+  /** The noise that was injected, as faults. */
+  readonly injected: Fault[] = [];
   readonly #scenario: Scenario<unknown, unknown>;
   readonly #listed: readonly ClientFault[];
   readonly #sent = new Map<number, number>();
@@ -40,11 +40,11 @@ export class ClientLinks {
     }
     if (clientFaults !== true) return now + profile.base + lateMs;
     if (profile.drop > 0 && mix(seed, DROP, link, nth) % 1000 < profile.drop) {
-      this.struck.push({ kind: "clientDrop", client, way, nth });
+      this.injected.push({ kind: "clientDrop", client, way, nth });
       return undefined;
     }
     const by = share(mix(seed, LATENCY, link, nth), profile.jitter);
-    if (by > 0) this.struck.push({ kind: "clientDelay", client, way, nth, by });
+    if (by > 0) this.injected.push({ kind: "clientDelay", client, way, nth, by });
     return now + profile.base + lateMs + by;
   }
 }

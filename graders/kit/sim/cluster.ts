@@ -1,4 +1,4 @@
-import { ClientDesk, type ClientHost } from "./client-desk.ts";
+import { ClientDriver, type ClientHost } from "./client-driver.ts";
 import type { ClientOp } from "./clients.ts";
 import type { Event } from "./event.ts";
 import { mix } from "./mix.ts";
@@ -19,7 +19,7 @@ export class Cluster implements NodeHost, World, ClientHost {
   readonly nodeIds: readonly NodeId[];
   readonly outputs: NodeOutput[] = [];
   readonly recorder: Recorder;
-  readonly desk: ClientDesk;
+  readonly clients: ClientDriver;
   now = 0;
   readonly #limits: Limits;
   readonly #endAt: number;
@@ -51,10 +51,10 @@ export class Cluster implements NodeHost, World, ClientHost {
     this.#driver = new NodeDriver(this, scenario, createNode, options.options);
     this.nodeIds = this.#driver.nodes.map(({ id }) => id);
     this.recorder = new Recorder(options.trace ?? "off", options.invariants ?? [], this);
-    this.desk = new ClientDesk(this, scenario, options);
+    this.clients = new ClientDriver(this, scenario, options);
     for (let node = 0; node < nodes; node += 1) this.schedule(0, "boot", node, -1);
     this.#scheduleFaults(scenario);
-    this.desk.open();
+    this.clients.open();
   }
 
   #scheduleFaults({ faults }: Scenario<unknown, unknown>): void {
@@ -77,7 +77,7 @@ export class Cluster implements NodeHost, World, ClientHost {
   }
 
   get history(): readonly ClientOp[] {
-    return this.desk.history;
+    return this.clients.history;
   }
 
   isUp(node: NodeId): boolean {
@@ -123,7 +123,7 @@ export class Cluster implements NodeHost, World, ClientHost {
   }
 
   refuseReply(node: NodeRuntime, ticket: string): string | undefined {
-    return this.desk.refuseReply(node, ticket);
+    return this.clients.refuseReply(node, ticket);
   }
 
   fail(error: Error): void {
@@ -157,11 +157,11 @@ export class Cluster implements NodeHost, World, ClientHost {
   #dispatch(event: Event): void {
     switch (event.kind) {
       case "invoke":
-        return this.desk.invoke(event);
+        return this.clients.invoke(event);
       case "response":
-        return this.desk.respond(event);
+        return this.clients.respond(event);
       case "give-up":
-        return this.desk.giveUp(event);
+        return this.clients.giveUp(event);
       default:
         return this.#driver.happen(event);
     }
@@ -186,6 +186,7 @@ export class Cluster implements NodeHost, World, ClientHost {
   result(): Run {
     const { recorder, now: endedAt } = this;
     const { nodes, traffic } = this.#driver;
+    const injected = [...this.#driver.injected, ...this.clients.injected];
     return {
       outcome: this.#outcome ?? "budget",
       hash: recorder.hash,
@@ -198,7 +199,8 @@ export class Cluster implements NodeHost, World, ClientHost {
       ...(this.#error === undefined ? {} : { error: this.#error }),
       ...(this.#reason === undefined ? {} : { reason: this.#reason }),
       trace: recorder.trace,
-      struck: [...this.#driver.struck, ...this.desk.struck],
+      injected,
+      struck: injected,
       isUp: (id) => this.isUp(id),
       storage: (id) => Object.fromEntries(nodes.find((node) => node.id === id)?.storage ?? []),
     };

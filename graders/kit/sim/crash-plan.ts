@@ -9,8 +9,8 @@ type CrashOn = Extract<Fault, { kind: "crashOn" }>;
 
 /** Decides at which effect a node dies: as listed, or by the noise of the profile. */
 export class CrashPlan {
-  /** The noise that struck, as faults. */
-  readonly struck: Fault[] = [];
+  /** The noise that was injected, as faults. */
+  readonly injected: Fault[] = [];
   readonly #scenario: Scenario<unknown, unknown>;
   readonly #listed: readonly CrashOn[];
 
@@ -36,7 +36,7 @@ export class CrashPlan {
     if (mix(seed, CRASH, node.index, block) % 1000 >= profile.crash) return undefined;
     const most = Math.max(1, profile.down);
     const downMs = 1 + Math.floor((mix(seed, DOWN_TIME, node.index, block) / 2 ** 32) * most);
-    this.struck.push({ kind: "crashOn", node: node.index, effect, nth, for: downMs });
+    this.injected.push({ kind: "crashOn", node: node.index, effect, nth, for: downMs });
     return downMs;
   }
 }

@@ -75,3 +75,13 @@ test("noise goes on at the fringe only, keyed as before", () => {
 test("a core of nodes that are not there is refused", () => {
   expect(() => simulate({ ...scenario, core: 0b1000 }, chatter)).toThrow("core");
 });
+
+test("a doubled message waits for the end of a hold, like its original", () => {
+  const faults: Fault[] = [
+    { kind: "hold", from: 0, to: 1, at: 50, for: 100 },
+    { kind: "dup", from: 0, to: 1, nth: 0, by: 1 },
+  ];
+  const held = calm<Json, Json>({ nodes: 2, lengthMs: 300, faults });
+  const unordered = { ...held, profile: { ...held.profile, fifo: false } };
+  expect(heard(unordered, "n1", "n0").slice(0, 3)).toEqual([155, 155, 205]);
+});

@@ -26,8 +26,8 @@ type Hold = Extract<Fault, { kind: "hold" }>;
 
 /** Decides, keyed by link and number, what becomes of each message between nodes. */
 export class Network {
-  /** The noise that struck, as faults that would do the same without the noise. */
-  readonly struck: Fault[] = [];
+  /** The noise that was injected, as faults that would do the same without the noise. */
+  readonly injected: Fault[] = [];
   readonly #scenario: Scenario<unknown, unknown>;
   readonly #sent = new Int32Array(LINKS);
   readonly #faults: (LinkFault[] | undefined)[] = [];
@@ -61,12 +61,15 @@ export class Network {
     const lost = this.#lossOf(from, to, nth, now);
     if (lost !== undefined) return { nth, lost, arrivals: [], tie };
     const noise = share(mix(seed, LATENCY, link, nth), profile.jitter);
-    if (noise > 0) this.struck.push({ kind: "delay", from, to, nth, by: noise });
+    if (noise > 0) this.injected.push({ kind: "delay", from, to, nth, by: noise });
     const delay = noise + this.#explicit(link, nth, "delay");
     const release = this.#releaseOf(from, to, now);
     const arrival = this.#order(link, Math.max(now + delay, release) + travel);
     const copy = this.#copyOf(from, to, nth, now + travel);
-    const arrivals = copy === undefined ? [arrival] : [arrival, this.#order(link, copy)];
+    const arrivals =
+      copy === undefined
+        ? [arrival]
+        : [arrival, this.#order(link, Math.max(copy, release + travel))];
     return { nth, arrivals, tie: release > now ? 0 : tie };
   }
 
@@ -80,7 +83,7 @@ export class Network {
       return "lost";
     }
     if (profile.drop === 0 || mix(seed, DROP, link, nth) % 1000 >= profile.drop) return undefined;
-    this.struck.push({ kind: "drop", from, to, nth });
+    this.injected.push({ kind: "drop", from, to, nth });
     return "lost";
   }
 
@@ -95,7 +98,7 @@ export class Network {
     if (listed !== undefined && listed.kind === "dup") return arrival + listed.by;
     if (profile.dup === 0 || mix(seed, DUP, link, nth) % 1000 >= profile.dup) return undefined;
     const by = share(mix(seed, DUP_LATENCY, link, nth), profile.jitter);
-    this.struck.push({ kind: "dup", from, to, nth, by });
+    this.injected.push({ kind: "dup", from, to, nth, by });
     return arrival + by;
   }
 

@@ -1,4 +1,4 @@
-import type { ClientDesk } from "./client-desk.ts";
+import type { ClientDriver } from "./client-driver.ts";
 import { cloneJson } from "./copy-json.ts";
 import { CrashPlan } from "./crash-plan.ts";
 import type { Event, Schedule } from "./event.ts";
@@ -22,7 +22,7 @@ import { Traffic } from "./traffic.ts";
 export interface NodeHost extends Host {
   readonly recorder: Recorder;
   readonly outputs: NodeOutput[];
-  readonly desk: ClientDesk;
+  readonly clients: ClientDriver;
   schedule: Schedule;
   /** A timer is due: whether it has not been cancelled. */
   takeTimer(timer: number): boolean;
@@ -34,7 +34,7 @@ export interface NodeHost extends Host {
 export class NodeDriver {
   readonly nodes: readonly NodeRuntime[];
   readonly traffic = new Traffic();
-  readonly #stage: NodeHost;
+  readonly #host: NodeHost;
   readonly #scenario: Scenario<unknown, unknown>;
   readonly #createNode: CreateNode;
   readonly #options: unknown;
@@ -45,12 +45,12 @@ export class NodeDriver {
   #down = 0;
 
   constructor(
-    stage: NodeHost,
+    host: NodeHost,
     scenario: Scenario<unknown, unknown>,
     createNode: CreateNode,
     options: unknown,
   ) {
-    this.#stage = stage;
+    this.#host = host;
     this.#scenario = scenario;
     this.#createNode = createNode;
     this.#options = options;
@@ -60,15 +60,15 @@ export class NodeDriver {
     this.#backlog = this.nodes.map(() => []);
   }
 
-  /** The noise that struck, as faults. */
-  get struck(): Fault[] {
-    return [...this.#network.struck, ...this.#crashes.struck];
+  /** The noise that was injected, as faults. */
+  get injected(): Fault[] {
+    return [...this.#network.injected, ...this.#crashes.injected];
   }
 
   /** Something happens to a node. */
   happen(event: Event): void {
     const node = this.nodes[event.to]!;
-    const { recorder, now } = this.#stage;
+    const { recorder, now } = this.#host;
     switch (event.kind) {
       case "boot":
         if (!node.isUp) this.#boot(node, event.cause);
@@ -92,17 +92,17 @@ export class NodeDriver {
 
   #boot(node: NodeRuntime, cause: number): void {
     if (node.boot > 0) this.#down -= 1;
-    const { recorder, now } = this.#stage;
+    const { recorder, now } = this.#host;
     const index = recorder.record(now, "boot", node.id, cause, undefined, node.boot + 1);
     const error = node.start(this.#createNode, this.#options, () => {
-      return createContext(node, this.#stage);
+      return createContext(node, this.#host);
     });
     this.#finish(node, index, error);
   }
 
   /** Returns whether it died: a crash that would leave too many down does not happen. */
   #crash(node: NodeRuntime, forMs: number, cause: number, after?: string): boolean {
-    const { recorder, now } = this.#stage;
+    const { recorder, now } = this.#host;
     if (this.#down >= this.#scenario.maxDown) {
       recorder.record(now, "skipped", node.id, cause, undefined, undefined, after);
       return false;
@@ -114,25 +114,25 @@ export class NodeDriver {
     // At the fringe nothing heals: there, until healAt is what is left of it.
     const back = forMs === UNTIL_HEALED ? Math.max(now, this.#scenario.healAt) : now + forMs;
     const backAt = Math.min(back, healing);
-    if (forMs !== FOR_EVER) this.#stage.schedule(backAt, "boot", node.index, index);
+    if (forMs !== FOR_EVER) this.#host.schedule(backAt, "boot", node.index, index);
     this.#release(node);
     return true;
   }
 
   #pause(node: NodeRuntime, forMs: number): void {
-    const { now, recorder } = this.#stage;
+    const { now, recorder } = this.#host;
     const healing = this.#healingOf(node);
     if (!node.isUp || node.isPaused || now >= healing) return;
     node.isPaused = true;
     const index = recorder.record(now, "pause", node.id, -1);
     const until = Math.min(now + forMs, healing);
-    this.#stage.schedule(until, "resume", node.index, index, { from: node.boot });
+    this.#host.schedule(until, "resume", node.index, index, { from: node.boot });
   }
 
   #resume(node: NodeRuntime, boot: number): void {
     if (!node.isPaused || node.boot !== boot) return;
     node.isPaused = false;
-    this.#stage.recorder.record(this.#stage.now, "resume", node.id, -1);
+    this.#host.recorder.record(this.#host.now, "resume", node.id, -1);
     this.#release(node);
   }
 
@@ -153,8 +153,8 @@ export class NodeDriver {
 
   #fire(node: NodeRuntime, { from: boot, name: tag, id, cause }: Event): void {
     // Also one that waited for a paused node, which has cancelled it since.
-    if (!this.#stage.takeTimer(id) || !node.isUp || node.boot !== boot) return;
-    const { recorder, now } = this.#stage;
+    if (!this.#host.takeTimer(id) || !node.isUp || node.boot !== boot) return;
+    const { recorder, now } = this.#host;
     const index = recorder.record(now, "timer", node.id, cause, undefined, undefined, tag);
     this.#finish(
       node,
@@ -164,10 +164,10 @@ export class NodeDriver {
   }
 
   #ask(node: NodeRuntime, event: Event): void {
-    const { recorder, now, desk } = this.#stage;
-    if (!node.isUp) return desk.unreachable(event);
+    const { recorder, now, clients } = this.#host;
+    if (!node.isUp) return clients.unreachable(event);
     const { name: ticket, data, cause } = event;
-    const client = desk.clientOf(ticket);
+    const client = clients.clientOf(ticket);
     const index = recorder.record(now, "request", node.id, cause, client, data, ticket);
     const error = node.call("onRequest", [ticket, data], () => {
       if (typeof node.handlers.onRequest !== "function") {
@@ -179,7 +179,7 @@ export class NodeDriver {
   }
 
   #deliver(node: NodeRuntime, { from, data, cause }: Event): void {
-    const { recorder, now, nodeIds } = this.#stage;
+    const { recorder, now, nodeIds } = this.#host;
     const peer = nodeIds[from]!;
     if (!node.isUp) {
       this.traffic.dropped += 1;
@@ -197,7 +197,7 @@ export class NodeDriver {
 
   /** After a handler: its effects, unless it broke. */
   #finish(node: NodeRuntime, cause: number, error: Error | undefined): void {
-    if (error !== undefined) return this.#stage.fail(error);
+    if (error !== undefined) return this.#host.fail(error);
     if (node.effects.length === 0) return;
     node.flush(
       (effect) => this.#apply(node, effect, cause),
@@ -206,7 +206,7 @@ export class NodeDriver {
   }
 
   #apply(node: NodeRuntime, effect: Effect, cause: number): number {
-    const { recorder, now, desk, outputs } = this.#stage;
+    const { recorder, now, clients, outputs } = this.#host;
     const { id, boot } = node;
     switch (effect.kind) {
       case "send":
@@ -224,26 +224,34 @@ export class NodeDriver {
         return recorder.record(now, "emit", id, cause, undefined, effect.data);
       case "reply": {
         const { ticket, data } = effect;
-        const index = recorder.record(now, "reply", id, cause, desk.clientOf(ticket), data, ticket);
-        desk.reply(ticket, data, index);
+        const index = recorder.record(
+          now,
+          "reply",
+          id,
+          cause,
+          clients.clientOf(ticket),
+          data,
+          ticket,
+        );
+        clients.reply(ticket, data, index);
         return index;
       }
     }
   }
 
   #send(node: NodeRuntime, to: number, data: Json, size: number, cause: number): number {
-    const { recorder, now, nodeIds } = this.#stage;
+    const { recorder, now, nodeIds } = this.#host;
     const peer = nodeIds[to]!;
     const index = recorder.record(now, "send", node.id, cause, peer, data);
     const from = node.index;
     if (to === from) {
-      this.#stage.schedule(now, "deliver", to, index, { from, data });
+      this.#host.schedule(now, "deliver", to, index, { from, data });
       return index;
     }
     this.traffic.send(data, size);
     const { arrivals, lost, tie } = this.#network.send(from, to, size, now);
     for (const time of arrivals)
-      this.#stage.schedule(time, "deliver", to, index, { from, data, tie });
+      this.#host.schedule(time, "deliver", to, index, { from, data, tie });
     if (arrivals.length > 1) this.traffic.duplicated += 1;
     if (lost !== undefined) {
       this.traffic.dropped += 1;
@@ -258,7 +266,7 @@ export class NodeDriver {
 
   /** Returns whether the node dies at this border. */
   #blockEnds(node: NodeRuntime, point: CrashPoint, cause: number): boolean {
-    const forMs = this.#crashes.strikes(node, point, this.#stage.now);
+    const forMs = this.#crashes.strikes(node, point, this.#host.now);
     return forMs !== undefined && this.#crash(node, forMs, cause, point);
   }
 }

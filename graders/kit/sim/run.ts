@@ -59,7 +59,9 @@ export interface Run {
   /** With `budget` and `zeno`: what went on. */
   readonly reason?: string;
   readonly trace: readonly TraceEvent[];
-  /** The noise that struck, as faults. */
+  /** The noise that was injected, as faults. */
+  readonly injected: readonly Fault[];
+  /** The released name of `injected`. */
   readonly struck: readonly Fault[];
   isUp(node: NodeId): boolean;
   storage(node: NodeId): Readonly<Record<string, Json>>;

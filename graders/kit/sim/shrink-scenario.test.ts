@@ -5,7 +5,7 @@ import type { Fault } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 import type { CreateNode, Json } from "./node.ts";
 import type { Scenario } from "./scenario.ts";
-import { concretise, ddmin, minimise } from "./shrink-scenario.ts";
+import { concretise, ddmin, shrinkScenario, trimScenario } from "./shrink-scenario.ts";
 
 test("ddmin finds exactly the items that are needed, in their order", () => {
   const needed = fc.uniqueArray(fc.nat(39), { maxLength: 5 });
@@ -47,27 +47,37 @@ const stormy: Scenario<Json> = {
 test("noise as a list of faults gives the very same run", () => {
   for (let seed = 0; seed < 200; seed += 1) {
     const noisy = simulate({ ...stormy, seed }, talker, { trace: "hash" });
-    const listed = concretise({ ...stormy, seed }, noisy.struck);
+    const listed = concretise({ ...stormy, seed }, noisy.injected);
     expect(simulate(listed, talker, { trace: "hash" }).hash).toBe(noisy.hash);
   }
 });
 
-test("of a stormy run only the fault that matters is left", () => {
-  // Fails when n1 never hears the third number of n0.
-  const attempt = (candidate: Scenario<Json>): readonly Fault[] | undefined => {
-    const { outputs, struck } = simulate(candidate, talker);
-    return outputs.some(({ node, out }) => node === "n1" && out === "n0 3") ? undefined : struck;
-  };
-  const seed = Array.from({ length: 500 }, (_, i) => i).find((i) =>
-    attempt({ ...stormy, seed: i }),
-  );
-  const small = minimise({ ...stormy, seed: seed ?? 0 }, attempt);
-  expect(attempt(small)).toBeDefined();
-  expect(small.profile).toMatchObject({ jitter: 0, drop: 0, dup: 0, crash: 0 });
-  expect(small.faults).toHaveLength(1);
-});
+test.each(["shrinking", "the quick pass"])(
+  "%s leaves of a stormy run only the fault that matters",
+  (pass) => {
+    // Fails when n1 never hears the third number of n0.
+    const attempt = (candidate: Scenario<Json>): readonly Fault[] | undefined => {
+      const { outputs, injected } = simulate(candidate, talker);
+      return outputs.some(({ node, out }) => node === "n1" && out === "n0 3")
+        ? undefined
+        : injected;
+    };
+    const seed = Array.from({ length: 500 }, (_, i) => i).find((i) =>
+      attempt({ ...stormy, seed: i }),
+    );
+    const failing = { ...stormy, seed: seed ?? 0 };
+    let runs = 0;
+    const small =
+      pass === "shrinking"
+        ? shrinkScenario(failing, attempt)
+        : trimScenario(failing, attempt, () => ++runs > 40);
+    expect(attempt(small)).toBeDefined();
+    expect(small.profile).toMatchObject({ jitter: 0, drop: 0, dup: 0, crash: 0 });
+    expect(small.faults).toHaveLength(1);
+  },
+);
 
 test("out of time, the scenario stays as it was", () => {
-  expect(minimise(stormy, () => [], { isOver: () => true })).toEqual(stormy);
-  expect(minimise(stormy, () => [], { runs: 0 })).toEqual(stormy);
+  expect(shrinkScenario(stormy, () => [], { isOver: () => true })).toEqual(stormy);
+  expect(shrinkScenario(stormy, () => [], { runs: 0 })).toEqual(stormy);
 });

@@ -22,7 +22,7 @@ export interface ShrinkLimits {
   readonly isOver?: () => boolean;
 }
 
-/** Runs a scenario: the noise that struck, as faults, if the property breaks; undefined if it holds. */
+/** Runs a scenario: the noise that was injected, as faults, if the property breaks; undefined if it holds. */
 export type Attempt<Req, Setup> = (candidate: Scenario<Req, Setup>) => readonly Fault[] | undefined;
 
 /**
@@ -31,7 +31,7 @@ export type Attempt<Req, Setup> = (candidate: Scenario<Req, Setup>) => readonly 
  * does not need are left out (delta debugging, Zeller and Hildebrandt 2002); what is left is made
  * shorter.
  */
-export function minimise<Req, Setup>(
+export function shrinkScenario<Req, Setup>(
   scenario: Scenario<Req, Setup>,
   attempt: Attempt<Req, Setup>,
   { runs = 4_000, isOver = () => false }: ShrinkLimits = {},
@@ -52,6 +52,27 @@ export function minimise<Req, Setup>(
     if (best === undefined || sizeOf(kept) < sizeOf(best)) best = kept;
   }
   return shorten(reseed(best ?? scenario, stillFails), stillFails);
+}
+
+/**
+ * A quick pass for when time ran out: keeps to this one run, and leaves out ever smaller groups of
+ * its operations and faults, from the end. Wherever it is stopped, what it has gained stays.
+ */
+export function trimScenario<Req, Setup>(
+  scenario: Scenario<Req, Setup>,
+  attempt: Attempt<Req, Setup>,
+  isOver: () => boolean,
+): Scenario<Req, Setup> {
+  const listed = concretise(scenario, attempt(scenario) ?? []);
+  const start = attempt(listed) === undefined ? scenario : listed;
+  let parts = partsOf(start);
+  for (let size = Math.ceil(parts.length / 2); size >= 1; size >>= 1) {
+    for (let end = parts.length; end > 0 && !isOver(); end -= size) {
+      const fewer = [...parts.slice(0, Math.max(0, end - size)), ...parts.slice(end)];
+      if (attempt(build(start, fewer)) !== undefined) parts = fewer;
+    }
+  }
+  return build(start, parts);
 }
 
 /** Leaves out what is not needed once the nodes draw other lots: their chance is all that is left. */
@@ -88,8 +109,8 @@ function mildest<Req, Setup>(
     const calmer = draw === 0 ? {} : CALMER[draw % CALMER.length];
     const profile = { ...scenario.profile, ...calmer };
     const seed = draw === 0 ? scenario.seed : draw;
-    const struck = tryOut({ ...scenario, profile, seed });
-    if (struck !== undefined) found.push(concretise({ ...scenario, seed }, struck));
+    const injected = tryOut({ ...scenario, profile, seed });
+    if (injected !== undefined) found.push(concretise({ ...scenario, seed }, injected));
   }
   return found
     .toSorted((a, b) => sizeOf(a) - sizeOf(b))
@@ -121,10 +142,10 @@ function build<Req, Setup>(
 /** The same run without chance: what the noise did stands in the list of faults. */
 export function concretise<Req, Setup>(
   scenario: Scenario<Req, Setup>,
-  struck: readonly Fault[],
+  injected: readonly Fault[],
 ): Scenario<Req, Setup> {
   const profile = { ...scenario.profile, jitter: 0, drop: 0, dup: 0, crash: 0 };
-  return { ...scenario, profile, faults: [...scenario.faults, ...struck] };
+  return { ...scenario, profile, faults: [...scenario.faults, ...injected] };
 }
 
 /** A part of the list that still fails, and from which no single item can be left out. */

@@ -44,7 +44,7 @@ export const RANDOM: Advice = {
   why: "a grade must come out the same every time",
   instead: "take random numbers from the injected random",
 };
-const SCHEDULER: Advice = {
+export const SCHEDULER: Advice = {
   why: "a grade must not wait for real time",
   instead: "use the injected scheduler",
 };
@@ -88,7 +88,14 @@ const DENIED: readonly (readonly [names: string, advice: Advice])[] = [
   ],
   ["globalThis global window self", EVERYTHING],
   ["eval Function", TEXT_CODE],
-  ["require module exports", LOADING],
+  ["require", LOADING],
+  [
+    "module exports",
+    {
+      why: "an attempt is an ES module",
+      instead: "write export class or export function, as the stub does",
+    },
+  ],
   ["__dirname __filename", MEMORY],
   ["Atomics Worker MessageChannel MessagePort BroadcastChannel", ONE_THREAD],
   ["SharedArrayBuffer", { ...ONE_THREAD, instead: "use ArrayBuffer" }],
@@ -133,8 +140,15 @@ export function adviceOn(name: string): Advice {
   return ADVICE.get(name) ?? UNDECLARED;
 }
 
+const NO_NODE = "Node's modules are not there when it is graded";
+
 /** Modules that someone may reach for, each with the port that stands in for it. */
 const MODULES: readonly (readonly [name: RegExp, advice: Advice])[] = [
+  [/^(node:)?assert(\/strict)?$/, { why: NO_NODE, instead: "throw an error yourself" }],
+  [
+    /^node:(events|util|buffer|url|querystring|string_decoder)$/,
+    { why: NO_NODE, instead: "write the part that you need yourself" },
+  ],
   [/^(node:)?perf_hooks$/, CLOCK],
   [/^(node:)?timers(\/promises)?$/, SCHEDULER],
   [/^(node:)?crypto$/, RANDOM],

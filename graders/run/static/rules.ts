@@ -52,6 +52,14 @@ class Rules {
         return [{ at: node, what: "import()", ...adviceOn("require") }];
       case "TSImportEqualsDeclaration":
         return [{ at: node, what: `import ${node.id.name} = …`, ...OLD_FORM }];
+      case "Decorator":
+        return [
+          { at: node, what: "a decorator", why: NOT_YET, instead: "call the function yourself" },
+        ];
+      case "AccessorProperty":
+        return [
+          { at: node, what: "accessor", why: NOT_YET, instead: "use a field, or get and set" },
+        ];
       case "MetaProperty":
         if (node.meta.name !== "import") return [];
         return [{ at: node, what: "import.meta", ...NO_PLACE }];
@@ -178,6 +186,7 @@ class Rules {
   }
 }
 
+const NOT_YET = "Node cannot run this syntax yet";
 const NO_PLACE: Advice = {
   why: "where your file lies must not matter",
   instead: "leave it out",

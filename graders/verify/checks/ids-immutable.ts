@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { withoutClaims } from "../../catalog/without-claims.ts";
 import { lineOf, type Finding } from "../../model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 
@@ -49,7 +50,7 @@ interface PastProperty {
 /** Ids, points and rules as they are written in a spec: ids are literals, and so is what follows. */
 export function propertiesIn(spec: string): PastProperty[] {
   const call = /check\s*\.\s*\w+(?:<[^(]*>)?\(\s*"([a-z0-9-]+)"\s*,\s*\{([^{}]*)/g;
-  return [...spec.matchAll(call)].flatMap(([, id = "", meta = ""]) => {
+  return [...withoutClaims(spec).matchAll(call)].flatMap(([, id = "", meta = ""]) => {
     const points = /\bpoints:\s*(\d+(?:\.\d+)?)/.exec(meta)?.[1];
     const rules = /\brule:\s*(\[[^\]]*\]|\d+)/.exec(meta)?.[1]?.match(/\d+/g) ?? [];
     return points === undefined ? [] : [{ id, points: Number(points), rules: rules.map(Number) }];

@@ -1,5 +1,6 @@
 import type { Finding } from "../../model/finding.ts";
 import { correctSubjects, type EvidenceCheck } from "../evidence.ts";
+import { fastestMs } from "./two-looks.ts";
 
 const IMPORT_MS = 100;
 const SPEC_MS = 4_000;
@@ -24,12 +25,7 @@ export const specIsQuick: EvidenceCheck = {
     const [reference] = correctSubjects(kata);
     const runs = [first, second].map((round) => round.get(reference?.name ?? ""));
     const more = seeds.filter(({ subject }) => subject.kind === "reference");
-    // The fastest of all: what a busy machine adds is never negative.
-    const fastest = Math.min(
-      ...[...runs, ...more.map(({ run }) => run)].map((run) =>
-        run === undefined ? Infinity : run.records.reduce((sum, { ms }) => sum + ms, 0),
-      ),
-    );
+    const fastest = fastestMs([...runs, ...more.map(({ run }) => run)]);
     const most = kata.manifest.kind === "simulation" ? SIMULATION_MS : SPEC_MS;
     if (fastest > most && fastest !== Infinity) {
       const seconds = (fastest / 1000).toFixed(1);

@@ -26,7 +26,8 @@ export async function shortestKill(
     const subjects = [{ name: NAME, file, unaided }];
     const plan = { slug, subjects, exports, seed: COMMON_SEED, ...more };
     const ran = await runSpec(kata, plan, signal === undefined ? {} : { signal });
-    return ran.subjects.get(NAME);
+    const isRandom = ran.declared.some(({ id, random }) => id === more.only && random);
+    return isRandom ? ran.subjects.get(NAME) : undefined;
   };
   const count = async (only: string, unaided: boolean): Promise<number | undefined> => {
     const failed = (await run(unaided, { only }))?.records.find(({ id }) => id === only);

@@ -39,7 +39,7 @@ const FIRST_ROWS = 40;
  * Tells a traced run. With `end`, the number of an event, only what led to it; without, what led to
  * the outputs, the answers and the silences.
  */
-export function tellStory(scenario: Scenario<unknown, unknown>, run: Run, end?: number): Trace {
+export function tellTrace(scenario: Scenario<unknown, unknown>, run: Run, end?: number): Trace {
   const { trace } = run;
   const past = end === undefined ? trace : trace.filter(({ index }) => index <= end);
   const roots =

@@ -27,7 +27,7 @@ export interface ClientHost {
 }
 
 /** The clients, their requests and what became of them. */
-export class ClientDesk {
+export class ClientDriver {
   readonly history: ClientOp[] = [];
   readonly #cluster: ClientHost;
   readonly #options: SimulateOptions;
@@ -57,9 +57,9 @@ export class ClientDesk {
     });
   }
 
-  /** The noise that struck, as faults. */
-  get struck(): readonly Fault[] {
-    return this.#links.struck;
+  /** The noise that was injected, as faults. */
+  get injected(): readonly Fault[] {
+    return this.#links.injected;
   }
 
   /** Every client plans its first operation. */

@@ -1,0 +1,58 @@
+import { existsSync, statSync } from "node:fs";
+import { suggest } from "../catalog/suggest.ts";
+import type { PropertyResult } from "../model/grade-report.ts";
+import { KataError } from "../model/kata-error.ts";
+import type { Kata } from "../model/kata.ts";
+import type { SpecPlan } from "../model/outcome.ts";
+import type { SpecRun } from "../run/run-spec.ts";
+import type { GradeRequest } from "./grade-attempt.ts";
+import { looksOf } from "./read-run.ts";
+import { decodeReplayToken, type ReplayToken } from "./replay-token.ts";
+
+/* What can be wrong with the request for a grade, as opposed to the attempt. */
+
+export function checkReadable(file: string, slug: string): void {
+  if (!existsSync(file)) throw new KataError("attempt-missing", { file, slug });
+  if (!statSync(file).isFile()) {
+    throw new KataError("attempt-unreadable", { file, slug, why: "it is not a file" });
+  }
+}
+
+export function checkProperty(
+  id: string | undefined,
+  properties: readonly PropertyResult[],
+  slug: string,
+): void {
+  const ids = properties.map((property) => property.id);
+  if (id === undefined || ids.length === 0 || ids.includes(id)) return;
+  const nearest = suggest(id, ids);
+  const suggestion = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
+  throw new KataError("unknown-property", { slug, property: id, suggestion });
+}
+
+export function readToken(
+  text: string,
+  kata: Kata,
+  hash: string,
+  request: GradeRequest,
+): ReplayToken {
+  const token = decodeReplayToken(text);
+  if (token.kata !== kata.slug) {
+    throw new KataError("bad-token", { why: `it is of the kata ${token.kata}, not ${kata.slug}` });
+  }
+  if (request.only !== undefined && request.only !== token.property) {
+    throw new KataError("bad-token", {
+      why: `it is of the property ${token.property}, not ${request.only}`,
+    });
+  }
+  if (token.specHash !== hash) request.onProgress?.({ kind: "spec-changed" });
+  return token;
+}
+
+export function checkReplayed({ replay }: SpecPlan, run: SpecRun): void {
+  const [record] = looksOf(run).flatMap(({ records }) => records);
+  if (replay === undefined || record?.outcome !== "held" || record.runs > 0) return;
+  throw new KataError("bad-token", {
+    why: "today's spec does not have the input that it points to",
+  });
+}

@@ -1,0 +1,45 @@
+import { watchHandlers } from "../kit/sim/node-runtime.ts";
+import { intercept, type Use } from "./intercept.ts";
+import { hasMethods } from "./laws/caller-data.ts";
+import { emit } from "./sink.ts";
+import { stringify, verbatim } from "./violation.ts";
+
+const LONGEST_ARGUMENTS = 200;
+
+/** Tells the grader of each call before it is made: the one that never returns is the one that loops. */
+export function announceCalls<Exports extends object>(exports: Exports, subject: string): Exports {
+  watchHandlers((call) => emit({ t: "call", subject, call }));
+  let isPrinting = false;
+  return intercept(exports, (use, proceed) => {
+    // An argument may be an instance itself.
+    if (isPrinting) return proceed(use.args);
+    isPrinting = true;
+    emit({ t: "call", subject, call: useText(use) });
+    isPrinting = false;
+    try {
+      return proceed(use.args);
+    } finally {
+      emit({ t: "returned", subject, isStep: use.kind !== "read" });
+    }
+  });
+}
+
+/** As it would be written: `new Ring({"size":2})`, `add("a")`, `size`. */
+function useText({ kind, name, args }: Use): string {
+  if (kind === "read") return name;
+  const text = args.map(withoutSource).map(stringify).join(", ").replace(/\s+/g, " ");
+  const shown = text.length > LONGEST_ARGUMENTS ? `${text.slice(0, LONGEST_ARGUMENTS)}…` : text;
+  return `${kind === "new" ? "new " : ""}${name}(${shown})`;
+}
+
+/** A function by its name, also among options. */
+function withoutSource(value: unknown): unknown {
+  if (typeof value === "function") return verbatim(value.name || "a function");
+  if (!hasMethods(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value as object).map(([key, it]) => [
+      key,
+      typeof it === "function" ? withoutSource(it) : it,
+    ]),
+  );
+}

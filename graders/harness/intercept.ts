@@ -1,0 +1,49 @@
+/** A use of the subject from outside. */
+export interface Use {
+  readonly kind: "new" | "call" | "read";
+  readonly name: string;
+  readonly args: readonly unknown[];
+}
+
+/** Stands around each use; `proceed` makes it, with these arguments or others. */
+export type Around = (use: Use, proceed: (args: readonly unknown[]) => unknown) => unknown;
+
+/** The exports of a subject with `around` on their functions and classes, and on all that `new` makes. */
+export function intercept<Exports extends object>(exports: Exports, around: Around): Exports {
+  const reals = new WeakMap<object, object>();
+  // Private fields cannot be read through a proxy.
+  const real = (value: unknown): unknown => reals.get(value as object) ?? value;
+
+  const callable = (target: Function, name: string): unknown =>
+    new Proxy(target, {
+      apply: (_, self, args) =>
+        around({ kind: "call", name, args }, (given) =>
+          Reflect.apply(target, real(self), given.map(real)),
+        ),
+      construct: (_, args) =>
+        instance(
+          around({ kind: "new", name, args }, (given) =>
+            Reflect.construct(target, given.map(real)),
+          ) as object,
+        ),
+    });
+
+  const instance = (made: object): object => {
+    // Not a proxy of `made` itself, which may be frozen.
+    const proxy = new Proxy(Object.create(made) as object, {
+      get(_, key) {
+        const name = String(key);
+        const value = around({ kind: "read", name, args: [] }, () => Reflect.get(made, key));
+        return typeof value === "function" && key !== "constructor" ? callable(value, name) : value;
+      },
+    });
+    reals.set(proxy, made);
+    return proxy;
+  };
+
+  const entries = Object.entries(exports).map(([name, value]: [string, unknown]) => [
+    name,
+    typeof value === "function" ? callable(value, name) : value,
+  ]);
+  return Object.fromEntries(entries) as Exports;
+}

@@ -1,0 +1,28 @@
+import type fc from "fast-check";
+import type { DeclaredProperty } from "../model/outcome.ts";
+import type { Explained } from "./sim/explain-failure.ts";
+
+/** How one property is judged, once there is a subject. */
+export interface Runner {
+  readonly declared: DeclaredProperty;
+  readonly judge: Judge;
+}
+export type Judge =
+  | {
+      readonly kind: "random";
+      readonly property: (guard: Guard) => RandomProperty;
+      readonly examples: readonly unknown[];
+      /** Makes a failing input smaller by means of its own, and tells what happens. */
+      readonly explain?: (
+        input: unknown,
+        isOver: (graceMs?: number) => boolean,
+      ) => Explained | undefined;
+    }
+  | { readonly kind: "table"; readonly rows: readonly TableRow[] };
+/** Runs one input of a property. */
+export type Guard = <T>(body: () => T, input: unknown) => T;
+export type RandomProperty = fc.IRawProperty<[unknown]>;
+export interface TableRow {
+  readonly input: string;
+  readonly run: () => unknown;
+}
