@@ -1,4 +1,4 @@
-import { PACKAGE_ROOT, type PackPlace } from "../graders/index.ts";
+import { canonicalPath, PACKAGE_ROOT, type PackPlace } from "../graders/index.ts";
 
 /** Where text goes. */
 export interface Output {
@@ -32,7 +32,7 @@ export function createContext(from: NodeJS.Process): CliContext {
   const { env, stdout, stderr } = from;
   const isTty = stdout.isTTY === true;
   return {
-    cwd: from.cwd(),
+    cwd: canonicalPath(from.cwd()),
     env,
     stdout,
     stderr,
@@ -41,7 +41,7 @@ export function createContext(from: NodeJS.Process): CliContext {
     columns: readColumns(stdout.columns ?? stderr.columns, env["COLUMNS"]),
     color: wantsColor(env, isTty),
     now: () => new Date(),
-    root: env["KATA_ROOT"] ?? PACKAGE_ROOT,
+    root: canonicalPath(env["KATA_ROOT"] ?? PACKAGE_ROOT),
     packs: [],
   };
 }

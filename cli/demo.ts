@@ -1,9 +1,16 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { loadKata, wholeModule, EXIT, findKata, PACKAGE_ROOT } from "../graders/index.ts";
+import {
+  EXIT,
+  findKata,
+  loadKata,
+  makeScratchFolder,
+  PACKAGE_ROOT,
+  removeScratchFolder,
+  wholeModule,
+} from "../graders/index.ts";
 import { wantsColor } from "./context.ts";
 import { createStyle } from "./terminal/style.ts";
 
@@ -17,7 +24,7 @@ const color = wantsColor(process.env, process.stdout.isTTY === true);
 const style = createStyle(color);
 
 const { paths } = await findKata({ root: PACKAGE_ROOT }, SLUG);
-const dir = mkdtempSync(join(tmpdir(), "kata-demo-"));
+const dir = makeScratchFolder("demo");
 const attempt = join(dir, "attempts", SLUG, `${SLUG}.ts`);
 let asExpected = true;
 
@@ -63,7 +70,7 @@ try {
   answerWith(paths.reference);
   kata(EXIT.ok, "grade", SLUG);
 } finally {
-  rmSync(dir, { recursive: true, force: true });
+  removeScratchFolder(dir);
 }
 say(
   asExpected

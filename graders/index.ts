@@ -1,6 +1,13 @@
 /** The engine's one face. The CLI is split by command (cli/bundle-cli.ts): each loads only what it imports. */
 export type { Card } from "./cards/card.ts";
 export { readCards } from "./cards/read-cards.ts";
+export {
+  canonicalPath,
+  isInside,
+  isSamePath,
+  pathBelow,
+  withSlashes,
+} from "./catalog/canonical-path.ts";
 export { catalogEntry, findKatas, loadKata, loadKataAt } from "./catalog/catalog.ts";
 export { onlyExamples } from "./catalog/levels/example-parts.ts";
 export { readLevels } from "./catalog/levels/read-levels.ts";
@@ -29,6 +36,7 @@ export {
 } from "./catalog/paths.ts";
 export { LEVEL_ORDER, findKata, readIndex, type KataOnDisk } from "./catalog/read-index.ts";
 export { replaceFile } from "./catalog/replace-file.ts";
+export { makeScratchFolder, removeScratchFolder } from "./catalog/scratch-folder.ts";
 export { resolveCitations } from "./catalog/shared-rules.ts";
 export { declaredBudgets } from "./run/measure-budgets.ts";
 export type { DeclaredBudget } from "./model/outcome.ts";
@@ -52,6 +60,7 @@ export { withWrongs } from "./mistakes/with-wrongs.ts";
 export type { Figures } from "./model/coach-proof.ts";
 export { ERRORS } from "./model/error-table.ts";
 export { EXIT, type ExitCode } from "./model/exit-code.ts";
+export { MAX_BYTES } from "./model/input-limits.ts";
 export { GradeReport, type BudgetResult, type PropertyResult } from "./model/grade-report.ts";
 export { KataError } from "./model/kata-error.ts";
 export { KataManifest, type KataLevel } from "./model/kata-manifest.ts";

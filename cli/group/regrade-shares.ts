@@ -1,7 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { gradeAttempt, loadKata } from "../../graders/index.ts";
+import {
+  gradeAttempt,
+  loadKata,
+  makeScratchFolder,
+  removeScratchFolder,
+} from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { gradeOf } from "../record/grade.ts";
@@ -33,7 +37,7 @@ export async function regradeShares(
   ctx: CliContext,
   { katas }: Comparison,
 ): Promise<readonly Regrade[]> {
-  const dir = mkdtempSync(join(tmpdir(), "kata-regrade-"));
+  const dir = makeScratchFolder("regrade");
   const live = new LiveLine(ctx);
   const done: Regrade[] = [];
   try {
@@ -71,7 +75,7 @@ export async function regradeShares(
     });
   } finally {
     live.clear();
-    rmSync(dir, { recursive: true, force: true });
+    removeScratchFolder(dir);
   }
   return done;
 }

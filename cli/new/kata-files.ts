@@ -1,6 +1,12 @@
 import { existsSync } from "node:fs";
-import { relative, sep } from "node:path";
-import { chapterPage, declarationsOf, kataPaths, type Pack } from "../../graders/index.ts";
+import { relative } from "node:path";
+import {
+  chapterPage,
+  declarationsOf,
+  kataPaths,
+  withSlashes,
+  type Pack,
+} from "../../graders/index.ts";
 import { render } from "../workspace/render-template.ts";
 
 /** All that the templates of a kata ask for. */
@@ -23,7 +29,7 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
   const names = Object.fromEntries(
     Object.entries(kata).map(([name, value]) => [name, String(value)]),
   );
-  const stubOfSpec = relative(paths.specDir, paths.stub).replaceAll(sep, "/");
+  const stubOfSpec = withSlashes(relative(paths.specDir, paths.stub));
   const data = { ...names, chapterTitle: titleOf(chapter), stubOfSpec };
   const stub = render("kata/stub.ts.hbs", data);
   const fill = (template: string): string =>

@@ -1,6 +1,6 @@
-import { existsSync, realpathSync, statSync } from "node:fs";
-import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { KataError } from "../../graders/index.ts";
+import { existsSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { canonicalPath, KataError, pathBelow, withSlashes } from "../../graders/index.ts";
 import type { PackRecord } from "./pack-records.ts";
 
 /** A name that npm would take: `acme-katas`, `@acme/katas`. Nothing that leads anywhere. */
@@ -20,10 +20,9 @@ export interface LocatedPack {
 export function locatePack(cwd: string, workspace: string, source: string): LocatedPack {
   const folder = resolve(cwd, source);
   if (!source.startsWith("npm:") && isFolder(folder)) {
-    const dir = realpathSync(folder);
-    const below = relative(realpathSync(workspace), dir);
-    const isBelow = below !== "" && !below.startsWith("..") && !isAbsolute(below);
-    return { dir, at: { folder: isBelow ? below : dir } };
+    const dir = canonicalPath(folder);
+    const below = pathBelow(canonicalPath(workspace), dir) ?? "";
+    return { dir, at: { folder: below === "" ? dir : withSlashes(below) } };
   }
   const npm = source.replace(/^npm:/, "");
   const dir = findPackage(workspace, npm);
@@ -48,7 +47,7 @@ function findPackage(workspace: string, name: string): string | undefined {
   if (!NPM_NAME.test(name)) return undefined;
   for (let dir = workspace; ; dir = dirname(dir)) {
     const place = join(dir, "node_modules", name);
-    if (existsSync(join(place, "package.json"))) return realpathSync(place);
+    if (existsSync(join(place, "package.json"))) return canonicalPath(place);
     if (dir === dirname(dir)) return undefined;
   }
 }

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { type GradeReport, plural } from "../../graders/index.ts";
+import { plural, withSlashes, type GradeReport } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { appendLine } from "../workspace/append-line.ts";
 import { STATE } from "../workspace/workspace.ts";
@@ -17,7 +17,7 @@ export function historyFile(workspace: string): string {
 
 /** Keeps a grade. A disk that refuses costs a warning, never the grade. */
 export function appendReport(ctx: Warned, workspace: string, report: GradeReport): boolean {
-  const grade = { ...gradeOf(report), file: relative(workspace, report.subject.file) };
+  const grade = { ...gradeOf(report), file: withSlashes(relative(workspace, report.subject.file)) };
   const isKept = append(ctx, workspace, grade, "This grade was not saved");
   if (isKept) keepLastReport(ctx, workspace, report);
   return isKept;

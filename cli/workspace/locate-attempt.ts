@@ -1,14 +1,15 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import {
-  KataError,
-  type KataOnDisk,
-  type Library,
   findKata,
+  isSamePath,
+  KataError,
   modulesIn,
   nameOf,
   readIndex,
   stubExports,
+  type KataOnDisk,
+  type Library,
 } from "../../graders/index.ts";
 import type { Output } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
@@ -115,7 +116,7 @@ function renamedFile(
 ): string | undefined {
   const names = stubExports(readFileSync(paths.stub, "utf8"));
   const found = [...new Set(dirs)].flatMap(sourcesIn).filter((file) => {
-    if (TEST_FILE.test(file) || file === paths.stub) return false;
+    if (TEST_FILE.test(file) || isSamePath(file, paths.stub)) return false;
     return exportsAll(readFileSync(file, "utf8"), names);
   });
   const shown = found.map((file) => pathFrom(here.cwd, file));

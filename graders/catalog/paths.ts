@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { KataPaths } from "../model/kata.ts";
 import type { Pack } from "../model/pack.ts";
+import { canonicalPath } from "./canonical-path.ts";
 
 /** THE layout: slug and chapter to every path. Nobody else joins paths into katas/, solutions/ or spec/. */
 
@@ -13,7 +14,7 @@ export const PACKAGE_ROOT: string = findPackageRoot();
 function findPackageRoot(): string {
   let dir = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(dir, "package.json"))) dir = dirname(dir);
-  return dir;
+  return canonicalPath(dir);
 }
 
 /**
@@ -163,7 +164,7 @@ export function kataModules(packageRoot: string = PACKAGE_ROOT): Readonly<Record
 
 /** Where one of kata's own dependencies is installed. */
 export function dependencyDir(name: string): string {
-  return dirname(createRequire(import.meta.url).resolve(`${name}/package.json`));
+  return canonicalPath(dirname(createRequire(import.meta.url).resolve(`${name}/package.json`)));
 }
 
 /** `paths` for a tsconfig.json: all that attempts, tests and specs import by name. */

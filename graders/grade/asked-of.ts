@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stubAtLevel } from "../catalog/levels/stub-parts.ts";
+import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import type { Kata } from "../model/kata.ts";
 
 /** What an attempt is held to. */
@@ -20,7 +20,7 @@ export async function withAsked<T>(
 ): Promise<T> {
   if (level === undefined || level >= levels.length)
     return await work({ stub: paths.stub, properties: undefined });
-  const dir = realpathSync(mkdtempSync(join(tmpdir(), "kata-level-")));
+  const dir = makeScratchFolder("level");
   try {
     const stub = join(dir, "stub.ts");
     writeFileSync(stub, stubAtLevel(readFileSync(paths.stub, "utf8"), levels, level));
@@ -29,6 +29,6 @@ export async function withAsked<T>(
       properties: levels.slice(0, level).flatMap(({ properties }) => properties),
     });
   } finally {
-    rmSync(dir, { recursive: true, force: true });
+    removeScratchFolder(dir);
   }
 }

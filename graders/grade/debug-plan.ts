@@ -1,4 +1,4 @@
-import { realpathSync } from "node:fs";
+import { canonicalPath } from "../catalog/canonical-path.ts";
 import type { Failure, SpecPlan } from "../model/outcome.ts";
 import { decodeReplayToken } from "./replay-token.ts";
 
@@ -7,7 +7,7 @@ export function debugPlan(file: string, token: string, failure: Failure | undefi
   const { kata, property, seed, path, pins } = decodeReplayToken(token);
   return {
     slug: kata,
-    subjects: [{ name: "attempt", file: realpathSync(file), unaided: !pins, briefly: true }],
+    subjects: [{ name: "attempt", file: canonicalPath(file), unaided: !pins, briefly: true }],
     exports: [],
     seed,
     only: property,

@@ -1,6 +1,7 @@
 import { randomInt, randomUUID } from "node:crypto";
-import { lstatSync, readFileSync, realpathSync } from "node:fs";
+import { lstatSync, readFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
+import { canonicalPath } from "../catalog/canonical-path.ts";
 import { fileHash, referenceHash, specHash } from "../catalog/hash/spec-hash.ts";
 import { packageVersion } from "../catalog/paths.ts";
 import { parseStatement } from "../catalog/statement.ts";
@@ -180,7 +181,7 @@ async function judgeCorrectness(
     signal === undefined ? stopSpec.signal : AbortSignal.any([signal, stopSpec.signal]);
   let typesMs = 0;
   // The compiler would resolve imports from a link; everything else starts at its target.
-  const target = lstatSync(file).isSymbolicLink() ? realpathSync(file) : file;
+  const target = lstatSync(file).isSymbolicLink() ? canonicalPath(file) : file;
   const checked = typecheck(target, stub, signal).then((types) => {
     typesMs = performance.now() - started;
     if (types.problems.length > 0 || types.missing.length > 0) stopSpec.abort();

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
-import { realpathSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { canonicalPath } from "../catalog/canonical-path.ts";
 import { BUILT, dependencyDir } from "../catalog/paths.ts";
 import { LOCAL_RUN, type LocalRun } from "./local-run.ts";
 
@@ -19,7 +19,7 @@ export function runVitest(
 ): Promise<boolean> {
   const vitest = join(dependencyDir("vitest"), "vitest.mjs");
   const config = ["--config", BUILT.vitestConfig, "--configLoader", "native"];
-  const file = join(realpathSync(dirname(run.file)), basename(run.file));
+  const file = join(canonicalPath(dirname(run.file)), basename(run.file));
   const child = spawn(process.execPath, [vitest, ...args, ...config], {
     cwd: dirname(file),
     env: {

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { dirname, relative, sep } from "node:path";
+import { dirname, relative } from "node:path";
+import { withSlashes } from "../catalog/canonical-path.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
 import { linesOf, makeHunks } from "./edit.ts";
@@ -49,7 +50,7 @@ export function shortestEdit(kata: Kata, source: string): Edit {
 
 /** A module without its tags, importing the stub as a module saved as `file` must. */
 function codeAt({ paths }: Kata, source: string, file: string): string {
-  const path = relative(dirname(file), paths.stub).replaceAll(sep, "/");
+  const path = withSlashes(relative(dirname(file), paths.stub));
   return codeBesideStub(source, path.startsWith("../") ? path : `./${path}`);
 }
 

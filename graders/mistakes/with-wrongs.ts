@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { filesUnder } from "../catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import type { Kata } from "../model/kata.ts";
 import type { Subject } from "../model/subject.ts";
 import type { Mistake } from "./read-mistakes.ts";
@@ -18,7 +18,7 @@ export async function withWrongs<T>(
   mistakes: readonly Mistake[],
   work: (wrongs: Wrong[]) => Promise<T>,
 ): Promise<T> {
-  const copy = realpathSync(mkdtempSync(join(tmpdir(), "kata-mistakes-")));
+  const copy = makeScratchFolder("mistakes");
   const write = (original: string, text: string): string => {
     const file = join(copy, relative(root, original));
     mkdirSync(dirname(file), { recursive: true });
@@ -38,6 +38,6 @@ export async function withWrongs<T>(
     });
     return await work(wrongs);
   } finally {
-    rmSync(copy, { recursive: true, force: true });
+    removeScratchFolder(copy);
   }
 }

@@ -1,6 +1,6 @@
-import { realpathSync } from "node:fs";
 import { copyFile } from "node:fs/promises";
-import { dirname, join, sep } from "node:path";
+import { dirname, join } from "node:path";
+import { canonicalPath, isInside } from "../catalog/canonical-path.ts";
 import { readCoachProof } from "../catalog/packs/coach-proof.ts";
 import { kataFolders } from "../catalog/paths.ts";
 import type { Figures } from "../model/coach-proof.ts";
@@ -62,8 +62,7 @@ function coachFigures({ pack, slug }: Kata): Figures | undefined {
 
 /** An attempt is made of its own folder; a solution, of all that a kata may be made of. */
 function attemptFolders({ paths, pack }: Kata, attemptFile: string): string[] {
-  const folder = dirname(realpathSync(attemptFile));
+  const folder = dirname(canonicalPath(attemptFile));
   if (pack?.isForStudents === true) return [folder];
-  const solutions = realpathSync(paths.solutionDir);
-  return `${folder}${sep}`.startsWith(`${solutions}${sep}`) ? kataFolders(paths) : [folder];
+  return isInside(paths.solutionDir, folder) ? kataFolders(paths) : [folder];
 }

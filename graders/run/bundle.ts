@@ -1,7 +1,7 @@
-import { existsSync, realpathSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
-import { dirname, isAbsolute, join, relative } from "node:path";
+import { dirname, isAbsolute, join } from "node:path";
 import { rolldown, type Plugin } from "rolldown";
+import { canonicalPath, isInside } from "../catalog/canonical-path.ts";
 import { BUILT, kataModules } from "../catalog/paths.ts";
 
 export interface BundleEntry<Name extends string = string> {
@@ -40,7 +40,7 @@ async function bundleOne(
 ): Promise<string> {
   const output = join(outDir, `${name}.mjs`);
   const build = await rolldown({
-    input: file,
+    input: canonicalPath(file),
     plugins: [bundleFence(within)],
     platform: "node",
     tsconfig: false,
@@ -60,22 +60,19 @@ async function bundleOne(
 
 /** Stops an import that leads out of the kata, or to something that must be compiled to be read. */
 function bundleFence(within: Within): Plugin {
-  const folders = within.filter((folder) => existsSync(folder)).map((dir) => realpathSync(dir));
-  const isServed = (file: string): boolean => folders.some((folder) => isInside(folder, file));
+  const isServed = (file: string): boolean =>
+    isAbsolute(file) && within.some((folder) => isInside(folder, file));
   return {
     name: "kata:bundle-fence",
     async resolveId(source, importer) {
       if (importer === undefined || !isServed(importer)) return null;
       const found = await this.resolve(source, importer, { skipSelf: true });
-      if (found === null || found.external !== false || isInside(GRADERS, found.id)) return found;
+      if (found === null || found.external !== false) return found;
       if (!isAbsolute(found.id)) return found; // Text in the import itself, or rolldown's own.
+      if (isInside(GRADERS, found.id)) return found;
       const isCode = /\.[cm]?[jt]s$/.test(found.id);
       if (isServed(found.id) && isCode) return found;
       throw new Error(`${source} is not part of this kata`);
     },
   };
-}
-
-function isInside(folder: string, file: string): boolean {
-  return !relative(folder, file).startsWith("..");
 }

@@ -1,7 +1,6 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { BUILT } from "../catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import type { Figures } from "../model/coach-proof.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
@@ -58,7 +57,7 @@ export async function measureBudgets(
   measures: BenchPlan["measures"],
   options: MeasureOptions = {},
 ): Promise<BudgetMeasurement> {
-  const dir = await mkdtemp(join(tmpdir(), "kata-bench-"));
+  const dir = makeScratchFolder("bench");
   try {
     const plan = await makeBenchPlan(kata, attemptFile, measures, dir, options.figures);
     showToWorker(dir);
@@ -66,7 +65,7 @@ export async function measureBudgets(
     const chosen = only === undefined ? {} : { only };
     return await runWorker({ ...plan, planted, ...chosen }, options);
   } finally {
-    await rm(dir, { recursive: true, force: true });
+    removeScratchFolder(dir);
   }
 }
 

@@ -1,6 +1,6 @@
-import { realpathSync } from "node:fs";
-import { dirname, join, sep } from "node:path";
+import { dirname, isAbsolute, sep } from "node:path";
 import type { Plugin } from "vite";
+import { canonicalPath, isInside, pathBelow } from "../catalog/canonical-path.ts";
 import { BUILT, PACKAGE_ROOT } from "../catalog/paths.ts";
 import type { Kata } from "../model/kata.ts";
 
@@ -14,13 +14,12 @@ export function moduleFence(
   subjectFiles: readonly string[],
 ): Plugin {
   const ours = [BUILT.harness, BUILT.kit].map((file) => dirname(dirname(file)));
-  const folders = [paths.spec, ...subjectFiles].map((file) => dirname(realPath(file)));
-  const [served, graders] = [folders, ours].map((all) =>
-    [...new Set(all)].map((folder) => realPath(folder) + sep),
-  ) as [string[], string[]];
-  const roots = [PACKAGE_ROOT, collection].map((root) => realPath(root) + sep);
+  const served = [
+    ...new Set([paths.spec, ...subjectFiles].map((file) => dirname(canonicalPath(file)))),
+  ];
+  const roots = [PACKAGE_ROOT, collection].map(canonicalPath);
   const isIn = (parents: readonly string[], file: string): boolean =>
-    parents.some((folder) => file.startsWith(folder));
+    parents.some((folder) => isInside(folder, file));
   return {
     name: "kata:module-fence",
     enforce: "pre",
@@ -32,9 +31,9 @@ export function moduleFence(
     load(id) {
       const [file = ""] = id.split("?");
       // Virtual modules are vite's and vitest's own.
-      if (!file.startsWith(sep) && !/^[A-Za-z]:/.test(file)) return null;
-      const real = realPath(file);
-      if (isIn(graders, real) || isDependency(real, roots)) return null;
+      if (!isAbsolute(file)) return null;
+      const real = canonicalPath(file);
+      if (isIn(ours, real) || isDependency(real, roots)) return null;
       if (!isIn(served, real)) throw new Error(`${file} is not part of this attempt`);
       // A style sheet or the like would be compiled here, by code that it may bring along.
       if (!/\.[cm]?[jt]s$/.test(real))
@@ -46,15 +45,6 @@ export function moduleFence(
 
 /** A package that we depend on, below our own folder or beside it; no collection of katas is one. */
 function isDependency(file: string, roots: readonly string[]): boolean {
-  const root = roots.find((folder) => file.startsWith(folder));
-  const rest = root === undefined ? file : file.slice(root.length - 1);
-  return rest.includes(`${sep}node_modules${sep}`);
-}
-
-function realPath(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return join(path);
-  }
+  const [rest = file] = roots.flatMap((root) => pathBelow(root, file) ?? []);
+  return dirname(rest).split(sep).includes("node_modules");
 }

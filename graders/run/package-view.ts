@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
+import { canonicalPath, isInside, pathBelow } from "../catalog/canonical-path.ts";
 import { BUILT, PACKAGE_ROOT } from "../catalog/paths.ts";
 import type { View } from "./wrap.ts";
 
@@ -32,8 +33,9 @@ class Walk implements View {
   visit(from: string, name: string): void {
     const place = find(from, name);
     if (place === undefined) return; // Optional and not there.
-    const dir = realpathSync(place);
-    if (dir !== place && !this.#found.has(nearestModules(place) ?? "")) this.links.set(place, dir);
+    const dir = canonicalPath(place);
+    if (pathBelow(dir, place) !== "" && !this.#found.has(nearestModules(place) ?? ""))
+      this.links.set(place, dir);
     if (this.#packages.has(dir)) return;
     this.#packages.add(dir);
     // A whole node_modules where that is safe: one path in place of fifty.
@@ -58,8 +60,4 @@ function find(from: string, name: string): string | undefined {
 function nearestModules(dir: string): string | undefined {
   const end = dir.lastIndexOf(`${sep}node_modules${sep}`);
   return end === -1 ? undefined : dir.slice(0, end + `${sep}node_modules`.length);
-}
-
-function isInside(folder: string, path: string): boolean {
-  return path.startsWith(folder + sep);
 }

@@ -1,9 +1,11 @@
-import { realpathSync } from "node:fs";
 import type { Plugin } from "vite";
+import { canonicalPath, withSlashes } from "../catalog/canonical-path.ts";
 
 /** Serves a file, and every version of it (`file?…`), with another text than is on the disk. */
 export function replacedSource(replaced: ReadonlyMap<string, string>): Plugin {
-  const texts = new Map([...replaced].map(([file, text]) => [realpathSync(file), text]));
+  const texts = new Map(
+    [...replaced].map(([file, text]) => [withSlashes(canonicalPath(file)), text]),
+  );
   return {
     name: "kata:replaced-source",
     enforce: "pre",

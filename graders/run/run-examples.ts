@@ -1,7 +1,7 @@
-import { mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { exampleTestsFor } from "../catalog/example-tests.ts";
+import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import type { Kata } from "../model/kata.ts";
 import type { Subject } from "../model/subject.ts";
 import { containSpec, type SpecEnd } from "./contain-spec.ts";
@@ -12,7 +12,7 @@ export async function runExamples(
   subjects: readonly Subject[],
   signal: AbortSignal,
 ): Promise<SpecEnd> {
-  const dir = realpathSync(mkdtempSync(join(tmpdir(), "kata-examples-")));
+  const dir = makeScratchFolder("examples");
   try {
     const suites = subjects.map(({ name, file }, index) => {
       writeFileSync(join(dir, `${index}.ts`), exampleTestsFor(paths, file));
@@ -26,6 +26,6 @@ export async function runExamples(
       { signal, onRecord: () => {}, isFinished: () => true },
     );
   } finally {
-    rmSync(dir, { recursive: true, force: true });
+    removeScratchFolder(dir);
   }
 }

@@ -1,8 +1,7 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { BUILT, kataFolders } from "../catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import { HuntRecord, type HuntPlan } from "../model/hunt.ts";
 import type { Kata } from "../model/kata.ts";
 import { bundle } from "./bundle.ts";
@@ -30,7 +29,7 @@ export async function runHunt(
   huntFile: string,
   signal?: AbortSignal,
 ): Promise<HuntEnd> {
-  const dir = await mkdtemp(join(tmpdir(), "kata-hunt-"));
+  const dir = makeScratchFolder("hunt");
   try {
     const { subject } = await bundle(
       [{ name: "subject", file: subjectFile }],
@@ -41,7 +40,7 @@ export async function runHunt(
     if (typeof hunt !== "string") return { kind: "broken", why: hunt.why };
     return await contain({ subject, hunt }, signal);
   } finally {
-    await rm(dir, { recursive: true, force: true });
+    removeScratchFolder(dir);
   }
 }
 

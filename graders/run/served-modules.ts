@@ -1,3 +1,4 @@
+import { canonicalPath, withSlashes } from "../catalog/canonical-path.ts";
 import { PACKAGE_ROOT } from "../catalog/paths.ts";
 
 /** Node loads harness and kit itself: vite would transform them each time, and slow every call in them. */
@@ -17,6 +18,6 @@ export function servedModules(folders: readonly string[]): {
 }
 
 function below(folder: string, pattern: string): RegExp {
-  const root = folder.replaceAll("\\", "/").replace(/[.*+?^${}()|[\]]/g, "\\$&");
+  const root = withSlashes(canonicalPath(folder)).replace(/[.*+?^${}()|[\]]/g, "\\$&");
   return new RegExp(`^${root}${pattern}`);
 }

@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { isAbsolute } from "node:path";
 import type { InlineConfig, Plugin } from "vite";
 import type { Vitest } from "vitest/node";
+import { isInside } from "../catalog/canonical-path.ts";
 import { BUILT, PACKAGE_ROOT, packFolders } from "../catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import type { Kata } from "../model/kata.ts";
 import type { ContainedProcess } from "./contained-process.ts";
 import { moduleFence } from "./module-fence.ts";
@@ -38,7 +38,7 @@ export class SpecHost {
     subjectFiles: readonly string[],
     replaced: ReadonlyMap<string, string> = new Map(),
   ): Promise<SpecHost> {
-    const cacheDir = mkdtempSync(join(tmpdir(), "kata-vite-"));
+    const cacheDir = makeScratchFolder("vite");
     const turn: Turn = {};
     try {
       // Loaded late: the worker boots while vitest is read.
@@ -69,7 +69,7 @@ export class SpecHost {
       forget();
       return new SpecHost(await creating, kata.paths.spec, cacheDir, turn);
     } catch (error) {
-      rmSync(cacheDir, { recursive: true, force: true });
+      removeScratchFolder(cacheDir);
       throw error;
     }
   }
@@ -115,7 +115,7 @@ export class SpecHost {
     const { vite } = this.#vitest.getRootProject();
     for (const { moduleGraph } of Object.values(vite.environments)) {
       for (const [file, modules] of moduleGraph.fileToModulesMap) {
-        if (!file.startsWith(`${folder.replaceAll("\\", "/")}/`)) continue;
+        if (!isAbsolute(file) || !isInside(folder, file)) continue;
         for (const module of modules) moduleGraph.invalidateModule(module);
       }
     }
@@ -124,7 +124,7 @@ export class SpecHost {
   async close(): Promise<void> {
     // A worker killed in the middle leaves vitest waiting for it: do not wait along.
     await Promise.race([this.#vitest.close().catch(() => undefined), pause(200)]);
-    rmSync(this.#cacheDir, { recursive: true, force: true });
+    removeScratchFolder(this.#cacheDir);
   }
 }
 

@@ -1,5 +1,6 @@
-import { readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import { canonicalPath, isSamePath } from "../catalog/canonical-path.ts";
 import type { ForbiddenUse } from "../model/forbidden-use.ts";
 import { readImports, type Reach } from "./static/imports.ts";
 import type { Found } from "./static/names.ts";
@@ -35,11 +36,11 @@ export async function staticCheck(
   entry: string,
   modules: Reach["modules"] = FOR_ATTEMPTS,
 ): Promise<ForbiddenUse[]> {
-  const first = realPath(entry);
-  if (first === undefined) return [];
+  if (!existsSync(entry)) return [];
+  const first = canonicalPath(entry);
   const folder = dirname(first);
   // Named as the candidate named it, unless the entry is a link to somewhere else.
-  const shown = realPath(dirname(entry)) === folder ? resolve(dirname(entry)) : folder;
+  const shown = isSamePath(dirname(entry), folder) ? resolve(dirname(entry)) : folder;
   const denials: ForbiddenUse[] = [];
   const files = new Set([first]);
   for (const file of files) {
@@ -84,14 +85,6 @@ function inOrder(found: readonly Found[], text: string): Place[] {
       const line = ends.filter((end) => end <= at.start).length;
       return { line: line + 1, column: at.start - (ends[line - 1] ?? 0) + 1, what, why, instead };
     });
-}
-
-function realPath(path: string): string | undefined {
-  try {
-    return realpathSync(path);
-  } catch {
-    return undefined;
-  }
 }
 
 /** How it starts when read as UTF-8: with a byte order mark that is none, or with every other byte 0. */

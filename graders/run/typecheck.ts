@@ -1,16 +1,9 @@
 import { execFile } from "node:child_process";
-import {
-  existsSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { ATTEMPT_GLOBALS, BUILT } from "../catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import { valueExports } from "../catalog/stub-exports.ts";
 import type { TypeProblem } from "../model/grade-report.ts";
 
@@ -53,7 +46,7 @@ export async function typecheckEach(
   stub: string,
   signal?: AbortSignal,
 ): Promise<ReadonlyMap<string, TypeCheck>> {
-  const dir = realpathSync(mkdtempSync(join(tmpdir(), "kata-types-")));
+  const dir = makeScratchFolder("types");
   try {
     const names = valueExports(readFileSync(stub, "utf8"));
     const subjects = modules.map((file, index) => {
@@ -73,7 +66,7 @@ export async function typecheckEach(
       }),
     );
   } finally {
-    rmSync(dir, { recursive: true, force: true });
+    removeScratchFolder(dir);
   }
 }
 

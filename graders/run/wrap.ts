@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { canonicalPath, pathBelow } from "../catalog/canonical-path.ts";
 import { PACKAGE_ROOT } from "../catalog/paths.ts";
 
 /** Layers around a worker that a machine may or may not have, in the order in which they are tried. */
@@ -94,11 +95,11 @@ function loadedLibraries(): string[] {
   const files = maps.match(/(?<= )\/\S+\.so(?:\.[\d.]+)?$/gm) ?? [];
   const elsewhere = files
     .map((file) => dirname(file))
-    .filter((dir) => !LIBRARY_FOLDERS.some((known) => `${dir}/`.startsWith(`${known}/`)));
+    .filter((dir) => !LIBRARY_FOLDERS.some((known) => pathBelow(known, dir) !== undefined));
   return [...new Set(elsewhere)];
 }
 
 /** A path may lead through links, as macOS's temporary folders do; both ends are named then. */
 function withRealPaths(paths: readonly string[]): string[] {
-  return [...new Set(paths.flatMap((path) => [path, realpathSync(path)]))];
+  return [...new Set(paths.flatMap((path) => [path, canonicalPath(path)]))];
 }

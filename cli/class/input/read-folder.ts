@@ -1,11 +1,12 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
+import { canonicalPath } from "../../../graders/index.ts";
 import { writeProblem } from "../../workspace/write-problem.ts";
 import { type Entry, isClutter, LINK, refusedEntry, tooLarge } from "./entry.ts";
 
 /** Lists everything below a folder without following a link. @throws Error when there is too much. */
 export function readFolder(folder: string, mostEntries: number): Entry[] {
-  const root = fs.realpathSync(folder);
+  const root = canonicalPath(folder);
   const entries: Entry[] = [];
   const visit = (prefix: string, children: readonly fs.Dirent[]): void => {
     for (const child of children.filter(({ name }) => !isClutter(name))) {
@@ -36,7 +37,7 @@ function childrenOf(folder: string): fs.Dirent[] {
 /** The file may have been replaced since it was listed, so what was opened is checked again. */
 function readFile(file: string, mostBytes: number): Buffer | string {
   return tryToRead(() => {
-    if (fs.realpathSync(file) !== file) return LINK;
+    if (canonicalPath(file) !== file) return LINK;
     const { O_RDONLY, O_NOFOLLOW, O_NONBLOCK } = fs.constants;
     const descriptor = fs.openSync(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
     try {

@@ -1,19 +1,21 @@
 import { spawnSync } from "node:child_process";
 import { randomInt } from "node:crypto";
 import * as fs from "node:fs";
-import { dirname, isAbsolute, join, relative } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { pipeline } from "node:stream/promises";
 import yazl from "yazl";
 import {
   checkPackFiles,
   filesUnder,
-  type Kata,
+  isInside,
   KataError,
-  type Pack,
   PACKAGE_ROOT,
   packFolders,
   packManifest,
   packProof,
+  withSlashes,
+  type Kata,
+  type Pack,
 } from "../../../graders/index.ts";
 import type { CliContext } from "../../context.ts";
 import { buildForStudents } from "../../packs/build-for-students.ts";
@@ -95,11 +97,9 @@ function checkPlace(
     );
   const { scripts, payload, isReadByStudents } = PLATFORMS[platform];
   const elsewhere = "Name another folder with --out.";
-  const isBelow = (folder: string, path: string): boolean => !isAbsolute(pathFrom(folder, path));
-  const real = fs.existsSync(dir) ? fs.realpathSync(dir) : dir;
   for (const { root, isForStudents } of packs) {
-    if (isBelow(join(real, payload), root)) refuse(`it would replace ${root}`, elsewhere);
-    if (isReadByStudents && !isForStudents && isBelow(real, root))
+    if (isInside(join(dir, payload), root)) refuse(`it would replace ${root}`, elsewhere);
+    if (isReadByStudents && !isForStudents && isInside(dir, root))
       refuse(`students could read the solutions in ${root}`, elsewhere);
   }
   for (const file of Object.keys(scripts).map((name) => join(dir, name))) {
@@ -157,7 +157,7 @@ async function zipUp(dir: string, scripts: readonly string[], payload: string): 
   for (const name of scripts)
     zip.addBuffer(fs.readFileSync(join(dir, name)), name, { mode: 0o100755 });
   for (const file of filesUnder(join(dir, payload)))
-    zip.addBuffer(fs.readFileSync(file), relative(dir, file));
+    zip.addBuffer(fs.readFileSync(file), withSlashes(relative(dir, file)));
   zip.end();
   await pipeline(zip.outputStream, fs.createWriteStream(join(dir, "autograder.zip")));
 }

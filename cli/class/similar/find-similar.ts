@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
-import { type Kata, modulesIn, specFiles } from "../../../graders/index.ts";
+import { modulesIn, specFiles, withSlashes, type Kata } from "../../../graders/index.ts";
 import type { SimilarPair } from "../class-state.ts";
 import { likeness, shapesBeside } from "./likeness.ts";
 
@@ -23,7 +23,7 @@ export function findSimilar(kata: Kata, submitted: readonly Authored[]): Similar
     .concat(modulesIn(kata.paths.wrongDir), specFiles(kata.paths))
     .filter((file) => existsSync(file))
     .map((file) => ({
-      student: relative(kata.root, file).replaceAll("\\", "/"),
+      student: withSlashes(relative(kata.root, file)),
       shape: shapeOf(readFileSync(file, "utf8")),
     }));
 

@@ -1,7 +1,11 @@
-import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type GradeReport, KataError } from "../../../graders/index.ts";
+import {
+  KataError,
+  makeScratchFolder,
+  removeScratchFolder,
+  type GradeReport,
+} from "../../../graders/index.ts";
 import type { CliContext } from "../../context.ts";
 import { writeProblem } from "../../workspace/write-problem.ts";
 import { finalReport, type Outcome, type ResultsFolder, type Stage } from "../results-folder.ts";
@@ -29,7 +33,7 @@ export async function gradeTasks(tasks: readonly Task[], work: ClassWork): Promi
   const { results, freshSeed } = work;
   const kept = ({ key }: Task, stage: Stage): GradeReport | undefined =>
     finalReport(results.readOutcome(key, stage));
-  const scratch = makeScratchFolder();
+  const scratch = makeClassFolder();
   try {
     const open = tasks.filter((task) => kept(task, "properties") === undefined);
     if (open.length < tasks.length)
@@ -47,7 +51,7 @@ export async function gradeTasks(tasks: readonly Task[], work: ClassWork): Promi
       return lane.gradeBudgets(task, report);
     });
   } finally {
-    rmSync(scratch, { recursive: true, force: true });
+    removeScratchFolder(scratch);
   }
 }
 
@@ -121,9 +125,9 @@ async function outcomeOf(grade: () => Promise<GradeReport>, signal: AbortSignal)
   }
 }
 
-function makeScratchFolder(): string {
+function makeClassFolder(): string {
   try {
-    return realpathSync(mkdtempSync(join(tmpdir(), "kata-class-")));
+    return makeScratchFolder("class");
   } catch (error) {
     throw scratchProblem(error);
   }

@@ -4,6 +4,7 @@ import { createRequire } from "node:module";
 import { parseSync } from "rolldown/utils";
 import type { Kata } from "../../model/kata.ts";
 import type { SpecVersion } from "../../model/spec-version.ts";
+import { isSamePath } from "../canonical-path.ts";
 import { readCoachProof } from "../packs/coach-proof.ts";
 import { PACKAGE_ROOT, kataModules, specFiles } from "../paths.ts";
 import { loadedCode } from "./loaded-code.ts";
@@ -67,7 +68,7 @@ export function fileHash(file: string): string {
 }
 
 function isOurs({ root }: Kata): boolean {
-  return root === PACKAGE_ROOT;
+  return isSamePath(root, PACKAGE_ROOT);
 }
 
 function filesHash({ paths }: Kata): string {

@@ -1,7 +1,8 @@
-import { existsSync, lstatSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { KataError } from "../../model/kata-error.ts";
 import type { Library, Pack, PackPlace } from "../../model/pack.ts";
 import { isSlug, namespaceOf } from "../../model/slug.ts";
+import { canonicalPath } from "../canonical-path.ts";
 import { packManifest } from "../paths.ts";
 
 /** The layout of a new pack. Earlier ones are read too; a later one will have a higher number. */
@@ -34,8 +35,8 @@ export function openPack({ namespace, dir, source }: PackPlace): Pack {
  * @throws KataError `pack-missing`, `pack-manifest` or `pack-too-new`.
  */
 export function readPack(dir: string, source: string): Pack {
-  const root = realPath(dir);
-  if (root === undefined) throw new KataError("pack-missing", { source });
+  if (!existsSync(dir)) throw new KataError("pack-missing", { source });
+  const root = canonicalPath(dir);
   const file = packManifest(root);
   const manifest = readManifest(file);
   const own = asObject(manifest["kata"]);
@@ -95,12 +96,4 @@ function asObject(value: unknown): Readonly<Record<string, unknown>> | undefined
   return typeof value === "object" && value !== null
     ? (value as Readonly<Record<string, unknown>>)
     : undefined;
-}
-
-function realPath(dir: string): string | undefined {
-  try {
-    return realpathSync(dir);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,6 +1,7 @@
-import { existsSync, realpathSync, statSync } from "node:fs";
-import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
+import { existsSync, statSync } from "node:fs";
+import { dirname, isAbsolute, resolve } from "node:path";
 import type { ESTree } from "rolldown/utils";
+import { canonicalPath, isInside, pathBelow } from "../../catalog/canonical-path.ts";
 import { adviceOnModule, type Advice, type Found } from "./names.ts";
 import { isErased, type Node, type Program } from "./syntax.ts";
 
@@ -96,11 +97,11 @@ function find(specifier: string, from: string, folder: string): string | Advice 
   // A loader reads more than a path into these: `./a.ts?raw`, `./%2e%2e/a.ts`.
   if (/[?#%\\\0]/.test(specifier)) return UNCLEAR;
   const path = resolve(from, specifier);
-  if (!isWithin(folder, path)) return OUTSIDE;
+  if (pathBelow(folder, path) === undefined) return OUTSIDE;
   const found = pick(path);
   if (typeof found !== "string") return found;
-  const real = realpathSync(found);
-  if (!isWithin(folder, real)) return OUTSIDE;
+  const real = canonicalPath(found);
+  if (!isInside(folder, real)) return OUTSIDE;
   return real.endsWith(".ts") ? real : UNCLEAR;
 }
 
@@ -118,9 +119,4 @@ function pick(path: string): string | Advice | undefined {
 
 function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-}
-
-function isWithin(folder: string, path: string): boolean {
-  const way = relative(folder, path);
-  return way !== ".." && !way.startsWith(`..${sep}`) && !isAbsolute(way);
 }

@@ -1,6 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { makeScratchFolder, removeScratchFolder } from "../../catalog/scratch-folder.ts";
 import { judgeMemoryBudgets } from "../../grade/judge-budgets.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { TriedMutant, TriedMutants } from "../../model/mutation.ts";
@@ -32,7 +32,7 @@ export async function weighSurvivors(
   );
   if (open.length === 0) return tried;
   const source = await makeMutants(kata);
-  const dir = mkdtempSync(join(tmpdir(), "kata-mutant-"));
+  const dir = makeScratchFolder("mutant");
   const weighed = new Map<string, TriedMutant>();
   const waiting = [...open];
   const weighNext = async (): Promise<void> => {
@@ -50,7 +50,7 @@ export async function weighSurvivors(
   try {
     await Promise.all(Array.from({ length: LANES }, weighNext));
   } finally {
-    rmSync(dir, { recursive: true, force: true });
+    removeScratchFolder(dir);
   }
   return { ...tried, mutants: tried.mutants.map((mutant) => weighed.get(mutant.id) ?? mutant) };
 }

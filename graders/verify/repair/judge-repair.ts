@@ -1,7 +1,7 @@
-import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { modulesIn } from "../../catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../catalog/scratch-folder.ts";
 import { gradeAttempt } from "../../grade/grade-attempt.ts";
 import { applyHunks, changesBetween, linesOf, makeHunks } from "../../mistakes/edit.ts";
 import type { GradeReport } from "../../model/grade-report.ts";
@@ -97,7 +97,7 @@ async function gradeText(
   text: string,
   signal: AbortSignal,
 ): Promise<GradeReport> {
-  const dir = realpathSync(mkdtempSync(join(tmpdir(), "kata-repair-")));
+  const dir = makeScratchFolder("repair");
   try {
     for (const module of modulesIn(dirname(original)))
       cpSync(module, join(dir, basename(module)), { dereference: true });
@@ -105,7 +105,7 @@ async function gradeText(
     writeFileSync(file, text);
     return await gradeAttempt({ kata, file, budget: false, signal });
   } finally {
-    rmSync(dir, { recursive: true, force: true });
+    removeScratchFolder(dir);
   }
 }
 

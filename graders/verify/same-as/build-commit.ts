@@ -1,9 +1,9 @@
 import { execFile } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../catalog/scratch-folder.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { checkOut, commitOf } from "../../run/git.ts";
 
@@ -25,8 +25,8 @@ export async function buildCommit(ref: string): Promise<PastBuild> {
     new KataError("bad-option", { option: "--same-as", value: ref, why, command: "verify" }, cause);
   const commit = commitOf(PACKAGE_ROOT, ref);
   if (commit === undefined) throw refuse("there is no git repository with such a commit here");
-  const root = mkdtempSync(join(tmpdir(), "kata-same-as-"));
-  const remove = (): void => rmSync(root, { recursive: true, force: true });
+  const root = makeScratchFolder("same-as");
+  const remove = (): void => removeScratchFolder(root);
   try {
     checkOut(PACKAGE_ROOT, commit, root);
     symlinkSync(join(PACKAGE_ROOT, "node_modules"), join(root, "node_modules"), "junction");
