@@ -1,5 +1,6 @@
-import { join } from "node:path";
-import { type GradeReport, nameOf } from "../../graders/index.ts";
+import { basename, join } from "node:path";
+import { canonicalPath, nameOf, withSlashes, type GradeReport } from "../../graders/index.ts";
+import { shellWord } from "../terminal/shell-word.ts";
 
 /** What a student must know of budgets in a pack for students. */
 export const ADVISORY =
@@ -12,14 +13,18 @@ export function replayCommand(
   command: "grade" | "debug" = "grade",
 ): string {
   const isUsual = subject.file.endsWith(join("/", kata, `${nameOf(kata)}.ts`));
-  const file = isUsual ? "" : ` --file ${JSON.stringify(subject.file)}`;
+  const file = isUsual ? "" : ` --file ${shellWord(subject.file)}`;
   return `kata ${command} ${kata}${file} --replay ${token}`;
 }
 
 /** Where in the attempt an exception came from. */
 export function frameIn(file: string, stack: string | undefined): string | undefined {
-  const frame = stack?.split("\n").find((line) => line.includes(file));
-  return frame?.trim().replace(file, file.split("/").at(-1) ?? file);
+  // A stack names a file by its real path, with slashes. The file of a stored report may be gone.
+  for (const name of [canonicalPath(file), file].map((path) => withSlashes(path))) {
+    const frame = stack?.split("\n").find((line) => line.includes(name));
+    if (frame !== undefined) return frame.trim().replace(name, () => basename(name));
+  }
+  return undefined;
 }
 
 /** Markdown of one sentence or two, without its marks. */
