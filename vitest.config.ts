@@ -3,6 +3,7 @@ import { defineConfig } from "vitest/config";
 /** These change or weigh their process, or mock a module. */
 const ISOLATED = [
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
+  "graders/grade/busy-machine.test.ts",
   "graders/run/{measure-memory,run-spec}.test.ts",
 ];
 

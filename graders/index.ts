@@ -1,6 +1,7 @@
 /** The engine's one face. The CLI is split by command (cli/bundle-cli.ts): each loads only what it imports. */
 export type { Card } from "./cards/card.ts";
 export { readCards } from "./cards/read-cards.ts";
+export { isOversized } from "./catalog/attempt-size.ts";
 export {
   canonicalPath,
   isInside,

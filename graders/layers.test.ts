@@ -27,7 +27,7 @@ const MAY_IMPORT = {
   "graders/mistakes/*": `${engine("model", "catalog")} node:* fastest-levenshtein diff`,
   "graders/harness/sink.ts": `${engine("model")} node:console node:fs node:stream`,
   "graders/harness/*": `${engine("model", "kit")} vitest fast-check`,
-  "graders/run/spec-worker.ts": "vitest fast-check",
+  "graders/run/spec-worker.ts": "graders/run/work-clock.ts vitest fast-check",
   "graders/run/*": `${BELOW_RUN} type:vitest vitest/node vite tinybench rolldown rolldown/utils`,
   "graders/local/*": `${BELOW_RUN} graders/run/served-modules.ts vitest type:vitest/config`,
   "graders/grade/*": `${BELOW_RUN} ${engine("run")} zod`,

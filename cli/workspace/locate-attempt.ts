@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import {
   findKata,
+  isOversized,
   isSamePath,
   KataError,
   modulesIn,
@@ -116,7 +117,7 @@ function renamedFile(
 ): string | undefined {
   const names = stubExports(readFileSync(paths.stub, "utf8"));
   const found = [...new Set(dirs)].flatMap(sourcesIn).filter((file) => {
-    if (TEST_FILE.test(file) || isSamePath(file, paths.stub)) return false;
+    if (TEST_FILE.test(file) || isSamePath(file, paths.stub) || isOversized(file)) return false;
     return exportsAll(readFileSync(file, "utf8"), names);
   });
   const shown = found.map((file) => pathFrom(here.cwd, file));

@@ -5,7 +5,7 @@ import { runSpec, type SpecRun } from "../run/run-spec.ts";
 import { looksOf, stoppedAt } from "./read-run.ts";
 
 /** Each call that is announced moves the deadline, so a run that only crawls needs one of its own. */
-const LONGEST_MS = 8_000;
+const MAX_REPLAY_MS = 8_000;
 
 /**
  * Where a run was stopped, with input and step. A stopped process can tell nothing, so the input that it
@@ -21,8 +21,6 @@ export async function explainStop(
   const look = looksOf(run).find(({ end }) => end.kind === "stopped");
   const replay = look?.running;
   if (stop === undefined || replay === undefined || look?.tampered.length !== 0) return stop;
-  const timeout = new AbortController();
-  const timer = setTimeout(() => timeout.abort(), LONGEST_MS);
   const again = await runSpec(
     kata,
     {
@@ -32,8 +30,8 @@ export async function explainStop(
       replay,
       announces: "calls",
     },
-    { signal: AbortSignal.any([timeout.signal, signal ?? timeout.signal]) },
-  ).finally(() => clearTimeout(timer));
+    { abortAfterMs: MAX_REPLAY_MS, ...(signal && { signal }) },
+  );
   const [second] = looksOf(again);
   const stoppedAgain = second?.end.kind === "stopped" && again.process.reason !== "aborted";
   const { input, openCall, steps = [], earlierSteps = 0 } = second?.announced ?? {};

@@ -15,10 +15,11 @@ import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
 import type { SpecPlan } from "../model/outcome.ts";
 import type { SubjectKind } from "../model/subject.ts";
+import { confirmingTimeout } from "../run/confirm-timeout.ts";
 import { activeProtections } from "../run/protections.ts";
 import { runSpec, type SpecProgress, type SpecRun } from "../run/run-spec.ts";
 import { checksBeforeRun } from "../run/sandbox.ts";
-import { staticCheck } from "../run/static-check.ts";
+import { isOverLimit, staticCheck } from "../run/static-check.ts";
 import { typecheck, type TypeCheck } from "../run/typecheck.ts";
 import type { WarmSpec } from "../run/warm-spec.ts";
 import { addBudgets } from "./add-budgets.ts";
@@ -30,10 +31,12 @@ import { explainMissing } from "./missing-exports.ts";
 import {
   FRESH,
   freshSeedOf,
+  judgeDoubt,
   judgeGradable,
   judgeStop,
   looksOf,
   NOTHING_RAN,
+  placeOfStop,
   withSecondLook,
 } from "./read-run.ts";
 import { encodeReplayToken, type ReplayToken } from "./replay-token.ts";
@@ -89,7 +92,7 @@ async function gradeAsked(request: GradeRequest, asked: Asked): Promise<GradeRep
   request.onProgress?.({ kind: "phase", phase: "properties" });
   const plan = specPlan(request, asked, token);
   const denials = await findForbiddenUses(request);
-  const { types, typesMs, run } = await judgeCorrectness(request, asked, plan, denials.length > 0);
+  const { types, typesMs, run } = await judgeCorrectness(request, asked, plan, denials);
   throwIfInterrupted(request);
   const propertiesMs = performance.now() - started;
   checkReplayed(plan, run);
@@ -105,7 +108,8 @@ async function gradeAsked(request: GradeRequest, asked: Asked): Promise<GradeRep
   const stop = ungradable === undefined ? judgeStop(run, kata.slug) : undefined;
   const partial = request.only !== undefined || token !== undefined;
   const judged = partial ? properties.filter(({ id }) => id === plan.only) : properties;
-  const judgement = ungradable ?? withSecondLook(judgeVerdict(judged, [], stop), run);
+  const judgement =
+    ungradable ?? judgeDoubt(run) ?? withSecondLook(judgeVerdict(judged, [], stop), run);
   const totalMs = performance.now() - started;
   const report: GradeReport = {
     schemaVersion: 1,
@@ -156,15 +160,17 @@ async function gradeAsked(request: GradeRequest, asked: Asked): Promise<GradeRep
   });
 }
 
-/** What the attempt must not use. Our own subjects are held to the lint instead. */
+/** What the attempt must not use. Our own subjects are held to the lint instead. Limits always hold. */
 async function findForbiddenUses({
   file,
   kata,
   kind = "attempt",
 }: GradeRequest): Promise<ForbiddenUse[]> {
-  if (kind !== "attempt" || !checksBeforeRun()) return [];
+  if (kind !== "attempt") return [];
+  const uses = await staticCheck(file);
+  if (!checksBeforeRun()) return uses.filter(isOverLimit);
   const stub = readFileSync(kata.paths.stub, "utf8");
-  return (await staticCheck(file)).map((use) => fitAdvice(use, stub));
+  return uses.map((use) => fitAdvice(use, stub));
 }
 
 /** Type check and spec side by side; what does not compile is not run to its end. */
@@ -172,8 +178,11 @@ async function judgeCorrectness(
   request: GradeRequest,
   { stub }: Asked,
   plan: SpecPlan,
-  isDenied: boolean,
+  denials: readonly ForbiddenUse[],
 ): Promise<{ types: TypeCheck; typesMs: number; run: SpecRun }> {
+  if (denials.some(isOverLimit)) {
+    return { types: { problems: [], missing: [] }, typesMs: 0, run: NOTHING_RAN };
+  }
   const { kata, file, signal, warm, onProgress } = request;
   const started = performance.now();
   const stopSpec = new AbortController();
@@ -187,18 +196,17 @@ async function judgeCorrectness(
     if (types.problems.length > 0 || types.missing.length > 0) stopSpec.abort();
     return types;
   });
-  const ran = isDenied
-    ? Promise.resolve(NOTHING_RAN)
-    : runSpec(kata, plan, {
-        signal: either,
-        ...(warm === undefined ? {} : { warm }),
-        ...(onProgress ? { onProgress } : {}),
-      });
+  const options = { signal: either, ...(warm && { warm }), ...(onProgress && { onProgress }) };
+  const ran =
+    denials.length > 0
+      ? Promise.resolve(NOTHING_RAN)
+      : confirmingTimeout(() => runSpec(kata, plan, options), placeOfStop);
   // Both settle before anything is thrown, so that no process is left behind.
   const [types, run] = await Promise.allSettled([checked, ran]);
   throwIfInterrupted(request);
   if (run.status === "rejected") throw run.reason;
   if (types.status === "rejected") {
+    if (types.reason instanceof KataError) throw types.reason;
     const why = `the type check did not run: ${String(types.reason)}`;
     throw new KataError("grader-broken", { slug: kata.slug, why }, types.reason);
   }

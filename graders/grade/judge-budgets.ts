@@ -101,11 +101,16 @@ async function judgeTwice(
   measures: "time" | "memory",
   options: MeasureOptions,
 ): Promise<BudgetResult[]> {
-  const measure = async (): Promise<BudgetResult[]> =>
-    judge(kata, measures, await measureBudgets(kata, attemptFile, measures, options));
-  const first = await measure();
-  if (!first.some(isOpen) || options.signal?.aborted === true) return first;
-  const second = new Map((await measure()).map((result) => [result.id, result]));
+  const measure = (): Promise<BudgetMeasurement> =>
+    measureBudgets(kata, attemptFile, measures, options);
+  const measurement = await measure();
+  const first = judge(kata, measures, measurement);
+  // A process that ran out of time on a busy machine has been waited for long enough.
+  const givesUp = options.signal?.aborted === true || measurement.process.doubt !== undefined;
+  if (givesUp || !first.some(isOpen)) return first;
+  const second = new Map(
+    judge(kata, measures, await measure()).map((result) => [result.id, result]),
+  );
   return first.map((result) => {
     const again = second.get(result.id);
     return isOpen(result) && again !== undefined ? confirmBudget(result, again) : result;
@@ -122,6 +127,7 @@ function judge(
   measurement: BudgetMeasurement,
 ): BudgetResult[] {
   const { declared, measured, failed, broken, process } = measurement;
+  if (declared.length === 0 && process.doubt !== undefined) throw new KataError("too-busy");
   if (declared.length === 0 && process.reason !== "aborted") {
     const why = `its bench declares nothing${broken === undefined ? "" : ` (${broken})`}`;
     throw new KataError("content-broken", { slug, why });
@@ -138,7 +144,8 @@ function judge(
       return { id, kind, what, rule, limit: limitOf(budget), outcome: "not-run", why };
     }
     const why = failed.get(id) ?? broken ?? "the bench ended before it";
-    return { id, kind, what, rule, limit: limitOf(budget), outcome: "not-run", why };
+    const outcome = process.doubt !== undefined && why === broken ? "inconclusive" : "not-run";
+    return { id, kind, what, rule, limit: limitOf(budget), outcome, why };
   });
 }
 

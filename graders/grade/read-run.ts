@@ -38,11 +38,33 @@ function stoppedEnd(run: SpecRun): SubjectEnd | undefined {
   return looksOf(run).find(({ end }) => end.kind === "stopped")?.end;
 }
 
+/** Where a run was stopped, down to the input, in a form that two runs can be compared by. */
+export function placeOfStop(run: SpecRun): string {
+  const look = looksOf(run).find(({ end }) => end.kind === "stopped");
+  return JSON.stringify([look?.end, look?.running]);
+}
+
+/** No verdict, if a deadline was missed and the machine may be to blame. */
+export function judgeDoubt(run: SpecRun): Judgement | undefined {
+  if (run.process.doubt === undefined) return undefined;
+  const detail =
+    `Time ran out ${whenStopped(stoppedEnd(run))}, but the machine was too busy to tell why. ` +
+    "Close programs and grade again.";
+  return { verdict: "inconclusive", reason: "noisy", detail };
+}
+
+function whenStopped(end: SubjectEnd | undefined): string {
+  if (end?.kind !== "stopped") return "between two properties";
+  if (end.property !== undefined) return `in the property ${end.property}`;
+  return end.during === "load" ? "while your module loads" : "between two properties";
+}
+
 /** `call`: the one in which the run ended, if that is known. */
 export function stoppedAt(run: SpecRun, call?: string): StoppedAt | undefined {
   const { process } = run;
   const end = stoppedEnd(run);
   if (end?.kind !== "stopped" || end.property === undefined) return undefined;
+  if (process.doubt !== undefined) return undefined;
   const { property } = end;
   const changed = changedBuiltIn(run);
   if (changed !== undefined) {
@@ -109,12 +131,7 @@ export function judgeStop(run: SpecRun, slug: string): Stop | undefined {
       detail: `Your module throws while it loads: ${end.message}${where}`,
     };
   }
-  const during =
-    end.kind === "stopped" && end.property !== undefined
-      ? `in the property ${end.property}`
-      : end.kind === "stopped" && end.during === "load"
-        ? "while your module loads"
-        : "between two properties";
+  const during = whenStopped(end);
   switch (run.process.reason) {
     case "timed-out":
       return { reason: "timed-out", detail: `Your code did not return ${during}.` };

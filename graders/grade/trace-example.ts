@@ -6,6 +6,7 @@ import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
 import type { Trace } from "../model/trace.ts";
 import { runSpec } from "../run/run-spec.ts";
+import { isOverLimit, staticCheck } from "../run/static-check.ts";
 import { COMMON_SEED } from "./grade-attempt.ts";
 
 /** The calm run of a kata, as some file's nodes play it. */
@@ -17,7 +18,7 @@ export interface TracedExample {
 
 /**
  * Runs the example of a simulation kata on the nodes of a file.
- * @throws KataError `no-example`, `attempt-unreadable`, `interrupted`
+ * @throws KataError `no-example`, `attempt-unreadable`, `interrupted`, `too-busy`
  */
 export async function traceExample(
   kata: Kata,
@@ -25,6 +26,8 @@ export async function traceExample(
   signal?: AbortSignal,
 ): Promise<TracedExample> {
   const { slug, paths } = kata;
+  const refusal = (await staticCheck(file)).find(isOverLimit);
+  if (refusal) throw new KataError("attempt-unreadable", { file, slug, why: refusal.why });
   const plan = {
     slug,
     subjects: [{ name: "traced", file }],
@@ -41,6 +44,7 @@ export async function traceExample(
       slug,
       next: `These katas have one: ${clusterKatas().join(", ")}`,
     });
+  if (run.process.doubt === "starved") throw new KataError("too-busy");
   const why =
     traced?.end.kind === "load-failed" ? traced.end.message : "its nodes did not return in time";
   throw new KataError("attempt-unreadable", { file, slug, why });

@@ -177,6 +177,11 @@ export const ERRORS = {
     title: "Interrupted before there was a verdict.",
     hint: "Grade again when you are ready: kata grade {slug}",
   },
+  "too-busy": {
+    exit: EXIT.inconclusive,
+    title: "The machine is too busy for a verdict.",
+    hint: "Close programs, then run the command again.",
+  },
   "unsupported-node": {
     exit: EXIT.usage,
     title: "This command cannot run on Node {version}: {why}",

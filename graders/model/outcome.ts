@@ -226,6 +226,8 @@ export type GrowthPoint = z.infer<typeof GrowthPoint>;
 export const BenchRecord = z.discriminatedUnion("t", [
   z.strictObject({ t: z.literal("declared"), slug: z.string(), budgets: z.array(DeclaredBudget) }),
   z.strictObject({ t: z.literal("started"), id: z.string() }),
+  /** A budget that takes many rounds has come to the next one. */
+  z.strictObject({ t: z.literal("alive") }),
   z.strictObject({
     t: z.literal("measured"),
     id: z.string(),

@@ -35,7 +35,7 @@ async function main(plan: BenchPlan): Promise<void> {
       await measure(id, async () => ({
         t: "weighed",
         id,
-        ...(await measureMemory(memory, sides)),
+        ...(await measureMemory(memory, sides, () => emit({ t: "alive" }))),
       }));
     }
     return;

@@ -1,37 +1,14 @@
 import { spawn } from "node:child_process";
-import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../catalog/paths.ts";
+import { left, running } from "../fixtures/processes.ts";
 import { runScript, whyMissing, writeScript } from "../fixtures/run-script.ts";
 
 const isLinux = process.platform === "linux";
 const missingBwrap = whyMissing("bwrap");
-
-/** Processes with this word in their command line. */
-function running(word: string): number[] {
-  return readdirSync("/proc")
-    .filter((name) => /^\d+$/.test(name))
-    .filter((pid) => {
-      try {
-        return readFileSync(`/proc/${pid}/cmdline`, "utf8").includes(word);
-      } catch {
-        return false; // It ended while we looked.
-      }
-    })
-    .map(Number);
-}
-
-/** Waits up to 3 s for the last of them to go. */
-async function left(word: string): Promise<number[]> {
-  for (let i = 0; i < 60 && running(word).length > 0; i += 1) await pause(50);
-  return running(word);
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
-}
 
 describe.skipIf(!isLinux)("the memory watch (Linux)", () => {
   const bomb = "const all = []; for (;;) all.push(Buffer.alloc(16 << 20, 1));";
@@ -52,6 +29,26 @@ describe.skipIf(!isLinux)("the memory watch (Linux)", () => {
     expect(await runScript("basic", large)).toMatchObject({ reason: "exited", code: 0 });
   });
 });
+
+test("a full heap is recognized by the exit code that Windows gives in place of a signal", async () => {
+  const abort = 'console.error("FATAL ERROR: Reached heap limit"); process.exitCode = 134;';
+  expect(await runScript("basic", abort)).toMatchObject({ reason: "memory-limit" });
+});
+
+test.skipIf(!isLinux)(
+  "a deadline leaves out the time spent waiting for a core (Linux)",
+  async () => {
+    // It shares one core with six loops, so its 0.3 s of work take twice its 1 s.
+    const crowded = `
+    import { execFileSync, spawn } from "node:child_process";
+    const core = /: (\\d+)/.exec(execFileSync("/usr/bin/taskset", ["-cp", process.pid]))[1];
+    execFileSync("/usr/bin/taskset", ["-cp", core, process.pid]);
+    for (let i = 0; i < 6; i += 1) spawn("/bin/sh", ["-c", "while :; do :; done"], { stdio: "ignore" });
+    while (process.cpuUsage().user < 300_000);
+    process.exit(0);`;
+    expect(await runScript("basic", crowded, 1_000)).toMatchObject({ reason: "exited", code: 0 });
+  },
+);
 
 describe.skipIf(!isLinux)("nothing is left behind (Linux)", () => {
   const daemon = (word: string): string => `

@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { constants } from "node:os";
 import type { Readable, Writable } from "node:stream";
+import { schedulingOf, startDeadline } from "./deadline.ts";
 import { watchMemory } from "./memory-watch.ts";
 import { forgetLayers } from "./probe-layers.ts";
 import { sandbox } from "./sandbox.ts";
@@ -12,6 +13,8 @@ const KEPT_OUTPUT_BYTES = 8_192;
 const LONGEST_RECORD_BYTES = 4 * 1024 * 1024;
 /** How long a dead worker's pipes may stay open before it counts as ended all the same. */
 const CLOSE_GRACE_MS = 500;
+/** Windows has no signals: there, a Node that aborts exits with this code. */
+const WINDOWS_ABORT_CODE = 134;
 
 export interface ContainedOptions {
   /** Arguments of node: flags, script, arguments. */
@@ -34,6 +37,8 @@ export type EndReason = "exited" | "timed-out" | "output-limit" | "memory-limit"
 
 export interface ProcessEnd {
   readonly reason: EndReason;
+  /** Why a timeout may be the machine's fault rather than the code's. */
+  readonly doubt?: "estimated" | "starved";
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   /** First part of what it printed. */
@@ -62,7 +67,8 @@ export class ContainedProcess {
   readonly #forgetMemory: () => void;
   #hasSpoken = false;
   #killedFor: EndReason | undefined;
-  #deadline: NodeJS.Timeout | undefined;
+  #doubt: ProcessEnd["doubt"];
+  #cancelDeadline: (() => void) | undefined;
   #output = "";
   #outputTail = "";
   #outputBytes = 0;
@@ -104,14 +110,14 @@ export class ContainedProcess {
     channel.write(`${this.#nonce} ${JSON.stringify(plan)}\n`);
   }
 
-  /** Kills the group `ms` from now, in place of any deadline set before. */
+  /** Kills the group once it has had another `ms` in which it could run, in place of any deadline set before. */
   deadline(ms: number): void {
-    clearTimeout(this.#deadline);
-    this.#deadline = setTimeout(() => this.kill("timed-out"), ms);
-  }
-
-  clearDeadline(): void {
-    clearTimeout(this.#deadline);
+    this.#cancelDeadline?.();
+    if (!living.has(this)) return;
+    this.#cancelDeadline = startDeadline(ms, schedulingOf(this.child.pid), (how) => {
+      if (how !== "measured") this.#doubt = how;
+      this.kill("timed-out");
+    });
   }
 
   /** Kills the whole group at once. The first reason counts. */
@@ -136,14 +142,15 @@ export class ContainedProcess {
   #watch(): Promise<ProcessEnd> {
     return new Promise((resolve) => {
       const finish = (exitCode: number | null, exitSignal: NodeJS.Signals | null): void => {
-        clearTimeout(this.#deadline);
+        this.#cancelDeadline?.();
         this.#forgetMemory();
         living.delete(this);
         const { code, signal } = this.#readExit(exitCode, exitSignal);
         if (this.#failedToStart()) forgetLayers();
         const reason =
-          this.#killedFor ?? (this.#ranOutOfMemory(signal) ? "memory-limit" : "exited");
-        resolve({ reason, code, signal, output: this.#output });
+          this.#killedFor ?? (this.#ranOutOfMemory(code, signal) ? "memory-limit" : "exited");
+        const doubt = reason === "timed-out" ? this.#doubt : undefined;
+        resolve({ reason, ...(doubt && { doubt }), code, signal, output: this.#output });
       };
       this.child.on("error", (error) => {
         this.#output += String(error);
@@ -176,8 +183,9 @@ export class ContainedProcess {
     return !this.#hasSpoken && /^(bwrap|prlimit|setpriv): /.test(this.#output);
   }
 
-  #ranOutOfMemory(signal: NodeJS.Signals | null): boolean {
-    return (signal === "SIGABRT" || signal === "SIGTRAP") && /heap|memory/i.test(this.#outputTail);
+  #ranOutOfMemory(code: number | null, signal: NodeJS.Signals | null): boolean {
+    const hasAborted = signal === "SIGABRT" || signal === "SIGTRAP" || code === WINDOWS_ABORT_CODE;
+    return hasAborted && /heap|memory/i.test(this.#outputTail);
   }
 
   #count(chunk: Buffer): void {

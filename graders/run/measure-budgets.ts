@@ -6,6 +6,7 @@ import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
 import { BenchRecord, type BenchPlan, type DeclaredBudget } from "../model/outcome.ts";
 import { makeBenchPlan } from "./bench-plan.ts";
+import { confirmingTimeout } from "./confirm-timeout.ts";
 import { ContainedProcess, type ProcessEnd } from "./contained-process.ts";
 import { FOR_SPECS, staticCheck } from "./static-check.ts";
 import { showToWorker } from "./worker-user.ts";
@@ -63,7 +64,10 @@ export async function measureBudgets(
     showToWorker(dir);
     const { planted = false, only } = options;
     const chosen = only === undefined ? {} : { only };
-    return await runWorker({ ...plan, planted, ...chosen }, options);
+    return await confirmingTimeout(
+      () => runWorker({ ...plan, planted, ...chosen }, options),
+      ({ measured, failed }) => JSON.stringify([[...measured.keys()], [...failed.keys()]]),
+    );
   } finally {
     removeScratchFolder(dir);
   }
@@ -81,8 +85,9 @@ export async function declaredBudgets(kata: Kata): Promise<readonly DeclaredBudg
       why: `its bench uses ${denied.what}`,
     });
   }
-  const { declared, broken } = await measureBudgets(kata, kata.reference.file, "nothing");
+  const { declared, broken, process } = await measureBudgets(kata, kata.reference.file, "nothing");
   if (broken === undefined) return declared;
+  if (process.doubt !== undefined) throw new KataError("too-busy");
   throw new KataError("content-broken", { slug: kata.slug, why: `its bench fails: ${broken}` });
 }
 
@@ -154,6 +159,8 @@ class BenchLog {
         if (record.id === undefined) this.#broken = record.message;
         else this.#failed.set(record.id, record.message);
         break;
+      case "alive":
+        break;
       case "end":
         this.#ended = true;
         break;
@@ -176,12 +183,14 @@ class BenchLog {
   }
 }
 
-function describeEnd({ reason, code, signal }: ProcessEnd): string {
+function describeEnd({ reason, doubt, code, signal }: ProcessEnd): string {
   switch (reason) {
     case "exited":
       return `the process ended early with ${signal ?? `code ${code}`}`;
     case "timed-out":
-      return `there was no result within ${WORKLOAD_MS / 1000} s; if the machine was busy, grade again`;
+      return doubt === undefined
+        ? `there was no result within ${WORKLOAD_MS / 1000} s`
+        : "the machine was too busy to finish it";
     case "memory-limit":
       return `it needs more than ${HEAP_MB} MB`;
     case "output-limit":

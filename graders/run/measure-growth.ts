@@ -30,7 +30,8 @@ function measurePoint(growth: Growth<object>, sides: Sides, size: number): Growt
   const fastest = warmUp(calls, WARM_UP_MS);
   let { attempt: attemptMs, reference: referenceMs } = fastest;
   const iterations = chooseIterations(fastest);
-  for (let block = 0; block < BLOCKS && attemptMs <= TOO_LONG_MS; block += 1) {
+  // At least one block: unlike the warm-up, it leaves out the time spent waiting for a core.
+  for (let block = 0; block < BLOCKS && (block === 0 || attemptMs <= TOO_LONG_MS); block += 1) {
     const times = timeBlock(calls, iterations, block % 2 === 1);
     attemptMs = Math.min(attemptMs, times.attempt);
     referenceMs = Math.min(referenceMs, times.reference);

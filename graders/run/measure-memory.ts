@@ -21,18 +21,31 @@ export interface Weight {
 /**
  * Weighs what a filled structure keeps alive: the median of several readings, as the engine's own
  * caches come and go, less what the same procedure finds for a structure of nothing.
+ * `onRound` is called before each fill.
  */
-export async function measureMemory(memory: Memory<object>, sides: Sides): Promise<Weight> {
-  const nothing = await weigh(() => ({}), memory);
-  const attempt = await weigh(() => memory.fill(sides.attempt), memory);
-  const reference = await weigh(() => memory.fill(sides.reference), memory);
+export async function measureMemory(
+  memory: Memory<object>,
+  sides: Sides,
+  onRound: () => void = () => {},
+): Promise<Weight> {
+  const nothing = await weigh(() => ({}), memory, onRound);
+  const attempt = await weigh(() => memory.fill(sides.attempt), memory, onRound);
+  const reference = await weigh(() => memory.fill(sides.reference), memory, onRound);
   return { attemptBytes: attempt - nothing, referenceBytes: reference - nothing };
 }
 
-async function weigh(fill: () => unknown, { elements, maxBytes }: Memory<object>): Promise<number> {
-  for (let i = 0; i < WARM_UPS; i += 1) fill();
+async function weigh(
+  fill: () => unknown,
+  { elements, maxBytes }: Memory<object>,
+  onRound: () => void,
+): Promise<number> {
+  for (let i = 0; i < WARM_UPS; i += 1) {
+    onRound();
+    fill();
+  }
   const readings: number[] = [];
   while (readings.length < MOST_READINGS && !isSettled(readings, maxBytes)) {
+    onRound();
     const before = await retainedBytes();
     const kept = [fill()];
     const after = await retainedBytes();

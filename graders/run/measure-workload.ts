@@ -3,6 +3,7 @@ import { Bench as Stopwatch } from "tinybench";
 import type { Workload } from "../harness/define-bench.ts";
 import { FEWEST_BLOCKS, judgeRatio } from "../judge/judge-ratio.ts";
 import { median } from "../judge/statistics.ts";
+import { CPU_TICK_MS, cpuMs } from "./work-clock.ts";
 
 const WARMER_CALLS = 30;
 const WARMERS_MS = 100;
@@ -143,10 +144,13 @@ export function timeBlock(
 function medianMs(call: Call, iterations: number): number {
   const stopwatch = new Stopwatch({ time: 0, iterations, warmup: false, throws: true, now });
   stopwatch.add("side", call, { async: false });
+  const usedMs = cpuMs();
   stopwatch.runSync();
+  // On a busy machine a long call is always interrupted and a short one rarely, which no median evens out.
+  const workedMs = (cpuMs() - usedMs + CPU_TICK_MS) / iterations;
   const result = stopwatch.getTask("side")?.result;
   if (result?.state !== "completed") throw new Error(`the block ended ${result?.state}`);
-  return Math.max(result.latency.p50, CLOCK_STEP_MS);
+  return Math.max(Math.min(result.latency.p50, workedMs), CLOCK_STEP_MS);
 }
 
 function isLook(blocks: number): boolean {

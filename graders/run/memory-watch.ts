@@ -1,38 +1,76 @@
-import { readFileSync } from "node:fs";
+import { execFile } from "node:child_process";
+import { win32 } from "node:path";
+import { promisify } from "node:util";
+import { processTree, residentKb } from "./proc-files.ts";
 
-const POLL_MS = 50;
+/** How a system reports the memory of a process. */
+export interface MemoryGauge {
+  readonly everyMs: number;
+  readonly readKb: (pid: number) => number | Promise<number>;
+}
+
+const LINUX: MemoryGauge = {
+  everyMs: 50,
+  readKb: (pid) => processTree(pid).reduce((sum, each) => sum + residentKb(each), 0),
+};
+
+/* Elsewhere every reading starts a program, so there are fewer. */
+
+export const PS: MemoryGauge = {
+  everyMs: 200,
+  readKb: async (leader) => {
+    const sizes =
+      (await outputOf("/bin/ps", ["-o", "rss=", "-g", `${leader}`])).match(/\d+/g) ?? [];
+    return sizes.reduce((sum, kb) => sum + Number(kb), 0);
+  },
+};
+
+const TASKLIST: MemoryGauge = {
+  everyMs: 1_000,
+  readKb: async (pid) => {
+    const program = win32.join(process.env["SystemRoot"] ?? "C:\\Windows", "System32/tasklist.exe");
+    return tasklistKb(await outputOf(program, ["/fi", `PID eq ${pid}`, "/fo", "csv", "/nh"]));
+  },
+};
 
 /**
- * Calls `over` once the process and all that it started hold more than `limitMb` of memory. The
- * first process may be a wrapper, so the whole tree counts. Returns a function that ends the watch.
+ * Calls `over` once a process, which leads its group, holds more than `limitMb` of memory together with
+ * what it started. Returns a function that ends the watch.
  */
 export function watchMemory(
   pid: number | undefined,
   limitMb: number,
   over: () => void,
+  gauge: MemoryGauge = systemGauge(),
 ): () => void {
-  if (pid === undefined || !CAN_WATCH_MEMORY) return () => undefined;
-  const timer = setInterval(() => {
-    if (residentKb(pid) <= limitMb * 1024) return;
-    clearInterval(timer);
-    over();
-  }, POLL_MS);
-  timer.unref();
-  return () => clearInterval(timer);
+  if (pid === undefined) return () => undefined;
+  let isWatching = true;
+  const look = async (): Promise<void> => {
+    const kb = await gauge.readKb(pid);
+    if (!isWatching) return;
+    if (kb > limitMb * 1024) over();
+    else timer.refresh();
+  };
+  const timer = setTimeout(() => void look(), gauge.everyMs).unref();
+  return () => {
+    isWatching = false;
+    clearTimeout(timer);
+  };
 }
 
-/** Only Linux tells it without starting a process each time. */
-export const CAN_WATCH_MEMORY: boolean = process.platform === "linux";
-
-function residentKb(pid: number): number {
-  const own = /^VmRSS:\s+(\d+) kB/m.exec(read(`/proc/${pid}/status`))?.[1] ?? "0";
-  const children = read(`/proc/${pid}/task/${pid}/children`).match(/\d+/g) ?? [];
-  return children.reduce((sum, child) => sum + residentKb(Number(child)), Number(own));
+/** The last column of a row of tasklist, whose digits are grouped as the user's language has it. */
+export function tasklistKb(row: string): number {
+  return Number(/,"([^"]*)"\s*$/.exec(row)?.[1]?.replace(/\D/g, "") ?? 0);
 }
 
-function read(file: string): string {
+function systemGauge(): MemoryGauge {
+  if (process.platform === "linux") return LINUX;
+  return process.platform === "win32" ? TASKLIST : PS;
+}
+
+async function outputOf(program: string, args: readonly string[]): Promise<string> {
   try {
-    return readFileSync(file, "utf8");
+    return (await promisify(execFile)(program, args, { windowsHide: true })).stdout;
   } catch {
     return ""; // The process ended while we looked.
   }

@@ -17,7 +17,8 @@ const PROGRAMS = {
 const BIN_FOLDERS = ["/usr/bin", "/bin", "/usr/local/bin", "/run/current-system/sw/bin"];
 /** What was found stands this long: system settings can change without a trace. */
 const PROBE_LASTS_MS = 24 * 60 * 60 * 1000;
-const PROBE_TIMEOUT_MS = 10_000;
+/** Generous: a probe that a busy machine holds up would cost a protection for a day. */
+const PROBE_TIMEOUT_MS = 60_000;
 /** The largest cap that any worker gets. */
 const PROBE_DATA_MB = 4_096;
 

@@ -1,6 +1,5 @@
 import type { Protection } from "../model/grade-report.ts";
 import { LIMITS } from "./limits.ts";
-import { CAN_WATCH_MEMORY } from "./memory-watch.ts";
 import { checksBeforeRun, sandboxLayers } from "./sandbox.ts";
 import { workerUser } from "./worker-user.ts";
 import { LAYERS, type LayerId, type Layers } from "./wrap.ts";
@@ -73,10 +72,8 @@ export function activeProtections(): Protection[] {
     { id: "heap-limit", active: true, detail: `${LIMITS.heapMb} MB of heap` },
     {
       id: "memory-watch",
-      active: CAN_WATCH_MEMORY,
-      detail: CAN_WATCH_MEMORY
-        ? `${LIMITS.rssMb} MB of memory in total`
-        : "off-heap memory can be monitored only on Linux",
+      active: true,
+      detail: `${LIMITS.rssMb} MB of memory in total`,
     },
     { id: "output-limit", active: true, detail: `${mb(LIMITS.outputBytes)} of output` },
     {

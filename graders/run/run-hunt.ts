@@ -3,9 +3,11 @@ import { stripVTControlCharacters } from "node:util";
 import { BUILT, kataFolders } from "../catalog/paths.ts";
 import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import { HuntRecord, type HuntPlan } from "../model/hunt.ts";
+import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
 import { bundle } from "./bundle.ts";
-import { ContainedProcess } from "./contained-process.ts";
+import { confirmingTimeout } from "./confirm-timeout.ts";
+import { ContainedProcess, type ProcessEnd } from "./contained-process.ts";
 import { LIMITS } from "./limits.ts";
 
 /** How long a hunt may take on one subject, in ms. */
@@ -22,6 +24,7 @@ export type HuntEnd =
 /**
  * Runs a hunt on one subject, alone in a contained process of its own: a hunt that has seen nothing
  * else cannot tell a wrong answer by its turn. The process can read these two bundles only.
+ * @throws KataError `too-busy`
  */
 export async function runHunt(
   { paths }: Kata,
@@ -38,7 +41,12 @@ export async function runHunt(
     );
     const hunt = await bundleHunt(huntFile, dir);
     if (typeof hunt !== "string") return { kind: "broken", why: hunt.why };
-    return await contain({ subject, hunt }, signal);
+    const { end, process } = await confirmingTimeout(
+      () => contain({ subject, hunt }, signal),
+      (run) => run.end.kind,
+    );
+    if (process.doubt !== undefined) throw new KataError("too-busy");
+    return end;
   } finally {
     removeScratchFolder(dir);
   }
@@ -54,7 +62,10 @@ async function bundleHunt(file: string, dir: string): Promise<string | { readonl
   }
 }
 
-async function contain(plan: HuntPlan, signal: AbortSignal | undefined): Promise<HuntEnd> {
+async function contain(
+  plan: HuntPlan,
+  signal: AbortSignal | undefined,
+): Promise<{ end: HuntEnd; process: ProcessEnd }> {
   let end: HuntEnd | undefined;
   let isHunting = false;
   const worker = new ContainedProcess({
@@ -82,9 +93,10 @@ async function contain(plan: HuntPlan, signal: AbortSignal | undefined): Promise
   signal?.addEventListener("abort", abort, { once: true });
   if (signal?.aborted === true) abort();
   worker.deadline(LIMITS.bootMs);
-  const { reason, output } = await worker.ended;
+  const process = await worker.ended;
+  const { reason, output } = process;
   signal?.removeEventListener("abort", abort);
-  if (end !== undefined) return end;
-  if (reason === "timed-out" && isHunting) return { kind: "timed-out", calls: 0 };
-  return { kind: "broken", why: `its process ended early (${reason}) ${output.trim()}`.trim() };
+  if (reason === "timed-out" && isHunting) end ??= { kind: "timed-out", calls: 0 };
+  end ??= { kind: "broken", why: `its process ended early (${reason}) ${output.trim()}`.trim() };
+  return { end, process };
 }

@@ -10,6 +10,7 @@ import type { Trace } from "../model/trace.ts";
 import { Announced } from "./announced.ts";
 import { containSpec } from "./contain-spec.ts";
 import type { ProcessEnd } from "./contained-process.ts";
+import { schedulingOf, startDeadline } from "./deadline.ts";
 import { LIMITS } from "./limits.ts";
 import type { WarmSpec } from "./warm-spec.ts";
 
@@ -69,18 +70,26 @@ export async function runSpec(
     signal,
     warm,
     onProgress,
+    abortAfterMs,
   }: {
     signal?: AbortSignal;
     warm?: WarmSpec;
     onProgress?: (progress: SpecProgress) => void;
+    /** Aborts the run once the worker has had this long, however busy the machine is. */
+    abortAfterMs?: number;
   } = {},
 ): Promise<SpecRun> {
   const log = new SpecLog(plan, onProgress);
+  let cancelAbort: (() => void) | undefined;
   const end = await containSpec(kata, plan, {
     ...(signal === undefined ? {} : { signal }),
     ...(warm === undefined ? {} : { warm }),
     isFinished: () => log.finished,
     onRecord: (json, worker) => {
+      if (abortAfterMs !== undefined) {
+        const scheduling = schedulingOf(worker.child.pid);
+        cancelAbort ??= startDeadline(abortAfterMs, scheduling, () => worker.kill("aborted"));
+      }
       const { data: record } = SpecRecord.safeParse(json);
       // The harness writes no such thing: its runtime is no longer what it was.
       if (record === undefined) return worker.kill("exited");
@@ -92,13 +101,14 @@ export async function runSpec(
       // All runs of a property share its time.
       if (record.t !== "run" && record.t !== "input") worker.deadline(log.timeoutMs(record));
     },
-  });
+  }).finally(() => cancelAbort?.());
   if (log.broken !== undefined) {
     throw new KataError("content-broken", {
       slug: plan.slug,
       why: `its spec fails: ${log.broken}`,
     });
   }
+  if (!log.hasBegun && end.doubt === "starved") throw new KataError("too-busy");
   const wasStopped = end.reason === "aborted";
   if (!log.hasBegun && end.problem !== undefined && !wasStopped) {
     const why =

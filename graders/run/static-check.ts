@@ -1,16 +1,17 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import { isOversized } from "../catalog/attempt-size.ts";
 import { canonicalPath, isSamePath } from "../catalog/canonical-path.ts";
 import type { ForbiddenUse } from "../model/forbidden-use.ts";
-import { readImports, type Reach } from "./static/imports.ts";
+import { MAX_BYTES } from "../model/input-limits.ts";
+import { readImports, typeOnlyFiles, type Reach } from "./static/imports.ts";
 import type { Found } from "./static/names.ts";
 import { applyRules } from "./static/rules.ts";
 import { Module } from "./static/scopes.ts";
-import { parseModule } from "./static/syntax.ts";
+import { parseModule, type Program } from "./static/syntax.ts";
 
 /** More than this takes longer to read than anyone should wait. */
 const MOST_FILES = 100;
-const MOST_CHARACTERS = 500_000;
 /** After so many in one file, the rest say nothing new. */
 const MOST_DENIALS = 50;
 
@@ -43,25 +44,38 @@ export async function staticCheck(
   const shown = isSamePath(dirname(entry), folder) ? resolve(dirname(entry)) : folder;
   const denials: ForbiddenUse[] = [];
   const files = new Set([first]);
-  for (const file of files) {
-    const name = join(shown, relative(folder, file));
-    if (files.size > MOST_FILES) return [...denials, { file: name, ...START, ...TOO_MANY }];
-    const checked = await checkFile(file, { folder, modules });
-    for (const own of checked.files) files.add(own);
-    denials.push(...checked.denials.map((use) => ({ file: name, ...use })));
+  const typeFiles = new Set<string>();
+  // Files that only the compiler reads come last, and are held to the limits alone.
+  for (const queue of [files, typeFiles]) {
+    for (const file of queue) {
+      if (queue === typeFiles && files.has(file)) continue;
+      const name = join(shown, relative(folder, file));
+      if (queue.size > MOST_FILES) return [...denials, { file: name, ...START, ...TOO_MANY }];
+      const checked = await checkFile(file, { folder, modules });
+      for (const own of checked.files) queue.add(own);
+      if (checked.program)
+        for (const own of typeOnlyFiles(checked.program, file)) typeFiles.add(own);
+      const found = queue === files ? checked.denials : checked.denials.filter(isOverLimit);
+      denials.push(...found.map((use) => ({ file: name, ...use })));
+    }
   }
   return denials;
+}
+
+/** Whether a refusal is for too much code or too much nesting: no other tool may read such an attempt. */
+export function isOverLimit({ what }: Pick<ForbiddenUse, "what">): boolean {
+  return [TOO_LARGE, TOO_DEEP, TOO_MANY].some((limit) => limit.what === what);
 }
 
 const START = { line: 1, column: 1 };
 
 type Place = Omit<ForbiddenUse, "file">;
-type Checked = { denials: Place[]; files: readonly string[] };
+type Checked = { denials: Place[]; files: readonly string[]; program?: Program };
 
 async function checkFile(file: string, reach: Reach): Promise<Checked> {
+  if (isOversized(file)) return { denials: [{ ...START, ...TOO_LARGE }], files: [] };
   const text = readFileSync(file, "utf8");
   if (LIKE_UTF_16.test(text)) return { denials: [{ ...START, ...UTF_16 }], files: [] };
-  if (text.length > MOST_CHARACTERS) return { denials: [{ ...START, ...TOO_LARGE }], files: [] };
   const program = await parseModule(text);
   if (program === "broken") return { denials: [], files: [] };
   if (program === "too-deep") return { denials: [{ ...START, ...TOO_DEEP }], files: [] };
@@ -69,7 +83,7 @@ async function checkFile(file: string, reach: Reach): Promise<Checked> {
   const imports = readImports(program, file, reach);
   const deep = module.tooDeep ? [{ at: module.tooDeep, ...TOO_DEEP }] : [];
   const found = [...deep, ...imports.denied, ...applyRules(module, text)];
-  return { denials: inOrder(found, text), files: imports.files };
+  return { denials: inOrder(found, text), files: imports.files, program };
 }
 
 /** One use for each place, first to last. */
@@ -101,7 +115,7 @@ const TOO_DEEP = {
 };
 const TOO_LARGE = {
   what: "a file this large",
-  why: `it has more than ${MOST_CHARACTERS} characters`,
+  why: `it is larger than ${MAX_BYTES.attempt / 1_000} KB`,
   instead: "compute what you need instead of writing it out",
 };
 const TOO_MANY = {

@@ -1,11 +1,10 @@
-import { execFile } from "node:child_process";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join, resolve } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { ATTEMPT_GLOBALS, BUILT } from "../catalog/paths.ts";
 import { makeScratchFolder, removeScratchFolder } from "../catalog/scratch-folder.ts";
 import { valueExports } from "../catalog/stub-exports.ts";
 import type { TypeProblem } from "../model/grade-report.ts";
+import { runCompiler } from "./run-compiler.ts";
 
 /** What an attempt is held to: plain `strict`. Our own taste is not part of the exam. */
 const COMPILER_OPTIONS = {
@@ -21,8 +20,6 @@ const COMPILER_OPTIONS = {
   skipLibCheck: true,
   paths: { "kata/kit": [BUILT.kitTypes] },
 };
-
-const LONGEST_MS = 30_000;
 
 export interface TypeCheck {
   readonly problems: readonly TypeProblem[];
@@ -58,16 +55,22 @@ export async function typecheckEach(
     const project = join(dir, "tsconfig.json");
     const files = [...subjects.map(({ conformance }) => conformance), ATTEMPT_GLOBALS];
     writeFileSync(project, JSON.stringify({ compilerOptions: COMPILER_OPTIONS, files }));
-    const output = await runCompiler(["--project", project, "--pretty", "false"], dir, signal);
+    const end = await runCompiler(["--project", project, "--pretty", "false"], dir, signal);
     const others = new Set([...modules, ...subjects.map(({ conformance }) => conformance)]);
     return new Map(
       subjects.map(({ file, conformance }) => {
-        return [file, readProblems(output, { file, conformance, names, dir, others })];
+        if ("exceeded" in end) return [file, tooComplex(file, end.exceeded)];
+        return [file, readProblems(end.output, { file, conformance, names, dir, others })];
       }),
     );
   } finally {
     removeScratchFolder(dir);
   }
+}
+
+function tooComplex(file: string, limit: string): TypeCheck {
+  const message = `The type check was stopped at its limit of ${limit}. Simplify deeply nested or recursive types.`;
+  return { problems: [{ file, line: 1, column: 1, code: "TS", message }], missing: [] };
 }
 
 /** Line 1 and 2 import; line 3 + i checks the i-th name. */
@@ -148,38 +151,4 @@ function exportPosition(file: string, name: string): { line: number; column: num
     new RegExp(`\\b(class|function|const)\\s+${name}\\b`).test(line),
   );
   return { line: Math.max(0, index) + 1, column: 1 };
-}
-
-function runCompiler(args: string[], cwd: string, signal?: AbortSignal): Promise<string> {
-  const [command, first] = compiler();
-  return new Promise((settle, reject) => {
-    const options = {
-      cwd,
-      timeout: LONGEST_MS,
-      maxBuffer: 16 * 1024 * 1024,
-      ...(signal ? { signal } : {}),
-    };
-    execFile(command, [...first, ...args], options, (error, stdout, stderr) => {
-      // The compiler exits with 1 or 2 when it found something; anything else is not an answer.
-      const exit = error === null ? 0 : (error as { code?: unknown }).code;
-      if (exit === 0 || exit === 1 || exit === 2) settle(stdout + stderr);
-      else reject(error ?? new Error("the compiler failed"));
-    });
-  });
-}
-
-/** The native compiler itself: its launcher costs another node start. */
-function compiler(): [command: string, first: string[]] {
-  const require = createRequire(import.meta.url);
-  const typescript = require.resolve("typescript/package.json");
-  try {
-    const native = createRequire(typescript).resolve(
-      `@typescript/typescript-${process.platform}-${process.arch}/package.json`,
-    );
-    const binary = join(dirname(native), "lib", process.platform === "win32" ? "tsc.exe" : "tsc");
-    if (existsSync(binary)) return [binary, []];
-  } catch {
-    // Not installed for this platform: the launcher says so in its own words.
-  }
-  return [process.execPath, [join(dirname(typescript), "bin", "tsc")]];
 }

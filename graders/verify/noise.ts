@@ -1,16 +1,10 @@
 import type { Finding } from "../model/finding.ts";
 import type { BudgetResult } from "../model/grade-report.ts";
-
-const PROBE_MS = 300;
-/** On an idle machine a thread that never waits gets over 0.95 of a core. */
-const LEAST_SHARE = 0.85;
+import { coreShare } from "../run/core-share.ts";
 
 /** Whether other programs take time from this one. Ask when no job of ours is running. */
 export function isMachineBusy(): boolean {
-  const [startedMs, before] = [performance.now(), process.cpuUsage()];
-  while (performance.now() - startedMs < PROBE_MS);
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1_000 < LEAST_SHARE * (performance.now() - startedMs);
+  return coreShare() < 1;
 }
 
 /** Noise is never a finding: an unclear timing is "not measured", and so is any on a busy machine. */

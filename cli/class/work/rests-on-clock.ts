@@ -5,6 +5,7 @@ export function restsOnClock({ properties, budgets, reason }: GradeReport): bool
   // An input that hung twice has a path: that is an endless loop, however busy the machine is.
   const isEndless = properties.some(({ outcome, path }) => outcome === "timed-out" && path);
   return (
+    reason === "noisy" ||
     (reason === "timed-out" && !isEndless) ||
     properties.some(({ outcome }) => outcome === "too-slow") ||
     budgets.some(

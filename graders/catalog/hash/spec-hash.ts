@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { parseSync } from "rolldown/utils";
 import type { Kata } from "../../model/kata.ts";
 import type { SpecVersion } from "../../model/spec-version.ts";
+import { isOversized } from "../attempt-size.ts";
 import { isSamePath } from "../canonical-path.ts";
 import { readCoachProof } from "../packs/coach-proof.ts";
 import { PACKAGE_ROOT, kataModules, specFiles } from "../paths.ts";
@@ -64,6 +65,7 @@ export function referenceHash({ reference, pack }: Kata): string {
 
 /** A short hash of one file. */
 export function fileHash(file: string): string {
+  if (isOversized(file)) return hashOf([`${statSync(file).size} bytes, not read`]);
   return createHash("sha256").update(readFileSync(file)).digest("hex").slice(0, DIGITS);
 }
 

@@ -61,6 +61,16 @@ export function readImports(program: Program, file: string, { folder, modules }:
   return { denied, files };
 }
 
+/** The files from which a file takes only types. They never run, but the compiler reads them. */
+export function typeOnlyFiles(program: Program, file: string): string[] {
+  return program.body.flatMap((statement) => {
+    const source = "source" in statement && isErased(statement) ? statement.source?.value : "";
+    if (!source?.startsWith(".")) return [];
+    const found = pick(resolve(dirname(file), source));
+    return typeof found === "string" ? canonicalPath(found) : [];
+  });
+}
+
 /**
  * Where a statement loads code from. `import { type A }` counts: with `verbatimModuleSyntax` in a
  * tsconfig.json beside the attempt, the module behind it is loaded for nothing.

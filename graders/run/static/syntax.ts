@@ -1,5 +1,7 @@
 import { spawn } from "node:child_process";
 import type { ESTree } from "rolldown/utils";
+import { KataError } from "../../model/kata-error.ts";
+import { schedulingOf, startDeadline } from "../deadline.ts";
 
 /** Parsing, and what can be said of a node without knowing what its names mean. */
 
@@ -40,11 +42,16 @@ function survivesParsing(text: string): Promise<boolean> {
     const child = spawn(process.execPath, ["--input-type=module", "--eval", script], {
       env: {},
       stdio: ["pipe", "ignore", "ignore"],
-      timeout: PROBE_MS,
-      killSignal: "SIGKILL",
+    });
+    const cancel = startDeadline(PROBE_MS, schedulingOf(child.pid), (how) => {
+      if (how === "starved") reject(new KataError("too-busy"));
+      child.kill("SIGKILL");
     });
     child.on("error", reject);
-    child.on("close", (code) => settle(code === 0));
+    child.on("close", (code) => {
+      cancel();
+      settle(code === 0);
+    });
     // It may be dead before it has read everything.
     child.stdin.on("error", () => undefined);
     child.stdin.end(text);

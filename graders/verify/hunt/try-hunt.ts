@@ -2,7 +2,7 @@ import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import { runHunt, type HuntEnd } from "../../run/run-hunt.ts";
 import { checksBeforeRun } from "../../run/sandbox.ts";
-import { staticCheck } from "../../run/static-check.ts";
+import { isOverLimit, staticCheck } from "../../run/static-check.ts";
 
 /** What a hunt is worth. */
 export type HuntResult =
@@ -33,8 +33,7 @@ export async function tryHunt(
   const { slug, reference, alternatives } = kata;
   const unusable = (why: string): KataError =>
     new KataError("hunt-unusable", { file: shownAs, why, slug });
-  const denials = checksBeforeRun() ? await staticCheck(huntFile) : [];
-  const [use] = denials;
+  const use = (await staticCheck(huntFile)).find((it) => checksBeforeRun() || isOverLimit(it));
   if (use !== undefined) {
     const { line, column, what, why } = use;
     throw unusable(`${what} in ${line}:${column} is not allowed, ${why}`);
