@@ -14,6 +14,7 @@ import type { CliContext } from "../context.ts";
 import { isSupportedNode, SUPPORTED_NODE } from "../node-version.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { writeProblem } from "../workspace/write-problem.ts";
+import { trialGrade } from "./trial-grade.ts";
 
 /** One thing looked at: `bad` makes grading impossible, `warning` makes it weaker. */
 export interface Diagnosis {
@@ -24,8 +25,8 @@ export interface Diagnosis {
 
 const DEPENDENCIES = ["vitest", "fast-check", "tinybench", "typescript"];
 
-/** Looks at all that a grade depends on. */
-export async function examine(ctx: CliContext): Promise<Diagnosis[]> {
+/** Looks at all that a grade depends on, then tries one. */
+export async function examine(ctx: CliContext, signal: AbortSignal): Promise<Diagnosis[]> {
   const protections = activeProtections().map(({ id, active, detail }): Diagnosis => ({
     id: `protection:${id}`,
     state: active ? "good" : "warning",
@@ -35,10 +36,11 @@ export async function examine(ctx: CliContext): Promise<Diagnosis[]> {
     await nodeVersion(process.versions.node),
     await kata(ctx.root),
     ...DEPENDENCIES.map((name) => dependency(ctx.root, name)),
-    load(availableParallelism(), loadavg()[0] ?? 0),
+    load(availableParallelism(), process.platform === "win32" ? undefined : loadavg()[0]),
     scratchFolder(),
     workspaceFolder(findWorkspace(ctx.cwd)),
     ...protections,
+    await trialGrade(signal),
   ];
 }
 
@@ -80,9 +82,11 @@ function dependency(root: string, name: string): Diagnosis {
   return { id: name, state: "good", text: `${name} ${version}` };
 }
 
-/** Budgets compare times, so other work on the machine blurs them. */
-function load(cores: number, average: number): Diagnosis {
-  const facts = `${cores} ${plural(cores, "core")}, load ${average.toFixed(1)}`;
+/** Budgets compare times, so other work on the machine blurs them. Windows has no load average. */
+export function load(cores: number, average: number | undefined): Diagnosis {
+  const size = `${cores} ${plural(cores, "core")}`;
+  if (average === undefined) return { id: "load", state: "good", text: size };
+  const facts = `${size}, load ${average.toFixed(1)}`;
   return average < cores
     ? { id: "load", state: "good", text: `${facts}: quiet enough to judge budgets` }
     : { id: "load", state: "warning", text: `${facts}: busy, so budgets may be inconclusive` };

@@ -176,7 +176,9 @@ describe("kata doctor", () => {
     };
     expect(report.canGrade).toBe(true);
     const ids = report.diagnoses.map(({ id }) => id);
-    expect(ids).toEqual(expect.arrayContaining(["node", "kata", "vitest", "load", "workspace"]));
+    expect(ids).toEqual(
+      expect.arrayContaining(["node", "kata", "vitest", "load", "workspace", "grade"]),
+    );
     expect(ids.some((id) => id.startsWith("protection:"))).toBe(true);
   });
 });
