@@ -13,7 +13,8 @@ export { catalogEntry, findKatas, loadKata, loadKataAt } from "./catalog/catalog
 export { onlyExamples } from "./catalog/levels/example-parts.ts";
 export { readLevels } from "./catalog/levels/read-levels.ts";
 export { additionsOf, stubAtLevel, stubParts } from "./catalog/levels/stub-parts.ts";
-export { equalSpecs, fileHash, referenceHash } from "./catalog/hash/spec-hash.ts";
+export { HASHED_LINE_ENDS, withCrlf, withLf } from "./catalog/line-ends.ts";
+export { equalSpecs, hasFileHash, referenceHash } from "./catalog/hash/spec-hash.ts";
 /** @public A later `kata verify --same-as` asks this build for it. */
 export { specHash } from "./catalog/hash/spec-hash.ts";
 export { checkPackFiles } from "./catalog/packs/check-pack-files.ts";

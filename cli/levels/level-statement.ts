@@ -5,6 +5,7 @@ import {
   additionsOf,
   declarationsOf,
   parseStatement,
+  withLf,
 } from "../../graders/index.ts";
 import { markedStatement } from "../browse/statement-text.ts";
 
@@ -27,7 +28,7 @@ export function levelPart(
   levels: readonly KataLevel[],
   level: number,
 ): string {
-  const markdown = readFileSync(paths.statement, "utf8");
+  const markdown = withLf(readFileSync(paths.statement, "utf8"));
   const { title = "", task = "", rules = [] } = levels[level - 1] ?? {};
   const { rules: texts } = parseStatement(markdown);
   const whole = markedStatement(markdown, slug);

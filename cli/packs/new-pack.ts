@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { KataError, PACKAGE_ROOT, PACK_FORMAT, isSlug } from "../../graders/index.ts";
+import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { KataError, PACKAGE_ROOT, PACK_FORMAT, isSlug, replaceFile } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { shellWord } from "../terminal/shell-word.ts";
@@ -112,11 +112,7 @@ function writeAll(cwd: string, dir: string, files: ReadonlyMap<string, string>):
     throw new KataError("bad-option", { ...NEW, value: pathFrom(cwd, dir), why });
   }
   try {
-    for (const [name, text] of files) {
-      const file = join(dir, name);
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, text);
-    }
+    for (const [name, text] of files) replaceFile(join(dir, name), text);
     refreshTsconfig(dir);
   } catch (error) {
     throw cannotWrite(pathFrom(cwd, dir), error);

@@ -6,6 +6,7 @@ import type { Kata } from "../../model/kata.ts";
 import type { SpecVersion } from "../../model/spec-version.ts";
 import { isOversized } from "../attempt-size.ts";
 import { isSamePath } from "../canonical-path.ts";
+import { bytesToHash, HASHED_LINE_ENDS, type LineEnds } from "../line-ends.ts";
 import { readCoachProof } from "../packs/coach-proof.ts";
 import { PACKAGE_ROOT, kataModules, specFiles } from "../paths.ts";
 import { loadedCode } from "./loaded-code.ts";
@@ -35,7 +36,7 @@ export function specHash(kata: Kata): string {
 /** Every spec of a kata whose scores count like those of today's, oldest first; today's is the last. */
 export function equalSpecs(kata: Kata): SpecVersion[] {
   const today = { specHash: specHash(kata), reference: referenceHash(kata) };
-  if (!isOurs(kata)) return [{ specHash: releasedHash(kata), reference: undefined }, today];
+  if (!isOurs(kata)) return [...earlierSpecs(kata, today), today];
   const equal: SpecVersion[] = [today];
   for (const { as, specHash: earlier, reference } of kata.manifest.sameAs?.toReversed() ?? []) {
     if (equal.some((version) => version.specHash === as)) {
@@ -43,6 +44,15 @@ export function equalSpecs(kata: Kata): SpecVersion[] {
     }
   }
   return equal;
+}
+
+/** What earlier versions called the files that a kata of another collection has now. */
+function earlierSpecs(kata: Kata, today: SpecVersion): SpecVersion[] {
+  const hashes = new Set(
+    [releasedHash, filesHash].flatMap((hash) => HASHED_LINE_ENDS.map((ends) => hash(kata, ends))),
+  );
+  hashes.delete(today.specHash);
+  return [...hashes].map((earlier) => ({ specHash: earlier, reference: undefined }));
 }
 
 function loadedHash({ paths }: Kata): string {
@@ -64,18 +74,23 @@ export function referenceHash({ reference, pack }: Kata): string {
 }
 
 /** A short hash of one file. */
-export function fileHash(file: string): string {
+export function fileHash(file: string, lineEnds?: LineEnds): string {
   if (isOversized(file)) return hashOf([`${statSync(file).size} bytes, not read`]);
-  return createHash("sha256").update(readFileSync(file)).digest("hex").slice(0, DIGITS);
+  return createHash("sha256").update(bytesToHash(file, lineEnds)).digest("hex").slice(0, DIGITS);
+}
+
+/** Whether a stored hash is of this file, whichever line ends it had then. */
+export function hasFileHash(file: string, hash: string): boolean {
+  return HASHED_LINE_ENDS.some((lineEnds) => fileHash(file, lineEnds) === hash);
 }
 
 function isOurs({ root }: Kata): boolean {
   return isSamePath(root, PACKAGE_ROOT);
 }
 
-function filesHash({ paths }: Kata): string {
+function filesHash({ paths }: Kata, lineEnds?: LineEnds): string {
   const files = [...specFiles(paths), paths.stub].filter((file) => existsSync(file));
-  return hashOf([...files.map((file) => readFileSync(file)), `judge ${JUDGE}`, version]);
+  return hashOf([...files.map((file) => bytesToHash(file, lineEnds)), `judge ${JUDGE}`, version]);
 }
 
 function hashOf(parts: readonly (string | Buffer)[]): string {

@@ -1,5 +1,6 @@
 import { type ESTree, parseSync } from "rolldown/utils";
 import type { KataLevel } from "../../model/kata-manifest.ts";
+import { withLf } from "../line-ends.ts";
 
 /** An export of a stub, or a member of one, with the comments and blank lines above it. */
 export interface StubPart {
@@ -58,7 +59,7 @@ export function additionsOf(
     .filter((part) => part.level === level && !isNew(part.owner))
     .map((part) => ({
       ...part,
-      text: withoutLater(stub, parts, level, part).replace(/^\s*\n/, ""),
+      text: withLf(withoutLater(stub, parts, level, part)).replace(/^\s*\n/, ""),
     }));
 }
 

@@ -4,6 +4,7 @@ import { relative, sep } from "node:path";
 import { CoachProof } from "../../model/coach-proof.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Pack } from "../../model/pack.ts";
+import { HASHED_LINE_ENDS, type LineEnds, withLf } from "../line-ends.ts";
 import { filesUnder, packageVersion, packFolders, packManifest, packProof } from "../paths.ts";
 import { replaceFile } from "../replace-file.ts";
 import { checkPackFiles } from "./check-pack-files.ts";
@@ -13,7 +14,7 @@ const FINGERPRINT_DIGITS = 24;
 
 /** Writes the proof of a pack for students, bound to its files as they are now. */
 export function writeCoachProof(pack: Pack, figures: CoachProof["figures"]): void {
-  const content = contentOf(pack);
+  const content = contentOf(pack, withLf);
   const proof: CoachProof = { formatVersion: 1, verifiedBy: packageVersion(), content, figures };
   replaceFile(packProof(pack.root), `${JSON.stringify(proof, null, 2)}\n`);
 }
@@ -35,17 +36,24 @@ export function readCoachProof(pack: Pack): CoachProof & { readonly fingerprint:
   } catch {
     throw refuse("its proof.json is missing or damaged");
   }
-  if (proof.content !== contentOf(pack))
+  if (!HASHED_LINE_ENDS.some((lineEnds) => proof.content === contentOf(pack, lineEnds)))
     throw refuse("its files differ from those that were verified");
-  const digits = createHash("sha256").update(text).digest("hex").slice(0, FINGERPRINT_DIGITS);
+  const digits = createHash("sha256")
+    .update(withLf(text))
+    .digest("hex")
+    .slice(0, FINGERPRINT_DIGITS);
   return { ...proof, fingerprint: digits.replace(/.{4}(?=.)/g, "$&-") };
 }
 
 /** The same wherever the pack lies. */
-function contentOf(pack: Pack): string {
+function contentOf(pack: Pack, lineEnds: LineEnds): string {
   checkPackFiles(pack);
   const files = [packManifest(pack.root), ...packFolders(pack.root).flatMap(filesUnder)].map(
-    (file) => JSON.stringify([relative(pack.root, file).split(sep), readFileSync(file, "latin1")]),
+    (file) =>
+      JSON.stringify([
+        relative(pack.root, file).split(sep),
+        lineEnds(readFileSync(file, "latin1")),
+      ]),
   );
   return createHash("sha256").update(files.sort().join("\n")).digest("hex");
 }

@@ -1,15 +1,16 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { Pack } from "../../model/pack.ts";
+import { type LineEnds, withLf } from "../line-ends.ts";
 import { filesUnder, packFolders, packManifest } from "../paths.ts";
 import { checkPackFiles } from "./check-pack-files.ts";
 
 /** A hash of the path and content of every file that kata reads of a pack. */
-export function packHash(pack: Pack): string {
+export function packHash(pack: Pack, lineEnds: LineEnds = withLf): string {
   checkPackFiles(pack);
   const hash = createHash("sha256");
   for (const file of [packManifest(pack.root), ...packFolders(pack.root).flatMap(filesUnder)]) {
-    hash.update(JSON.stringify([file, readFileSync(file, "latin1")]));
+    hash.update(JSON.stringify([file, lineEnds(readFileSync(file, "latin1"))]));
   }
   return hash.digest("hex");
 }

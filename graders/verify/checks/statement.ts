@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import { withLf } from "../../catalog/line-ends.ts";
 import { citedIds, sharedRules } from "../../catalog/shared-rules.ts";
 import {
   declarationsOf,
@@ -42,7 +43,7 @@ export const statement: FileCheck = {
       add(1, message, "Add <details> under ## Hints.");
     }
     if (existsSync(stub)) {
-      const code = readFileSync(stub, "utf8").trim();
+      const code = withLf(readFileSync(stub, "utf8")).trim();
       const { interface: shown } = found;
       if (declarationsOf(shown?.code.trim() ?? "") !== declarationsOf(code)) {
         const message = "the Interface block differs from stub.ts";
