@@ -7,6 +7,8 @@ import {
   loadKataAt,
   EXIT,
   type ExitCode,
+  withCrlf,
+  withLf,
 } from "../../graders/index.ts";
 import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
@@ -50,10 +52,10 @@ export async function run(ctx: CliContext, { slug, check }: ArgsOf<"docs">): Pro
     // A link may lead out of the collection, and this writes.
     if (!lstatSync(file, { throwIfNoEntry: false })?.isFile()) continue;
     const page = readFileSync(file, "utf8");
-    const fresh = await generate(page);
-    if (fresh === page) continue;
+    const fresh = await generate(withLf(page));
+    if (fresh === withLf(page)) continue;
     stale.push(pathFrom(ctx.cwd, file));
-    if (check !== true) writeFileSync(file, fresh);
+    if (check !== true) writeFileSync(file, page.includes("\r\n") ? withCrlf(fresh) : fresh);
   }
   if (pack !== undefined && check !== true) refreshTsconfig(root);
   const verb = check === true ? "Out of date" : "Wrote";
