@@ -1,6 +1,6 @@
 import {
-  fileHash,
   gradeAttempt,
+  hasFileHash,
   loadKata,
   specHash,
   type GradeReport,
@@ -25,7 +25,7 @@ export async function findFailure(
 ): Promise<{ report: GradeReport; failed: PropertyResult | undefined }> {
   const kata = loadKata(ctx, slug);
   const last = readLastReport(workspace, slug);
-  if (last?.specHash === specHash(kata) && last.subject.hash === fileHash(file)) {
+  if (last?.specHash === specHash(kata) && hasFileHash(file, last.subject.hash)) {
     const failed = failuresOf(last).find((it) => replay === undefined || it.replay === replay);
     if (failed !== undefined) return { report: last, failed };
   }

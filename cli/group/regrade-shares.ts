@@ -14,7 +14,7 @@ import { LiveLine } from "../terminal/live-line.ts";
 import { type GradeResult, resultOf } from "./best-grades.ts";
 import type { Comparison } from "./compare-shares.ts";
 import type { Share } from "./read-shares.ts";
-import { attemptHash } from "./with-sources.ts";
+import { gradedSource } from "./with-sources.ts";
 
 /** What a grade of a member's source said here, next to what the member claims. */
 export interface Regrade {
@@ -48,7 +48,7 @@ export async function regradeShares(
           if (source === undefined || place === undefined) continue;
           live.show(`Grading ${kata} of ${member} again…`);
           const base = { member, kata, claimed };
-          if (attemptHash(source) !== grade.attemptHash) {
+          if (gradedSource(source, grade.attemptHash) === undefined) {
             const differs = "the source is not the one that was graded";
             done.push({ ...base, points: undefined, differs });
             continue;
@@ -64,11 +64,13 @@ export async function regradeShares(
           const isSame = Math.abs(points - claimed) <= NOISE;
           const said = report.reason ?? report.verdict;
           const differs = isSame ? undefined : `${points} points here (${said})`;
+          // The claim is found by its own hash, which an older version may have taken with CRLF.
+          const result = { ...resultOf(gradeOf(report)), attemptHash: grade.attemptHash };
           done.push({
             ...base,
             points,
             differs,
-            ...(report.verdict !== "inconclusive" && { result: resultOf(gradeOf(report)) }),
+            ...(report.verdict !== "inconclusive" && { result }),
           });
         }
       }

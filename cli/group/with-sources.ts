@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { HASHED_LINE_ENDS } from "../../graders/index.ts";
 import type { Records } from "../record/records.ts";
 import type { MemberGrade } from "./read-shares.ts";
 
@@ -25,14 +26,23 @@ export function withSources(
 
 function sourceOf(file: string, hash: string): string | undefined {
   try {
-    const text = readFileSync(file, "utf8");
-    return attemptHash(text) === hash ? text : undefined;
+    return gradedSource(readFileSync(file, "utf8"), hash);
   } catch {
     return undefined; // It was moved or removed since.
   }
 }
 
+/**
+ * The source with the line ends that this hash is of, so that older versions find it equal too.
+ * Undefined if it is not the one that was graded.
+ */
+export function gradedSource(source: string, hash: string): string | undefined {
+  return HASHED_LINE_ENDS.map((lineEnds) => lineEnds(source)).find(
+    (it) => attemptHash(it) === hash,
+  );
+}
+
 /** As a report has it of a file: the first 12 digits of its SHA-256. */
-export function attemptHash(source: string): string {
+function attemptHash(source: string): string {
   return createHash("sha256").update(source).digest("hex").slice(0, 12);
 }

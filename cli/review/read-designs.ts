@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { KataError, type BudgetResult, readTags, type Kata } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
-import { attemptHash } from "../group/with-sources.ts";
+import { gradedSource } from "../group/with-sources.ts";
 import { type Grade, isWhole } from "../record/grade.ts";
 import { readBudgets } from "../record/last-report.ts";
 import { timeRatio } from "../record/time-ratio.ts";
@@ -62,7 +62,7 @@ export async function readDesigns(
     designs: places.map((one) => ({ ...one, lines: countLines(readFileSync(one.file, "utf8")) })),
     grade,
     budgets,
-    isGradedFile: grade !== undefined && attemptHash(source) === grade.attemptHash,
+    isGradedFile: grade !== undefined && gradedSource(source, grade.attemptHash) !== undefined,
   };
 }
 
