@@ -1,6 +1,6 @@
-import { KataError, type Pack, packHash } from "../../graders/index.ts";
+import { HASHED_LINE_ENDS, KataError, type Pack, packHash } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
-import { hasConsent } from "../terminal/consent.ts";
+import { hasConsent, hasKeptConsent } from "../terminal/consent.ts";
 
 /**
  * Asks before the code of a pack runs outside the sandbox, and again when the pack has changed.
@@ -8,9 +8,14 @@ import { hasConsent } from "../terminal/consent.ts";
  */
 export async function requireTrust(ctx: CliContext, pack: Pack, command: string): Promise<void> {
   const { namespace, author, root } = pack;
+  if (HASHED_LINE_ENDS.some((ends) => hasKeptConsent(ctx, topicOf(packHash(pack, ends))))) return;
   const question =
     `kata ${command} runs code from the pack ${namespace} (by ${author}) outside the sandbox, with ` +
     "access to your files and network. The pack is new or has changed. Trust it?";
-  if (await hasConsent(ctx, `trusted-packs/${packHash(pack)}`, question, root)) return;
+  if (await hasConsent(ctx, topicOf(packHash(pack)), question, root)) return;
   throw new KataError("pack-untrusted", { namespace, command });
+}
+
+function topicOf(hash: string): string {
+  return `trusted-packs/${hash}`;
 }

@@ -17,7 +17,7 @@ export async function hasConsent(
   question: string,
   about = "",
 ): Promise<boolean> {
-  if (existsSync(consentFile(ctx, topic))) return true;
+  if (hasKeptConsent(ctx, topic)) return true;
   if (!process.stdin.isTTY || !ctx.stderrIsTty) return false;
   ctx.stderr.write(wrap(withoutControls(`${question} [y/N] `), ctx.columns));
   const key = await oneKey();
@@ -29,6 +29,10 @@ export async function hasConsent(
     // Without a writable home folder, kata asks every time.
   }
   return true;
+}
+
+export function hasKeptConsent(ctx: CliContext, topic: string): boolean {
+  return existsSync(consentFile(ctx, topic));
 }
 
 /** Records a yes. `about` is for whoever looks at the file. */
