@@ -5,7 +5,6 @@ import { awkwardFolder, runCli, type CliRun } from "./run-cli.ts";
 
 /** A folder for each released version, named after its commit: what it stored for its users. */
 const RELEASED: string = join(PACKAGE_ROOT, "cli/e2e/released");
-export const RELEASES: readonly string[] = readdirSync(RELEASED);
 
 /** A line of a stored history: a grade has a verdict, all else is an event. */
 export interface Line {
@@ -56,7 +55,18 @@ export class ReleasedHome {
   }
 
   kata(...args: readonly string[]): Promise<CliRun> {
-    return runCli(join(this.dir, "practice"), args);
+    return this.kataIn("practice", ...args);
+  }
+
+  kataIn(folder: string, ...args: readonly string[]): Promise<CliRun> {
+    const env = { XDG_STATE_HOME: join(this.dir, ".local/state") };
+    return runCli(join(this.dir, folder), args, env);
+  }
+
+  /** The exit code of a command, and the fields of its answer. */
+  async outcome(...args: readonly string[]): Promise<object> {
+    const { code, stdout } = await this.kata(...args, "--json");
+    return { ...(JSON.parse(stdout) as object), code };
   }
 
   /** What a command answers. @throws Error when it does not end well, or has to warn. */

@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { KataHistory } from "../history/kata-history.ts";
-import { RELEASES, ReleasedHome, type Line, type Share } from "./released-home.ts";
+import { ReleasedHome, type Line, type Share } from "./released-home.ts";
 
 /** Where the lines of one kata leave it. */
 function stateAfter(lines: readonly Line[]): string {
@@ -12,7 +12,9 @@ function stateAfter(lines: readonly Line[]): string {
 
 // Every later version opens what a released one stored, and all of it. What is expected is read from
 // the stored files. Points may rise; where they have to fall, the reason is written here.
-describe.each(RELEASES)("what %s stored", (release) => {
+describe("what 0.1.0 stored", () => {
+  const release = "1c3bc04";
+
   test("each kata keeps its state, its points and all that happened to it", async () => {
     const home = new ReleasedHome(release);
     const list = await home.ask<{ katas: { slug: string; best: number | null }[] }>("list");
