@@ -7,9 +7,12 @@ import type { Readable, Writable } from "node:stream";
 /** Debian's name, and those of others. */
 const NAMES = ["chromium", "chromium-browser", "google-chrome"];
 
-/** The browser of this machine, undefined when there is none. */
+/** The browser of this machine, undefined when there is none. @throws Error if .ci/run requires one */
 export function findBrowser(): string | undefined {
-  return NAMES.find((name) => spawnSync(name, ["--version"]).status === 0);
+  const found = NAMES.find((name) => spawnSync(name, ["--version"]).status === 0);
+  if (found === undefined && process.env["KATA_TESTS_REQUIRE"]?.includes("chromium"))
+    throw new Error(`these tests may not be skipped, but none of ${NAMES.join(", ")} runs`);
+  return found;
 }
 
 const CLOSE_MS = 10_000;

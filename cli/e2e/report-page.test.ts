@@ -193,7 +193,3 @@ describe.skipIf(command === undefined)("in a browser", () => {
     await browser.send("Emulation.clearDeviceMetricsOverride");
   });
 });
-
-test.runIf(command === undefined)("pages are not looked at: no chromium on this machine", () => {
-  expect(command).toBeUndefined();
-});

@@ -251,7 +251,3 @@ describe.skipIf(command === undefined)("a worksheet as a page", () => {
     }
   });
 });
-
-test.runIf(command === undefined)("pages are not tested: no chromium on this machine", () => {
-  expect(command).toBeUndefined();
-});
