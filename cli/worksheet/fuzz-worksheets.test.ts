@@ -11,11 +11,13 @@ import type { Score } from "../../graders/worksheet/grading/worksheet-report.ts"
 import { renderMarkdown } from "../../graders/worksheet/render/render-markdown.ts";
 import { worksheetText } from "./report/worksheet-text.ts";
 
+// cmd.exe cannot set a variable for one command, so the name of the script decides.
+const IS_LONG_RUN = process.env["npm_lifecycle_event"] === "fuzz:worksheets";
 /**
  * Mutated worksheets: a report, never a crash and never a hang. `npm run fuzz:worksheets` does 10 000;
  * here are a few of them.
  */
-const RUNS = Number(process.env["KATA_FUZZ_RUNS"] ?? 200);
+const RUNS = Number(process.env["KATA_FUZZ_RUNS"] ?? (IS_LONG_RUN ? 10_000 : 200));
 /** Of processor time, so that a busy machine fails nothing: ten times the slowest, far below a hang. */
 const TIMEOUT_MS = 5000;
 
