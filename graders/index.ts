@@ -37,9 +37,11 @@ export {
   typePaths,
 } from "./catalog/paths.ts";
 export { LEVEL_ORDER, findKata, readIndex, type KataOnDisk } from "./catalog/read-index.ts";
-export { replaceFile } from "./catalog/replace-file.ts";
+export { renameWithRetry } from "./catalog/rename-with-retry.ts";
+export { createFile, isVacant, replaceChosenFile, replaceFile } from "./catalog/replace-file.ts";
 export { makeScratchFolder, removeScratchFolder } from "./catalog/scratch-folder.ts";
 export { resolveCitations } from "./catalog/shared-rules.ts";
+export { sleepSync } from "./catalog/sleep-sync.ts";
 export { declaredBudgets } from "./run/measure-budgets.ts";
 export type { DeclaredBudget } from "./model/outcome.ts";
 export { declarationsOf, parseStatement } from "./catalog/statement.ts";

@@ -1,14 +1,107 @@
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { spawnSync } from "node:child_process";
+import fs from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
-import { replaceFile } from "./replace-file.ts";
+import { pathToFileURL } from "node:url";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { PACKAGE_ROOT } from "./paths.ts";
+import { createFile, replaceChosenFile, replaceFile } from "./replace-file.ts";
+import { makeScratchFolder, removeScratchFolder } from "./scratch-folder.ts";
 
-test("creates, replaces, and leaves no draft behind even when it fails", () => {
-  const dir = join(mkdtempSync(join(tmpdir(), "kata-replace-")), "new");
-  for (const text of ["a longer text", "short"]) replaceFile(join(dir, "file"), text);
-  expect(readFileSync(join(dir, "file"), "utf8")).toBe("short");
-  mkdirSync(join(dir, "folder"));
-  expect(() => replaceFile(join(dir, "folder"), "")).toThrow(/EISDIR|EPERM/);
-  expect(readdirSync(dir)).toEqual(["file", "folder"]);
+vi.mock("node:fs", async (original) => {
+  const real = await original<typeof fs>();
+  return {
+    ...real,
+    default: real,
+    renameSync: (from: string, to: string) => disk.renameSync(from, to),
+    linkSync: (from: string, to: string) => disk.linkSync(from, to),
+  };
+});
+const disk = { renameSync: vi.fn(fs.renameSync), linkSync: vi.fn(fs.linkSync) };
+const refuse = (code: string) => () => {
+  throw Object.assign(new Error(code), { code });
+};
+
+let dir: string;
+let file: string;
+beforeEach(() => {
+  dir = makeScratchFolder("replace");
+  file = join(dir, "file");
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  removeScratchFolder(dir);
+});
+const read = (path = file) => fs.readFileSync(path, "utf8");
+const onPosix = test.skipIf(process.platform === "win32");
+
+test("writes bytes under the longest name, in a new folder, and leaves no draft", () => {
+  const name = "n".repeat(255);
+  replaceFile(join(file, name), Uint8Array.of(0, 255));
+  expect(fs.readdirSync(file)).toEqual([name]);
+  expect([...fs.readFileSync(join(file, name))]).toEqual([0, 255]);
+});
+
+onPosix("a write that runs out of space leaves the old content", () => {
+  replaceFile(file, "old");
+  const module = pathToFileURL(join(PACKAGE_ROOT, "dist/graders/catalog/replace-file.js"));
+  const script = `import("${module.href}").then((it) => it.replaceFile("file", "x".repeat(9999)))`;
+  const limited = ["-c", 'ulimit -f 1; exec "$0" -e "$1"', process.execPath, script];
+  expect(spawnSync("sh", limited, { cwd: dir }).stderr.toString()).toContain("EFBIG");
+  expect([fs.readdirSync(dir), read()]).toEqual([["file"], "old"]);
+});
+
+onPosix("keeps the mode, unless one is given", () => {
+  replaceFile(file, "old");
+  fs.chmodSync(file, 0o662);
+  replaceFile(file, "new");
+  expect(fs.statSync(file).mode & 0o777).toBe(0o662);
+  replaceFile(file, "new", 0o600);
+  expect(fs.statSync(file).mode & 0o777).toBe(0o600);
+});
+
+onPosix("follows a link only where the user chose the path", () => {
+  const link = join(dir, "link");
+  fs.symlinkSync("file", link);
+  expect(createFile(link, "created")).toBe(false);
+  replaceChosenFile(link, "first");
+  replaceChosenFile(link, "second");
+  replaceFile(link, "planted");
+  expect([read(), read(link)]).toEqual(["second", "planted"]);
+});
+
+onPosix("writes into a pipe", () => {
+  spawnSync("mkfifo", [file]);
+  const reader = fs.openSync(file, fs.constants.O_RDONLY | fs.constants.O_NONBLOCK);
+  replaceChosenFile(file, "piped");
+  expect([fs.readFileSync(reader, "utf8"), fs.statSync(file).isFIFO()]).toEqual(["piped", true]);
+  fs.closeSync(reader);
+});
+
+test("creates a file where there is none or an empty one, and nowhere else", () => {
+  expect([createFile(file, ""), createFile(file, "a"), createFile(file, "b")]).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  expect([fs.readdirSync(dir), read()]).toEqual([["file"], "a"]);
+});
+
+test("of two that create a file at once, the first wins", () => {
+  disk.linkSync.mockImplementationOnce((from, to) => {
+    fs.writeFileSync(to, "first");
+    fs.linkSync(from, to);
+  });
+  expect([createFile(file, "second"), read()]).toEqual([false, "first"]);
+});
+
+test("creates a file on a disk without hard links", () => {
+  disk.linkSync.mockImplementationOnce(refuse("ENOTSUP"));
+  expect([createFile(file, "new"), read()]).toEqual([true, "new"]);
+});
+
+test("waits for a file that Windows holds for a moment", () => {
+  vi.spyOn(process, "platform", "get").mockReturnValue("win32");
+  disk.renameSync.mockImplementationOnce(refuse("EPERM")).mockImplementationOnce(refuse("EBUSY"));
+  replaceFile(file, "new");
+  expect(read()).toBe("new");
 });
