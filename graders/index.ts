@@ -17,6 +17,7 @@ export { HASHED_LINE_ENDS, withCrlf, withLf } from "./catalog/line-ends.ts";
 export { equalSpecs, hasFileHash, referenceHash } from "./catalog/hash/spec-hash.ts";
 /** @public A later `kata verify --same-as` asks this build for it. */
 export { specHash } from "./catalog/hash/spec-hash.ts";
+export { makeFolder } from "./catalog/make-folder.ts";
 export { checkPackFiles } from "./catalog/packs/check-pack-files.ts";
 export { readCoachProof, writeCoachProof } from "./catalog/packs/coach-proof.ts";
 export { checkPack } from "./catalog/packs/check-pack.ts";

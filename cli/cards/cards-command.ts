@@ -45,7 +45,7 @@ export async function run(ctx: CliContext, args: ArgsOf<"cards">): Promise<ExitC
     return EXIT.ok;
   }
   const count = args.count ?? (args.topic === undefined ? undefined : open.length);
-  const plan = await planCards(open, readReviews(workspace), ctx.now(), count);
+  const plan = await planCards(open, readReviews(workspace, ctx), ctx.now(), count);
   if (args.json === true) {
     const facts = {
       locked: chosen.length - open.length,

@@ -1,8 +1,9 @@
-import { mkdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
+import type { CliContext } from "../context.ts";
 import { RATINGS, type Rating } from "../drill/rate-attempt.ts";
 import { appendLine } from "../workspace/append-line.ts";
 import { instantOf } from "../workspace/instant.ts";
+import { readLog } from "../workspace/read-log.ts";
 import { STATE } from "../workspace/workspace.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 
@@ -19,22 +20,24 @@ function logFile(workspace: string): string {
   return join(workspace, STATE, "cards.ndjson");
 }
 
-/** Oldest first. A torn line costs that review and no other. */
-export function readReviews(workspace: string): CardReview[] {
-  let text: string;
-  try {
-    text = readFileSync(logFile(workspace), "utf8");
-  } catch {
-    return [];
-  }
-  return text.split("\n").flatMap((line) => {
+const SILENT = { stderr: { write: (): boolean => true } };
+
+/** Oldest first. A torn line costs that review and no other. @param ctx gets a warning about it */
+export function readReviews(
+  workspace: string,
+  ctx: Pick<CliContext, "stderr"> = SILENT,
+): CardReview[] {
+  return readLog(ctx, logFile(workspace), (line) => {
     try {
       const review = JSON.parse(line) as CardReview;
-      const isWhole = RATINGS.includes(review.rating) && Number.isFinite(review.seconds);
+      const isWhole =
+        typeof review.card === "string" &&
+        RATINGS.includes(review.rating) &&
+        Number.isFinite(review.seconds);
       const at = instantOf(review.at);
-      return isWhole && at !== undefined ? [{ ...review, at }] : [];
+      return isWhole && at !== undefined ? { ...review, at } : undefined;
     } catch {
-      return [];
+      return undefined;
     }
   });
 }
@@ -43,7 +46,6 @@ export function readReviews(workspace: string): CardReview[] {
 export function appendReview(workspace: string, review: CardReview): void {
   const file = logFile(workspace);
   try {
-    mkdirSync(dirname(file), { recursive: true });
     appendLine(file, JSON.stringify(review));
   } catch (error) {
     throw cannotWrite(file, error);

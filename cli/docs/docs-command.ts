@@ -1,4 +1,4 @@
-import { lstatSync, readFileSync, writeFileSync } from "node:fs";
+import { lstatSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
   catalogEntry,
@@ -15,6 +15,8 @@ import type { CliContext } from "../context.ts";
 import { authoredCollection } from "../packs/authored-collection.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { refreshTsconfig } from "../workspace/editor-settings.ts";
+import { saveFile } from "../workspace/save-file.ts";
+import { cannotWrite } from "../workspace/write-problem.ts";
 import { catalogueTable, chapterTable, errorTable, replacePart } from "./generated-parts.ts";
 import { refreshStatement } from "./refresh-statement.ts";
 
@@ -55,9 +57,13 @@ export async function run(ctx: CliContext, { slug, check }: ArgsOf<"docs">): Pro
     const fresh = await generate(withLf(page));
     if (fresh === withLf(page)) continue;
     stale.push(pathFrom(ctx.cwd, file));
-    if (check !== true) writeFileSync(file, page.includes("\r\n") ? withCrlf(fresh) : fresh);
+    if (check !== true) saveFile(file, page.includes("\r\n") ? withCrlf(fresh) : fresh);
   }
-  if (pack !== undefined && check !== true) refreshTsconfig(root);
+  try {
+    if (pack !== undefined && check !== true) refreshTsconfig(root);
+  } catch (error) {
+    throw cannotWrite(join(root, "tsconfig.json"), error);
+  }
   const verb = check === true ? "Out of date" : "Wrote";
   for (const file of stale) ctx.stdout.write(`${verb}: ${file}\n`);
   if (stale.length === 0) ctx.stdout.write("All generated parts are up to date.\n");

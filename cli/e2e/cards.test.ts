@@ -13,7 +13,8 @@ beforeEach(() => {
   user = new Candidate();
 });
 
-const list = async (...args: string[]) => (await user.json("cards", ...args)) as unknown as Listed;
+const list = async (...args: string[]) =>
+  JSON.parse((await user.kata("cards", ...args, "--json")).replace(/^Warning.*/, "")) as Listed;
 
 test("asks, reveals only then, and keeps each rating at once", async () => {
   const cli = new LiveCli(user.dir, ["cards", "--chapter", "caching"], {}, "pipes");
@@ -36,6 +37,7 @@ test("five new cards a day; one that was forgotten comes back before one that wa
   );
   user.write(".kata/cards.ndjson", `${reviews.join("\n")}\n{"card":`);
   expect((await list()).today).toEqual([]);
+  expect(await user.kata("cards", "--json")).toMatch(/^Warning: line 6 of .*cards\.ndjson/);
   expect(await user.kata("history")).toMatch(/^cards +\d+ +5\b/m);
   user.today = "2026-11-22";
   const next = (await list()).today;

@@ -51,7 +51,11 @@ test("an attempt sees and is asked one level; passing it opens the next beside t
   expect(await seen()).not.toMatch(/MerkleMap|differingBuckets/);
   expect(await user.json("status")).toMatchObject({ passed: 0 });
   expect(await user.kata("history", "merkle-tree")).toContain("level 1 in 8 min");
+  const stubs = user.read(`${DIR}/level-2.ts`);
+  // As a full disk left it in earlier releases.
+  user.write(`${DIR}/level-2.ts`, "");
   expect(await user.kata("grade", "merkle-tree")).toMatch(/^Passed: [^]*level-2\.ts/);
+  expect(user.read(`${DIR}/level-2.ts`)).toBe(stubs);
 
   const withProofs = ROOT_ONLY.replace("// more", "proof(_: number): Uint8Array[] { return []; }");
   user.write(

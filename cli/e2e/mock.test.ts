@@ -1,6 +1,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
+import type { CliContext } from "../context.ts";
+import { askFollowUps } from "../mock/follow-ups.ts";
+import type { LineSource } from "../terminal/line-source.ts";
 import { Candidate } from "./candidate.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { SOUND, TOYS } from "./tally-folder.ts";
@@ -84,4 +87,29 @@ test.each([
   [["--format", "design"], "needs a terminal"],
 ])("mock %j is refused", async (args, why) => {
   expect(await user.kata("mock", ...args)).toContain(why);
+});
+
+test("two commands that end a repair round at once record the repair and the round once", async () => {
+  user.root = TOYS;
+  await user.kata("mock", "--format", "repair", "--task", "tally", "--give-up");
+  const texts = await Promise.all([user.kata("mock", "--done"), user.kata("mock", "--done")]);
+  expect(texts.filter((text) => text.includes("No mock round"))).toHaveLength(1);
+  const events = user.read(".kata/history.ndjson").match(/(?<="event":")(repaired|mock)/g);
+  expect(events).toEqual(["repaired", "mock"]);
+});
+
+test("a typed answer survives a crash at the next question, and is not asked for again", async () => {
+  const ctx = {
+    root: user.root,
+    stdout: { write: () => true },
+    columns: 80,
+  } as unknown as CliContext;
+  const typing = (...typed: string[]): LineSource => ({
+    next: async () => typed.shift() ?? Promise.reject(new Error("killed")),
+    above: () => undefined,
+    close: () => undefined,
+  });
+  const answer = (...typed: string[]) => askFollowUps(ctx, "lru-cache", user.dir, typing(...typed));
+  await expect(answer("one")).rejects.toThrow("killed");
+  expect((await answer("two", "q")).map((it) => it.answer)).toEqual(["one", "two", ""]);
 });

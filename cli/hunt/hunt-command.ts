@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
 import {
   huntableWrongs,
   type HuntableWrong,
@@ -10,6 +9,7 @@ import {
   EXIT,
   type ExitCode,
   findKata,
+  isVacant,
   KataError,
 } from "../../graders/index.ts";
 import type { ArgsOf } from "../commands/args-of.ts";
@@ -53,7 +53,7 @@ export async function run(ctx: CliContext, args: ArgsOf<"hunt">): Promise<ExitCo
   const target = last && wrongs.find(({ name }) => disguise(slug, name) === last.drawn);
   if (args.reveal === true) return reveal(field, last, target);
   const isGoing = last?.state === "going" && target !== undefined && args.seed === undefined;
-  if (!isGoing || !existsSync(huntFile(workspace, slug))) {
+  if (!isGoing || isVacant(huntFile(workspace, slug))) {
     return await begin(field, hunts, isGoing ? last : undefined, args.seed);
   }
   return await judge(field, last, target);

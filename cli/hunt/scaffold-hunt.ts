@@ -1,6 +1,13 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type KataOnDisk, KataError, nameOf, stubExports } from "../../graders/index.ts";
+import {
+  type KataOnDisk,
+  KataError,
+  createFile,
+  isVacant,
+  nameOf,
+  stubExports,
+} from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { run as start } from "../practice/start-command.ts";
 import { pathFrom } from "../terminal/path-from.ts";
@@ -24,12 +31,12 @@ export async function scaffoldHunt(
   const { slug, title, paths } = kata;
   const file = huntFile(workspace, slug);
   if (!existsSync(dirname(file))) await start({ ...ctx, stdout: SILENT }, { slug });
-  if (existsSync(file)) return file;
+  if (!isVacant(file)) return file;
   const exports = stubExports(readFileSync(paths.stub, "utf8"));
   if (exports.length === 0) throw new KataError("nothing-to-hunt", { slug });
   const facts = { slug, title, name: nameOf(slug), exports: exports.join(", ") };
   try {
-    writeFileSync(file, render("attempt/hunt.ts.hbs", facts), { flag: "wx" });
+    createFile(file, render("attempt/hunt.ts.hbs", facts));
   } catch (error) {
     throw cannotWrite(pathFrom(ctx.cwd, file), error);
   }

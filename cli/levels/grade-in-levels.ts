@@ -3,7 +3,7 @@ import type { CliContext } from "../context.ts";
 import { levelMinutes } from "../record/attempts.ts";
 import { scopeOf } from "../record/grade.ts";
 import { appendEvent } from "../record/history-file.ts";
-import { writeLevel } from "./level-files.ts";
+import { hasEmptyFile, writeLevel } from "./level-files.ts";
 import { openLevel } from "./open-level.ts";
 
 /**
@@ -19,6 +19,9 @@ export async function gradeInLevels(
   const open = openLevel(ctx, kata, file);
   if (open === undefined) return await gradeAttempt(request);
   const levels = kata.manifest.levels ?? [];
+  for (let level = 2; level <= open.level; level += 1) {
+    if (hasEmptyFile(level, file)) writeLevel(kata, levels, level, file);
+  }
   const passedAt = [...(open.attempt.levelsPassedAt ?? [])];
   let judged = open.level;
   let report = await gradeAttempt({ ...request, level: judged });

@@ -1,13 +1,18 @@
-import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import {
   type KataLevel,
   type KataOnDisk,
+  canonicalPath,
+  createFile,
   exampleTestsFor,
+  isVacant,
   nameOf,
   onlyExamples,
+  replaceFile,
   stubParts,
 } from "../../graders/index.ts";
+import { isTooLarge } from "../workspace/attempt-size.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { additionsText, levelPart } from "./level-statement.ts";
 
@@ -32,7 +37,7 @@ export function levelExamples(
 
 /**
  * Puts a level beside an attempt: its types, its example tests, and its part at the end of the
- * statement. The candidate's file is never touched, and neither is any file that is already there.
+ * statement. The candidate's file is never touched, and neither is any other that has content.
  * @throws KataError `cannot-write`
  */
 export function writeLevel(
@@ -42,22 +47,38 @@ export function writeLevel(
   attempt: string,
 ): void {
   const dir = dirname(attempt);
-  const statement = join(dir, "README.md");
-  const part = levelPart(kata, levels, level);
+  const [module, tests] = levelFileNames(level);
   const files = {
-    [`level-${level}.ts`]: levelModule(kata, levels, level, basename(attempt)),
-    [`level-${level}.test.ts`]: levelExamples(kata, levels, level),
+    [module]: levelModule(kata, levels, level, basename(attempt)),
+    [tests]: levelExamples(kata, levels, level),
   };
   try {
     for (const [name, text] of Object.entries(files)) {
-      if (text !== "" && !existsSync(join(dir, name))) writeFileSync(join(dir, name), text);
+      if (text !== "") createFile(join(dir, name), text);
     }
-    const [heading = ""] = part.split("\n");
-    if (!existsSync(statement) || !readFileSync(statement, "utf8").includes(heading))
-      appendFileSync(statement, `\n${part}`);
+    addToStatement(join(dir, "README.md"), levelPart(kata, levels, level));
   } catch (error) {
     throw cannotWrite(dir, error);
   }
+}
+
+/** Whether a full disk has left a file of this level empty. One that the user deleted stays away. */
+export function hasEmptyFile(level: number, attempt: string): boolean {
+  return levelFileNames(level)
+    .map((name) => join(dirname(attempt), name))
+    .some((file) => existsSync(file) && isVacant(file));
+}
+
+function levelFileNames(level: number): [module: string, tests: string] {
+  return [`level-${level}.ts`, `level-${level}.test.ts`];
+}
+
+function addToStatement(file: string, part: string): void {
+  if (isTooLarge(file)) return;
+  const text = existsSync(file) ? readFileSync(file) : Buffer.of();
+  const [heading = ""] = part.split("\n");
+  if (!text.includes(heading))
+    replaceFile(canonicalPath(file), Buffer.concat([text, Buffer.from(`\n${part}`)]));
 }
 
 /** New types to import, and in a comment the code to add; "" for a level that adds only rules. */

@@ -1,7 +1,8 @@
-import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
-import { dirname, parse, resolve } from "node:path";
+import { readFileSync, statSync } from "node:fs";
+import { parse, resolve } from "node:path";
 import {
   addMistake,
+  createFile,
   findMistake,
   loadKata,
   readMistakes,
@@ -25,6 +26,7 @@ import { pathFrom } from "../terminal/path-from.ts";
 import { shellWord } from "../terminal/shell-word.ts";
 import { withoutControls } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
+import { refuseIfTooLarge } from "../workspace/attempt-size.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { mistakeJson, mistakeText } from "./mistake-text.ts";
 
@@ -83,6 +85,7 @@ async function add(
   file: string,
   args: ArgsOf<"mistake">,
 ): Promise<Answer> {
+  refuseIfTooLarge(file);
   const source = readFileSync(file, "utf8");
   const { id = parse(file).name, bug = readTags(source).bug ?? "", replace = false } = args;
   if (!isSlug(id)) throw badOption("--id", id, "an id is kebab-case, like evicts-newest");
@@ -105,11 +108,9 @@ function writeOut(ctx: CliContext, kata: Kata, id: string, out: string): Answer 
   const file = resolve(ctx.cwd, out);
   const module = wholeModule(kata, id, file);
   try {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, module, { flag: "wx" });
+    if (!createFile(file, module)) throw badOption("--out", out, "it already exists");
   } catch (error) {
-    const isTaken = (error as NodeJS.ErrnoException).code === "EEXIST";
-    throw isTaken ? badOption("--out", out, "it already exists") : cannotWrite(out, error);
+    throw cannotWrite(out, error);
   }
   const text = `Wrote ${out}\nGrade it: kata grade ${kata.slug} --file ${shellWord(out)}`;
   return { json: { id, file }, text };

@@ -15,7 +15,8 @@ import { beginRepair } from "../repair/begin-repair.ts";
 import { writeState } from "../workspace/state-file.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { type Task, chooseKata, chooseSystem, difficultyFor } from "./choose-task.ts";
-import { type OpenMock, mockStateFile } from "./open-mock.ts";
+import { mockStateFile } from "./mock-state-file.ts";
+import type { OpenMock } from "./open-mock.ts";
 
 const LENGTHS = [45, 60, 90];
 const DEFAULT_MINUTES: Readonly<Record<Format, number>> = {

@@ -1,16 +1,17 @@
-import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { KataError, isVacant } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
-import { appendEvent } from "../record/history-file.ts";
+import { closeRound } from "../record/close-round.ts";
 import { readRecords } from "../record/records.ts";
 import { readLines } from "../terminal/line-source.ts";
 import { renderMarkdown } from "../terminal/markdown.ts";
 import { pathFrom } from "../terminal/path-from.ts";
-import { saveFile } from "../worksheet/interview/interview-folder.ts";
+import { saveFile } from "../workspace/save-file.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { askFollowUps } from "./follow-ups.ts";
 import { mockReport } from "./mock-report.ts";
-import { type OpenMock, mockStateFile } from "./open-mock.ts";
+import { mockStateFile } from "./mock-state-file.ts";
+import { type OpenMock, readMock } from "./open-mock.ts";
 import { resultOf } from "./round-result.ts";
 
 /** Grades the work, asks the follow-ups, and writes and records the report. */
@@ -22,16 +23,23 @@ export async function endMock(ctx: CliContext, mock: OpenMock, json: boolean): P
     ctx.isTty && process.stdin.isTTY && !json
       ? readLines(process.stdin, process.stdout)
       : undefined;
+  const folder = join(workspace, mock.folder);
   // An interview has asked its own, and has written the report.
-  const followUps = format === "design" ? [] : await askFollowUps(ctx, task, lines);
-  lines?.close();
+  const asking = format === "design" ? Promise.resolve([]) : askFollowUps(ctx, task, folder, lines);
+  const followUps = await asking.finally(() => lines?.close());
   const report = mockReport(mock, result, followUps, readRecords(ctx).of(task).isUnlocked);
-  const file = join(workspace, mock.folder, "report.md");
-  if (!existsSync(file)) saveFile(file, report);
+  const file = join(folder, "report.md");
   const { facts, ...figures } = result;
   const end = { kata: task, at: ctx.now().toISOString(), format, plannedMinutes, ...figures };
-  if (appendEvent(ctx, workspace, { event: "mock", ...end }))
-    rmSync(mockStateFile(workspace), { force: true });
+  const isFirst = closeRound(ctx, {
+    stateFile: mockStateFile(workspace),
+    isStillOpen: () => readMock(workspace)?.startedAt === mock.startedAt,
+    save: () => {
+      if (format !== "design" || isVacant(file)) saveFile(file, report);
+    },
+    event: { event: "mock", ...end },
+  });
+  if (!isFirst) throw new KataError("no-mock", {});
   ctx.stdout.write(
     json
       ? `${JSON.stringify({ schemaVersion: 1, state: "ended", ...end, facts, followUps, report: file }, null, 2)}\n`

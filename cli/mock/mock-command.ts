@@ -1,9 +1,10 @@
-import { existsSync, rmSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT, type ExitCode, KataError, nameOf } from "../../graders/index.ts";
+import { EXIT, type ExitCode, KataError, isVacant, nameOf } from "../../graders/index.ts";
 import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
-import { readRepair, repairFile } from "../repair/repair-folder.ts";
+import { readRepair } from "../repair/read-repair.ts";
+import { repairFile } from "../repair/repair-folder.ts";
 import { taskText } from "../repair/repair-text.ts";
 import { oneKey } from "../terminal/one-key.ts";
 import { pathFrom } from "../terminal/path-from.ts";
@@ -12,20 +13,22 @@ import { clockText } from "../watch/watch-screen.ts";
 import { run as interview } from "../worksheet/interview/interview-command.ts";
 import { interviewFolder } from "../worksheet/interview/interview-folder.ts";
 import { instantOf } from "../workspace/instant.ts";
+import { removeState, warnIfDamaged } from "../workspace/state-file.ts";
 import { ATTEMPTS, findWorkspace } from "../workspace/workspace.ts";
 import { beginMock } from "./begin-mock.ts";
 import { endMock } from "./end-mock.ts";
-import { type OpenMock, mockStateFile, readMock } from "./open-mock.ts";
+import { mockStateFile } from "./mock-state-file.ts";
+import { type OpenMock, readMock } from "./open-mock.ts";
 
 /** Starts a round, or goes on with the one that is under way. Its clock never cuts anybody off. */
 export async function run(ctx: CliContext, args: ArgsOf<"mock">): Promise<ExitCode> {
   const workspace = findWorkspace(ctx.cwd);
-  const open = readMock(workspace);
   const json = args.json === true;
-  if (args.done === true || args.drop === true) {
+  if (args.drop === true && args.done !== true) return drop(ctx, workspace, json);
+  const open = readMock(workspace);
+  if (args.done === true) {
     if (open === undefined) throw new KataError("no-mock", {});
-    if (args.done === true) await endMock(ctx, open, json);
-    else drop(ctx, open, json);
+    await endMock(ctx, open, json);
     return EXIT.ok;
   }
   const isPresent = ctx.isTty && process.stdin.isTTY && !json;
@@ -48,13 +51,19 @@ export async function run(ctx: CliContext, args: ArgsOf<"mock">): Promise<ExitCo
   return EXIT.ok;
 }
 
-function drop(ctx: CliContext, mock: OpenMock, json: boolean): void {
-  rmSync(mockStateFile(findWorkspace(ctx.cwd)));
+/** Works on a damaged round too: this is the way out of it. */
+function drop(ctx: CliContext, workspace: string, json: boolean): ExitCode {
+  const file = mockStateFile(workspace);
+  if (!existsSync(file)) throw new KataError("no-mock", {});
+  const mock = warnIfDamaged(ctx, () => readMock(workspace), "Removing it.");
+  removeState(file);
+  const work = mock === undefined ? "Your work" : `Your work on ${mock.task}`;
   ctx.stdout.write(
     json
       ? `${JSON.stringify({ schemaVersion: 1, state: "dropped", ...mock }, null, 2)}\n`
-      : `Dropped the round. Your work on ${mock.task} stays where it is.\n`,
+      : `Dropped the round. ${work} stays where it is.\n`,
   );
+  return EXIT.ok;
 }
 
 function briefing(ctx: CliContext, { format, task, startedAt, plannedMinutes }: OpenMock): string {
@@ -86,7 +95,7 @@ async function hold(
     const { dir, log, report } = interviewFolder(join(findWorkspace(ctx.cwd), folder));
     await interview(
       ctx,
-      existsSync(log) ? { resume: dir } : { system: task, minutes: plannedMinutes, out: dir },
+      isVacant(log) ? { system: task, minutes: plannedMinutes, out: dir } : { resume: dir },
     );
     return existsSync(report);
   }

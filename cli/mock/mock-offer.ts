@@ -1,7 +1,8 @@
+import { existsSync } from "node:fs";
 import { type Records, mocksOf } from "../record/records.ts";
 import { FORMATS, type Format } from "../record/rounds.ts";
 import { instantOf } from "../workspace/instant.ts";
-import { readMock } from "./open-mock.ts";
+import { mockStateFile } from "./mock-state-file.ts";
 
 const WEEK_MS = 7 * 86_400_000;
 
@@ -15,7 +16,7 @@ export function mockOffer(
   now: Date,
   planStart?: string,
 ): string | undefined {
-  if (readMock(workspace) !== undefined) return "kata mock";
+  if (existsSync(mockStateFile(workspace))) return "kata mock";
   const mocks = mocksOf(records);
   const beginnings = records.all.flatMap(
     ({ attempts: [first] }) => first?.startedAt ?? first?.grades[0]?.at ?? [],

@@ -1,26 +1,23 @@
-import { join } from "node:path";
-import { FORMATS, type Format } from "../record/rounds.ts";
+import { z } from "zod";
+import { FORMATS } from "../record/rounds.ts";
+import { instantOf } from "../workspace/instant.ts";
 import { readState } from "../workspace/state-file.ts";
-import { STATE } from "../workspace/workspace.ts";
+import { mockStateFile } from "./mock-state-file.ts";
 
 /** The mock round that is under way; there is at most one. */
-export interface OpenMock {
-  readonly format: Format;
+const OpenMock = z.object({
+  format: z.enum(FORMATS),
   /** A kata, or a system to design. */
-  readonly task: string;
-  readonly plannedMinutes: number;
-  readonly startedAt: string;
+  task: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)?$/),
+  plannedMinutes: z.int().positive(),
+  startedAt: z.string().refine(instantOf),
   /** Of the round's report and interview, relative to the workspace. */
-  readonly folder: string;
-}
+  folder: z.string().regex(/^mocks\/[\w-]+$/),
+});
+export type OpenMock = Readonly<z.infer<typeof OpenMock>>;
 
-export function mockStateFile(workspace: string): string {
-  return join(workspace, STATE, "mock.json");
-}
-
+/** @throws KataError `state-damaged` */
 export function readMock(workspace: string): OpenMock | undefined {
-  return readState<OpenMock>(
-    mockStateFile(workspace),
-    ({ format, task, folder }) => FORMATS.includes(format) && task.length > 0 && folder.length > 0,
-  );
+  const next = "Restore it, or abandon the round and keep your code: kata mock --drop";
+  return readState(mockStateFile(workspace), OpenMock, next);
 }

@@ -1,6 +1,5 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { KataError, loadKata } from "../../graders/index.ts";
+import { KataError, isVacant, loadKata } from "../../graders/index.ts";
 import { gradeWorksheet } from "../../graders/worksheet/grading/grade-worksheet.ts";
 import type { CliContext } from "../context.ts";
 import { gradeInLevels } from "../levels/grade-in-levels.ts";
@@ -11,10 +10,10 @@ import { appendReport } from "../record/history-file.ts";
 import { readRecords } from "../record/records.ts";
 import type { MockEnd } from "../record/rounds.ts";
 import { checkRepair, endRepair } from "../repair/end-repair.ts";
-import { readRepair } from "../repair/repair-folder.ts";
+import { readRepair } from "../repair/read-repair.ts";
 import { scoreText } from "../repair/repair-text.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
-import { readSheet } from "../worksheet/interview/interview-folder.ts";
+import { interviewFolder, readSheet } from "../worksheet/interview/interview-folder.ts";
 import { openSession } from "../worksheet/interview/open-session.ts";
 import { verdictText } from "../worksheet/report/report-summary.ts";
 import { locateAttempt } from "../workspace/locate-attempt.ts";
@@ -101,7 +100,7 @@ async function repairResult(ctx: CliContext, { task, startedAt }: OpenMock): Pro
 async function designResult(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
   const workspace = findWorkspace(ctx.cwd);
   const dir = join(workspace, mock.folder);
-  if (!existsSync(dir))
+  if (isVacant(interviewFolder(dir).log))
     return { points: 0, minutes: 0, hints: 0, facts: ["The interview did not take place."] };
   const { session, folder } = await openSession(ctx, workspace, { resume: dir });
   const time = { minutes: Math.round(session.at / 60_000), hints: session.hints };

@@ -1,11 +1,11 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { dirname, sep } from "node:path";
-import { EXIT, KataError, type ExitCode, slugIn } from "../../graders/index.ts";
+import { EXIT, KataError, type ExitCode, createFile, slugIn } from "../../graders/index.ts";
 import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { authoredCollection } from "../packs/authored-collection.ts";
 import { pathFrom } from "../terminal/path-from.ts";
-import { cannotWrite } from "../workspace/write-problem.ts";
+import { cannotWrite, wouldOverwrite } from "../workspace/write-problem.ts";
 import { describeKata } from "./describe-kata.ts";
 import { kataFiles } from "./kata-files.ts";
 
@@ -17,15 +17,18 @@ export async function run(ctx: CliContext, args: ArgsOf<"new">): Promise<ExitCod
   }
   const kata = await describeKata(ctx, root, args);
   const slug = slugIn(pack?.namespace, kata.slug);
-  for (const [file, text] of kataFiles(root, kata, pack)) {
+  const files = new Map(kataFiles(root, kata, pack));
+  const fresh = [...files.keys()].filter((file) => !existsSync(file)).map(topmostMissing);
+  for (const [file, text] of files) {
     try {
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, text, { flag: "wx" });
+      if (!createFile(file, text)) throw wouldOverwrite(pathFrom(ctx.cwd, file));
     } catch (error) {
+      // Half a kata would block the next try.
+      for (const path of fresh) if (existsSync(path)) rmSync(path, { recursive: true });
       throw cannotWrite(pathFrom(ctx.cwd, file), error);
     }
-    ctx.stdout.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
   }
+  for (const file of files.keys()) ctx.stdout.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
   ctx.stdout.write(
     [
       "",
@@ -36,4 +39,8 @@ export async function run(ctx: CliContext, args: ArgsOf<"new">): Promise<ExitCod
     ].join("\n"),
   );
   return EXIT.ok;
+}
+
+function topmostMissing(path: string): string {
+  return existsSync(dirname(path)) ? path : topmostMissing(dirname(path));
 }

@@ -5,7 +5,7 @@ import { findWorkspace } from "../workspace/workspace.ts";
 import { acceptFingerprint } from "./accept-fingerprint.ts";
 import { describePack } from "./describe-pack.ts";
 import { type LocatedPack, locatePack, sourceOf } from "./locate-pack.ts";
-import { readPackRecords, writePackRecords } from "./pack-records.ts";
+import { addPackRecord, readPackRecords } from "./pack-records.ts";
 
 /**
  * Adds a pack to the workspace, once all of it that can be read is in order. Nothing of it is run.
@@ -25,9 +25,7 @@ export async function addPack(
   await requireFree(ctx, pack, known === undefined ? undefined : sourceOf(known), located);
   const katas = checkPack(pack);
   if (fingerprint !== undefined) acceptFingerprint(ctx, pack, fingerprint);
-  if (known === undefined) {
-    writePackRecords(workspace, [...records, { namespace, ...located.at }]);
-  }
+  addPackRecord(workspace, { namespace, ...located.at });
   const slugs = katas.filter(({ manifest }) => manifest.status === "stable").map((it) => it.slug);
   const verb = known === undefined ? "Added" : "Already here:";
   const lines = [

@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { basename, join, relative } from "node:path";
 import {
   type Figures,
   filesUnder,
@@ -12,6 +12,7 @@ import {
   packManifest,
   readCoachProof,
   readPack,
+  replaceFile,
   takeFigures,
   writeCoachProof,
 } from "../../graders/index.ts";
@@ -59,10 +60,7 @@ export async function buildForStudents(
   const files = filesForStudents(pack, katas);
   try {
     for (const tree of packFolders(dir)) rmSync(tree, { recursive: true, force: true });
-    for (const [name, content] of files) {
-      mkdirSync(dirname(join(dir, name)), { recursive: true });
-      writeFileSync(join(dir, name), content);
-    }
+    for (const [name, content] of files) replaceFile(join(dir, name), content);
     const built = readPack(dir, shown);
     writeCoachProof(built, figures);
     return readCoachProof(built).fingerprint;

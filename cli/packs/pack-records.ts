@@ -1,8 +1,9 @@
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFile, KataError, isSlug } from "../../graders/index.ts";
+import { KataError, isSlug } from "../../graders/index.ts";
+import { saveFile } from "../workspace/save-file.ts";
+import { readState } from "../workspace/state-file.ts";
+import { withLock } from "../workspace/with-lock.ts";
 import { STATE } from "../workspace/workspace.ts";
-import { cannotWrite } from "../workspace/write-problem.ts";
 
 /** A pack that was added to a workspace: where it is, not what is in it. */
 export type PackRecord = { readonly namespace: string } & (
@@ -26,36 +27,39 @@ function recordsFile(workspace: string): string {
 /** The packs of a workspace, in the order they were added. @throws KataError `pack-records`. */
 export function readPackRecords(workspace: string): PackRecord[] {
   const file = recordsFile(workspace);
-  const refuse = (why: string, cause?: unknown): KataError =>
-    new KataError("pack-records", { file, why }, cause);
-  let text: string;
-  try {
-    text = readFileSync(file, "utf8");
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT" || code === "ENOTDIR") return [];
-    throw refuse(message, error);
-  }
-  let records: unknown;
-  try {
-    records = (JSON.parse(text) as { packs?: unknown } | null)?.packs;
-  } catch (error) {
-    throw refuse("it is not JSON", error);
-  }
-  if (!Array.isArray(records) || !records.every(isRecord)) {
-    throw refuse('it is not { "packs": [{ "namespace", "folder" or "npm" }] }');
-  }
-  return records;
+  const damaged = (why: string): KataError => new KataError("pack-records", { file, why });
+  return readState(file, { parse: parseRecords }, damaged) ?? [];
 }
 
-/** @throws KataError `cannot-write`. */
-export function writePackRecords(workspace: string, packs: readonly PackRecord[]): void {
+/** Adds a pack, unless one of its namespace is there. @throws KataError `pack-records`, `cannot-write` */
+export function addPackRecord(workspace: string, record: PackRecord): void {
+  changeRecords(workspace, (records) =>
+    records.some(({ namespace }) => namespace === record.namespace)
+      ? records
+      : [...records, record],
+  );
+}
+
+/** @throws KataError `pack-records`, `cannot-write` */
+export function removePackRecord(workspace: string, namespace: string): void {
+  changeRecords(workspace, (records) => records.filter((it) => it.namespace !== namespace));
+}
+
+function changeRecords(workspace: string, change: (records: PackRecord[]) => PackRecord[]): void {
   const file = recordsFile(workspace);
-  try {
-    replaceFile(file, `${JSON.stringify({ formatVersion: FORMAT, packs }, null, 2)}\n`);
-  } catch (error) {
-    throw cannotWrite(file, error);
-  }
+  withLock(file, () => {
+    const records = readPackRecords(workspace);
+    const packs = change(records);
+    if (packs !== records)
+      saveFile(file, `${JSON.stringify({ formatVersion: FORMAT, packs }, null, 2)}\n`);
+  });
+}
+
+/** Checked by hand: every command reads this file, and zod takes longer to load than `kata list`. */
+function parseRecords(json: unknown): PackRecord[] {
+  const { packs } = json as { packs?: unknown };
+  if (Array.isArray(packs) && packs.every(isRecord)) return packs;
+  throw new TypeError("not a list of packs");
 }
 
 function isRecord(value: unknown): value is PackRecord {

@@ -1,5 +1,5 @@
 import type { Pack } from "../../graders/index.ts";
-import { readPackRecords, writePackRecords } from "./pack-records.ts";
+import { addPackRecord } from "./pack-records.ts";
 
 /**
  * Makes a pack known in the workspace where an attempt at one of its katas was put, so that it can
@@ -7,7 +7,5 @@ import { readPackRecords, writePackRecords } from "./pack-records.ts";
  * @throws KataError `pack-records` or `cannot-write`.
  */
 export function registerPack(workspace: string, { namespace, root }: Pack): void {
-  const records = readPackRecords(workspace);
-  if (records.some((record) => record.namespace === namespace)) return;
-  writePackRecords(workspace, [...records, { namespace, folder: root }]);
+  addPackRecord(workspace, { namespace, folder: root });
 }

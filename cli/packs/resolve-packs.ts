@@ -1,9 +1,10 @@
 import { join, resolve } from "node:path";
 import { KataError, type PackPlace, readPack } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
+import { warnIfDamaged } from "../workspace/state-file.ts";
 import { STATE, findWorkspace } from "../workspace/workspace.ts";
 import { folderOf, sourceOf } from "./locate-pack.ts";
-import { type PackRecord, readPackRecords } from "./pack-records.ts";
+import { readPackRecords } from "./pack-records.ts";
 
 /**
  * The packs that a command can use: those of `--pack`, which come first and stand in for one of the
@@ -29,7 +30,7 @@ export function resolvePacks(
     }
     shelf.push({ namespace, dir: root, source, given: true, indexFile: undefined });
   }
-  for (const record of recordsOf(ctx, workspace)) {
+  for (const record of warnIfDamaged(ctx, () => readPackRecords(workspace)) ?? []) {
     const { namespace } = record;
     if (shelf.some((place) => place.namespace === namespace)) continue;
     const dir = folderOf(workspace, record);
@@ -37,15 +38,4 @@ export function resolvePacks(
     shelf.push({ namespace, dir, source: sourceOf(record), given: false, indexFile });
   }
   return shelf;
-}
-
-/** A damaged list of packs costs the packs and a warning, never the command. */
-function recordsOf({ stderr }: Pick<CliContext, "stderr">, workspace: string): PackRecord[] {
-  try {
-    return readPackRecords(workspace);
-  } catch (error) {
-    if (!(error instanceof KataError)) throw error;
-    stderr.write(`Warning: ${error.message} ${error.hint}\n`);
-    return [];
-  }
 }

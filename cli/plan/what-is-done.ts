@@ -12,7 +12,7 @@ export async function whatIsDone(
   records: Records,
 ): Promise<(item: PlanItem) => boolean> {
   const workspace = findWorkspace(ctx.cwd);
-  const rated = new Set(readReviews(workspace).map(({ card }) => card));
+  const rated = new Set(readReviews(workspace, ctx).map(({ card }) => card));
   // Reading every card takes longer than the rest of the plan.
   const cards = rated.size === 0 ? [] : await readCards(ctx);
   return ({ kind, slug }) => {

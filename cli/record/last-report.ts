@@ -1,55 +1,17 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { type BudgetResult, type GradeReport, replaceFile } from "../../graders/index.ts";
-import type { CliContext } from "../context.ts";
-import { STATE } from "../workspace/workspace.ts";
-import { writeProblem } from "../workspace/write-problem.ts";
-import { type Grade, scopeOf } from "./grade.ts";
-
-/**
- * Keeps the last full report of a kata beside the history. The last measured budgets get a file of
- * their own, so that `kata review` still has them after a grade that failed.
- */
-export function keepLastReport(
-  ctx: Pick<CliContext, "stderr">,
-  workspace: string,
-  report: GradeReport,
-): void {
-  const { id, kata, budgets } = report;
-  const files = filesOf(workspace, kata);
-  try {
-    replaceFile(files.report, `${JSON.stringify(report, null, 2)}\n`);
-    if (scopeOf(report) === "whole" && budgets.length > 0) {
-      replaceFile(files.budgets, `${JSON.stringify({ id, budgets }, null, 2)}\n`);
-    }
-  } catch (error) {
-    const consequence = "The grade counts, but its full report was not saved";
-    ctx.stderr.write(`Warning: ${files.report}: ${writeProblem(error)}. ${consequence}.\n`);
-  }
-}
+import { z } from "zod";
+import { type BudgetResult, GradeReport } from "../../graders/index.ts";
+import { readCache } from "../workspace/state-file.ts";
+import type { Grade } from "./grade.ts";
+import { reportFiles } from "./keep-report.ts";
 
 /** The last full report of a kata; undefined when there is none, or it is damaged. */
 export function readLastReport(workspace: string, slug: string): GradeReport | undefined {
-  try {
-    return JSON.parse(readFileSync(filesOf(workspace, slug).report, "utf8")) as GradeReport;
-  } catch {
-    return undefined;
-  }
+  return readCache(reportFiles(workspace, slug).report, GradeReport);
 }
 
 /** Every figure that a grade measured; none when they are no longer kept. */
 export function readBudgets(workspace: string, grade: Grade): readonly BudgetResult[] {
   if (grade.measured !== undefined) return grade.measured;
-  try {
-    const text = readFileSync(filesOf(workspace, grade.kata).budgets, "utf8");
-    const { id, budgets } = JSON.parse(text) as Pick<GradeReport, "id" | "budgets">;
-    return id === grade.id ? [...budgets] : [];
-  } catch {
-    return [];
-  }
-}
-
-function filesOf(workspace: string, slug: string): { report: string; budgets: string } {
-  const stem = join(workspace, STATE, "reports", slug);
-  return { report: `${stem}.json`, budgets: `${stem}.budgets.json` };
+  const schema = z.object({ id: z.literal(grade.id), budgets: GradeReport.shape.budgets });
+  return readCache(reportFiles(workspace, grade.kata).budgets, schema)?.budgets ?? [];
 }

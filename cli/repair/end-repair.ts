@@ -1,4 +1,3 @@
-import { rmSync } from "node:fs";
 import {
   type GradeReport,
   type RepairResult,
@@ -8,11 +7,13 @@ import {
 } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { minutesBetween } from "../record/attempts.ts";
-import { appendEvent } from "../record/history-file.ts";
+import { closeRound } from "../record/close-round.ts";
 import type { RepairEnd } from "../record/rounds.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
 import { LiveLine } from "../terminal/live-line.ts";
+import { refuseIfTooLarge } from "../workspace/attempt-size.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
+import { readRepair } from "./read-repair.ts";
 import { type Repair, repairFile, repairStateFile } from "./repair-folder.ts";
 
 /** Runs the properties on a repair. Budgets are left out: the base may be a slow design. */
@@ -32,6 +33,7 @@ export async function endRepair(
   repair: Repair,
   report: GradeReport,
 ): Promise<{ readonly end: RepairEnd; readonly result: RepairResult }> {
+  refuseIfTooLarge(report.subject.file);
   const at = ctx.now().toISOString();
   const result = await withProgress(ctx, "Looking for each mistake…", (signal) =>
     judgeRepair(loadKata(ctx, slug), repair, report, signal),
@@ -47,8 +49,11 @@ export async function endRepair(
     points: result.points,
   };
   const workspace = findWorkspace(ctx.cwd);
-  if (appendEvent(ctx, workspace, { event: "repaired", kata: slug, at, ...end }))
-    rmSync(repairStateFile(workspace, slug), { force: true });
+  closeRound(ctx, {
+    stateFile: repairStateFile(workspace, slug),
+    isStillOpen: () => readRepair(workspace, slug)?.startedAt === repair.startedAt,
+    event: { event: "repaired", kata: slug, at, ...end },
+  });
   return { end, result };
 }
 

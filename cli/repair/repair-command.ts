@@ -6,10 +6,12 @@ import { gradeText } from "../grade/grade-text.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { requireSlug } from "../workspace/locate-attempt.ts";
+import { warnIfDamaged } from "../workspace/state-file.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { beginRepair } from "./begin-repair.ts";
 import { checkRepair, endRepair } from "./end-repair.ts";
-import { type Repair, readRepair, repairFile } from "./repair-folder.ts";
+import { readRepair } from "./read-repair.ts";
+import { type Repair, repairFile } from "./repair-folder.ts";
 import { failingText, resultText, taskText } from "./repair-text.ts";
 
 /** Plants mistakes in a right answer; run again, it checks the fixes, and ends when all properties hold. */
@@ -31,7 +33,11 @@ export async function run(ctx: CliContext, args: ArgsOf<"repair">): Promise<Exit
     return EXIT.ok;
   };
 
-  const repair = existsSync(file) ? readRepair(workspace, slug) : undefined;
+  const read = (): Repair | undefined =>
+    existsSync(file) ? readRepair(workspace, slug) : undefined;
+  // Options that describe a repair are the way out of a damaged one.
+  const canReplace = args.done !== true && (args.seed ?? args.bugs ?? args.blind) !== undefined;
+  const repair = canReplace ? warnIfDamaged(ctx, read, "Starting another repair.") : read();
   if (repair === undefined && args.done === true) throw new KataError("no-repair", { slug });
   if (repair === undefined || (args.done !== true && asksForAnother(args, repair))) {
     const begun = await beginRepair(ctx, slug, args);

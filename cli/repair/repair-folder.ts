@@ -1,7 +1,7 @@
 import { dirname, join } from "node:path";
 import { KataError, type Planted, nameOf } from "../../graders/index.ts";
 import type { Attempt } from "../workspace/locate-attempt.ts";
-import { readState } from "../workspace/state-file.ts";
+import { type Schema, readState } from "../workspace/state-file.ts";
 import { STATE } from "../workspace/workspace.ts";
 
 /** Where repairs are kept, below the workspace. */
@@ -22,16 +22,22 @@ export function repairStateFile(workspace: string, slug: string): string {
   return join(workspace, STATE, REPAIRS, `${slug}.json`);
 }
 
-export function readRepair(workspace: string, slug: string): Repair | undefined {
-  return readState<Repair>(
-    repairStateFile(workspace, slug),
-    ({ source, mistakes }) => source.length > 0 && mistakes.length > 0,
-  );
+/** What a schema takes from the state of a repair. @throws KataError `state-damaged` */
+export function readRepairState<State>(
+  workspace: string,
+  slug: string,
+  schema: Schema<State>,
+): State | undefined {
+  const next = `Restore it, or start another repair, which backs up this one: kata repair ${slug} --seed 1`;
+  return readState(repairStateFile(workspace, slug), schema, next);
 }
+
+/** Checked by hand, so that `kata test` loads no zod. */
+const IS_BLIND: Schema<boolean> = { parse: (json) => (json as Repair).blind };
 
 /**
  * A repaired solution of ours is no pass, and a blind repair is done by reading alone.
- * @throws KataError `in-repair`
+ * @throws KataError `in-repair`, `state-damaged`
  */
 export function refuseInRepair(
   { workspace, slug, file }: Attempt,
@@ -39,7 +45,7 @@ export function refuseInRepair(
 ): void {
   if (dirname(file) !== dirname(repairFile(workspace, slug))) return;
   const isGrade = command === "grade" || command === "watch";
-  if (readRepair(workspace, slug)?.blind === true) {
+  if (readRepairState(workspace, slug, IS_BLIND) === true) {
     throw new KataError("in-repair", { slug, command, what: "a blind repair", next: " --done" });
   }
   if (isGrade) throw new KataError("in-repair", { slug, command, what: "a repair", next: "" });

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { exampleTestsFor, KataError } from "../../graders/index.ts";
+import { createFile, exampleTestsFor, isVacant, KataError } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { EXAMPLE_TESTS, TEST_FILE } from "../workspace/workspace.ts";
@@ -13,14 +13,16 @@ import type { OpenAttempt } from "./open-attempt.ts";
  */
 export async function requireTests(ctx: CliContext, { kata, local }: OpenAttempt): Promise<void> {
   const dir = dirname(local.file);
-  if (readdirSync(dir).some((name) => TEST_FILE.test(name))) return;
   const file = join(dir, EXAMPLE_TESTS);
+  const isTest = (name: string): boolean =>
+    name === EXAMPLE_TESTS ? !isVacant(file) : TEST_FILE.test(name);
+  if (readdirSync(dir).some(isTest)) return;
   const shown = pathFrom(ctx.cwd, file);
   if (!existsSync(kata.paths.examples))
     throw new KataError("no-tests", { slug: kata.slug, file: shown });
   const { refreshTsconfig } = await import("../workspace/editor-settings.ts");
   try {
-    writeFileSync(file, exampleTestsFor(kata.paths, `./${local.usualName}`), { flag: "wx" });
+    createFile(file, exampleTestsFor(kata.paths, `./${local.usualName}`));
     if (existsSync(join(dirname(dir), "tsconfig.json"))) refreshTsconfig(dirname(dir));
   } catch (error) {
     throw cannotWrite(shown, error);

@@ -1,8 +1,8 @@
-import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import {
   isProven,
   loadKata,
+  replaceChosenFile,
   type Verification,
   EXIT,
   KataError,
@@ -98,7 +98,7 @@ function closing(exits: readonly ExitCode[], depth: Verification["depth"]): stri
 function writeOut(ctx: CliContext, file: string, text: string): void {
   const path = resolve(ctx.cwd, file);
   try {
-    writeFileSync(path, text);
+    replaceChosenFile(path, text);
   } catch (error) {
     throw cannotWrite(path, error);
   }

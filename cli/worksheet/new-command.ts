@@ -1,13 +1,12 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import { join } from "node:path";
+import { EXIT, type ExitCode, KataError, createFile, isVacant } from "../../graders/index.ts";
 import { findSystems, ownSystemsFolder } from "../../graders/worksheet/definition/find-systems.ts";
 import { fillTemplate } from "../../graders/worksheet/render/fill-template.ts";
 import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
-import { cannotWrite } from "../workspace/write-problem.ts";
+import { cannotWrite, wouldOverwrite } from "../workspace/write-problem.ts";
 
 const SLUG = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 /** First words of the command that are no system. */
@@ -37,7 +36,9 @@ export async function run(
     });
   if (!SLUG.test(slug) || TAKEN.has(slug))
     throw refuse("use a name in kebab-case, like ticket-booking");
-  if (findSystems(workspace).has(slug)) throw refuse("a system with that name already exists");
+  const taken = findSystems(workspace).get(slug);
+  if (taken !== undefined && !isVacant(taken))
+    throw refuse("a system with that name already exists");
   const folder = ownSystemsFolder(workspace);
   const definition = join(folder, `${slug}.json`);
   const data = { slug, title: titleOf(slug) };
@@ -62,11 +63,8 @@ function titleOf(slug: string): string {
 
 function write(ctx: CliContext, file: string, text: string): void {
   const shown = pathFrom(ctx.cwd, file);
-  if (existsSync(file))
-    throw cannotWrite(shown, Object.assign(new Error("exists"), { code: "EEXIST" }));
   try {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text, { flag: "wx" });
+    if (!createFile(file, text)) throw wouldOverwrite(shown);
   } catch (error) {
     throw cannotWrite(shown, error);
   }

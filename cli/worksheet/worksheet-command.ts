@@ -1,9 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { replaceFile, EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import { replaceChosenFile, EXIT, type ExitCode, KataError } from "../../graders/index.ts";
 import { openSystem } from "../../graders/worksheet/definition/open-system.ts";
 import { implausible, readOverrides } from "../../graders/worksheet/definition/read-overrides.ts";
 import { createVariant } from "../../graders/worksheet/definition/variant.ts";
+import { MAX_WORKSHEET_BYTES } from "../../graders/worksheet/document/slots.ts";
 import { kataRows } from "../../graders/worksheet/render/kata-rows.ts";
 import {
   AUDIENCES,
@@ -77,15 +78,17 @@ function fileName(slug: string, audience: Audience, format: Format): string {
 function place(ctx: CliContext, file: string, text: string, request: MarkdownRequest): void {
   const shown = pathFrom(ctx.cwd, file);
   try {
-    if (existsSync(file)) {
-      const standing = readFileSync(file, "utf8");
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats?.isFile() === true && stats.size > 0) {
+      const mayBeOurs = stats.size <= MAX_WORKSHEET_BYTES + Buffer.byteLength(text);
+      const standing = mayBeOurs ? readFileSync(file, "utf8") : undefined;
       if (standing === text) return;
-      if (!isPristine(standing, request)) {
+      if (standing === undefined || !isPristine(standing, request)) {
         const { slug } = request.variant.system;
         throw new KataError("worksheet-exists", { file: shown, slug });
       }
     }
-    replaceFile(file, text);
+    replaceChosenFile(file, text);
   } catch (error) {
     throw cannotWrite(shown, error);
   }

@@ -1,14 +1,15 @@
-import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeSync } from "node:fs";
+import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { makeFolder } from "../../graders/index.ts";
 
 /** One write in append mode, so that two graders at once cannot mix their lines. */
 export function appendLine(file: string, line: string): void {
+  makeFolder(dirname(file));
   const handle = openSync(file, "a+");
   try {
     // A half-written line (the power went) must not swallow this one.
     const repair = endsInNewline(handle) ? "" : "\n";
-    const bytes = Buffer.from(`${repair}${line}\n`);
-    const written = writeSync(handle, bytes);
-    if (written < bytes.length) throw new Error("it was only partly written");
+    writeFileSync(handle, `${repair}${line}\n`);
     fsyncSync(handle);
   } finally {
     closeSync(handle);

@@ -1,17 +1,17 @@
-import {
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readFileSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, lstatSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { exampleTestsFor, type KataOnDisk, KataError, nameOf } from "../../graders/index.ts";
+import {
+  exampleTestsFor,
+  type KataOnDisk,
+  KataError,
+  makeFolder,
+  nameOf,
+  renameWithRetry,
+  replaceFile,
+} from "../../graders/index.ts";
 import { wholeStatement } from "../browse/statement-text.ts";
 import { pathFrom } from "../terminal/path-from.ts";
+import { isTooLarge } from "./attempt-size.ts";
 import { refreshTsconfig } from "./editor-settings.ts";
 import { render } from "./render-template.ts";
 import { EXAMPLE_TESTS } from "./workspace.ts";
@@ -52,7 +52,7 @@ export function writeAttempt(request: AttemptRequest): FreshAttempt {
     throw new KataError("attempt-exists", { slug: kata.slug, file: `${found}${untouched}` });
   }
   try {
-    mkdirSync(dirname(dir), { recursive: true });
+    makeFolder(dirname(dir));
     refreshTsconfig(parent);
     const keptIn = taken ? freePlace(dir) : undefined;
     place(files, dir, keptIn);
@@ -69,7 +69,7 @@ export function isUntouched(
   files?: AttemptRequest["files"],
 ): boolean {
   const stub = files?.get(basename(file)) ?? attemptText(kata);
-  return existsSync(file) && readFileSync(file, "utf8") === stub;
+  return existsSync(file) && !isTooLarge(file) && readFileSync(file, "utf8") === stub;
 }
 
 export function attemptText(
@@ -96,12 +96,12 @@ function place(files: ReadonlyMap<string, string>, dir: string, keptIn: string |
   const fresh = `${dir}.new-${process.pid}`;
   mkdirSync(fresh);
   try {
-    for (const [name, text] of files) writeFileSync(join(fresh, name), text);
-    if (keptIn !== undefined) renameSync(dir, keptIn);
+    for (const [name, text] of files) replaceFile(join(fresh, name), text);
+    if (keptIn !== undefined) renameWithRetry(dir, keptIn);
     try {
-      renameSync(fresh, dir);
+      renameWithRetry(fresh, dir);
     } catch (error) {
-      if (keptIn !== undefined) renameSync(keptIn, dir);
+      if (keptIn !== undefined) renameWithRetry(keptIn, dir);
       throw error;
     }
   } catch (error) {

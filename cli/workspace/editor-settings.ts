@@ -1,6 +1,13 @@
 import { lstatSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ATTEMPT_GLOBALS, BUILT, replaceFile, typePaths } from "../../graders/index.ts";
+import {
+  ATTEMPT_GLOBALS,
+  BUILT,
+  createFile,
+  isVacant,
+  replaceFile,
+  typePaths,
+} from "../../graders/index.ts";
 import { render } from "./render-template.ts";
 import { cannotWrite } from "./write-problem.ts";
 
@@ -9,8 +16,9 @@ const MARKER = "Delete this line to make it yours.";
 /** Lets an editor resolve all types without further setup. A file the user made stays. */
 export function refreshTsconfig(parent: string): void {
   const file = join(parent, "tsconfig.json");
-  const found = lstatSync(file, { throwIfNoEntry: false });
-  if (found && !(found.isFile() && readFileSync(file, "utf8").includes(MARKER))) return;
+  const isOurs = (): boolean =>
+    lstatSync(file).isFile() && readFileSync(file, "utf8").includes(MARKER);
+  if (!isVacant(file) && !isOurs()) return;
   const paths = JSON.stringify(typePaths(), null, 2).replaceAll("\n", "\n    ");
   replaceFile(
     file,
@@ -23,8 +31,7 @@ export function writeVsCodeSettings(workspace: string): { file: string; isNew: b
   return ["launch.json", "tasks.json"].map((name) => {
     const file = join(workspace, ".vscode", name);
     try {
-      const isNew = lstatSync(file, { throwIfNoEntry: false }) === undefined;
-      if (isNew) replaceFile(file, render(`attempt/${name}.hbs`, { main: BUILT.main }));
+      const isNew = createFile(file, render(`attempt/${name}.hbs`, { main: BUILT.main }));
       return { file, isNew };
     } catch (error) {
       throw cannotWrite(file, error);

@@ -1,26 +1,92 @@
-import { readFileSync } from "node:fs";
-import { replaceFile } from "../../graders/index.ts";
-import { instantOf } from "./instant.ts";
-import { cannotWrite } from "./write-problem.ts";
+import { readFileSync, rmSync, statSync } from "node:fs";
+import { KataError } from "../../graders/index.ts";
+import type { CliContext } from "../context.ts";
+import { saveFile } from "./save-file.ts";
+import { cannotWrite, writeProblem } from "./write-problem.ts";
 
-/** What a file in `.kata/` holds of work that is under way; undefined when it is missing or damaged. */
-export function readState<State extends { readonly startedAt: string }>(
+const MAX_STATE_MB = 20;
+
+/** A zod schema, or a check by hand where a quick command cannot wait for zod to load. */
+export interface Schema<State> {
+  /** @throws when the value is not a state */
+  parse(json: unknown): State;
+}
+
+/** The next step for the user, or the error of a file that has its own code. */
+type IfDamaged = string | ((why: string) => KataError);
+
+/**
+ * What kata stored in a JSON file; undefined only when there is no such file.
+ * @throws KataError `state-damaged`, or the one that `ifDamaged` makes
+ */
+export function readState<State>(
   file: string,
-  isWhole: (state: State) => boolean,
+  schema: Schema<State>,
+  ifDamaged: IfDamaged,
+): State | undefined {
+  const read = tryToRead(file, schema);
+  if (typeof read !== "string") return read.state;
+  throw typeof ifDamaged === "string"
+    ? new KataError("state-damaged", { file, why: read, next: ifDamaged })
+    : ifDamaged(read);
+}
+
+/** Like `readState`, for what the next grade writes again: a damaged file counts as none. */
+export function readCache<State>(file: string, schema: Schema<State>): State | undefined {
+  const read = tryToRead(file, schema);
+  return typeof read === "string" ? undefined : read.state;
+}
+
+/**
+ * For a command that can do without a state: a damaged file costs a warning.
+ * @param instead what happens now, to be said in place of the next step
+ */
+export function warnIfDamaged<State>(
+  { stderr }: Pick<CliContext, "stderr">,
+  read: () => State,
+  instead?: string,
 ): State | undefined {
   try {
-    const state = JSON.parse(readFileSync(file, "utf8")) as State;
-    return instantOf(state.startedAt) !== undefined && isWhole(state) ? state : undefined;
-  } catch {
+    return read();
+  } catch (error) {
+    if (!(error instanceof KataError)) throw error;
+    stderr.write(`Warning: ${error.message}\n${instead ?? error.hint}\n`);
     return undefined;
   }
 }
 
 /** @throws KataError `cannot-write` */
 export function writeState(file: string, state: object): void {
+  saveFile(file, `${JSON.stringify(state)}\n`);
+}
+
+/** @throws KataError `cannot-write` */
+export function removeState(file: string): void {
   try {
-    replaceFile(file, `${JSON.stringify(state)}\n`);
+    rmSync(file, { force: true, recursive: true });
   } catch (error) {
     throw cannotWrite(file, error);
+  }
+}
+
+/** The state, or why it cannot be read. */
+function tryToRead<State>(file: string, schema: Schema<State>): { state?: State } | string {
+  let text: string;
+  try {
+    const stats = statSync(file);
+    if (!stats.isFile()) return "it is not a file";
+    if (stats.size > MAX_STATE_MB * 1e6) return `it is larger than ${MAX_STATE_MB} MB`;
+    // Editors on Windows may add a byte order mark.
+    text = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    return code === "ENOENT" || code === "ENOTDIR" ? {} : writeProblem(error);
+  }
+  try {
+    return { state: schema.parse(JSON.parse(text)) };
+  } catch (error) {
+    if (error instanceof SyntaxError) return text.trim() === "" ? "it is empty" : "it is not JSON";
+    const field = (error as { issues?: { path: PropertyKey[] }[] }).issues?.[0]?.path.join(".");
+    return field ? `its field ${field} is missing or wrong` : "it is not what kata wrote there";
   }
 }

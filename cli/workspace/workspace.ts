@@ -1,5 +1,7 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { makeFolder } from "../../graders/index.ts";
+import { cannotWrite } from "./write-problem.ts";
 
 /** Where attempts are kept, below the workspace. */
 export const ATTEMPTS = "attempts";
@@ -17,7 +19,11 @@ export function findWorkspace(cwd: string): string {
 
 /** Makes a folder a workspace, so that grades of the attempts in it are kept there. */
 export function claimWorkspace(dir: string): void {
-  if (markedFolder(dir) === undefined) mkdirSync(join(dir, STATE));
+  try {
+    if (markedFolder(dir) === undefined) makeFolder(join(dir, STATE));
+  } catch (error) {
+    throw cannotWrite(join(dir, STATE), error);
+  }
 }
 
 function markedFolder(from: string): string | undefined {

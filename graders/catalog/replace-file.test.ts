@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -7,16 +8,11 @@ import { PACKAGE_ROOT } from "./paths.ts";
 import { createFile, replaceChosenFile, replaceFile } from "./replace-file.ts";
 import { makeScratchFolder, removeScratchFolder } from "./scratch-folder.ts";
 
-vi.mock("node:fs", async (original) => {
-  const real = await original<typeof fs>();
-  return {
-    ...real,
-    default: real,
-    renameSync: (from: string, to: string) => disk.renameSync(from, to),
-    linkSync: (from: string, to: string) => disk.linkSync(from, to),
-  };
-});
-const disk = { renameSync: vi.fn(fs.renameSync), linkSync: vi.fn(fs.linkSync) };
+function replaceCall(name: "linkSync" | "renameSync", ...calls: (typeof fs.linkSync)[]): void {
+  const spy = vi.spyOn(fs, name);
+  for (const call of calls) spy.mockImplementationOnce(call);
+  syncBuiltinESMExports();
+}
 const refuse = (code: string) => () => {
   throw Object.assign(new Error(code), { code });
 };
@@ -29,10 +25,11 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.restoreAllMocks();
+  syncBuiltinESMExports();
   removeScratchFolder(dir);
 });
 const read = (path = file) => fs.readFileSync(path, "utf8");
-const onPosix = test.skipIf(process.platform === "win32");
+const IS_WINDOWS = process.platform === "win32";
 
 test("writes bytes under the longest name, in a new folder, and leaves no draft", () => {
   const name = "n".repeat(255);
@@ -41,7 +38,7 @@ test("writes bytes under the longest name, in a new folder, and leaves no draft"
   expect([...fs.readFileSync(join(file, name))]).toEqual([0, 255]);
 });
 
-onPosix("a write that runs out of space leaves the old content", () => {
+test.skipIf(IS_WINDOWS)("a write that runs out of space leaves the old content", () => {
   replaceFile(file, "old");
   const module = pathToFileURL(join(PACKAGE_ROOT, "dist/graders/catalog/replace-file.js"));
   const script = `import("${module.href}").then((it) => it.replaceFile("file", "x".repeat(9999)))`;
@@ -50,7 +47,7 @@ onPosix("a write that runs out of space leaves the old content", () => {
   expect([fs.readdirSync(dir), read()]).toEqual([["file"], "old"]);
 });
 
-onPosix("keeps the mode, unless one is given", () => {
+test.skipIf(IS_WINDOWS)("keeps the mode, unless one is given", () => {
   replaceFile(file, "old");
   fs.chmodSync(file, 0o662);
   replaceFile(file, "new");
@@ -59,7 +56,7 @@ onPosix("keeps the mode, unless one is given", () => {
   expect(fs.statSync(file).mode & 0o777).toBe(0o600);
 });
 
-onPosix("follows a link only where the user chose the path", () => {
+test.skipIf(IS_WINDOWS)("follows a link only where the user chose the path", () => {
   const link = join(dir, "link");
   fs.symlinkSync("file", link);
   expect(createFile(link, "created")).toBe(false);
@@ -69,7 +66,7 @@ onPosix("follows a link only where the user chose the path", () => {
   expect([read(), read(link)]).toEqual(["second", "planted"]);
 });
 
-onPosix("writes into a pipe", () => {
+test.skipIf(IS_WINDOWS)("writes into a pipe", () => {
   spawnSync("mkfifo", [file]);
   const reader = fs.openSync(file, fs.constants.O_RDONLY | fs.constants.O_NONBLOCK);
   replaceChosenFile(file, "piped");
@@ -87,7 +84,7 @@ test("creates a file where there is none or an empty one, and nowhere else", () 
 });
 
 test("of two that create a file at once, the first wins", () => {
-  disk.linkSync.mockImplementationOnce((from, to) => {
+  replaceCall("linkSync", (from, to) => {
     fs.writeFileSync(to, "first");
     fs.linkSync(from, to);
   });
@@ -95,13 +92,15 @@ test("of two that create a file at once, the first wins", () => {
 });
 
 test("creates a file on a disk without hard links", () => {
-  disk.linkSync.mockImplementationOnce(refuse("ENOTSUP"));
+  replaceCall("linkSync", refuse("ENOTSUP"));
   expect([createFile(file, "new"), read()]).toEqual([true, "new"]);
+  expect(fs.linkSync).toHaveBeenCalledOnce();
 });
 
 test("waits for a file that Windows holds for a moment", () => {
   vi.spyOn(process, "platform", "get").mockReturnValue("win32");
-  disk.renameSync.mockImplementationOnce(refuse("EPERM")).mockImplementationOnce(refuse("EBUSY"));
+  replaceCall("renameSync", refuse("EPERM"), refuse("EBUSY"));
   replaceFile(file, "new");
   expect(read()).toBe("new");
+  expect(fs.renameSync).toHaveBeenCalledTimes(3);
 });

@@ -5,7 +5,6 @@ import {
   existsSync,
   linkSync,
   lstatSync,
-  mkdirSync,
   readlinkSync,
   rmSync,
   statSync,
@@ -13,6 +12,7 @@ import {
 } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { canonicalPath } from "./canonical-path.ts";
+import { makeFolder } from "./make-folder.ts";
 import { renameWithRetry } from "./rename-with-retry.ts";
 
 type Content = string | Uint8Array;
@@ -83,7 +83,7 @@ function withDraft<T>(
   mode: number | undefined,
   place: (draft: string) => T,
 ): T {
-  mkdirSync(dirname(file), { recursive: true });
+  makeFolder(dirname(file));
   const old = lstatSync(file, { throwIfNoEntry: false });
   const keptMode = mode === undefined && old?.isFile() ? old.mode & 0o777 : undefined;
   // Nobody can guess this name, and it fits however long the file's own name is.

@@ -1,4 +1,5 @@
 import { CLASS_ERRORS } from "./class-errors.ts";
+import { FILE_ERRORS } from "./file-errors.ts";
 import { ROUND_ERRORS } from "./round-errors.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
 
@@ -87,11 +88,7 @@ export const ERRORS = {
     title: "The attempt {file} cannot be read: {why}.",
     hint: "Name a TypeScript file: kata grade {slug} --file <path>",
   },
-  "cannot-write": {
-    exit: EXIT.usage,
-    title: "{file} cannot be written: {why}.",
-    hint: "Use a writable folder: kata start <slug> --dir <folder>, kata worksheet <system> --out <file>",
-  },
+  ...FILE_ERRORS,
   "kata-exists": {
     exit: EXIT.usage,
     title: "The kata {slug} already exists, in the chapter {chapter}.",

@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { EXIT, type ExitCode } from "../../../graders/index.ts";
 import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
 import { kataRows } from "../../../graders/worksheet/render/kata-rows.ts";
@@ -9,8 +9,11 @@ import { pathFrom } from "../../terminal/path-from.ts";
 import { shellWord } from "../../terminal/shell-word.ts";
 import { createStyle, withoutControls } from "../../terminal/style.ts";
 import { wrap } from "../../terminal/wrap.ts";
+import { appendLine } from "../../workspace/append-line.ts";
+import { saveFile } from "../../workspace/save-file.ts";
+import { cannotWrite } from "../../workspace/write-problem.ts";
 import { conductSession } from "./conduct-session.ts";
-import { copySheet, createFolder, readSheet, saveFile, viewSheet } from "./interview-folder.ts";
+import { copySheet, createFolder, readSheet, viewSheet } from "./interview-folder.ts";
 import { gradeCommand, interviewReport } from "./interview-report.ts";
 import type { LineSource } from "../../terminal/line-source.ts";
 import { type OpenSession, openSession } from "./open-session.ts";
@@ -154,7 +157,11 @@ function show(ctx: CliContext, { session, folder }: OpenSession, event: SessionE
   const candidate = eventText(session, event, page);
   const interviewer = role === "solo" ? "" : interviewerText(session, event, page);
   if (role === "pair" && interviewer !== "") {
-    appendFileSync(folder.script, `${clockText(event.at)} ${session.section.id}\n${interviewer}\n`);
+    try {
+      appendLine(folder.script, `${clockText(event.at)} ${session.section.id}\n${interviewer}`);
+    } catch (error) {
+      throw cannotWrite(folder.script, error);
+    }
     return candidate;
   }
   return [candidate, interviewer].filter((text) => text !== "").join("\n");

@@ -1,12 +1,13 @@
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { replaceFile, KataError } from "../../../graders/index.ts";
+import { KataError, createFile, isVacant } from "../../../graders/index.ts";
 import {
   type Worksheet,
   parseWorksheet,
 } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { MAX_WORKSHEET_BYTES, SLOT_IDS } from "../../../graders/worksheet/document/slots.ts";
 import { shellWord } from "../../terminal/shell-word.ts";
+import { saveFile } from "../../workspace/save-file.ts";
 import { cannotWrite } from "../../workspace/write-problem.ts";
 import type { SheetView } from "./conduct.ts";
 
@@ -43,28 +44,18 @@ export function resumedFolder(path: string): InterviewFolder {
 
 /** @throws KataError `session-exists`, `cannot-write` */
 export function createFolder(folder: InterviewFolder, worksheet: string, shown: string): void {
-  if (existsSync(folder.log))
+  if (!isVacant(folder.log))
     throw new KataError("session-exists", { dir: shown, quoted: shellWord(shown) });
   try {
-    mkdirSync(folder.dir, { recursive: true });
-    if (!existsSync(folder.worksheet)) writeFileSync(folder.worksheet, worksheet);
+    createFile(folder.worksheet, worksheet);
   } catch (error) {
     throw cannotWrite(shown, error);
   }
 }
 
-/** Whole or not at all: a crash leaves the old text. @throws KataError `cannot-write` */
-export function saveFile(file: string, text: string): void {
-  try {
-    replaceFile(file, text);
-  } catch (error) {
-    throw cannotWrite(file, error);
-  }
-}
-
-/** Keeps a worksheet as it is now; without one there is nothing to keep. */
+/** Keeps a worksheet as it is now; without one that can be read there is nothing to keep. */
 export function copySheet(from: string, to: string): void {
-  if (existsSync(from)) saveFile(to, readFileSync(from, "utf8"));
+  if (readSheet(from) !== undefined) saveFile(to, readFileSync(from, "utf8"));
 }
 
 /** Undefined when there is none that can be read. */

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
+import { z } from "zod";
 import { KataError } from "../../../graders/index.ts";
 import { appendLine } from "../../workspace/append-line.ts";
 import { cannotWrite } from "../../workspace/write-problem.ts";
-import type { SessionEvent } from "./session-event.ts";
+import { LEVELS, ROLES, type SessionEvent } from "./session-event.ts";
 
 type Started = SessionEvent & { readonly kind: "started" };
 
@@ -23,44 +24,58 @@ export function appendSessionEvent(file: string, event: SessionEvent): void {
  * @throws KataError `session-unreadable`
  */
 export function readSessionLog(file: string): readonly [Started, ...SessionEvent[]] {
-  let text: string;
+  let log: string;
   try {
-    text = readFileSync(file, "utf8");
+    log = readFileSync(file, "utf8");
   } catch (error) {
     const why =
       (error as NodeJS.ErrnoException).code === "ENOENT" ? "it does not exist" : String(error);
     throw new KataError("session-unreadable", { file, why }, error);
   }
-  const [first, ...rest] = text.split("\n").flatMap(parseEvent);
+  const [first, ...rest] = log.split("\n").flatMap(parseEvent);
   if (first?.kind !== "started") {
     throw new KataError("session-unreadable", { file, why: "it is not an interview log" });
   }
   return [first, ...rest];
 }
 
-const KINDS: ReadonlySet<unknown> = new Set<SessionEvent["kind"]>([
-  "started",
-  "section",
-  "note",
-  "follow-up",
-  "hint",
-  "twist",
-  "question",
-  "section-ending",
-  "extended",
-  "section-over",
-  "time-up",
-  "paused",
-  "continued",
-  "done",
-]);
+const text = z.string();
+const section = { id: text };
+const setup = z.object({
+  system: text,
+  version: z.int(),
+  minutes: z.number().positive(),
+  level: z.enum(LEVELS),
+  role: z.enum(ROLES),
+  seed: z.number(),
+  overrides: z.record(text, text),
+});
+
+/** What each kind of event must have besides its time. */
+const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
+  started: { setup, plan: z.array(z.object({ id: text, minutes: z.number() })).min(1) },
+  section,
+  note: { text, tag: text.optional() },
+  "follow-up": { ask: text, listenFor: z.array(text) },
+  hint: { text },
+  twist: { index: z.int() },
+  question: { text, answer: text },
+  "section-ending": section,
+  extended: { byMs: z.number() },
+  "section-over": section,
+  "time-up": {},
+  paused: {},
+  continued: {},
+  done: {},
+};
+const SCHEMAS = new Map(
+  Object.entries(FIELDS).map(([kind, fields]) => [kind, z.object({ at: z.number(), ...fields })]),
+);
 
 function parseEvent(line: string): SessionEvent[] {
   try {
-    const value = JSON.parse(line) as Partial<Record<"at" | "kind", unknown>> | null;
-    const fits =
-      typeof value?.at === "number" && Number.isFinite(value.at) && KINDS.has(value.kind);
-    return fits ? [value as SessionEvent] : [];
+    const event = JSON.parse(line) as SessionEvent;
+    return SCHEMAS.get(event.kind)?.safeParse(event).success === true ? [event] : [];
   } catch {
     return [];
   }

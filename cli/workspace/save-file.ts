@@ -1,0 +1,11 @@
+import { replaceFile } from "../../graders/index.ts";
+import { cannotWrite } from "./write-problem.ts";
+
+/** `replaceFile`, with an error for the user. @throws KataError `cannot-write` */
+export function saveFile(file: string, text: string): void {
+  try {
+    replaceFile(file, text);
+  } catch (error) {
+    throw cannotWrite(file, error);
+  }
+}
