@@ -6,13 +6,13 @@ import {
   canonicalPath,
   createFile,
   exampleTestsFor,
+  isOversized,
   isVacant,
   nameOf,
   onlyExamples,
   replaceFile,
   stubParts,
 } from "../../graders/index.ts";
-import { isTooLarge } from "../workspace/attempt-size.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { additionsText, levelPart } from "./level-statement.ts";
 
@@ -74,7 +74,7 @@ function levelFileNames(level: number): [module: string, tests: string] {
 }
 
 function addToStatement(file: string, part: string): void {
-  if (isTooLarge(file)) return;
+  if (isOversized(file)) return;
   const text = existsSync(file) ? readFileSync(file) : Buffer.of();
   const [heading = ""] = part.split("\n");
   if (!text.includes(heading))

@@ -26,7 +26,7 @@ import { pathFrom } from "../terminal/path-from.ts";
 import { shellWord } from "../terminal/shell-word.ts";
 import { withoutControls } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
-import { refuseIfTooLarge } from "../workspace/attempt-size.ts";
+import { refuseOversized } from "../workspace/refuse-oversized.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
 import { mistakeJson, mistakeText } from "./mistake-text.ts";
 
@@ -85,7 +85,7 @@ async function add(
   file: string,
   args: ArgsOf<"mistake">,
 ): Promise<Answer> {
-  refuseIfTooLarge(file);
+  refuseOversized(file);
   const source = readFileSync(file, "utf8");
   const { id = parse(file).name, bug = readTags(source).bug ?? "", replace = false } = args;
   if (!isSlug(id)) throw badOption("--id", id, "an id is kebab-case, like evicts-newest");

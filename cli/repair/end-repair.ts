@@ -11,7 +11,7 @@ import { closeRound } from "../record/close-round.ts";
 import type { RepairEnd } from "../record/rounds.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
 import { LiveLine } from "../terminal/live-line.ts";
-import { refuseIfTooLarge } from "../workspace/attempt-size.ts";
+import { refuseOversized } from "../workspace/refuse-oversized.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { readRepair } from "./read-repair.ts";
 import { type Repair, repairFile, repairStateFile } from "./repair-folder.ts";
@@ -33,7 +33,7 @@ export async function endRepair(
   repair: Repair,
   report: GradeReport,
 ): Promise<{ readonly end: RepairEnd; readonly result: RepairResult }> {
-  refuseIfTooLarge(report.subject.file);
+  refuseOversized(report.subject.file);
   const at = ctx.now().toISOString();
   const result = await withProgress(ctx, "Looking for each mistake…", (signal) =>
     judgeRepair(loadKata(ctx, slug), repair, report, signal),

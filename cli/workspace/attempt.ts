@@ -4,6 +4,7 @@ import {
   exampleTestsFor,
   type KataOnDisk,
   KataError,
+  isOversized,
   makeFolder,
   nameOf,
   renameWithRetry,
@@ -11,7 +12,6 @@ import {
 } from "../../graders/index.ts";
 import { wholeStatement } from "../browse/statement-text.ts";
 import { pathFrom } from "../terminal/path-from.ts";
-import { isTooLarge } from "./attempt-size.ts";
 import { refreshTsconfig } from "./editor-settings.ts";
 import { render } from "./render-template.ts";
 import { EXAMPLE_TESTS } from "./workspace.ts";
@@ -69,7 +69,7 @@ export function isUntouched(
   files?: AttemptRequest["files"],
 ): boolean {
   const stub = files?.get(basename(file)) ?? attemptText(kata);
-  return existsSync(file) && !isTooLarge(file) && readFileSync(file, "utf8") === stub;
+  return existsSync(file) && !isOversized(file) && readFileSync(file, "utf8") === stub;
 }
 
 export function attemptText(
