@@ -1,17 +1,14 @@
-import { readFileSync, statSync } from "node:fs";
-import { KataError } from "../../graders/index.ts";
+import { KataError, MAX_BYTES } from "../../graders/index.ts";
 import { decodeWorksheet } from "../../graders/worksheet/document/decode-worksheet.ts";
 import {
   type Worksheet,
   parseWorksheet,
 } from "../../graders/worksheet/document/parse-worksheet.ts";
-import { type FrontMatter, MAX_WORKSHEET_BYTES } from "../../graders/worksheet/document/slots.ts";
+import type { FrontMatter } from "../../graders/worksheet/document/slots.ts";
+import { readInput } from "../../graders/worksheet/inputs.ts";
 
 /** A worksheet that says which system it is for. */
 export type NamedWorksheet = Worksheet & { readonly front: FrontMatter };
-
-/** The HTML page is larger than any worksheet, and whoever hands it in should be told what it is. */
-const LARGEST_PAGE_BYTES = 10_000_000;
 
 /**
  * Reads a worksheet file.
@@ -24,19 +21,13 @@ export function readWorksheetFile(file: string, shown: string): NamedWorksheet {
     new KataError("worksheet-unreadable", { file: shown, why }, cause);
   let text: string;
   try {
-    const stats = statSync(file);
-    if (stats.isDirectory()) throw fail("it is a folder");
-    if (stats.size > LARGEST_PAGE_BYTES) {
-      throw fail(`it is larger than ${MAX_WORKSHEET_BYTES / 1e6} MB`);
-    }
-    text = decodeWorksheet(readFileSync(file));
+    text = decodeWorksheet(readInput(file, MAX_BYTES.worksheetFile, MAX_BYTES.worksheet));
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
+    const { code, message } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" || code === "ENOTDIR") {
       throw new KataError("worksheet-missing", { file: shown, slug: "<system>" }, error);
     }
-    if (error instanceof KataError) throw error;
-    throw fail(code === "EACCES" ? "permission denied" : String(code), error);
+    throw fail(code === "EACCES" ? "permission denied" : (code ?? message), error);
   }
   const worksheet = parseWorksheet(text);
   const { front, problems } = worksheet;

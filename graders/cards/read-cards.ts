@@ -1,8 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { parse } from "yaml";
 import { z } from "zod";
 import { cardsFile, kataPaths } from "../catalog/paths.ts";
 import { readIndex } from "../catalog/read-index.ts";
+import { readInput } from "../catalog/read-input.ts";
+import { MAX_BYTES } from "../model/input-limits.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { Library } from "../model/pack.ts";
 import { type Card, WrittenCard } from "./card.ts";
@@ -28,10 +30,10 @@ function readFile(file: string, chapter: string, kata?: string): Card[] {
   if (!existsSync(file)) return [];
   const owner = kata ?? chapter;
   try {
-    const cards = WrittenCard.array().parse(parse(readFileSync(file, "utf8")));
+    const cards = WrittenCard.array().parse(parse(readInput(file, MAX_BYTES.cards).toString()));
     return cards.map((card) => ({ ...card, id: `${owner}/${card.id}`, chapter, kata }));
   } catch (error) {
-    const why = `${file}: ${error instanceof z.ZodError ? z.prettifyError(error) : String(error)}`;
+    const why = `${file}: ${error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message}`;
     throw new KataError("content-broken", { slug: owner, why }, error);
   }
 }

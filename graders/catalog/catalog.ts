@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { basename } from "node:path";
+import { MAX_BYTES } from "../model/input-limits.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { CatalogEntry, Kata } from "../model/kata.ts";
 import { KataManifest } from "../model/kata-manifest.ts";
@@ -10,6 +11,7 @@ import { checkPackFiles } from "./packs/check-pack-files.ts";
 import { checkSpecPlace } from "./packs/check-spec-place.ts";
 import { packOf, requireKnownFormat } from "./packs/read-pack.ts";
 import { equalSpecs } from "./hash/spec-hash.ts";
+import { readInput } from "./read-input.ts";
 import { suggest } from "./suggest.ts";
 
 /** The format of kata.json, which is not that of packs. */
@@ -104,9 +106,12 @@ function readManifest(file: string, slug: string, pack: Pack | undefined): KataM
   if (!existsSync(file)) throw invalid("the file is missing");
   let json: unknown;
   try {
-    json = JSON.parse(readFileSync(file, "utf8"));
+    json = JSON.parse(readInput(file, MAX_BYTES.manifest).toString());
   } catch (error) {
-    throw invalid("it is not JSON", error);
+    throw invalid(
+      error instanceof SyntaxError ? "it is not JSON" : (error as Error).message,
+      error,
+    );
   }
   if (pack !== undefined) requireKnownFormat(json, file, MANIFEST_FORMAT);
   const parsed = KataManifest.safeParse(json);

@@ -1,12 +1,9 @@
 import { lstatSync, readdirSync, type Stats } from "node:fs";
 import { join, relative } from "node:path";
+import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Pack } from "../../model/pack.ts";
 import { packFolders } from "../paths.ts";
-
-/** What a file of a kata takes: the longest of our own has a fifth of it. */
-const LONGEST_FILE_BYTES = 100_000;
-const MOST_FILES = 10_000;
 
 /**
  * Looks at every file that kata may read of a pack, and reads none: nothing may lead out of the
@@ -40,10 +37,13 @@ export function checkPackFiles({ root, namespace, isForStudents }: Pack): void {
     count += 1;
     const tooLarge = (what: string): KataError =>
       new KataError("pack-too-large", { namespace, what });
-    if (stats.size > LONGEST_FILE_BYTES) {
-      throw tooLarge(`${file} has ${stats.size} bytes; the limit is ${LONGEST_FILE_BYTES}`);
+    if (stats.size > MAX_BYTES.packFile) {
+      throw tooLarge(
+        `${file} has ${stats.size} bytes; the limit is ${formatLimit(MAX_BYTES.packFile)}`,
+      );
     }
-    if (count > MOST_FILES) throw tooLarge(`it has more than ${MOST_FILES} files`);
+    if (count > MAX_COUNT.packFiles)
+      throw tooLarge(`it has more than ${MAX_COUNT.packFiles} files`);
   };
   for (const folder of packFolders(root)) {
     if (isForStudents && relative(root, folder) === "solutions") {

@@ -1,4 +1,5 @@
 import { existsSync, lstatSync, readFileSync } from "node:fs";
+import { MAX_BYTES, formatLimit } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Library, Pack, PackPlace } from "../../model/pack.ts";
 import { isSlug, namespaceOf } from "../../model/slug.ts";
@@ -7,7 +8,6 @@ import { packManifest } from "../paths.ts";
 
 /** The layout of a new pack. Earlier ones are read too; a later one will have a higher number. */
 export const PACK_FORMAT = 2;
-const LONGEST_MANIFEST_BYTES = 100_000;
 const LONGEST_FACT = 100;
 
 /** The pack that a slug names by its namespace, if it is known. @throws KataError as `openPack`. */
@@ -73,7 +73,8 @@ function readManifest(file: string): Readonly<Record<string, unknown>> {
   const stats = lstatSync(file, { throwIfNoEntry: false });
   if (stats === undefined) throw refuse("it is missing");
   if (!stats.isFile()) throw refuse("it is not a regular file");
-  if (stats.size > LONGEST_MANIFEST_BYTES) throw refuse("it is too large");
+  if (stats.size > MAX_BYTES.manifest)
+    throw refuse(`it is too large; the limit is ${formatLimit(MAX_BYTES.manifest)}`);
   let json: unknown;
   try {
     json = JSON.parse(readFileSync(file, "utf8"));

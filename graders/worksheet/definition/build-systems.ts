@@ -1,6 +1,5 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
 import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { replaceFile } from "../../catalog/replace-file.ts";
 import { findSystems } from "./find-systems.ts";
 import { loadSystem } from "./load-system.ts";
 import { type CheckedSystem, checkedFile, hashSources } from "./open-system.ts";
@@ -11,7 +10,5 @@ for (const [slug, source] of findSystems(PACKAGE_ROOT)) {
     sourceHash: hashSources(source),
     system: loadSystem(PACKAGE_ROOT, slug),
   };
-  const file = checkedFile(slug);
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `${JSON.stringify(checked)}\n`);
+  replaceFile(checkedFile(slug), `${JSON.stringify(checked)}\n`);
 }

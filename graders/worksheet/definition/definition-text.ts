@@ -1,10 +1,12 @@
 import {
   type Node,
   type ParseError,
+  createScanner,
   getNodeValue,
   parseTree,
   printParseErrorCode,
 } from "jsonc-parser";
+import { MAX_COUNT } from "../../model/input-limits.ts";
 
 /** A way into a definition. An element of a list is named by its index, or by its `id` or `slug`. */
 export type Place = readonly PropertyKey[];
@@ -17,17 +19,27 @@ export interface DefinitionProblem {
 
 /** The JSON of a definition, which knows the line of each of its parts. */
 export class DefinitionText {
-  readonly #text: string;
+  readonly #lineEnds: readonly number[];
+  readonly #tooDeepAt: number | undefined;
   readonly #root: Node | undefined;
   readonly #errors: ParseError[] = [];
 
   constructor(text: string) {
-    this.#text = text.replace(/^\uFEFF/, "");
-    this.#root = parseTree(this.#text, this.#errors, { allowTrailingComma: true });
+    const source = text.replace(/^\uFEFF/, "");
+    this.#lineEnds = Array.from(source.matchAll(/\n/g), ({ index }) => index);
+    this.#tooDeepAt = tooDeepAt(source);
+    this.#root =
+      this.#tooDeepAt === undefined
+        ? parseTree(source, this.#errors, { allowTrailingComma: true })
+        : undefined;
   }
 
   /** The first error on each line: the others follow from it. */
   get syntaxProblems(): DefinitionProblem[] {
+    if (this.#tooDeepAt !== undefined) {
+      const message = `it is nested more than ${MAX_COUNT.definitionNesting} levels deep`;
+      return [{ line: this.#lineAt(this.#tooDeepAt), message }];
+    }
     return this.#errors
       .map(({ error, offset }) => ({
         line: this.#lineAt(offset),
@@ -57,8 +69,27 @@ export class DefinitionText {
   }
 
   #lineAt(offset: number): number {
-    return this.#text.slice(0, offset).split("\n").length;
+    let [low, high] = [0, this.#lineEnds.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.#lineEnds[middle] ?? 0) < offset) low = middle + 1;
+      else high = middle;
+    }
+    return low + 1;
   }
+}
+
+/** Where the nesting passes its limit. The parser recurses, and would overflow the stack. */
+function tooDeepAt(text: string): number | undefined {
+  const scanner = createScanner(text, true);
+  const closers: string[] = [];
+  for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
+    const sign = text[scanner.getTokenOffset()];
+    if (sign === "[" || sign === "{") closers.push(sign === "[" ? "]" : "}");
+    else if (sign === closers.at(-1)) closers.pop();
+    if (closers.length > MAX_COUNT.definitionNesting) return scanner.getTokenOffset();
+  }
+  return undefined;
 }
 
 function childOf({ type, children = [] }: Node, step: PropertyKey): Node | undefined {

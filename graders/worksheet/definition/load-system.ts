@@ -4,6 +4,7 @@ import { KataError } from "../../model/kata-error.ts";
 import { plural } from "../../model/plural.ts";
 import { type DefinitionProblem, DefinitionText, type Place } from "./definition-text.ts";
 import { INTERVIEW_FILE, findSystem } from "./open-system.ts";
+import { readDefinitionFile } from "./read-definition-file.ts";
 import { System } from "./system.ts";
 
 /**
@@ -17,7 +18,7 @@ export function loadSystem(workspace: string, slug: string): System {
 /** @throws KataError `definition-invalid`, with one problem a line. */
 export function readSystem(file: string): System {
   const slug = basename(file, ".json");
-  const read = checkDefinition(slug, new DefinitionText(readFileSync(file, "utf8")));
+  const read = checkDefinition(slug, new DefinitionText(readDefinitionFile(file)));
   if (!Array.isArray(read)) return read;
   const lines = read.map(({ line, message }) => `\n  ${slug}.json:${line} ${message}`);
   throw new KataError("definition-invalid", {

@@ -5,6 +5,7 @@ import { PACKAGE_ROOT } from "../../catalog/paths.ts";
 import { suggest } from "../../catalog/suggest.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { findSystems } from "./find-systems.ts";
+import { readDefinitionFile } from "./read-definition-file.ts";
 import type { System } from "./system.ts";
 
 /** A definition that the build has checked, and the text that it was. */
@@ -48,7 +49,7 @@ export const INTERVIEW_FILE: string = join(PACKAGE_ROOT, "templates/worksheets/i
 
 export function hashSources(file: string): string {
   return createHash("sha256")
-    .update(readFileSync(file))
+    .update(readDefinitionFile(file))
     .update(readFileSync(INTERVIEW_FILE))
     .digest("hex");
 }

@@ -1,6 +1,7 @@
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { readInput } from "../../catalog/read-input.ts";
 import { suggest } from "../../catalog/suggest.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { parseFormula } from "../formula/parse-formula.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
@@ -64,7 +65,7 @@ function readPair(text: string): [string, string] {
 function readSetFile(path: string, name: string): [string, string][] {
   let json: unknown;
   try {
-    json = JSON.parse(readFileSync(path, "utf8"));
+    json = JSON.parse(readInput(path, MAX_BYTES.setFile).toString());
   } catch (error) {
     throw badOption("--set-file", name, (error as Error).message, error);
   }

@@ -5,7 +5,7 @@ const MOST_JOINED = 30;
 /** More than the most boxes and arrows that are read. */
 const MAX_LINES = 5000;
 export const MAX_LINE = 2000;
-const ENDS_IN_LINK = /(?:--+>?|\.->?|==+>?|&)(?:\s*\|[^|]*\|)?$/;
+const ENDS_IN_LINK = /(?:-->?|\.->?|==>?|&)(?:\s*\|[^|]*\|)?$/;
 const BEGINS_WITH_LINK = /^(?:<?-[-.>]|<?==|& )/;
 
 /**

@@ -1,3 +1,4 @@
+import { formatLimit } from "../../model/input-limits.ts";
 import { otherFormat } from "./decode-worksheet.ts";
 import { readFrontMatter } from "./read-front-matter.ts";
 import { type WorksheetRow, readRows } from "./read-rows.ts";
@@ -28,7 +29,7 @@ export function parseWorksheet(text: string): Worksheet {
     if (problems.length < MAX_PROBLEMS) problems.push({ line, severity, message });
   };
   const isTooLarge = Buffer.byteLength(text) > MAX_WORKSHEET_BYTES;
-  const tooLarge = `the file is larger than ${MAX_WORKSHEET_BYTES / 1e6} MB`;
+  const tooLarge = `the file is larger than ${formatLimit(MAX_WORKSHEET_BYTES)}`;
   const unreadable = otherFormat(text) ?? (isTooLarge ? tooLarge : undefined);
   if (unreadable !== undefined) {
     report(1, unreadable);

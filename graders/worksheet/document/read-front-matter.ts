@@ -1,6 +1,9 @@
 import { FORMAT_VERSION, type FrontMatter } from "./slots.ts";
 import type { Report } from "./worksheet-problem.ts";
 
+/** It starts only where a word does: trying every letter of a long one would take quadratic time. */
+const PAIR = /(?<![A-Za-z0-9])\d*([A-Za-z][A-Za-z0-9]*)\s*:\s*("[^"\n]*"|'[^'\n]*'|[^,}\n]+)/g;
+
 /** The front matter, and the index of the first line after it. */
 export function readFrontMatter(
   lines: readonly string[],
@@ -43,9 +46,7 @@ function readSet(block: readonly string[]): Record<string, string> {
     block[from]?.slice("set:".length),
     ...rest.slice(0, until === -1 ? undefined : until),
   ];
-  const pairs = inside
-    .join("\n")
-    .matchAll(/([A-Za-z][A-Za-z0-9]*)\s*:\s*("[^"\n]*"|'[^'\n]*'|[^,}\n]+)/g);
+  const pairs = inside.join("\n").matchAll(PAIR);
   return Object.fromEntries([...pairs].map(([, name = "", value = ""]) => [name, bare(value)]));
 }
 

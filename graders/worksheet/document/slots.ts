@@ -2,6 +2,7 @@
  * How a worksheet is written so that it can be read back. Rendering and parse-worksheet.ts both take
  * the syntax from here.
  */
+import { MAX_BYTES } from "../../model/input-limits.ts";
 
 /** Text slots of a worksheet, in its order, with the info string of their fence. */
 export const SLOTS = {
@@ -41,7 +42,7 @@ export function sectionOf(line: string): string | undefined {
 }
 
 export const FORMAT_VERSION = 1;
-export const MAX_WORKSHEET_BYTES = 1_000_000;
+export const MAX_WORKSHEET_BYTES: number = MAX_BYTES.worksheet;
 export const MAX_ROWS = 2000;
 
 /** The comment before the fence of a slot; comments survive every renderer and formatter. */
@@ -49,7 +50,7 @@ export function slotMarker(id: SlotId): string {
   return `<!-- slot: ${id} -->`;
 }
 
-export const SLOT_MARKER = /^\s*<!--\s*slot:\s*([^\s>]*)\s*-->\s*$/;
+export const SLOT_MARKER = /^\s*<!--\s*slot:\s*(?!\s)([^\s>]*)\s*-->\s*$/;
 
 /** A fence longer than any run of backticks inside. */
 function fence(info: string, body: string): string {

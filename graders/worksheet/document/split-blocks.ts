@@ -11,11 +11,14 @@ export interface Block {
 
 /** Outside of fences; longer ones are no table row of ours. */
 const MAX_LINE = 2000;
-const FENCE = /^ {0,3}(`{3,}|~{3,})(?!.*`)\s*(\S*)/;
+/** Each costs a search through the rest of the file. After so many, no block runs past its section. */
+const MAX_UNCLOSED = 10;
+const FENCE = /^ {0,3}(`{3,}(?!`)|~{3,}(?!~))(?!.*`)\s*(\S*)/;
 
 /** Splits the lines from an index on into text and fenced blocks. */
 export function splitBlocks(lines: readonly string[], from: number, report: Report): Block[] {
   const blocks: Block[] = [];
+  let unclosed = 0;
   for (let at = from; at < lines.length; at += 1) {
     const text = lines[at] ?? "";
     if (text.length > MAX_LINE) {
@@ -27,13 +30,15 @@ export function splitBlocks(lines: readonly string[], from: number, report: Repo
       blocks.push({ kind: "text", line: at + 1, lines: [text] });
       continue;
     }
-    const { body, isClosed } = readFence(lines, at + 1, ticks);
-    if (!isClosed)
+    const { body, isClosed } = readFence(lines, at + 1, ticks, unclosed >= MAX_UNCLOSED);
+    if (!isClosed) {
+      unclosed += 1;
       report(
         at + 1,
         "this fenced block is never closed; it was read up to the next section",
         "warning",
       );
+    }
     blocks.push({ kind: "fence", line: at + 2, lines: body });
     at += body.length + (isClosed ? 1 : 0);
   }
@@ -48,6 +53,7 @@ function readFence(
   lines: readonly string[],
   first: number,
   ticks: string,
+  endsWithSection: boolean,
 ): { readonly body: string[]; readonly isClosed: boolean } {
   const body: string[] = [];
   let depth = 1;
@@ -56,6 +62,7 @@ function readFence(
   for (let at = first; at < lines.length; at += 1) {
     const text = lines[at] ?? "";
     if (!isQuoting && SLOT_MARKER.test(text)) break;
+    if (endsWithSection && sectionOf(text) !== undefined) break;
     const [, run = "", info] = FENCE.exec(text.slice(0, MAX_LINE).trimStart()) ?? [];
     const isFence = run.startsWith(ticks);
     if (isFence) depth += info === "" ? -1 : 1;

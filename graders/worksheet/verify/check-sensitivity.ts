@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Place } from "../definition/definition-text.ts";
+import { readDefinitionFile } from "../definition/read-definition-file.ts";
 import type { System } from "../definition/system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { type Worksheet, parseWorksheet } from "../document/parse-worksheet.ts";
@@ -104,7 +105,7 @@ function checkMade(system: System, { slip, loses, worksheet }: MadeSlip): Fault[
 }
 
 function checkStored(system: System, model: string, file: string, name: string): Fault[] {
-  const stored = readWrongWorksheet(readFileSync(file, "utf8"));
+  const stored = readWrongWorksheet(readDefinitionFile(file, system.slug));
   if (typeof stored === "string")
     return [wrong(`wrong/${name}: ${stored}.`, "See the others for the form.")];
   const applied = applySlip(model, stored);

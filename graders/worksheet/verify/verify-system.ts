@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Finding } from "../../model/finding.ts";
 import { atVersion } from "../definition/at-version.ts";
 import { DefinitionText } from "../definition/definition-text.ts";
 import { checkDefinition } from "../definition/load-system.ts";
+import { readDefinitionFile } from "../definition/read-definition-file.ts";
 import type { System } from "../definition/system.ts";
 import { kataRows } from "../render/kata-rows.ts";
 import { checkFigures } from "./check-figures.ts";
@@ -23,7 +23,7 @@ export interface SystemVerification {
 
 /** Checks that a definition is whole and that grading by it notices wrong answers. */
 export async function verifySystem(root: string, file: string): Promise<SystemVerification> {
-  const text = new DefinitionText(readFileSync(file, "utf8"));
+  const text = new DefinitionText(readDefinitionFile(file));
   const slug = basename(file, ".json");
   const locate = ({ place, ...fault }: Fault): Finding => ({
     ...fault,
