@@ -92,7 +92,9 @@ function openResults({ cwd }: CliContext, { submissions, out = "results" }: Args
 function onlyStudent(ctx: CliContext, args: Args, { formats }: Rules): Identity | undefined {
   if (args.student === undefined) return undefined;
   const folder = resolve(ctx.cwd, args.submissions);
-  const submitted = formats?.includes("gradescope") ? gradescopeTime(folder) : undefined;
+  const submitted = formats?.includes("gradescope")
+    ? gradescopeTime(ctx.stderr, folder)
+    : undefined;
   return { student: args.student, submitted };
 }
 

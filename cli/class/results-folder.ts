@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { GradeReport, KataError, replaceFile } from "../../graders/index.ts";
+import { GradeReport, KataError, replaceFile, MAX_BYTES } from "../../graders/index.ts";
+import { readInput } from "../../graders/worksheet/inputs.ts";
 import { writeProblem } from "../workspace/write-problem.ts";
 import { ClassState } from "./class-state.ts";
 
@@ -24,9 +25,10 @@ export class ResultsFolder {
     return existsSync(join(this.path, "state", "class.json"));
   }
 
-  /** @throws KataError `no-results` if writing here could overwrite what kata did not write. */
+  /** @throws KataError `no-results` if writing here could overwrite what kata did not write, or cannot read. */
   requireOurs(): void {
-    if (this.hasState || !existsSync(this.path)) return;
+    if (this.hasState) return void this.readState();
+    if (!existsSync(this.path)) return;
     try {
       const foreign = readdirSync(this.path).find(
         (name) => !/^(\.|state$)/.test(name) && !new ResultsFolder(join(this.path, name)).hasState,
@@ -39,10 +41,15 @@ export class ResultsFolder {
 
   /** @throws KataError `no-results` */
   readState(): ClassState {
-    const { data } = ClassState.safeParse(this.#readJson("state/class.json"));
-    if (data !== undefined) return data;
-    const why = "its state/class.json is damaged, or was written by a later version of kata";
-    throw new KataError("no-results", { folder: this.path, why });
+    try {
+      return ClassState.parse(this.#readJson("state/class.json"));
+    } catch (error) {
+      const why =
+        error instanceof SyntaxError || error instanceof z.ZodError
+          ? "its state/class.json is damaged, or was written by a later version of kata"
+          : `its state/class.json cannot be read: ${writeProblem(error)}`;
+      throw new KataError("no-results", { folder: this.path, why }, error);
+    }
   }
 
   writeState(state: ClassState): void {
@@ -51,7 +58,11 @@ export class ResultsFolder {
 
   /** A damaged file counts as missing, so it is graded again. */
   readOutcome(key: string, stage: Stage): Outcome | undefined {
-    return Outcome.safeParse(this.#readJson(`state/grades/${key}.${stage}.json`)).data;
+    try {
+      return Outcome.parse(this.#readJson(`state/grades/${key}.${stage}.json`));
+    } catch {
+      return undefined;
+    }
   }
 
   writeOutcome(key: string, stage: Stage, outcome: Outcome): void {
@@ -69,11 +80,7 @@ export class ResultsFolder {
   }
 
   #readJson(name: string): unknown {
-    try {
-      return JSON.parse(readFileSync(join(this.path, name), "utf8"));
-    } catch {
-      return undefined;
-    }
+    return JSON.parse(readInput(join(this.path, name), MAX_BYTES.classState).toString());
   }
 }
 

@@ -1,3 +1,5 @@
+import { formatLimit } from "../../../graders/worksheet/inputs.ts";
+
 /** A file among the submissions, in a folder or an archive. Nothing is read until it is needed. */
 export interface Entry {
   /** Relative, with slashes. A folder's ends with one. */
@@ -8,8 +10,6 @@ export interface Entry {
   read(mostBytes: number): Promise<Buffer | string>;
 }
 
-export const MB = 1024 * 1024;
-
 export const LINK = "is a link, and links are never followed";
 
 export function refusedEntry(path: string, refusal: string): Entry {
@@ -17,7 +17,7 @@ export function refusedEntry(path: string, refusal: string): Entry {
 }
 
 export function tooLarge(mostBytes: number): string {
-  return `is larger than ${mostBytes / MB} MB`;
+  return `is larger than ${formatLimit(mostBytes)}`;
 }
 
 /** What tools leave in a folder, and no student wrote. */

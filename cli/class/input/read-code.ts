@@ -1,16 +1,11 @@
+import { MAX_BYTES } from "../../../graders/index.ts";
+import { MAX_COUNT, formatLimit } from "../../../graders/worksheet/inputs.ts";
 import { TEST_FILE } from "../../workspace/workspace.ts";
-import { type Entry, MB } from "./entry.ts";
+import type { Entry } from "./entry.ts";
 import { readZip } from "./read-zip.ts";
 
 /** A student's files that may be code, by path: the content, or why it was not read. */
 export type Code = ReadonlyMap<string, Buffer | string>;
-
-const FILE_BYTES = MB;
-const ARCHIVE_BYTES = 100 * MB;
-const ARCHIVE_ENTRIES = 50_000;
-const MOST_ARCHIVES = 10;
-const MOST_FILES = 2_000;
-const TOTAL_BYTES = 20 * MB;
 
 /** TypeScript, and what it is sometimes saved as by mistake. */
 const CODE_FILE = /\.([cm]?[jt]sx?|txt)$/i;
@@ -21,7 +16,9 @@ export async function readCode(entries: readonly Entry[]): Promise<Code> {
   const code = new Map<string, Buffer | string>();
   let [bytes, archives] = [0, 0];
   const isTooMuch = (): boolean =>
-    code.size > MOST_FILES || bytes > TOTAL_BYTES || archives > MOST_ARCHIVES;
+    code.size > MAX_COUNT.studentFiles ||
+    bytes > MAX_BYTES.studentCode ||
+    archives > MAX_COUNT.studentArchives;
 
   const add = async (entry: Entry, archive = ""): Promise<void> => {
     const path = archive + entry.path;
@@ -32,17 +29,17 @@ export async function readCode(entries: readonly Entry[]): Promise<Code> {
       const refusal = archive === "" ? await unpack(entry) : "is an archive inside an archive";
       if (refusal !== undefined) code.set(path, refusal);
     } else if (CODE_FILE.test(path) && !TEST_FILE.test(path)) {
-      const content = await entry.read(FILE_BYTES);
+      const content = await entry.read(MAX_BYTES.attempt);
       bytes += content.length;
       code.set(path, content);
     }
   };
   const unpack = async (entry: Entry): Promise<string | undefined> => {
     archives += 1;
-    const content = await entry.read(ARCHIVE_BYTES);
+    const content = await entry.read(MAX_BYTES.studentArchive);
     if (typeof content === "string") return content;
     try {
-      const inner = await readZip(content, ARCHIVE_ENTRIES);
+      const inner = await readZip(content, MAX_COUNT.studentArchiveEntries);
       for (const each of inner.entries) await add(each, `${entry.path}/`);
       return undefined;
     } catch (error) {
@@ -52,6 +49,6 @@ export async function readCode(entries: readonly Entry[]): Promise<Code> {
 
   for (const entry of entries) await add(entry);
   if (!isTooMuch()) return new Map([...code].sort(([a], [b]) => (a < b ? -1 : 1)));
-  const limits = `${MOST_FILES} files, ${TOTAL_BYTES / MB} MB of code or ${MOST_ARCHIVES} archives`;
+  const limits = `${MAX_COUNT.studentFiles} files, ${formatLimit(MAX_BYTES.studentCode)} of code or ${MAX_COUNT.studentArchives} archives`;
   return new Map([["The submission", `has more than ${limits}`]]);
 }

@@ -103,12 +103,12 @@ test.each([
   ],
   [{ "tally.ts": STUB, "mine.ts": SOUND }, "mine.ts"],
   [{ "stub.ts": STUB }, "missing"],
-  [{ "tally.ts": `"${"a\\n".repeat(300_000)}` }, "tally.ts"],
+  [{ "tally.ts": `"${"a\\n".repeat(160_000)}` }, "tally.ts"],
   [{ "tally.ts.txt": SOUND }, "tally.ts.txt"],
   [{ "a.ts": SOUND, "b.ts": SOUND }, "a.ts"],
   [{ "a.ts": SOUND, "b.ts": `${SOUND}//` }, "refused: a.ts and b.ts differ"],
   [{ "solutions/toys/tally/solution.ts": SOUND }, "missing"],
-  [{ "tally.ts": " ".repeat(1024 * 1024 + 1) }, "refused: tally.ts is larger than 1 MB"],
+  [{ "tally.ts": " ".repeat(500_001) }, "refused: tally.ts is larger than 500 KB"],
   [{ "work.zip": "not one" }, "refused: work.zip cannot be unpacked"],
   [{ "work.tar.gz": "" }, "refused: work.tar.gz is an archive, but only zip"],
 ])("the file that is graded, case %#", async (files, chosen) => {
@@ -140,8 +140,8 @@ test.skipIf(process.platform === "win32")("links and pipes in folders are rows",
 
 test("a bad entry of an archive costs one student's row", async () => {
   const many = Array.from(
-    { length: 21 },
-    (_, i) => [`eve/${i}.ts`, Buffer.alloc(1024 * 1024)] as const,
+    { length: 42 },
+    (_, i) => [`eve/${i}.ts`, Buffer.alloc(500_000)] as const,
   );
   const archive = await zipOf({
     "ann/tally.ts": SOUND,
@@ -159,8 +159,8 @@ test("a bad entry of an archive costs one student's row", async () => {
     "tally.ts",
     "refused: ../../tally.ts has a path that leads outside the archive.",
     "refused: link/tally.ts is a link, and links are never followed.",
-    "refused: tally.ts is larger than 1 MB.",
-    "refused: The submission has more than 2000 files, 20 MB of code or 10 archives.",
+    "refused: tally.ts is larger than 500 KB.",
+    "refused: The submission has more than 2000 files, 20 MiB of code or 10 archives.",
     "refused: a.zip/b.zip is an archive inside an archive.",
     "refused: tally.ts is damaged in the archive.",
   ]);

@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { type Kata, KataError, nameOf } from "../../../graders/index.ts";
+import { MAX_COUNT } from "../../../graders/worksheet/inputs.ts";
 import { writeProblem } from "../../workspace/write-problem.ts";
 import type { Identity } from "../class-state.ts";
 import { findAttempt, type Found } from "./find-attempt.ts";
@@ -20,8 +21,6 @@ export interface Submissions {
   /** Files that belong to no student. */
   readonly ignored: readonly string[];
 }
-
-const MOST_ENTRIES = 500_000;
 
 /**
  * Reads a folder or zip archive of a whole class, or of the one student who is named.
@@ -65,10 +64,11 @@ export async function readSubmissions(
 async function open(place: string): Promise<Archive> {
   const stats = statSync(place, { throwIfNoEntry: false });
   if (stats === undefined) throw new Error("it does not exist");
-  if (stats.isDirectory()) return { entries: readFolder(place, MOST_ENTRIES), close: () => {} };
+  if (stats.isDirectory())
+    return { entries: readFolder(place, MAX_COUNT.classEntries), close: () => {} };
   const neither = new Error("it is neither a folder nor a complete zip archive");
   if (!stats.isFile()) throw neither;
-  return await readZip(place, MOST_ENTRIES).catch((error: Error) => {
+  return await readZip(place, MAX_COUNT.classEntries).catch((error: Error) => {
     throw /central directory/i.test(error.message) ? neither : error;
   });
 }

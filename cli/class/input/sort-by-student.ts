@@ -1,5 +1,6 @@
+import { MAX_BYTES } from "../../../graders/index.ts";
 import type { Identity } from "../class-state.ts";
-import { type Entry, MB } from "./entry.ts";
+import type { Entry } from "./entry.ts";
 import { GRADESCOPE_METADATA, gradescopeSubmitters } from "./gradescope-export.ts";
 
 /** What one student or team handed in, with paths that start at their own folder. */
@@ -85,7 +86,9 @@ function below(entries: readonly Entry[], folder: string): Entry[] {
 }
 
 async function readSubmitters(entries: readonly Entry[]): Promise<Map<string, Identity[]>> {
-  const metadata = await entries.find(({ path }) => path === GRADESCOPE_METADATA)?.read(256 * MB);
+  const metadata = await entries
+    .find(({ path }) => path === GRADESCOPE_METADATA)
+    ?.read(MAX_BYTES.gradescopeMetadata);
   if (typeof metadata === "string") throw new Error(`its ${GRADESCOPE_METADATA} ${metadata}`);
   return metadata === undefined ? new Map() : gradescopeSubmitters(metadata.toString());
 }

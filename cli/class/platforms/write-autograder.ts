@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { randomInt } from "node:crypto";
 import * as fs from "node:fs";
-import { dirname, join, relative } from "node:path";
-import { pipeline } from "node:stream/promises";
+import { join, relative } from "node:path";
+import { buffer } from "node:stream/consumers";
 import yazl from "yazl";
 import {
   checkPackFiles,
@@ -16,7 +16,13 @@ import {
   withSlashes,
   type Kata,
   type Pack,
+  makeScratchFolder,
+  MAX_BYTES,
+  removeScratchFolder,
+  replaceFile,
+  isVacant,
 } from "../../../graders/index.ts";
+import { readInput } from "../../../graders/worksheet/inputs.ts";
 import type { CliContext } from "../../context.ts";
 import { buildForStudents } from "../../packs/build-for-students.ts";
 import { requireProof } from "../../packs/require-proof.ts";
@@ -35,6 +41,8 @@ export interface Autograder extends Pick<Rules, "due" | "latePenalty"> {
 }
 
 const MARK = "Written by kata class setup, which may overwrite it.";
+/** Far more than any script of ours. */
+const MAX_SCRIPT_BYTES = 100_000;
 
 /**
  * Writes all that a platform needs to grade by itself: its scripts, kata as a tarball, and the packs.
@@ -65,9 +73,10 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
     }
     const data = scriptData(autograder, packs.map(placeOf));
     for (const [name, template] of Object.entries(scripts)) {
-      fs.mkdirSync(dirname(join(dir, name)), { recursive: true });
       const mode = name.endsWith(".yml") ? 0o666 : 0o777;
-      fs.writeFileSync(join(dir, name), render(`class/${platform}/${template}`, data), { mode });
+      // Git for Windows may have given the template CRLF, which bash rejects.
+      const script = render(`class/${platform}/${template}`, data).replaceAll("\r\n", "\n");
+      replaceFile(join(dir, name), script, mode);
     }
     if (platform === "gradescope") await zipUp(dir, Object.keys(scripts), payload);
   } catch (error) {
@@ -103,11 +112,20 @@ function checkPlace(
       refuse(`students could read the solutions in ${root}`, elsewhere);
   }
   for (const file of Object.keys(scripts).map((name) => join(dir, name))) {
-    if (fs.existsSync(file) && !fs.readFileSync(file, "utf8").includes(MARK))
+    if (!mayReplace(file))
       refuse(
         `kata did not write ${pathFrom(ctx.cwd, file)}`,
         "Move it away, or use another --out.",
       );
+  }
+}
+
+function mayReplace(script: string): boolean {
+  if (isVacant(script)) return true;
+  try {
+    return readInput(script, MAX_SCRIPT_BYTES).includes(MARK);
+  } catch {
+    return false;
   }
 }
 
@@ -126,16 +144,20 @@ function scriptData(autograder: Autograder, packs: readonly string[]): Record<st
 
 /** No registry has kata. */
 function packKata(folder: string): void {
-  fs.mkdirSync(folder, { recursive: true });
+  const scratch = makeScratchFolder("pack");
   const args = ["pack", "--ignore-scripts", "--silent", "--pack-destination", "."];
   const isWindows = process.platform === "win32";
-  const { status, stdout, stderr, error } = spawnSync(
-    "npm",
-    [...args, isWindows ? `"${PACKAGE_ROOT}"` : PACKAGE_ROOT],
-    { cwd: folder, encoding: "utf8", shell: isWindows },
-  );
-  if (status !== 0) throw new Error(`npm pack failed (${error?.message ?? stderr.trim()})`);
-  fs.renameSync(join(folder, stdout.trim()), join(folder, "kata.tgz"));
+  try {
+    const { status, stdout, stderr, error } = spawnSync(
+      "npm",
+      [...args, isWindows ? `"${PACKAGE_ROOT}"` : PACKAGE_ROOT],
+      { cwd: scratch, encoding: "utf8", shell: isWindows },
+    );
+    if (status !== 0) throw new Error(`npm pack failed (${error?.message ?? stderr.trim()})`);
+    replaceFile(join(folder, "kata.tgz"), fs.readFileSync(join(scratch, stdout.trim())));
+  } finally {
+    removeScratchFolder(scratch);
+  }
 }
 
 function copyPack(pack: Pack, target: string): void {
@@ -143,12 +165,13 @@ function copyPack(pack: Pack, target: string): void {
   const { root } = pack;
   const parts = [
     packManifest(root),
-    ...packFolders(root),
+    ...packFolders(root).flatMap(filesUnder),
     packProof(root),
     join(root, ".gitattributes"),
   ];
-  for (const part of parts.filter((it) => fs.existsSync(it)))
-    fs.cpSync(part, join(target, relative(root, part)), { recursive: true });
+  // No file of a pack may be larger than its proof. A link could lead out of the pack.
+  for (const part of parts.filter((it) => fs.lstatSync(it, { throwIfNoEntry: false })?.isFile()))
+    replaceFile(join(target, relative(root, part)), readInput(part, MAX_BYTES.proof));
 }
 
 /** Gradescope wants the scripts at the root of the archive. */
@@ -159,5 +182,5 @@ async function zipUp(dir: string, scripts: readonly string[], payload: string): 
   for (const file of filesUnder(join(dir, payload)))
     zip.addBuffer(fs.readFileSync(file), withSlashes(relative(dir, file)));
   zip.end();
-  await pipeline(zip.outputStream, fs.createWriteStream(join(dir, "autograder.zip")));
+  replaceFile(join(dir, "autograder.zip"), await buffer(zip.outputStream));
 }

@@ -1,9 +1,10 @@
 import { isUtf8 } from "node:buffer";
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse } from "csv-parse/sync";
-import { KataError } from "../../../graders/index.ts";
+import { KataError, MAX_BYTES } from "../../../graders/index.ts";
+import { MAX_COUNT, readInput } from "../../../graders/worksheet/inputs.ts";
 import type { CliContext } from "../../context.ts";
+import { oneLine } from "../../terminal/one-line.ts";
 import { writeProblem } from "../../workspace/write-problem.ts";
 import type { RosterLine } from "../class-state.ts";
 import { hasZone, readTime } from "./read-time.ts";
@@ -33,7 +34,7 @@ export function readRoster(ctx: Pick<CliContext, "cwd" | "stderr">, file: string
     const platform = isCanvas ? "canvas" : isMoodle ? "moodle" : undefined;
     let hasLocalTime = false;
     const lines = records.flatMap((record): RosterLine[] => {
-      const cell = (column: string): string => record[head.indexOf(column)]?.trim() ?? "";
+      const cell = (column: string): string => oneLine(record[head.indexOf(column)] ?? "");
       const cells = (columns: readonly string[]): string[] => columns.map(cell).filter(Boolean);
       const [student = ""] = cells(COLUMNS.student);
       if (NOT_A_STUDENT.test(student)) return [];
@@ -75,10 +76,12 @@ export function readRoster(ctx: Pick<CliContext, "cwd" | "stderr">, file: string
 
 /** Spreadsheets separate with commas, semicolons or tabs, and older ones write Latin-1. */
 function readRecords(file: string): { head: string[]; records: string[][] } {
-  const bytes = readFileSync(file);
+  const bytes = readInput(file, MAX_BYTES.roster);
   const text = bytes.toString(isUtf8(bytes) ? "utf8" : "latin1");
   const delimiter = /^[^\n]*?([,;\t])/.exec(text)?.[1] ?? ",";
   const options = { delimiter, bom: true, relax_column_count: true, skip_empty_lines: true };
-  const [head = [], ...records] = parse(text, options);
+  const [head = [], ...records] = parse(text, { ...options, to: MAX_COUNT.rosterRows + 2 });
+  if (records.length > MAX_COUNT.rosterRows)
+    throw new Error(`it has more than ${MAX_COUNT.rosterRows} rows`);
   return { head: head.map((name) => name.trim().toLowerCase()), records };
 }

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { type Kata, referenceHash, specHash } from "../../../graders/index.ts";
+import { oneLine } from "../../terminal/one-line.ts";
 import type { ClassState } from "../class-state.ts";
 import { distinctNames } from "../distinct-names.ts";
 import type { Snapshot } from "../input/find-attempt.ts";
@@ -28,7 +29,7 @@ export function planClass(
   const teams = submissions.map(({ owners, attempts }) => ({
     attempts,
     members: owners.map((owner): ClassState["students"][number] => {
-      return { ...owner, student: distinct(oneLine(owner.student)), attempts: {} };
+      return { ...owner, student: distinct(oneLine(owner.student) || "unnamed"), attempts: {} };
     }),
   }));
   const tasks = new Map<string, Task>();
@@ -82,14 +83,4 @@ export function contentOf({ owners, attempts }: Submission): string {
 
 function digest(value: unknown): Buffer {
   return createHash("sha256").update(JSON.stringify(value)).digest();
-}
-
-/** Without what steers a terminal or reverses the text around it. */
-function oneLine(name: string): string {
-  return (
-    name
-      .normalize()
-      .replace(/[\p{Cc}\p{Bidi_Control}]+/gu, " ")
-      .trim() || "unnamed"
-  );
 }
