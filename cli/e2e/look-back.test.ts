@@ -102,6 +102,7 @@ describe("after an upgrade", () => {
     expect(before.stdout).toMatch(/tally .*✓ passed 100\*/);
     expect(before.stdout).toContain("* graded by an older spec. Grade again: kata regrade");
     expect((await folder.kata(["history"])).stdout).toMatch(/^tally .* 100\* /m);
+    expect((await folder.kata(["status"])).stdout).toContain("older spec: tally (kata regrade)");
 
     const run = await folder.kata(["regrade"]);
     expect(run).toMatchObject({ code: 0, stderr: "" });
@@ -131,6 +132,36 @@ describe("after an upgrade", () => {
     expect(run.stdout).toContain("Worse: tally. See why: kata grade tally");
     const list = await folder.kata(["list"]);
     expect(list.stdout).toMatch(/tally .*✓ passed 100\*/);
+  });
+
+  test("after starting over, the backup is regraded and shared, and the new attempt stays open", async () => {
+    await folder.kata(["start", "tally", "--again"]);
+    folder.attempt(WRONG);
+    await folder.kata(["start", "tally", "--again"]);
+    const run = await folder.kata(["regrade", "--json"]);
+    expect(JSON.parse(run.stdout).regraded).toMatchObject([
+      { file: expect.stringContaining("tally.1"), after: { points: 100 }, isWorse: false },
+    ]);
+    const [tally] = await histories();
+    expect(tally?.attempts.map(({ grades }) => grades.length)).toEqual([2, 0, 0]);
+    await folder.kata(["share", "--as", "ada\u001B", "--with-source"]);
+    expect(JSON.parse(readFileSync(join(folder.dir, "ada.kata.json"), "utf8"))).toMatchObject({
+      as: "ada",
+      grades: [{ source: SOUND }, { source: SOUND }],
+    });
+  });
+
+  test("neither a stub nor the beginning of a new attempt is recorded", async () => {
+    await folder.kata(["start", "whisper"]);
+    await folder.kata(["start", "tally", "--again"]);
+    writeFileSync(join(folder.dir, "attempts/tally.1/tally.ts"), `${SOUND}// edited`);
+    folder.attempt(WRONG);
+    const history = folder.history();
+    const run = await folder.kata(["regrade", "tally", "whisper"]);
+    expect(run.code).toBe(0);
+    expect(run.stdout).toContain("tally: not graded: the code that was graded is gone");
+    expect(run.stdout).toContain("whisper: not graded: it is still the untouched stub");
+    expect(folder.history()).toEqual(history);
   });
 
   test("an attempt that is not there is reported, and --all includes one that was never graded", async () => {

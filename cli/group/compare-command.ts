@@ -1,6 +1,5 @@
-import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import { EXIT, type ExitCode, KataError, replaceChosenFile } from "../../graders/index.ts";
 import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { installedSpecs } from "../record/installed-specs.ts";
@@ -21,6 +20,7 @@ export async function run(ctx: CliContext, args: ArgsOf<"compare">): Promise<Exi
     const name = withoutControls(pathFrom(ctx.cwd, file));
     ctx.stderr.write(`Left out ${name}: ${withoutControls(why)}.\n`);
   }
+  if (shares.length === 0) throw new KataError("no-shares", { where: args.files.join(", ") });
   const specs = await installedSpecs(
     ctx,
     shares.flatMap(({ grades }) => grades),
@@ -33,7 +33,7 @@ export async function run(ctx: CliContext, args: ArgsOf<"compare">): Promise<Exi
   if (args.html !== undefined) {
     const file = resolve(ctx.cwd, args.html);
     try {
-      writeFileSync(file, boardHtml(comparison, regraded, mocks));
+      replaceChosenFile(file, boardHtml(comparison, regraded, mocks));
     } catch (error) {
       throw cannotWrite(pathFrom(ctx.cwd, file), error);
     }

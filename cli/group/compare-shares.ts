@@ -1,8 +1,8 @@
 import { score } from "../../graders/index.ts";
+import { isGradedSource } from "../record/graded-file.ts";
 import { byOldestSpec, type InstalledSpecs } from "../record/installed-specs.ts";
 import { budgetRatio } from "../record/time-ratio.ts";
 import type { MemberGrade, Share } from "./read-shares.ts";
-import { gradedSource } from "./with-sources.ts";
 
 /** One member's grade of one kata, among the others'. */
 export interface Standing {
@@ -143,7 +143,7 @@ function doubtOf({
   if (points > expected + 0.1) {
     return `claims ${points} points, but its properties and budgets add up to ${expected}`;
   }
-  if (source !== undefined && gradedSource(source, attemptHash) === undefined)
+  if (source !== undefined && !isGradedSource(source, attemptHash))
     return "the source is not the one that was graded";
   if (verdict === "passed" && points < 100) return `claims a pass with ${points} points`;
   return undefined;

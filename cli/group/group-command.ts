@@ -1,6 +1,5 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import { EXIT, type ExitCode, KataError, createFile } from "../../graders/index.ts";
 import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
 import { pathFrom } from "../terminal/path-from.ts";
@@ -21,17 +20,12 @@ export async function run(ctx: CliContext, { action, dir }: ArgsOf<"group">): Pr
     [".gitattributes", "group/gitattributes.hbs"],
   ] as const) {
     const file = join(folder, name);
-    if (existsSync(file)) {
-      ctx.stdout.write(`Kept  ${pathFrom(ctx.cwd, file)}\n`);
-      continue;
-    }
     try {
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(file, render(template, {}), { flag: "wx" });
+      const isNew = createFile(file, render(template, {}));
+      ctx.stdout.write(`${isNew ? "Wrote" : "Kept "} ${pathFrom(ctx.cwd, file)}\n`);
     } catch (error) {
       throw cannotWrite(pathFrom(ctx.cwd, file), error);
     }
-    ctx.stdout.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
   }
   ctx.stdout.write(`\nShare:   kata share --as <name> --to ${shown}\n`);
   ctx.stdout.write(`Compare: kata compare ${shown}\n`);

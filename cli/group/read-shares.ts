@@ -1,12 +1,14 @@
-import { readFileSync, readdirSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { KataError } from "../../graders/index.ts";
-import { type ShareDetails, type SharedMock, readDetails } from "./share-details.ts";
-import { MOST_BYTES, ShareFile, type SharedGrade } from "./share-file.ts";
+import { MAX_COUNT } from "../../graders/worksheet/inputs.ts";
+import { memberName } from "./member-name.ts";
+import { readMemberFile } from "./read-member-file.ts";
+import { type ShareDetails, type SharedMock, detailsFile, readDetails } from "./share-details.ts";
+import { ShareFile, type SharedGrade } from "./share-file.ts";
 
 /** What a group folder's files are called. */
 export const SHARE_SUFFIX = ".kata.json";
-const MOST_FILES = 500;
 
 /** A shared grade, and the reference that its times were measured against, where that is known. */
 export type MemberGrade = SharedGrade & { readonly referenceHash?: string | undefined };
@@ -33,7 +35,8 @@ export function readShares(
 ): { shares: Share[]; unreadable: UnreadableShare[] } {
   const files = paths.flatMap((path) => filesOf(resolve(cwd, path)));
   if (files.length === 0) throw new KataError("no-shares", { where: paths.join(", ") });
-  if (files.length > MOST_FILES) throw new KataError("too-many-shares", { most: `${MOST_FILES}` });
+  if (files.length > MAX_COUNT.shares)
+    throw new KataError("too-many-shares", { most: `${MAX_COUNT.shares}` });
   const shares: Share[] = [];
   const unreadable: UnreadableShare[] = [];
   for (const file of files) {
@@ -42,7 +45,9 @@ export function readShares(
     else if (shares.some(({ as }) => as === read.as)) {
       unreadable.push({ file, why: `there is already a member "${read.as}"` });
     } else {
-      const { grades, mocks } = readDetails(file);
+      const details = readDetails(file);
+      if (typeof details === "string") unreadable.push({ file: detailsFile(file), why: details });
+      const { grades = [], mocks = [] } = typeof details === "object" ? details : {};
       shares.push({ ...read, file, mocks, grades: withReferences(read.grades, grades) });
     }
   }
@@ -71,17 +76,7 @@ function filesOf(path: string): string[] {
     .map((name) => join(path, name));
 }
 
-/** The file's content, or why it cannot be used. */
 function readShare(file: string): ShareFile | string {
-  try {
-    const { size } = statSync(file);
-    if (size > MOST_BYTES) return `it is larger than ${MOST_BYTES / 1024 / 1024} MB`;
-    const json: unknown = JSON.parse(readFileSync(file, "utf8"));
-    const { data, error } = ShareFile.safeParse(json);
-    if (data !== undefined) return data;
-    const [issue] = error.issues;
-    return `${issue?.path.join(".") || "it"}: ${issue?.message ?? "not a member's file"}`;
-  } catch (error) {
-    return error instanceof SyntaxError ? "it is not JSON" : String((error as Error).message);
-  }
+  const share = readMemberFile(file, ShareFile);
+  return typeof share === "string" ? share : { ...share, as: memberName(share.as) || "unnamed" };
 }

@@ -9,12 +9,12 @@ import {
 import type { CliContext } from "../context.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { gradeOf } from "../record/grade.ts";
+import { isGradedSource } from "../record/graded-file.ts";
 import { untilInterrupted } from "../terminal/interrupt.ts";
 import { LiveLine } from "../terminal/live-line.ts";
 import { type GradeResult, resultOf } from "./best-grades.ts";
 import type { Comparison } from "./compare-shares.ts";
 import type { Share } from "./read-shares.ts";
-import { gradedSource } from "./with-sources.ts";
 
 /** What a grade of a member's source said here, next to what the member claims. */
 export interface Regrade {
@@ -44,11 +44,11 @@ export async function regradeShares(
     await untilInterrupted(async (signal) => {
       for (const { kata, standings } of katas) {
         for (const [index, { member, grade, place }] of standings.entries()) {
-          const { source, points: claimed } = grade;
+          const { source, attemptHash, points: claimed } = grade;
           if (source === undefined || place === undefined) continue;
           live.show(`Grading ${kata} of ${member} again…`);
           const base = { member, kata, claimed };
-          if (gradedSource(source, grade.attemptHash) === undefined) {
+          if (!isGradedSource(source, attemptHash)) {
             const differs = "the source is not the one that was graded";
             done.push({ ...base, points: undefined, differs });
             continue;
@@ -65,7 +65,7 @@ export async function regradeShares(
           const said = report.reason ?? report.verdict;
           const differs = isSame ? undefined : `${points} points here (${said})`;
           // The claim is found by its own hash, which an older version may have taken with CRLF.
-          const result = { ...resultOf(gradeOf(report)), attemptHash: grade.attemptHash };
+          const result = { ...resultOf(gradeOf(report)), attemptHash };
           done.push({
             ...base,
             points,

@@ -24,8 +24,8 @@ export async function run(ctx: CliContext, args: ArgsOf<"share">): Promise<ExitC
   const as = args.as ?? nameUsedBefore(findWorkspace(ctx.cwd)) ?? (await askForName(ctx));
   if (as === undefined) return EXIT.inconclusive;
   const file = writeShare(ctx, grades, records, { ...args, as });
-  for (const kata of missing) {
-    ctx.stderr.write(`Left out the source of ${kata}: it has changed since your best grade.\n`);
+  for (const { kata, why } of missing) {
+    ctx.stderr.write(`Left out the source of ${kata}: ${why}.\n`);
   }
   const what = args.withSource === true ? "with their sources" : "no source";
   const count = `${grades.length} ${plural(grades.length, "grade")}${mocks === 0 ? "" : ` and ${mocks} ${plural(mocks, "mock")}`}`;

@@ -1,6 +1,7 @@
-import { readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { z } from "zod";
 import { FORMATS } from "../record/rounds.ts";
+import { readMemberFile } from "./read-member-file.ts";
 
 const count = z.number().min(0).max(1e6);
 
@@ -37,13 +38,8 @@ export function detailsFile(shareFile: string): string {
   return shareFile.replace(/(\.kata)?(\.json)?$/, ".kata-details.json");
 }
 
-/** The details beside a member's file; none where they are missing or damaged. */
-export function readDetails(shareFile: string): ShareDetails {
-  const none: ShareDetails = { schemaVersion: 1, grades: [], mocks: [] };
-  try {
-    const json: unknown = JSON.parse(readFileSync(detailsFile(shareFile), "utf8"));
-    return ShareDetails.safeParse(json).data ?? none;
-  } catch {
-    return none;
-  }
+/** The details beside a member's file, or why they cannot be used. The first release wrote none. */
+export function readDetails(shareFile: string): ShareDetails | string | undefined {
+  const file = detailsFile(shareFile);
+  return existsSync(file) ? readMemberFile(file, ShareDetails) : undefined;
 }

@@ -1,9 +1,7 @@
 import { z } from "zod";
+import { MAX_COUNT } from "../../graders/worksheet/inputs.ts";
 
-/** No member's file is larger, sources included. */
-export const MOST_BYTES = 4 * 1024 * 1024;
 const MOST_GRADES = 2_000;
-const LONGEST_SOURCE = 200_000;
 
 const slug = z
   .string()
@@ -46,7 +44,7 @@ export const SharedGrade = z.strictObject({
   seed: z.int(),
   versions: z.strictObject({ kata: z.string().max(40), node: z.string().max(40) }),
   /** Only when the member asked for it. */
-  source: z.string().max(LONGEST_SOURCE).optional(),
+  source: z.string().max(MAX_COUNT.sharedSourceCharacters).optional(),
 });
 export type SharedGrade = z.infer<typeof SharedGrade>;
 

@@ -1,48 +1,57 @@
-import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
-import { HASHED_LINE_ENDS } from "../../graders/index.ts";
+import { MAX_BYTES } from "../../graders/index.ts";
+import { MAX_COUNT, formatLimit } from "../../graders/worksheet/inputs.ts";
+import { findGradedFile, isGradedSource } from "../record/graded-file.ts";
 import type { Records } from "../record/records.ts";
 import type { MemberGrade } from "./read-shares.ts";
 
-/** Adds each attempt's source where the file is still the one that was graded. */
+/** A source that is not shared, and why. */
+interface MissingSource {
+  readonly kata: string;
+  readonly why: string;
+}
+
+/** Adds each grade's source where the code is still there, and where the others can read it. */
 export function withSources(
   grades: readonly MemberGrade[],
   records: Records,
   workspace: string,
-): { grades: MemberGrade[]; missing: string[] } {
-  const missing: string[] = [];
+): { grades: MemberGrade[]; missing: MissingSource[] } {
+  const missing: MissingSource[] = [];
+  // Indented further than in the file, which leaves room for the file's other fields.
+  let freeBytes = MAX_BYTES.share - jsonBytes({ grades });
   const added = grades.map((grade): MemberGrade => {
-    const source = records
-      .of(grade.kata)
-      .grades.filter((each) => each.attemptHash === grade.attemptHash)
-      .map(({ file }) => sourceOf(resolve(workspace, file), grade.attemptHash))
-      .find((text) => text !== undefined);
-    if (source === undefined) missing.push(grade.kata);
-    return source === undefined ? grade : { ...grade, source };
+    const leaveOut = (why: string): MemberGrade => {
+      missing.push({ kata: grade.kata, why });
+      return grade;
+    };
+    const source = sourceOf(grade, records, workspace);
+    if (source === undefined) return leaveOut("it has changed since your best grade");
+    if (source.length > MAX_COUNT.sharedSourceCharacters)
+      return leaveOut(`it has more than ${MAX_COUNT.sharedSourceCharacters} characters`);
+    const bytes = jsonBytes({ source });
+    if (bytes > freeBytes)
+      return leaveOut(`your file would be larger than ${formatLimit(MAX_BYTES.share)}`);
+    freeBytes -= bytes;
+    return { ...grade, source };
   });
   return { grades: added, missing };
 }
 
-function sourceOf(file: string, hash: string): string | undefined {
-  try {
-    return gradedSource(readFileSync(file, "utf8"), hash);
-  } catch {
-    return undefined; // It was moved or removed since.
-  }
-}
-
-/**
- * The source with the line ends that this hash is of, so that older versions find it equal too.
- * Undefined if it is not the one that was graded.
- */
-export function gradedSource(source: string, hash: string): string | undefined {
-  return HASHED_LINE_ENDS.map((lineEnds) => lineEnds(source)).find(
-    (it) => attemptHash(it) === hash,
+function sourceOf(
+  { kata, attemptHash }: MemberGrade,
+  records: Records,
+  workspace: string,
+): string | undefined {
+  return (
+    records
+      .of(kata)
+      .grades.filter((grade) => grade.attemptHash === attemptHash)
+      .map((grade) => findGradedFile(workspace, grade)?.source)
+      // Bytes that are not UTF-8 do not survive as text.
+      .find((source) => source !== undefined && isGradedSource(source, attemptHash))
   );
 }
 
-/** As a report has it of a file: the first 12 digits of its SHA-256. */
-function attemptHash(source: string): string {
-  return createHash("sha256").update(source).digest("hex").slice(0, 12);
+function jsonBytes(value: unknown): number {
+  return Buffer.byteLength(JSON.stringify(value, null, 4));
 }

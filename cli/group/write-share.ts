@@ -1,12 +1,13 @@
-import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { replaceFile, KataError } from "../../graders/index.ts";
+import { replaceFile, KataError, isVacant } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { type Records, mocksOf } from "../record/records.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { cannotWrite } from "../workspace/write-problem.ts";
+import { memberName } from "./member-name.ts";
 import { isOwnShare, rememberShare } from "./own-shares.ts";
+import { readMemberFile } from "./read-member-file.ts";
 import { SHARE_SUFFIX, type MemberGrade } from "./read-shares.ts";
 import { detailsFile, type ShareDetails, SharedMock } from "./share-details.ts";
 import { ShareFile } from "./share-file.ts";
@@ -21,7 +22,7 @@ export function writeShare(
   records: Records,
   options: { readonly as: string; readonly to?: string; readonly replace?: boolean },
 ): string {
-  const as = options.as.trim();
+  const as = memberName(options.as);
   const name = as
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
@@ -59,13 +60,10 @@ export function writeShare(
 
 /** Why a file is not this workspace's to replace; undefined when it is. */
 function whyTaken(file: string, workspace: string, records: Records): string | undefined {
-  if (!existsSync(file)) return undefined;
-  try {
-    const before = ShareFile.parse(JSON.parse(readFileSync(file, "utf8")));
-    return isOwnShare(workspace, before, records)
-      ? undefined
-      : `was shared by "${before.as}" from another workspace`;
-  } catch {
-    return "is not a file that kata share wrote";
-  }
+  if (isVacant(file)) return undefined;
+  const before = readMemberFile(file, ShareFile);
+  if (typeof before === "string") return "is not a file that kata share wrote";
+  return isOwnShare(workspace, before, records)
+    ? undefined
+    : `was shared by "${memberName(before.as)}" from another workspace`;
 }

@@ -1,13 +1,21 @@
-import { KataError, readIndex } from "../../graders/index.ts";
+import { KataError, findKata, readIndex } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
-import { isByOlderSpec } from "../record/kata-record.ts";
+import { type Grade, isPass, isWhole } from "../record/grade.ts";
+import { findGradedFile } from "../record/graded-file.ts";
+import { type KataRecord, isByOlderSpec } from "../record/kata-record.ts";
 import { readRecords } from "../record/records.ts";
 import { type Attempt, locateAttempt } from "../workspace/locate-attempt.ts";
+import { findWorkspace } from "../workspace/workspace.ts";
 
 export interface RegradeChoice {
   readonly slugs?: readonly string[];
   /** Every attempt that is here, graded or not. */
   readonly all?: boolean;
+}
+
+export interface AttemptToRegrade extends Attempt {
+  /** The grade of this very code; undefined when it was edited since, or never graded. */
+  readonly grade: Grade | undefined;
 }
 
 /**
@@ -17,25 +25,41 @@ export interface RegradeChoice {
 export async function attemptsToRegrade(
   ctx: CliContext,
   { slugs = [], all }: RegradeChoice,
-): Promise<readonly Attempt[]> {
-  if (slugs.length > 0) {
-    const named = [...new Set(slugs)];
-    return await Promise.all(named.map((slug) => locateAttempt(ctx, slug, undefined, "regrade")));
-  }
-  const index = await readIndex(ctx);
+): Promise<readonly AttemptToRegrade[]> {
   const records = readRecords(ctx);
-  const meant = index.filter(
-    (entry) => all === true || isByOlderSpec(records.of(entry.slug), entry),
+  const isNamed = slugs.length > 0;
+  const meant = isNamed
+    ? await Promise.all([...new Set(slugs)].map((slug) => findKata(ctx, slug)))
+    : (await readIndex(ctx)).filter(
+        (entry) => all === true || isByOlderSpec(records.of(entry.slug), entry),
+      );
+  const found = await Promise.all(
+    meant.map(async ({ slug }) => {
+      const record = records.of(slug);
+      try {
+        const current = await locateAttempt(ctx, slug, undefined, "regrade");
+        return gradedAttempt(ctx, record, current.file) ?? { ...current, grade: undefined };
+      } catch (error) {
+        if (!(error instanceof KataError) || error.code !== "attempt-missing") throw error;
+        const graded = gradedAttempt(ctx, record);
+        if (graded === undefined && isNamed) throw error;
+        return graded;
+      }
+    }),
   );
-  const found = await Promise.all(meant.map(({ slug }) => attemptAt(ctx, slug)));
   return found.filter((attempt) => attempt !== undefined);
 }
 
-async function attemptAt(ctx: CliContext, slug: string): Promise<Attempt | undefined> {
-  try {
-    return await locateAttempt(ctx, slug, undefined, "regrade");
-  } catch (error) {
-    if (error instanceof KataError && error.code === "attempt-missing") return undefined;
-    throw error;
+/** The code of the latest pass that is still here; failing that, of the best or the last full grade. */
+function gradedAttempt(
+  { cwd }: CliContext,
+  { kata: slug, grades, best }: KataRecord,
+  current?: string,
+): AttemptToRegrade | undefined {
+  const workspace = findWorkspace(cwd);
+  for (const grade of [...grades.filter(isPass).toReversed(), best, grades.findLast(isWhole)]) {
+    const found = grade && findGradedFile(workspace, grade, current);
+    if (found !== undefined) return { slug, file: found.file, workspace, grade };
   }
+  return undefined;
 }

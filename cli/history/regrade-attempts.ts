@@ -1,19 +1,28 @@
-import { KataError, gradeAttempt, loadKata, type GradeReport } from "../../graders/index.ts";
+import {
+  KataError,
+  gradeAttempt,
+  loadKata,
+  type GradeReport,
+  readLevels,
+  type Kata,
+} from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { openLevel } from "../levels/open-level.ts";
 import { requireProof } from "../packs/require-proof.ts";
 import { type Grade, gradeOf, isWhole } from "../record/grade.ts";
 import { appendEvent, appendReport } from "../record/history-file.ts";
 import { byOldestSpec, installedSpecs } from "../record/installed-specs.ts";
+import type { KataRecord } from "../record/kata-record.ts";
 import { readRecords } from "../record/records.ts";
 import { BatchProgress } from "../terminal/batch-progress.ts";
-import type { Attempt } from "../workspace/locate-attempt.ts";
+import type { AttemptToRegrade } from "./attempts-to-regrade.ts";
+import { regradeObstacle } from "./regrade-obstacle.ts";
 
 /** A grade of an attempt now, next to the last one before. */
 export interface Regraded {
   readonly kata: string;
   readonly file: string;
-  /** The last whole grade; undefined when there was none. */
+  /** The whole grade of this code, or else the last one; undefined when there was none. */
   readonly before: PastResult | undefined;
   /** Undefined when it could not be graded. */
   readonly after: PastResult | undefined;
@@ -34,7 +43,7 @@ type PastResult = Pick<Grade, "verdict" | "reason" | "specHash" | "points">;
  */
 export async function regradeAttempts(
   ctx: CliContext,
-  attempts: readonly Attempt[],
+  attempts: readonly AttemptToRegrade[],
   signal: AbortSignal,
   onDone: (regraded: Regraded) => void,
 ): Promise<readonly Regraded[]> {
@@ -47,28 +56,28 @@ export async function regradeAttempts(
   const done: Regraded[] = [];
   try {
     for (const attempt of attempts) {
-      const { slug, file } = attempt;
-      const last = records.of(slug).grades.findLast(isWhole);
+      const { slug, file, grade } = attempt;
+      const record = records.of(slug);
+      const last = grade !== undefined && isWhole(grade) ? grade : record.grades.findLast(isWhole);
       const before = last === undefined ? undefined : resultOf(last);
       const base = { kata: slug, file, before };
+      const report = await gradeAgain(ctx, attempt, record, signal, (step) =>
+        progress.step(slug, step),
+      ).catch((error: unknown) => {
+        if (!(error instanceof KataError) || error.code === "interrupted") throw error;
+        return error.message;
+      });
       let regraded: Regraded;
-      try {
-        const report = await gradeAgain(ctx, attempt, signal, (step) => progress.step(slug, step));
+      if (typeof report === "string") {
+        const compared = { isByNewerSpec: false, isWorse: false };
+        regraded = { ...base, after: undefined, problem: report, ...compared };
+      } else {
         const after = resultOf(gradeOf(report));
         const isByNewerSpec =
           last !== undefined &&
           byOldestSpec(last, specs).specHash !== byOldestSpec(report, specs).specHash;
         const compared = { isByNewerSpec, isWorse: isWorse(before, after) };
         regraded = { ...base, after, problem: undefined, ...compared };
-      } catch (error) {
-        if (!(error instanceof KataError) || error.code === "interrupted") throw error;
-        regraded = {
-          ...base,
-          after: undefined,
-          problem: error.message,
-          isByNewerSpec: false,
-          isWorse: false,
-        };
       }
       done.push(regraded);
       progress.finished(slug);
@@ -81,19 +90,24 @@ export async function regradeAttempts(
   return done;
 }
 
+/** The new report, or why there is none. */
 async function gradeAgain(
   ctx: CliContext,
-  { slug, file, workspace }: Attempt,
+  attempt: AttemptToRegrade,
+  record: KataRecord,
   signal: AbortSignal,
   onStep: (step: string) => void,
-): Promise<GradeReport> {
+): Promise<GradeReport | string> {
+  const { slug, file, workspace, grade } = attempt;
   const kata = loadKata(ctx, slug);
+  const obstacle = regradeObstacle(kata, attempt, record);
+  if (obstacle !== undefined) return obstacle;
   await requireProof(ctx, kata);
   onStep("types and properties");
   const report = await gradeAttempt({
     kata,
     file,
-    level: openLevel(ctx, kata, file)?.level,
+    level: grade === undefined ? openLevel(ctx, kata, file)?.level : levelOf(kata, grade, record),
     budget: true,
     signal,
     onProgress: (step) => {
@@ -105,6 +119,14 @@ async function gradeAgain(
   const at = ctx.now().toISOString();
   appendEvent(ctx, workspace, { event: "regraded", kata: slug, report: report.id, at });
   return report;
+}
+
+/** The level that the graded attempt reached, which may not be that of the attempt under way. */
+function levelOf({ paths }: Kata, grade: Grade, { attempts }: KataRecord): number | undefined {
+  const passed = attempts.find(({ grades }) => grades.includes(grade))?.levelsPassedAt?.length;
+  if (isWhole(grade) || passed === undefined || passed >= readLevels(paths).length)
+    return undefined;
+  return passed + 1;
 }
 
 function resultOf({ verdict, reason, specHash, points }: Grade): PastResult {

@@ -1,5 +1,6 @@
 import { instantOf } from "../workspace/instant.ts";
 import { type Grade, isPass } from "./grade.ts";
+import { isBackup } from "./graded-file.ts";
 import type { HistoryLine } from "./history-line.ts";
 
 /** The work on a kata from one `kata start` to the next. */
@@ -34,7 +35,8 @@ export function attemptsOf(
   for (const line of lines) {
     if (line.event === "hunt" || line.event === "repaired" || line.event === "mock") continue;
     if (line.event === "started" || parts.length === 0) parts.push([]);
-    parts.at(-1)?.push(line);
+    const isRegrade = line.event === undefined && regraded.has(line.id);
+    ((isRegrade ? partOfCode(parts, line) : undefined) ?? parts.at(-1))?.push(line);
   }
   return parts.map((part) => {
     const start = part[0]?.event === "started" ? part[0] : undefined;
@@ -54,6 +56,16 @@ export function attemptsOf(
       },
     };
   });
+}
+
+/** A regrade belongs to the attempt whose code it judged: it must not end a drill that began since. */
+function partOfCode(parts: readonly HistoryLine[][], regrade: Grade): HistoryLine[] | undefined {
+  const isSameCode = (line: HistoryLine): boolean =>
+    line.event === undefined && line.attemptHash === regrade.attemptHash;
+  return (
+    parts.findLast((part) => part.some(isSameCode)) ??
+    (isBackup(regrade.file) ? parts.at(-2) : undefined)
+  );
 }
 
 /** Whole minutes from one instant to a later one, when both are known. */

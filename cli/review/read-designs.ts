@@ -1,12 +1,20 @@
 import { existsSync, readFileSync } from "node:fs";
-import { KataError, type BudgetResult, readTags, type Kata } from "../../graders/index.ts";
+import {
+  KataError,
+  type BudgetResult,
+  readTags,
+  type Kata,
+  MAX_BYTES,
+} from "../../graders/index.ts";
+import { readInput } from "../../graders/worksheet/inputs.ts";
 import type { CliContext } from "../context.ts";
-import { gradedSource } from "../group/with-sources.ts";
 import { type Grade, isWhole } from "../record/grade.ts";
+import { isGradedSource } from "../record/graded-file.ts";
 import { readBudgets } from "../record/last-report.ts";
 import { timeRatio } from "../record/time-ratio.ts";
 import { locateAttempt } from "../workspace/locate-attempt.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
+import { writeProblem } from "../workspace/write-problem.ts";
 import { countLines } from "./count-lines.ts";
 
 /** One way to write the kata, as far as its cost is known. */
@@ -44,7 +52,7 @@ export async function readDesigns(
   const budgets = grade === undefined ? [] : readBudgets(findWorkspace(ctx.cwd), grade);
   const memory = budgets.find(({ kind }) => kind === "memory");
   const file = await ownFile(ctx, kata.slug);
-  const source = file === undefined ? "" : readFileSync(file, "utf8");
+  const source = file === undefined ? "" : readAttempt(kata.slug, file);
   const yours = file === undefined ? [] : [{ name: "yours", what: undefined, file }];
   const measured = {
     yours: { ratio: grade && timeRatio(grade), bytes: memory?.bytes },
@@ -62,8 +70,16 @@ export async function readDesigns(
     designs: places.map((one) => ({ ...one, lines: countLines(readFileSync(one.file, "utf8")) })),
     grade,
     budgets,
-    isGradedFile: grade !== undefined && gradedSource(source, grade.attemptHash) !== undefined,
+    isGradedFile: grade !== undefined && isGradedSource(source, grade.attemptHash),
   };
+}
+
+function readAttempt(slug: string, file: string): Buffer {
+  try {
+    return readInput(file, MAX_BYTES.attempt);
+  } catch (error) {
+    throw new KataError("attempt-unreadable", { slug, file, why: writeProblem(error) }, error);
+  }
 }
 
 async function ownFile(ctx: CliContext, slug: string): Promise<string | undefined> {

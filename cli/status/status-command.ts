@@ -5,6 +5,7 @@ import { planDrills } from "../drill/plan-drills.ts";
 import { mockOffer } from "../mock/mock-offer.ts";
 import { writePage } from "../page/write-page.ts";
 import { begunOf, chooseNext } from "../practice/next-kata.ts";
+import { isByOlderSpec } from "../record/kata-record.ts";
 import { readRecords } from "../record/records.ts";
 import { pathFrom } from "../terminal/path-from.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
@@ -23,7 +24,10 @@ export async function run(ctx: CliContext, { json, html }: ArgsOf<"status">): Pr
   const drills = await planDrills(records, index, ctx.now());
   const due = drills.filter(({ inDays }) => inDays <= 0).map(({ slug }) => slug);
   const mock = mockOffer(findWorkspace(ctx.cwd), records, ctx.now()) ?? null;
-  const status = { katas: index.length, passed, begun, due, mock, next: next ?? null };
+  const outdated = index
+    .filter((entry) => isByOlderSpec(records.of(entry.slug), entry))
+    .map(({ slug }) => slug);
+  const status = { katas: index.length, passed, begun, due, outdated, mock, next: next ?? null };
   if (html !== undefined) {
     const { statusHtml } = await import("./status-html.ts");
     const sources = { workspace: findWorkspace(ctx.cwd), index, records, now: ctx.now() };

@@ -10,6 +10,8 @@ export interface Status {
   readonly begun: readonly { readonly slug: string; readonly best: number }[];
   /** Katas to do again from a blank stub. */
   readonly due: readonly string[];
+  /** Katas whose best grade was given by an older spec. */
+  readonly outdated: readonly string[];
   /** The command of a mock round, once a week. */
   readonly mock: string | null;
   readonly next: NextKata | null;
@@ -19,7 +21,7 @@ const BAR = 20;
 
 /** Where the user stands, in a few lines. */
 export function statusText(
-  { katas, passed, begun, due, mock, next }: Status,
+  { katas, passed, begun, due, outdated, mock, next }: Status,
   ctx: Pick<CliContext, "columns" | "color">,
 ): string {
   const style = createStyle(ctx.color);
@@ -34,6 +36,10 @@ export function statusText(
   }
   if (due.length > 0) {
     lines.push(wrap(`Due again: ${due.join(", ")} (kata drill)`, ctx.columns, "", "  "));
+  }
+  if (outdated.length > 0) {
+    const line = `Graded by an older spec: ${outdated.join(", ")} (kata regrade)`;
+    lines.push(wrap(line, ctx.columns, "", "  "));
   }
   lines.push(
     next === null
