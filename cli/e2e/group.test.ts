@@ -81,7 +81,7 @@ test("a group of five, one file damaged and one forged", async () => {
   expect(byName.get("Ada L.")).toMatchObject({ result: { budgets: grade.budgets } });
   expect(byName.get("Ada L.")).toMatchObject({ points: 100 });
   expect(byName.get("Ada L.")?.differs).toBeUndefined();
-  expect(byName.get("mallory <b>\u001B[31m")?.differs).toMatch(/points here \(rejected\)/);
+  expect(byName.get("mallory <b>[31m")?.differs).toMatch(/points here \(rejected\)/);
 }, 120_000);
 
 test("sharing again renews the file; another's file, or one that is none, is kept", async () => {
