@@ -37,6 +37,7 @@ export {
   specFiles,
   typePaths,
 } from "./catalog/paths.ts";
+export { readInput } from "./catalog/read-input.ts";
 export { LEVEL_ORDER, findKata, readIndex, type KataOnDisk } from "./catalog/read-index.ts";
 export { renameWithRetry } from "./catalog/rename-with-retry.ts";
 export { createFile, isVacant, replaceChosenFile, replaceFile } from "./catalog/replace-file.ts";
@@ -65,7 +66,7 @@ export { withWrongs } from "./mistakes/with-wrongs.ts";
 export type { Figures } from "./model/coach-proof.ts";
 export { ERRORS } from "./model/error-table.ts";
 export { EXIT, type ExitCode } from "./model/exit-code.ts";
-export { MAX_BYTES } from "./model/input-limits.ts";
+export { MAX_BYTES, MAX_COUNT, formatLimit } from "./model/input-limits.ts";
 export { GradeReport, type BudgetResult, type PropertyResult } from "./model/grade-report.ts";
 export { KataError } from "./model/kata-error.ts";
 export { KataManifest, type KataLevel } from "./model/kata-manifest.ts";

@@ -14,9 +14,9 @@ const EXEMPT = {
   "tests, benchmarks and build steps": [
     "cli/bench/",
     "cli/e2e/",
+    "cli/main-path/",
     "graders/fixtures/",
     "cli/worksheet/page/bundle-drawing.ts",
-    "graders/worksheet/definition/build-systems.ts",
   ],
   "only into a private scratch folder": [
     "cli/class/work/lane.ts",

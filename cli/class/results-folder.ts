@@ -1,8 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { GradeReport, KataError, replaceFile, MAX_BYTES } from "../../graders/index.ts";
-import { readInput } from "../../graders/worksheet/inputs.ts";
+import { GradeReport, KataError, replaceFile, MAX_BYTES, readInput } from "../../graders/index.ts";
 import { writeProblem } from "../workspace/write-problem.ts";
 import { ClassState } from "./class-state.ts";
 

@@ -14,8 +14,8 @@ import {
   readPack,
   withCrlf,
 } from "../../graders/index.ts";
-import { gradedSource } from "../group/with-sources.ts";
 import { statementUpTo } from "../levels/level-statement.ts";
+import { findGradedFile } from "../record/graded-file.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 import { ReleasedHome } from "./released-home.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
@@ -68,6 +68,10 @@ test("an attempt with CRLF gets the hash of LF, and still matches the one that 0
   const { subject } = (await folder.report(["--no-budget"])).report;
   expect(subject.hash).toBe(hashOf(SOUND));
   expect(hasFileHash(subject.file, hashOf(crlf))).toBe(true);
+  const gradedSource = (onDisk: string, attemptHash: string) => {
+    folder.attempt(onDisk);
+    return findGradedFile(folder.dir, { kata: "tally", file: subject.file, attemptHash })?.source;
+  };
   expect(gradedSource(crlf, hashOf(SOUND))).toBe(SOUND);
   expect(gradedSource(SOUND, hashOf(crlf))).toBe(crlf);
   expect(gradedSource(`${crlf}\r\n`, hashOf(crlf))).toBeUndefined();

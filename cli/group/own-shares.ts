@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { replaceFile } from "../../graders/index.ts";
 import type { Records } from "../record/records.ts";
+import { readCache, readState } from "../workspace/state-file.ts";
 import { STATE } from "../workspace/workspace.ts";
 import type { ShareFile } from "./share-file.ts";
 
@@ -11,9 +11,9 @@ import type { ShareFile } from "./share-file.ts";
 const OwnShares = z.object({ as: z.string(), hashes: z.array(z.string()) });
 const MOST_REMEMBERED = 50;
 
-/** The name that this workspace shared under last. */
+/** The name that this workspace shared under last. @throws KataError `state-damaged` */
 export function nameUsedBefore(workspace: string): string | undefined {
-  return read(workspace)?.as;
+  return readState(fileIn(workspace), OwnShares, "Sharing writes it again.")?.as;
 }
 
 /** Whether this workspace wrote the file, or has all of its grades in its history. */
@@ -43,11 +43,7 @@ function hashOf({ as, sharedAt, grades }: ShareFile): string {
 }
 
 function read(workspace: string): z.infer<typeof OwnShares> | undefined {
-  try {
-    return OwnShares.parse(JSON.parse(readFileSync(fileIn(workspace), "utf8")));
-  } catch {
-    return undefined;
-  }
+  return readCache(fileIn(workspace), OwnShares);
 }
 
 function fileIn(workspace: string): string {

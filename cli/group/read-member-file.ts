@@ -1,6 +1,5 @@
 import type { z } from "zod";
-import { MAX_BYTES } from "../../graders/index.ts";
-import { readInput } from "../../graders/worksheet/inputs.ts";
+import { MAX_BYTES, readInput } from "../../graders/index.ts";
 
 /** The content of a file in a group's folder, or why it cannot be used. */
 export function readMemberFile<Content extends object>(

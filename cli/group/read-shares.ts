@@ -1,7 +1,6 @@
 import { readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { KataError } from "../../graders/index.ts";
-import { MAX_COUNT } from "../../graders/worksheet/inputs.ts";
+import { KataError, MAX_COUNT } from "../../graders/index.ts";
 import { memberName } from "./member-name.ts";
 import { readMemberFile } from "./read-member-file.ts";
 import { type ShareDetails, type SharedMock, detailsFile, readDetails } from "./share-details.ts";

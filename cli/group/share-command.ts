@@ -5,6 +5,7 @@ import type { CliContext } from "../context.ts";
 import { installedSpecs } from "../record/installed-specs.ts";
 import { mocksOf, readRecords } from "../record/records.ts";
 import { pathFrom } from "../terminal/path-from.ts";
+import { warnIfDamaged } from "../workspace/state-file.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { bestGrades } from "./best-grades.ts";
 import { nameUsedBefore } from "./own-shares.ts";
@@ -21,7 +22,8 @@ export async function run(ctx: CliContext, args: ArgsOf<"share">): Promise<ExitC
     args.withSource === true
       ? withSources(best, records, findWorkspace(ctx.cwd))
       : { grades: best, missing: [] };
-  const as = args.as ?? nameUsedBefore(findWorkspace(ctx.cwd)) ?? (await askForName(ctx));
+  const usualName = warnIfDamaged(ctx, () => nameUsedBefore(findWorkspace(ctx.cwd)));
+  const as = args.as ?? usualName ?? (await askForName(ctx));
   if (as === undefined) return EXIT.inconclusive;
   const file = writeShare(ctx, grades, records, { ...args, as });
   for (const { kata, why } of missing) {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { MAX_COUNT } from "../../graders/worksheet/inputs.ts";
+import { MAX_COUNT } from "../../graders/index.ts";
 
 const MOST_GRADES = 2_000;
 

@@ -1,5 +1,4 @@
-import { MAX_BYTES } from "../../graders/index.ts";
-import { MAX_COUNT, formatLimit } from "../../graders/worksheet/inputs.ts";
+import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../graders/index.ts";
 import { findGradedFile, isGradedSource } from "../record/graded-file.ts";
 import type { Records } from "../record/records.ts";
 import type { MemberGrade } from "./read-shares.ts";

@@ -19,7 +19,7 @@ export async function run(
   const records = readRecords(ctx);
   const all = kataHistories(records.all, await installedSpecs(ctx, records.all));
   const formats =
-    slug === undefined ? formatMinutes(records, readReviews(findWorkspace(ctx.cwd))) : [];
+    slug === undefined ? formatMinutes(records, readReviews(findWorkspace(ctx.cwd), ctx)) : [];
   const mocks = mocksOf(records).filter(({ kata }) => kata === (slug ?? kata));
   const katas = slug === undefined ? all : await ofOne(ctx, all, slug);
   if (html !== undefined) {

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import { type Kata, MAX_BYTES, readLevels, stubAtLevel } from "../../graders/index.ts";
-import { readInput } from "../../graders/worksheet/inputs.ts";
+import { type Kata, MAX_BYTES, readLevels, stubAtLevel, readInput } from "../../graders/index.ts";
 import { tokensOf } from "../class/similar/tokens.ts";
 import { isWhole } from "../record/grade.ts";
 import type { KataRecord } from "../record/kata-record.ts";

@@ -1,8 +1,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { HASHED_LINE_ENDS, MAX_BYTES, nameOf } from "../../graders/index.ts";
-import { readInput } from "../../graders/worksheet/inputs.ts";
+import { HASHED_LINE_ENDS, MAX_BYTES, nameOf, readInput } from "../../graders/index.ts";
 import { ATTEMPTS } from "../workspace/workspace.ts";
 import type { Grade } from "./grade.ts";
 

@@ -5,8 +5,8 @@ import {
   readTags,
   type Kata,
   MAX_BYTES,
+  readInput,
 } from "../../graders/index.ts";
-import { readInput } from "../../graders/worksheet/inputs.ts";
 import type { CliContext } from "../context.ts";
 import { type Grade, isWhole } from "../record/grade.ts";
 import { isGradedSource } from "../record/graded-file.ts";

@@ -30,7 +30,13 @@ export async function run(ctx: CliContext, { json, html }: ArgsOf<"status">): Pr
   const status = { katas: index.length, passed, begun, due, outdated, mock, next: next ?? null };
   if (html !== undefined) {
     const { statusHtml } = await import("./status-html.ts");
-    const sources = { workspace: findWorkspace(ctx.cwd), index, records, now: ctx.now() };
+    const sources = {
+      workspace: findWorkspace(ctx.cwd),
+      index,
+      records,
+      now: ctx.now(),
+      stderr: ctx.stderr,
+    };
     const page = writePage(ctx.cwd, html, statusHtml(status, sources));
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }

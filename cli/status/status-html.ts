@@ -1,4 +1,5 @@
 import { type LibraryEntry, plural } from "../../graders/index.ts";
+import type { Output } from "../context.ts";
 import { PAGE_CSS } from "../page/page-css.ts";
 import { renderPage } from "../page/render-page.ts";
 import { PAGE_MARK } from "../page/write-page.ts";
@@ -10,6 +11,7 @@ import { isByOlderSpec } from "../record/kata-record.ts";
 import type { Records } from "../record/records.ts";
 import { TRACE_CSS } from "../trace/trace-css.ts";
 import { instantOf } from "../workspace/instant.ts";
+import { warnIfDamaged } from "../workspace/state-file.ts";
 import { interviewsIn, worksheetsIn } from "./design-work.ts";
 import type { Status } from "./status-text.ts";
 import { streakOf } from "./streak.ts";
@@ -26,10 +28,15 @@ interface Sources {
   readonly index: readonly LibraryEntry[];
   readonly records: Records;
   readonly now: Date;
+  /** Gets a warning if the plan is damaged. */
+  readonly stderr: Output;
 }
 
 /** Everything about a workspace on one page. */
-export function statusHtml(status: Status, { workspace, index, records, now }: Sources): string {
+export function statusHtml(
+  status: Status,
+  { workspace, index, records, now, stderr }: Sources,
+): string {
   const today = dateOf(now);
   const [worksheets, interviews] = [worksheetsIn(workspace), interviewsIn(workspace)];
   const graded = records.all
@@ -61,7 +68,7 @@ export function statusHtml(status: Status, { workspace, index, records, now }: S
     css: TRACE_CSS + PAGE_CSS,
     today,
     next: status.next && nextCommand(status.next),
-    plan: planDay(workspace, today),
+    plan: warnIfDamaged({ stderr }, () => planDay(workspace, today)),
     streak: `${streak} ${plural(streak, "day")} in a row`,
     chapters,
     design: [

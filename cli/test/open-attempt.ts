@@ -5,6 +5,7 @@ import { requireTrust } from "../packs/require-trust.ts";
 import { skimRecords } from "../record/records.ts";
 import { refuseInRepair } from "../repair/repair-folder.ts";
 import { locateAttempt, type Attempt } from "../workspace/locate-attempt.ts";
+import { refuseOversized } from "../workspace/refuse-oversized.ts";
 
 export interface OpenAttempt extends Attempt {
   readonly kata: KataOnDisk;
@@ -19,6 +20,7 @@ export async function openAttempt(
 ): Promise<OpenAttempt> {
   const attempt = await locateAttempt(ctx, slug, file, command);
   refuseInRepair(attempt, command);
+  refuseOversized(attempt.file);
   const kata = await findKata(ctx, attempt.slug);
   // attempts/acme/lru-cache holds a pack's code, even when it is addressed as our lru-cache.
   const dir = dirname(attempt.file);

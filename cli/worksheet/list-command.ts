@@ -1,6 +1,6 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT, type ExitCode, KataError } from "../../graders/index.ts";
+import { EXIT, KataError, MAX_BYTES, readInput, type ExitCode } from "../../graders/index.ts";
 import { findSystems } from "../../graders/worksheet/definition/find-systems.ts";
 import type { ArgsOf } from "../commands/args-of.ts";
 import type { CliContext } from "../context.ts";
@@ -44,7 +44,8 @@ export async function run(ctx: CliContext, { json }: ArgsOf<"worksheet list">): 
 
 function readHead(workspace: string, slug: string, file: string): SystemHead {
   try {
-    const { title, level, estimates } = JSON.parse(readFileSync(file, "utf8")) as {
+    const text = readInput(file, MAX_BYTES.definition).toString();
+    const { title, level, estimates } = JSON.parse(text) as {
       title?: unknown;
       level?: unknown;
       estimates?: object;

@@ -1,11 +1,10 @@
-import { KataError, MAX_BYTES } from "../../graders/index.ts";
+import { KataError, MAX_BYTES, readInput } from "../../graders/index.ts";
 import { decodeWorksheet } from "../../graders/worksheet/document/decode-worksheet.ts";
 import {
   type Worksheet,
   parseWorksheet,
 } from "../../graders/worksheet/document/parse-worksheet.ts";
 import type { FrontMatter } from "../../graders/worksheet/document/slots.ts";
-import { readInput } from "../../graders/worksheet/inputs.ts";
 
 /** A worksheet that says which system it is for. */
 export type NamedWorksheet = Worksheet & { readonly front: FrontMatter };

@@ -1,10 +1,8 @@
-import { readFileSync, rmSync, statSync } from "node:fs";
-import { KataError } from "../../graders/index.ts";
+import { rmSync, statSync } from "node:fs";
+import { KataError, MAX_BYTES, readInput } from "../../graders/index.ts";
 import type { CliContext } from "../context.ts";
 import { saveFile } from "./save-file.ts";
 import { cannotWrite, writeProblem } from "./write-problem.ts";
-
-const MAX_STATE_MB = 20;
 
 /** A zod schema, or a check by hand where a quick command cannot wait for zod to load. */
 export interface Schema<State> {
@@ -73,11 +71,11 @@ export function removeState(file: string): void {
 function tryToRead<State>(file: string, schema: Schema<State>): { state?: State } | string {
   let text: string;
   try {
-    const stats = statSync(file);
-    if (!stats.isFile()) return "it is not a file";
-    if (stats.size > MAX_STATE_MB * 1e6) return `it is larger than ${MAX_STATE_MB} MB`;
+    if (!statSync(file).isFile()) return "it is not a file";
     // Editors on Windows may add a byte order mark.
-    text = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+    text = readInput(file, MAX_BYTES.state)
+      .toString()
+      .replace(/^\uFEFF/, "");
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     return code === "ENOENT" || code === "ENOTDIR" ? {} : writeProblem(error);

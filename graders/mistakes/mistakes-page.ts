@@ -50,7 +50,8 @@ export function saveEntries(file: string, entries: readonly Entry[]): void {
   try {
     replaceFile(file, entries.reduce(withEntry, page));
   } catch (error) {
-    throw new KataError("cannot-write", { file, why: (error as Error).message }, error);
+    const how = " after you check the disk and your permissions";
+    throw new KataError("cannot-write", { file, why: (error as Error).message, how }, error);
   }
 }
 

@@ -11,6 +11,8 @@ const ROWS: Record<Limit, string> = {
   attemptFiles: "attempt: files, imports included",
   attemptNesting: "attempt: levels of nested syntax",
   typeCheck: "attempt: type check",
+  typeCheckMemory: "attempt: memory of the type check",
+  state: "saved plan, round, repair, rulings or interview",
   worksheet: "worksheet, as UTF-8",
   worksheetFile: "saved page or PDF named as a worksheet",
   definition: "worksheet definition, or one of its wrong worksheets",

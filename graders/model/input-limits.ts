@@ -20,6 +20,8 @@ export const MAX_BYTES = {
   studentArchive: 100 * MIB,
   gradescopeMetadata: 256 * MIB,
   classState: 200 * MB,
+  state: 20 * MB,
+  typeCheckMemory: 1_024 * MIB,
 } as const;
 
 /** How many parts an input may have. */

@@ -1,11 +1,15 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
+import { MAX_BYTES, MAX_SECONDS } from "../model/input-limits.ts";
 import { KataError } from "../model/kata-error.ts";
 import { schedulingOf, startDeadline } from "./deadline.ts";
 import { watchMemory } from "./memory-watch.ts";
 
-export const COMPILER_LIMITS = { timeMs: 30_000, memoryMb: 1_024 } as const;
+export const COMPILER_LIMITS = {
+  timeMs: MAX_SECONDS.typeCheck * 1_000,
+  memoryMb: MAX_BYTES.typeCheckMemory / 2 ** 20,
+};
 /** A report shows the first few errors only. */
 const MAX_OUTPUT_CHARACTERS = 16 * 1024 * 1024;
 

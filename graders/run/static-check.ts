@@ -3,15 +3,13 @@ import { dirname, join, relative, resolve } from "node:path";
 import { isOversized } from "../catalog/attempt-size.ts";
 import { canonicalPath, isSamePath } from "../catalog/canonical-path.ts";
 import type { ForbiddenUse } from "../model/forbidden-use.ts";
-import { MAX_BYTES } from "../model/input-limits.ts";
+import { formatLimit, MAX_BYTES, MAX_COUNT } from "../model/input-limits.ts";
 import { readImports, typeOnlyFiles, type Reach } from "./static/imports.ts";
 import type { Found } from "./static/names.ts";
 import { applyRules } from "./static/rules.ts";
 import { Module } from "./static/scopes.ts";
 import { parseModule, type Program } from "./static/syntax.ts";
 
-/** More than this takes longer to read than anyone should wait. */
-const MOST_FILES = 100;
 /** After so many in one file, the rest say nothing new. */
 const MOST_DENIALS = 50;
 
@@ -50,7 +48,8 @@ export async function staticCheck(
     for (const file of queue) {
       if (queue === typeFiles && files.has(file)) continue;
       const name = join(shown, relative(folder, file));
-      if (queue.size > MOST_FILES) return [...denials, { file: name, ...START, ...TOO_MANY }];
+      if (queue.size > MAX_COUNT.attemptFiles)
+        return [...denials, { file: name, ...START, ...TOO_MANY }];
       const checked = await checkFile(file, { folder, modules });
       for (const own of checked.files) queue.add(own);
       if (checked.program)
@@ -115,11 +114,11 @@ const TOO_DEEP = {
 };
 const TOO_LARGE = {
   what: "a file this large",
-  why: `it is larger than ${MAX_BYTES.attempt / 1_000} KB`,
+  why: `it is larger than ${formatLimit(MAX_BYTES.attempt)}`,
   instead: "compute what you need instead of writing it out",
 };
 const TOO_MANY = {
   what: "this many files",
-  why: `an attempt has at most ${MOST_FILES}`,
+  why: `an attempt has at most ${MAX_COUNT.attemptFiles}`,
   instead: "put more into each file",
 };

@@ -1,4 +1,4 @@
-import { formatLimit } from "../../../graders/worksheet/inputs.ts";
+import { formatLimit } from "../../../graders/index.ts";
 
 /** A file among the submissions, in a folder or an archive. Nothing is read until it is needed. */
 export interface Entry {

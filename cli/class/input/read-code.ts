@@ -1,5 +1,4 @@
-import { MAX_BYTES } from "../../../graders/index.ts";
-import { MAX_COUNT, formatLimit } from "../../../graders/worksheet/inputs.ts";
+import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../../graders/index.ts";
 import { TEST_FILE } from "../../workspace/workspace.ts";
 import type { Entry } from "./entry.ts";
 import { readZip } from "./read-zip.ts";

@@ -1,7 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { type Kata, KataError, nameOf } from "../../../graders/index.ts";
-import { MAX_COUNT } from "../../../graders/worksheet/inputs.ts";
+import { type Kata, KataError, nameOf, MAX_COUNT } from "../../../graders/index.ts";
 import { writeProblem } from "../../workspace/write-problem.ts";
 import type { Identity } from "../class-state.ts";
 import { findAttempt, type Found } from "./find-attempt.ts";

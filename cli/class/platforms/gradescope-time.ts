@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { MAX_BYTES } from "../../../graders/index.ts";
-import { readInput } from "../../../graders/worksheet/inputs.ts";
+import { MAX_BYTES, readInput } from "../../../graders/index.ts";
 import type { Output } from "../../context.ts";
 import { oneLine } from "../../terminal/one-line.ts";
 import { writeProblem } from "../../workspace/write-problem.ts";

@@ -21,8 +21,8 @@ import {
   removeScratchFolder,
   replaceFile,
   isVacant,
+  readInput,
 } from "../../../graders/index.ts";
-import { readInput } from "../../../graders/worksheet/inputs.ts";
 import type { CliContext } from "../../context.ts";
 import { buildForStudents } from "../../packs/build-for-students.ts";
 import { requireProof } from "../../packs/require-proof.ts";
@@ -74,9 +74,7 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
     const data = scriptData(autograder, packs.map(placeOf));
     for (const [name, template] of Object.entries(scripts)) {
       const mode = name.endsWith(".yml") ? 0o666 : 0o777;
-      // Git for Windows may have given the template CRLF, which bash rejects.
-      const script = render(`class/${platform}/${template}`, data).replaceAll("\r\n", "\n");
-      replaceFile(join(dir, name), script, mode);
+      replaceFile(join(dir, name), render(`class/${platform}/${template}`, data), mode);
     }
     if (platform === "gradescope") await zipUp(dir, Object.keys(scripts), payload);
   } catch (error) {

@@ -1,5 +1,4 @@
 import { type Cell, csvText, FOR_EXCEL } from "../../page/csv-text.ts";
-import { withoutControls } from "../../terminal/style.ts";
 import type { SimilarPair } from "../class-state.ts";
 import type { Item } from "./class-items.ts";
 import type { Mark, StudentMarks } from "./gradebook.ts";
@@ -71,8 +70,6 @@ function pointsFor({ kata, id }: Item, mark: Mark): Cell {
   return property.outcome === "held" && mark.report?.reason !== "tampered" ? property.worth : 0;
 }
 
-/** File names, notes and counterexamples are the students' own text. */
 function table(head: readonly string[], rows: readonly (readonly Cell[])[]): string {
-  const plain = (cell: Cell): Cell => (typeof cell === "string" ? withoutControls(cell) : cell);
-  return FOR_EXCEL + csvText([head, ...rows.map((row) => row.map(plain))]);
+  return FOR_EXCEL + csvText([head, ...rows]);
 }

@@ -1,8 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { resolve } from "node:path";
 import { parse } from "csv-parse/sync";
-import { KataError, MAX_BYTES } from "../../../graders/index.ts";
-import { MAX_COUNT, readInput } from "../../../graders/worksheet/inputs.ts";
+import { KataError, MAX_BYTES, MAX_COUNT, readInput } from "../../../graders/index.ts";
 import type { CliContext } from "../../context.ts";
 import { oneLine } from "../../terminal/one-line.ts";
 import { writeProblem } from "../../workspace/write-problem.ts";

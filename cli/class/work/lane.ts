@@ -3,9 +3,10 @@ import { dirname, join, sep } from "node:path";
 import {
   addBudgets,
   gradeAttempt,
-  type GradeReport,
   PROPERTY_POINTS,
   WarmSpec,
+  withSlashes,
+  type GradeReport,
 } from "../../../graders/index.ts";
 import type { Task } from "./plan-class.ts";
 
@@ -56,6 +57,9 @@ export class Lane {
   /** Paths as the student knows them: attempts/<slug>/<slug>.ts. */
   #withoutFolder(report: GradeReport): GradeReport {
     const folder = JSON.stringify(this.#folder + sep).slice(1, -1);
-    return JSON.parse(JSON.stringify(report).replaceAll(folder, "")) as GradeReport;
+    // Stack traces have slashes on Windows too.
+    const inStacks = JSON.stringify(withSlashes(this.#folder + sep)).slice(1, -1);
+    const text = JSON.stringify(report).replaceAll(folder, "").replaceAll(inStacks, "");
+    return JSON.parse(text) as GradeReport;
   }
 }

@@ -1,8 +1,7 @@
-import { readFileSync } from "node:fs";
 import { z } from "zod";
-import { KataError } from "../../../graders/index.ts";
+import { KataError, MAX_BYTES, readInput } from "../../../graders/index.ts";
 import { appendLine } from "../../workspace/append-line.ts";
-import { cannotWrite } from "../../workspace/write-problem.ts";
+import { cannotWrite, writeProblem } from "../../workspace/write-problem.ts";
 import { LEVELS, ROLES, type SessionEvent } from "./session-event.ts";
 
 type Started = SessionEvent & { readonly kind: "started" };
@@ -26,10 +25,12 @@ export function appendSessionEvent(file: string, event: SessionEvent): void {
 export function readSessionLog(file: string): readonly [Started, ...SessionEvent[]] {
   let log: string;
   try {
-    log = readFileSync(file, "utf8");
+    log = readInput(file, MAX_BYTES.state).toString();
   } catch (error) {
     const why =
-      (error as NodeJS.ErrnoException).code === "ENOENT" ? "it does not exist" : String(error);
+      (error as NodeJS.ErrnoException).code === "ENOENT"
+        ? "it does not exist"
+        : writeProblem(error);
     throw new KataError("session-unreadable", { file, why }, error);
   }
   const [first, ...rest] = log.split("\n").flatMap(parseEvent);

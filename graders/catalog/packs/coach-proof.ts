@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
 import { CoachProof } from "../../model/coach-proof.ts";
+import { MAX_BYTES, formatLimit } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Pack } from "../../model/pack.ts";
 import { HASHED_LINE_ENDS, type LineEnds, withLf } from "../line-ends.ts";
@@ -9,7 +10,6 @@ import { filesUnder, packageVersion, packFolders, packManifest, packProof } from
 import { replaceFile } from "../replace-file.ts";
 import { checkPackFiles } from "./check-pack-files.ts";
 
-const LONGEST_PROOF_BYTES = 1_000_000;
 const FINGERPRINT_DIGITS = 24;
 
 /** Writes the proof of a pack for students, bound to its files as they are now. */
@@ -28,8 +28,9 @@ export function readCoachProof(pack: Pack): CoachProof & { readonly fingerprint:
     new KataError("pack-changed", { namespace: pack.namespace, why });
   const file = packProof(pack.root);
   const stats = lstatSync(file, { throwIfNoEntry: false });
-  const text =
-    stats?.isFile() && stats.size <= LONGEST_PROOF_BYTES ? readFileSync(file, "utf8") : "";
+  if (stats !== undefined && stats.size > MAX_BYTES.proof)
+    throw refuse(`its proof.json is larger than ${formatLimit(MAX_BYTES.proof)}`);
+  const text = stats?.isFile() ? readFileSync(file, "utf8") : "";
   let proof: CoachProof;
   try {
     proof = CoachProof.parse(JSON.parse(text));

@@ -1,4 +1,5 @@
 import type { ESTree } from "rolldown/utils";
+import { MAX_COUNT } from "../../model/input-limits.ts";
 import { Scope, type Binding } from "./scope.ts";
 import { children, isErased, type Node, type Program } from "./syntax.ts";
 
@@ -8,7 +9,7 @@ import { children, isErased, type Node, type Program } from "./syntax.ts";
  */
 
 /** Deeper than any code that people write; what comes after this check recurses natively. */
-const DEEPEST = 500;
+const DEEPEST = MAX_COUNT.attemptNesting;
 
 /** One file, read: the nodes that leave code, in order, and what the names in them mean. */
 export class Module {
