@@ -46,6 +46,8 @@ async function codingResult(
     );
     // The seconds that grading takes are not the candidate's.
     appendReport(ctx, workspace, { ...report, times: { ...report.times, startedAt: endedAt } });
+    // The round stays open, rather than end with the points that a busy machine left.
+    if (report.verdict === "inconclusive") throw new KataError("too-busy");
   }
   const attempt = attemptNow();
   const { end, hints = 0 } = attempt ?? {};

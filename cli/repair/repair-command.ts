@@ -47,6 +47,7 @@ export async function run(ctx: CliContext, args: ArgsOf<"repair">): Promise<Exit
   }
   if (repair.blind && args.done !== true) return showTask(repair);
   const report = await checkRepair(ctx, slug);
+  if (report.verdict === "inconclusive") throw new KataError("too-busy");
   // A typo must not end a repair, not even a blind one.
   if (report.verdict === "ungradable") {
     print(

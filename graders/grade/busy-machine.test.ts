@@ -3,6 +3,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import { loadKata } from "../catalog/catalog.ts";
 import { PACKAGE_ROOT } from "../catalog/paths.ts";
 import type * as Deadline from "../run/deadline.ts";
+import { judgeRepair } from "../verify/repair/judge-repair.ts";
 import { gradeAttempt } from "./grade-attempt.ts";
 
 /** Every deadline of this length is missed at once, because the process never got a core. */
@@ -38,4 +39,11 @@ test("a property that got no time has no verdict, and is not blamed", async () =
 test("a worker that got no time to start is not a broken kata", async () => {
   starve.limitMs = 60_000;
   await expect(grade()).rejects.toMatchObject({ code: "too-busy", exit: 5 });
+});
+
+test("a repair is not scored by a grade without a verdict", async () => {
+  starve.limitMs = 5_500;
+  const planted = { source: "", mistakes: [] };
+  const judging = judgeRepair(kata, planted, await grade(), new AbortController().signal);
+  await expect(judging).rejects.toMatchObject({ code: "too-busy" });
 });

@@ -5,6 +5,7 @@ import { makeScratchFolder, removeScratchFolder } from "../../catalog/scratch-fo
 import { gradeAttempt } from "../../grade/grade-attempt.ts";
 import { applyHunks, changesBetween, linesOf, makeHunks } from "../../mistakes/edit.ts";
 import type { GradeReport } from "../../model/grade-report.ts";
+import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { Planted } from "./plant-mistakes.ts";
 
@@ -69,8 +70,9 @@ export async function judgeRepair(
   };
 }
 
-/** Code that was not run has fixed nothing. */
+/** Code that was not run has fixed nothing. @throws KataError `too-busy` */
 function failingIn({ properties, verdict }: GradeReport, { mistakes }: Planted): string[] {
+  if (verdict === "inconclusive") throw new KataError("too-busy");
   if (verdict === "ungradable") return [...new Set(mistakes.flatMap(({ breaks }) => breaks))];
   return properties.filter(({ outcome }) => outcome !== "held").map(({ id }) => id);
 }
