@@ -25,6 +25,7 @@ describe.each(["", "permission,no-eval"])("with KATA_PROTECTIONS=%s", (KATA_PROT
     expect(await grade(folder, { KATA_PROTECTIONS })).toMatchObject({
       code: 3,
       denials: [{ what: "deep nesting" }],
+      detail: "It is too large or too deeply nested, so it was not run.",
       times: { typesMs: 0 },
     });
   });

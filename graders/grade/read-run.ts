@@ -5,6 +5,7 @@ import { KataError } from "../model/kata-error.ts";
 import type { SpecPlan } from "../model/outcome.ts";
 import { plural } from "../model/plural.ts";
 import type { SpecRun, SubjectEnd, SubjectRun } from "../run/run-spec.ts";
+import { isOverLimit } from "../run/static-check.ts";
 import type { TypeCheck } from "../run/typecheck.ts";
 
 /** Name of the second look, at a seed nobody could prepare for. */
@@ -94,7 +95,9 @@ export async function judgeGradable(
 ): Promise<Judgement | undefined> {
   if (denials.length > 0) {
     const count = `${denials.length} ${plural(denials.length, "thing")}`;
-    const detail = `It uses ${count} that an attempt must not use, so it was not run.`;
+    const detail = denials.some(isOverLimit)
+      ? "It is too large or too deeply nested, so it was not run."
+      : `It uses ${count} that an attempt must not use, so it was not run.`;
     return { verdict: "ungradable", reason: "static-denied", detail };
   }
   const end = run.subjects.get("attempt")?.end;
