@@ -3,15 +3,15 @@ import { defineConfig } from "vitest/config";
 /** These change or weigh their process, or mock a module. */
 const ISOLATED = [
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
-  "graders/grade/busy-machine.test.ts",
-  "graders/run/{measure-memory,run-spec}.test.ts",
+  "graders/grading/grade/busy-machine.test.ts",
+  "graders/grading/run/{measure-memory,run-spec}.test.ts",
 ];
 
-/** Tests of the engine and the CLI. Specs judge attempts: `kata grade` and `kata verify` run those. */
+/** Tests of the engine and the CLI. Specs judge attempts: `kata grade` and `kata author verify` run those. */
 export default defineConfig({
   test: {
-    exclude: ["graders/fixtures/**", "cli/e2e/released/**"],
-    // Files share their process, and with it the loaded engine and the warm CLI of cli/e2e/run-cli.ts.
+    exclude: ["graders/fixtures/**", "cli/dev/e2e/released/**"],
+    // Files share their process, and with it the loaded engine and the warm CLI of cli/dev/e2e/run-cli.ts.
     projects: [
       {
         extends: true,
@@ -24,7 +24,7 @@ export default defineConfig({
       },
       { extends: true, test: { name: "isolated", include: ISOLATED } },
     ],
-    globalSetup: ["./cli/e2e/own-temporary-folder.ts"],
+    globalSetup: ["./cli/dev/e2e/own-temporary-folder.ts"],
     // Many tests start real processes: a grade, a type check, the built CLI.
     testTimeout: 60_000,
     hookTimeout: 60_000,

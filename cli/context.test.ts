@@ -10,6 +10,6 @@ test.each([
   [{ FORCE_COLOR: "1" }, false, true],
   [{ FORCE_COLOR: "1", NO_COLOR: "1" }, false, true],
   [{ FORCE_COLOR: "0" }, true, false],
-])("%j, terminal %s: colour %s", (env, isTty, color) => {
+])("%j, terminal %s: color %s", (env, isTty, color) => {
   expect(wantsColor(env, isTty)).toBe(color);
 });

@@ -1,16 +1,9 @@
-import { canonicalPath, PACKAGE_ROOT, type PackPlace } from "../graders/index.ts";
+import { canonicalPath, PACKAGE_ROOT, type Context, type Output } from "../graders/index.ts";
 
-/** Where text goes. */
-export interface Output {
-  write(text: string): unknown;
-}
-
-/** Everything a command takes from its surroundings, read once. */
-export interface CliContext {
-  readonly cwd: string;
+/** Everything that a command needs from its environment, read once. */
+export interface CliContext extends Context {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly stdout: Output;
-  readonly stderr: Output;
   /** Whether stdout is a terminal. */
   readonly isTty: boolean;
   /** Whether stderr is a terminal, so that progress can be shown there. */
@@ -18,11 +11,6 @@ export interface CliContext {
   /** Columns of the terminal; 80 when there is none. */
   readonly columns: number;
   readonly color: boolean;
-  now(): Date;
-  /** The folder that holds the katas: this package, or KATA_ROOT for a collection of your own. */
-  readonly root: string;
-  /** Packs of the workspace, and those of --pack: known once the command line is read. */
-  readonly packs: readonly PackPlace[];
 }
 
 const DEFAULT_COLUMNS = 80;
@@ -41,7 +29,9 @@ export function createContext(from: NodeJS.Process): CliContext {
     columns: readColumns(stdout.columns ?? stderr.columns, env["COLUMNS"]),
     color: wantsColor(env, isTty),
     now: () => new Date(),
+    // This package, or a collection of your own.
     root: canonicalPath(env["KATA_ROOT"] ?? PACKAGE_ROOT),
+    // Known once the command line is parsed.
     packs: [],
   };
 }
@@ -54,7 +44,7 @@ export function wantsColor(env: CliContext["env"], isTty: boolean): boolean {
   return isTty && env["TERM"] !== "dumb";
 }
 
-// In `kata show x | less` only stderr is a terminal; one that was never given a size says 0.
+// In `kata show x | less`, only stderr is a terminal. A terminal without a size reports 0.
 function readColumns(terminal: number | undefined, variable: string | undefined): number {
   const columns = terminal || Number.parseInt(variable ?? "", 10) || DEFAULT_COLUMNS;
   return Math.max(MIN_COLUMNS, columns);

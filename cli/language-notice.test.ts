@@ -8,7 +8,7 @@ test.each([
   [{ KATA_LANG: "en-US" }],
   [{ KATA_LANG: "en_GB.UTF-8" }],
   [{ KATA_MESSAGES: "" }],
-])("%j is English: nothing to say", (env) => {
+])("%j is English: no notice", (env) => {
   expect(languageNotice(env, ["list"])).toBeUndefined();
 });
 
@@ -17,7 +17,7 @@ test.each([
   [{ KATA_LANG: "enm" }],
   [{ KATA_MESSAGES: "mine.json" }],
   [{ KATA_LANG: "en", KATA_MESSAGES: "mine.json" }],
-])("%j asks for what there is not, in one line, and never beside JSON", (env) => {
+])("%j is unsupported: a one-line notice, except with --json", (env) => {
   expect(languageNotice(env, ["list"])).toMatch(/^kata speaks English only: .+\.$/);
   expect(languageNotice(env, ["list", "--json"])).toBeUndefined();
 });

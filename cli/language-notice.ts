@@ -1,6 +1,6 @@
 /**
- * What to tell a user who asks for another language than English, the only one there is. Silent with
- * --json, whose reader is a program.
+ * The notice for a user who asks for a language other than English. There is none with --json,
+ * whose output is read by a program.
  */
 export function languageNotice(
   env: Readonly<Record<string, string | undefined>>,

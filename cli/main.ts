@@ -2,13 +2,13 @@
 import { createContext, runCommandLine } from "./run-command-line.ts";
 
 for (const stream of [process.stdout, process.stderr]) {
-  // `kata list | head` closes the pipe early; that is nobody's fault.
+  // `kata list | head` closes the pipe early, which is not an error.
   stream.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code !== "EPIPE") throw error;
   });
 }
 
 const exit = await runCommandLine(createContext(process), process.argv.slice(2));
-// The test runner sets an exit code of its own and may leave timers behind: end here, once all that
-// was printed is out.
+// The test runner sets its own exit code and may leave timers running, so exit explicitly once
+// stdout is flushed.
 process.stdout.write("", () => process.exit(exit));

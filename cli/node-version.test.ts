@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { awkwardFolder, spawnCli } from "./e2e/run-cli.ts";
+import { awkwardFolder, spawnCli } from "./dev/e2e/run-cli.ts";
 import { isSupportedNode } from "./node-version.ts";
 
 test("the supported range is ^20.19 || ^22.12 || >=24", () => {

@@ -1,4 +1,4 @@
-/** What vite, rolldown and vitest support together; `engines` in package.json says the same. */
+/** The versions that vite, rolldown and vitest all support. Matches `engines` in package.json. */
 export const SUPPORTED_NODE = "20.19+, 22.12+ or 24+";
 
 export function isSupportedNode(version: string): boolean {

@@ -1,17 +1,17 @@
 import { CommanderError } from "commander";
-import { KataError, EXIT, type ExitCode } from "../graders/index.ts";
-import { COMMAND_GROUPS } from "./commands/all-commands.ts";
+import { withoutControls, KataError, EXIT, type ExitCode } from "../graders/index.ts";
+import { COMMANDS } from "./commands/table.ts";
 import type { CliContext } from "./context.ts";
 import { languageNotice } from "./language-notice.ts";
 import { isSupportedNode, SUPPORTED_NODE } from "./node-version.ts";
 import { runProgram } from "./program.ts";
-import { withNpxHints } from "./terminal/npx-hints.ts";
-import { createStyle, withoutControls } from "./terminal/style.ts";
-import { wrap } from "./terminal/wrap.ts";
+import { withNpxHints } from "./ui/terminal/npx-hints.ts";
+import { createStyle } from "./ui/terminal/style.ts";
+import { wrap } from "./ui/terminal/wrap.ts";
 
 export { createContext } from "./context.ts";
 
-/** Runs one command line to its exit code. Whatever goes wrong is told to the user, never thrown. */
+/** Runs one command line and returns its exit code. Errors are printed, never thrown. */
 export async function runCommandLine(
   given: CliContext,
   argv: readonly string[],
@@ -19,7 +19,7 @@ export async function runCommandLine(
   const ctx = withNpxHints(
     given,
     argv,
-    COMMAND_GROUPS.flatMap(([, entries]) => entries.map(({ name }) => name)),
+    COMMANDS.map(({ name }) => name),
   );
   const notice = languageNotice(ctx.env, argv);
   if (notice !== undefined) ctx.stderr.write(`${notice}\n`);
@@ -39,27 +39,27 @@ export async function runCommandLine(
       isSupported || isExpected
         ? thrown
         : new KataError("unsupported-node", { version, why, supported: SUPPORTED_NODE });
-    const exitCode = explain(error, ctx);
+    const exitCode = printError(error, ctx);
     if (argv.includes("--json") && exitCode !== EXIT.ok) {
       ctx.stdout.write(
-        `${JSON.stringify({ schemaVersion: 1, error: { ...factsOf(error), exitCode } }, null, 2)}\n`,
+        `${JSON.stringify({ schemaVersion: 1, error: { ...errorJson(error), exitCode } }, null, 2)}\n`,
       );
     }
     return exitCode;
   }
 }
 
-function factsOf(error: unknown): { code: string; message: string; hint?: string } {
+function errorJson(error: unknown): { code: string; message: string; hint?: string } {
   if (error instanceof KataError)
     return { code: error.code, message: error.message, hint: error.hint };
   if (error instanceof CommanderError) return { code: "usage", message: error.message };
   return { code: "internal", message: String(error) };
 }
 
-/** Tells the user what happened and what to type next. */
-function explain(error: unknown, { stderr, color, isTty, columns }: CliContext): ExitCode {
-  // Commander has printed its own message. It ends a usage error with 1, which means "graded and
-  // failed" here.
+/** Prints the error and its hint, and returns the exit code. */
+function printError(error: unknown, { stderr, color, isTty, columns }: CliContext): ExitCode {
+  // Commander has already printed its message. Its exit code for usage errors is 1, which here
+  // means "graded and failed".
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
   const { red, dim } = createStyle(color);
   if (error instanceof KataError) {

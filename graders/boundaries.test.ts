@@ -3,20 +3,20 @@ import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "./catalog/paths.ts";
+import { PACKAGE_ROOT } from "./content/catalog/paths.ts";
 
 /**
- * A lint that cannot fail is not a lint. fixtures/bad-imports is a small repository full of planted
- * faults. A comment `// fault: rule …` marks the line it ends, or the next one if it stands alone:
- * exactly the marked lines may be reported, each by exactly these rules.
+ * Proves that each lint rule can fail. fixtures/bad-imports is a small repository full of planted
+ * violations. A comment `// fault: rule …` marks its own line, or the next one if nothing precedes
+ * it. Exactly the marked lines must be reported, each by exactly those rules.
  */
 const PLANTED = join(PACKAGE_ROOT, "graders/fixtures/bad-imports");
 const CONFIG = join(PACKAGE_ROOT, ".oxlintrc.json");
 const TREES = ["cli", "graders", "katas", "solutions", "spec", "templates"];
 const BANNED_NAMES = ["utils", "helpers", "common", "misc", "shared", "manager", "core", "lib"];
 /**
- * cli/bench/peers stands on packages that are installed for it alone: their types are not there.
- * cli/e2e/released is what users stored, not our code.
+ * cli/dev/bench/peers depends on packages that are installed separately, so their types are missing.
+ * cli/dev/e2e/released holds data that users stored, not our code.
  */
 const IGNORED =
   /(^|\/)(node_modules|dist|bench\/peers|e2e\/released|fixtures\/(attempts|bad-imports))(\/|$)/;
@@ -44,7 +44,7 @@ beforeAll(() => {
   const compilerOptions = { strict: true, target: "es2023", module: "nodenext", types: [] };
   writeFileSync(join(root, "tsconfig.json"), JSON.stringify({ compilerOptions }));
   const line = "export {};\n";
-  writeFileSync(join(root, "cli/as-long-as-may-be.ts"), line.repeat(300));
+  writeFileSync(join(root, "cli/longest-allowed.ts"), line.repeat(300));
   writeFileSync(
     join(root, "cli/too-long.ts"),
     `${line.repeat(300)}${line.trim()} // fault: max-lines`,
@@ -54,34 +54,36 @@ beforeAll(() => {
 
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-describe("the lint", () => {
-  test("reports every planted fault and nothing else", () => {
+describe("the linter", () => {
+  test("reports every planted violation and nothing else", () => {
     const found = report.diagnostics.map(
       ({ filename, labels, ...diagnostic }) =>
         `${filename}:${labels[0]?.span.line} ${ruleOf(diagnostic)}`,
     );
-    const unread = marked(root).filter((fault) => !READ_BY_THIS_FILE.includes(ruleIn(fault)));
-    expect([...new Set(found)].toSorted()).toEqual(unread.toSorted());
+    const expected = markedViolations(root).filter(
+      (violation) => !CUSTOM_RULES.includes(ruleIn(violation)),
+    );
+    expect([...new Set(found)].toSorted()).toEqual(expected.toSorted());
   });
 
-  test("has a planted fault for every rule and every ban it is set up with", () => {
-    const said = report.diagnostics.map((it) => `${it.code} ${it.message} ${it.help ?? ""}`);
+  test("has a planted violation for every configured rule and ban", () => {
+    const messages = report.diagnostics.map((it) => `${it.code} ${it.message} ${it.help ?? ""}`);
     const silent = [config, ...config.overrides]
       .flatMap(({ rules }) => Object.entries(rules).flatMap(([rule, entry]) => bans(rule, entry)))
-      .filter((ban) => !said.some((text) => ban.every((part) => text.includes(part))));
+      .filter((ban) => !messages.some((text) => ban.every((part) => text.includes(part))));
     expect(silent).toEqual([]);
   });
 
-  test("has a planted file in every place the law names", () => {
+  test("has a planted file for every path that the config overrides", () => {
     const planted = filesUnder(root);
-    const places = config.overrides.flatMap(({ files }) => files).filter((glob) => glob[0] !== "*");
-    const unproven = places.filter(
+    const globs = config.overrides.flatMap(({ files }) => files).filter((glob) => glob[0] !== "*");
+    const unproven = globs.filter(
       (glob) => !planted.some((file) => file.startsWith(glob.replace(/\*.*$/, ""))),
     );
     expect(unproven).toEqual(["vitest.config.ts"]);
   });
 
-  test("looks at all of our files", () => {
+  test("checks all of our files", () => {
     const ours = filesUnder(PACKAGE_ROOT).filter((file) => file.endsWith(".ts"));
     const { stdout } = spawnSync(oxlint(), ["--debug=files"], {
       cwd: PACKAGE_ROOT,
@@ -100,40 +102,44 @@ describe("the lint", () => {
   });
 });
 
-/** What no rule of oxlint can say is read from the files here, and proven the same way. */
-const READ_BY_THIS_FILE = ["banned-name", "suppression-reason"];
+/** Rules that oxlint cannot express. This file checks them, and proves them the same way. */
+const CUSTOM_RULES = ["banned-name", "suppression-reason"];
 
-describe("what the lint cannot say", () => {
-  test("finds every planted fault and nothing else", () => {
-    const planted = marked(root).filter((fault) => READ_BY_THIS_FILE.includes(ruleIn(fault)));
-    expect(new Set(planted.map(ruleIn))).toEqual(new Set(READ_BY_THIS_FILE));
-    expect(readFaults(root).toSorted()).toEqual(planted.toSorted());
+describe("rules that oxlint cannot express", () => {
+  test("find every planted violation and nothing else", () => {
+    const planted = markedViolations(root).filter((violation) =>
+      CUSTOM_RULES.includes(ruleIn(violation)),
+    );
+    expect(new Set(planted.map(ruleIn))).toEqual(new Set(CUSTOM_RULES));
+    expect(customViolations(root).toSorted()).toEqual(planted.toSorted());
   });
 
-  test("finds nothing in our files", () => {
-    expect(readFaults(PACKAGE_ROOT)).toEqual([]);
+  test("find nothing in our files", () => {
+    expect(customViolations(PACKAGE_ROOT)).toEqual([]);
   });
 });
 
-function readFaults(base: string): string[] {
+function customViolations(base: string): string[] {
   return filesUnder(base).flatMap((file) => [
-    ...nameFaults(file),
-    ...(/\.m?[jt]s$/.test(file) ? textFaults(file, readFileSync(join(base, file), "utf8")) : []),
+    ...nameViolations(file),
+    ...(/\.m?[jt]s$/.test(file)
+      ? textViolations(file, readFileSync(join(base, file), "utf8"))
+      : []),
   ]);
 }
 
-function nameFaults(file: string): string[] {
+function nameViolations(file: string): string[] {
   const names = file.split("/").map((part) => part.replace(/\..*$/, ""));
   return names.some((name) => BANNED_NAMES.includes(name)) ? [`${file}:1 banned-name`] : [];
 }
 
-function textFaults(file: string, text: string): string[] {
+function textViolations(file: string, text: string): string[] {
   return text
     .split("\n")
     .flatMap((line, at) => (isUnexplained(line) ? [`${file}:${at + 1} suppression-reason`] : []));
 }
 
-/** A suppression says why: `// oxlint-disable-next-line rule -- reason`. */
+/** A suppression must give a reason: `// oxlint-disable-next-line rule -- reason`. */
 function isUnexplained(line: string): boolean {
   return (
     /(\/\/|\/\*)\s*(oxlint-disable|eslint-disable|prettier-ignore)/.test(line) &&
@@ -141,7 +147,7 @@ function isUnexplained(line: string): boolean {
   );
 }
 
-/** The words by which a report must show that a ban is alive. */
+/** For each ban, the strings that a diagnostic must contain to show that the ban works. */
 function bans(rule: string, entry: RuleEntry): string[][] {
   const [severity, ...options] = [entry].flat() as [string, ...unknown[]];
   if (severity === "off") return [];
@@ -165,7 +171,7 @@ function lint(cwd: string): LintReport {
     encoding: "utf8",
     maxBuffer: 1e8,
   });
-  if (!stdout.startsWith("{")) throw new Error(`oxlint said: ${stdout}${stderr}`);
+  if (!stdout.startsWith("{")) throw new Error(`oxlint printed: ${stdout}${stderr}`);
   return JSON.parse(stdout) as LintReport;
 }
 
@@ -173,7 +179,7 @@ function oxlint(): string {
   return join(PACKAGE_ROOT, "node_modules/.bin/oxlint");
 }
 
-/** The temporary folder has no node_modules in which oxlint would find its type-aware half. */
+/** The temporary folder has no node_modules, so oxlint needs the path of its type-aware linter. */
 function lintEnv(): NodeJS.ProcessEnv {
   return { ...process.env, OXLINT_TSGOLINT_PATH: oxlint().replace(/oxlint$/, "tsgolint") };
 }
@@ -183,19 +189,19 @@ function ruleOf({ code, message }: Pick<Diagnostic, "code" | "message">): string
   return /\((.*)\)$/.exec(code ?? "")?.[1] ?? message;
 }
 
-function ruleIn(fault: string): string {
-  return fault.replace(/^.* /, "");
+function ruleIn(violation: string): string {
+  return violation.replace(/^.* /, "");
 }
 
-/** `file:line rule` for each fault that is marked in a tree. */
-function marked(base: string): string[] {
+/** `file:line rule` for each violation that is marked in a tree. */
+function markedViolations(base: string): string[] {
   return filesUnder(base).flatMap((file) =>
     readFileSync(join(base, file), "utf8")
       .split("\n")
       .flatMap((line, at) => {
         const [, before, rules = ""] = /^(.*)\/\/ fault: (.*)$/.exec(line) ?? [];
-        const spot = before?.trim() === "" ? at + 2 : at + 1;
-        return rules === "" ? [] : rules.split(" ").map((rule) => `${file}:${spot} ${rule}`);
+        const lineNumber = before?.trim() === "" ? at + 2 : at + 1;
+        return rules === "" ? [] : rules.split(" ").map((rule) => `${file}:${lineNumber} ${rule}`);
       }),
   );
 }

@@ -1,17 +1,23 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { posix, relative, sep } from "node:path";
 import { parseSync } from "rolldown/utils";
 import { expect, test } from "vitest";
-import { filesUnder, PACKAGE_ROOT } from "./catalog/paths.ts";
+import { filesUnder, PACKAGE_ROOT } from "./content/catalog/paths.ts";
 
 const engine = (...layers: string[]) => layers.map((layer) => `graders/${layer}/*`).join(" ");
-const BELOW_RUN = `node:* ${engine("model", "kit", "harness", "catalog", "judge")}`;
-const CLI = "cli/* node:* graders/index.ts graders/worksheet/*";
+const MODEL = engine("content/model");
+const FILES = `${MODEL} ${engine("content/files")} node:*`;
+const CATALOG = `${FILES} ${engine("content/catalog", "compat")}`;
+const BELOW_RUN = `${CATALOG} ${engine("kit", "harness", "grading/judge")}`;
+const BELOW_USERS = `${CATALOG} ${engine("content", "grading/judge", "grading/grade", "grading/batch")}`;
+const UI = `cli/ui/* cli/context.ts node:* graders/index.ts ${engine("practice", "class", "worksheet")}`;
+const FLOWS = `${UI} cli/flows/*`;
 const STUB = "type:katas/OWN/stub.ts";
 
 /**
  * Who may import what, besides the files of its own row. The first row that matches a file counts.
- * `type:` allows types only, and OWN is the `<chapter>/<slug>` of the importing file.
+ * `type:` allows types only. OWN is the second and third folder of the importing file: `<chapter>/<slug>`
+ * or `commands/<area>`.
  */
 const MAY_IMPORT = {
   "katas/OWN/stub.ts": "type:kata/kit",
@@ -19,41 +25,71 @@ const MAY_IMPORT = {
   "solutions/OWN/*": `${STUB} kata/kit`,
   "spec/OWN/*": `${STUB} kata/kit kata/harness kata/harness/* fast-check`,
   "graders/*.test.ts":
-    "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils @mermaid-js/*",
-  "graders/model/*": "zod",
+    "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils yazl csv-parse/sync @mermaid-js/*",
   "graders/kit/*": "",
-  "graders/judge/*": engine("model", "kit"),
-  "graders/catalog/*": `${engine("model")} node:* fastest-levenshtein rolldown/utils`,
-  "graders/mistakes/*": `${engine("model", "catalog")} node:* fastest-levenshtein diff`,
-  "graders/harness/sink.ts": `${engine("model")} node:console node:fs node:stream`,
-  "graders/harness/*": `${engine("model", "kit")} vitest fast-check`,
-  "graders/run/spec-worker.ts": "graders/run/work-clock.ts vitest fast-check",
-  "graders/run/*": `${BELOW_RUN} type:vitest vitest/node vite tinybench rolldown rolldown/utils`,
-  "graders/local/*": `${BELOW_RUN} graders/run/served-modules.ts vitest type:vitest/config`,
-  "graders/grade/*": `${BELOW_RUN} ${engine("run")} zod`,
-  "graders/verify/*": `${BELOW_RUN} ${engine("run", "grade", "mistakes")} @stryker-mutator/*`,
-  "graders/worksheet/*": `${engine("model", "catalog")} node:* handlebars zod
-    yaml jsonc-parser type:graphql graphql/language/parser.js`,
-  "graders/cards/*": `${engine("model", "catalog")} node:* yaml zod`,
-  "graders/index.ts": `${engine("model", "catalog", "judge", "mistakes", "grade", "local", "verify", "cards")}
-    graders/run/can-load-grader.ts graders/run/measure-budgets.ts
-    graders/run/protections.ts graders/run/warm-spec.ts graders/run/worker-user.ts`,
-  "cli/*.test.ts": `${CLI} vitest fast-check axe-core prettier csv-parse/sync yaml yazl`,
-  "cli/bundle-cli.ts": "node:* rolldown",
-  "cli/worksheet/page/bundle-drawing.ts": `${CLI} rolldown`,
-  "cli/bench/*": `${CLI} ${engine("kit", "harness")} fast-check rolldown`,
-  "cli/*": `${CLI} commander handlebars marked marked-terminal @clack/prompts zod chokidar
-    d3-scale d3-shape ts-fsrs csv-parse/sync yaml yauzl yazl`,
+  "graders/harness/sink.ts": `${MODEL} node:console node:fs node:stream`,
+  "graders/harness/*": `${MODEL} ${engine("kit")} vitest fast-check`,
+  "graders/content/model/*": "zod",
+  "graders/content/files/*": FILES,
+  "graders/content/catalog/*": `${CATALOG} fastest-levenshtein handlebars rolldown/utils`,
+  "graders/content/mistakes/*": `${CATALOG} fastest-levenshtein diff`,
+  "graders/content/cards/*": `${CATALOG} yaml zod`,
+  "graders/compat/*": `${CATALOG} type:graders/*`,
+  "graders/grading/judge/*": `${MODEL} ${engine("kit")}`,
+  "graders/grading/run/spec-worker.ts": "graders/grading/run/work-clock.ts vitest fast-check",
+  "graders/grading/run/*": `${BELOW_RUN} type:vitest vitest/node vite tinybench rolldown rolldown/utils`,
+  "graders/grading/local/*": `${BELOW_RUN} graders/grading/run/served-modules.ts vitest type:vitest/config`,
+  "graders/grading/grade/*": `${BELOW_RUN} ${engine("grading/run")} zod`,
+  "graders/grading/batch/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade")}`,
+  "graders/verify/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade", "content/mistakes")} @stryker-mutator/*`,
+  "graders/worksheet/*": `${CATALOG} handlebars zod yaml jsonc-parser type:graphql graphql/language/parser.js`,
+  "graders/practice/*": `${BELOW_USERS} ${engine("worksheet")} type:graders/verify/* zod ts-fsrs`,
+  "graders/class/*": `${BELOW_USERS} graders/practice/workspace/workspace.ts zod yaml yauzl csv-parse/sync`,
+  "graders/index.ts": engine("content", "compat", "grading", "verify"),
+  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* vitest fast-check axe-core prettier csv-parse/sync yaml yazl string-width rolldown/utils`,
+  "cli/dev/*": "cli/* graders/* node:* fast-check rolldown vitest axe-core csv-parse/sync",
+  "cli/ui/*": `${UI} handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
+  "cli/flows/*": `${FLOWS} chokidar`,
+  "cli/(?=commands/)OWN/*": `${FLOWS} cli/commands/args-of.ts cli/commands/usage.ts cli/commands/integer-from.ts
+    type:cli/commands/command-entry.ts cli/node-version.ts @clack/prompts d3-scale handlebars marked zod yazl`,
+  "cli/commands/*": FLOWS,
+  "cli/[a-z-]+.ts": `${FLOWS} cli/commands/table.ts cli/commands/command-entry.ts cli/commands/usage.ts
+    cli/commands/progress/welcome.ts commander`,
 };
+const MAX_FOLDERS = 10;
 
-test("every file imports only what its layer may", () => {
-  const files = ["cli", "graders", "katas", "solutions", "spec"]
+const IMPORTS = new Map(
+  ["cli", "graders", "katas", "solutions", "spec"]
     .flatMap((tree) => filesUnder(`${PACKAGE_ROOT}/${tree}`))
     .map((file) => relative(PACKAGE_ROOT, file).replaceAll(sep, "/"))
-    .filter((file) => file.endsWith(".ts") && !/\/(fixtures|released|peers)\//.test(file));
-  expect(files.length).toBeGreaterThan(100);
-  const read = (file: string) => readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8");
-  expect(files.flatMap((file) => faultsOf(file, read(file)))).toEqual([]);
+    .filter((file) => file.endsWith(".ts") && !/\/(fixtures|released|peers)\//.test(file))
+    .map((file) => [file, importsOf(file, readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8"))]),
+);
+
+test("every file imports only what its layer may", () => {
+  expect(IMPORTS.size).toBeGreaterThan(100);
+  expect([...IMPORTS].flatMap(([file, imports]) => violations(file, imports))).toEqual([]);
+});
+
+test("no file of the CLI or the engine is part of an import cycle, types included", () => {
+  expect(cyclesIn(IMPORTS).filter((cycle) => /^(cli|graders)/.test(cycle))).toEqual([]);
+});
+
+test("a cycle through a type and a dynamic import is found", () => {
+  const sources = {
+    "a.ts": 'import type { B } from "./b.ts"',
+    "b.ts": 'import("./a.ts")',
+    "c.ts": 'import "./a.ts"',
+  };
+  const imports = new Map(
+    Object.entries(sources).map(([file, source]) => [file, importsOf(file, source)]),
+  );
+  expect(cyclesIn(imports)).toEqual(["a.ts > b.ts > a.ts"]);
+});
+
+test.each(["cli", "cli/commands", "graders"])("%s has at most ten folders", (folder) => {
+  const entries = readdirSync(`${PACKAGE_ROOT}/${folder}`, { withFileTypes: true });
+  expect(entries.filter((entry) => entry.isDirectory()).length).toBeLessThanOrEqual(MAX_FOLDERS);
 });
 
 test.each([
@@ -62,35 +98,62 @@ test.each([
   ["solutions/a/b/solution.ts", 'import type { C } from "../../../katas/a/c/stub.ts"'],
   ["solutions/a/b/alt/one.ts", 'import "../../c/solution.ts"'],
   ["spec/a/b/b.spec.ts", 'await import("../../../solutions/a/b/solution.ts")'],
-  ["graders/kit/sim/one.ts", 'import type { Kata } from "../../model/kata.ts"'],
+  ["graders/kit/sim/one.ts", 'import type { Kata } from "../../content/model/kata.ts"'],
   ["graders/harness/one.ts", 'import fs from "node:fs"'],
-  ["graders/run/one.ts", 'export * from "../grade/grade-attempt.ts"'],
-  ["graders/index.ts", 'export { a } from "./run/bundle.ts"'],
+  ["graders/grading/run/one.ts", 'export * from "../grade/grade-attempt.ts"'],
+  ["graders/index.ts", 'export { a } from "./practice/record/records.ts"'],
   ["graders/verify/one.test.ts", 'import "../../cli/context.ts"'],
+  ["graders/practice/one.ts", 'import type { CliContext } from "../../cli/context.ts"'],
   ["graders/new-layer/one.ts", "export {}"],
-  ["cli/commands/one.ts", 'import "../../graders/run/bundle.ts"'],
   ["graders/worksheet/one.ts", 'import "../index.ts"'],
+  ["cli/new-folder/one.ts", "export {}"],
+  ["cli/commands/solve/one.ts", 'import "../../../graders/grading/run/bundle.ts"'],
+  ["cli/commands/solve/one.ts", 'import "../group/compare-text.ts"'],
+  ["cli/commands/solve/one-command.ts", 'await import("./start-command.ts")'],
+  ["cli/commands/solve/one.ts", 'import type { COMMANDS } from "../table.ts"'],
+  ["cli/flows/one.ts", 'import "../commands/solve/usage.ts"'],
+  ["cli/ui/one.ts", 'import "../flows/consent.ts"'],
+  ["cli/program.ts", 'import "./dev/demo.ts"'],
 ])("%s may not: %s", (file, source) => {
-  expect(faultsOf(file, source)).toHaveLength(1);
+  expect(violations(file, importsOf(file, source))).toHaveLength(1);
 });
 
-function faultsOf(file: string, source: string): string[] {
+interface Import {
+  target: string;
+  isType: boolean;
+}
+
+function violations(file: string, imports: Import[]): string[] {
   const own = file.split("/").slice(1, 3).join("/");
-  const matches = (glob: string, path: string) =>
-    new RegExp(`^${glob.replace("OWN", own).replaceAll(".", "\\.").replace("*", ".*")}$`).test(
-      path,
-    );
+  const matches = (glob: string, path: string) => {
+    const pattern = glob.replace("OWN", own).replaceAll(".", "\\.").replace("*", ".*");
+    return new RegExp(`^${pattern}$`).test(path);
+  };
   const row = Object.entries(MAY_IMPORT).find(([glob]) => matches(glob, file));
   if (row === undefined) return [`${file} is in no layer`];
   const allowed = row.join(" ").split(/\s+/);
-  return importsOf(file, source).flatMap(({ from, isType }) => {
-    const target = from.startsWith(".") ? posix.join(file, "..", from) : from;
-    const globs = isType ? allowed.map((glob) => glob.replace("type:", "")) : allowed;
-    return globs.some((glob) => matches(glob, target)) ? [] : `${file} imports ${target}`;
-  });
+  const mayRunCommands = file === "cli/commands/table.ts" || file.endsWith(".test.ts");
+  return imports
+    .filter(({ target, isType }) => {
+      if (/^cli\/commands\/.*-command\.ts$/.test(target)) return !mayRunCommands;
+      const globs = isType ? allowed.map((glob) => glob.replace("type:", "")) : allowed;
+      return !globs.some((glob) => matches(glob, target));
+    })
+    .map(({ target }) => `${file} imports ${target}`);
 }
 
-function importsOf(file: string, source: string): { from: string; isType: boolean }[] {
+function cyclesIn(imports: Map<string, Import[]>): string[] {
+  const visited = new Set<string>();
+  const visit = (file: string, path: string[]): string[] => {
+    if (path.includes(file)) return [[...path.slice(path.indexOf(file)), file].join(" > ")];
+    if (visited.has(file)) return [];
+    visited.add(file);
+    return (imports.get(file) ?? []).flatMap(({ target }) => visit(target, [...path, file]));
+  };
+  return [...imports.keys()].flatMap((file) => visit(file, []));
+}
+
+function importsOf(file: string, source: string): Import[] {
   const { staticImports, staticExports, dynamicImports } = parseSync(file, source).module;
   return [
     ...staticImports.map(({ moduleRequest, entries }) => ({
@@ -105,5 +168,8 @@ function importsOf(file: string, source: string): { from: string; isType: boolea
     ...dynamicImports.flatMap(({ moduleRequest: { start, end } }) =>
       source[start] === '"' ? { from: source.slice(start + 1, end - 1), isType: false } : [],
     ),
-  ];
+  ].map(({ from, isType }) => ({
+    target: from.startsWith(".") ? posix.join(file, "..", from) : from,
+    isType,
+  }));
 }

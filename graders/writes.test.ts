@@ -1,45 +1,53 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { withSlashes } from "./catalog/canonical-path.ts";
-import { filesUnder, PACKAGE_ROOT } from "./catalog/paths.ts";
+import { filesUnder, PACKAGE_ROOT } from "./content/catalog/paths.ts";
+import { withSlashes } from "./content/files/canonical-path.ts";
 
-/** The calls of node:fs that can leave a file half written. */
+/** The node:fs calls that can leave a file half written. */
 const DIRECT_WRITE =
   /\b((writeFile|appendFile|copyFile|truncate)(Sync)?|cpSync|writeSync|createWriteStream)\b/;
 
-/** The beginnings of the paths that may write without `replaceFile`, by reason. */
+/** The path prefixes that may write without `replaceFile`, grouped by reason. */
 const EXEMPT = {
-  "the two writers": ["graders/catalog/replace-file.ts", "cli/workspace/append-line.ts"],
+  "the two writers": [
+    "graders/content/files/replace-file.ts",
+    "graders/content/files/append-line.ts",
+  ],
   "tests, benchmarks and build steps": [
-    "cli/bench/",
-    "cli/e2e/",
-    "cli/main-path/",
+    "cli/dev/bench/",
+    "cli/dev/e2e/",
+    "cli/dev/main-path/",
     "graders/fixtures/",
-    "cli/worksheet/page/bundle-drawing.ts",
+    "cli/dev/build/",
   ],
   "only into a private scratch folder": [
-    "cli/class/work/lane.ts",
-    "cli/demo.ts",
-    "cli/group/regrade-shares.ts",
-    "graders/grade/asked-of.ts",
-    "graders/mistakes/with-wrongs.ts",
-    "graders/run/bench-plan.ts",
-    "graders/run/run-examples.ts",
-    "graders/run/typecheck.ts",
-    "graders/verify/mutants/weigh-survivors.ts",
+    "graders/grading/batch/grading-worker.ts",
+    "cli/dev/demo.ts",
+    "graders/grading/grade/requirements.ts",
+    "graders/content/mistakes/with-wrong-answers.ts",
+    "graders/grading/run/bench-plan.ts",
+    "graders/grading/run/run-examples.ts",
+    "graders/grading/run/typecheck.ts",
+    "graders/verify/mutants/check-survivor-memory.ts",
     "graders/verify/repair/judge-repair.ts",
   ],
-  "only to a channel or to stdout": ["graders/harness/sink.ts", "graders/local/debug-setup.ts"],
+  "only to a channel or to stdout": [
+    "graders/harness/sink.ts",
+    "graders/grading/local/debug-setup.ts",
+  ],
 };
 
 test("every file that outlives a command is written by replaceFile or appendLine", () => {
   const writers = ["cli", "graders"]
     .flatMap((tree) => filesUnder(join(PACKAGE_ROOT, tree)))
     .filter((file) => /(?<!\.test)\.ts$/.test(file))
-    .filter((file) => DIRECT_WRITE.test(readFileSync(file, "utf8")))
+    .filter((file) => {
+      const source = readFileSync(file, "utf8");
+      return source.includes("node:fs") && DIRECT_WRITE.test(source);
+    })
     .map((file) => withSlashes(relative(PACKAGE_ROOT, file)));
   const exempt = Object.values(EXEMPT).flat();
-  expect(writers).toContain("graders/catalog/replace-file.ts");
+  expect(writers).toContain("graders/content/files/replace-file.ts");
   expect(writers.filter((file) => !exempt.some((start) => file.startsWith(start)))).toEqual([]);
 });

@@ -1,22 +1,7 @@
-import type { AUTHORS } from "./authors.ts";
-import type { CLASS } from "./class.ts";
-import type { CommandEntry } from "./command-entry.ts";
-import type { GROUP } from "./group.ts";
-import type { PRACTICE } from "./practice.ts";
-import type { ROUNDS } from "./rounds.ts";
-import type { WORKSHEETS } from "./worksheets.ts";
+import type { Usage } from "./usage.ts";
 
-/** What a command such as `"grade"` or `"worksheet grade"` is given, as its row of the table says. */
-export type ArgsOf<Name extends keyof Rows> = Readonly<Operands<Rows[Name]> & Options<Rows[Name]>>;
-
-type Row = (
-  typeof AUTHORS | typeof GROUP | typeof PRACTICE | typeof ROUNDS | typeof WORKSHEETS
-)[number];
-type WorksheetRow = (typeof WORKSHEETS)[0]["subcommands"][number];
-type ClassRow = (typeof CLASS)[0]["subcommands"][number];
-type Rows = { [R in Row as R["name"]]: R } & {
-  [R in WorksheetRow as `worksheet ${R["name"]}`]: R;
-} & { [R in ClassRow as `class ${R["name"]}`]: R };
+/** The parsed arguments of a command, such as `ArgsOf<typeof GRADE>`. */
+export type ArgsOf<U extends Usage> = Readonly<Operands<U> & Options<U>>;
 
 type Operands<R> = R extends { positional: infer Text }
   ? { [W in Words<Text> as W extends `<${infer N}>` ? Key<N> : never]: Operand<W> } & {
@@ -28,7 +13,7 @@ type Words<Text> = Text extends `${infer First} ${infer Rest}`
   : Text & string;
 type Operand<Word> = Word extends `${string}...${string}` ? readonly string[] : string;
 
-type Options<R extends CommandEntry> = {
+type Options<R extends Usage> = {
   [O in R["options"][number] as Key<O["flags"]>]?: O extends {
     parse: (...args: never) => infer Value;
   }

@@ -38,7 +38,7 @@ test.each<[string, () => unknown]>([
   ["setTimeout", () => setTimeout(() => undefined, 0)],
   ["setInterval", () => setInterval(() => undefined, 1)],
   ["setImmediate", () => setImmediate(() => undefined)],
-])("%s throws while a property runs and names what to use", (_, call) => {
+])("%s throws while a property runs and suggests a replacement", (_, call) => {
   expect(() => withGuard(call)).toThrow(/not available in a kata: use the injected/);
 });
 
@@ -48,7 +48,7 @@ test("dates made from numbers stay allowed, and everything works outside a prope
   expect(Date.now()).toBeGreaterThan(0);
 });
 
-test("the guard stays up until a promise settles, and comes down after a throw", async () => {
+test("the guard stays on until a promise settles, and turns off after a throw", async () => {
   const reading = withGuard(async () => {
     await Promise.resolve();
     return Date.now();
@@ -72,14 +72,14 @@ test.each<[string, () => unknown, string]>([
   ["crypto.getRandomValues", () => crypto.getRandomValues(new Uint8Array(1)), "ctx.random()"],
   ["setTimeout", () => setTimeout(() => undefined, 0), "ctx.setTimer(ms, tag)"],
   ["queueMicrotask", () => queueMicrotask(() => undefined), "ctx.setTimer(ms, tag)"],
-])("%s in the handler of a node: the sentence names ctx", (name, call, instead) => {
+])("%s in a node's handler throws an error that points to ctx", (name, call, instead) => {
   const node = wire(() => ({ onMessage: () => void call() }), { nodes: 2 }).boot();
   expect(() => node.recv("n1", "go")).toThrow(
     `n0.onMessage("n1", "go") threw AmbientError: ${name} is not available in the handler of a node: use ${instead}`,
   );
 });
 
-test("what only handlers must not use stays allowed in a kata", () => {
+test("functions that are forbidden only in handlers stay allowed in a kata", () => {
   expect(withGuard(() => crypto.randomUUID())).toHaveLength(36);
   expect(withGuard(() => process.hrtime())).toHaveLength(2);
 });

@@ -1,8 +1,9 @@
 import { isHandlerRunning } from "../kit/sim/node-runtime.ts";
 
 /**
- * While a property runs, the real clock, chance and timers throw and name what to use instead.
- * Wrappers are installed before the subject loads, so keeping a reference to one does not help.
+ * While a property runs, the real clock, randomness and timers throw an error that says what to use
+ * instead. The wrappers are installed before the subject loads, so saving a reference does not
+ * bypass them.
  */
 let guarded = false;
 
@@ -14,7 +15,9 @@ export async function drainMicrotasks(): Promise<void> {
   await new Promise<void>((resolve) => realSetImmediate(resolve));
 }
 
-/** Runs `body` with the guard up; a promise keeps it up until it settles. */
+/**
+ * Runs `body` with the guard on. If it returns a promise, the guard stays on until that settles.
+ */
 export function withGuard<T>(body: () => T): T {
   guarded = true;
   try {
@@ -32,7 +35,7 @@ export function withGuard<T>(body: () => T): T {
   }
 }
 
-/** Replaces the ambient functions of this process by ones that obey the guard. */
+/** Replaces this process's ambient functions with versions that respect the guard. */
 export function installAmbientGuard(): void {
   forbid(Date, "now", "Date.now", CLOCK);
   forbid(performance, "now", "performance.now", CLOCK);
@@ -40,7 +43,7 @@ export function installAmbientGuard(): void {
   for (const timer of ["setTimeout", "setInterval", "setImmediate"] as const) {
     forbid(globalThis, timer, timer, SCHEDULER);
   }
-  // Only the handlers of a node have no use for these.
+  // These are forbidden only in node handlers.
   forbid(globalThis, "queueMicrotask", "queueMicrotask", { ctx: SCHEDULER.ctx });
   forbid(process, "hrtime", "process.hrtime", { ctx: CLOCK.ctx });
   forbid(crypto, "getRandomValues", "crypto.getRandomValues", { ctx: CHANCE.ctx });
@@ -58,9 +61,9 @@ export function installAmbientGuard(): void {
   });
 }
 
-/** What to use instead: in a kata, and in the handlers of a node. */
+/** The suggested replacement, in a kata and in a node's handlers. */
 interface Instead {
-  /** Without it, the function is forbidden in handlers only. */
+  /** If absent, the function is forbidden only in handlers. */
   readonly kata?: string;
   readonly ctx: string;
 }
@@ -83,7 +86,7 @@ function forbid<Owner extends object>(
     refuseIn(instead, name);
     return Reflect.apply(real, this ?? owner, args);
   };
-  // Some of these functions carry parts of their own, such as util.promisify's variant.
+  // Some of these functions have extra properties, such as the util.promisify variant.
   Object.defineProperties(wrapper, Object.getOwnPropertyDescriptors(real));
   Object.defineProperty(owner, key, { value: wrapper, configurable: true, writable: true });
 }

@@ -6,12 +6,14 @@ import { stringify, verbatim } from "./violation.ts";
 
 const LONGEST_ARGUMENTS = 200;
 
-/** Tells the grader of each call before it is made: the one that never returns is the one that loops. */
+/**
+ * Reports each call to the grader before making it, so a call that never returns can be identified.
+ */
 export function announceCalls<Exports extends object>(exports: Exports, subject: string): Exports {
   watchHandlers((call) => emit({ t: "call", subject, call }));
   let isPrinting = false;
   return intercept(exports, (use, proceed) => {
-    // An argument may be an instance itself.
+    // An argument may itself be an intercepted instance.
     if (isPrinting) return proceed(use.args);
     isPrinting = true;
     emit({ t: "call", subject, call: useText(use) });
@@ -24,7 +26,7 @@ export function announceCalls<Exports extends object>(exports: Exports, subject:
   });
 }
 
-/** As it would be written: `new Ring({"size":2})`, `add("a")`, `size`. */
+/** Formats a use as source code: `new Ring({"size":2})`, `add("a")`, `size`. */
 function useText({ kind, name, args }: Use): string {
   if (kind === "read") return name;
   const text = args.map(withoutSource).map(stringify).join(", ").replace(/\s+/g, " ");
@@ -32,7 +34,7 @@ function useText({ kind, name, args }: Use): string {
   return `${kind === "new" ? "new " : ""}${name}(${shown})`;
 }
 
-/** A function by its name, also among options. */
+/** Replaces a function with its name, including functions inside an options object. */
 function withoutSource(value: unknown): unknown {
   if (typeof value === "function") return verbatim(value.name || "a function");
   if (!hasMethods(value)) return value;

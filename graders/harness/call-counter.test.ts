@@ -41,7 +41,7 @@ test("counts an object's methods by name; private fields, getters and errors wor
   expect(counter.total).toBe(4);
 });
 
-test("counts only the methods asked for, and amounts by hand", () => {
+test("counts only the listed methods, plus manually added amounts", () => {
   const counter = new CallCounter();
   const disk = counter.watch(new Disk(), ["read"]);
   disk.write(1, "abc");

@@ -1,7 +1,7 @@
 /**
- * Counts what a subject does to the objects it is given: calls of a comparator, reads of a store,
- * messages on a network. Counts are exact and the same on every machine, so they may decide where
- * time cannot.
+ * Counts how a subject uses the objects it is given: comparator calls, store reads, network
+ * messages. Counts are exact and the same on every machine, so they can decide a budget where
+ * timing cannot.
  */
 export class CallCounter {
   readonly #byName = new Map<string, number>();
@@ -13,20 +13,25 @@ export class CallCounter {
     return total;
   }
 
-  /** What was counted under one name: a method's, or `call` for a function. 0 when nothing was. */
+  /**
+   * The count for a method name, or for `call` if a function is watched. 0 if nothing was counted.
+   */
   of(name: string): number {
     return this.#byName.get(name) ?? 0;
   }
 
-  /** Counts by hand what is no call: bytes, rows. @throws RangeError when `amount` is negative or not finite. */
+  /**
+   * Counts something other than calls, such as bytes or rows.
+   * @throws RangeError when `amount` is negative or not finite.
+   */
   add(name: string, amount: number): void {
     if (!Number.isFinite(amount) || amount < 0) throw new RangeError("amount must be 0 or more");
     this.#byName.set(name, this.of(name) + amount);
   }
 
   /**
-   * The same function or object, with each call counted: a function under `call`, an object's
-   * methods under their names (only those listed, when a list is given). Calls that throw count too.
+   * Wraps a function or object so that each call is counted: a function under `call`, an object's
+   * methods under their names (only those in `methods`, if given). Calls that throw count too.
    */
   watch<T extends object>(target: T, methods?: readonly (keyof T & string)[]): T {
     const count = (name: string): void => this.add(name, 1);

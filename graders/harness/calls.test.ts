@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { call, callAt, perform } from "./calls.ts";
 import { stringify } from "./violation.ts";
 
-test("a call is written as in code, and made on its receiver", () => {
+test("a call prints as source code and runs on its receiver", () => {
   const step = call("add", 'a"b', 2);
   expect(stringify(step)).toBe('add("a\\"b", 2)');
   const receiver = {

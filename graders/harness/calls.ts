@@ -1,6 +1,6 @@
 import { stringify, verbatim, type Verbatim } from "./violation.ts";
 
-/** A method call as a step of a script; a story shows it as it is written: `add("a", 2)`. */
+/** A method call as a step of a script. Failures show it as source code: `add("a", 2)`. */
 export interface Call<Method extends string = string> extends Verbatim {
   readonly method: Method;
   readonly args: readonly unknown[];
@@ -28,7 +28,7 @@ export interface TimedCall<Method extends string = string> extends Call<Method> 
   readonly atMs: number;
 }
 
-/** The step `method(...args)` at an instant: a story shows it as `at 120 ms: pick()`. */
+/** The step `method(...args)` at a given time. Failures show it as `at 120 ms: pick()`. */
 export function callAt<Method extends string>(
   atMs: number,
   method: Method,
@@ -38,7 +38,7 @@ export function callAt<Method extends string>(
   return { ...made, ...verbatim(`at ${atMs} ms: ${made.text}`), atMs };
 }
 
-/** Makes the call on an object and returns its answer. */
+/** Makes the call on an object and returns the result. */
 export function perform<Method extends string>(
   receiver: Receiver<Method>,
   { method, args, isNew }: Call<Method>,

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import type { PropertyRecord } from "../content/model/outcome.ts";
 import { judge, meta } from "../fixtures/judge-property.ts";
-import type { PropertyRecord } from "../model/outcome.ts";
 import { Check } from "./check.ts";
 import { close, equal, holds, throws, within } from "./violation.ts";
 
 describe("check.property", () => {
-  test("holds for all, and counts its runs", async () => {
+  test("holds for all inputs and counts its runs", async () => {
     const record = await judge((check) => check.property("p", meta, fc.nat(), () => undefined));
     expect(record).toMatchObject({ outcome: "held", runs: 100 });
     const fewer = await judge((check) => check.property("p", meta, fc.nat(), () => undefined), {
@@ -34,7 +34,7 @@ describe("check.property", () => {
     });
   });
 
-  test("says that the clock ended the shrinking", async () => {
+  test("reports that shrinking ran out of time", async () => {
     const slow = (n: number): void => {
       for (const until = performance.now() + 300; performance.now() < until;);
       equal(n < 100, true, "n");
@@ -60,13 +60,13 @@ describe("check.property", () => {
     expect(record).toMatchObject({ outcome: "violated", failure: { input: "0" } });
   });
 
-  test("refuses a promise that nobody would await", async () => {
+  test("rejects a promise that would never be awaited", async () => {
     const predicate = (): Promise<void> => Promise.reject(new Error("lost"));
     const record = await judge((check) => check.property("p", meta, fc.nat(), predicate));
     expect(record.failure?.actual).toContain("write p as an async function");
   });
 
-  test("tells an exception of the subject from a violation", async () => {
+  test("distinguishes an exception in the subject from a violation", async () => {
     const record = await judge((check) =>
       check.property("p", meta, fc.nat(), () => {
         throw new TypeError("no");
@@ -78,7 +78,7 @@ describe("check.property", () => {
     });
   });
 
-  test("is cut off between two runs, and names the size that took longest", async () => {
+  test("times out between two runs and reports the size of the slowest input", async () => {
     const record = await judge((check) =>
       check.property(
         "p",
@@ -98,7 +98,7 @@ describe("check.property", () => {
   });
 });
 
-test("check.model tells the steps up to the first difference", async () => {
+test("check.model reports the steps up to the first difference", async () => {
   const record = await judge((check) =>
     check.model(
       "p",
@@ -123,7 +123,7 @@ test("check.model tells the steps up to the first difference", async () => {
   });
 });
 
-/** Hands out 1, 2, 3 and so on; when broken, 3 again and again. */
+/** Returns 1, 2, 3 and so on. When broken, it gets stuck at 3. */
 const tickets = (broken: boolean) => (): ((step: string) => number) => {
   let next = 0;
   return (step) => {
@@ -140,7 +140,7 @@ const onceEach = (): ((step: string, ticket: number) => void) => {
   };
 };
 
-test("check.referee judges answers by those before, and tells the story", async () => {
+test("check.referee judges each answer against earlier ones and reports the steps", async () => {
   const scripts = fc.record({ setup: fc.constant(0), steps: fc.array(fc.constant("draw")) });
   const play = (broken: boolean): Promise<PropertyRecord> =>
     judge((check) =>
@@ -158,7 +158,7 @@ test("check.referee judges answers by those before, and tells the story", async 
   });
 });
 
-test("check.referee tells a step that threw", async () => {
+test("check.referee reports a step that threw", async () => {
   const scripts = fc.record({ setup: fc.constant(0), steps: fc.constant(["draw", "faulty"]) });
   const subject = tickets(false);
   const threw = await judge((check) =>
@@ -202,7 +202,7 @@ describe("tables", () => {
     expect(record.failure?.actual).toBe(actual);
   });
 
-  test("check.throws sees a state that the failing call changed", async () => {
+  test("check.throws detects state changed by the failing call", async () => {
     let state = 0;
     const run = (): never => {
       state += 1;
@@ -215,7 +215,7 @@ describe("tables", () => {
   });
 });
 
-test("an id is used once", () => {
+test("a property ID cannot be used twice", () => {
   const check = new Check();
   check.vector("p", meta, [1], () => undefined);
   expect(() => check.vector("p", meta, [1], () => undefined)).toThrow('"p" is used twice');

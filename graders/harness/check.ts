@@ -5,58 +5,52 @@ import { judgeRudeCaller, withNeighbour, type RudeCaller } from "./laws/rude-cal
 import { playScript, type StepJudge } from "./play-script.ts";
 import { judgeThrow, refusalRows, type Refusals, type ThrowCase } from "./refusals.ts";
 import type { Guard, Judge, Runner, RandomProperty } from "./runner.ts";
+import type { Player, Script } from "./script.ts";
 import { explainFailure } from "./sim/explain-failure.ts";
 import { judgeScenario, type SimulationSpec } from "./sim/judge-run.ts";
-import { tellExample, type ToldExample } from "./sim/tell-example.ts";
+import { traceExample, type TracedExample } from "./sim/trace-example.ts";
 import { equal, stringify } from "./violation.ts";
 
 const DEFAULT_RUNS = 100;
-/** Each plays its script five times. */
+/** Lower than the default because each run plays its script five times. */
 const RUDE_RUNS = 30;
 const DEFAULT_LIMIT_MS = 4_000;
 const SIMULATION_LIMIT_MS = 8_000;
-/** Runs of a simulation that are repeated, to see that they depend on nothing but their input. */
+/** How many runs of a simulation are repeated to check that they depend only on their input. */
 const REPEATED_RUNS = 5;
 
 export interface PropertyMeta {
-  /** What holds, in one sentence. Write it first: a failure prints it first. */
+  /** What must hold, in one sentence. List it first: it is the first thing a failure prints. */
   readonly claim?: string;
-  /** Number of the rule in the statement, or several. */
+  /** The number of the rule in the statement, or several numbers. */
   readonly rule: number | readonly number[];
-  /** Points; those of one spec sum to 100. */
+  /** The points of a spec sum to 100. */
   readonly points: number;
   /** Random runs, default 100. */
   readonly runs?: number;
   /** Time after which the property counts as too slow, in ms; default 4,000. */
   readonly limitMs?: number;
-  /** The id whose place this property takes, when the meaning of a stable one has to change. */
+  /**
+   * The ID that this property replaces, for when the meaning of a stable property has to change.
+   */
   readonly replaces?: string;
 }
 
 export interface RandomMeta<T> extends PropertyMeta {
-  /** Inputs tried before the random ones: the vectors of the kata, known hard cases. */
+  /** Inputs tried before the random ones: the kata's test vectors and known hard cases. */
   readonly examples?: readonly T[];
-  /** Inputs that are too costly for every run: one is drawn from each, after the usual ones. */
+  /** Inputs too expensive for every run. One is generated from each, after the regular runs. */
   readonly once?: readonly fc.Arbitrary<T>[];
 }
 
-/** A script of one system: how it is set up and the steps it is put through. */
-export interface Script<Setup, Step> {
-  readonly setup: Setup;
-  readonly steps: readonly Step[];
-}
-
-/** Plays one step and returns all that can be observed of it. */
-export type Player<Step> = (step: Step) => unknown;
-
-/** Declares the properties of a spec. Ids are string literals, so that a search finds them. */
+/** Declares the properties of a spec. Write IDs as string literals so that they are searchable. */
 export class Check {
   readonly runners: Runner[] = [];
-  tellExample: (() => ToldExample) | undefined;
+  tellExample: (() => TracedExample) | undefined;
 
   /**
-   * Holds for every generated value. The predicate compares with `equal`, `close`, `within` or
-   * `holds`; whatever else it throws counts against the subject. Write it `async` to await.
+   * Holds for every generated value. The predicate asserts with `equal`, `close`, `within` or
+   * `holds`; any other exception counts against the subject. Declare it `async` to use `await`.
    */
   property<T>(
     id: string,
@@ -70,7 +64,7 @@ export class Check {
         ? fc.asyncProperty(inputs, (value) => guard(() => predicate(value), value) as Promise<void>)
         : fc.property(inputs, (value) => {
             const returned: unknown = guard(() => predicate(value), value);
-            // Nobody would await it, so whatever it finds would be lost.
+            // The promise would never be awaited, so any failure in it would be lost.
             if (!(returned instanceof Promise)) return;
             returned.catch(() => undefined);
             throw new Error(`write ${id} as an async function`);
@@ -79,8 +73,8 @@ export class Check {
   }
 
   /**
-   * Plays each script on the subject and on a naive model; what they observe must be equal after
-   * every step. The failure is told as the steps up to the first difference.
+   * Plays each script on the subject and on a naive model; their results must be equal after every
+   * step. A failure shows the steps up to the first difference.
    */
   model<Setup, Step>(
     id: string,
@@ -104,9 +98,9 @@ export class Check {
   }
 
   /**
-   * Plays each script on the subject; a referee, who knows all answers so far, judges each answer
-   * with `equal`, `within` or `holds`. For rules that leave a choice free: what was chosen decides
-   * what comes next. The failure is told as the steps up to the answer that was refused.
+   * Plays each script on the subject. A referee that has seen all earlier answers checks each
+   * answer with `equal`, `within` or `holds`. Use it for rules that allow a choice, where the
+   * choice affects what is valid next. A failure shows the steps up to the rejected answer.
    */
   referee<Setup, Step, Answer>(
     id: string,
@@ -139,8 +133,8 @@ export class Check {
   }
 
   /**
-   * Each script gets the same answers when the caller changes options, arguments and results behind the
-   * subject's back, and when it keeps a second instance busy.
+   * Each script must get the same answers when the caller mutates options, arguments and results
+   * behind the subject's back, and when it keeps a second instance busy.
    */
   rudeCaller<Exports extends object, Setup, Step>(
     id: string,
@@ -154,9 +148,10 @@ export class Check {
   }
 
   /**
-   * Runs a cluster of the subject's nodes through every scenario. Its invariants hold after every
-   * event, `check` at the end of every run, `live` at the end of those that settle. The first runs
-   * are repeated, also in turns with a twin: each must be the same every time.
+   * Runs a cluster of the subject's nodes through every scenario. The invariants must hold after
+   * every event, `check` at the end of every run, and `live` at the end of runs that settle. The
+   * first few runs are repeated, both alone and interleaved with a second cluster, and must be
+   * identical each time.
    */
   simulation<Req, Setup, Options>(
     id: string,
@@ -183,14 +178,14 @@ export class Check {
   }
 
   /**
-   * The run that `kata trace` shows: a calm one, short, that tells how the nodes work together. It
-   * is judged by nothing.
+   * Sets the example run that is shown as a trace: a short, calm one that illustrates how the nodes
+   * work together. It is not graded.
    */
   example<Req, Setup, Options>(
     scenario: Scenario<Req, Setup>,
     spec: SimulationSpec<Req, Setup, Options>,
   ): void {
-    this.tellExample = () => tellExample(scenario, spec);
+    this.tellExample = () => traceExample(scenario, spec);
   }
 
   /** Holds for every vector of a table: values from a paper, an RFC or a hand computation. */
@@ -203,7 +198,7 @@ export class Check {
     this.#add(id, meta, vectors.length, {
       kind: "table",
       rows: vectors.map((vector) => ({
-        // A vector can be long, and most wrong answers never come to it.
+        // Lazy: a vector can be long, and most wrong answers fail before they reach it.
         get input() {
           return stringify(vector);
         },
@@ -212,7 +207,7 @@ export class Check {
     });
   }
 
-  /** Every call throws the error that it is listed under, and leaves the state as it was. */
+  /** Every call must throw the error that it is listed under and leave the state unchanged. */
   refuses<A, B = never, C = never>(
     id: string,
     meta: PropertyMeta,

@@ -1,10 +1,15 @@
-import type { CountBudget, GrowthBudget, MemoryBudget, TimeBudget } from "../model/outcome.ts";
+import type {
+  CountBudget,
+  GrowthBudget,
+  MemoryBudget,
+  TimeBudget,
+} from "../content/model/outcome.ts";
 import type { CallCounter } from "./call-counter.ts";
 
 /** One timed piece of work, the same for attempt and reference. */
 export interface Workload<Stub extends object> extends Omit<TimeBudget, "kind"> {
   /**
-   * Prepares one side and returns what is timed. The timed function is called many times, so it
+   * Prepares one side and returns the function to time. That function is called many times, so it
    * must leave the structure in a state from which it can run again at the same cost.
    */
   readonly setup: (subject: Stub) => () => unknown;
@@ -12,7 +17,10 @@ export interface Workload<Stub extends object> extends Omit<TimeBudget, "kind"> 
 
 /** How the time of a fixed piece of work may grow with the size of the structure. */
 export interface Growth<Stub extends object> extends Omit<GrowthBudget, "kind"> {
-  /** As for a workload, on a structure of `size`; the timed work does not depend on the size. */
+  /**
+   * Like a workload's `setup`, on a structure of `size`. The timed work must not depend on the
+   * size.
+   */
   readonly setup: (subject: Stub, size: number) => () => unknown;
 }
 
@@ -20,17 +28,17 @@ export interface Growth<Stub extends object> extends Omit<GrowthBudget, "kind"> 
 export interface Count<Stub extends object> extends Omit<CountBudget, "kind"> {
   /**
    * Does a fixed piece of work on one side; `counter` watches the objects it is given. The same
-   * subject must come to the same total each time.
+   * subject must produce the same total every time.
    */
   readonly run: (subject: Stub, counter: CallCounter) => unknown;
 }
 
-/** How many bytes an element may keep in memory. */
+/** How many bytes of memory an element may retain. */
 export interface Memory<Stub extends object> extends Omit<MemoryBudget, "kind"> {
   /**
-   * Fills one structure with `elements` elements and returns it, or an array of structures that
-   * hold so many between them. What it returns is kept alive and weighed; keys should be made
-   * inside, if the structure is to be charged for them, and outside otherwise.
+   * Fills a structure with `elements` elements and returns it, or returns an array of structures
+   * that hold that many in total. The result is kept alive and measured. Create keys inside `fill`
+   * to charge them to the structure, and outside otherwise.
    */
   readonly fill: (subject: Stub) => unknown;
 }

@@ -1,6 +1,6 @@
 import { describe, test } from "vitest";
-import type { MutationPlan } from "../model/mutation.ts";
-import type { DeclaredProperty, SpecPlan } from "../model/outcome.ts";
+import type { MutationPlan } from "../content/model/mutation.ts";
+import type { DeclaredProperty, SpecPlan } from "../content/model/outcome.ts";
 import { installAmbientGuard, withGuard } from "./ambient-guard.ts";
 import { announceCalls } from "./announce-calls.ts";
 import { CallCounter } from "./call-counter.ts";
@@ -13,15 +13,15 @@ import { captureConsole, emit, isChannelOpen, openChannel } from "./sink.ts";
 import { watchSubject } from "./watch-subject.ts";
 
 const { cpuUsage } = process;
-/** Of this process alone: what a busy machine adds does not count. */
+/** CPU time of this process only, so load on the machine does not count. */
 const harnessReady = cpuUsage();
 
 /**
- * Defines the spec of a kata: a function of its subject, so the same file judges the attempt, the
- * reference, the stub, the wrong answers and the alternatives.
+ * Defines the spec of a kata. A spec is a function of its subject, so the same file judges the
+ * attempt, the reference, the stub, the wrong answers and the alternatives.
  *
- * `define` runs once without a subject, to announce the properties, and once for each subject: use
- * the subject inside the properties only.
+ * `define` runs once without a subject, to announce the properties, and then once for each subject.
+ * Use the subject only inside properties.
  *
  * @example
  * defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
@@ -81,9 +81,9 @@ export function defineSpec<Stub extends object>(
             runners = undefined;
           if (record.outcome === "held" || isChannelOpen()) return undefined;
           // For `kata debug` and plain `vitest run`, where the channel is closed.
-          const { what: looked, expected, actual, stack = "" } = record.failure ?? {};
+          const { what: checked, expected, actual, stack = "" } = record.failure ?? {};
           const wanted = expected === undefined ? "" : ` expected ${expected}, got`;
-          throw Object.assign(new Error(`${looked}:${wanted} ${actual ?? record.outcome}`), {
+          throw Object.assign(new Error(`${checked}:${wanted} ${actual ?? record.outcome}`), {
             stack,
           });
         });
@@ -93,7 +93,9 @@ export function defineSpec<Stub extends object>(
   }
 }
 
-/** In place of judging subjects: which mutants of the first one do the properties notice? */
+/**
+ * Runs instead of judging subjects: finds which mutants of the first subject the properties kill.
+ */
 function defineMutation<Stub extends object>(
   define: (subject: Stub, check: Check) => void,
   plan: SpecPlan,
@@ -101,7 +103,7 @@ function defineMutation<Stub extends object>(
 ): void {
   const [{ name, file } = { name: "", file: "" }] = plan.subjects;
   test("mutants", { timeout: 0 }, async () => {
-    // Loaded late: a grade has no use for it.
+    // Loaded lazily: grading does not need it.
     const { tryMutants } = await import("./try-mutants.ts");
     await tryMutants(mutation, plan, async (mutant) => {
       const version = mutant === undefined ? file : `${file}?mutant=${mutant}`;
@@ -140,7 +142,7 @@ function collect<Stub extends object>(
   return check;
 }
 
-/** Stands for the subject while properties are announced: its exports can be named, not used. */
+/** A placeholder subject for announcing properties. Its exports can be referenced but not used. */
 function noSubjectYet<Stub extends object>(): Stub {
   const refuse = (): never => {
     throw new Error("use the subject inside a property: there is none while a spec is defined");

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 
 type Property = fc.IRawProperty<[unknown]>;
-/** A value remembers who drew it, because only that one can shrink it. */
+/** A value is tagged with the property that generated it, because only that one can shrink it. */
 type Drawn = readonly [by: Property, value: fc.Value<[unknown]>];
 
 /**
- * A property whose first `runs` inputs are the usual ones, and the next one from each of `rare`. They come
- * last so that a bug which small inputs show is told by a small one.
+ * A property that takes its first `runs` inputs from `usual`, then one from each of `rare`. Rare
+ * inputs come last so that a bug that small inputs can expose is reported with a small input.
  */
 export function withRareInputs(usual: Property, runs: number, rare: readonly Property[]): Property {
   if (rare.length === 0) return usual;

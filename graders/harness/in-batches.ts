@@ -1,6 +1,6 @@
 /**
- * A piece of work for a bench: visits the next `batch` items of a list, round and round, so that
- * every timed call does equally much. The list's length is a multiple of `batch`.
+ * A bench workload that visits the next `batch` items of a list, wrapping around, so that every
+ * timed call does the same amount of work. The list's length must be a multiple of `batch`.
  */
 export function inBatches<Item>(
   list: readonly Item[],

@@ -1,4 +1,4 @@
-/** `kata/harness`: what the author of a spec or bench sees. */
+/** `kata/harness`: the API for writing specs and benches. */
 export { defineSpec } from "./define-spec.ts";
 export {
   defineBench,
@@ -8,7 +8,8 @@ export {
   type Memory,
   type Workload,
 } from "./define-bench.ts";
-export type { Check, Player, PropertyMeta, RandomMeta, Script } from "./check.ts";
+export type { Check, PropertyMeta, RandomMeta } from "./check.ts";
+export type { Player, Script } from "./script.ts";
 export type { Refusals, ThrowCase } from "./refusals.ts";
 export type { RudeCaller, Rudeness } from "./laws/rude-caller.ts";
 export {

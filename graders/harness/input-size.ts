@@ -1,6 +1,6 @@
 /**
- * How big a generated input is, as a word and a number: the length of the longest list or text in
- * it, at most two levels deep. Undefined when it holds neither.
+ * Describes the size of a generated input by the length of the longest list or string in it, at
+ * most two levels deep. Undefined if it contains neither.
  */
 export function inputSize(input: unknown): string | undefined {
   const longest = longestIn(input, 2);

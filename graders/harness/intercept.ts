@@ -1,14 +1,14 @@
-/** A use of the subject from outside. */
+/** One use of the subject by outside code. */
 export interface Use {
   readonly kind: "new" | "call" | "read";
   readonly name: string;
   readonly args: readonly unknown[];
 }
 
-/** Stands around each use; `proceed` makes it, with these arguments or others. */
+/** Wraps each use. `proceed` performs it, with the same arguments or different ones. */
 export type Around = (use: Use, proceed: (args: readonly unknown[]) => unknown) => unknown;
 
-/** The exports of a subject with `around` on their functions and classes, and on all that `new` makes. */
+/** Wraps a subject's exported functions and classes, and their instances, in `around`. */
 export function intercept<Exports extends object>(exports: Exports, around: Around): Exports {
   const reals = new WeakMap<object, object>();
   // Private fields cannot be read through a proxy.

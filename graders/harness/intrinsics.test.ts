@@ -17,7 +17,7 @@ test.each<[string, Patch]>([
   ["Map.prototype.get", { owner: Map.prototype, key: "get", value: () => 1 }],
   ["Promise.prototype.then", { owner: Promise.prototype, key: "then", value: () => 1 }],
   ["Symbol", { owner: globalThis, key: "Symbol", value: Object }],
-])("sees that %s was replaced, and that it is back", (name, { owner, key, value }) => {
+])("detects that %s was replaced, and then restored", (name, { owner, key, value }) => {
   const changed = watchIntrinsics();
   const before = Object.getOwnPropertyDescriptor(owner, key);
   try {
@@ -30,7 +30,7 @@ test.each<[string, Patch]>([
   expect(changed()).toBeUndefined();
 });
 
-test("sees that a member is gone", () => {
+test("detects a deleted member", () => {
   const changed = watchIntrinsics();
   const { at } = Array.prototype;
   Reflect.deleteProperty(Array.prototype, "at");

@@ -1,6 +1,7 @@
 /**
- * Watches what all code shares: a subject that replaces `Array.prototype.filter` judges itself. A
- * fence, not a wall: code that patches and restores within one call is not seen.
+ * Watches the built-ins that all code shares: a subject that replaces `Array.prototype.filter`
+ * could control its own verdict. This is best effort: code that patches and restores a built-in
+ * within one call goes undetected.
  */
 const NAMES = [
   "Object",
@@ -42,14 +43,14 @@ const NAMES = [
   "setImmediate",
 ] as const;
 
-/** The runtime and the test runner set these of themselves. */
+/** The runtime and the test runner change these themselves. */
 const MOVING: readonly PropertyKey[] = [
   "stackTraceLimit",
   "prepareStackTrace",
   "captureStackTrace",
 ];
 
-// Captured, and no Map, Set or iteration below: those are what a subject may have replaced.
+// Captured up front. The check avoids Map, Set and iterators, which a subject may have replaced.
 const { create, getOwnPropertyDescriptor, getPrototypeOf, is } = Object;
 const { ownKeys } = Reflect;
 
@@ -57,17 +58,17 @@ interface Part {
   readonly name: string;
   readonly owner: object;
   readonly size: number;
-  /** Without a prototype, so that nothing planted on Object is read as a member. */
+  /** Has no prototype, so properties planted on Object.prototype are not mistaken for members. */
   readonly members: Readonly<Record<PropertyKey, PropertyDescriptor>>;
 }
 
-/** Takes a picture and returns a function that names what has changed since, if anything has. */
+/** Takes a snapshot and returns a function that names what has changed since, if anything. */
 export function watchIntrinsics(): () => string | undefined {
   const globals = globalThis as unknown as Record<string, unknown>;
   const roots = NAMES.map((name) => ({ name, value: globals[name] }));
   const parts = roots.flatMap(({ name, value }) => partsOf(name, value));
-  parts.push(picture("the array iterator", getPrototypeOf([][Symbol.iterator]()) as object));
-  parts.push(picture("the generator", getPrototypeOf(function* () {}.prototype) as object));
+  parts.push(takeSnapshot("the array iterator", getPrototypeOf([][Symbol.iterator]()) as object));
+  parts.push(takeSnapshot("the generator", getPrototypeOf(function* () {}.prototype) as object));
   return () => {
     for (let i = 0; i < roots.length; i += 1) {
       const { name, value } = roots[i]!;
@@ -83,15 +84,15 @@ export function watchIntrinsics(): () => string | undefined {
 
 function partsOf(name: string, value: unknown): Part[] {
   if ((typeof value !== "function" && typeof value !== "object") || value === null) return [];
-  const parts = [picture(name, value)];
+  const parts = [takeSnapshot(name, value)];
   const prototype: unknown = typeof value === "function" ? value.prototype : undefined;
   if (typeof prototype === "object" && prototype !== null) {
-    parts.push(picture(`${name}.prototype`, prototype));
+    parts.push(takeSnapshot(`${name}.prototype`, prototype));
   }
   return parts;
 }
 
-function picture(name: string, owner: object): Part {
+function takeSnapshot(name: string, owner: object): Part {
   const members = create(null) as Record<PropertyKey, PropertyDescriptor>;
   const keys = ownKeys(owner);
   for (const key of keys) members[key] = getOwnPropertyDescriptor(owner, key)!;

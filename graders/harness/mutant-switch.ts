@@ -1,9 +1,9 @@
 /**
- * The two functions that an instrumented subject calls at each place that has mutants, and what
- * they count. The names are the instrumenter's.
+ * Provides the two functions that an instrumented subject calls at each mutation site, and counts
+ * the calls. The instrumenter dictates their names.
  */
 export class MutantSwitch {
-  /** Whether the limit on hits was passed since the mutant was activated. */
+  /** Whether the hit limit was exceeded since the mutant was activated. */
   isExceeded = false;
   #active: string | undefined;
   #hits = 0;
@@ -17,7 +17,7 @@ export class MutantSwitch {
     });
   }
 
-  /** Counts how often each mutant's place is reached, until `stopCounting`. */
+  /** Counts how often each mutation site is reached, until `stopCounting`. */
   startCounting(): void {
     this.#counts = new Map();
   }
@@ -28,7 +28,9 @@ export class MutantSwitch {
     return counts;
   }
 
-  /** From here on the subject is this mutant; past `hitLimit` visits to its place it throws. */
+  /**
+   * Makes the subject behave as this mutant. It throws after `hitLimit` hits on the mutation site.
+   */
   activate(mutant: string, hitLimit: number): void {
     this.#active = mutant;
     this.#hitLimit = hitLimit;
@@ -36,7 +38,7 @@ export class MutantSwitch {
     this.isExceeded = false;
   }
 
-  /** The subject is itself again. */
+  /** Restores the subject's original behavior. */
   deactivate(): void {
     this.#active = undefined;
   }

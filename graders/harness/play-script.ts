@@ -1,17 +1,17 @@
-import type { Failure } from "../model/outcome.ts";
+import type { Failure } from "../content/model/outcome.ts";
 import { StepThrew, Violation, stringify } from "./violation.ts";
 
-/** Of a longer script, a failure tells only the last steps. */
-const MOST_STEPS = 100;
+/** A failure in a longer script shows only this many final steps. */
+const MAX_STEPS = 100;
 
-/** What is said of the answer to one step. */
+/** Checks the answer to one step. */
 export interface StepJudge<Answer> {
   readonly expected: () => string;
-  /** Throws a Violation when the answer is refused. */
+  /** Throws a Violation if the answer is wrong. */
   readonly judge: (answer: Answer) => void;
 }
 
-/** Plays steps on the subject. A failure is told as the steps up to the answer that was refused. */
+/** Plays steps on the subject. A failure shows the steps up to the rejected answer. */
 export function playScript<Step, Answer>(
   steps: readonly Step[],
   subject: (step: Step) => Answer,
@@ -31,18 +31,18 @@ export function playScript<Step, Answer>(
       judge(answer);
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
-      const told = stepsSoFar(steps, answers);
-      const what = error.failure.what === "" ? told.what : `${told.what}: ${error.failure.what}`;
-      throw new Violation({ ...error.failure, ...told, what });
+      const soFar = stepsSoFar(steps, answers);
+      const what = error.failure.what === "" ? soFar.what : `${soFar.what}: ${error.failure.what}`;
+      throw new Violation({ ...error.failure, ...soFar, what });
     }
     answers.push(answer);
   }
 }
 
-/** The steps that have their answers, and the one after them. */
+/** The steps answered so far, plus the next one. */
 export function stepsSoFar(steps: readonly unknown[], answers: readonly unknown[]): Failure {
   const last = stringify(steps[answers.length]);
-  const earlierSteps = Math.max(0, answers.length + 1 - MOST_STEPS);
+  const earlierSteps = Math.max(0, answers.length + 1 - MAX_STEPS);
   const played = answers
     .slice(earlierSteps)
     .map((answer, i) => `${stringify(steps[earlierSteps + i])} -> ${stringify(answer)}`);

@@ -3,11 +3,14 @@ import { copyData } from "./laws/caller-data.ts";
 import type { TableRow } from "./runner.ts";
 import { equal, throws } from "./violation.ts";
 
-/** Calls that must throw, under the name of their error: `RangeError: [call("add", "")]`. */
+/** Calls that must throw, keyed by error name: `RangeError: [call("add", "")]`. */
 export interface Refusals<Receiver> {
-  /** What each call is made on, afresh: an instance, or the exports for functions and `construct`. */
+  /**
+   * Creates a fresh receiver for each call: an instance, or the exports for functions and
+   * `construct`.
+   */
   readonly given: () => Receiver;
-  /** State that a refused call must leave as it was. */
+  /** State that a refused call must leave unchanged. */
   readonly unchanged?: (receiver: Receiver) => unknown;
   readonly [error: `${string}Error`]: readonly Call<keyof NoInfer<Receiver> & string>[];
 }
@@ -16,10 +19,10 @@ export interface Refusals<Receiver> {
 export interface ThrowCase {
   /** The call as the candidate would write it: `new LruCache({ capacity: 0 })`. */
   readonly call: string;
-  /** Accepted error names: compared by name, as the subject may bring its own class. */
+  /** Accepted errors. They are compared by name, because the subject may define its own class. */
   readonly error: string | readonly string[];
   readonly run: () => unknown;
-  /** State that the failing call must leave as it was. */
+  /** State that the failing call must leave unchanged. */
   readonly unchanged?: () => unknown;
 }
 
@@ -33,7 +36,7 @@ export function refusalRows<Receiver>({
       input: call.text,
       run: () => {
         const receiver = given();
-        // Calling what is not there throws a TypeError, which would pass for a refusal.
+        // Calling a missing method throws a TypeError, which would be mistaken for a refusal.
         equal(
           typeof Reflect.get(Object(receiver) as object, call.method),
           "function",
@@ -43,7 +46,7 @@ export function refusalRows<Receiver>({
           call: call.text,
           error,
           run: () => perform(receiver as never, call),
-          // A copy: the state may be handed out live.
+          // Copied, because the subject may return its live state.
           unchanged: () => copyData(unchanged?.(receiver)),
         });
       },

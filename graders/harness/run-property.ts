@@ -1,14 +1,19 @@
 import fc from "fast-check";
+import type {
+  Failure,
+  PlannedSubject,
+  PropertyRecord,
+  SpecPlan,
+} from "../content/model/outcome.ts";
 import { hash32 } from "../kit/hash32.ts";
 import { HandlerError } from "../kit/sim/handler-error.ts";
-import type { Failure, PlannedSubject, PropertyRecord, SpecPlan } from "../model/outcome.ts";
 import { withGuard } from "./ambient-guard.ts";
 import { inputSize } from "./input-size.ts";
 import { forgetPrinted, printed } from "./printed.ts";
 import type { Guard, Judge, Runner, TableRow } from "./runner.ts";
 import { emit } from "./sink.ts";
 import { StepThrew, Violation, stringify } from "./violation.ts";
-import { inputAt, tellingPaths } from "./walk.ts";
+import { inputAt, reportingPaths } from "./walk.ts";
 
 type Judged = Pick<
   PropertyRecord,
@@ -20,7 +25,7 @@ interface Trial {
   readonly seed: number;
   readonly runs: number;
   readonly limitMs: number;
-  /** The path of the one input to run, in a replay. */
+  /** In a replay, the path of the single input to run. */
   readonly only: string | undefined;
   readonly shrinks: boolean;
   readonly briefly: boolean;
@@ -30,7 +35,9 @@ interface Trial {
   readonly onShrinking: () => void;
 }
 
-/** A replay whose path leads nowhere. Without a run, the grader does not take it as held. */
+/**
+ * The result of replaying an invalid path. With zero runs, the grader does not count it as held.
+ */
 const NO_SUCH_RUN: Judged = { outcome: "held", runs: 0, shrinks: 0 };
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
@@ -128,7 +135,7 @@ async function judgeRandom(
     onInput(stringify(input[0]));
     Object.assign(base, { examples: [input], numRuns: 1 });
   }
-  const search = await check(judge.property(tellingPaths(timed, only ?? "0", onRun, onFail)), {
+  const search = await check(judge.property(reportingPaths(timed, only ?? "0", onRun, onFail)), {
     ...base,
     interruptAfterTimeLimit: limitMs,
     endOnFailure: true,
@@ -145,17 +152,17 @@ async function judgeRandom(
     return { outcome: "too-slow", runs: search.numRuns, shrinks: 0, failure };
   }
   onShrinking();
-  // Shrinking has a time of its own, so a failure that is found late is still told briefly.
+  // Shrinking has a separate time limit, so a failure that is found late is still minimized.
   const shrunk =
     shrinks && only === undefined
-      ? await check(judge.property(tellingPaths(withGuard, path, onRun, onFail)), {
+      ? await check(judge.property(reportingPaths(withGuard, path, onRun, onFail)), {
           ...base,
           path,
           interruptAfterTimeLimit: SHRINK_MS,
         })
       : search;
-  const told = shrunk.counterexample === null ? search : shrunk;
-  const [input] = told.counterexample ?? counterexample;
+  const smallest = shrunk.counterexample === null ? search : shrunk;
+  const [input] = smallest.counterexample ?? counterexample;
   let cutShort = shrunk.interrupted;
   const explainUntil = now() + EXPLAIN_MS;
   const isOver = (graceMs = 0): boolean => {
@@ -166,7 +173,7 @@ async function judgeRandom(
   const explained = briefly
     ? undefined
     : judge.explain && withGuard(() => judge.explain?.(input, isOver));
-  const { error = told.errorInstance, input: small = input } = explained ?? {};
+  const { error = smallest.errorInstance, input: small = input } = explained ?? {};
   const { outcome, failure } = describe(error, stringify(small), explained ? printed() : output);
   return {
     outcome,
@@ -176,7 +183,7 @@ async function judgeRandom(
         : { ...failure, story: explained.story, scenario: jsonOf(small) },
     runs: search.numRuns,
     shrinks: shrunk.numShrinks,
-    path: only ?? told.counterexamplePath ?? path,
+    path: only ?? smallest.counterexamplePath ?? path,
     ...(cutShort ? { cutShort } : {}),
   };
 }
@@ -190,7 +197,7 @@ async function judgeTable(
   let runs = 0;
   for (const row of rows) {
     const path = only ?? `${runs}`;
-    // Before it runs: the subject may change what it is given.
+    // Read before the run: the subject may mutate its input.
     const { input } = row;
     onRun(path);
     if (only !== undefined) onInput(input);

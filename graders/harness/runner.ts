@@ -1,5 +1,5 @@
 import type fc from "fast-check";
-import type { DeclaredProperty } from "../model/outcome.ts";
+import type { DeclaredProperty } from "../content/model/outcome.ts";
 import type { Explained } from "./sim/explain-failure.ts";
 
 /** How one property is judged, once there is a subject. */
@@ -12,7 +12,7 @@ export type Judge =
       readonly kind: "random";
       readonly property: (guard: Guard) => RandomProperty;
       readonly examples: readonly unknown[];
-      /** Makes a failing input smaller by means of its own, and tells what happens. */
+      /** Shrinks a failing input with a custom strategy and traces its run. */
       readonly explain?: (
         input: unknown,
         isOver: (graceMs?: number) => boolean,

@@ -1,14 +1,14 @@
 import { Console } from "node:console";
 import { readSync, writeSync } from "node:fs";
 import { Writable } from "node:stream";
-import type { HuntPlan, HuntRecord } from "../model/hunt.ts";
-import type { MutationRecord } from "../model/mutation.ts";
-import type { BenchPlan, BenchRecord, SpecPlan, SpecRecord } from "../model/outcome.ts";
+import type { HuntPlan, HuntRecord } from "../content/model/hunt.ts";
+import type { MutationRecord } from "../content/model/mutation.ts";
+import type { BenchPlan, BenchRecord, SpecPlan, SpecRecord } from "../content/model/outcome.ts";
 
 /**
- * The private channel to the grader: one plan in, records out. It is opened, and all it needs is
- * captured, before a subject is loaded. Each record is written at once, so it survives whatever
- * the subject does next.
+ * The private channel to the grader: one plan in, records out. It is opened, and the functions it
+ * needs are captured, before a subject loads. Each record is written immediately, so it survives
+ * whatever the subject does next.
  */
 const CHANNEL_FD = 4;
 const STDOUT_FD = 1;
@@ -23,10 +23,10 @@ export function isChannelOpen(): boolean {
   return nonce !== undefined;
 }
 
-/** Tells the grader. Without a grader (plain `vitest run`) the test results alone speak. */
+/** Sends a record to the grader. Without a grader (plain `vitest run`), this does nothing. */
 export function emit(record: SpecRecord | BenchRecord | MutationRecord | HuntRecord): void {
   if (nonce === undefined) return;
-  writeAll(CHANNEL_FD, `${nonce} ${serialise(record)}\n`);
+  writeAll(CHANNEL_FD, `${nonce} ${serialize(record)}\n`);
 }
 
 /**
@@ -46,14 +46,14 @@ export function captureConsole(shouldSend: (text: string) => boolean = () => tru
 }
 
 /**
- * JSON of a record. Not `JSON.stringify` of the whole: that calls a `toJSON` which the subject may
- * have planted on all objects. Of text and numbers it calls none.
+ * Serializes a record as JSON. `JSON.stringify` is used only for primitives: on an object it would
+ * call any `toJSON` that the subject has planted on a prototype.
  */
-function serialise(value: unknown): string {
+function serialize(value: unknown): string {
   if (typeof value !== "object" || value === null) return stringify(value);
   let text = "";
   if (isArray(value)) {
-    for (let i = 0; i < value.length; i += 1) text += `${i === 0 ? "" : ","}${serialise(value[i])}`;
+    for (let i = 0; i < value.length; i += 1) text += `${i === 0 ? "" : ","}${serialize(value[i])}`;
     return `[${text}]`;
   }
   const keys = ownKeys(value) as string[];
@@ -61,7 +61,7 @@ function serialise(value: unknown): string {
     const key = keys[i]!;
     const member = (value as Record<string, unknown>)[key];
     if (member === undefined) continue;
-    text += `${text === "" ? "" : ","}${stringify(key)}:${serialise(member)}`;
+    text += `${text === "" ? "" : ","}${stringify(key)}:${serialize(member)}`;
   }
   return `{${text}}`;
 }

@@ -1,25 +1,25 @@
-import type { Baseline, Coverage, MutantFate, MutationPlan } from "../model/mutation.ts";
-import type { SpecPlan } from "../model/outcome.ts";
+import type { Baseline, Coverage, MutantFate, MutationPlan } from "../content/model/mutation.ts";
+import type { SpecPlan } from "../content/model/outcome.ts";
 import { MutantSwitch } from "./mutant-switch.ts";
 import { runProperty } from "./run-property.ts";
 import type { Runner } from "./runner.ts";
 import { emit } from "./sink.ts";
 
-/** With a mutant, a property may take so many times what it takes without, in visits and in time … */
 const REFERENCE = { name: "reference" };
+/** With a mutant, a property may use this multiple of its baseline hits and time … */
 const WORK_FACTOR = 20;
-/** … and so much besides: a loop that never ends makes that many visits in milliseconds. */
+/** … plus this allowance. An infinite loop reaches this many hits within milliseconds. */
 const FREE_HITS = 100_000;
 const FREE_MS = 500;
 const LOAD_MS = 1_000;
 
-/** Loads the subject and binds the properties to it; a version of its own for each `mutant`. */
+/** Loads the subject and binds the properties to it. Each `mutant` gets a fresh module instance. */
 export type Load = (mutant?: string) => Promise<readonly Runner[]>;
 
 /**
- * Finds out for each mutant whether a property notices it. The subject holds all of them; a switch
- * activates one at a time. Only properties that reach a mutant's place are run, first those that
- * promise to notice it in the least time.
+ * Determines for each mutant whether a property kills it. The subject contains all mutants, and a
+ * switch activates one at a time. Only properties that reach the mutation site are run, starting
+ * with those expected to kill it soonest.
  */
 export async function tryMutants(
   { mutants, baseline: known }: MutationPlan,
@@ -48,7 +48,7 @@ class Trial {
     this.#switch.install();
   }
 
-  /** Loads the subject as it is and measures it, unless that is known. */
+  /** Loads the unmutated subject and measures its baseline, unless that is already known. */
   async prepare(known: Baseline | undefined): Promise<Baseline> {
     this.#switch.startCounting();
     this.#runners = await this.#load();
@@ -84,7 +84,7 @@ class Trial {
     return { ...record, fate: "survived" };
   }
 
-  /** A time limit counts only when it is missed twice: the first time, the machine may be busy. */
+  /** A timeout counts only if it happens twice: the first may be due to a busy machine. */
   async #tryOne(mutant: string, runner: Runner, coverage: Coverage): Promise<MutantFate["fate"]> {
     const limitMs = Math.ceil(WORK_FACTOR * coverage.ms + FREE_MS);
     const fate = await this.#tryOnce(mutant, runner, coverage, limitMs);
@@ -116,7 +116,7 @@ class Trial {
     return record;
   }
 
-  /** A place that is reached while the module loads is reached again only by loading it again. */
+  /** A mutation site that runs at load time can be reached again only by reloading the module. */
   async #reload(mutant: string): Promise<readonly Runner[] | undefined> {
     emit({ t: "trying", mutant, by: "loading", limitMs: LOAD_MS });
     this.#switch.activate(mutant, FREE_HITS);
@@ -130,17 +130,17 @@ class Trial {
   }
 }
 
-/** What a property has cost so far, and how often it noticed a mutant. */
+/** The time a property has used so far, and how many mutants it has killed. */
 class TrackRecord {
   #noticed = 1;
   #spentMs: number;
 
-  /** It begins as if it had noticed one, and had run as long as on the subject. */
+  /** Starts as if the property had killed one mutant in its baseline time. */
   constructor(baselineMs: number) {
     this.#spentMs = baselineMs;
   }
 
-  /** Time that it takes on average until it notices one more mutant. */
+  /** The average time per kill. */
   get msToNotice(): number {
     return this.#spentMs / this.#noticed;
   }

@@ -1,9 +1,9 @@
 import fc from "fast-check";
-import type { Failure } from "../model/outcome.ts";
+import type { Failure } from "../content/model/outcome.ts";
 import { deepEqual } from "./deep-equal.ts";
 
-const LONGEST = 4_000;
-/** One character, or one byte of a list, a hundred times over. */
+const MAX_LENGTH = 4_000;
+/** A character, or a byte in a list, repeated at least 100 times. */
 const RUN = /(\d{1,3},|.)\1{99,}/gu;
 const { stringify: toSource } = fc;
 
@@ -18,7 +18,7 @@ export class Violation extends Error {
   }
 }
 
-/** The subject threw in a step of a script that has an answer. */
+/** The subject threw in a script step that should have returned an answer. */
 export class StepThrew extends Error {
   override readonly name = "StepThrew";
   readonly failure: Failure;
@@ -32,7 +32,7 @@ export class StepThrew extends Error {
 /**
  * Holds when both are structurally equal: NaN equals NaN, 0 equals -0, objects by their own
  * enumerable properties, arrays, typed arrays, Maps and Sets (in order) by their items.
- * @param what what was looked at, as the candidate would write it: `has("a")`
+ * @param what the expression being checked, as the candidate would write it: `has("a")`
  */
 export function equal(actual: unknown, expected: unknown, what: string): void {
   if (deepEqual(actual, expected)) return;
@@ -59,8 +59,8 @@ export function holds(condition: boolean, what: string, expected: string, actual
 }
 
 /**
- * Holds when the call throws one of the named errors. Names are compared, not classes: the subject
- * may bring a class of its own.
+ * Holds when the call throws one of the named errors. Names are compared, not classes, because the
+ * subject may define its own class.
  */
 export function throws(call: () => unknown, error: string | readonly string[], what: string): void {
   const accepted: readonly string[] = typeof error === "string" ? [error] : error;
@@ -82,23 +82,23 @@ export interface Verbatim {
   readonly [fc.toStringMethod]: () => string;
 }
 
-/** Text that a story shows as it is, without quotes. */
+/** Text that failures show as is, without quotes. */
 export function verbatim(text: string): Verbatim {
   return { text, [fc.toStringMethod]: ownText };
 }
 
-/** Shared: a new function under a symbol for each text took a tenth of the time of some specs. */
+/** Shared, because allocating a function for each text took a tenth of some specs' run time. */
 function ownText(this: Verbatim): string {
   return this.text;
 }
 
-/** A value as a JavaScript literal, cut when it is very long. */
+/** Formats a value as a JavaScript literal, truncated if it is very long. */
 export function stringify(value: unknown): string {
-  const whole = toSource(value);
-  if (whole.length <= LONGEST) return whole;
-  const text = whole
+  const full = toSource(value);
+  if (full.length <= MAX_LENGTH) return full;
+  const text = full
     .slice(0, 1_000_000)
     .replace(RUN, (run, unit: string) => `${unit}…(${run.length / unit.length} times)`);
-  if (text.length <= LONGEST) return text;
-  return `${text.slice(0, LONGEST)}… (${whole.length} characters in all)`;
+  if (text.length <= MAX_LENGTH) return text;
+  return `${text.slice(0, MAX_LENGTH)}… (${full.length} characters in all)`;
 }

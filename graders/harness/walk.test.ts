@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { judge, meta } from "../fixtures/judge-property.ts";
 import type { Check } from "./check.ts";
 import { equal } from "./violation.ts";
-import { tellingPaths } from "./walk.ts";
+import { reportingPaths } from "./walk.ts";
 
 const styles: [string, (judge: (n: number) => void) => (check: Check) => void][] = [
   [
@@ -19,7 +19,7 @@ const styles: [string, (judge: (n: number) => void) => (check: Check) => void][]
 ];
 
 test.each(styles)(
-  "the replay of %s runs one input, also once the bug is fixed",
+  "the replay of %s runs one input, even after the bug is fixed",
   async (_, style) => {
     const { seed, path = "" } = await judge(style((n) => equal(n < 100, true, "")));
     const seen: number[] = [];
@@ -39,10 +39,10 @@ test.each(styles)(
   },
 );
 
-test("the paths that are told are fast-check's own, through skips and shrinking", () => {
+test("the reported paths match fast-check's, across skips and shrinking", () => {
   const inputs = new Map<string, number>();
   let last = "";
-  const guard = tellingPaths(
+  const guard = reportingPaths(
     (body) => body(),
     "0",
     (path) => (last = path),

@@ -2,15 +2,16 @@ import fc from "fast-check";
 import type { Guard } from "./runner.ts";
 
 /*
- * fast-check walks from input to input. A path names one of them: the number of a run, then the number
- * of each smaller input that failed too. Given a path, it starts there and walks on.
+ * fast-check walks from input to input. A path identifies one input: the run number, followed by
+ * the index of each shrunk input that also failed. Given a path, fast-check starts there and
+ * continues.
  */
 
-/** Tells the path of each input before it runs, and when it fails, on a walk that starts at `from`. */
-export function tellingPaths(
+/** Reports each input's path before it runs, and each failure, on a walk that starts at `from`. */
+export function reportingPaths(
   guard: Guard,
   from: string,
-  tell: (path: string) => void,
+  onRun: (path: string) => void,
   onFail: () => void = () => {},
 ): Guard {
   const path = from.split(":").map(Number);
@@ -21,7 +22,7 @@ export function tellingPaths(
     onFail();
   };
   return (body, input) => {
-    tell(path.join(":"));
+    onRun(path.join(":"));
     try {
       const result = guard(body, input);
       if (result instanceof Promise) result.then(pass, fail);
@@ -34,16 +35,16 @@ export function tellingPaths(
   };
 }
 
-/** The input at a path, without running it; undefined when the path leads nowhere. */
+/** Returns the input at a path without running it, or undefined if the path is invalid. */
 export async function inputAt(
   property: (guard: Guard) => fc.IRawProperty<[unknown]>,
   parameters: fc.Parameters<[unknown]> & { readonly path: string },
 ): Promise<[unknown] | undefined> {
-  const failAtOnce: Guard = () => {
+  const failImmediately: Guard = () => {
     throw new Error("this is the one");
   };
   try {
-    const walked = await fc.check(property(failAtOnce), { ...parameters, endOnFailure: true });
+    const walked = await fc.check(property(failImmediately), { ...parameters, endOnFailure: true });
     return walked.counterexample ?? undefined;
   } catch {
     return undefined;

@@ -43,7 +43,7 @@ function watched(): {
   return { counter, subject: watchSubject({ Box, sum, makeCounter }, counter) };
 }
 
-test("new, methods and functions count; fields and what the subject calls of its own do not", () => {
+test("new, methods and functions count; field reads and the subject's internal calls do not", () => {
   const { counter, subject } = watched();
   const box = new subject.Box(3);
   expect([box.twice(), box.size, [...box]]).toEqual([6, 1, [3]]);
@@ -57,7 +57,7 @@ test("new, methods and functions count; fields and what the subject calls of its
   expect(counter.total).toBe(4);
 });
 
-test("objects that the subject makes are watched too, and can be handed back to it", async () => {
+test("objects that the subject creates are watched too, and can be passed back to it", async () => {
   const { counter, subject } = watched();
   const five = new subject.Box(2).plus(subject.Box.of(3));
   expect(five.get()).toBe(5);
@@ -69,7 +69,7 @@ test("objects that the subject makes are watched too, and can be handed back to 
   expect(counter.total).toBe(9);
 });
 
-test("nothing that is shown has the subject's source", () => {
+test("no facade exposes the subject's source", () => {
   const { subject } = watched();
   const box = new subject.Box(3);
   const shown: unknown[] = [

@@ -1,9 +1,9 @@
 import type { CallCounter } from "./call-counter.ts";
 
 /**
- * The exports of a subject, with each call on them and on the objects that they make counted: `new`,
- * methods and functions, not reads of a field. What the subject calls of its own is not. Whoever holds
- * the watched exports sees neither the subject's functions nor their source.
+ * Wraps a subject's exports to count each call on them and on the objects they create. `new`,
+ * methods and functions count; field reads and the subject's internal calls do not. The wrappers
+ * expose neither the subject's functions nor their source.
  */
 export function watchSubject<Subject extends object>(
   subject: Subject,
@@ -16,7 +16,7 @@ export function watchSubject<Subject extends object>(
 
 type AnyFunction = (...args: unknown[]) => unknown;
 
-/** Hands out facades for what is the subject's, and takes them back for what they stand for. */
+/** Wraps the subject's values in facades, and unwraps facades that are passed back in. */
 class SubjectWatch {
   readonly #counter: CallCounter;
   readonly #facades = new WeakMap<object, object>();
@@ -26,7 +26,7 @@ class SubjectWatch {
     this.#counter = counter;
   }
 
-  /** What may be seen of a value that the subject gives. */
+  /** The value to expose in place of one that the subject returned. */
   show(value: unknown, name: string): unknown {
     if (value instanceof Promise) return value.then((settled) => this.show(settled, name));
     if (typeof value === "function") return this.#facade(value, () => this.#function(value, name));
@@ -96,7 +96,7 @@ class SubjectWatch {
   }
 }
 
-/** Whether an object is of a class of the subject's, or a record of functions that it made. */
+/** Whether a value is an instance of one of the subject's classes, or an object with methods. */
 function isOwn(value: unknown): value is object {
   if (typeof value !== "object" || value === null || value instanceof Error) return false;
   const prototype: unknown = Object.getPrototypeOf(value);

@@ -1,4 +1,4 @@
-/** UTF-8 bytes of the text at hand; grown as needed, so that hashing a key leaves no garbage. */
+/** A reusable buffer for UTF-8 bytes, grown as needed, so that hashing a key allocates nothing. */
 let bytes = new Uint8Array(256);
 
 /**
@@ -7,15 +7,15 @@ let bytes = new Uint8Array(256);
  */
 export function hash32(text: string, seed: number): number {
   const length = encode(text);
-  const whole = length & ~3;
+  const blocksEnd = length & ~3;
   let hash = seed | 0;
-  for (let i = 0; i < whole; i += 4) {
+  for (let i = 0; i < blocksEnd; i += 4) {
     const block = bytes[i]! | (bytes[i + 1]! << 8) | (bytes[i + 2]! << 16) | (bytes[i + 3]! << 24);
     hash ^= scramble(block);
     hash = (Math.imul((hash << 13) | (hash >>> 19), 5) + 0xe6546b64) | 0;
   }
   let tail = 0;
-  for (let i = length - 1; i >= whole; i -= 1) tail = (tail << 8) | bytes[i]!;
+  for (let i = length - 1; i >= blocksEnd; i -= 1) tail = (tail << 8) | bytes[i]!;
   hash ^= scramble(tail);
 
   hash ^= length;
@@ -29,7 +29,7 @@ function scramble(block: number): number {
   return Math.imul((mixed << 15) | (mixed >>> 17), 0x1b873593);
 }
 
-/** Writes the UTF-8 bytes of the text and returns their number. */
+/** Writes the text to `bytes` as UTF-8 and returns the byte count. */
 function encode(text: string): number {
   if (text.length * 3 > bytes.length) bytes = new Uint8Array(text.length * 4);
   let at = 0;

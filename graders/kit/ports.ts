@@ -1,19 +1,19 @@
 /** Time as a kata sees it. */
 export interface Clock {
-  /** Now, in integer ms. It may step back: see the rules of the kata. */
+  /** The current time, in integer ms. It may step back: see the kata's rules. */
   now(): number;
 }
 
-/** A clock that can also call back. */
+/** A clock that can also schedule callbacks. */
 export interface Scheduler extends Clock {
   /**
    * Calls `callback` once, `delayMs` (integer >= 0) from now. Equal due times run in call order.
-   * The returned function cancels it; cancelling after it ran has no effect.
+   * The returned function cancels it; canceling after it ran has no effect.
    */
   after(delayMs: number, callback: () => void): () => void;
 }
 
-/** Chance as a kata sees it. */
+/** Randomness as a kata sees it. */
 export interface Random {
   /** A number in [0, 1). */
   next(): number;

@@ -1,7 +1,7 @@
 import type { Random } from "./ports.ts";
 
 /**
- * A seeded source of chance (mulberry32): the same seed gives the same numbers. Not cryptographic.
+ * A seeded random generator (mulberry32): the same seed gives the same numbers. Not cryptographic.
  */
 export class SeededRandom implements Random {
   #state: number;

@@ -15,7 +15,7 @@ test.each([
   expect(hex(sha1(new TextEncoder().encode(text)))).toBe(expected);
 });
 
-test("agrees with node:crypto at every length around the block borders", () => {
+test("agrees with node:crypto at every length around the block boundaries", () => {
   for (let length = 0; length <= 130; length += 1) {
     const bytes = new Uint8Array(length + 2).fill(length + 1).subarray(1, length + 1);
     expect(hex(sha1(bytes))).toBe(createHash("sha1").update(bytes).digest("hex"));

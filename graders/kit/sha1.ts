@@ -2,8 +2,8 @@ const words = new Int32Array(80);
 const rotate = (word: number, count: number): number => (word << count) | (word >>> (32 - count));
 
 /**
- * SHA-1 of some bytes: 20 new bytes. O(length). Source: FIPS 180-4. For protocols that ask for it by
- * name: it does not withstand attacks, so sign or compare nothing with it.
+ * Returns the 20-byte SHA-1 digest. O(length). Source: FIPS 180-4. Only for protocols that require
+ * it: SHA-1 is not secure, so do not use it to sign or compare data.
  */
 export function sha1(bytes: Uint8Array): Uint8Array {
   const padded = new Uint8Array((bytes.length + 72) & ~63);

@@ -17,7 +17,7 @@ test.each([
   expect(hex(sha256(new TextEncoder().encode(text)))).toBe(expected);
 });
 
-test("agrees with node:crypto at every length around the block borders", () => {
+test("agrees with node:crypto at every length around the block boundaries", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       const view = new Uint8Array([9, ...bytes, 9]).subarray(1, bytes.length + 1);

@@ -5,22 +5,22 @@ for (let n = 3; primes.length < 64; n += 2) if (primes.every((p) => n % p !== 0)
 const INITIAL = Uint32Array.from(primes.slice(0, 8), (prime) => fraction(Math.sqrt(prime)));
 const ROUND = Uint32Array.from(primes, (prime) => fraction(Math.cbrt(prime)));
 
-// Kept between calls, so that hashing leaves no garbage but the digest.
+// Reused between calls, so that hashing allocates only the digest.
 const words = new Int32Array(64);
 const state = new Uint32Array(8);
 const tail = new Uint8Array(128);
 
-/** SHA-256 of some bytes: 32 new bytes. O(length). Source: FIPS 180-4. */
+/** Returns the 32-byte SHA-256 digest. O(length). Source: FIPS 180-4. */
 export function sha256(bytes: Uint8Array): Uint8Array {
   const { length } = bytes;
-  const whole = length & ~63;
+  const blocksEnd = length & ~63;
   state.set(INITIAL);
-  for (let at = 0; at < whole; at += 64) compress(bytes, at);
-  // What is left, a 1 bit, zeros, and the number of bits in the last 8 bytes of a block.
-  const end = length - whole < 56 ? 64 : 128;
+  for (let at = 0; at < blocksEnd; at += 64) compress(bytes, at);
+  // Padding: the remaining bytes, a 1 bit, zeros, and the bit length in a block's last 8 bytes.
+  const end = length - blocksEnd < 56 ? 64 : 128;
   tail.fill(0, 0, end);
-  for (let at = whole; at < length; at += 1) tail[at - whole] = bytes[at]!;
-  tail[length - whole] = 0x80;
+  for (let at = blocksEnd; at < length; at += 1) tail[at - blocksEnd] = bytes[at]!;
+  tail[length - blocksEnd] = 0x80;
   for (let i = 0, bits = length * 8; bits > 0; i += 1, bits = Math.floor(bits / 256)) {
     tail[end - 1 - i] = bits % 256;
   }

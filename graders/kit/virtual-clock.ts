@@ -1,6 +1,6 @@
 import type { Clock } from "./ports.ts";
 
-/** A clock that stands still until it is told to move. */
+/** A clock that moves only when it is set or advanced. */
 export class VirtualClock implements Clock {
   /** How often `now` was read. */
   readings = 0;
@@ -15,7 +15,7 @@ export class VirtualClock implements Clock {
     return this.#nowMs;
   }
 
-  /** Moves to an instant, forward or back. */
+  /** Sets the time, forward or back. */
   set(nowMs: number): void {
     this.#nowMs = nowMs;
   }

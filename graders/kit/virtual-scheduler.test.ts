@@ -4,7 +4,7 @@ import { VirtualScheduler } from "./virtual-scheduler.ts";
 
 const drain = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-test("callbacks run in order of time, then of their making, at their own instant", async () => {
+test("callbacks run at their due time, with ties in scheduling order", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(20), { maxLength: 12 }), async (delays) => {
       const scheduler = new VirtualScheduler(drain);
@@ -22,7 +22,7 @@ test("callbacks run in order of time, then of their making, at their own instant
   );
 });
 
-test("what is due at the end runs, what is due a millisecond later waits", async () => {
+test("a callback due at the end runs, and one due a millisecond later waits", async () => {
   const scheduler = new VirtualScheduler(drain);
   const ran: string[] = [];
   scheduler.after(10, () => ran.push("at the end"));
@@ -32,7 +32,7 @@ test("what is due at the end runs, what is due a millisecond later waits", async
   expect(scheduler.pending).toBe(1);
 });
 
-test("a cancelled callback does not run; cancelling twice or late has no effect", async () => {
+test("a canceled callback does not run; canceling twice or late has no effect", async () => {
   const scheduler = new VirtualScheduler(drain);
   const ran: string[] = [];
   const cancel = scheduler.after(1, () => ran.push("cancelled"));

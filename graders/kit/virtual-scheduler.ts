@@ -7,8 +7,8 @@ interface Timer {
 }
 
 /**
- * A scheduler whose time moves only when told to. Between two callbacks the microtask queue is
- * emptied, so a promise chain settles at the virtual instant that caused it, however many awaits
+ * A scheduler whose time moves only when it is advanced. The microtask queue is drained between
+ * callbacks, so a promise chain settles at the virtual time that triggered it, however many awaits
  * it has.
  */
 export class VirtualScheduler implements Scheduler {
@@ -27,12 +27,12 @@ export class VirtualScheduler implements Scheduler {
     return this.#nowMs;
   }
 
-  /** How many callbacks wait. */
+  /** The number of pending callbacks. */
   get pending(): number {
     return this.#timers.size;
   }
 
-  /** When the next callback is due; undefined when none waits. */
+  /** When the next callback is due; undefined if none is pending. */
   get nextDueMs(): number | undefined {
     return this.#next()?.dueMs;
   }
@@ -48,7 +48,7 @@ export class VirtualScheduler implements Scheduler {
     };
   }
 
-  /** Moves forward by `ms`, running everything that falls due, the end included. */
+  /** Advances by `ms` and runs every callback that comes due, including at the end. */
   async advance(ms: number): Promise<void> {
     const endMs = this.#nowMs + ms;
     await this.#drain();
@@ -58,7 +58,7 @@ export class VirtualScheduler implements Scheduler {
     this.#nowMs = endMs;
   }
 
-  /** Runs until nothing waits; throws after `maxCallbacks`, so that a self-renewing timer ends. */
+  /** Runs until nothing is pending. Throws after `maxCallbacks` to stop a self-renewing timer. */
   async runUntilIdle(maxCallbacks = 100_000): Promise<void> {
     await this.#drain();
     for (let ran = 0; ; ran += 1) {

@@ -9,8 +9,8 @@ const STABLE = { spec: "as it was", isStable: true };
 let root: string;
 
 function git(...args: string[]): void {
-  const who = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
-  execFileSync("git", [...who, ...args], { cwd: root, stdio: "pipe" });
+  const identity = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
+  execFileSync("git", [...identity, ...args], { cwd: root, stdio: "pipe" });
 }
 
 function write(file: string, text: string): void {
@@ -36,7 +36,7 @@ beforeEach(() => {
   commit();
 });
 
-test("a spec that lay flat is found after it moved into its folder, and from there on", () => {
+test("a flat spec is found before and after its move into a folder is committed", () => {
   mkdirSync(join(root, "spec/caching/lru-cache"));
   const moved = join(root, "spec/caching/lru-cache/lru-cache.spec.ts");
   renameSync(join(root, "spec/caching/lru-cache.spec.ts"), moved);
@@ -54,7 +54,7 @@ test("a kata that moved to another chapter is compared with itself", () => {
   expect(find("lru-cache")).toEqual(STABLE);
 });
 
-test("a new kata has nothing to be compared with", () => {
+test("a new kata has no base version", () => {
   write("katas/caching/fresh/kata.json", "{}");
   write("spec/caching/fresh/fresh.spec.ts", "new");
   expect(find("fresh")).toBeUndefined();

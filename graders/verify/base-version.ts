@@ -1,18 +1,18 @@
 import { basename } from "node:path";
-import { slugOfPath } from "../catalog/paths.ts";
-import type { Kata } from "../model/kata.ts";
-import { baseCommit, fileAt, filesAt } from "../run/git.ts";
+import { slugOfPath } from "../content/catalog/paths.ts";
+import type { Kata } from "../content/model/kata.ts";
+import { baseCommit, fileAt, filesAt } from "../grading/run/git.ts";
 import type { BaseVersion } from "./evidence.ts";
 
 /**
- * A kata's spec as it was at the base commit, wherever it lay then. Undefined when the kata is new
- * since, and outside a repository.
+ * A kata's spec at the base commit, even if it has moved since. Undefined for a new kata, or outside
+ * a repository.
  */
 export function baseVersion(
   { slug, root, pack }: Pick<Kata, "slug" | "root" | "pack">,
   base?: string,
 ): BaseVersion | undefined {
-  // git runs what a repository's settings name, and a pack's are somebody else's.
+  // git runs commands from a repository's config, and a pack's config is untrusted.
   if (pack !== undefined) return undefined;
   const commit = baseCommit(root, base);
   if (commit === undefined) return undefined;

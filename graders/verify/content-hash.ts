@@ -1,17 +1,22 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
-import { filesUnder, kataFolders } from "../catalog/paths.ts";
-import { parseStatement } from "../catalog/statement.ts";
-import { writeManifest } from "../catalog/write-manifest.ts";
-import { linesOf } from "../mistakes/edit.ts";
-import { readMistakes } from "../mistakes/read-mistakes.ts";
-import type { Kata } from "../model/kata.ts";
+import { releasedCheckId } from "../compat/check-ids.ts";
+import { specHash } from "../content/catalog/hash/spec-hash.ts";
+import { filesUnder, kataFolders, PACKAGE_ROOT } from "../content/catalog/paths.ts";
+import { parseStatement } from "../content/catalog/statement.ts";
+import { writeManifest } from "../content/catalog/write-manifest.ts";
+import { isSamePath } from "../content/files/canonical-path.ts";
+import { linesOf } from "../content/mistakes/edit.ts";
+import { readMistakes } from "../content/mistakes/read-mistakes.ts";
+import type { EqualSpec } from "../content/model/kata-manifest.ts";
+import type { Kata } from "../content/model/kata.ts";
 import { isLegacy } from "./remarks.ts";
+import { liveRecords } from "./same-as/live-records.ts";
 
 /**
- * A hash of what a proof depends on in a kata's own files: code, edits and their killers, the numbers
- * of the rules, kind and waivers. Prose, the engine, Node and the machine are not in it.
+ * Hashes the parts of a kata that a proof depends on: code, edits and their killers, rule numbers,
+ * kind, levels and waivers. Prose, the engine, Node and the machine are excluded.
  */
 export function contentHash(kata: Kata): string {
   const { root, paths, manifest } = kata;
@@ -32,25 +37,33 @@ export function contentHash(kata: Kata): string {
       examples,
     ]),
     ...(!isLegacy(kata) && { isStrict: true }),
-    waivers: manifest.waivers.map(({ check, about }) => [check, about]),
+    waivers: manifest.waivers.map(({ check, about }) => [releasedCheckId(check), about]),
   };
   return createHash("sha256").update(JSON.stringify(content)).digest("hex").slice(0, 16);
 }
 
-/** Whether kata.json records a full proof of this content. A pack's word for it does not count. */
+/** Whether kata.json records a full proof of this content. A pack's record is not trusted. */
 export function isProven(kata: Kata): boolean {
   return kata.pack === undefined && kata.manifest.proven === contentHash(kata);
 }
 
 /**
- * Records a full proof of the content with this hash in kata.json. Not in a pack, which is not ours to
- * write to, nor in the flat layout, whose manifests older versions must still be able to read.
+ * Records a full proof of the content with this hash in kata.json, and prunes dead `sameAs` records.
+ * Skips packs, which are not ours to write to, and the flat layout, which older versions must still read.
  */
-export function recordProof({ pack, paths, manifest }: Kata, proven: string): void {
+export function recordProof(kata: Kata, proven: string): void {
+  const { pack, paths, manifest } = kata;
   if (pack !== undefined || paths.isFlat || manifest.proven === proven) return;
   try {
-    writeManifest(paths.manifest, () => ({ proven }));
+    writeManifest(paths.manifest, ({ sameAs }) => ({ sameAs: pruned(kata, sameAs), proven }));
   } catch {
-    // A read-only collection stays unproven, and is proved again next time.
+    // A read-only collection stays unproven, and is verified again next time.
   }
+}
+
+function pruned(kata: Kata, records: EqualSpec[] | undefined): EqualSpec[] | undefined {
+  // Another installation hashes the spec differently, so every record would look dead to it.
+  if (records === undefined || !isSamePath(kata.root, PACKAGE_ROOT)) return records;
+  const live = liveRecords(records, specHash(kata));
+  return live.length > 0 ? live : undefined;
 }

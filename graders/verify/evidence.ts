@@ -1,66 +1,74 @@
-import type { Wrong } from "../mistakes/with-wrongs.ts";
-import type { Finding } from "../model/finding.ts";
-import type { BudgetResult } from "../model/grade-report.ts";
-import type { Kata } from "../model/kata.ts";
-import type { DeclaredProperty } from "../model/outcome.ts";
-import type { Subject } from "../model/subject.ts";
-import type { SubjectRun } from "../run/run-spec.ts";
+import type { Wrong } from "../content/mistakes/with-wrong-answers.ts";
+import type { Finding } from "../content/model/finding.ts";
+import type { BudgetResult } from "../content/model/grade-report.ts";
+import type { Kata } from "../content/model/kata.ts";
+import type { DeclaredProperty } from "../content/model/outcome.ts";
+import type { Subject } from "../content/model/subject.ts";
+import type { SubjectRun } from "../grading/run/run-spec.ts";
 import type { JobQueue } from "./job-queue.ts";
 import type { Matrix } from "./matrix.ts";
-import type { StockResult } from "./stock/try-stock-mistakes.ts";
 
 /** How much of a kata is checked. */
 export type Depth =
-  /** Every subject once, at the common seed. */
+  /** Every subject once, with the common seed. */
   | "quick"
-  /** The proof: also other seeds, and budgets. */
+  /** A proof: adds more seeds, and budgets. */
   | "full"
-  /** Also which other properties catch each wrong answer, with shrunk counterexamples. */
+  /** Adds every other property that catches each wrong answer, with shrunk counterexamples. */
   | "matrix";
 
-/** A kata while its mistakes exist as modules. */
+/** A kata whose mistakes are temporarily written out as modules. */
 export interface KataWithWrongs extends Kata {
   readonly wrongs: readonly Wrong[];
 }
 
-/** What the steps that gather evidence work with. */
+/** The context for the steps that gather evidence. */
 export interface Trial {
   readonly kata: KataWithWrongs;
   readonly depth: Depth;
   readonly signal: AbortSignal;
   /** Runs work that occupies a core. */
   readonly job: JobQueue["run"];
-  /** What is being done, in a few words. */
+  /** Reports progress in a few words. */
   readonly onStep: (step: string) => void;
 }
 
-/** Everything that was found out about a kata by running it. The checks only look at it. */
+/** The results of running a kata. Checks only read them. */
 export interface Evidence {
   readonly kata: KataWithWrongs;
   readonly depth: Depth;
   readonly declared: readonly DeclaredProperty[];
-  /** Each subject at the common seed. */
+  /** Each subject's run with the common seed. */
   readonly first: ReadonlyMap<string, SubjectRun>;
-  /** The same once more. */
+  /** A repeat of those runs. */
   readonly second: ReadonlyMap<string, SubjectRun>;
-  /** Correct subjects at further seeds. */
+  /** Runs of the correct subjects with other seeds. */
   readonly seeds: readonly SeededRun[];
   readonly matrix: Matrix;
   /** By subject: the correct ones, and the wrong answers that a budget must catch. */
   readonly budgets: Readonly<Record<string, readonly BudgetResult[]>>;
-  /** The reference with a cost planted over every limit. */
+  /** The reference, with enough injected overhead to exceed every limit. */
   readonly planted: readonly BudgetResult[];
   readonly stock: readonly StockResult[];
-  /** What importing the spec takes. */
+  /** The CPU time of importing the spec. */
   readonly importMs: number;
   /** The kata at the base commit; undefined outside a repository or for a new kata. */
   readonly base: BaseVersion | undefined;
 }
 
-/** What a kata was before the work at hand. */
+/** A kata as of the base commit. */
 export interface BaseVersion {
   readonly spec: string;
   readonly isStable: boolean;
+}
+
+export interface StockResult {
+  readonly id: string;
+  readonly fate: "caught" | "survived" | "does-not-apply";
+  /** The property that caught it, or why it does not apply. */
+  readonly why?: string;
+  /** It survived, and no rule forbids it. */
+  readonly isAllowed?: true;
 }
 
 export interface SeededRun {
@@ -69,13 +77,13 @@ export interface SeededRun {
   readonly run: SubjectRun | undefined;
 }
 
-/** A check of what was found out. */
+/** A check on the results of running a kata. */
 export interface EvidenceCheck {
   readonly id: string;
   find(evidence: Evidence): Finding[];
 }
 
-/** A check of what can be seen without running anything. */
+/** A check that only reads files. */
 export interface FileCheck {
   readonly id: string;
   find(kata: Kata, root: string): Finding[];
@@ -90,7 +98,10 @@ export function correctSubjects({ reference, alternatives }: Kata): Subject[] {
   return [reference, ...alternatives];
 }
 
-/** Wrong answers that others are edits of: they must hold every property, as right answers do. */
+/**
+ * Wrong answers that serve as the base of an edit. Like right answers, they must pass every
+ * property.
+ */
 export function costlyBases({ wrongs }: KataWithWrongs): Wrong[] {
   return wrongs.filter(({ name }) => wrongs.some(({ edit }) => edit?.base === `${name}.ts`));
 }

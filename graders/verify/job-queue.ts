@@ -1,19 +1,22 @@
 import { availableParallelism } from "node:os";
 
 /** One process serves the modules of all workers, and each worker may take a gigabyte. */
-const MOST_JOBS = 4;
+const MAX_JOBS = 4;
 
-/** Runs jobs in the order of asking, one per core. */
+/** Runs jobs first in, first out, one per core. */
 export class JobQueue {
   readonly #width: number;
   readonly #waiting: { readonly slots: number; readonly start: () => void }[] = [];
   #taken = 0;
 
-  constructor(width: number = Math.min(availableParallelism(), MOST_JOBS)) {
+  constructor(width: number = Math.min(availableParallelism(), MAX_JOBS)) {
     this.#width = width;
   }
 
-  /** A job that is to run `alone` waits for all others to end, and none starts beside it. */
+  /**
+   * A job that runs `alone` waits for the running jobs to finish, and blocks new ones until it is
+   * done.
+   */
   async run<T>(job: () => Promise<T>, { alone = false } = {}): Promise<T> {
     const slots = alone ? this.#width : 1;
     await new Promise<void>((start) => {

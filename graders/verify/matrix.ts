@@ -1,33 +1,33 @@
-import { BUDGET } from "../mistakes/read-mistakes.ts";
-import type { BudgetResult } from "../model/grade-report.ts";
-import type { Failure } from "../model/outcome.ts";
-import type { SubjectRun } from "../run/run-spec.ts";
+import { BUDGET } from "../content/mistakes/read-mistakes.ts";
+import type { BudgetResult } from "../content/model/grade-report.ts";
+import type { Failure } from "../content/model/outcome.ts";
+import type { SubjectRun } from "../grading/run/run-spec.ts";
 
 /** How one property or budget catches one wrong answer. */
 export interface Kill {
   /** A property's id, or `budget:<id>`. */
   readonly killer: string;
-  /** The run that broke it at the common seed. Undefined for a budget. */
+  /** The run that caught it with the common seed. Undefined for a budget. */
   readonly run?: number;
   /**
-   * At how many of the author's seeds a random property breaks it, of how many. Undefined for tables
-   * and budgets, which no seed changes.
+   * On how many of the author's seeds a random property catches it. Undefined for tables and
+   * budgets, which do not depend on the seed.
    */
   readonly seeds?: { readonly broken: number; readonly of: number };
   readonly failure?: Failure;
 }
 
-/** Wrong answer to what was seen to catch it. */
+/** Maps each wrong answer to whatever caught it. */
 export type Matrix = Readonly<Record<string, readonly Kill[]>>;
 
-/** A killer must catch its wrong answer at this share of the author's seeds. */
-const LEAST_SHARE = 0.9;
+/** A killer must catch its wrong answer on at least this share of the author's seeds. */
+const MIN_KILL_SHARE = 0.9;
 
 export function isReliable({ seeds }: Kill): boolean {
-  return seeds === undefined || seeds.broken >= seeds.of * LEAST_SHARE;
+  return seeds === undefined || seeds.broken >= seeds.of * MIN_KILL_SHARE;
 }
 
-/** Properties that a run did not hold; a crash or a hang counts for the property it happened in. */
+/** The properties that failed in a run. A crash or hang counts for the property that was running. */
 export function killsOf(run: SubjectRun | undefined): Kill[] {
   if (run === undefined) return [];
   const kills = run.records

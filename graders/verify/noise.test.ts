@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { loadKata } from "../catalog/catalog.ts";
-import { PACKAGE_ROOT } from "../catalog/paths.ts";
-import type { BudgetResult } from "../model/grade-report.ts";
+import { loadKata } from "../content/catalog/catalog.ts";
+import { PACKAGE_ROOT } from "../content/catalog/paths.ts";
+import type { BudgetResult } from "../content/model/grade-report.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
 import type { Evidence } from "./evidence.ts";
 import { JobQueue } from "./job-queue.ts";
-import { setNoiseAside } from "./noise.ts";
+import { separateNoise } from "./noise.ts";
 import { isProof } from "./verification-cache.ts";
 import type { Verification } from "./verify-kata.ts";
 
@@ -24,14 +24,14 @@ test.each([
     return { id, kind, outcome } as BudgetResult;
   });
   const evidence: object = { kata, budgets: { reference } };
-  const sorted = setNoiseAside(budgetFits.find(evidence as Evidence), isBusy);
+  const sorted = separateNoise(budgetFits.find(evidence as Evidence), isBusy);
   expect(sorted.findings).toHaveLength(findings);
   expect(sorted.notMeasured).toHaveLength(results.length - findings);
   const verification: object = { depth: "full", ...sorted };
   expect(isProof(verification as Verification)).toBe(false);
 });
 
-test("a job that is measured again has no other beside it, also after one has failed", async () => {
+test("a job that runs alone overlaps no other, even after one has failed", async () => {
   const queue = new JobQueue(2);
   const log: string[] = [];
   const job = (name: string) => async () => {

@@ -1,14 +1,14 @@
-import type { Finding } from "../model/finding.ts";
-import type { BudgetResult } from "../model/grade-report.ts";
-import { coreShare } from "../run/core-share.ts";
+import type { Finding } from "../content/model/finding.ts";
+import type { BudgetResult } from "../content/model/grade-report.ts";
+import { coreShare } from "../grading/run/core-share.ts";
 
-/** Whether other programs take time from this one. Ask when no job of ours is running. */
+/** Whether other programs compete for the CPU. Call it only when none of our jobs is running. */
 export function isMachineBusy(): boolean {
   return coreShare() < 1;
 }
 
-/** Noise is never a finding: an unclear timing is "not measured", and so is any on a busy machine. */
-export function setNoiseAside(
+/** Noise is never a finding: an unclear timing, or any timing on a busy machine, is "not measured". */
+export function separateNoise(
   found: readonly Finding[],
   isBusy: boolean,
 ): { findings: Finding[]; notMeasured: Finding[] } {
@@ -21,14 +21,14 @@ export function setNoiseAside(
   };
 }
 
-/** How far the result of a budget, one of `all` of its subject, rests on the clock. */
+/** Whether a budget's result depends on timing. `all` holds every budget result of the same subject. */
 export function timingOf(
   { kind, outcome }: BudgetResult,
   all: readonly BudgetResult[],
 ): Pick<Finding, "timing"> {
   if (outcome === "inconclusive") return { timing: "unclear" };
   if (kind === "time" || kind === "growth") return { timing: "clear" };
-  // Memory is not weighed after another budget was over its limit.
+  // Memory is not measured once another budget is over its limit.
   const cause = outcome === "not-run" ? all.find((other) => other.outcome === "over") : undefined;
   return cause === undefined ? {} : timingOf(cause, all);
 }

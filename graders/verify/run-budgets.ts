@@ -1,23 +1,26 @@
-import { judgeBudgets, judgeExcess } from "../grade/judge-budgets.ts";
-import { namedBudgets } from "../mistakes/read-mistakes.ts";
-import type { BudgetResult } from "../model/grade-report.ts";
-import type { MeasureOptions } from "../run/measure-budgets.ts";
+import { namedBudgets } from "../content/mistakes/read-mistakes.ts";
+import type { BudgetResult } from "../content/model/grade-report.ts";
+import { judgeBudgets, judgeExcess } from "../grading/grade/judge-budgets.ts";
+import type { MeasureOptions } from "../grading/run/measure-budgets.ts";
 import { correctSubjects, type Evidence, type Trial } from "./evidence.ts";
 import { timingOf } from "./noise.ts";
 
-/** All budgets on the right answers and on a planted cost; on a wrong answer, those that it names. */
+/**
+ * Measures every budget on the right answers and on injected overhead, and the named ones on wrong
+ * answers.
+ */
 export async function runBudgets(trial: Trial): Promise<Pick<Evidence, "budgets" | "planted">> {
   const { reference, wrongs } = trial.kata;
   const budgets: Record<string, readonly BudgetResult[]> = {};
   const [planted] = await Promise.all([
     measure(trial, { ...reference, name: "a planted cost" }, "over", { planted: true }),
     ...correctSubjects(trial.kata).map(async (subject) => {
-      // Its place in the report does not depend on who is done first.
+      // Reserve the key, so that the report's order does not depend on which finishes first.
       budgets[subject.name] = [];
       budgets[subject.name] = await measure(trial, subject, "within");
     }),
   ]);
-  // One that the bench does not declare catches nobody, which is a finding of its own.
+  // A budget that the bench does not declare catches nothing, which is reported separately.
   const declared = new Set(planted.map(({ id }) => id));
   const caught = wrongs.flatMap((wrong) => {
     const only = namedBudgets(wrong).filter((id) => declared.has(id));
@@ -27,7 +30,7 @@ export async function runBudgets(trial: Trial): Promise<Pick<Evidence, "budgets"
   return { budgets: { ...budgets, ...Object.fromEntries(await Promise.all(caught)) }, planted };
 }
 
-/** One job. When a timing is not as expected, it is repeated with nothing beside it. */
+/** Runs as one job. An unexpected timing is measured again with no other job running. */
 async function measure(
   { kata, signal, job, onStep }: Trial,
   { name, file }: { readonly name: string; readonly file: string },
@@ -40,6 +43,8 @@ async function measure(
     return judge(kata, file, { ...options, signal });
   };
   const results = await job(work);
-  const isOff = results.some((it) => it.outcome !== expected && timingOf(it, results).timing);
-  return isOff ? await job(work, { alone: true }) : results;
+  const isUnexpected = results.some(
+    (it) => it.outcome !== expected && timingOf(it, results).timing,
+  );
+  return isUnexpected ? await job(work, { alone: true }) : results;
 }

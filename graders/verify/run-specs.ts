@@ -1,21 +1,21 @@
-import { COMMON_SEED } from "../grade/grade-attempt.ts";
-import { namedProperties } from "../mistakes/read-mistakes.ts";
-import type { Wrong } from "../mistakes/with-wrongs.ts";
-import type { PlannedSubject } from "../model/outcome.ts";
-import type { Subject } from "../model/subject.ts";
-import type { SubjectRun } from "../run/run-spec.ts";
+import { namedProperties } from "../content/mistakes/read-mistakes.ts";
+import type { Wrong } from "../content/mistakes/with-wrong-answers.ts";
+import type { PlannedSubject } from "../content/model/outcome.ts";
+import type { Subject } from "../content/model/subject.ts";
+import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
+import type { SubjectRun } from "../grading/run/run-spec.ts";
 import { correctSubjects, costlyBases, type Evidence, type Trial } from "./evidence.ts";
 import { killsOf, type Kill } from "./matrix.ts";
 import { holdsAll, runSubjects, type SubjectsRun } from "./run-subjects.ts";
 
-/** Besides the common seed: every right answer must pass at all of these. */
+/** Every right answer must pass with these seeds, besides the common one. */
 const CORRECT_SEEDS = seedsFrom(1, 19);
-/** The author's seeds, at which every wrong answer must die. */
+/** The author's seeds, which test whether each wrong answer is caught reliably. */
 const AUTHOR_SEEDS = seedsFrom(20, 10);
 
 /**
- * Every subject once at the common seed, all in one worker: right answers on all properties, wrong
- * ones on those that they name. Nothing runs after a reference that fails.
+ * Runs every subject once with the common seed, in one worker: right answers on all properties,
+ * wrong ones on those they name. Stops if the reference fails.
  */
 export async function runCommonSeed(trial: Trial): Promise<SubjectsRun> {
   const { reference, stub, alternatives, wrongs } = trial.kata;
@@ -23,7 +23,7 @@ export async function runCommonSeed(trial: Trial): Promise<SubjectsRun> {
   const correct = [reference, ...alternatives, ...costlyBases(trial.kata)];
   const first = await run(trial, "spec", planned, correct);
   if (!holdsAll(first.subjects.get(reference.name))) return first;
-  // Of one that survives, its author wants to know what does catch it.
+  // If a wrong answer survives, its author wants to know what does catch it.
   const survivors = wrongs.filter((wrong) => {
     const killers = killsOf(first.subjects.get(wrong.name)).map(({ killer }) => killer);
     return trial.depth !== "matrix" && namedProperties(wrong).some((id) => !killers.includes(id));
@@ -32,7 +32,7 @@ export async function runCommonSeed(trial: Trial): Promise<SubjectsRun> {
   return { ...first, subjects: new Map([...first.subjects, ...subjects]) };
 }
 
-/** In fresh workers: the common seed once more, then the other seeds. */
+/** Repeats the common seed and then runs the other seeds, in fresh workers. */
 export async function runOtherSeeds(
   trial: Trial,
   first: SubjectsRun,
@@ -53,14 +53,14 @@ export async function runOtherSeeds(
   return { importMs, second, seeds, matrix: wrongs.matrix };
 }
 
-/** At how many of the author's seeds each random property that killed a wrong answer does so again. */
+/** Counts on how many of the author's seeds each random property catches a wrong answer again. */
 export async function runAuthorSeeds(
   trial: Trial,
   first: SubjectsRun,
 ): Promise<SubjectsRun & Pick<Evidence, "matrix">> {
   const { stub, wrongs, manifest } = trial.kata;
   const random = new Set(first.declared.filter((each) => each.random).map(({ id }) => id));
-  // A hang or a crawl costs its whole limit at every seed, and shows the same.
+  // A hang or a slow run would use up its time limit on every seed, and show nothing new.
   const finished = ({ name }: Wrong) =>
     first.subjects.get(name)?.records.filter(({ outcome }) => outcome !== "too-slow") ?? [];
   const seeded = (wrong: Wrong): string[] =>
@@ -88,7 +88,10 @@ export async function runAuthorSeeds(
   return { ...again, matrix: Object.fromEntries(rows) };
 }
 
-/** One job. When a `correct` subject runs out of time, it is repeated with nothing beside it. */
+/**
+ * Runs as one job. If a `correct` subject runs out of time, it is repeated with no other job
+ * running.
+ */
 async function run(
   { kata, signal, job, onStep }: Trial,
   step: "spec" | "survivors" | "seeds",
@@ -118,7 +121,7 @@ function plan({ kata, depth }: Trial, wrong: Wrong): PlannedSubject {
   return { ...brief(wrong), only: namedProperties(wrong) };
 }
 
-/** Stopped at the first run that kills it, and not shrunk. */
+/** Plans a run that stops at the first failure, without shrinking. */
 export function brief({ name, file }: Subject): PlannedSubject {
   return { name, file, briefly: true };
 }

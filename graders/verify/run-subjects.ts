@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import { valueExports } from "../catalog/stub-exports.ts";
-import type { Kata } from "../model/kata.ts";
-import type { DeclaredProperty, PlannedSubject } from "../model/outcome.ts";
-import { runSpec, type SpecRun, type SubjectRun } from "../run/run-spec.ts";
+import { valueExports } from "../content/catalog/stub-exports.ts";
+import type { Kata } from "../content/model/kata.ts";
+import type { DeclaredProperty, PlannedSubject } from "../content/model/outcome.ts";
+import { runSpec, type SpecRun, type SubjectRun } from "../grading/run/run-spec.ts";
 
 export interface SubjectsRun {
   readonly declared: readonly DeclaredProperty[];
@@ -13,13 +13,13 @@ export interface SubjectsRun {
 interface RunSubjectsOptions {
   readonly signal?: AbortSignal;
   readonly onSubject?: (name: string) => void;
-  /** The name of a subject after whose failure the others are not run. */
+  /** If the subject with this name fails, the remaining ones are skipped. */
   readonly mustHold?: string;
 }
 
 /**
- * Runs the spec on many of our own subjects in one worker. One that hangs is stopped, and those
- * behind it go on in a fresh worker.
+ * Runs the spec on many of a kata's own subjects in one worker. If one hangs, the worker is stopped
+ * and the rest continue in a new one.
  */
 export async function runSubjects(
   kata: Kata,
@@ -59,7 +59,7 @@ export async function runSubjects(
       return { declared, importMs, subjects: new Map([[mustHold, required]]) };
     }
     const left = waiting.filter(({ name }) => !results.has(name));
-    // A worker that died before it reached anyone would die again: report, do not repeat.
+    // A worker that died before reaching any subject would die again, so do not retry.
     if (left.length === waiting.length) break;
     waiting = left;
   }

@@ -3,15 +3,15 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { slugOfPath } from "../catalog/paths.ts";
+import { slugOfPath } from "../content/catalog/paths.ts";
 import { slugsChanged } from "./slugs-changed.ts";
 
 const KNOWN = ["bloom-filter", "lru-cache"];
 let root: string;
 
 function git(...args: string[]): void {
-  const who = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
-  execFileSync("git", [...who, ...args], { cwd: root, stdio: "pipe" });
+  const identity = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
+  execFileSync("git", [...identity, ...args], { cwd: root, stdio: "pipe" });
 }
 
 function write(file: string, text = "x"): void {
@@ -31,7 +31,7 @@ test("nothing changed, nothing to verify", () => {
   expect(slugsChanged(root, KNOWN)).toEqual([]);
 });
 
-test("a changed spec and a new wrong answer name their katas", () => {
+test("a changed spec and a new wrong answer select their katas", () => {
   write("spec/caching/lru-cache/lru-cache.spec.ts", "y");
   write("README.md");
   expect(slugsChanged(root, KNOWN)).toEqual(["lru-cache"]);
@@ -39,14 +39,14 @@ test("a changed spec and a new wrong answer name their katas", () => {
   expect(slugsChanged(root, KNOWN)).toEqual(KNOWN);
 });
 
-test("a change of what judges them all names them all; one of its tests does not", () => {
+test("a change to the engine selects every kata, but a change to its tests does not", () => {
   write("graders/harness/check.test.ts");
   expect(slugsChanged(root, KNOWN)).toEqual([]);
   write("graders/harness/check.ts");
   expect(slugsChanged(root, KNOWN)).toEqual(KNOWN);
 });
 
-test("outside a repository, or with a base that is none, nobody can tell", () => {
+test("the result is undefined outside a repository, or for an unknown base", () => {
   expect(slugsChanged(root, KNOWN, "no-such-branch")).toBeUndefined();
   expect(slugsChanged(mkdtempSync(join(tmpdir(), "kata-bare-")), KNOWN)).toBeUndefined();
 });
@@ -57,7 +57,7 @@ test.each([
   ["solutions/caching/lru-cache/wrong/fifo.ts", "lru-cache"],
   ["spec/caching/lru-cache/stories.ts", "lru-cache"],
   ["spec/caching/lru-cache.stories.ts", "lru-cache"],
-  ["cli/browse/list-command.ts", undefined],
+  ["cli/commands/progress/list-command.ts", undefined],
 ])("%s belongs to %s", (path, slug) => {
   expect(slugOfPath(path)).toBe(slug);
 });

@@ -1,8 +1,9 @@
-import { slugOfPath } from "../catalog/paths.ts";
-import { baseCommit, changedFiles } from "../run/git.ts";
+import { slugOfPath } from "../content/catalog/paths.ts";
+import { baseCommit, changedFiles } from "../grading/run/git.ts";
 
-/** What every kata is judged with: when it changes, all of them are to be proved again. */
-const ENGINE = /^graders\/(harness|kit|run|judge|grade|mistakes|verify)\/(?!.*\.test\.ts$)/;
+/** The code that judges every kata. If it changes, they must all be verified again. */
+const ENGINE =
+  /^graders\/(harness|kit|grading\/(run|judge|grade)|content\/mistakes|verify)\/(?!.*\.test\.ts$)/;
 
 /**
  * The katas whose files changed since the base commit; all of them when the engine did. Undefined

@@ -1,16 +1,24 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { specHash } from "../catalog/hash/spec-hash.ts";
-import { BUILT, filesUnder, packageVersion, verificationCacheFile } from "../catalog/paths.ts";
-import { replaceFile } from "../catalog/replace-file.ts";
-import type { Kata } from "../model/kata.ts";
-import { checksBeforeRun } from "../run/sandbox.ts";
+import { specHash } from "../content/catalog/hash/spec-hash.ts";
+import {
+  BUILT,
+  filesUnder,
+  packageVersion,
+  verificationCacheFile,
+} from "../content/catalog/paths.ts";
+import { replaceFile } from "../content/files/replace-file.ts";
+import type { Kata } from "../content/model/kata.ts";
+import { isStaticCheckEnabled } from "../grading/run/sandbox.ts";
 import { contentHash } from "./content-hash.ts";
 import { checkFiles, type Verification, type VerifyOptions } from "./verify-kata.ts";
 import { applyWaivers } from "./waivers.ts";
 
-/** Hash of all that decides a verification: the content of the kata, and all that judges it. */
+/**
+ * Hashes everything that determines a verification: the kata's content and the engine that judges
+ * it.
+ */
 export function verificationKey(kata: Kata): string {
   const hash = createHash("sha256");
   const runs = [
@@ -19,7 +27,7 @@ export function verificationKey(kata: Kata): string {
     process.platform,
     specHash(kata),
     contentHash(kata),
-    `${checksBeforeRun()}`,
+    `${isStaticCheckEnabled()}`,
   ];
   hash.update(runs.join(" "));
   const engine = dirname(dirname(BUILT.harness));
@@ -29,25 +37,25 @@ export function verificationKey(kata: Kata): string {
   return hash.digest("hex").slice(0, 16);
 }
 
-/** What was proved before of exactly this kata by exactly this engine, and kept in `folder`. */
+/** The proof cached in `folder` for exactly this kata and this engine, if any. */
 export function readVerification(
   folder: string,
   kata: Kata,
   { base, depth }: VerifyOptions,
   key: string,
 ): Verification | undefined {
-  // Against which commit ids are compared is not in the key.
+  // The key does not cover the commit that IDs are compared against.
   if (base !== undefined || depth === "quick") return undefined;
-  // Nor is prose, which is checked every time.
+  // It does not cover prose either, so the file checks run every time.
   const { findings } = applyWaivers(kata, checkFiles(kata), { isComplete: false });
   if (findings.length > 0) return undefined;
   try {
     const text = readFileSync(verificationCacheFile(folder, kata.slug), "utf8");
-    const kept = JSON.parse(text) as { key: string; verification: Verification };
-    const isEnough = depth !== "matrix" || kept.verification.depth === "matrix";
-    return kept.key === key && isEnough ? kept.verification : undefined;
+    const cached = JSON.parse(text) as { key: string; verification: Verification };
+    const isEnough = depth !== "matrix" || cached.verification.depth === "matrix";
+    return cached.key === key && isEnough ? cached.verification : undefined;
   } catch {
-    return undefined; // Never written, or torn.
+    return undefined; // Never written, or corrupt.
   }
 }
 
@@ -56,13 +64,13 @@ export function isProof({ depth, findings, notMeasured }: Verification): boolean
   return depth !== "quick" && findings.length + notMeasured.length === 0;
 }
 
-/** Keeps a proof for the next time. Findings are never kept: what was wrong is looked at again. */
-export function keepVerification(folder: string, key: string, verification: Verification): void {
+/** Caches a proof. Findings are never cached, so a kata that failed is always checked again. */
+export function cacheVerification(folder: string, key: string, verification: Verification): void {
   if (!isProof(verification)) return;
   const file = verificationCacheFile(folder, verification.kata);
   try {
     replaceFile(file, JSON.stringify({ key, verification }));
   } catch {
-    // A read-only collection is proved anew each time.
+    // A read-only collection is not cached.
   }
 }

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
-import { readMistakes } from "../mistakes/read-mistakes.ts";
-import { withWrongs, type Wrong } from "../mistakes/with-wrongs.ts";
-import type { Finding } from "../model/finding.ts";
-import type { BudgetResult } from "../model/grade-report.ts";
-import { KataError } from "../model/kata-error.ts";
-import type { Kata } from "../model/kata.ts";
-import type { DeclaredProperty } from "../model/outcome.ts";
-import { typecheckEach } from "../run/typecheck.ts";
+import { readMistakes } from "../content/mistakes/read-mistakes.ts";
+import { withWrongAnswers, type Wrong } from "../content/mistakes/with-wrong-answers.ts";
+import type { Finding } from "../content/model/finding.ts";
+import type { BudgetResult } from "../content/model/grade-report.ts";
+import { KataError } from "../content/model/kata-error.ts";
+import type { Kata } from "../content/model/kata.ts";
+import type { DeclaredProperty } from "../content/model/outcome.ts";
+import { typecheckEach } from "../grading/run/typecheck.ts";
 import { baseVersion } from "./base-version.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
 import { budgetSensitivity } from "./checks/budget-sensitivity.ts";
@@ -18,22 +18,22 @@ import { editsFit } from "./checks/edits-fit.ts";
 import { enoughSubjects } from "./checks/enough-subjects.ts";
 import { examples } from "./checks/examples.ts";
 import { files } from "./checks/files.ts";
+import { forbiddenApis } from "./checks/forbidden-apis.ts";
 import { idsImmutable } from "./checks/ids-immutable.ts";
 import { levels } from "./checks/levels.ts";
-import { noDeadWeight } from "./checks/no-dead-weight.ts";
+import { placeholders } from "./checks/placeholders.ts";
 import { points } from "./checks/points.ts";
-import { reach } from "./checks/reach.ts";
+import { requiredMistakes } from "./checks/required-mistakes.ts";
 import { rulesCovered } from "./checks/rules-covered.ts";
+import { specDuration } from "./checks/spec-duration.ts";
 import { specIsQuick } from "./checks/spec-is-quick.ts";
 import { statement } from "./checks/statement.ts";
 import { stockMistakesCaught } from "./checks/stock-mistakes-caught.ts";
-import { stockMutants } from "./checks/stock-mutants.ts";
 import { stubFails } from "./checks/stub-fails.ts";
 import { stub } from "./checks/stub.ts";
 import { tags } from "./checks/tags.ts";
-import { twoLooks } from "./checks/two-looks.ts";
 import { types } from "./checks/types.ts";
-import { unwritten } from "./checks/unwritten.ts";
+import { unusedProperties } from "./checks/unused-properties.ts";
 import { wrongsKilled } from "./checks/wrongs-killed.ts";
 import {
   allSubjects,
@@ -45,26 +45,25 @@ import {
 } from "./evidence.ts";
 import { JobQueue } from "./job-queue.ts";
 import { budgetKills, killsOf, type Matrix } from "./matrix.ts";
-import { isMachineBusy, setNoiseAside } from "./noise.ts";
-import { setRemarksAside } from "./remarks.ts";
+import { isMachineBusy, separateNoise } from "./noise.ts";
+import { separateRemarks } from "./remarks.ts";
 import { runBudgets } from "./run-budgets.ts";
 import { runCommonSeed, runOtherSeeds } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
 import { tryStockMistakes } from "./stock/try-stock-mistakes.ts";
 import { applyWaivers, type Waived } from "./waivers.ts";
 
-/** Without running anything, in the order in which an author should act. */
+/** Checks that run no code, in the order in which an author should fix their findings. */
 const FILE_CHECKS: readonly FileCheck[] = [
   files,
   stub,
   statement,
-  unwritten,
+  placeholders,
   tags,
   editsFit,
   enoughSubjects,
-  stockMutants,
 ];
-/** On what a run showed. */
+/** Checks on the results of running the kata. */
 const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   builtIns,
   stubFails,
@@ -74,15 +73,15 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   rulesCovered,
   wrongsKilled,
   stockMistakesCaught,
-  noDeadWeight,
+  unusedProperties,
   budgetFits,
   budgetSensitivity,
   deterministic,
   specIsQuick,
-  twoLooks,
+  specDuration,
   idsImmutable,
 ];
-/** Those that need neither budgets nor a second run. */
+/** The checks that need neither budgets nor a second run. */
 const QUICK_CHECKS: readonly EvidenceCheck[] = [
   builtIns,
   stubFails,
@@ -90,14 +89,14 @@ const QUICK_CHECKS: readonly EvidenceCheck[] = [
   points,
   claims,
   wrongsKilled,
-  noDeadWeight,
+  unusedProperties,
   idsImmutable,
 ];
 
 export interface VerifyOptions extends Partial<Pick<Trial, "depth" | "signal" | "onStep">> {
   /** Shared by katas that are verified together. */
   readonly jobs?: JobQueue;
-  /** The commit against which ids must not change; origin/main or the last commit when left out. */
+  /** The commit to compare IDs against. Defaults to origin/main or the last commit. */
   readonly base?: string | undefined;
 }
 
@@ -105,20 +104,20 @@ export interface Verification {
   readonly kata: string;
   readonly depth: Depth;
   readonly findings: readonly Finding[];
-  /** What noise kept from being decided: it neither certifies the kata nor refuses it. */
+  /** Checks that noise left undecided. They neither certify the kata nor reject it. */
   readonly notMeasured: readonly Finding[];
-  /** What a check found that is newer than the kata: it refuses nothing. */
+  /** Findings of checks that are newer than the kata. They do not reject it. */
   readonly remarks: readonly Finding[];
   readonly stock: Evidence["stock"];
   readonly waived: readonly Waived[];
   readonly properties: readonly DeclaredProperty[];
   readonly matrix: Matrix;
   readonly budgets: Readonly<Record<string, readonly BudgetResult[]>>;
-  /** Of work, on all cores together. */
+  /** Total job time, summed over all cores. */
   readonly seconds: number;
 }
 
-/** Checks a kata: all findings at once, in the order of the checks. */
+/** Verifies a kata and returns all findings, in the order of the checks. */
 export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promise<Verification> {
   const { depth = "full", jobs = new JobQueue(), onStep = () => {} } = options;
   const { signal = new AbortController().signal } = options;
@@ -129,22 +128,27 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
       const startedMs = performance.now();
       return work().finally(() => (workMs += performance.now() - startedMs));
     }, how);
-  return await withWrongs(kata, readMistakes(kata), async (wrongs) => {
+  return await withWrongAnswers(kata, readMistakes(kata), async (wrongs) => {
     const trial = { kata: { ...kata, wrongs }, depth, signal, job, onStep };
-    // Not to be waived: a pack does not decide what it may use.
-    const unfit = await reach.find(trial.kata);
-    const ran: Ran = unfit.length > 0 ? { found: [] } : await checkByRunning(trial, options.base);
+    // Cannot be waived: a pack does not get to decide what it may use.
+    const forbidden = await forbiddenApis.find(trial.kata);
+    const ran: RunResult =
+      forbidden.length > 0 ? { found: [] } : await checkByRunning(trial, options.base);
     const { found, evidence, isComplete = false } = ran;
-    const all = [...checkFiles(kata), ...asWritten(found, wrongs)];
+    const all = [
+      ...checkFiles(kata),
+      ...(await requiredMistakes.find(kata)),
+      ...pointToEntries(found, wrongs),
+    ];
     const { findings: left, waived } = applyWaivers(kata, all, { isComplete });
-    const { findings, remarks } = setRemarksAside(kata, left);
+    const { findings, remarks } = separateRemarks(kata, left);
     const isBusy =
       findings.some(({ timing }) => timing === "clear") &&
       (await job(() => Promise.resolve(isMachineBusy()), { alone: true }));
     return {
       kata: kata.slug,
       depth,
-      ...setNoiseAside([...asWritten(unfit, wrongs), ...findings], isBusy),
+      ...separateNoise([...pointToEntries(forbidden, wrongs), ...findings], isBusy),
       remarks,
       stock: evidence?.stock ?? [],
       waived,
@@ -160,7 +164,7 @@ export function checkFiles(kata: Kata): Finding[] {
   return FILE_CHECKS.flatMap((check) => check.find(kata, kata.root));
 }
 
-interface Ran {
+interface RunResult {
   readonly found: readonly Finding[];
   readonly evidence?: Evidence;
   /** Whether every check has run. */
@@ -168,27 +172,27 @@ interface Ran {
 }
 
 /** Nothing is run unless the kata is complete and compiles. */
-async function checkByRunning(trial: Trial, base: string | undefined): Promise<Ran> {
+async function checkByRunning(trial: Trial, base: string | undefined): Promise<RunResult> {
   const { kata, signal, job, onStep } = trial;
   const { spec, bench, reference, stub: stubFile } = kata.paths;
-  const isWhole = [spec, bench, reference, stubFile].every((file) => existsSync(file));
-  if (!isWhole || editsFit.find(kata, kata.root).length > 0) return { found: [] };
+  const hasAllFiles = [spec, bench, reference, stubFile].every((file) => existsSync(file));
+  if (!hasAllFiles || editsFit.find(kata, kata.root).length > 0) return { found: [] };
 
   onStep("types");
   const modules = allSubjects(kata).map(({ file }) => file);
-  const untyped = types.find(kata, await job(() => typecheckEach(modules, stubFile, signal)));
-  if (untyped.length > 0) return { found: untyped };
+  const typeErrors = types.find(kata, await job(() => typecheckEach(modules, stubFile, signal)));
+  if (typeErrors.length > 0) return { found: typeErrors };
 
   const ran = await checkSpec(trial, base);
   if (!holdsAll(ran.evidence?.first.get(kata.reference.name))) return ran;
-  const ofExamples = await examples.find(trial);
-  const ofLevels =
-    ofExamples.length > 0 ? [] : await levels.find(trial, ran.evidence?.declared ?? []);
-  return { ...ran, found: [...ran.found, ...ofExamples, ...ofLevels] };
+  const exampleFindings = await examples.find(trial);
+  const levelFindings =
+    exampleFindings.length > 0 ? [] : await levels.find(trial, ran.evidence?.declared ?? []);
+  return { ...ran, found: [...ran.found, ...exampleFindings, ...levelFindings] };
 }
 
-/** The common seed, then other seeds and budgets; it stops where going on would tell nothing. */
-async function checkSpec(trial: Trial, base: string | undefined): Promise<Ran> {
+/** Runs the common seed, then the other seeds and budgets. Stops early if the reference fails. */
+async function checkSpec(trial: Trial, base: string | undefined): Promise<RunResult> {
   const { kata, depth } = trial;
   const common = await runCommonSeed(trial);
   const { declared, importMs, subjects: first } = common;
@@ -229,12 +233,12 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<Ran> {
   };
 }
 
-function check(checks: readonly EvidenceCheck[], evidence: Evidence): Ran {
+function check(checks: readonly EvidenceCheck[], evidence: Evidence): RunResult {
   return { found: checks.flatMap((each) => each.find(evidence)), evidence };
 }
 
-/** The module of an edit is soon gone: a finding in it points to its entry. */
-function asWritten(found: readonly Finding[], wrongs: readonly Wrong[]): Finding[] {
+/** The module built from an edit is temporary, so its findings point to the entry in MISTAKES.md. */
+function pointToEntries(found: readonly Finding[], wrongs: readonly Wrong[]): Finding[] {
   const edits = wrongs.filter(({ edit }) => edit !== undefined);
   return found.map((finding) => {
     return { ...finding, ...edits.find(({ file }) => file === finding.file)?.place };

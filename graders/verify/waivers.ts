@@ -1,14 +1,18 @@
 import { readFileSync } from "node:fs";
-import { lineOf, type Finding } from "../model/finding.ts";
-import type { Kata } from "../model/kata.ts";
+import { currentCheckId } from "../compat/check-ids.ts";
+import { lineOf, type Finding } from "../content/model/finding.ts";
+import type { Kata } from "../content/model/kata.ts";
 
-/** A finding that the kata says is right here. */
+/** A finding that kata.json waives. */
 export interface Waived {
   readonly finding: Finding;
   readonly reason: string;
 }
 
-/** Sets aside what kata.json waives. If every check has run, a waiver of no use is a finding itself. */
+/**
+ * Separates waived findings and drops exempt ones. If every check has run, an unused waiver is a
+ * finding.
+ */
 export function applyWaivers(
   { manifest, paths }: Kata,
   found: readonly Finding[],
@@ -17,17 +21,16 @@ export function applyWaivers(
   const findings: Finding[] = [];
   const waived: Waived[] = [];
   const used = new Set<number>();
-  for (const finding of found) {
+  for (const { isExempt, ...finding } of found) {
     const index = manifest.waivers.findIndex(
       ({ check, about }) =>
-        check === finding.check && (about === undefined || about === finding.about),
+        currentCheckId(check) === finding.check && (about === undefined || about === finding.about),
     );
     const waiver = manifest.waivers[index];
-    if (waiver === undefined) findings.push(finding);
-    else {
+    if (waiver !== undefined) {
       used.add(index);
       waived.push({ finding, reason: waiver.reason });
-    }
+    } else if (isExempt !== true) findings.push(finding);
   }
   manifest.waivers.forEach(({ check, about, reason }, index) => {
     if (used.has(index) || !isComplete) return;

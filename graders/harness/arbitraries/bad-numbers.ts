@@ -6,7 +6,7 @@ export function notIntegersIn(min: number, max: number): number[] {
   return [...outside, min + 0.5, Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
 }
 
-/** Calls of a constructor in each of which one option is not an integer in its range. */
+/** Constructor calls that each set one option to something other than an integer in its range. */
 export function badOptions<Name extends string>(
   className: string,
   ranges: Readonly<Record<Name, readonly [min: number, max: number]>>,

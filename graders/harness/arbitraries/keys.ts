@@ -35,7 +35,7 @@ const character: fc.Arbitrary<string> = fc.oneof(
 
 /**
  * Any non-empty string: short and long, non-ASCII, names of built-ins, unpaired surrogates. All
- * shrink towards "a", so that a counterexample names a strange key only when it matters.
+ * shrink toward "a", so a counterexample shows an unusual key only when the key matters.
  */
 export function keys(): fc.Arbitrary<string> {
   return fc.oneof(
@@ -51,7 +51,7 @@ export function keys(): fc.Arbitrary<string> {
   );
 }
 
-/** As `keys`, and the empty string. */
+/** Like `keys`, plus the empty string. */
 export function keysOrEmpty(): fc.Arbitrary<string> {
   return fc.oneof({ arbitrary: keys(), weight: 19 }, { arbitrary: fc.constant(""), weight: 1 });
 }

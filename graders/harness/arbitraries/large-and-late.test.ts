@@ -11,7 +11,7 @@ const one = <T>(arbitrary: fc.Arbitrary<T>): T => fc.sample(arbitrary, { seed: 1
 const timed = fc.constant({ setup: null, steps: [callAt(5, "a"), callAt(7, "b")] });
 
 test.each([1, 2, 3])(
-  "each input of once is reached exactly once, and last (seed %i)",
+  "each `once` input runs exactly once, after the others (seed %i)",
   async (seed) => {
     const lengths: number[] = [];
     const rare = { ...meta, runs: 2, examples: ["pin"], once: longTexts() };
@@ -23,7 +23,7 @@ test.each([1, 2, 3])(
   },
 );
 
-test("a long text is told in a line", async () => {
+test("a long string is shown on one line", async () => {
   const { failure } = await judge((check) =>
     check.property("p", { ...meta, once: longTexts() }, fc.constant(""), (it) =>
       equal(it.length < 1e5, true, ""),
@@ -32,7 +32,7 @@ test("a long text is told in a line", async () => {
   expect(failure?.input).toBe('"x…(131072 times)y"');
 });
 
-// Straight through fast-check: a grade stops shrinking after two seconds, wherever it has got to.
+// Uses fast-check directly, because a grade stops shrinking after two seconds, finished or not.
 test("a long script reaches a count of 256, and shrinks to the 256 steps that show it", () => {
   const scripts = fc.record({ setup: fc.constant(null), steps: fc.array(fc.nat(1)) });
   const fitsInByte = fc.property(
@@ -64,18 +64,18 @@ test("a failure late in a long script shows the last 100 steps", async () => {
   expect(failure?.steps?.[0]).toBe("1 -> 157");
 });
 
-test("time goes on through a long script", () => {
+test("time keeps advancing through a long script", () => {
   expect(one(longScripts(timed, 5)).steps.map(({ atMs }) => atMs)).toEqual([5, 7, 7, 9, 9]);
 });
 
-test("a script comes again after hours, days, and 32 bits of milliseconds", () => {
+test("a script repeats after hours, days, and 32 bits of milliseconds", () => {
   const { steps } = one(hoursApart(timed));
   const gaps = steps.slice(1).map(({ atMs }, i) => atMs - steps[i]!.atMs);
   expect(gaps).toEqual([2, 10_800_000, 2, 90_000_000, 2, 2 ** 31, 2, 2 ** 32, 2]);
   expect(steps[2]?.text).toBe("at 10800007 ms: a()");
 });
 
-test("a pause moves the later operations and faults, and the healing", () => {
+test("a pause delays later operations, later faults and healing", () => {
   const ops = [20, 10].map((at) => ({ at, client: 0, node: 0, req: null }));
   const faults = [15, 25].map((at) => ({ kind: "crash" as const, node: 0, at, for: 1 }));
   expect(

@@ -1,15 +1,18 @@
 import fc from "fast-check";
-import type { Script } from "../check.ts";
+import type { Script } from "../script.ts";
 import { delayed, instantOf } from "./late.ts";
 
-/** The sizes around which 8 and 16 bits run out, up to `most`: rows for `check.vector`. */
-export function edgeSizes(most = Infinity): number[] {
-  return [255, 256, 257, 65_535, 65_536, 65_537].filter((size) => size <= most);
+/**
+ * Sizes around the 8-bit and 16-bit boundaries, up to `max`. Use them as rows for `check.vector`.
+ */
+export function edgeSizes(max = Infinity): number[] {
+  return [255, 256, 257, 65_535, 65_536, 65_537].filter((size) => size <= max);
 }
 
 /**
- * Texts past 64 and 128 KB, each for `once`. In the last, a surrogate pair lies across every even
- * index and a character across every multiple of four bytes, wherever a chunk may end.
+ * Strings longer than 64 and 128 KB, for `once`. In the last one, a surrogate pair straddles every
+ * even index and a character straddles every multiple of four bytes, so any chunk boundary splits
+ * one.
  */
 export function longTexts(): fc.Arbitrary<string>[] {
   const texts = [`${"x".repeat(65_536)}y`, `${"x".repeat(131_072)}y`, `a${"😀".repeat(65_536)}`];
@@ -17,8 +20,9 @@ export function longTexts(): fc.Arbitrary<string>[] {
 }
 
 /**
- * Scripts of `length` steps, for `once`: those of many drawn ones in a row, under the first one's setup.
- * So any step must be valid under any setup. Timed steps go on from where the script before ended.
+ * Scripts of `length` steps, for `once`. Each concatenates many generated scripts and uses the
+ * setup of the first, so any step must be valid under any setup. Timed steps continue from where
+ * the previous script ended.
  */
 export function longScripts<Setup, Step>(
   scripts: fc.Arbitrary<Script<Setup, Step>>,
@@ -55,7 +59,9 @@ class LongScripts<Setup, Step> extends fc.Arbitrary<Script<Setup, Step>> {
     return false;
   }
 
-  /** Leaves out ever smaller runs of steps; the context is the size of the last. */
+  /**
+   * Removes progressively smaller runs of steps. The context is the size of the last run removed.
+   */
   shrink(script: Script<Setup, Step>, lastSize: unknown): fc.Stream<fc.Value<Script<Setup, Step>>> {
     function* shorter(): Generator<fc.Value<Script<Setup, Step>>> {
       const { steps } = script;

@@ -1,13 +1,13 @@
 import type fc from "fast-check";
 import type { Scenario } from "../../kit/sim/scenario.ts";
 import { callAt, type TimedCall } from "../calls.ts";
-import type { Script } from "../check.ts";
+import type { Script } from "../script.ts";
 
 const HOUR_MS = 3_600_000;
-/** Hours, more than a day, and more than 31 and 32 bits of milliseconds hold. */
+/** A few hours, more than a day, and gaps that overflow 31 and 32 bits of milliseconds. */
 const GAPS_MS = [3 * HOUR_MS, 25 * HOUR_MS, 2 ** 31, 2 ** 32];
 
-/** A step that has an instant: one of `callAt`, or of `limiterScripts`. */
+/** A step with a timestamp, from `callAt` or `limiterScripts`. */
 type Timed = TimedCall | { readonly at: number };
 
 /** Scripts that are played again after 3 hours, 25 hours, 25 days and 50 days, for `once`. */
@@ -27,8 +27,8 @@ export function hoursApart<Setup, Step extends Timed>(
 }
 
 /**
- * Scenarios with a pause before their second operation, for `once`. Timers and noise go on through it,
- * so it lasts seconds rather than hours, and the limit of events must allow for them.
+ * Scenarios with a pause before their second operation, for `once`. Timers and noise continue
+ * during the pause, so it lasts seconds rather than hours, and the event limit must allow for them.
  */
 export function afterPause<Req, Setup>(
   scenarios: fc.Arbitrary<Scenario<Req, Setup>>,
@@ -57,7 +57,7 @@ export function instantOf(step: unknown): number | undefined {
   return atMs ?? (typeof at === "number" ? at : undefined);
 }
 
-/** The same step so much later; one without an instant stays as it is. */
+/** Delays a step by `byMs`. A step without a timestamp is returned unchanged. */
 export function delayed<Step>(step: Step, byMs: number): Step {
   if (byMs === 0 || instantOf(step) === undefined) return step;
   const timed = step as Timed;
@@ -66,7 +66,9 @@ export function delayed<Step>(step: Step, byMs: number): Step {
   return { ...step, atMs, ...("method" in timed && callAt(atMs, timed.method, ...timed.args)) };
 }
 
-/** A filter that nothing passes would draw forever, and look like an endless loop of the subject. */
+/**
+ * A filter that rejects everything would run forever and look like an infinite loop in the subject.
+ */
 function mostly<T>(fits: (value: T) => boolean, otherwise: string): (value: T) => boolean {
   let misses = 0;
   return (value) => {

@@ -4,8 +4,8 @@ import { keys } from "./keys.ts";
 const PLAIN = Array.from("abcdefghijklmnopqrstuvwxyz");
 
 /**
- * From `min` to `max` (at most 26) distinct ids: "a", "b", "c", …, or odd ones. They shrink to the
- * plain ones.
+ * Between `min` and `max` (at most 26) distinct IDs: either "a", "b", "c", … or unusual ones, which
+ * shrink to the plain ones.
  */
 export function names(min: number, max: number): fc.Arbitrary<string[]> {
   const plain = fc.integer({ min, max }).map((count) => PLAIN.slice(0, count));

@@ -5,8 +5,8 @@ import { names } from "./names.ts";
 import { badOptions, notIntegersIn } from "./bad-numbers.ts";
 import { zipfIndexes } from "./zipf.ts";
 
-// What these draw at a seed decides which counterexample a candidate sees: a change here is a
-// change of score and belongs into the changelog.
+// The values generated for a seed determine which counterexample a candidate sees. A change here
+// can change scores and belongs in the changelog.
 test.each([
   ["keys", keys()],
   ["keysOrEmpty", keysOrEmpty()],
@@ -16,7 +16,7 @@ test.each([
   ).toMatchSnapshot();
 });
 
-test("keys are never empty, and reach every kind of trouble", () => {
+test("keys are never empty, and cover every kind of edge case", () => {
   const drawn = fc.sample(keys(), { seed: 1, numRuns: 3_000 });
   expect(drawn).not.toContain("");
   for (const key of ["__proto__", "\u0000", "\ud800", "e\u0301"]) expect(drawn).toContain(key);
@@ -47,13 +47,13 @@ test("Zipf indexes follow their weights", () => {
   expect(zipfIndexes(5, 100, { seed: 7 })).toEqual(zipfIndexes(5, 100, { seed: 7 }));
 });
 
-test("none of the bad numbers is an integer of the range", () => {
+test("no bad number is an integer in the range", () => {
   for (const bad of notIntegersIn(1, 5)) {
     expect(Number.isInteger(bad) && bad >= 1 && bad <= 5).toBe(false);
   }
 });
 
-test("bad options change one option each, to every bad number of its range", () => {
+test("badOptions sets one option at a time to each bad number for its range", () => {
   const built: unknown[] = [];
   const cases = badOptions("Box", { size: [1, 5], gap: [0, 9] }, (changes) => built.push(changes));
   for (const { run } of cases) run();

@@ -1,8 +1,8 @@
 import { SeededRandom } from "../../kit/seeded-random.ts";
 
 /**
- * `count` indexes in [0, universe), index i with weight 1 / (i + 1)^exponent: few hot keys and a
- * long tail, as caches see them. The same arguments give the same list.
+ * `count` indexes in [0, universe), where index i has weight 1 / (i + 1)^exponent: a few hot keys
+ * and a long tail, like cache traffic. The same arguments give the same list.
  */
 export function zipfIndexes(
   count: number,

@@ -1,6 +1,9 @@
 import fc from "fast-check";
 
-/** Picks for an interleaving of up to `most` actions at a time; they shrink towards the order of waiting. */
-export function picks(most = 4, points = 40): fc.Arbitrary<number[]> {
-  return fc.array(fc.nat(most - 1), { maxLength: points, size: "max" });
+/**
+ * Picks for interleaving up to `max` concurrent actions. They shrink toward first-in, first-out
+ * order.
+ */
+export function picks(max = 4, points = 40): fc.Arbitrary<number[]> {
+  return fc.array(fc.nat(max - 1), { maxLength: points, size: "max" });
 }

@@ -5,7 +5,7 @@ import { Violation } from "../violation.ts";
 import { picks } from "./picks.ts";
 import { play } from "./play.ts";
 
-/** The test runner takes an unheard rejection for a failure of its own. */
+/** The test runner would report an unhandled rejection as a test failure. */
 let others: NodeJS.UnhandledRejectionListener[] = [];
 beforeEach(() => {
   others = process.listeners("unhandledRejection");
@@ -51,7 +51,7 @@ describe("play", () => {
     });
   });
 
-  test("a call that may wait forever is no fault", async () => {
+  test("a call that is allowed to wait forever is not a violation", async () => {
     const calls = await play(
       ({ calls: started }) => void started.start("wait", () => new Promise(() => undefined)),
       { mayPend: (label) => label === "wait" },
@@ -59,7 +59,7 @@ describe("play", () => {
     expect(calls.pending).toEqual(["wait"]);
   });
 
-  test("tells of a rejection that nobody listens to, and of no other", async () => {
+  test("reports only unhandled rejections", async () => {
     const failure = await failureOf(
       play(({ calls, scheduler }) => {
         void calls.start("heard", () => Promise.reject(new RangeError("told")));
@@ -73,7 +73,7 @@ describe("play", () => {
     expect(process.listenerCount("unhandledRejection")).toBe(0);
   });
 
-  test("a rule that the script finds broken is told with the script's story", async () => {
+  test("a violation thrown by the script includes the script's story", async () => {
     const failure = await failureOf(
       play(({ story }) => {
         story.push("at 0 ms: nobody came");

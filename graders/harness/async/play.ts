@@ -3,27 +3,27 @@ import { Interleaving } from "../../kit/async/interleaving.ts";
 import { VirtualScheduler } from "../../kit/virtual-scheduler.ts";
 import { drainMicrotasks } from "../ambient-guard.ts";
 import { Violation, stringify } from "../violation.ts";
-import { watchRejections } from "./unheard-rejections.ts";
+import { watchRejections } from "./unhandled-rejections.ts";
 
-/** What a script of promise calls is played on. */
+/** The environment in which a script of async calls runs. */
 export interface Stage {
   readonly scheduler: VirtualScheduler;
   readonly interleaving: Interleaving;
   readonly calls: Calls;
   /**
-   * Lets everything happen that can: whoever waits at a scheduling point goes on first, then time
-   * moves to the next timer, until neither is left.
+   * Runs until nothing is left to do. Actions waiting at a scheduling point go first; then time
+   * advances to the next timer.
    */
   readonly idle: () => Promise<void>;
-  /** What a failure tells; as long as it is empty, the scheduling points and the calls. */
+  /** The steps that a failure shows. If empty, it shows the scheduling points and the calls. */
   readonly story: string[];
 }
 
 /**
- * Plays a script of promise calls in virtual time, and lets everything happen that can. Breaks the
- * rule when a call is still pending then, unless `mayPend` says so by its label, or when a promise
- * was rejected that nobody listened to. A rule that the script finds broken is told with its story.
- * @param picks which of those that wait at a scheduling point goes on: see `Interleaving`
+ * Plays a script of async calls in virtual time until nothing is left to do. Throws a violation if
+ * a call is still pending (unless `mayPend` accepts its label) or a rejection went unhandled. A
+ * violation thrown by the script is reported with the script's story.
+ * @param picks which waiting action continues at each scheduling point; see `Interleaving`
  */
 export async function play(
   script: (stage: Stage) => void | Promise<void>,
@@ -55,13 +55,13 @@ export async function play(
   } finally {
     rejections.stop();
   }
-  const steps = story.length > 0 ? story : tell(calls, interleaving);
-  const [unheard] = rejections.unheard;
-  if (unheard !== undefined) {
+  const steps = story.length > 0 ? story : formatSteps(calls, interleaving);
+  const [unhandled] = rejections.unheard;
+  if (unhandled !== undefined) {
     throw new Violation({
       what: "an unhandled promise rejection",
       expected: "every rejection reaches the caller, or is caught",
-      actual: String(unheard.reason),
+      actual: String(unhandled.reason),
       steps,
     });
   }
@@ -77,17 +77,17 @@ export async function play(
   return calls;
 }
 
-function tell(calls: Calls, interleaving: Interleaving): string[] {
+function formatSteps(calls: Calls, interleaving: Interleaving): string[] {
   return [
     ...interleaving.story,
     ...calls.all.map(({ label, startedMs, ...call }) => {
-      const came =
+      const result =
         call.state === "pending"
           ? "still pending"
           : call.state === "threw"
             ? `threw ${String(call.error)} at ${call.settledMs} ms`
             : `${stringify(call.value)} at ${call.settledMs} ms`;
-      return `${label} at ${startedMs} ms -> ${came}`;
+      return `${label} at ${startedMs} ms -> ${result}`;
     }),
   ];
 }

@@ -1,6 +1,7 @@
 /*
- * What a caller can change: arrays, bytes, maps, sets and plain objects. Instances, and objects with
- * methods inside others (a clock among options), are collaborators, and stay as they are.
+ * Data is what a caller can mutate: arrays, bytes, maps, sets and plain objects. Class instances
+ * and nested objects with methods (such as a clock in the options) are collaborators and are left
+ * alone.
  */
 
 export function copyData<T>(value: T): T {
@@ -10,7 +11,7 @@ export function copyData<T>(value: T): T {
     if (!isData(data) || copies.has(data)) return copies.get(data) ?? data;
     if (data instanceof Uint8Array) return data.slice();
     if (data instanceof Set) return new Set(data);
-    // Flat first: a part may lead back to the whole.
+    // Shallow copy first: a member may refer back to its parent.
     const flat: object =
       data instanceof Map ? new Map(data) : Array.isArray(data) ? data.slice() : { ...data };
     copies.set(data, flat);
@@ -21,7 +22,7 @@ export function copyData<T>(value: T): T {
   return copy(value) as T;
 }
 
-/** Changes all of it, at every depth. What is frozen stays: that is as good as a copy. */
+/** Mutates the data at every depth. Frozen data is unaffected: freezing is as good as copying. */
 export function spoilData(value: unknown, seen: Set<unknown> = new Set()): void {
   if (!isData(value) || seen.has(value)) return;
   seen.add(value);
@@ -30,7 +31,8 @@ export function spoilData(value: unknown, seen: Set<unknown> = new Set()): void 
   for (const member of members) if (!hasMethods(member)) spoilData(member, seen);
   if (value instanceof Map || value instanceof Set) value.clear();
   else for (const [key, member] of Object.entries(value)) Reflect.set(value, key, other(member));
-  // Not emptied: code that falls back on a default for a missing element would get away with that.
+  // Grown, not emptied: code that falls back to a default for a missing element would go
+  // undetected.
   if (Array.isArray(value)) Reflect.set(value, "length", value.length + 1);
 }
 

@@ -8,8 +8,8 @@ const START_MS = 1_700_000_000_000;
 type Open = (clock: Clock) => Limiter<unknown>;
 
 /**
- * Timed work: `calls` calls for one key, each `stepMs` after the one before. The key has called
- * `before` times already, every `beforeStepMs`.
+ * A timed workload: `calls` calls for one key, `stepMs` apart. The key has already made `before`
+ * calls, `beforeStepMs` apart.
  */
 export function askOneKey(
   open: Open,
@@ -29,7 +29,7 @@ export function askOneKey(
   };
 }
 
-/** Timed work: 1,000 calls for keys at random out of `keys`, each of which has called. */
+/** A timed workload: 1,000 calls for keys chosen at random from `keys` already active ones. */
 export function askManyKeys(open: Open, keys: number, { perMs = 100 } = {}): () => void {
   const clock = new VirtualClock(START_MS);
   const limiter = open(clock);
@@ -47,10 +47,10 @@ interface Crowd {
   readonly names: readonly string[];
   readonly asked: readonly string[];
 }
-/** Made once for all sides of a bench. */
+/** Built once and shared by all sides of a bench. */
 const crowds = new Map<number, Crowd>();
 
-/** `keys` names, and who calls in 200,000 calls. */
+/** `keys` names, and a random sequence of 200,000 of them. */
 function crowd(keys: number): Crowd {
   const known = crowds.get(keys);
   if (known !== undefined) return known;
@@ -61,7 +61,7 @@ function crowd(keys: number): Crowd {
   return { names, asked };
 }
 
-/** To be weighed: a limiter after `calls` calls for one key, one a ms. */
+/** For memory budgets: a limiter after `calls` calls for one key, one per ms. */
 export function pollOneKey(open: Open, calls: number): Limiter<unknown> {
   const clock = new VirtualClock(START_MS);
   const limiter = open(clock);
@@ -72,7 +72,7 @@ export function pollOneKey(open: Open, calls: number): Limiter<unknown> {
   return limiter;
 }
 
-/** To be weighed: a limiter after `keys` keys that called once, one a ms. */
+/** For memory budgets: a limiter after `keys` keys have each called once, one per ms. */
 export function churnKeys(open: Open, keys: number): Limiter<unknown> {
   const clock = new VirtualClock(START_MS);
   const limiter = open(clock);

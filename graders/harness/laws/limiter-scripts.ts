@@ -1,25 +1,26 @@
 import fc from "fast-check";
 import { keysOrEmpty } from "../arbitraries/keys.ts";
-import type { Script } from "../check.ts";
+import type { Script } from "../script.ts";
 
 /** One request to a rate limiter. */
 export interface LimiterCall {
-  /** What the clock shows at the call, in ms; less than before where it stepped back. */
+  /** The clock reading at the call, in ms. It decreases if the clock stepped back. */
   readonly at: number;
   readonly tryAcquire: readonly [key: string, cost?: number];
 }
 
 export interface LimiterMoves<Setup> {
   readonly setups: fc.Arbitrary<Setup>;
-  /** Instants worth a call, in ms, given those of the calls so far (the clock's start at first). */
+  /** Times worth testing, in ms, given the times of earlier calls (initially the clock's start). */
   readonly jumps: fc.Arbitrary<(setup: Setup, past: readonly number[]) => number>;
-  /** Costs worth asking, undefined for none; left out where a call has no cost. */
+  /** Costs worth testing; undefined omits the argument. Leave this out if calls take no cost. */
   readonly costs?: fc.Arbitrary<(setup: Setup) => number | undefined>;
 }
 
 /**
- * Scripts of calls to a limiter, for one to three keys, from clock 0 or 1.7 * 10^12: at the same
- * instant, a little later, at an instant of `jumps`, or, with `stepsBack`, at a smaller reading.
+ * Scripts of limiter calls for one to three keys, starting at clock 0 or 1.7 * 10^12. Each call
+ * comes at the same time as the previous one, slightly later, at a time from `jumps`, or (with
+ * `stepsBack`) earlier.
  */
 export function limiterScripts<Setup>(
   { setups, jumps, costs }: LimiterMoves<Setup>,

@@ -9,7 +9,7 @@ interface Setup {
   readonly limit: number;
 }
 const WINDOW_MS = 10;
-/** Each key may pass `limit` times in every 10 ms. The flags are faults. */
+/** Each key may pass `limit` times in every 10 ms window. `bug` selects a planted bug. */
 class Windows {
   static shared = 0;
   readonly #counts = new Map<string, number>();
@@ -17,39 +17,39 @@ class Windows {
   #nowMs = 0;
   readonly setup: Setup;
   readonly clock: Clock;
-  readonly fault: string;
+  readonly bug: string;
 
-  constructor(setup: Setup, clock: Clock, fault: string) {
+  constructor(setup: Setup, clock: Clock, bug: string) {
     this.setup = setup;
     this.clock = clock;
-    this.fault = fault;
+    this.bug = bug;
   }
 
   tryAcquire(name: string): LimiterAnswer {
     const nowMs = Math.max(this.#nowMs, this.clock.now());
-    if (this.fault === "reads twice") this.clock.now();
+    if (this.bug === "reads twice") this.clock.now();
     if (Math.floor(nowMs / WINDOW_MS) !== Math.floor(this.#nowMs / WINDOW_MS)) this.#counts.clear();
     this.#nowMs = nowMs;
-    const key = this.fault === "one key" ? "" : name;
-    const most = this.fault === "bounded" && this.#counts.size > 50;
-    if (most) this.#counts.clear();
-    const count = this.fault === "module state" ? Windows.shared : (this.#counts.get(key) ?? 0);
+    const key = this.bug === "one key" ? "" : name;
+    const isFull = this.bug === "bounded" && this.#counts.size > 50;
+    if (isFull) this.#counts.clear();
+    const count = this.bug === "module state" ? Windows.shared : (this.#counts.get(key) ?? 0);
     const allowed = count < this.setup.limit;
-    if (allowed || this.fault === "denied counts") this.#counts.set(key, count + 1);
-    if (allowed && this.fault === "module state") Windows.shared += 1;
-    const toNext = WINDOW_MS - (nowMs % WINDOW_MS) + (this.fault === "late" ? 1 : 0);
-    const early = this.fault === "early" && toNext > 1 ? 1 : 0;
-    const wait = this.setup.limit === 0 && this.fault !== "promises" ? Infinity : toNext - early;
+    if (allowed || this.bug === "denied counts") this.#counts.set(key, count + 1);
+    if (allowed && this.bug === "module state") Windows.shared += 1;
+    const toNext = WINDOW_MS - (nowMs % WINDOW_MS) + (this.bug === "late" ? 1 : 0);
+    const early = this.bug === "early" && toNext > 1 ? 1 : 0;
+    const wait = this.setup.limit === 0 && this.bug !== "promises" ? Infinity : toNext - early;
     const after = Math.max(0, this.setup.limit - count - (allowed ? 1 : 0));
-    const remaining = this.fault === "denied counts" ? this.setup.limit - count : after;
+    const remaining = this.bug === "denied counts" ? this.setup.limit - count : after;
     const answer = { allowed, remaining, retryAfterMs: allowed ? 0 : wait };
-    return this.fault === "one answer" ? Object.assign(this.#answer, answer) : answer;
+    return this.bug === "one answer" ? Object.assign(this.#answer, answer) : answer;
   }
 }
 
-const lawsOf = (fault: string) =>
+const lawsOf = (bug: string) =>
   limiterLaws<Setup, LimiterAnswer>(
-    (setup, clock) => new Windows(setup, clock, fault),
+    (setup, clock) => new Windows(setup, clock, bug),
     ({ allowed, remaining, retryAfterMs }) => ({ allowed, remaining, retryAfterMs }),
   );
 const moves = {
@@ -59,8 +59,8 @@ const moves = {
 const scripts = limiterScripts(moves);
 const forward = limiterScripts(moves, { stepsBack: false });
 const crowded = forward.map((script) => ({ ...script, crowd: 60 }));
-const holdFor = (fault: string) => {
-  const laws = lawsOf(fault);
+const holdFor = (bug: string) => {
+  const laws = lawsOf(bug);
   return {
     retry: fc.property(
       scripts,
@@ -71,7 +71,7 @@ const holdFor = (fault: string) => {
   };
 };
 
-test.each(["retry", "denied", "keys"] as const)("%s holds for a sound limiter", (law) => {
+test.each(["retry", "denied", "keys"] as const)("%s holds for a correct limiter", (law) => {
   expect(fc.check(holdFor("none")[law], { seed: 1 }).failed).toBe(false);
 });
 
@@ -85,8 +85,8 @@ test.each([
   ["keys", "one answer"],
   ["keys", "module state"],
   ["keys", "bounded"],
-] as const)("%s finds the fault: %s", (law, fault) => {
-  const { failed, errorInstance } = fc.check(holdFor(fault)[law], { seed: 1 });
+] as const)("%s finds the bug: %s", (law, bug) => {
+  const { failed, errorInstance } = fc.check(holdFor(bug)[law], { seed: 1 });
   expect(failed).toBe(true);
   expect(errorInstance).toBeInstanceOf(Violation);
 });
@@ -103,13 +103,13 @@ function throwsRangeError(run: () => unknown): boolean {
   return false;
 }
 
-test.each(["none", "changes", "accepts"])("bad costs are found: %s", (fault) => {
+test.each(["none", "changes", "accepts"])("badCosts on a limiter with the bug: %s", (bug) => {
   const limiter = {
     left: 9,
     tryAcquire(_: string, cost = 1): LimiterAnswer {
       const bad = !Number.isInteger(cost) || cost < 1;
-      if (bad && fault === "changes") this.left -= 1;
-      if (bad && fault !== "accepts") throw new RangeError("cost");
+      if (bad && bug === "changes") this.left -= 1;
+      if (bad && bug !== "accepts") throw new RangeError("cost");
       const allowed = cost <= this.left;
       if (allowed) this.left -= cost;
       return { allowed, remaining: this.left, retryAfterMs: Infinity };
@@ -121,12 +121,12 @@ test.each(["none", "changes", "accepts"])("bad costs are found: %s", (fault) => 
   );
   const kept = laws.badCosts({ limit: 9 }, 10).map(({ run, unchanged }) => {
     const before = unchanged?.();
-    expect(run).toSatisfy(fault === "accepts" ? returns : throwsRangeError);
+    expect(run).toSatisfy(bug === "accepts" ? returns : throwsRangeError);
     return JSON.stringify(unchanged?.()) === JSON.stringify(before);
   });
-  expect(kept.every(Boolean)).toBe(fault === "none");
+  expect(kept.every(Boolean)).toBe(bug === "none");
 });
-test("passed tells the allowed calls at the largest reading so far", () => {
+test("passed lists the allowed calls at the highest clock reading so far", () => {
   const at = (ms: number) => ({ at: ms, tryAcquire: ["a"] as const });
   const script = { setup: { limit: 2 }, steps: [at(5), at(3), at(6), at(12)] };
   expect(
@@ -136,7 +136,7 @@ test("passed tells the allowed calls at the largest reading so far", () => {
   ).toEqual([5, 5, 12]);
 });
 
-test("scripts step back only when they may, and visit every kind of instant", () => {
+test("scripts step back only when allowed, and cover every kind of time step", () => {
   const drawn = (arbitrary: typeof scripts) => fc.sample(arbitrary, { seed: 3, numRuns: 300 });
   const gaps = (arbitrary: typeof scripts) =>
     drawn(arbitrary).flatMap(({ steps }) =>

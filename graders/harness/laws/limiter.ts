@@ -1,12 +1,12 @@
 import type { Clock } from "../../kit/ports.ts";
 import { VirtualClock } from "../../kit/virtual-clock.ts";
 import { notIntegersIn } from "../arbitraries/bad-numbers.ts";
-import type { Player, Script } from "../check.ts";
 import type { ThrowCase } from "../refusals.ts";
+import type { Player, Script } from "../script.ts";
 import { equal, holds, within } from "../violation.ts";
 import type { LimiterCall } from "./limiter-scripts.ts";
 
-/** What every rate limiter answers to a request. */
+/** The fields that every rate limiter's answer has. */
 export interface LimiterAnswer {
   readonly allowed: boolean;
   readonly remaining: number;
@@ -17,7 +17,7 @@ export interface Limiter<Answer> {
   tryAcquire(key: string, cost?: number): Answer;
 }
 
-/** A call that was allowed, at the largest reading so far. */
+/** An allowed call. `atMs` is the highest clock reading so far. */
 export interface Passed<Answer> {
   readonly key: string;
   readonly cost: number;
@@ -25,36 +25,38 @@ export interface Passed<Answer> {
   readonly answer: Answer;
 }
 
-/** What rate limiters of any kind have in common, as predicates over scripts. */
+/** The laws that all rate limiters share, as predicates over scripts. */
 export interface LimiterLaws<Setup, Answer> {
   /** The subject, as a player for `check.model`. */
   readonly play: (setup: Setup) => (call: LimiterCall) => Answer;
-  /** The allowed calls of a script, in order; a call without a cost counts 1. */
+  /** The allowed calls of a script, in order. A call without a cost counts as 1. */
   readonly passed: (script: Script<Setup, LimiterCall>) => Passed<Answer>[];
   /**
-   * A denied call is denied 1 ms before its `retryAfterMs` is over and allowed when it is over, each
-   * in a replay of its own; it is Infinity exactly where `never` says so.
+   * A denied call is still denied 1 ms before its `retryAfterMs` elapses and is allowed once it
+   * has; each is checked in a separate replay. `retryAfterMs` is Infinity exactly when `never` is
+   * true.
    */
   readonly retryAfterExact: (
     never: (setup: Setup, cost: number) => boolean,
   ) => (script: Script<Setup, LimiterCall>) => void;
   /**
-   * Without its denied calls, or one of them, a script has the same answers. For scripts that do not
-   * step back.
+   * Removing all denied calls, or any one of them, changes no other answer. Only for scripts whose
+   * clock never steps back.
    */
   readonly deniedIsFree: (script: Script<Setup, LimiterCall>) => void;
   /**
-   * Calls for other keys, `crowd` more of them, and other limiters change no answer; an answer stays
-   * as it was, and a call reads the clock at most once. For scripts that do not step back.
+   * Answers are unaffected by calls for other keys, by `crowd` extra keys, and by other limiters. A
+   * returned answer is never mutated, and a call reads the clock at most once. Only for scripts
+   * whose clock never steps back.
    */
   readonly keysAreIndependent: (
     script: Script<Setup, LimiterCall> & { readonly crowd: number },
   ) => void;
-  /** Costs that are a RangeError; `denied` is a cost that the limiter denies forever. */
+  /** Costs that must throw a RangeError. `denied` is a cost that the limiter always denies. */
   readonly badCosts: (setup: Setup, denied: number) => ThrowCase[];
 }
 
-/** The laws of the limiters that `build` makes; `facts` picks the fields of an answer that count. */
+/** The laws for the limiters that `build` creates. `facts` picks the answer fields that matter. */
 export function limiterLaws<Setup, Answer extends LimiterAnswer>(
   build: (setup: Setup, clock: Clock) => Limiter<Answer>,
   facts: (answer: Answer) => Answer,
@@ -81,7 +83,7 @@ export function limiterLaws<Setup, Answer extends LimiterAnswer>(
   };
 
   const compare = (ask: Player<LimiterCall>, kept: readonly Answered[], when: string): void => {
-    for (const { call, was } of kept) equal(ask(call), was, `${tell(call)}, ${when}`);
+    for (const { call, was } of kept) equal(ask(call), was, `${formatLimiterCall(call)}, ${when}`);
   };
 
   return {
@@ -107,12 +109,12 @@ export function limiterLaws<Setup, Answer extends LimiterAnswer>(
           const [good, expected] = never(setup, call.tryAcquire[1] ?? 1)
             ? [wait === Infinity, "Infinity"]
             : [Number.isInteger(wait) && wait >= 1, "an integer >= 1"];
-          holds(good, `retryAfterMs of ${tell(call)}, denied`, expected, String(wait));
+          holds(good, `retryAfterMs of ${formatLimiterCall(call)}, denied`, expected, String(wait));
           for (const passes of wait === Infinity ? [] : [false, true]) {
             const again = open(setup);
             for (const each of steps.slice(0, index + 1)) again(each);
             const later = { ...call, at: nowMs + wait - (passes ? 0 : 1) };
-            const what = `allowed of ${tell(later)}, denied at ${nowMs} ms with retryAfterMs ${wait}`;
+            const what = `allowed of ${formatLimiterCall(later)}, denied at ${nowMs} ms with retryAfterMs ${wait}`;
             equal(again(later).allowed, passes, what);
           }
         }
@@ -126,7 +128,7 @@ export function limiterLaws<Setup, Answer extends LimiterAnswer>(
       compare(open(setup), kept ?? [], "once the denied calls are left out");
       for (const one of denied ?? []) {
         const others = all.filter((each) => each !== one);
-        compare(open(setup), others, `once the denied ${tell(one.call)} is left out`);
+        compare(open(setup), others, `once the denied ${formatLimiterCall(one.call)} is left out`);
       }
     },
 
@@ -134,12 +136,16 @@ export function limiterLaws<Setup, Answer extends LimiterAnswer>(
       const held: (Answered & { readonly answer: Answer })[] = [];
       const ask = open(setup, (answer, readings) => {
         const call = steps[held.length] as LimiterCall;
-        within(readings, 0, 1, `clock readings of ${tell(call)}`);
+        within(readings, 0, 1, `clock readings of ${formatLimiterCall(call)}`);
         held.push({ call, was: facts(answer), answer });
       });
       for (const call of steps) ask(call);
       for (const { call, was, answer } of held) {
-        equal(facts(answer), was, `the answer to ${tell(call)}, read after later calls`);
+        equal(
+          facts(answer),
+          was,
+          `the answer to ${formatLimiterCall(call)}, read after later calls`,
+        );
       }
       for (const mine of new Set(steps.map(({ tryAcquire: [key] }) => key))) {
         const kept = held.filter(({ call }) => call.tryAcquire[0] === mine);
@@ -164,14 +170,14 @@ export function limiterLaws<Setup, Answer extends LimiterAnswer>(
         call: `tryAcquire("a", ${cost})`,
         error: "RangeError",
         run: () => limiter().tryAcquire("a", cost),
-        // A call that is denied shows the state and leaves it alone.
+        // A denied call reveals the state without changing it.
         unchanged: () => ["a", "b"].map((key) => facts(limiter().tryAcquire(key, denied))),
       }));
     },
   };
 }
 
-function tell({ at, tryAcquire }: LimiterCall): string {
+function formatLimiterCall({ at, tryAcquire }: LimiterCall): string {
   const words = tryAcquire.map((word) => JSON.stringify(word)).join(", ");
   return `tryAcquire(${words}) at ${at} ms`;
 }

@@ -6,20 +6,20 @@ import { copyData, spoilData } from "./caller-data.ts";
 import type { Rudeness } from "./rude-caller.ts";
 
 const step = fc.constantFrom(call("put", [1, 2, 3]), call("get"), call("sum", Uint8Array.of(1, 2)));
-const scripts = fc.record({ setup: fc.record({ most: fc.nat(2) }), steps: fc.array(step) });
+const scripts = fc.record({ setup: fc.record({ max: fc.nat(2) }), steps: fc.array(step) });
 
 function judgeBox(bug: string, except: Rudeness[] = []) {
-  let lastMost = 0;
+  let lastMax = 0;
   class Box {
     readonly #options;
     #items: readonly number[] = [];
-    constructor(options: { most: number; clock: { at: number; now(): number } }) {
+    constructor(options: { max: number; clock: { at: number; now(): number } }) {
       this.#options = bug === "keeps options" ? options : { ...options };
-      lastMost = options.most;
+      lastMax = options.max;
     }
     put(items: number[]) {
       this.#items = bug === "keeps arguments" ? items : [...items];
-      return (bug === "shares" ? lastMost : this.#options.most) + this.#options.clock.now();
+      return (bug === "shares" ? lastMax : this.#options.max) + this.#options.clock.now();
     }
     get() {
       if (bug === "freezes") return Object.freeze(this.#items);
@@ -51,7 +51,7 @@ function judgeBox(bug: string, except: Rudeness[] = []) {
   );
 }
 
-test.each(["copies", "freezes"])("a subject that %s withstands it", async (design) => {
+test.each(["copies", "freezes"])("a subject that %s passes", async (design) => {
   expect(await judgeBox(design)).toMatchObject({ outcome: "held", runs: 30 });
 });
 
@@ -61,12 +61,12 @@ test.each<[string, Rudeness, string]>([
   ["reads late", "arguments", "changes its arguments"],
   ["hands out", "results", "changes every result"],
   ["shares", "neighbour", "keeps a second instance busy"],
-])("one that %s fails by %s alone, and is told so", async (bug, rudeness, words) => {
+])("a subject that %s fails only on %s, and the failure says so", async (bug, rudeness, words) => {
   expect((await judgeBox(bug)).failure?.what).toContain(`when the caller ${words}`);
   expect(await judgeBox(bug, [rudeness])).toMatchObject({ outcome: "held" });
 });
 
-test("a copy outlives the spoiling of its original, also with a cycle", () => {
+test("a copy is unaffected by spoiling the original, even with a cycle", () => {
   const make = () => {
     const type = { name: "a", tags: new Set([1]), fields: new Map<string, unknown>() };
     type.fields.set("self", [type]);

@@ -1,14 +1,14 @@
 import fc from "fast-check";
-import type { Player, Script } from "../check.ts";
 import { deepEqual } from "../deep-equal.ts";
 import { type Around, intercept, type Use } from "../intercept.ts";
 import { stepsSoFar } from "../play-script.ts";
+import type { Player, Script } from "../script.ts";
 import { StepThrew, Violation, stringify } from "../violation.ts";
 import { copyData, hasMethods, spoilData } from "./caller-data.ts";
 
-/** What a rude caller does, each in a replay of its own, so that a failure can name it. */
+/** The things a rude caller does. Each gets a separate replay, so a failure can name the cause. */
 const RUDENESS = {
-  // First: state that instances share would fail any replay, and be blamed on the wrong thing.
+  // First, because state shared between instances would fail any replay and be misattributed.
   neighbour: { does: "keeps a second instance busy", around: undefined },
   options: {
     does: "later changes what it passed to the constructor",
@@ -20,11 +20,11 @@ const RUDENESS = {
 export type Rudeness = keyof typeof RUDENESS;
 
 export interface RudeCaller<Exports, Setup, Step> {
-  /** What the scripts use of the subject: `{ LruCache }`. */
+  /** The subject's exports that the scripts use: `{ LruCache }`. */
   readonly exports: Exports;
-  /** Sets the subject up from the exports that it is given. Its answers may be promises. */
+  /** Sets up the subject from the given exports. Its answers may be promises. */
   readonly subject: (exports: Exports, setup: Setup) => Player<Step>;
-  /** What the rules do not promise to withstand. */
+  /** Kinds of rudeness that the rules do not require the subject to tolerate. */
   readonly except?: readonly Rudeness[];
 }
 
@@ -55,7 +55,7 @@ export async function judgeRudeCaller<Exports extends object, Setup, Step>(
     const play = subject(around ? intercept(exports, around) : exports, setup);
     const beside = around ? undefined : subject(exports, neighbour.setup);
     for (const [i, step] of steps.entries()) {
-      const told = (): Violation["failure"] => {
+      const failure = (): Violation["failure"] => {
         const soFar = stepsSoFar(steps, answers.slice(0, i));
         const how = beside ? `${does} with ${stringify(neighbour)}` : does;
         return {
@@ -69,15 +69,15 @@ export async function judgeRudeCaller<Exports extends object, Setup, Step>(
         if (i < neighbour.steps.length) await beside?.(neighbour.steps[i]!);
         answer = await play(step);
       } catch (error) {
-        throw new StepThrew(told(), error);
+        throw new StepThrew(failure(), error);
       }
       if (!deepEqual(answer, answers[i]))
-        throw new Violation({ ...told(), actual: stringify(answer) });
+        throw new Violation({ ...failure(), actual: stringify(answer) });
     }
   }
 }
 
-/** The subject gets copies, which are spoiled as soon as it returns: before any promise settles. */
+/** The subject gets copies, which are spoiled as soon as it returns, before any promise settles. */
 function spoilArguments(of: Use["kind"]): Around {
   return ({ kind, args }, proceed) => {
     if (kind !== of) return proceed(args);
@@ -97,6 +97,6 @@ function spoilResults({ args }: Use, proceed: Parameters<Around>[1]): unknown {
     spoilData(result);
     return copy;
   };
-  // A result may be an argument handed back, and the script itself must stay as it is.
+  // A result may be one of the arguments, and the script itself must not be mutated.
   return take(proceed(args.map(copyData)));
 }

@@ -10,24 +10,26 @@ import type {
 } from "../../kit/sim/scenario.ts";
 
 export interface ScenarioSpec<Req, Setup> {
-  /** Sizes of the cluster to choose from; shrinks towards the first. */
+  /** Cluster sizes to choose from; shrinks toward the first. */
   readonly nodes: number | readonly number[];
-  /** A stock profile, or one with some of its ranges changed. */
+  /** A built-in profile, or one with some of its ranges overridden. */
   readonly profile:
     keyof typeof PROFILES | ({ readonly like: keyof typeof PROFILES } & Partial<ProfileRanges>);
-  /** What clients ask: one request drawn for each operation, or a list of them. */
+  /**
+   * Client requests: either one generated for each operation, or a generated list of operations.
+   */
   readonly ops?: OpSpec<Req> | fc.Arbitrary<readonly PlannedOp<Req>[]>;
-  /** Kinds of listed faults; none without it. */
+  /** The kinds of explicit faults to generate; default: none. */
   readonly faults?: readonly FaultKind[];
   /** Default 8. */
   readonly maxFaults?: number;
-  /** Most nodes that may be down at once; default: a minority. */
+  /** The maximum number of nodes that may be down at the same time; default: a minority. */
   readonly maxDown?: number | ((nodes: number) => number);
-  /** The nodes that heal, as a bit mask, where those at the fringe never do; default: all heal. */
+  /** A bit mask of the nodes that heal; the others (the fringe) never do. Default: all heal. */
   readonly core?: (nodes: number) => number;
-  /** Requests and replies are lost and late as well; default: only messages between nodes are. */
+  /** Also drop and delay client requests and replies; default: only messages between nodes. */
   readonly clientFaults?: boolean;
-  /** What else is drawn for a run: a topology, options. JSON data. */
+  /** Any other JSON data to generate for a run, such as a topology or options. */
   readonly setup?: fc.Arbitrary<Setup>;
   readonly limits?: Partial<Limits>;
 }
@@ -36,15 +38,15 @@ export interface OpSpec<Req> {
   readonly request: fc.Arbitrary<Req>;
   readonly min?: number;
   readonly max: number;
-  /** Default 1; each has one operation open at a time. */
+  /** Default 1. Each client has one operation in flight at a time. */
   readonly clients?: number;
-  /** The node asked; default: any. */
+  /** The node that receives the requests; default: any. */
   readonly to?: number;
-  /** Operations begin in this many ms; default: the length of the profile, or 1,000. */
+  /** Operations start within this many ms; default: the profile's length, or 1,000. */
   readonly within?: number;
 }
 
-const MOST_NODES = 9;
+const MAX_NODES = 9;
 
 /** Scenarios as data that shrinks: fewer nodes, operations and faults, a calmer network. */
 export function arbScenario<Req = never, Setup = null>(
@@ -116,7 +118,7 @@ function arbOps<Req>(
   const op = fc.record({
     at: fc.nat(span),
     client: fc.nat(clients - 1),
-    node: to === undefined ? fc.nat(MOST_NODES - 1) : fc.constant(to),
+    node: to === undefined ? fc.nat(MAX_NODES - 1) : fc.constant(to),
     req: request,
   });
   return fc.array(op, { minLength: min, maxLength: max });
@@ -128,12 +130,12 @@ function arbFault(kinds: readonly FaultKind[], length: number): fc.Arbitrary<Fau
 }
 
 function arbFaultOf(kind: FaultKind, length: number): fc.Arbitrary<Fault> {
-  const node = fc.nat(MOST_NODES - 1);
+  const node = fc.nat(MAX_NODES - 1);
   const at = fc.nat(Math.max(0, length - 1));
   const span = fc.integer({ min: 1, max: Math.max(1, length) });
   const down = fc.oneof(fc.integer({ min: 1, max: Math.max(1, length >> 1) }), fc.constantFrom(-1));
   const nth = fc.nat(20);
-  const mask = fc.integer({ min: 1, max: 2 ** MOST_NODES - 1 });
+  const mask = fc.integer({ min: 1, max: 2 ** MAX_NODES - 1 });
   const by = fc.integer({ min: 1, max: Math.max(1, length >> 2) });
   const way = fc.constantFrom("request" as const, "reply" as const);
   switch (kind) {
@@ -190,7 +192,7 @@ function arbFaultOf(kind: FaultKind, length: number): fc.Arbitrary<Fault> {
   }
 }
 
-/** Names nodes of this cluster: indexes are taken modulo its size, masks are cut to it. */
+/** Fits a fault to the cluster: indexes are taken modulo its size, and masks are truncated. */
 function fitFault(fault: Fault, nodes: number): Fault {
   switch (fault.kind) {
     case "drop":

@@ -2,13 +2,13 @@ import { shrinkScenario, trimScenario, type Attempt } from "../../kit/sim/shrink
 import type { Run } from "../../kit/sim/run.ts";
 import type { Scenario } from "../../kit/sim/scenario.ts";
 import { simulate } from "../../kit/sim/simulate.ts";
-import { tellTrace, type Trace } from "../../kit/sim/trace/tell-trace.ts";
+import { buildTrace, type Trace } from "../../kit/sim/trace/build-trace.ts";
 import { forgetPrinted } from "../printed.ts";
 import { judgeRun, runOptions, type SimulationSpec } from "./judge-run.ts";
 
 const TRIM_MS = 500;
 
-/** A failure of a simulation, made small and told. */
+/** A simulation failure, shrunk and traced. */
 export interface Explained {
   readonly error: unknown;
   readonly input: unknown;
@@ -16,8 +16,8 @@ export interface Explained {
 }
 
 /**
- * Makes a failing scenario as small as it gets and tells its run. Undefined when it does not fail by
- * itself: when only its repetition did.
+ * Shrinks a failing scenario and traces its run. Undefined if a single run passes, which means that
+ * only the repeatability check failed.
  */
 export function explainFailure<Req, Setup, Options>(
   scenario: Scenario<Req, Setup>,
@@ -35,7 +35,7 @@ export function explainFailure<Req, Setup, Options>(
   const input = isOver() ? trimScenario(shrunk, fails, () => isOver(TRIM_MS)) : shrunk;
   const { run, error = first.error } = attempt(input, spec, "full");
   const last = run.outcome === "threw" ? run.trace.at(-1)?.index : run.violation?.event;
-  return { error, input, story: tellTrace(input, run, last) };
+  return { error, input, story: buildTrace(input, run, last) };
 }
 
 function attempt<Req, Setup, Options>(

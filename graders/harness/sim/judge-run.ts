@@ -13,15 +13,15 @@ export interface SimulationSpec<Req, Setup, Options> extends Omit<
   readonly createNode: CreateNode<Options>;
   /** The second argument of createNode. */
   readonly options?: Options | ((scenario: Scenario<Req, Setup>) => Options);
-  /** Safety: judged at the end of every run, however it ended. Throws a violation. */
+  /** Safety: checked at the end of every run, however it ended. Throws a violation on failure. */
   readonly check?: (run: Run, scenario: Scenario<Req, Setup>) => void;
-  /** Liveness: judged when the run has settled; one that never does fails it. */
+  /** Liveness: checked once the run has settled. A run that never settles fails. */
   readonly live?: (run: Run, scenario: Scenario<Req, Setup>) => void;
 }
 
 /**
- * Runs a scenario and throws what a property throws when it does not hold. With `repeats`, also when
- * the run is another one the second time.
+ * Runs a scenario and throws if the property does not hold. With `repeats`, it also throws if a
+ * second run differs from the first.
  */
 export function judgeScenario<Req, Setup, Options>(
   scenario: Scenario<Req, Setup>,
@@ -73,16 +73,16 @@ export function judgeRun<Req, Setup, Options>(
 }
 
 /**
- * A run is a function of its scenario: it has the same hash a second time, and also while another
- * cluster runs in the same process. What differs has memory outside its nodes.
+ * A run must be a function of its scenario: it has the same hash when repeated, even while another
+ * cluster runs in the same process. A difference means that state is stored outside the nodes.
  */
 function judgeRepeatable<Req, Setup, Options>(
   scenario: Scenario<Req, Setup>,
   spec: SimulationSpec<Req, Setup, Options>,
-  once: string,
+  firstHash: string,
 ): void {
   const options = { ...runOptions(scenario, spec), trace: "hash" as const };
-  if (simulate(scenario, spec.createNode, options).hash !== once) {
+  if (simulate(scenario, spec.createNode, options).hash !== firstHash) {
     throw new Violation({
       what: "the same scenario, run twice",
       expected: "the same run both times",
@@ -92,7 +92,7 @@ function judgeRepeatable<Req, Setup, Options>(
   }
   const pair = [0, 1].map(() => new Cluster(scenario, spec.createNode, options));
   while (pair.map((cluster) => cluster.step()).includes(true));
-  if (pair.every((cluster) => cluster.result().hash === once)) return;
+  if (pair.every((cluster) => cluster.result().hash === firstHash)) return;
   throw new Violation({
     what: "two clusters, interleaved in one process",
     expected: "each runs as it does alone",

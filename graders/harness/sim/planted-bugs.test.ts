@@ -6,7 +6,7 @@ import {
   type CommitBug,
   type CommitOptions,
   type CommitOutput,
-} from "../../kit/sim/protocols/two-phase-commit.ts";
+} from "../../fixtures/two-phase-commit.ts";
 import {
   RAFT_BUGS,
   createRaft,
@@ -19,8 +19,8 @@ import { arbScenario } from "./arb-scenario.ts";
 import { explainFailure } from "./explain-failure.ts";
 import { judgeScenario, type SimulationSpec } from "./judge-run.ts";
 
-const MOST_FAULTS = 4;
-/** Bugs that show only when somebody refuses. */
+const MAX_FAULTS = 4;
+/** Bugs that appear only when a participant votes no. */
 const NEEDS_A_NO: readonly CommitBug[] = ["majority-is-enough", "missing-vote-is-yes"];
 
 const oneLeader: Invariant = {
@@ -37,7 +37,7 @@ const oneLeader: Invariant = {
   },
 };
 
-/** One outcome, and no commit against a refusal. */
+/** All nodes decide the same outcome, and none commits after a no vote. */
 function agreement(refuses: readonly string[]): Invariant {
   return {
     name: "one outcome, and commit only if all agreed",
@@ -78,7 +78,7 @@ const commit = (
   invariants: [agreement(refuses)],
 });
 
-/** The first failing scenario in so many runs, shrunk by fast-check. */
+/** The first failing scenario in `numRuns` runs, shrunk by fast-check. */
 function search<Req, Options>(
   scenarios: fc.Arbitrary<Scenario<Req, null>>,
   spec: SimulationSpec<Req, null, Options>,
@@ -94,21 +94,21 @@ test("the small Raft and the small two-phase commit hold", () => {
   expect(search(commitScenarios, commit(undefined, ["n2"]), 300)).toBeUndefined();
 });
 
-test.each(RAFT_BUGS)("a Raft that %s dies, by few faults", (bug) => {
+test.each(RAFT_BUGS)("the Raft bug %s is caught with few faults", (bug) => {
   const found = search(raftScenarios, raft(bug), 2_000);
   if (found === undefined) expect.unreachable("survived 2,000 runs");
-  const told = explainFailure(found, raft(bug), () => false);
-  const small = told?.input as Scenario | undefined;
-  expect(small?.faults.length).toBeLessThanOrEqual(MOST_FAULTS);
-  expect(told?.story.rows.at(-1)?.text).toMatch(/^outputs leader/);
+  const explained = explainFailure(found, raft(bug), () => false);
+  const small = explained?.input as Scenario | undefined;
+  expect(small?.faults.length).toBeLessThanOrEqual(MAX_FAULTS);
+  expect(explained?.story.rows.at(-1)?.text).toMatch(/^outputs leader/);
 });
 
-test.each(COMMIT_BUGS)("a two-phase commit whose bug is %s dies, by few faults", (bug) => {
+test.each(COMMIT_BUGS)("the two-phase commit bug %s is caught with few faults", (bug) => {
   const refuses = NEEDS_A_NO.includes(bug) ? ["n2"] : [];
   const found = search(commitScenarios, commit(bug, refuses), 2_000);
   if (found === undefined) expect.unreachable("survived 2,000 runs");
-  const told = explainFailure(found, commit(bug, refuses), () => false);
-  const small = told?.input as Scenario | undefined;
-  expect(small?.faults.length).toBeLessThanOrEqual(MOST_FAULTS);
-  expect(told?.story.rows.at(-1)?.text).toMatch(/^outputs decided/);
+  const explained = explainFailure(found, commit(bug, refuses), () => false);
+  const small = explained?.input as Scenario | undefined;
+  expect(small?.faults.length).toBeLessThanOrEqual(MAX_FAULTS);
+  expect(explained?.story.rows.at(-1)?.text).toMatch(/^outputs decided/);
 });

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import type { PropertyRecord, SpecPlan } from "../../content/model/outcome.ts";
+import { Trace } from "../../content/model/trace.ts";
 import { calm } from "../../kit/sim/calm.ts";
 import type { CreateNode, Json } from "../../kit/sim/node.ts";
 import type { Scenario } from "../../kit/sim/scenario.ts";
-import type { PropertyRecord, SpecPlan } from "../../model/outcome.ts";
-import { Trace } from "../../model/trace.ts";
 import { Check } from "../check.ts";
 import { runProperty } from "../run-property.ts";
 import { equal } from "../violation.ts";
@@ -34,7 +34,7 @@ function judge(
 
 const echo: CreateNode = (ctx) => ({ onRequest: (ticket, req) => ctx.reply(ticket, req) });
 
-test("holds for sound nodes, and counts its runs", async () => {
+test("holds for correct nodes and counts its runs", async () => {
   const live = ({ history }: { history: readonly unknown[] }): void => {
     equal(history.length > 0, true, "whether anything was asked");
   };
@@ -73,7 +73,7 @@ test.each<[string, CreateNode, string, string]>([
     "threw Error: unimplemented: createNode",
   ],
 ])(
-  "a node that %s errs: which handler, with what, and the story of it",
+  "a node that %s is reported with its handler, arguments and trace",
   async (_, createNode, what, actual) => {
     const record = await judge({ createNode });
     expect(record).toMatchObject({ outcome: "errored", failure: { what, actual } });
@@ -81,7 +81,7 @@ test.each<[string, CreateNode, string, string]>([
   },
 );
 
-test("a cluster that never rests fails liveness with the reason, and safety not at all", async () => {
+test("a cluster that never settles fails liveness with a reason, but passes safety", async () => {
   const restless: CreateNode = (ctx) => ({
     onStart: () => void ctx.setTimer(0, "again"),
     onTimer: () => void ctx.setTimer(0, "again"),
@@ -99,7 +99,7 @@ test("a cluster that never rests fails liveness with the reason, and safety not 
   });
 });
 
-test("a variable of the module is found out, by a second run or by a twin", async () => {
+test("module-level state is detected by a second run or an interleaved cluster", async () => {
   let outlives = 0;
   const counting: CreateNode = (ctx) => ({
     ...echo(ctx, null),
@@ -110,7 +110,7 @@ test("a variable of the module is found out, by a second run or by a twin", asyn
     outcome: "violated",
     failure: { what: "the same scenario, run twice" },
   });
-  // Cleared by each first boot, so that clusters one after the other do not notice.
+  // Cleared on each first boot, so clusters that run one after another are unaffected.
   let shared: Json[] = [];
   const sharing: CreateNode = (ctx) => ({
     ...echo(ctx, null),
@@ -126,8 +126,8 @@ test("a variable of the module is found out, by a second run or by a twin", asyn
   });
 });
 
-test("a failure is told small: noise as faults, and replays by its seed and path", async () => {
-  // Forgets at a crash what it has acknowledged.
+test("a failure is shrunk, lists noise as faults, and replays from its seed and path", async () => {
+  // Loses acknowledged data in a crash.
   const forgetful: CreateNode = (ctx) => {
     let heard = false;
     return {
@@ -175,7 +175,7 @@ test("pinned scenarios come first, and can be left out", async () => {
   expect(seen).not.toContain(77);
 });
 
-test("every scenario that is drawn or shrunk is a legal one", () => {
+test("every generated or shrunk scenario is valid", () => {
   const hostile = arbScenario({
     nodes: [1, 2, 9],
     profile: "hostile",

@@ -1,6 +1,6 @@
 import type { Clock } from "../ports.ts";
 
-/** One call of a promise function, as far as it has come. */
+/** One call of an async function and its current state. */
 export interface Call {
   /** The call as a reader would write it: `c0 acquire()`. */
   readonly label: string;
@@ -13,8 +13,8 @@ export interface Call {
 }
 
 /**
- * Books the calls that a spec makes of promise functions, so that what is still pending when nothing
- * more can happen is known by name. A call that throws at once and one that rejects are the same.
+ * Records a spec's calls to async functions, so that calls still pending at the end can be named. A
+ * synchronous throw and a rejection are treated the same.
  */
 export class Calls {
   readonly #clock: Clock;
@@ -24,7 +24,7 @@ export class Calls {
     this.#clock = clock;
   }
 
-  /** Every call, in the order of starting. */
+  /** Every call, in start order. */
   get all(): readonly Call[] {
     return this.#all;
   }
@@ -34,7 +34,7 @@ export class Calls {
     return this.#all.filter((call) => call.state === "pending").map((call) => call.label);
   }
 
-  /** Starts a call. What it gives settles when the call does, and never rejects. */
+  /** Starts a call. The returned promise resolves when the call settles, and never rejects. */
   async start<T>(label: string, call: () => T | Promise<T>): Promise<Call> {
     const index = this.#all.length;
     this.#all.push({ label, startedMs: this.#clock.now(), state: "pending" });

@@ -1,9 +1,9 @@
 import type { Interleaving } from "./interleaving.ts";
 
 /**
- * A remote key-value store. Each operation takes effect at one scheduling point and is answered at a
- * later one, so others may come in before, between and after: with a single point, the races between
- * reading and writing back would hide.
+ * A remote key-value store. Each operation takes effect at one scheduling point and is answered at
+ * a later one, so other operations can run before, between and after. A single point would hide
+ * read-modify-write races.
  */
 export class InterleavedStore<Value> {
   readonly #interleaving: Interleaving;
@@ -13,7 +13,7 @@ export class InterleavedStore<Value> {
     this.#interleaving = interleaving;
   }
 
-  /** What is stored now, for the spec to look at: no scheduling point. */
+  /** Lets the spec read the current value without a scheduling point. */
   peek(key: string): Value | undefined {
     return this.#values.get(key);
   }
@@ -28,12 +28,15 @@ export class InterleavedStore<Value> {
     });
   }
 
-  /** Whether there was something to delete. */
+  /** Resolves to whether the key existed. */
   delete(key: string): Promise<boolean> {
     return this.#operate(`delete ${key}`, () => this.#values.delete(key));
   }
 
-  /** Stores `next` if `expected` is what is stored (`undefined`: nothing); says whether it did. */
+  /**
+   * Stores `next` if the current value is `expected` (`undefined` if absent). Resolves to whether
+   * it did.
+   */
   compareAndSet(key: string, expected: Value | undefined, next: Value): Promise<boolean> {
     return this.#operate(`compareAndSet ${key}`, () => {
       if (!Object.is(this.#values.get(key), expected)) return false;

@@ -8,7 +8,7 @@ import { Interleaving } from "./interleaving.ts";
 const drain = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const picks = fc.array(fc.nat(3), { maxLength: 12 });
 
-/** Two clients read a counter and write it back, the way one should not. */
+/** Two clients increment a counter with an unsafe read-modify-write. */
 async function incrementTwice(some: readonly number[]): Promise<number | undefined> {
   const interleaving = new Interleaving(some, drain);
   const store = new InterleavedStore<number>(interleaving);
@@ -23,7 +23,7 @@ async function incrementTwice(some: readonly number[]): Promise<number | undefin
 }
 
 describe("interleaving", () => {
-  test("without picks, whoever has waited longest goes on", async () => {
+  test("without picks, the longest-waiting action continues", async () => {
     const interleaving = new Interleaving([], drain);
     for (const label of ["a", "b", "c"]) void interleaving.point(label);
     await interleaving.run();
@@ -50,13 +50,13 @@ describe("interleaving", () => {
     ]);
   });
 
-  test("a lost update is found, and told by few picks", async () => {
+  test("a lost update is found and shrinks to few picks", async () => {
     const result = await fc.check(
       fc.asyncProperty(picks, async (some) => (await incrementTwice(some)) === 2),
       { seed: 1 },
     );
     expect(result.failed).toBe(true);
-    // In order of waiting both read before one writes: nothing has to be picked.
+    // In the default order both clients read before either writes, so no picks are needed.
     expect(result.counterexample).toEqual([[]]);
     expect(await incrementTwice([0, 1, 1, 1])).toBe(2);
   });
@@ -84,7 +84,7 @@ describe("interleaving", () => {
     expect(ran).toEqual(["late", "early"]);
   });
 
-  test("a loop that never ends is stopped, and named", async () => {
+  test("an infinite loop is stopped and named", async () => {
     const interleaving = new Interleaving([], drain);
     const spin = async (): Promise<void> => {
       for (;;) await interleaving.point("spin");
@@ -98,7 +98,7 @@ describe("interleaving", () => {
   });
 });
 
-test("the store does what a map does, one operation after the other", async () => {
+test("the store behaves like a map when operations run in sequence", async () => {
   const interleaving = new Interleaving([], drain);
   const store = new InterleavedStore<string>(interleaving);
   const answers: unknown[] = [];
@@ -117,7 +117,7 @@ test("the store does what a map does, one operation after the other", async () =
   ]);
 });
 
-test("calls: what came of each, when, and what is pending at idle, by name", async () => {
+test("Calls records each outcome and its time, and names the calls still pending", async () => {
   const scheduler = new VirtualScheduler(drain);
   const calls = new Calls(scheduler);
   const after = (ms: number): Promise<number> =>

@@ -4,11 +4,11 @@ interface Waiting {
 }
 
 /**
- * Decides which of several asynchronous actions goes on next. Whoever awaits a point waits there
- * until it is picked; between two picks the microtask queue is emptied, so the number of awaits in
- * the code under test does not matter. The picks are numbers, so that they can be generated,
- * shrunk and written down: the n-th pick, modulo the number of those who wait, counts from the one
- * that has waited longest, and without a number the longest goes on.
+ * Decides which of several async actions continues next. An action that awaits a point waits there
+ * until it is picked. The microtask queue is drained between picks, so the number of awaits in the
+ * code under test does not matter. Picks are numbers so that they can be generated, shrunk and
+ * recorded: each is an index into the waiting actions (longest-waiting first), modulo their count.
+ * When the picks run out, the longest-waiting action continues.
  */
 export class Interleaving {
   readonly #picks: readonly number[];
@@ -28,12 +28,12 @@ export class Interleaving {
     this.#drain = drain;
   }
 
-  /** What has gone on, in order. */
+  /** The labels of the points picked so far, in order. */
   get story(): readonly string[] {
     return this.#story;
   }
 
-  /** The labels of those who wait, the longest first. */
+  /** The labels of the waiting actions, longest-waiting first. */
   get waiting(): readonly string[] {
     return this.#waiting.map(({ label }) => label);
   }
@@ -45,7 +45,7 @@ export class Interleaving {
     });
   }
 
-  /** Picks until nobody waits; throws after `maxPicks`, so that a busy loop ends. */
+  /** Picks until nothing is waiting. Throws after `maxPicks` to stop a busy loop. */
   async run(maxPicks = 10_000): Promise<void> {
     await this.#drain();
     while (this.#waiting.length > 0) {

@@ -3,7 +3,10 @@ import { describe, expect, test } from "vitest";
 import { causalFault, type RegisterAccess } from "./causal.ts";
 import type { Op } from "./history.ts";
 
-/** Processes side by side: `wx1` writes 1 to x, `rx0` reads the initial value; "?" is an unknown write. */
+/**
+ * One string per process: `wx1` writes 1 to x, `rx0` reads the initial value, and "?" marks a write
+ * with an unknown outcome.
+ */
 function processes(...texts: string[]): Op<RegisterAccess>[] {
   const ops: Op<RegisterAccess>[] = [];
   texts.forEach((text, process) =>
@@ -27,7 +30,7 @@ const patternOf = (ops: Op<RegisterAccess>[]): string =>
   causalFault(ops, (op) => op.input, { initial: 0 })?.pattern ?? "ok";
 
 /** Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal consistency", 2017, figure 3. */
-describe("Bouajjani and others 2017, figure 3", () => {
+describe("Bouajjani et al. 2017, figure 3", () => {
   test.each([
     ["a: causal memory, not causal convergence", "ok", ["wx1 rx2", "wx2 rx1"]],
     ["b: causal convergence, not causal memory", "ok", ["wz1 wx1 wy1", "wx2 rz0 ry1 rx2"]],
@@ -39,12 +42,12 @@ describe("Bouajjani and others 2017, figure 3", () => {
   });
 });
 
-/** The wall: who sees the answer sees the question (Lloyd and others, COPS, 2011, in other words). */
+/** Anyone who sees the answer must see the question (adapted from Lloyd et al., COPS, 2011). */
 test("an answer without its question", () => {
   const ops = processes("wq1", "rq1 wa1", "ra1 rq0");
-  const fault = causalFault(ops, (op) => op.input, { initial: 0 });
-  expect(fault?.pattern).toBe("initial value after a write");
-  expect(fault?.what).toBe("p2 read q = 0, though p0 write q = 1 comes causally before it");
+  const anomaly = causalFault(ops, (op) => op.input, { initial: 0 });
+  expect(anomaly?.pattern).toBe("initial value after a write");
+  expect(anomaly?.what).toBe("p2 read q = 0, though p0 write q = 1 comes causally before it");
 });
 
 test.each([
@@ -62,8 +65,9 @@ test("a value written twice cannot be judged", () => {
 });
 
 /**
- * The definition itself: some partial order of operations, which keeps the order of processes, lets
- * each read be explained by one order of what comes before it. All relations on up to 4 operations.
+ * Checks the definition directly: there is a partial order of operations, consistent with process
+ * order, in which some ordering of each read's causal past explains the read. Tries every relation
+ * on up to 4 operations.
  */
 function bruteForce(ops: readonly Op<RegisterAccess>[]): boolean {
   const pairs = ops.flatMap((a) => ops.filter((b) => b !== a).map((b) => [a.id, b.id] as const));
@@ -93,7 +97,7 @@ function isExplained(
   before: readonly number[],
 ): boolean {
   if (input.kind === "write") return true;
-  /** Every order of the causal past, by what is left of it and the value of the key. */
+  /** Tries every order of the causal past, given the remaining operations and the key's value. */
   const go = (left: number, value: unknown): boolean =>
     left === 0
       ? value === input.value
@@ -131,7 +135,7 @@ test("agrees with the definition on histories of up to 4 operations", () => {
   expect(Math.min(seen.ok, seen.broken)).toBeGreaterThan(200);
 });
 
-test("2,000 operations are judged, and a chain as long overflows no stack", () => {
+test("checks a causal chain of 2,000 operations without overflowing the stack", () => {
   const ops = Array.from({ length: 2_000 }, (_, id): Op<RegisterAccess> => {
     const input =
       id % 2 === 0

@@ -28,10 +28,10 @@ interface Access {
 }
 
 /**
- * Causal consistency of registers whose writes are all different: what the order of processes and
- * the reads-from relation force must not contain one of four bad patterns (Bouajjani, Enea,
- * Guerraoui and Hamza 2017, CC). O(n^2) time and n^2 / 8 bytes, for up to 2,000 operations. An
- * `info` write counts once somebody has read it.
+ * Checks causal consistency of registers whose writes all have distinct values. The order implied
+ * by process order and the reads-from relation must not contain any of four bad patterns
+ * (Bouajjani, Enea, Guerraoui and Hamza 2017, CC). O(n^2) time and n^2 / 8 bytes, for up to 2,000
+ * operations. An `info` write counts once it has been read.
  * @throws RangeError for a history that no client could have recorded, or two writes of one value.
  */
 export function causalFault<Input, Output>(
@@ -48,18 +48,18 @@ export function causalFault<Input, Output>(
   });
   const accesses = all.filter(({ op, kind }) => op.status === "ok" || kind === "write");
   const writes = writesByValue(accesses, asText(initial));
-  const wroteIt = accesses.map((each) =>
+  const writeOf = accesses.map((each) =>
     each.kind === "read" ? writes.get(each.key)?.get(each.value) : undefined,
   );
   for (const [i, { kind, value, op }] of accesses.entries()) {
-    if (kind !== "read" || wroteIt[i] !== undefined || value === asText(initial)) continue;
-    return fault("thin-air read", [op], `${told(accesses[i]!)}, which nobody wrote`);
+    if (kind !== "read" || writeOf[i] !== undefined || value === asText(initial)) continue;
+    return fault("thin-air read", [op], `${formatAccess(accesses[i]!)}, which nobody wrote`);
   }
-  const causes = directCauses(accesses, wroteIt);
+  const causes = directCauses(accesses, writeOf);
   const order = topological(causes);
   if (!Array.isArray(order)) {
     const ops = order.cycle.map((i) => accesses[i]!);
-    const chain = ops.map(told).join(" before ");
+    const chain = ops.map(formatAccess).join(" before ");
     return fault(
       "cyclic order",
       ops.map(({ op }) => op),
@@ -69,16 +69,16 @@ export function causalFault<Input, Output>(
   const before = ancestors(causes, order);
   for (const [i, each] of accesses.entries()) {
     if (each.kind !== "read") continue;
-    const source = wroteIt[i];
+    const source = writeOf[i];
     for (const other of writes.get(each.key)?.values() ?? []) {
       if (other === source || !has(before[i]!, other)) continue;
       const over = accesses[other]!;
       if (source === undefined) {
-        const what = `${told(each)}, though ${told(over)} comes causally before it`;
+        const what = `${formatAccess(each)}, though ${formatAccess(over)} comes causally before it`;
         return fault("initial value after a write", [over.op, each.op], what);
       }
       if (!has(before[other]!, source)) continue;
-      const what = `${told(each)}, though ${told(over)} comes causally between the two`;
+      const what = `${formatAccess(each)}, though ${formatAccess(over)} comes causally between the two`;
       return fault("overwritten read", [accesses[source]!.op, over.op, each.op], what);
     }
   }
@@ -103,20 +103,20 @@ function writesByValue(
   return writes;
 }
 
-/** The operation before each one in its process, and the write it reads from. */
+/** For each operation: its predecessor in the same process, and the write it reads from. */
 function directCauses(
   accesses: readonly Access[],
-  wroteIt: readonly (number | undefined)[],
+  writeOf: readonly (number | undefined)[],
 ): number[][] {
   const last = new Map<string, number>();
   return accesses.map(({ op }, i) => {
-    const causes = [last.get(op.process), wroteIt[i]].filter((cause) => cause !== undefined);
+    const causes = [last.get(op.process), writeOf[i]].filter((cause) => cause !== undefined);
     if (op.status === "ok") last.set(op.process, i);
     return causes;
   });
 }
 
-/** Causes before effects, or a cycle of them. */
+/** Sorts causes before effects, or returns a cycle. */
 function topological(causes: readonly number[][]): number[] | { readonly cycle: number[] } {
   const order: number[] = [];
   const mark = new Uint8Array(causes.length);
@@ -165,7 +165,7 @@ function fault(pattern: CausalFault["pattern"], ops: readonly Op[], what: string
   return { pattern, ops, what };
 }
 
-function told({ op, kind, key, value }: Access): string {
+function formatAccess({ op, kind, key, value }: Access): string {
   return `${op.process} ${kind} ${key} = ${value}`;
 }
 

@@ -12,7 +12,7 @@ import type { Output, OutputRule } from "./history.ts";
 
 type Out = { decide: unknown; slot?: number } | { term: number; leader: string } | "noise";
 
-/** Outputs in order: node, what it said, and its boot. */
+/** Outputs in order, each as node, output and boot. */
 const outputs = (...all: [node: string, out: Out, boot?: number][]): Output<Out>[] =>
   all.map(([node, out, boot = 0], index) => ({ node, boot, out, index }));
 
@@ -91,7 +91,7 @@ describe("integrity", () => {
   });
 });
 
-test("election safety: the words of the design note", () => {
+test("election safety names both leaders of a term", () => {
   const rule = electionSafety<Out>(
     (out) => typeof out === "object" && "term" in out && [out.term, out.leader],
   );

@@ -1,11 +1,11 @@
 import type { Output, OutputRule } from "./history.ts";
 
-/** What an output decides; undefined when it decides nothing. */
+/** Extracts the decision from an output, or undefined if it contains none. */
 export type DecisionOf<Out> = (
   out: Out,
 ) => { readonly slot?: string | number; readonly value: unknown } | undefined;
 
-/** No two nodes decide differently. Values are compared as JSON; there is one slot unless told. */
+/** No two nodes decide differently. Values are compared as JSON. By default there is one slot. */
 export function agreement<Out>(decisionOf: DecisionOf<Out>): OutputRule<Out> {
   return {
     name: "agreement",
@@ -18,7 +18,7 @@ export function agreement<Out>(decisionOf: DecisionOf<Out>): OutputRule<Out> {
         const first = decided.get(decision.slot);
         if (first === undefined) decided.set(decision.slot, { by: output, text });
         if (first === undefined || first.text === text) return undefined;
-        return `${told(first.by)} decided ${first.text}${inSlot(decision.slot)}, ${told(output)} decided ${text}`;
+        return `${formatSource(first.by)} decided ${first.text}${inSlot(decision.slot)}, ${formatSource(output)} decided ${text}`;
       };
     },
   };
@@ -35,14 +35,14 @@ export function validity<Out>(
       const decision = decisionOf(output.out);
       if (decision === undefined || isProposed(decision.value, decision.slot)) return undefined;
       const text = asText(decision.value);
-      return `${told(output)} decided ${text}${inSlot(decision.slot)}, which nobody proposed`;
+      return `${formatSource(output)} decided ${text}${inSlot(decision.slot)}, which nobody proposed`;
     },
   };
 }
 
 /**
- * A node decides once. After a restart it may say the same again, as it cannot know whether it was
- * heard; within one boot it may not.
+ * A node decides once. It may repeat the same decision after a restart, because it cannot know
+ * whether the first was seen, but not within one boot.
  */
 export function integrity<Out>(decisionOf: DecisionOf<Out>): OutputRule<Out> {
   return {
@@ -60,13 +60,15 @@ export function integrity<Out>(decisionOf: DecisionOf<Out>): OutputRule<Out> {
         if (before === undefined) return undefined;
         if (before.by.boot !== output.boot && before.text === text) return undefined;
         const slot = inSlot(decision.slot);
-        return `${told(output)} decided ${text}${slot}, after ${before.text} at event ${before.by.index}`;
+        return `${formatSource(output)} decided ${text}${slot}, after ${before.text} at event ${before.by.index}`;
       };
     },
   };
 }
 
-/** At most one leader a term: `leaderOf` reads `[term, leader]` from an output that announces one. */
+/**
+ * At most one leader per term. `leaderOf` reads `[term, leader]` from an output that announces one.
+ */
 export function electionSafety<Out>(
   leaderOf: (out: Out) => readonly [term: number, leader: string] | false | undefined,
 ): OutputRule<Out> {
@@ -89,9 +91,9 @@ export function electionSafety<Out>(
 }
 
 /**
- * All nodes end in the same state: what `by` reads from the last output of each, or, when it gives
- * undefined, from the one before. A string names two nodes that differ.
- * @param nodes those that must have spoken; by default those that did
+ * Checks that all nodes end in the same state: the last value other than undefined that `by` reads
+ * from each node's outputs. On failure, returns a message that names two nodes that differ.
+ * @param nodes the nodes that must have reported a state; by default, those that did
  */
 export function convergence<Out>(
   outputs: readonly Output<Out>[],
@@ -112,7 +114,7 @@ export function convergence<Out>(
   return `${first[0]} ended with ${first[1]}, ${other[0]} with ${other[1]}`;
 }
 
-/** `any rule on outputs` on a finished list, for histories that are not simulated. */
+/** Applies an output rule to a complete list of outputs, for histories that are not simulated. */
 export function judgeOutputs<Out>(
   outputs: readonly Output<Out>[],
   rule: OutputRule<Out>,
@@ -125,7 +127,7 @@ export function judgeOutputs<Out>(
   return undefined;
 }
 
-function told({ node, index }: Output): string {
+function formatSource({ node, index }: Output): string {
   return `${node} (event ${index})`;
 }
 
@@ -133,7 +135,7 @@ function inSlot(slot: string | number | undefined): string {
   return slot === undefined ? "" : ` in slot ${slot}`;
 }
 
-/** JSON with keys in order: equal values have equal text. */
+/** JSON with sorted keys, so that equal values have equal text. */
 function asText(value: unknown): string {
   const sorted = (_: string, each: unknown): unknown =>
     typeof each === "object" && each !== null && !Array.isArray(each)

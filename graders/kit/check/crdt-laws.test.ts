@@ -5,7 +5,7 @@ import { crdtLaws, type Crdt, type CrdtStep } from "./crdt-laws.ts";
 const equals = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 type Counts = { id: string; counts: Record<string, number> };
 
-/** Grow-only counter (Shapiro and others 2011, specification 6): accepted. */
+/** Grow-only counter (Shapiro et al. 2011, specification 6): accepted. */
 const counter: Crdt<Counts, number> = {
   create: (id) => ({ id, counts: {} }),
   update: ({ id, counts }, by) => ({ id, counts: { ...counts, [id]: (counts[id] ?? 0) + by } }),
@@ -101,17 +101,17 @@ describe("rejects", () => {
   test("a set that loses what it was given when it merges", () => {
     const merge: typeof growingSet.merge = (state, other) =>
       new Set([...state].filter((element) => other.has(element)));
-    // The common part obeys the laws of merging; only the update is undone by it.
+    // Intersection obeys the merge laws, but it undoes updates.
     expect(change(growingSet, { merge })).toContain("update is inflation");
   });
-  test("a merge that changes the other", () => {
+  test("a merge that mutates its second argument", () => {
     const merge: typeof growingSet.merge = (state, other) => {
       state.forEach((element) => other.add(element));
       return new Set(other);
     };
     expect(change(growingSet, { merge })).toContain("merge leaves the other as it was");
   });
-  test("a set that is gone after JSON", () => {
+  test("a set that does not survive a JSON round trip", () => {
     expect(
       change(growingSet, {
         toJson: (state) => state,

@@ -1,12 +1,12 @@
 /**
- * A state-based CRDT. `update` and `merge` may change the state they are given, and return it, or
- * return a new one; `other` must stay as it is.
+ * A state-based CRDT. `update` and `merge` may mutate and return `state`, or return a new state.
+ * `other` must not be mutated.
  */
 export interface Crdt<State, Update> {
   readonly create: (replica: string) => State;
   readonly update: (state: State, update: Update) => State;
   readonly merge: (state: State, other: State) => State;
-  /** What a user sees of a state. */
+  /** The user-visible value of a state. */
   readonly value: (state: State) => unknown;
   readonly equals: (a: unknown, b: unknown) => boolean;
   readonly toJson?: (state: State) => unknown;
@@ -44,9 +44,9 @@ const ORDERS = [
 ] as const;
 
 /**
- * The first law that a CRDT breaks on the states that `steps` leads to (Shapiro, Preguiça, Baquero
- * and Zawirski 2011). States are compared by their value and made anew for each comparison, so it
- * does not matter whether merging changes them in place.
+ * Returns the first law that a CRDT breaks on the states that `steps` produces (Shapiro, Preguiça,
+ * Baquero and Zawirski 2011). States are compared by value and rebuilt for each comparison, so it
+ * does not matter whether merging mutates them.
  */
 export function crdtLaws<State, Update>(
   crdt: Crdt<State, Update>,
@@ -55,7 +55,7 @@ export function crdtLaws<State, Update>(
   const { value, merge } = crdt;
   const run = (some = steps): State[] => play(crdt, some);
   const join = (...states: State[]): State => states.reduce((a, b) => merge(a, b));
-  /** Replicas by number, each from a run of its own. */
+  /** The states of the given replicas, each from a separate run. */
   const fresh = (...replicas: number[]): State[] => replicas.map((replica) => run()[replica]!);
   const differ = (
     law: BrokenLaw["law"],
@@ -143,7 +143,9 @@ function brokenOther<State, Update>(
   return { law: "merge leaves the other as it was", what: "b before and after a+b", left, right };
 }
 
-/** Whoever has heard of the same updates shows the same, in whatever order and however often. */
+/**
+ * Replicas that received the same updates have the same value, regardless of order and duplicates.
+ */
 function brokenDelivery<State, Update>(
   run: Run<State, Update>,
   join: (...states: State[]) => State,

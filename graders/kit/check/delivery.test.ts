@@ -4,7 +4,7 @@ import { delivery, type DeliveryOptions } from "./delivery.ts";
 
 type Mode = DeliveryOptions["mode"];
 /** Messages a, b and c; deliveries and acknowledgements ("!a") of one consumer, in order. */
-function faults(events: string, mode: Mode, ordered = false): string[] {
+function problems(events: string, mode: Mode, ordered = false): string[] {
   const log =
     events === ""
       ? []
@@ -41,7 +41,7 @@ test.each<[string, Mode, string[]]>([
   ["", "at-most-once", []],
   ["", "at-least-once", ["lost a", "lost b", "lost c"]],
 ])("%s, %s", (events, mode, expected) => {
-  expect(faults(events, mode)).toEqual(expected);
+  expect(problems(events, mode)).toEqual(expected);
 });
 
 test.each([
@@ -49,10 +49,10 @@ test.each([
   ["c a b", []],
   ["a b a c", []],
 ])("%s in order", (events, expected) => {
-  expect(faults(events, "at-least-once", true)).toEqual(expected);
+  expect(problems(events, "at-least-once", true)).toEqual(expected);
 });
 
-test("each consumer has an account of its own", () => {
+test("each consumer is checked separately", () => {
   const sent = [{ id: "a" }];
   const delivered = [{ id: "a", consumer: "q", at: 1 }];
   const options = { mode: "at-least-once" } as const;
@@ -66,7 +66,7 @@ test("agrees with counting, on up to 6 events", () => {
   const event = fc.constantFrom("a", "b", "c", "x", "!a", "!b");
   fc.assert(
     fc.property(fc.array(event, { maxLength: 6 }), (events) => {
-      const found = faults(events.join(" "), "exactly-once-effect");
+      const found = problems(events.join(" "), "exactly-once-effect");
       const times = (id: string): number => events.filter((one) => one === id).length;
       const count = (kind: string): number => found.filter((one) => one.startsWith(kind)).length;
       expect(count("lost")).toBe(["a", "b", "c"].filter((id) => times(id) === 0).length);

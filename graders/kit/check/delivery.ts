@@ -1,10 +1,12 @@
-/** What was sent, handed out and acknowledged. `at` is an event number; smaller is earlier. */
+/** What was sent, delivered and acknowledged. `at` is an event number; smaller is earlier. */
 export interface DeliveryLog {
-  /** In the order of sending. Messages of one group keep that order, if order is asked for. */
+  /** In send order. With `ordered`, the messages of a group must be delivered in this order. */
   readonly sent: readonly { readonly id: string; readonly group?: string }[];
   readonly delivered: readonly Handling[];
   readonly acked?: readonly Handling[];
-  /** Who must get every message; by default whoever got or acknowledged one. */
+  /**
+   * The consumers that must get every message; by default, all that received or acknowledged one.
+   */
   readonly consumers?: readonly string[];
 }
 
@@ -17,7 +19,7 @@ interface Handling {
 
 export interface DeliveryOptions {
   readonly mode: "at-most-once" | "at-least-once" | "exactly-once-effect";
-  /** First deliveries keep the order of sending within a group; default false. */
+  /** Whether first deliveries must follow send order within a group; default false. */
   readonly ordered?: boolean;
 }
 
@@ -25,14 +27,14 @@ export interface DeliveryFault {
   readonly kind:
     "lost" | "phantom" | "duplicate" | "redelivered after ack" | "reordered within group";
   readonly consumer: string;
-  /** The message, or the two that changed places: the later one first. */
+  /** The message, or the two that were reordered, the later one first. */
   readonly ids: readonly string[];
 }
 
 /**
- * Books every delivery against what was sent, for each consumer by itself. What nobody sent is a
- * fault in every mode; a lost message is one unless at most once is promised, and a duplicate unless
- * at least once is. Whoever acknowledged a message must not get it again in any mode.
+ * Checks every delivery against what was sent, separately for each consumer. A message that was
+ * never sent is an error in every mode, and so is a redelivery after an acknowledgment. A lost
+ * message is an error except in at-most-once mode, and a duplicate except in at-least-once mode.
  * @throws RangeError when a message id was sent twice.
  */
 export function delivery(

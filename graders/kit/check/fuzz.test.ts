@@ -27,7 +27,7 @@ interface Seen {
 }
 const OFTEN = 100;
 
-/** Judges anything at all; only a RangeError may come of it. */
+/** Runs a checker on arbitrary input. It may throw only a RangeError. */
 function fuzz<T>(input: fc.Arbitrary<T>, judge: (value: T) => unknown): Seen {
   const seen = { judged: 0, refused: 0 };
   fc.assert(

@@ -26,7 +26,7 @@ test.each<[string, Op[], string]>([
   expect(() => assertHistory(history)).toThrow(message);
 });
 
-test("an info may stay open under the operations that follow it", () => {
+test("an info operation may stay open while later operations run", () => {
   const history = [op(0, 1, Infinity), op(1, 2, 3), op(2, 4, Infinity), op(3, 5, 6)];
   expect(() => assertHistory(history)).not.toThrow();
 });

@@ -3,17 +3,17 @@
 /** One operation of a client. `call` and `ret` are event numbers: no two in a history are equal. */
 export interface Op<Input = unknown, Output = unknown> {
   readonly id: number;
-  /** Who called. A client whose operation is `info` goes on under a new process name. */
+  /** The caller. After an `info` operation, a client continues under a new process name. */
   readonly process: string;
   readonly input: Input;
-  /** What came back; absent when the status is `info`. */
+  /** The result; absent when the status is `info`. */
   readonly output?: Output;
   readonly call: number;
   /** `Infinity` when the status is `info`. */
   readonly ret: number;
   /**
-   * `ok`: took effect once, between call and ret. `fail`: certainly took no effect. `info`: nobody
-   * knows; it may take effect once at any time after its call, or never.
+   * `ok`: took effect once, between call and ret. `fail`: definitely had no effect. `info`:
+   * unknown; it may take effect once at any time after its call, or never.
    */
   readonly status: "ok" | "fail" | "info";
 }
@@ -22,39 +22,46 @@ export interface Op<Input = unknown, Output = unknown> {
 export interface Model<State, Input, Output> {
   readonly init: () => State;
   /**
-   * The states that `input` may lead to when it answers `output`: none when it cannot answer so,
-   * several when the object may choose. `output` undefined means that any answer will do. Pure.
+   * The states that `input` can lead to when it returns `output`: none if that output is
+   * impossible, several if the object has a choice. An undefined `output` matches any result. Must
+   * be pure.
    */
   readonly step: (state: State, input: Input, output: Output | undefined) => readonly State[];
   /** Equal states, and only those, have equal keys. */
   readonly key: (state: State) => string;
-  /** True for what changes no state whatever: it need not be tried at more than one place. */
+  /**
+   * True for an operation that never changes the state, so the search needs to try only one
+   * position.
+   */
   readonly isRead?: (input: Input, output: Output | undefined) => boolean;
-  /** How operations are told in an explanation: `write(1)`, `read -> 1`. */
+  /** Formats an operation for an explanation: `write(1)`, `read -> 1`. */
   readonly describe?: (input: Input, output: Output | undefined) => string;
 }
 
 /** One output of a node, as a simulation records it. */
 export interface Output<Out = unknown> {
   readonly node: string;
-  /** Which start of the node it belongs to, from 1. */
+  /** The boot of the node that produced it, counting from 1. */
   readonly boot: number;
   readonly out: Out;
-  /** Number of the event that made it. */
+  /** The number of the event that produced it. */
   readonly index: number;
 }
 
-/** A rule on outputs, judged while they come. */
+/** A rule that is checked on each output as it arrives. */
 export interface OutputRule<Out = unknown> {
   readonly name: string;
-  /** Begins one run. What it returns is called with each output; a string says what is broken. */
+  /**
+   * Starts one run. The returned function is called with each output and returns a message on a
+   * violation.
+   */
   readonly start: () => (output: Output<Out>) => string | undefined;
 }
 
 /**
- * Refuses what no client could have recorded: event numbers that are NaN or used twice, a return
- * before its call, an `ok` or `fail` that never returned, an `info` that did, and a process that
- * calls while an operation of its own, other than an `info`, is still open.
+ * Rejects a history that no client could have recorded: event numbers that are NaN or used twice, a
+ * return before its call, an `ok` or `fail` that never returned, an `info` that did, or a process
+ * that makes a call while one of its non-`info` operations is still open.
  * @throws RangeError that names the operation.
  */
 export function assertHistory(history: readonly Op[]): void {

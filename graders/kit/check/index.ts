@@ -1,6 +1,6 @@
 /**
- * `kata/harness/check`: judges of histories, outputs and states, for specs. A path of its own, so that
- * only a spec that uses them loads them.
+ * `kata/harness/check`: checkers for histories, outputs and states. It is a separate entry point so
+ * that only specs that use the checkers load them.
  */
 export { assertHistory, type Model, type Op, type Output, type OutputRule } from "./history.ts";
 export {

@@ -4,7 +4,7 @@ import { history } from "../../fixtures/histories.ts";
 import type { Op } from "./history.ts";
 import { sessionFaults, SESSION_GUARANTEES, type SessionView } from "./session.ts";
 
-/** `r2` reads version 2 of x, `w3` wrote version 3; one session after the other. */
+/** One session's operations, in sequence: `r2` reads version 2 of x, `w3` writes version 3. */
 function session(process: string, text: string, from = 0): Op<SessionView>[] {
   return history<SessionView, unknown>(
     ...text.split(" ").map((one, i): [string, SessionView, null, number, number] => {
@@ -18,7 +18,7 @@ function session(process: string, text: string, from = 0): Op<SessionView>[] {
 const faultsOf = (ops: Op<SessionView>[]): string[] =>
   sessionFaults(ops, (op) => op.input).map(({ guarantee, what }) => `${guarantee}: ${what}`);
 
-/** One history for each guarantee that breaks it and no other (after Terry and others 1994). */
+/** One history for each guarantee that breaks it and no other (after Terry et al. 1994). */
 test.each([
   ["w3 r1", ["read your writes: s read version 1 after writing version 3"]],
   ["r3 r2", ["monotonic reads: s read version 2 after reading version 3"]],
@@ -30,7 +30,7 @@ test.each([
   expect(faultsOf(session("s", text))).toEqual(faults);
 });
 
-test("another session owes nothing", () => {
+test("guarantees do not apply across sessions", () => {
   const other = session("t", "r0", 100).map((op) => ({ ...op, id: 50 }));
   expect(faultsOf([...session("s", "w3 r3"), ...other])).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { assertHistory, type Op } from "./history.ts";
 
-/** What an operation did to a key, whose versions are numbered in the order the store settled on. */
+/** What an operation did to a key. Versions are numbered in the store's final order. */
 export interface SessionView {
   readonly kind: "read" | "write";
   readonly key: string;
@@ -31,10 +31,10 @@ interface Seen {
 }
 
 /**
- * The session guarantees of Terry and others (1994), key by key: what a session may see or write
- * after what it has seen or written before. One pass; the first fault of each session, key and
- * guarantee is told. Only `ok` operations count; how sessions hand versions of one key on to another
- * is for `causal` to judge.
+ * Checks the session guarantees of Terry et al. (1994), key by key: what a session may read or
+ * write given what it read or wrote before. Makes one pass and reports the first violation for each
+ * session, key and guarantee. Only `ok` operations count. Dependencies between keys are left to
+ * `causalFault`.
  * @param view undefined for an operation that concerns no key
  * @throws RangeError for a history that no client could have recorded.
  */
@@ -46,7 +46,7 @@ export function sessionFaults<Input, Output>(
     session = (op: Op<Input, Output>) => op.process,
   }: {
     readonly guarantees?: readonly SessionGuarantee[];
-    /** Who acts; a client keeps its session when it changes its process name. */
+    /** The session of an operation. A client keeps its session when its process name changes. */
     readonly session?: (op: Op<Input, Output>) => string;
   } = {},
 ): SessionFault[] {

@@ -8,13 +8,13 @@ export interface CalmSpec<Req, Setup> {
   readonly ops?: readonly PlannedOp<Req>[];
   /** Every message takes this long, in ms; default 5. */
   readonly base?: number;
-  /** Faults of a story that is told on purpose; all of them happen within `lengthMs`. */
+  /** Scripted faults. All of them happen within `lengthMs`. */
   readonly faults?: readonly Fault[];
   readonly seed?: number;
   readonly setup?: Setup;
 }
 
-/** A scenario without chance: for examples, fixed stories and budgets. */
+/** A scenario without random noise, for examples, scripted failures and budgets. */
 export function calm<Req = never, Setup = null>({
   nodes,
   lengthMs,

@@ -15,18 +15,18 @@ const DEFAULT_TIMEOUT_MS = 1_000;
 interface Ticket {
   readonly client: Client;
   readonly node: number;
-  /** The boot in which it was answered last, 0 for never. */
+  /** The boot in which it was last answered, or 0 if never. */
   answeredInBoot: number;
 }
 
-/** What the desk asks of the cluster. */
+/** What the client driver needs from the cluster. */
 export interface ClientHost {
   readonly now: number;
   readonly recorder: Recorder;
   schedule: Schedule;
 }
 
-/** The clients, their requests and what became of them. */
+/** Runs the clients and records their requests and outcomes. */
 export class ClientDriver {
   readonly history: ClientOp[] = [];
   readonly #cluster: ClientHost;
@@ -44,10 +44,7 @@ export class ClientDriver {
     this.#seed = seed;
     this.#links = new ClientLinks(scenario);
     this.#nodes = nodes;
-    const count = ops.reduce(
-      (most, { client }) => Math.max(most, client + 1),
-      options.clients ?? 0,
-    );
+    const count = ops.reduce((max, { client }) => Math.max(max, client + 1), options.clients ?? 0);
     this.#clients = Array.from({ length: count }, (_, index) => {
       const own = ops.filter(({ client }) => client === index) as PlannedOp[];
       return new Client(
@@ -62,7 +59,7 @@ export class ClientDriver {
     return this.#links.injected;
   }
 
-  /** Every client plans its first operation. */
+  /** Schedules each client's first operation. */
   open(): void {
     for (const client of this.#clients) this.#planNext(client, -1);
   }
@@ -88,7 +85,7 @@ export class ClientDriver {
     return this.#tickets.get(ticket)?.client.id ?? "";
   }
 
-  /** The node was down when the request came. */
+  /** Handles a request that arrived while the node was down. */
   unreachable({ name, cause }: Event): void {
     const client = this.#tickets.get(name)?.client;
     if (client?.open?.ticket !== name) return;
@@ -108,7 +105,7 @@ export class ClientDriver {
     return undefined;
   }
 
-  /** The answer is on its way. */
+  /** Sends a reply to the client. */
   reply(name: string, data: Json, cause: number): void {
     const ticket = this.#tickets.get(name);
     if (ticket === undefined) return;

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { calm } from "./calm.ts";
-import { concretise } from "./shrink-scenario.ts";
+import { concretize } from "./shrink-scenario.ts";
 import type { CreateNode, Json } from "./node.ts";
 import type { Fault, Scenario } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
-import { tellFault } from "./trace/tell-fault.ts";
+import { formatFault } from "./trace/format-fault.ts";
 
-/** Answers each request with how many it has had. */
+/** Answers each request with the number of requests received so far. */
 const counter: CreateNode = (ctx) => {
   let had = 0;
   return {
@@ -26,7 +26,7 @@ function answers(scenario: Scenario<Json>): unknown[] {
   );
 }
 
-test("clients' links are sound unless the scenario says otherwise", () => {
+test("client links are reliable unless the scenario says otherwise", () => {
   const profile = { ...calmly.profile, drop: 1_000, jitter: 300 };
   expect(answers({ ...calmly, profile })).toEqual([
     [1, 10],
@@ -36,7 +36,7 @@ test("clients' links are sound unless the scenario says otherwise", () => {
   expect(answers({ ...calmly, profile, clientFaults: true })).toEqual(["info", "info", "info"]);
 });
 
-test("a lost request never happened, a lost reply did, a late one comes later", () => {
+test("a lost request has no effect, one whose reply is lost does, and a late reply arrives later", () => {
   const lost = (way: "request" | "reply"): Fault => {
     return { kind: "clientDrop", client: 0, way, nth: 0 };
   };
@@ -52,15 +52,15 @@ test("a lost request never happened, a lost reply did, a late one comes later", 
     [2, 150],
     [3, 210],
   ]);
-  expect(tellFault(lost("request"))).toBe("1st request of c0 lost");
-  expect(tellFault(late)).toBe("2nd reply to c0 40 ms late");
+  expect(formatFault(lost("request"))).toBe("1st request of c0 lost");
+  expect(formatFault(late)).toBe("2nd reply to c0 40 ms late");
 });
 
-test("the noise that was injected, as faults, does the same without the noise", () => {
+test("replaying the injected faults without noise gives the same answers", () => {
   for (let seed = 0; seed < 50; seed += 1) {
     const profile = { ...calmly.profile, drop: 300, jitter: 400 };
     const noisy = { ...calmly, seed, profile, clientFaults: true };
     const { injected } = simulate(noisy, counter);
-    expect(answers(concretise(noisy, injected))).toEqual(answers(noisy));
+    expect(answers(concretize(noisy, injected))).toEqual(answers(noisy));
   }
 });

@@ -8,8 +8,8 @@ const LATENCY = 12;
 type ClientFault = Extract<Fault, { kind: "clientDrop" | "clientDelay" }>;
 
 /**
- * Decides, keyed by client and number, what becomes of requests and replies. They are never doubled:
- * a connection carries each once.
+ * Decides the fate of each request and reply, keyed by client and sequence number. They are never
+ * duplicated, because a connection carries each only once.
  */
 export class ClientLinks {
   /** The noise that was injected, as faults. */

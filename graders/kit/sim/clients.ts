@@ -9,13 +9,16 @@ export interface ClientOp<Req = Json, Reply = Json> extends Op<Req, Reply> {
   /** True time, in ms; `returnedAt` is Infinity when nothing came back. */
   readonly calledAt: number;
   readonly returnedAt: number;
-  /** Why it is not `ok`: `unreachable`, `timed out`, `unanswered` (when the run ended), or the error it was told. */
+  /**
+   * Why it is not `ok`: `unreachable`, `timed out`, `unanswered` (the run ended first), or the
+   * error in the reply.
+   */
   readonly reason?: string;
-  /** An answer that says nothing certain: an error. */
+  /** The reply, if it was an error. */
   readonly told?: Reply;
 }
 
-/** What a client does next, given what it has done; null ends it. Pure. */
+/** Returns a client's next request given its past operations, or null to stop. Must be pure. */
 export type ClientScript<Req = Json> = (
   client: number,
   past: readonly ClientOp<Req>[],
@@ -43,7 +46,7 @@ export class Client {
     return `c${this.index}`;
   }
 
-  /** The operation that comes next in its list. */
+  /** Takes the client's next planned operation. */
   takePlanned(): PlannedOp | undefined {
     const op = this.#ops[this.#next];
     this.#next += 1;
@@ -70,8 +73,14 @@ export class Client {
     return op;
   }
 
-  /** The open operation has come to an end; one that nobody is sure of ends its process. */
-  end(status: "ok" | "fail" | "info", ret: number, at: number, told?: Json, reason?: string): void {
+  /** Ends the open operation. An unknown outcome also ends the client's process. */
+  end(
+    status: "ok" | "fail" | "info",
+    ret: number,
+    at: number,
+    reply?: Json,
+    reason?: string,
+  ): void {
     const op = this.open?.op;
     this.open = undefined;
     if (op === undefined) return;
@@ -80,8 +89,8 @@ export class Client {
       op.ret = ret;
       op.returnedAt = at;
     } else this.#process += 1;
-    if (status === "ok" && told !== undefined) op.output = told;
-    else if (told !== undefined) op.told = told;
+    if (status === "ok" && reply !== undefined) op.output = reply;
+    else if (reply !== undefined) op.told = reply;
     if (reason === undefined) delete op.reason;
     else op.reason = reason;
   }

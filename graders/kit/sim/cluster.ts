@@ -13,7 +13,7 @@ import type { NodeOutput, World } from "./trace-event.ts";
 
 const TIMER_TIE = 9;
 
-/** A whole cluster, its network, disks and clients in one queue of events. */
+/** A cluster with its network, disks and clients, all driven by one event queue. */
 export class Cluster implements NodeHost, World, ClientHost {
   readonly seed: number;
   readonly nodeIds: readonly NodeId[];
@@ -26,7 +26,7 @@ export class Cluster implements NodeHost, World, ClientHost {
   readonly #shufflesTies: boolean;
   readonly #queue = new EventQueue<Event>();
   readonly #driver: NodeDriver;
-  /** Timers that may still fire; one that was cancelled stays in the queue until it is due. */
+  /** Timers that may still fire. A canceled timer stays in the queue until it is due. */
   readonly #timers = new Map<number, NodeRuntime>();
   #lastTimer = 0;
   #cancelled = 0;
@@ -71,7 +71,7 @@ export class Cluster implements NodeHost, World, ClientHost {
           this.#driver.nodes[fault.node]!.ppm = fault.ppm;
           break;
         default:
-        // The others strike messages and effects: network and crash plan know them.
+        // The other faults affect messages and effects; the links and the crash plan handle them.
       }
     }
   }
@@ -131,7 +131,7 @@ export class Cluster implements NodeHost, World, ClientHost {
     this.#error ??= error;
   }
 
-  /** Lets the next thing happen; false when the run has come to its end. */
+  /** Processes the next event. Returns false when the run has ended. */
   step(): boolean {
     if (this.#outcome !== undefined) return false;
     const event = this.#queue.peek();

@@ -1,7 +1,7 @@
 import type { Json } from "./node.ts";
 
-const DEEPEST = 64;
-const LARGEST = 256 * 1024;
+const MAX_DEPTH = 64;
+const MAX_SIZE = 256 * 1024;
 
 export interface JsonCopy {
   readonly value: Json;
@@ -9,14 +9,14 @@ export interface JsonCopy {
   readonly size: number;
 }
 
-/** Why a value is refused; found a second time, slowly, with the place. */
+/** Signals an invalid value. A second, slower pass finds the reason and the location. */
 class Refused extends Error {}
 
 let size = 0;
 
 /**
  * A deep copy of JSON data. Properties that are undefined are left out, -0 becomes 0.
- * @throws TypeError that says what is in the way and where: functions, symbols, bigints, NaN,
+ * @throws TypeError that says what is invalid and where: functions, symbols, bigints, NaN,
  *   infinities, undefined in arrays, instances of classes, cycles, more than 64 levels or 256 KiB.
  */
 export function copyJson(value: unknown, what: string): JsonCopy {
@@ -30,7 +30,7 @@ export function copyJson(value: unknown, what: string): JsonCopy {
   }
 }
 
-/** A copy of what `copyJson` has made: nothing is checked again. */
+/** Copies a value that `copyJson` produced, without validating it again. */
 export function cloneJson(value: Json): Json {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(cloneJson);
@@ -56,7 +56,7 @@ function copyValue(value: unknown, depth: number): Json {
         grow(4);
         return null;
       }
-      if (depth >= DEEPEST) throw new Refused();
+      if (depth >= MAX_DEPTH) throw new Refused();
       return Array.isArray(value) ? copyArray(value, depth) : copyObject(value, depth);
     default:
       throw new Refused();
@@ -101,7 +101,7 @@ function put(copy: { [key: string]: Json }, key: string, value: Json): void {
 
 function grow(by: number): void {
   size += by;
-  if (size > LARGEST) throw new Refused();
+  if (size > MAX_SIZE) throw new Refused();
 }
 
 function digits(value: number): number {
@@ -115,14 +115,14 @@ let looks = 0;
 
 function explain(value: unknown): string {
   looks = 0;
-  return find(value, "", []) ?? `it is larger than ${LARGEST / 1024} KiB`;
+  return find(value, "", []) ?? `it is larger than ${MAX_SIZE / 1024} KiB`;
 }
 
 function find(value: unknown, path: string, parents: readonly object[]): string | undefined {
   const is = (what: string): string => (path === "" ? `it is ${what}` : `at ${path}: ${what}`);
-  // A few shared arrays, nested, can be more than anyone could walk through.
+  // A few nested, shared arrays can expand to more values than could ever be visited.
   looks += 1;
-  if (looks > LARGEST) return undefined;
+  if (looks > MAX_SIZE) return undefined;
   switch (typeof value) {
     case "undefined":
       return is("undefined");
@@ -141,7 +141,7 @@ function find(value: unknown, path: string, parents: readonly object[]): string 
   }
   if (value === null) return undefined;
   if (parents.includes(value)) return is("an object that contains itself");
-  if (parents.length >= DEEPEST) return is(`more than ${DEEPEST} levels`);
+  if (parents.length >= MAX_DEPTH) return is(`more than ${MAX_DEPTH} levels`);
   const inside = [...parents, value];
   if (Array.isArray(value)) {
     for (let i = 0; i < value.length; i += 1) {

@@ -7,7 +7,7 @@ const DOWN_TIME = 8;
 
 type CrashOn = Extract<Fault, { kind: "crashOn" }>;
 
-/** Decides at which effect a node dies: as listed, or by the noise of the profile. */
+/** Decides after which effect a node crashes, from the explicit faults or the profile's noise. */
 export class CrashPlan {
   /** The noise that was injected, as faults. */
   readonly injected: Fault[] = [];
@@ -19,7 +19,9 @@ export class CrashPlan {
     this.#listed = scenario.faults.filter((fault) => fault.kind === "crashOn");
   }
 
-  /** Counts one more effect of a node; how long it is down if it dies right after, in ms. */
+  /**
+   * Counts one effect of a node. If the node crashes right after it, returns the downtime in ms.
+   */
   strikes(node: NodeRuntime, effect: CrashPoint, now: number): number | undefined {
     const { seed, profile } = this.#scenario;
     const nth = node.count[effect];
@@ -34,8 +36,8 @@ export class CrashPlan {
     const block = node.blocks;
     node.blocks += 1;
     if (mix(seed, CRASH, node.index, block) % 1000 >= profile.crash) return undefined;
-    const most = Math.max(1, profile.down);
-    const downMs = 1 + Math.floor((mix(seed, DOWN_TIME, node.index, block) / 2 ** 32) * most);
+    const maxDownMs = Math.max(1, profile.down);
+    const downMs = 1 + Math.floor((mix(seed, DOWN_TIME, node.index, block) / 2 ** 32) * maxDownMs);
     this.injected.push({ kind: "crashOn", node: node.index, effect, nth, for: downMs });
     return downMs;
   }

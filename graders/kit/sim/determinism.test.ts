@@ -4,7 +4,7 @@ import type { CreateNode, Json } from "./node.ts";
 import type { Scenario } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 
-/** Talks, stores, crashes, draws lots: something of everything. */
+/** Uses a bit of everything: messages, storage, timers and randomness. */
 const chatty: CreateNode = (ctx) => ({
   onStart: () => void ctx.setTimer(Math.floor(ctx.random() * 50), "t"),
   onTimer: () => {
@@ -37,7 +37,7 @@ const hostile: Scenario<Json> = {
   },
 };
 
-test("1,000 scenarios: the same hash again, and in turns with another cluster", () => {
+test("1,000 scenarios keep their hash when repeated or interleaved with another cluster", () => {
   const hashes = new Set<string>();
   for (let seed = 0; seed < 1_000; seed += 1) {
     const scenario = { ...hostile, seed, healAt: 300, settle: 0 };

@@ -2,18 +2,18 @@ import type { CrashPoint, Fault, Scenario } from "./scenario.ts";
 
 export interface CrashRange {
   readonly effects: readonly CrashPoint[];
-  /** Each node may die at its first so many effects of each kind. */
+  /** Each node may crash at any of its first `upTo` effects of each kind. */
   readonly upTo: number;
-  /** At most so many nodes die, each once; default 1. */
+  /** The maximum number of nodes that crash, once each; default 1. */
   readonly nodes?: number;
   /** How long each is down, in ms; -1 until `healAt`, -2 forever. Default -1. */
   readonly for?: number;
 }
 
 /**
- * The scenario with every combination of crash points: for protocols that only crashes can break,
- * a few thousand runs of this prove more than sampling. There are (nodes over k) x (effects x
- * upTo)^k of them for each k up to `nodes`, and the one without a crash.
+ * Yields the scenario with every combination of crash points. For protocols that only crashes can
+ * break, a few thousand such runs prove more than sampling. There are (cluster size choose k) x
+ * (effects x upTo)^k scenarios for each k from 0 to `nodes`.
  */
 export function* enumerateCrashes<Req, Setup>(
   base: Scenario<Req, Setup>,

@@ -1,7 +1,7 @@
 import type { Json } from "./node.ts";
 import type { Due } from "./queue.ts";
 
-/** Something that is still to happen. */
+/** A scheduled event. */
 export interface Event extends Due {
   readonly kind:
     | "boot"
@@ -15,19 +15,19 @@ export interface Event extends Due {
     | "request"
     | "response"
     | "give-up";
-  /** Number of the node; of the client, for what happens to a client. */
+  /** The index of the target node, or of the client for a client event. */
   readonly to: number;
-  /** Number of the sender, boot of a timer, duration or amount of a fault. */
+  /** The sender's index, a timer's boot, or a fault's duration or amount. */
   readonly from: number;
   readonly data: Json;
-  /** Tag of a timer, ticket of a request. */
+  /** A timer's tag or a request's ticket. */
   readonly name: string;
-  /** Number of a timer. */
+  /** A timer's ID. */
   readonly id: number;
   readonly cause: number;
 }
 
-/** Plans an event; what is not given is empty. */
+/** Schedules an event. Omitted fields get empty defaults. */
 export type Schedule = (
   time: number,
   kind: Event["kind"],

@@ -1,26 +1,26 @@
 import { show } from "./show.ts";
 
-const LONGEST = 160;
+const MAX_LENGTH = 160;
 
-/** A handler of a node threw, or did what none may do. */
+/** A node's handler threw or did something forbidden. */
 export class HandlerError extends Error {
   override readonly name = "HandlerError";
 
-  /** Which handler of which node, with its arguments: `n1.onTimer("tick")`. */
+  /** The node, handler and arguments: `n1.onTimer("tick")`. */
   readonly call: string;
 
   constructor(call: string, cause: unknown) {
-    const said = cause instanceof Error ? `${cause.name}: ${cause.message}` : show(cause);
-    super(`${call} threw ${said}`, { cause });
+    const reason = cause instanceof Error ? `${cause.name}: ${cause.message}` : show(cause);
+    super(`${call} threw ${reason}`, { cause });
     this.call = call;
   }
 }
 
-/** `n1.onTimer("tick")`: arguments as JSON, cut when long. */
+/** Formats a call like `n1.onTimer("tick")`. Arguments are JSON, truncated if long. */
 export function describeCall(node: string, handler: string, ...args: unknown[]): string {
   const shown = args.map((arg) => {
     const text = JSON.stringify(arg) ?? "undefined";
-    return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
+    return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
   });
   return `${node}.${handler}(${shown.join(", ")})`;
 }

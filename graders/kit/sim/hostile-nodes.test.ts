@@ -15,7 +15,7 @@ const calm: Scenario<string> = {
   maxDown: 1,
 };
 
-/** All nodes do the same when asked. */
+/** Every node runs `body` on a request. */
 function onRequest(body: (ctx: NodeContext, ticket: string) => unknown): CreateNode {
   return (ctx) => ({ onRequest: (ticket) => body(ctx, ticket) as void });
 }
@@ -45,14 +45,14 @@ test.each<[string, CreateNode, string]>([
     "TypeError: ctx.emit: output must be JSON data: it is larger than 256 KiB",
   ],
   [
-    "many megabytes at once",
+    "over a megabyte from one handler",
     onRequest((ctx) => {
       for (let i = 0; i < 9; i += 1) ctx.send("n0", "x".repeat(200_000));
     }),
     "RangeError: ctx.send: more than 1 MiB of messages from one handler",
   ],
   [
-    "a message to nobody",
+    "a message to an unknown node",
     onRequest((ctx) => ctx.send("n7", 1)),
     'RangeError: ctx.send: there is no node "n7"',
   ],
@@ -85,7 +85,7 @@ test.each<[string, CreateNode, string]>([
     "RangeError: ctx.reply: the ticket c0.0 has already been answered",
   ],
   [
-    "a ticket of its own making",
+    "a made-up ticket",
     onRequest((ctx) => ctx.reply("c9.9", 1)),
     'RangeError: ctx.reply: there is no ticket "c9.9"',
   ],
@@ -95,7 +95,7 @@ test.each<[string, CreateNode, string]>([
     "TypeError: handlers are synchronous, but it returned a promise",
   ],
   [
-    "a refusal swallowed",
+    "a swallowed refusal",
     onRequest((ctx) => {
       try {
         ctx.setTimer(-1, "t");
@@ -113,7 +113,7 @@ test.each<[string, CreateNode, string]>([
     "RangeError: no such term",
   ],
   [
-    "something thrown",
+    "a thrown string",
     onRequest(() => {
       // oxlint-disable-next-line typescript/only-throw-error -- clumsy code does
       throw "oops";
@@ -147,7 +147,7 @@ test.each<[string, unknown, string]>([
     () => Promise.resolve({}),
     "n0.onStart() threw TypeError: createNode must return an object of handlers",
   ],
-  ["is no function", 7, "n0.onStart() threw TypeError: createNode is not a function"],
+  ["is not a function", 7, "n0.onStart() threw TypeError: createNode is not a function"],
   [
     "throws in onStart",
     () => ({
@@ -161,7 +161,7 @@ test.each<[string, unknown, string]>([
   expect(simulate(calm, createNode as CreateNode).error?.message).toBe(message);
 });
 
-test("a context is of no use outside the handlers of its own boot", () => {
+test("a context is unusable outside the handlers of its own boot", () => {
   let stolen: NodeContext | undefined;
   const createNode: CreateNode = (ctx): NodeHandlers => {
     stolen ??= ctx;
@@ -206,7 +206,7 @@ test.each<[string, Partial<Scenario<string>>, string]>([
   expect(() => simulate(scenario, () => ({}))).toThrow(new RangeError(message));
 });
 
-test("two nodes that answer each other at once forever end as zeno, with the reason", () => {
+test("two nodes that reply to each other instantly forever end as zeno, with the reason", () => {
   const scenario = { ...calm, profile: { ...calm.profile, base: 0 } };
   const createNode: CreateNode = (ctx) => ({
     onRequest: () => ctx.send("n0", { type: "ping" }),
@@ -218,7 +218,7 @@ test("two nodes that answer each other at once forever end as zeno, with the rea
   expect(reason).toMatch(/^more than 2000 events at 10 ms; most sent: ping \d+$/);
 });
 
-test("two nodes that never stop talking end by budget, with what they said", () => {
+test("two nodes that never stop sending exceed the budget, and the reason lists their messages", () => {
   const createNode: CreateNode = (ctx) => ({
     onRequest: () => {
       for (let i = 0; i < 60; i += 1) ctx.send("n0", { type: i < 40 ? "ping" : "pong" });
@@ -230,7 +230,7 @@ test("two nodes that never stop talking end by budget, with what they said", () 
   expect(reason).toMatch(/^20000 events by \d+ ms; most sent: ping 13\d\d\d, pong 6\d\d\d$/);
 });
 
-test("a node that fills the queue ends by budget", () => {
+test("a node that fills the queue exceeds the budget", () => {
   const createNode: CreateNode = (ctx) => ({
     onRequest: () => {
       for (let i = 0; i < 20_000; i += 1) ctx.setTimer(500, "t");

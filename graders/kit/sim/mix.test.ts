@@ -7,7 +7,7 @@ test("depends on each of its keys, and on nothing else", () => {
   expect(new Set([mix(1, 2, 3, 4), ...others]).size).toBe(5);
 });
 
-test("spreads neighbouring keys evenly", () => {
+test("spreads neighboring keys evenly", () => {
   // 100,000 draws into 16 cells: 6,250 each, standard deviation 76.5; 6.2 of them is 474.
   const cells = Array.from({ length: 16 }, () => 0);
   for (let i = 0; i < 100_000; i += 1) cells[mix(7, 1, i % 100, Math.floor(i / 100)) >>> 28]! += 1;

@@ -4,7 +4,7 @@ import type { CreateNode, Json } from "./node.ts";
 import type { Fault, Scenario } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 
-/** Every node sends its name to every other each 100 ms, and tells what arrives. */
+/** Every node sends its ID to all others every 100 ms, and emits what it receives. */
 const chatter: CreateNode = (ctx) => ({
   onStart: () => void ctx.setTimer(100, "again"),
   onTimer: () => {
@@ -41,7 +41,7 @@ const scenario = {
   settle: 700,
 };
 
-test("everything heals at healAt, but what strikes the fringe when there is a core", () => {
+test("everything heals at healAt, except faults on nodes outside the core", () => {
   const everyTime = [105, 205, 305, 405, 505, 605, 705, 805, 905];
   expect(heard(scenario, "n2", "n0")).toEqual(everyTime.slice(2));
   const fringe = { ...scenario, core: 0b011 };
@@ -50,7 +50,7 @@ test("everything heals at healAt, but what strikes the fringe when there is a co
   expect(heard(fringe, "n1", "n0")).toEqual(everyTime);
 });
 
-test("nodes at the fringe go on crashing, those of the core do not", () => {
+test("fringe nodes keep crashing, but core nodes do not", () => {
   const crashes = [0, 2].map((node): Fault => ({ kind: "crash", node, at: 500, for: 250 }));
   const deaths = (core?: number): string[] =>
     simulate({ ...scenario, faults: crashes, ...(core === undefined ? {} : { core }) }, chatter, {
@@ -63,7 +63,7 @@ test("nodes at the fringe go on crashing, those of the core do not", () => {
   expect(deaths(0b011)).toEqual(["n2 crash 500", "n2 boot 750"]);
 });
 
-test("noise goes on at the fringe only, keyed as before", () => {
+test("noise continues only at the fringe, keyed as before", () => {
   const noisy = { ...scenario, faults: [], profile: { ...scenario.profile, drop: 1_000 } };
   expect(heard(noisy, "n1", "n0")).toEqual([305, 405, 505, 605, 705, 805, 905]);
   const fringe = { ...noisy, core: 0b011 };
@@ -72,11 +72,11 @@ test("noise goes on at the fringe only, keyed as before", () => {
   expect(heard(fringe, "n0", "n2")).toEqual([]);
 });
 
-test("a core of nodes that are not there is refused", () => {
+test("a core that names nonexistent nodes is rejected", () => {
   expect(() => simulate({ ...scenario, core: 0b1000 }, chatter)).toThrow("core");
 });
 
-test("a doubled message waits for the end of a hold, like its original", () => {
+test("a duplicated message waits for the end of a hold, like its original", () => {
   const faults: Fault[] = [
     { kind: "hold", from: 0, to: 1, at: 50, for: 100 },
     { kind: "dup", from: 0, to: 1, nth: 0, by: 1 },

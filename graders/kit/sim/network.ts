@@ -2,16 +2,16 @@ import { mix } from "./mix.ts";
 import { healingOf, type Fault, type Scenario } from "./scenario.ts";
 
 const LINKS = 256;
-// One purpose each, so that turning one knob leaves the others' decisions alone.
+// A separate key for each decision, so that changing one setting does not affect the others.
 const LATENCY = 1;
 const DROP = 2;
 const DUP = 3;
 const DUP_LATENCY = 4;
 const TIE = 5;
 
-/** What becomes of one message. */
+/** What happens to one message. */
 export interface Fate {
-  /** Its number on its link, from 0. */
+  /** Its sequence number on the link, from 0. */
   readonly nth: number;
   /** Why it does not arrive. */
   readonly lost?: string;
@@ -24,9 +24,9 @@ type LinkFault = Extract<Fault, { kind: "drop" | "dup" | "delay" }>;
 type Cut = Extract<Fault, { kind: "cut" }>;
 type Hold = Extract<Fault, { kind: "hold" }>;
 
-/** Decides, keyed by link and number, what becomes of each message between nodes. */
+/** Decides the fate of each message between nodes, keyed by link and sequence number. */
 export class Network {
-  /** The noise that was injected, as faults that would do the same without the noise. */
+  /** The injected noise, as explicit faults that would reproduce it. */
   readonly injected: Fault[] = [];
   readonly #scenario: Scenario<unknown, unknown>;
   readonly #sent = new Int32Array(LINKS);
@@ -110,7 +110,7 @@ export class Network {
     return sum;
   }
 
-  /** The end of the holds that are on this link now. */
+  /** When the holds currently on this link end. */
   #releaseOf(from: number, to: number, now: number): number {
     let release = now;
     for (const hold of this.#holds) {
@@ -139,7 +139,9 @@ function linkOf(from: number, to: number): number {
   return from * 16 + to;
 }
 
-/** An integer from 0 to `most`: in proportion, so that less jitter shortens each delay. */
-export function share(chance: number, most: number): number {
-  return Math.floor((chance / 2 ** 32) * (most + 1));
+/**
+ * Scales a 32-bit value to an integer from 0 to `max`, so that less jitter shortens every delay.
+ */
+export function share(draw: number, max: number): number {
+  return Math.floor((draw / 2 ** 32) * (max + 1));
 }

@@ -8,7 +8,7 @@ const RANDOM = 6;
 const LONGEST_TIMER_MS = 3_600_000;
 const LARGEST_BURST = 1024 * 1024;
 
-/** What a node's context asks of whoever runs the node. */
+/** What a node's context needs from the code that runs the node. */
 export interface Host {
   readonly now: number;
   readonly seed: number;
@@ -19,11 +19,11 @@ export interface Host {
   refuseReply(node: NodeRuntime, ticket: string): string | undefined;
 }
 
-/** The context of this boot. A context of an earlier boot, or one used between handlers, refuses. */
+/** Creates the context for this boot. It throws if used after a crash or outside a handler. */
 export function createContext(node: NodeRuntime, host: Host): NodeContext {
   const { boot, id, index } = node;
   const refuse = (error: Error): never => {
-    // Remembered, so that a node cannot swallow it.
+    // Recorded so that the node cannot swallow it.
     node.refusal ??= error;
     throw error;
   };

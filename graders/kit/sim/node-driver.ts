@@ -8,7 +8,7 @@ import { createContext, type Host } from "./node-context.ts";
 import { NodeRuntime, type Effect } from "./node-runtime.ts";
 import type { Recorder } from "./recorder.ts";
 import {
-  FOR_EVER,
+  FOREVER,
   UNTIL_HEALED,
   healingOf,
   type CrashPoint,
@@ -24,13 +24,13 @@ export interface NodeHost extends Host {
   readonly outputs: NodeOutput[];
   readonly clients: ClientDriver;
   schedule: Schedule;
-  /** A timer is due: whether it has not been cancelled. */
+  /** Consumes a due timer. Returns false if it was canceled. */
   takeTimer(timer: number): boolean;
-  /** A node broke: nothing more happens. */
+  /** Ends the run because a node threw. */
   fail(error: Error): void;
 }
 
-/** Boots the nodes, hands them what arrives, lets their effects happen, and crashes them. */
+/** Boots the nodes, delivers their events, applies their effects, and crashes them. */
 export class NodeDriver {
   readonly nodes: readonly NodeRuntime[];
   readonly traffic = new Traffic();
@@ -40,7 +40,7 @@ export class NodeDriver {
   readonly #options: unknown;
   readonly #network: Network;
   readonly #crashes: CrashPlan;
-  /** What waits for a paused node. */
+  /** The events queued for each paused node. */
   readonly #backlog: Event[][];
   #down = 0;
 
@@ -65,7 +65,7 @@ export class NodeDriver {
     return [...this.#network.injected, ...this.#crashes.injected];
   }
 
-  /** Something happens to a node. */
+  /** Handles an event addressed to a node. */
   happen(event: Event): void {
     const node = this.nodes[event.to]!;
     const { recorder, now } = this.#host;
@@ -100,7 +100,7 @@ export class NodeDriver {
     this.#finish(node, index, error);
   }
 
-  /** Returns whether it died: a crash that would leave too many down does not happen. */
+  /** Returns whether the node crashed. A crash that would leave too many nodes down is skipped. */
   #crash(node: NodeRuntime, forMs: number, cause: number, after?: string): boolean {
     const { recorder, now } = this.#host;
     if (this.#down >= this.#scenario.maxDown) {
@@ -111,10 +111,10 @@ export class NodeDriver {
     node.die();
     const index = recorder.record(now, "crash", node.id, cause, undefined, undefined, after);
     const healing = this.#healingOf(node);
-    // At the fringe nothing heals: there, until healAt is what is left of it.
+    // Fringe nodes never heal, so for them UNTIL_HEALED means whatever time is left until healAt.
     const back = forMs === UNTIL_HEALED ? Math.max(now, this.#scenario.healAt) : now + forMs;
     const backAt = Math.min(back, healing);
-    if (forMs !== FOR_EVER) this.#host.schedule(backAt, "boot", node.index, index);
+    if (forMs !== FOREVER) this.#host.schedule(backAt, "boot", node.index, index);
     this.#release(node);
     return true;
   }
@@ -152,7 +152,7 @@ export class NodeDriver {
   }
 
   #fire(node: NodeRuntime, { from: boot, name: tag, id, cause }: Event): void {
-    // Also one that waited for a paused node, which has cancelled it since.
+    // Also skips a timer that was queued for a paused node and has since been canceled.
     if (!this.#host.takeTimer(id) || !node.isUp || node.boot !== boot) return;
     const { recorder, now } = this.#host;
     const index = recorder.record(now, "timer", node.id, cause, undefined, undefined, tag);
@@ -195,7 +195,7 @@ export class NodeDriver {
     this.#finish(node, index, error);
   }
 
-  /** After a handler: its effects, unless it broke. */
+  /** Applies a handler's effects, unless it threw. */
   #finish(node: NodeRuntime, cause: number, error: Error | undefined): void {
     if (error !== undefined) return this.#host.fail(error);
     if (node.effects.length === 0) return;
@@ -264,7 +264,7 @@ export class NodeDriver {
     return healingOf(this.#scenario, index);
   }
 
-  /** Returns whether the node dies at this border. */
+  /** Returns whether the node crashes at the end of this effect block. */
   #blockEnds(node: NodeRuntime, point: CrashPoint, cause: number): boolean {
     const forMs = this.#crashes.strikes(node, point, this.#host.now);
     return forMs !== undefined && this.#crash(node, forMs, cause, point);

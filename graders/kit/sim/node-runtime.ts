@@ -2,10 +2,10 @@ import { HandlerError, describeCall } from "./handler-error.ts";
 import type { CreateNode, Json, NodeContext, NodeHandlers, NodeId } from "./node.ts";
 import type { CrashPoint } from "./scenario.ts";
 
-/** Stands in the overlay for a key that a handler has deleted. */
+/** Marks a key in the overlay that the handler has deleted. */
 export const GONE = Symbol("deleted");
 
-/** What a handler has done, in order; it happens when the handler has returned. */
+/** Something a handler did. Effects are applied in order after the handler returns. */
 export type Effect =
   | { readonly kind: "send"; readonly to: number; readonly data: Json; readonly size: number }
   | { readonly kind: "write"; readonly key: string; readonly data: Json }
@@ -15,26 +15,26 @@ export type Effect =
 
 let running = 0;
 
-/** Whether a handler of some node runs right now: there, time and chance come from ctx alone. */
+/** Whether any node's handler is running. Handlers must get time and randomness from ctx. */
 export function isHandlerRunning(): boolean {
   return running > 0;
 }
 
 let watch: ((call: string) => void) | undefined;
 
-/** Tells of each handler before it runs, with its arguments: the last one told is the one that loops. */
-export function watchHandlers(tell: (call: string) => void): void {
-  watch = tell;
+/** Reports each handler call before it runs, so a handler that never returns can be identified. */
+export function watchHandlers(report: (call: string) => void): void {
+  watch = report;
 }
 
-/** One node over all its boots. */
+/** The state of one node across all its boots. */
 export class NodeRuntime {
   readonly index: number;
   readonly id: NodeId;
   readonly storage = new Map<string, Json>();
-  /** Writes of the handler that runs: it sees them, nobody else does yet. */
+  /** The running handler's writes, which only it can see so far. */
   readonly overlay = new Map<string, Json | typeof GONE>();
-  /** Effects since the start of the run, by kind: where `crashOn` strikes. */
+  /** Effect counts since the start of the run, by kind. `crashOn` faults refer to these. */
   readonly count: Record<CrashPoint, number> = { send: 0, commit: 0, reply: 0, recv: 0 };
   blocks = 0;
   boot = 0;
@@ -45,10 +45,10 @@ export class NodeRuntime {
   handlers: NodeHandlers = {};
   effects: Effect[] = [];
   isRunning = false;
-  /** What its context has refused. */
+  /** The first error that its context threw. */
   refusal: Error | undefined;
   draws = 0;
-  /** Bytes sent by the handler that runs. */
+  /** Bytes sent by the running handler. */
   burst = 0;
 
   constructor(index: number) {
@@ -56,7 +56,7 @@ export class NodeRuntime {
     this.id = `n${index}`;
   }
 
-  /** Comes up anew: createNode, then onStart. Returns the error that ends the run. */
+  /** Boots the node: createNode, then onStart. Returns any error, which ends the run. */
   start(
     createNode: CreateNode,
     options: unknown,
@@ -79,7 +79,7 @@ export class NodeRuntime {
     });
   }
 
-  /** Runs one handler, which fills `effects`. Returns the error that ends the run. */
+  /** Runs one handler, which fills `effects`. Returns any error, which ends the run. */
   call(handler: string, args: readonly unknown[], body: () => unknown): Error | undefined {
     watch?.(describeCall(this.id, handler, ...args));
     this.isRunning = true;
@@ -90,7 +90,7 @@ export class NodeRuntime {
         Promise.resolve(result).catch(() => undefined);
         throw new TypeError("handlers are synchronous, but it returned a promise");
       }
-      // A refusal counts, also when the node has caught it.
+      // A refusal counts even if the node caught it.
       if (this.refusal !== undefined) throw this.refusal;
       return undefined;
     } catch (error) {
@@ -102,8 +102,8 @@ export class NodeRuntime {
   }
 
   /**
-   * Lets the effects of the last handler happen, in order. `ends` is asked at the end of each block
-   * whether the node dies there: then the rest never happens.
+   * Applies the last handler's effects in order. After each block, `ends` decides whether the node
+   * crashes there, in which case the remaining effects are dropped.
    */
   flush(
     apply: (effect: Effect) => number,
@@ -117,7 +117,7 @@ export class NodeRuntime {
       const event = apply(effect);
       const point = blockOf(effect);
       const next = effects[i + 1];
-      // Neighbouring writes and outputs are one block.
+      // Adjacent writes and outputs form one block.
       if (point === "commit" && next !== undefined && blockOf(next) === "commit") continue;
       if (ends(point, event)) return;
     }

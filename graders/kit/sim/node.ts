@@ -1,4 +1,4 @@
-/** What travels, is stored or comes out of a node: plain JSON data. */
+/** Plain JSON data: everything that a node sends, stores or emits. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 
 /** Nodes are `n0`, `n1`, ...; clients are `c0`, `c1`, ... */
@@ -8,20 +8,26 @@ export type NodeId = string;
 // oxlint-disable-next-line typescript/no-explicit-any -- any type of the candidate's must fit here
 export type FreeFormat = any;
 
-/** All that a node may touch. Everything handed over is JSON data and is copied, never shared. */
+/**
+ * A node's only access to the world. All values passed are JSON data and are copied, never shared.
+ */
 export interface NodeContext<Msg = FreeFormat, Out = FreeFormat> {
   readonly id: NodeId;
   /** Every other node, ascending; never changes. */
   readonly peers: readonly NodeId[];
-  /** The local clock in integer ms. It can be wrong, and jump, where a fault says so. */
+  /** The local clock in integer ms. Faults can make it drift or jump. */
   now(): number;
-  /** A number in [0, 1), drawn afresh for each node and each boot. */
+  /** A number in [0, 1). Each node gets a different sequence on each boot. */
   random(): number;
-  /** Sends and forgets. To itself: arrives after 0 ms, without faults. @throws RangeError for a node that does not exist. */
+  /**
+   * Fire and forget. A message to the node itself arrives after 0 ms and is never affected by
+   * faults.
+   * @throws RangeError for a node that does not exist.
+   */
   send(to: NodeId, msg: Msg): void;
   /**
-   * Calls `onTimer(tag)` once, after `ms` (rounded up to an integer) of true time. Dies with a crash.
-   * @returns its number, for `cancelTimer`.
+   * Calls `onTimer(tag)` once, after `ms` of true time (rounded up). A crash cancels the timer.
+   * @returns the timer's ID, for `cancelTimer`.
    * @throws RangeError unless 0 <= ms <= 3,600,000.
    */
   setTimer(ms: number, tag: string): number;
@@ -29,9 +35,12 @@ export interface NodeContext<Msg = FreeFormat, Out = FreeFormat> {
   cancelTimer(timer: number): void;
   /** Survives crashes; synchronous. */
   readonly storage: NodeStorage;
-  /** Answers a client's request, now or later. @throws RangeError for a ticket that is not this node's, or answered already. */
+  /**
+   * Answers a client's request, now or later.
+   * @throws RangeError for a ticket that belongs to another node or has already been answered.
+   */
   reply(ticket: string, value: Json): void;
-  /** What the outside world sees of this node. */
+  /** Emits an output, which is how the outside world observes this node. */
   emit(out: Out): void;
 }
 
@@ -44,15 +53,15 @@ export interface NodeStorage {
   keys(): string[];
 }
 
-/** What a node does. Handlers are synchronous and run alone. */
+/** A node's behavior. Handlers are synchronous and run one at a time. */
 export interface NodeHandlers<Msg = FreeFormat, Req = FreeFormat> {
-  /** After each boot, the first included. */
+  /** Called after each boot, including the first. */
   onStart?(): void;
   onMessage?(from: NodeId, msg: Msg): void;
   onTimer?(tag: string): void;
-  /** A client asks; answer with `reply(ticket, ...)`. */
+  /** Handles a client request. Answer with `reply(ticket, ...)`. */
   onRequest?(ticket: string, req: Req): void;
 }
 
-/** Called at each boot; what it returns is gone with the next crash. */
+/** Called on each boot. The handlers that it returns are lost in the next crash. */
 export type CreateNode<Options = FreeFormat> = (ctx: NodeContext, options: Options) => NodeHandlers;

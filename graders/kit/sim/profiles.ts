@@ -1,10 +1,10 @@
-/** A number, or the least and the most that may be drawn; it shrinks towards the least. */
+/** A fixed number, or a [min, max] range that shrinks toward the minimum. */
 export type Range = number | readonly [number, number];
 
 export interface ProfileRanges {
   readonly base: Range;
   readonly jitter: Range;
-  /** More for each KiB of a message, in ms; default 0. */
+  /** Extra latency per KiB of message, in ms; default 0. */
   readonly perKb?: number;
   readonly drop: Range;
   readonly dup: Range;
@@ -12,7 +12,7 @@ export interface ProfileRanges {
   readonly down: Range;
   readonly fifo: boolean;
   readonly shuffleTies: boolean;
-  /** Until all heals, in ms. */
+  /** Time until everything heals, in ms. */
   readonly length: number;
   /** Quiet time after that, in ms. */
   readonly settle: number;
@@ -21,9 +21,10 @@ export interface ProfileRanges {
 const QUIET = { jitter: 0, drop: 0, dup: 0, crash: 0, down: 1, fifo: false };
 
 /**
- * `calm`: nothing goes wrong; examples and budgets. `weather`: everything does, then heals; for
- * liveness and histories. `hostile`: latencies near the protocol's own timeouts and crashes tied to
- * effects, short, never heals; for safety, to be tuned to each protocol.
+ * `calm`: nothing goes wrong; for examples and budgets. `weather`: everything goes wrong, then
+ * heals; for liveness and histories. `hostile`: a short run that never heals, with latencies near
+ * the protocol's own timeouts and crashes tied to effects; for safety, and should be tuned to each
+ * protocol.
  */
 export const PROFILES = {
   calm: { ...QUIET, base: 5, shuffleTies: false, length: 0, settle: 2_000 },

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventQueue, type Due } from "./queue.ts";
 
-test("hands out what was put in, by time, tie and order of arrival", () => {
+test("pops events by time, then tie, then insertion order", () => {
   const keys = fc.array(fc.tuple(fc.nat(5), fc.nat(2), fc.boolean()), { maxLength: 60 });
   fc.assert(
     fc.property(keys, (steps) => {
@@ -22,6 +22,6 @@ test("hands out what was put in, by time, tie and order of arrival", () => {
   );
 });
 
-test("an empty queue has nothing", () => {
+test("an empty queue pops undefined", () => {
   expect(new EventQueue<Due>().pop()).toBeUndefined();
 });

@@ -1,11 +1,11 @@
-/** When something happens. Equal instants go by `tie`, then in the order in which they were added. */
+/** When an event is due. Equal times are ordered by `tie`, then by insertion order. */
 export interface Due {
   readonly time: number;
   readonly tie: number;
   readonly seq: number;
 }
 
-/** A binary heap of what is still to happen, earliest first. push and pop: O(log n). */
+/** A binary heap of scheduled events, earliest first. push and pop are O(log n). */
 export class EventQueue<Event extends Due> {
   readonly #heap: Event[] = [];
 

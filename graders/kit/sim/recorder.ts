@@ -7,7 +7,7 @@ interface Watch {
   readonly judge: (event: TraceEvent, world: World) => string | undefined;
 }
 
-/** Numbers what happens, keeps or hashes it if asked to, and shows it to the invariants. */
+/** Numbers events, optionally stores or hashes them, and passes them to the invariants. */
 export class Recorder {
   readonly trace: TraceEvent[] = [];
   violation: { readonly name: string; readonly detail: string; readonly event: number } | undefined;

@@ -6,22 +6,23 @@ import type { Invariant, NodeOutput, TraceEvent } from "./trace-event.ts";
 export interface SimulateOptions<Options = unknown> {
   /** The second argument of createNode. */
   readonly options?: Options;
-  /** `full` keeps every event, `hash` only the hash of all, `off` neither. Default `off`. */
+  /** `full` stores every event, `hash` only their combined hash, `off` neither. Default `off`. */
   readonly trace?: "full" | "hash" | "off";
   readonly invariants?: readonly Invariant[];
   /** What clients do once their planned operations are done. */
   readonly onClient?: ClientScript;
-  /** Clients that `onClient` moves, at least those of the planned operations. */
+  /** How many clients `onClient` drives. Clients with planned operations are always included. */
   readonly clients?: number;
   /** How long a client waits for an answer, in ms; default 1,000. */
   readonly clientTimeoutMs?: number;
-  /** Whether an answer `{ error }` says for certain that nothing happened; default: never. */
+  /** Whether an `{ error }` reply guarantees that the operation had no effect; default: never. */
   readonly isDefinite?: (reply: Json) => boolean;
 }
 
 /**
- * `settled`: it came to its end; `idle`: nothing was left to happen; `budget` and `zeno`: too many
- * events in all, or at one instant; `threw`: a node broke; `invariant`: a rule was broken.
+ * `settled`: the run reached its end time; `idle`: no events were left; `budget`: too many events
+ * in total, or pending; `zeno`: too many at one instant; `threw`: a node threw; `invariant`: an
+ * invariant was violated.
  */
 export type Outcome = "settled" | "idle" | "budget" | "zeno" | "threw" | "invariant";
 
@@ -29,18 +30,18 @@ export interface RunStats {
   /** Messages between different nodes. */
   readonly sent: number;
   readonly delivered: number;
-  /** Lost on the way, or at a node that was down. */
+  /** Lost in transit, or sent to a node that was down. */
   readonly dropped: number;
   readonly duplicated: number;
-  /** Of the JSON of all that was sent. */
+  /** The total JSON size of all messages sent. */
   readonly bytes: number;
   /** Messages sent, by their `type`. */
   readonly byType: Readonly<Record<string, number>>;
-  /** Of storage, deletes included. */
+  /** Storage writes, including deletes. */
   readonly writes: number;
 }
 
-/** What came of one scenario. */
+/** The result of one scenario. */
 export interface Run {
   readonly outcome: Outcome;
   /** Equal for equal runs; empty when the trace is off. */
@@ -54,9 +55,9 @@ export interface Run {
   readonly outputs: readonly NodeOutput[];
   readonly stats: RunStats;
   readonly violation?: { readonly name: string; readonly detail: string; readonly event: number };
-  /** With `threw`: which handler of which node, and what it threw as the cause. */
+  /** With `threw`: names the node and handler. Its `cause` is what the handler threw. */
   readonly error?: Error;
-  /** With `budget` and `zeno`: what went on. */
+  /** With `budget` and `zeno`: which limit was exceeded, and by what traffic. */
   readonly reason?: string;
   readonly trace: readonly TraceEvent[];
   /** The noise that was injected, as faults. */

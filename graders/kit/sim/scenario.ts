@@ -1,55 +1,58 @@
 import type { Json } from "./node.ts";
 
-/** One run as data. With the code of the nodes it decides everything that happens. */
+/** One run as data. Together with the nodes' code, it determines everything that happens. */
 export interface Scenario<Req = Json, Setup = Json> {
-  /** 32 bits; decides latencies, ties and what the profile's noise strikes. */
+  /** 32 bits. Determines latencies, ties and where the profile's noise hits. */
   readonly seed: number;
   /** 1 to 9. */
   readonly nodes: number;
   readonly profile: Profile;
   readonly ops: readonly PlannedOp<Req>[];
   readonly faults: readonly Fault[];
-  /** Noise and passing faults end here, in ms. */
+  /** When noise and transient faults end, in ms. */
   readonly healAt: number;
-  /** Quiet time after `healAt`, in ms; the run ends with it. */
+  /** Quiet time between `healAt` and the end of the run, in ms. */
   readonly settle: number;
-  /** A crash that would leave more nodes than this down at once does not happen. */
+  /** A crash is skipped if it would leave more than this many nodes down at the same time. */
   readonly maxDown: number;
   /**
-   * Bit mask of the nodes that heal at `healAt`, with the links between them; all when left out. What
-   * strikes the others, and the links to them, goes on: a node at the fringe must not hold up the rest.
+   * A bit mask of the nodes that heal at `healAt`, along with the links between them; default: all.
+   * Faults continue on the other nodes (the fringe) and their links. A fringe node must not block
+   * the rest.
    */
   readonly core?: number;
-  /** Requests and replies are lost and late like messages; without it the clients' links are sound. */
+  /**
+   * Drop and delay client requests and replies like messages. Otherwise client links are reliable.
+   */
   readonly clientFaults?: boolean;
-  /** What else the spec draws: a topology, options. */
+  /** Any other data that the spec generates, such as a topology or options. */
   readonly setup?: Setup;
   readonly limits?: Partial<Limits>;
 }
 
 /** The network conditions and faults of a run. */
 export interface Profile {
-  /** Every message takes this long, in ms; `jitter` adds 0 to so many ms. */
+  /** The latency of every message, in ms. `jitter` is the maximum random addition. */
   readonly base: number;
   readonly jitter: number;
-  /** And so many ms more for each KiB of the message; default 0. */
+  /** Extra latency per KiB of message, in ms; default 0. */
   readonly perKb?: number;
-  /** Messages lost and doubled, in permille. */
+  /** Messages dropped and duplicated, per thousand. */
   readonly drop: number;
   readonly dup: number;
-  /** Effect blocks after which the node dies, in permille. */
+  /** Effect blocks that are followed by a crash, per thousand. */
   readonly crash: number;
-  /** Such a node is down for 1 to so many ms. */
+  /** The maximum downtime after such a crash, in ms. The minimum is 1. */
   readonly down: number;
   /** Messages of one link never overtake each other. */
   readonly fifo: boolean;
-  /** What is due at one instant happens in an order that depends on the seed. */
+  /** Events due at the same time run in an order that depends on the seed. */
   readonly shuffleTies: boolean;
 }
 
-/** A request of a client: it waits for the answer to the one before. */
+/** A client request. It is not sent until the client's previous operation has ended. */
 export interface PlannedOp<Req = Json> {
-  /** Earliest instant, in ms. */
+  /** The earliest start time, in ms. */
   readonly at: number;
   readonly client: number;
   readonly node: number;
@@ -59,7 +62,7 @@ export interface PlannedOp<Req = Json> {
 /** Until `healAt`. */
 export const UNTIL_HEALED = -1;
 /** For the rest of the run. */
-export const FOR_EVER = -2;
+export const FOREVER = -2;
 
 /** Nodes are numbers here; every `nth` counts from 0. */
 export type Fault =
@@ -81,7 +84,7 @@ export type Fault =
       readonly b: number;
       readonly oneWay?: boolean;
     }
-  /** What is sent is kept back and arrives, in order, after the end. */
+  /** Messages are held back and arrive, in order, after the hold ends. */
   | {
       readonly kind: "hold";
       readonly at: number;
@@ -91,7 +94,7 @@ export type Fault =
     }
   /** `for`: ms, -1 until `healAt`, -2 forever. */
   | { readonly kind: "crash"; readonly node: number; readonly at: number; readonly for: number }
-  /** Dies right after its nth effect of a kind; with `recv`, as its nth message arrives. */
+  /** Crashes right after its nth effect of a kind; with `recv`, as its nth message arrives. */
   | {
       readonly kind: "crashOn";
       readonly node: number;
@@ -113,11 +116,11 @@ export type Fault =
       readonly nth: number;
       readonly by: number;
     }
-  /** Deliveries and timers wait; the clock goes on. */
+  /** Deliveries and timers wait, but the clock keeps running. */
   | { readonly kind: "pause"; readonly node: number; readonly at: number; readonly for: number }
-  /** The clock of the node jumps by so many ms. */
+  /** The node's clock jumps by `by` ms. */
   | { readonly kind: "skew"; readonly node: number; readonly at: number; readonly by: number }
-  /** The clock of the node runs fast by so many millionths. */
+  /** The node's clock runs fast by `ppm` parts per million. */
   | { readonly kind: "drift"; readonly node: number; readonly ppm: number };
 
 export type FaultKind = Fault["kind"];
@@ -125,7 +128,7 @@ export type FaultKind = Fault["kind"];
 export type ClientWay = "request" | "reply";
 export type CrashPoint = "send" | "commit" | "reply" | "recv";
 
-/** What ends a run that would not end by itself. */
+/** Limits that stop a run that would otherwise never end. */
 export interface Limits {
   readonly events: number;
   /** Events at one instant. */
@@ -135,22 +138,22 @@ export interface Limits {
 }
 
 export const DEFAULT_LIMITS: Limits = { events: 20_000, atOnce: 2_000, pending: 10_000 };
-const MOST_NODES = 9;
-const MOST_CLIENTS = 1_000;
+const MAX_NODES = 9;
+const MAX_CLIENTS = 1_000;
 const LONGEST_MS = 3_600_000;
 
-/** When what strikes this node ends, in ms. */
+/** When faults on this node end, in ms. */
 export function healingOf({ healAt, core }: Scenario<unknown, unknown>, node: number): number {
   return core === undefined || (core & (1 << node)) !== 0 ? healAt : Infinity;
 }
 
-/** @throws RangeError that names what of the scenario cannot be. */
+/** @throws RangeError that names the invalid part of the scenario. */
 export function assertScenario(scenario: Scenario<unknown, unknown>): void {
   const { nodes, profile, ops, faults, healAt, settle, maxDown, core } = scenario;
-  range("nodes", nodes, 1, MOST_NODES);
+  range("nodes", nodes, 1, MAX_NODES);
   range("healAt", healAt, 0, LONGEST_MS);
   range("settle", settle, 0, LONGEST_MS);
-  range("maxDown", maxDown, 0, MOST_NODES);
+  range("maxDown", maxDown, 0, MAX_NODES);
   if (core !== undefined) range("core", core, 0, 2 ** nodes - 1);
   for (const key of ["base", "jitter", "down"] as const) {
     range(`profile.${key}`, profile[key], 0, LONGEST_MS);
@@ -161,7 +164,7 @@ export function assertScenario(scenario: Scenario<unknown, unknown>): void {
   }
   ops.forEach((op, i) => {
     range(`ops[${i}].at`, op.at, 0, LONGEST_MS);
-    range(`ops[${i}].client`, op.client, 0, MOST_CLIENTS);
+    range(`ops[${i}].client`, op.client, 0, MAX_CLIENTS);
     node(`ops[${i}].node`, op.node, nodes);
   });
   faults.forEach((fault, i) => assertFault(fault, `faults[${i}]`, nodes));
@@ -194,16 +197,16 @@ function assertFault(fault: Fault, name: string, nodes: number): void {
     case "pause":
       at(fault.at);
       node(`${name}.node`, fault.node, nodes);
-      range(`${name}.for`, fault.for, fault.kind === "crash" ? FOR_EVER : 0, LONGEST_MS);
+      range(`${name}.for`, fault.for, fault.kind === "crash" ? FOREVER : 0, LONGEST_MS);
       return;
     case "crashOn":
       node(`${name}.node`, fault.node, nodes);
       range(`${name}.nth`, fault.nth, 0, Number.MAX_SAFE_INTEGER);
-      range(`${name}.for`, fault.for, FOR_EVER, LONGEST_MS);
+      range(`${name}.for`, fault.for, FOREVER, LONGEST_MS);
       return;
     case "clientDrop":
     case "clientDelay":
-      range(`${name}.client`, fault.client, 0, MOST_CLIENTS);
+      range(`${name}.client`, fault.client, 0, MAX_CLIENTS);
       range(`${name}.nth`, fault.nth, 0, Number.MAX_SAFE_INTEGER);
       if (fault.kind === "clientDelay") range(`${name}.by`, fault.by, 0, LONGEST_MS);
       return;
@@ -225,9 +228,7 @@ function node(name: string, value: number, nodes: number): void {
   throw new RangeError(`scenario: ${name} is node ${value}, but the cluster has ${last}`);
 }
 
-function range(name: string, value: number, least: number, most: number): void {
-  if (Number.isInteger(value) && value >= least && value <= most) return;
-  throw new RangeError(
-    `scenario: ${name} must be an integer from ${least} to ${most}, got ${value}`,
-  );
+function range(name: string, value: number, min: number, max: number): void {
+  if (Number.isInteger(value) && value >= min && value <= max) return;
+  throw new RangeError(`scenario: ${name} must be an integer from ${min} to ${max}, got ${value}`);
 }

@@ -1,4 +1,4 @@
-/** A value in an error message, short. */
+/** Formats a value briefly for an error message. */
 export function show(value: unknown): string {
   if (typeof value === "string") {
     return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value);

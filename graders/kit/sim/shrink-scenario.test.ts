@@ -5,7 +5,7 @@ import type { Fault } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 import type { CreateNode, Json } from "./node.ts";
 import type { Scenario } from "./scenario.ts";
-import { concretise, ddmin, shrinkScenario, trimScenario } from "./shrink-scenario.ts";
+import { concretize, ddmin, shrinkScenario, trimScenario } from "./shrink-scenario.ts";
 
 test("ddmin finds exactly the items that are needed, in their order", () => {
   const needed = fc.uniqueArray(fc.nat(39), { maxLength: 5 });
@@ -18,7 +18,7 @@ test("ddmin finds exactly the items that are needed, in their order", () => {
   );
 });
 
-/** Each node tells the others a number again and again. */
+/** Each node repeatedly sends a counter to the others. */
 const talker: CreateNode = (ctx) => ({
   onStart: () => void ctx.setTimer(10, "tell"),
   onTimer: () => {
@@ -44,18 +44,18 @@ const stormy: Scenario<Json> = {
   maxDown: 1,
 };
 
-test("noise as a list of faults gives the very same run", () => {
+test("noise as a list of faults gives exactly the same run", () => {
   for (let seed = 0; seed < 200; seed += 1) {
     const noisy = simulate({ ...stormy, seed }, talker, { trace: "hash" });
-    const listed = concretise({ ...stormy, seed }, noisy.injected);
+    const listed = concretize({ ...stormy, seed }, noisy.injected);
     expect(simulate(listed, talker, { trace: "hash" }).hash).toBe(noisy.hash);
   }
 });
 
 test.each(["shrinking", "the quick pass"])(
-  "%s leaves of a stormy run only the fault that matters",
+  "%s reduces a noisy run to the one fault that matters",
   (pass) => {
-    // Fails when n1 never hears the third number of n0.
+    // Fails when n1 never receives n0's third number.
     const attempt = (candidate: Scenario<Json>): readonly Fault[] | undefined => {
       const { outputs, injected } = simulate(candidate, talker);
       return outputs.some(({ node, out }) => node === "n1" && out === "n0 3")
@@ -77,7 +77,7 @@ test.each(["shrinking", "the quick pass"])(
   },
 );
 
-test("out of time, the scenario stays as it was", () => {
+test("the scenario is unchanged when time has run out", () => {
   expect(shrinkScenario(stormy, () => [], { isOver: () => true })).toEqual(stormy);
   expect(shrinkScenario(stormy, () => [], { runs: 0 })).toEqual(stormy);
 });

@@ -1,35 +1,37 @@
 import type { Fault, PlannedOp, Profile, Scenario } from "./scenario.ts";
 
-/** Draws of the nodes' own chance that are tried for each smaller list. */
+/** How many seeds for the nodes' own randomness are tried for each smaller list. */
 const SEEDS_TRIED = 16;
 const ROUNDS = 8;
-/** So many of the mildest failures are made smaller, and the smallest is kept. */
+/** How many of the mildest failures are shrunk. The smallest result wins. */
 const STARTS = 6;
-/** One kind of noise less makes a failure that does not need it easier to find. */
+/** Turning off one kind of noise makes it easier to find a failure that does not need it. */
 const CALMER: readonly Partial<Profile>[] = [
   {},
   { crash: 0 },
   { crash: 0, drop: 0 },
   { jitter: 0 },
 ];
-/** Draws of the noise among which the mildest failure is looked for. */
+/** How many noise samples are searched for the mildest failure. */
 const NOISE_TRIED = 400;
 
 export interface ShrinkLimits {
-  /** Scenarios tried; default 4,000. */
+  /** The maximum number of scenarios to try; default 4,000. */
   readonly runs?: number;
-  /** Says that time is up; default: never. */
+  /** Returns true when time is up; default: never. */
   readonly isOver?: () => boolean;
 }
 
-/** Runs a scenario: the noise that was injected, as faults, if the property breaks; undefined if it holds. */
+/**
+ * Runs a scenario. Returns the injected noise as faults if the property fails, otherwise undefined.
+ */
 export type Attempt<Req, Setup> = (candidate: Scenario<Req, Setup>) => readonly Fault[] | undefined;
 
 /**
- * The smallest scenario near this one that still fails. Of several draws of its noise, the one that
- * fails with the fewest strokes becomes a list of faults; faults and operations that the failure
- * does not need are left out (delta debugging, Zeller and Hildebrandt 2002); what is left is made
- * shorter.
+ * Finds the smallest similar scenario that still fails. It samples the noise several times and
+ * turns the failing samples with the fewest faults into explicit fault lists. It then removes the
+ * faults and operations that the failure does not need (delta debugging, Zeller and Hildebrandt
+ * 2002) and shortens the rest.
  */
 export function shrinkScenario<Req, Setup>(
   scenario: Scenario<Req, Setup>,
@@ -55,15 +57,16 @@ export function shrinkScenario<Req, Setup>(
 }
 
 /**
- * A quick pass for when time ran out: keeps to this one run, and leaves out ever smaller groups of
- * its operations and faults, from the end. Wherever it is stopped, what it has gained stays.
+ * A quick fallback for when time has run out. It sticks to this one run and removes progressively
+ * smaller groups of operations and faults, starting from the end. It keeps its progress when
+ * stopped.
  */
 export function trimScenario<Req, Setup>(
   scenario: Scenario<Req, Setup>,
   attempt: Attempt<Req, Setup>,
   isOver: () => boolean,
 ): Scenario<Req, Setup> {
-  const listed = concretise(scenario, attempt(scenario) ?? []);
+  const listed = concretize(scenario, attempt(scenario) ?? []);
   const start = attempt(listed) === undefined ? scenario : listed;
   let parts = partsOf(start);
   for (let size = Math.ceil(parts.length / 2); size >= 1; size >>= 1) {
@@ -75,7 +78,10 @@ export function trimScenario<Req, Setup>(
   return build(start, parts);
 }
 
-/** Leaves out what is not needed once the nodes draw other lots: their chance is all that is left. */
+/**
+ * Removes parts that are unnecessary under another seed. By now only the nodes' randomness and ties
+ * depend on it.
+ */
 function reseed<Req, Setup>(
   scenario: Scenario<Req, Setup>,
   stillFails: (candidate: Scenario<Req, Setup>) => boolean,
@@ -97,7 +103,7 @@ function reseed<Req, Setup>(
   return best;
 }
 
-/** Of some draws of the noise, those that break the property with the fewest strokes. */
+/** Samples the noise and returns the failing scenarios with the fewest faults. */
 function mildest<Req, Setup>(
   scenario: Scenario<Req, Setup>,
   tryOut: Attempt<Req, Setup>,
@@ -110,7 +116,7 @@ function mildest<Req, Setup>(
     const profile = { ...scenario.profile, ...calmer };
     const seed = draw === 0 ? scenario.seed : draw;
     const injected = tryOut({ ...scenario, profile, seed });
-    if (injected !== undefined) found.push(concretise({ ...scenario, seed }, injected));
+    if (injected !== undefined) found.push(concretize({ ...scenario, seed }, injected));
   }
   return found
     .toSorted((a, b) => sizeOf(a) - sizeOf(b))
@@ -139,8 +145,8 @@ function build<Req, Setup>(
   };
 }
 
-/** The same run without chance: what the noise did stands in the list of faults. */
-export function concretise<Req, Setup>(
+/** The same run without noise: the injected faults are listed explicitly instead. */
+export function concretize<Req, Setup>(
   scenario: Scenario<Req, Setup>,
   injected: readonly Fault[],
 ): Scenario<Req, Setup> {
@@ -148,7 +154,7 @@ export function concretise<Req, Setup>(
   return { ...scenario, profile, faults: [...scenario.faults, ...injected] };
 }
 
-/** A part of the list that still fails, and from which no single item can be left out. */
+/** A subset of the list that still fails, and from which no single item can be removed. */
 export function ddmin<Item>(
   items: readonly Item[],
   fails: (some: readonly Item[]) => boolean,
@@ -171,7 +177,7 @@ export function ddmin<Item>(
   return kept;
 }
 
-/** Shorter delays, cuts and down times, and fewer nodes, as far as the failure bears it. */
+/** Shortens delays, cuts and downtimes as far as the scenario still fails. */
 function shorten<Req, Setup>(
   scenario: Scenario<Req, Setup>,
   fails: (candidate: Scenario<Req, Setup>) => boolean,

@@ -20,7 +20,7 @@ const ask: Scenario<Json> = { ...calm, ops: [{ at: 10, client: 0, node: 0, req: 
 
 type Step = "send" | "write" | "emit" | "reply" | "delete";
 
-/** What survives when a node dies right after its nth effect block of a kind: the rule, naively. */
+/** A naive model of which steps survive when a node crashes right after its nth block of a kind. */
 function survivors(steps: readonly Step[], effect: CrashPoint, nth: number): Step[] {
   const blocks: Step[][] = [];
   for (const step of steps) {
@@ -41,12 +41,12 @@ function survivors(steps: readonly Step[], effect: CrashPoint, nth: number): Ste
   return [...steps];
 }
 
-test("a crash cuts a handler only between blocks: compared with a naive model", () => {
+test("a crash interrupts a handler only between blocks, as in a naive model", () => {
   const step = fc.constantFrom<Step>("send", "write", "emit", "reply", "delete");
   const effect = fc.constantFrom<CrashPoint>("send", "commit", "reply");
   fc.assert(
     fc.property(fc.array(step, { maxLength: 8 }), effect, fc.nat(4), (drawn, point, nth) => {
-      // One answer a ticket.
+      // A ticket can be answered only once.
       const steps = drawn.filter((kind, i) => kind !== "reply" || drawn.indexOf(kind) === i);
       const createNode: CreateNode = (ctx) => ({
         onRequest: (ticket) => {
@@ -68,7 +68,7 @@ test("a crash cuts a handler only between blocks: compared with a naive model", 
   );
 });
 
-test("memory and timers die with a crash, storage and what was sent do not", () => {
+test("a crash loses memory and timers, but not storage or sent messages", () => {
   const createNode: CreateNode = (ctx) => {
     let memory = 0;
     return {
@@ -116,7 +116,7 @@ test("handlers see their own writes, and get copies", () => {
   expect(history[0]?.output).toEqual([{ list: [1] }, null, ["v"]]);
 });
 
-test("a receiver that changes a message changes nobody else's copy", () => {
+test("a receiver that mutates a message affects no other copy", () => {
   const seen: Json[] = [];
   const createNode: CreateNode = (ctx) => ({
     onRequest: () => ctx.send("n1", { hops: [] }),
@@ -169,7 +169,7 @@ test("clocks jump and drift, timers do not", () => {
   ]);
 });
 
-test("a cancelled timer does not fire, not even when it waits for a paused node", () => {
+test("a canceled timer does not fire, not even when it waits for a paused node", () => {
   const createNode: CreateNode = (ctx) => {
     let second = 0;
     return {
@@ -229,7 +229,7 @@ test("a ticket kept in storage may be answered by a later boot, once to the clie
   expect(history.map(({ output, returnedAt }) => [output, returnedAt])).toEqual([["late", 155]]);
 });
 
-test("clients that follow a script go on until it ends", () => {
+test("scripted clients continue until the script ends", () => {
   const { history } = simulate(
     calm,
     (ctx) => ({ onRequest: (ticket, req) => ctx.reply(ticket, req) }),
@@ -246,7 +246,7 @@ test("clients that follow a script go on until it ends", () => {
   );
 });
 
-test("no more nodes are down at once than the scenario allows", () => {
+test("no more nodes are down at the same time than the scenario allows", () => {
   const faults: Fault[] = [0, 1].map((node) => ({ kind: "crash", node, at: 5, for: -2 }));
   const run = simulate({ ...calm, maxDown: 1, faults }, () => ({}), { trace: "full" });
   expect(run.trace.map(({ kind, node }) => `${kind} ${node}`)).toEqual([
@@ -258,7 +258,7 @@ test("no more nodes are down at once than the scenario allows", () => {
   expect([run.isUp("n0"), run.isUp("n1")]).toEqual([false, true]);
 });
 
-test("an invariant sees each event, begins anew with each run, and ends it", () => {
+test("an invariant sees each event, restarts with each run, and ends the run when violated", () => {
   const odd: Invariant = {
     name: "at most one output",
     on: ["emit"],

@@ -4,9 +4,9 @@ import type { Run, SimulateOptions } from "./run.ts";
 import type { Scenario } from "./scenario.ts";
 
 /**
- * Runs one scenario on the nodes of a candidate: a pure function of both. Neither clock nor chance
- * of the machine has a part in it.
- * @throws RangeError for a scenario that cannot be.
+ * Runs one scenario on a candidate's nodes. The result is a pure function of the two: it uses
+ * neither the real clock nor real randomness.
+ * @throws RangeError for an invalid scenario.
  */
 export function simulate<Req, Setup, Options>(
   scenario: Scenario<Req, Setup>,

@@ -3,11 +3,13 @@ import type { Json, NodeId } from "./node.ts";
 import type { ClientOp } from "./clients.ts";
 
 /**
- * `boot`, `crash`, `pause`, `resume`: of a node. `skipped`: a crash that would have left too many
- * nodes down. `timer`: one fired. `send`; then `deliver`, `lost` (on the way) or `dead` (nobody
- * there). `write`, `delete`: of storage. `emit`: an output. `invoke`: a client asks; `request`: it
- * reaches the node; `reply`: the node answers; `return`: the client has it; `give-up`: the client
- * waits no longer; `unreachable`: the node was down. `skew`: its clock jumped.
+ * Nodes: `boot`, `crash`, `pause`, `resume`, `skew` (the clock jumped), `timer` (one fired), `emit`
+ * (an output), `skipped` (a crash that would have left too many nodes down).
+ * Messages: `send`, then `deliver`, `lost` (in transit) or `dead` (the receiver was down).
+ * Storage: `write`, `delete`.
+ * Clients: `invoke` (a request is sent), `request` (it reaches the node), `reply` (the node
+ * answers), `return` (the reply arrives), `give-up` (the client times out), `unreachable` (the node
+ * was down).
  */
 export type EventKind =
   | "boot"
@@ -44,13 +46,15 @@ export interface TraceEvent {
   readonly peer: NodeId | undefined;
   /** The message, output, request, reply or stored value. */
   readonly data: Json | undefined;
-  /** The tag of a timer, the key of a write, why a message was lost, the effect after which a node died. */
+  /**
+   * A timer's tag, a write's key, why a message was lost, or the effect after which a node crashed.
+   */
   readonly note: string | undefined;
   /** Number of the event that led to it, -1 for none. */
   readonly cause: number;
 }
 
-/** What an invariant may look at, besides the event: nothing private to a node. */
+/** What an invariant can inspect besides the event. It excludes the nodes' private state. */
 export interface World {
   /** True time, in ms. */
   readonly now: number;
@@ -70,13 +74,16 @@ export interface NodeOutput<Out = Json> extends Output<Out> {
 /** What must hold after every event. */
 export interface Invariant {
   readonly name: string;
-  /** The events it wants to see; without them, all. Fewer cost less. */
+  /** The event kinds to check; default: all. Fewer kinds run faster. */
   readonly on?: readonly EventKind[];
-  /** Begins one run. What it returns is called with each event; a string says what is broken. */
+  /**
+   * Starts one run. The returned function is called with each event and returns a message on a
+   * violation.
+   */
   readonly start: () => (event: TraceEvent, world: World) => string | undefined;
 }
 
-/** Judges outputs as they come. */
+/** Turns an output rule into an invariant. */
 export function onOutputs<Out>({ name, start }: OutputRule<Out>): Invariant {
   return {
     name,

@@ -25,10 +25,10 @@ export class Traffic {
     return { sent, delivered, dropped, duplicated, bytes, writes, byType };
   }
 
-  /** The three types that were sent most. */
+  /** Describes the three most frequent message types. */
   busiest(): string {
-    const most = [...this.#byType].toSorted((a, b) => b[1] - a[1]).slice(0, 3);
-    if (most.length === 0) return `${this.sent} messages sent`;
-    return `most sent: ${most.map(([type, count]) => `${type} ${count}`).join(", ")}`;
+    const top = [...this.#byType].toSorted((a, b) => b[1] - a[1]).slice(0, 3);
+    if (top.length === 0) return `${this.sent} messages sent`;
+    return `most sent: ${top.map(([type, count]) => `${type} ${count}`).join(", ")}`;
   }
 }

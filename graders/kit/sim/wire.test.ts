@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { CreateNode } from "./node.ts";
 import { wire } from "./wire.ts";
 
-/** Votes once, durably; tells everyone every 10 ms; answers "who". */
+/** Votes once, durably; broadcasts every 10 ms; answers requests with its vote. */
 const voter: CreateNode = (ctx) => ({
   onStart: () => void ctx.setTimer(10, "tell"),
   onTimer: (tag) => {
@@ -22,7 +22,7 @@ const voter: CreateNode = (ctx) => ({
 
 const ask = { type: "ask" };
 
-test("a node on the bench: messages, timers, answers, outputs", () => {
+test("a single node: messages, timers, answers, outputs", () => {
   const node = wire(voter, { nodes: 3 }).boot();
   expect(node.recv("n1", ask).recv("n2", ask).takeSent()).toEqual([
     { at: 0, to: "n1", msg: "yes" },
@@ -46,7 +46,7 @@ test("a crash between a send and the write that should have come first", () => {
   expect(node.crash().boot().ask("who")).toBe("n2");
 });
 
-test("peers that answer at once", () => {
+test("peers that answer immediately", () => {
   const heard: unknown[] = [];
   const createNode: CreateNode = (ctx) => ({
     onStart: () => ctx.send("n1", "hello"),
@@ -59,7 +59,7 @@ test("peers that answer at once", () => {
   expect(heard).toEqual([["n1", 'n1 heard "hello"']]);
 });
 
-test("what a node must not do ends the test, named; talk without end too", () => {
+test("a forbidden call or an endless exchange throws an error that names it", () => {
   const createNode: CreateNode = (ctx) => ({
     onMessage: (from, msg) => (msg === "bad" ? ctx.send("n9", 1) : ctx.send(from, "again")),
   });

@@ -4,17 +4,17 @@ import { createContext, type Host } from "./node-context.ts";
 import { NodeRuntime, type Effect } from "./node-runtime.ts";
 import type { CrashPoint } from "./scenario.ts";
 
-const MOST_ANSWERS = 10_000;
+const MAX_EVENTS = 10_000;
 
 export interface WireOptions<Options> {
-  /** Size of the cluster that the node believes in, 1 to 9. */
+  /** The cluster size that the node sees, 1 to 9. */
   readonly nodes: number;
   readonly options?: Options;
   /** Which node of the cluster it is; default 0. */
   readonly node?: number;
-  /** Decides what `random` draws. */
+  /** Seeds `random`. */
   readonly seed?: number;
-  /** Plays the peers: what one of them answers at once to a message, if anything. */
+  /** Simulates the peers: returns a peer's immediate reply to a message, if any. */
   readonly peers?: (msg: Json, peer: NodeId) => unknown;
 }
 
@@ -32,7 +32,7 @@ interface Timer {
 }
 
 /**
- * One node on the bench: the spec plays its peers, its clients and its clock, message by message.
+ * Runs one node in isolation. The spec plays its peers, clients and clock, message by message.
  *
  * @example
  * wire(createNode, { nodes: 3, options }).boot().recv("n1", ask).crash().boot().recv("n2", ask).sent
@@ -40,7 +40,9 @@ interface Timer {
 export class Wire<Options = unknown> implements Host {
   readonly seed: number;
   readonly nodeIds: readonly NodeId[];
-  /** What was sent since `takeSent`, by every boot, without what the node sent to itself. */
+  /**
+   * Messages sent since the last `takeSent`, across boots, except those the node sent to itself.
+   */
   readonly sent: WireMessage[] = [];
   readonly outputs: { readonly at: number; readonly boot: number; readonly out: Json }[] = [];
   readonly replies: { readonly at: number; readonly ticket: string; readonly value: Json }[] = [];
@@ -79,13 +81,16 @@ export class Wire<Options = unknown> implements Host {
     return this.#finish(error);
   }
 
-  /** A message of a peer arrives; lost if the node is down. @throws HandlerError when it throws. */
+  /**
+   * Delivers a peer's message, which is lost if the node is down.
+   * @throws HandlerError when the node throws.
+   */
   recv(from: NodeId, msg: unknown): this {
     this.#inbox.push({ from, msg: copyJson(msg, "recv: message").value });
     return this.#drain();
   }
 
-  /** A client asks. Returns its ticket. @throws HandlerError when the node throws. */
+  /** Sends a client request and returns its ticket. @throws HandlerError when the node throws. */
   request(req: unknown): string {
     const ticket = `c0.${this.#answeredIn.size}`;
     this.#answeredIn.set(ticket, 0);
@@ -100,7 +105,10 @@ export class Wire<Options = unknown> implements Host {
     return ticket;
   }
 
-  /** A client asks; the answer, if it comes at once. @throws HandlerError when the node throws. */
+  /**
+   * Sends a client request and returns the reply, if it is immediate.
+   * @throws HandlerError when the node throws.
+   */
   ask(req: unknown): Json | undefined {
     return this.answerTo(this.request(req));
   }
@@ -109,13 +117,15 @@ export class Wire<Options = unknown> implements Host {
     return this.replies.find((reply) => reply.ticket === ticket)?.value;
   }
 
-  /** Lets time pass: timers that fall due fire, the end included. @throws HandlerError */
+  /**
+   * Advances time and fires the timers that come due, including at the end. @throws HandlerError
+   */
   advance(ms: number): this {
     const end = this.now + ms;
     for (let fired = 0; ; fired += 1) {
       const next = this.#nextTimer();
       if (next === undefined || next.due > end) break;
-      if (fired >= MOST_ANSWERS) throw new Error(`${fired} timers of ${this.id} in ${ms} ms`);
+      if (fired >= MAX_EVENTS) throw new Error(`${fired} timers of ${this.id} in ${ms} ms`);
       this.#timers = this.#timers.filter(({ id }) => id !== next.id);
       this.now = next.due;
       this.#finish(
@@ -126,7 +136,7 @@ export class Wire<Options = unknown> implements Host {
     return this;
   }
 
-  /** Dies now. Memory and timers are gone; storage stays. */
+  /** Crashes the node now. Memory and timers are lost; storage survives. */
   crash(): this {
     this.#node.die();
     this.#timers = [];
@@ -135,13 +145,13 @@ export class Wire<Options = unknown> implements Host {
     return this;
   }
 
-  /** Will die right after the nth effect of this kind from now on, 0 for the next. */
+  /** Schedules a crash right after the nth upcoming effect of this kind; 0 means the next one. */
   crashOn(effect: CrashPoint, nth = 0): this {
     this.#deathAt = { effect, count: this.#node.count[effect] + nth };
     return this;
   }
 
-  /** Hands over `sent` and empties it. */
+  /** Returns the messages in `sent` and clears it. */
   takeSent(): WireMessage[] {
     return this.sent.splice(0);
   }
@@ -172,7 +182,7 @@ export class Wire<Options = unknown> implements Host {
     for (let delivered = 0; ; delivered += 1) {
       const next = this.#inbox.shift();
       if (next === undefined) return this;
-      if (delivered >= MOST_ANSWERS)
+      if (delivered >= MAX_EVENTS)
         throw new Error(`${this.id} and its peers never stop exchanging messages`);
       if (!this.#node.isUp || this.#dies("recv")) continue;
       const { from, msg } = next;
@@ -240,7 +250,7 @@ export class Wire<Options = unknown> implements Host {
   }
 }
 
-/** Puts one node on the bench; it is down until `boot()`. */
+/** Creates a `Wire` for one node, which is down until `boot()`. */
 export function wire<Options>(
   createNode: CreateNode<Options>,
   options: WireOptions<Options>,

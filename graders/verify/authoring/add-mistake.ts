@@ -1,21 +1,21 @@
-import { saveEntries, type Entry } from "../../mistakes/mistakes-page.ts";
-import { readMistakes } from "../../mistakes/read-mistakes.ts";
-import { shortestEdit } from "../../mistakes/whole-module.ts";
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
+import { shortestEdit } from "../../content/mistakes/convert-mistake.ts";
+import { saveEntries, type Entry } from "../../content/mistakes/mistakes-page.ts";
+import { readMistakes } from "../../content/mistakes/read-mistakes.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
 import { isReliable } from "../matrix.ts";
 import { tryEntries } from "./try-entries.ts";
 
 export interface NewMistake extends Pick<Entry, "id" | "bug"> {
-  /** A whole module that has the bug. */
+  /** A complete module with the bug. */
   readonly source: string;
-  /** Whether it may take the place of an entry with the same id. */
+  /** Whether to overwrite an entry with the same ID. */
   readonly replace: boolean;
 }
 
 /**
  * Adds a broken module to MISTAKES.md as an edit, with everything that catches it reliably.
- * @throws KataError `mistake-refused`; nothing is written then.
+ * @throws KataError `mistake-refused`; in that case nothing is written.
  */
 export async function addMistake(
   kata: Kata,
@@ -46,11 +46,11 @@ export async function addMistake(
   if ("why" in tried) throw refuse(tried.why, "Fix that and try again.");
   const killedBy = tried.kills.filter(isReliable).map(({ killer }) => killer);
   if (killedBy.length === 0) {
-    const [lucky] = tried.kills;
+    const [unreliable] = tried.kills;
     const why =
-      lucky?.seeds === undefined
+      unreliable?.seeds === undefined
         ? "no property and no budget catches it"
-        : `${lucky.killer} catches it at only ${lucky.seeds.broken} of ${lucky.seeds.of} seeds`;
+        : `${unreliable.killer} catches it at only ${unreliable.seeds.broken} of ${unreliable.seeds.of} seeds`;
     throw refuse(why, "If it breaks a rule, that is a hole in the spec: close it and try again.");
   }
   saveEntries(kata.paths.mistakes, [{ ...entry, killedBy }]);

@@ -1,18 +1,18 @@
-import { COMMON_SEED } from "../../grade/grade-attempt.ts";
-import { judgeBudgets } from "../../grade/judge-budgets.ts";
-import type { Entry } from "../../mistakes/mistakes-page.ts";
+import type { Entry } from "../../content/mistakes/mistakes-page.ts";
 import {
   basesOf,
   isCostly,
   mistakeOf,
   namedBudgets,
   namedProperties,
-} from "../../mistakes/read-mistakes.ts";
-import { withWrongs, type Wrong } from "../../mistakes/with-wrongs.ts";
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
-import { typecheckEach } from "../../run/typecheck.ts";
-import { reach } from "../checks/reach.ts";
+} from "../../content/mistakes/read-mistakes.ts";
+import { withWrongAnswers, type Wrong } from "../../content/mistakes/with-wrong-answers.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { judgeBudgets } from "../../grading/grade/judge-budgets.ts";
+import { typecheckEach } from "../../grading/run/typecheck.ts";
+import { forbiddenApis } from "../checks/forbidden-apis.ts";
 import { types } from "../checks/types.ts";
 import type { Trial } from "../evidence.ts";
 import { budgetKills, type Kill } from "../matrix.ts";
@@ -23,9 +23,9 @@ import { holdsAll, runSubjects } from "../run-subjects.ts";
 export type Tried = { readonly kills: readonly Kill[] } | { readonly why: string };
 
 /**
- * Judges entries before they are written down, each by the killers that it names, or by all if it
- * names none. Results are by id.
- * @throws KataError `content-broken` when a right answer is at fault, or `interrupted`.
+ * Judges entries before they are saved: each by the killers it names, or by all if it names none.
+ * Results are keyed by ID.
+ * @throws KataError `content-broken` if a right answer is broken, or `interrupted`.
  */
 export async function tryEntries(
   kata: Kata,
@@ -34,7 +34,7 @@ export async function tryEntries(
 ): Promise<Map<string, Tried>> {
   const place = { file: kata.paths.mistakes, line: 1 };
   const mistakes = entries.map((entry) => mistakeOf(kata, entry, place));
-  return await withWrongs(kata, mistakes, async (wrongs) => {
+  return await withWrongAnswers(kata, mistakes, async (wrongs) => {
     const checked = await typecheckEach(
       wrongs.map(({ file }) => file),
       kata.paths.stub,
@@ -43,7 +43,7 @@ export async function tryEntries(
     const all = { ...kata, wrongs };
     const tried = new Map<string, Tried>();
     for (const { file, about, message } of [
-      ...(await reach.find(all)),
+      ...(await forbiddenApis.find(all)),
       ...types.find(all, checked),
     ]) {
       const wrong = wrongs.find((each) => each.file === file || each.name === about);
@@ -51,8 +51,11 @@ export async function tryEntries(
         throw new KataError("content-broken", { slug: kata.slug, why: message });
       tried.set(wrong.id, { why: `it cannot run: ${message.replace(/\.$/, "")}` });
     }
-    const fit = wrongs.filter(({ id }) => !tried.has(id));
-    return new Map([...tried, ...(fit.length === 0 ? [] : await judge(kata, fit, signal))]);
+    const runnable = wrongs.filter(({ id }) => !tried.has(id));
+    return new Map([
+      ...tried,
+      ...(runnable.length === 0 ? [] : await judge(kata, runnable, signal)),
+    ]);
   }).finally(() => {
     if (signal.aborted) throw new KataError("interrupted", { slug: kata.slug });
   });
@@ -63,7 +66,7 @@ async function judge(
   wrongs: Wrong[],
   signal: AbortSignal,
 ): Promise<Map<string, Tried>> {
-  // An edit of an answer that fails by itself would seem to be caught.
+  // If a base already fails, any edit of it would appear to be caught.
   const bases = [...basesOf(kata)]
     .filter(([base]) => wrongs.some(({ edit }) => edit?.base === base))
     .map(([name, file]) => ({ name, file, briefly: true }));

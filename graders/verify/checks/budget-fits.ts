@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { lineOf } from "../../model/finding.ts";
-import type { BudgetResult } from "../../model/grade-report.ts";
+import { lineOf } from "../../content/model/finding.ts";
+import type { BudgetResult } from "../../content/model/grade-report.ts";
 import { correctSubjects, type EvidenceCheck } from "../evidence.ts";
 import { timingOf } from "../noise.ts";
 

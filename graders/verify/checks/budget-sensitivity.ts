@@ -1,24 +1,24 @@
 import { readFileSync } from "node:fs";
-import { lineOf, type Finding } from "../../model/finding.ts";
-import type { BudgetResult } from "../../model/grade-report.ts";
+import { lineOf, type Finding } from "../../content/model/finding.ts";
+import type { BudgetResult } from "../../content/model/grade-report.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 import { timingOf } from "../noise.ts";
 
-/** Share of a limit that the reference itself may use where the clock is noisy. */
-const MOST_OF_TIME = 0.6;
-/** The same where the measurement is exact to a few percent. */
-const MOST_OF_EXACT = 0.95;
+/** The share of a limit that the reference may use, for noisy timings. */
+const MAX_TIMED_SHARE = 0.6;
+/** The same, for measurements that are accurate to a few percent. */
+const MAX_EXACT_SHARE = 0.95;
 
-/** A cost planted over the limit is noticed, and the reference leaves room below it. */
+/** Each budget catches injected overhead, and the reference has headroom below the limit. */
 export const budgetSensitivity: EvidenceCheck = {
-  id: "budget-has-teeth",
+  id: "budget-sensitivity",
   find({ kata, budgets, planted }) {
     const { bench: file } = kata.paths;
     const source = readFileSync(file, "utf8");
     const findings: Finding[] = [];
     const add = (id: string, message: string, fix: string, more: Partial<Finding> = {}): void => {
       const line = lineOf(source, `"${id}"`);
-      findings.push({ check: "budget-has-teeth", file, line, message, fix, about: id, ...more });
+      findings.push({ check: "budget-sensitivity", file, line, message, fix, about: id, ...more });
     };
     for (const budget of planted) {
       const { id, outcome, why } = budget;
@@ -30,18 +30,18 @@ export const budgetSensitivity: EvidenceCheck = {
     }
     for (const budget of budgets["reference"] ?? []) {
       const share = shareOfLimit(budget);
-      const most =
-        budget.kind === "time" || budget.kind === "growth" ? MOST_OF_TIME : MOST_OF_EXACT;
-      if (share === undefined || share <= most) continue;
+      const maxShare =
+        budget.kind === "time" || budget.kind === "growth" ? MAX_TIMED_SHARE : MAX_EXACT_SHARE;
+      if (share === undefined || share <= maxShare) continue;
       const message = `the reference uses ${Math.round(share * 100)} % of ${budget.id}`;
-      const fix = `Make it cheaper, or leave it at most ${most * 100} % of the limit.`;
+      const fix = `Make it cheaper, or leave it at most ${maxShare * 100} % of the limit.`;
       add(budget.id, message, fix);
     }
     return findings;
   },
 };
 
-/** What the reference uses of a limit, by the design of the limit rather than by today's noise. */
+/** The share of a limit that the reference uses by design, regardless of this run's noise. */
 function shareOfLimit({ kind, limit, referenceBytes }: BudgetResult): number | undefined {
   switch (kind) {
     case "time":

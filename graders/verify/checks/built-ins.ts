@@ -1,6 +1,6 @@
 import { allSubjects, type EvidenceCheck } from "../evidence.ts";
 
-/** No subject changes what all code shares: a grade would call it tampered, and judge nothing. */
+/** No subject modifies a shared built-in: a grade would report tampering and judge nothing. */
 export const builtIns: EvidenceCheck = {
   id: "built-ins",
   find({ kata, first }) {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import { lineOf } from "../../model/finding.ts";
+import { lineOf } from "../../content/model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 
-/** Every property says in a sentence what holds. */
+/** Every property has a one-sentence claim. */
 export const claims: EvidenceCheck = {
   id: "claims",
   find({ kata, declared }) {

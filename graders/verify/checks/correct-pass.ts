@@ -1,24 +1,24 @@
-import { COMMON_SEED } from "../../grade/grade-attempt.ts";
-import type { Finding } from "../../model/finding.ts";
-import type { PropertyRecord } from "../../model/outcome.ts";
-import type { Subject } from "../../model/subject.ts";
-import type { SubjectRun } from "../../run/run-spec.ts";
+import type { Finding } from "../../content/model/finding.ts";
+import type { PropertyRecord } from "../../content/model/outcome.ts";
+import type { Subject } from "../../content/model/subject.ts";
+import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import type { SubjectRun } from "../../grading/run/run-spec.ts";
 import { correctSubjects, costlyBases, type EvidenceCheck } from "../evidence.ts";
 
-/** The reference and every alternative hold every property at every seed. */
+/** The reference and every alternative pass every property with every seed. */
 export const correctPass: EvidenceCheck = {
   id: "correct-pass",
   find({ kata, first, seeds }) {
     return [
       ...[...correctSubjects(kata), ...costlyBases(kata)].flatMap((subject) =>
-        faultsOf(subject, COMMON_SEED, first.get(subject.name)),
+        findingsFor(subject, COMMON_SEED, first.get(subject.name)),
       ),
-      ...seeds.flatMap(({ subject, seed, run }) => faultsOf(subject, seed, run)),
+      ...seeds.flatMap(({ subject, seed, run }) => findingsFor(subject, seed, run)),
     ];
   },
 };
 
-function faultsOf(subject: Subject, seed: number, run: SubjectRun | undefined): Finding[] {
+function findingsFor(subject: Subject, seed: number, run: SubjectRun | undefined): Finding[] {
   const { name, file, kind } = subject;
   const check = kind === "reference" ? "reference-passes" : "alternatives-pass";
   const fix = "One of the two is wrong: read the counterexample, then fix the code or the spec.";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Kata } from "../../model/kata.ts";
-import type { PropertyRecord } from "../../model/outcome.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { PropertyRecord } from "../../content/model/outcome.ts";
 import type { Evidence } from "../evidence.ts";
 import { deterministic } from "./deterministic.ts";
 
@@ -29,50 +29,65 @@ function findingsOf(one: PropertyRecord, two?: PropertyRecord, kind = "complete"
   const reference = { name: "reference", file: "solution.ts" };
   const kata = { reference, stub: reference, wrongs: [], alternatives: [] } as unknown as Kata;
   const evidence = { kata, first: runOf(one), second: runOf(two) } as unknown as Evidence;
-  // The stub of this kata is its reference, so all is found twice.
+  // The reference doubles as the stub, so every finding appears twice.
   return deterministic.find(evidence).length / 2;
 }
 
 test.each<[string, PropertyRecord, PropertyRecord | undefined, number]>([
   ["nothing differs", broken, { ...broken, ms: 9 }, 0],
-  ["only the stack does", broken, { ...broken, failure: { what: "n", actual: "4" } }, 0],
-  ["the outcome does", held, broken, 1],
-  ["the second run says nothing", held, undefined, 1],
-  ["the counterexample does", broken, { ...broken, ...smaller }, 1],
-  ["the run that broke it does", broken, { ...broken, runs: 4 }, 1],
+  ["only the stack differs", broken, { ...broken, failure: { what: "n", actual: "4" } }, 0],
+  ["the outcome differs", held, broken, 1],
+  ["the second run has no record", held, undefined, 1],
+  ["the counterexample differs", broken, { ...broken, ...smaller }, 1],
+  ["the failing run differs", broken, { ...broken, runs: 4 }, 1],
   [
-    "the clock kept the first from being small",
+    "the first ran out of time while shrinking",
     { ...broken, cutShort: true },
     { ...broken, ...smaller },
     0,
   ],
   [
-    "the clock kept the second from being small",
+    "the second ran out of time while shrinking",
     { ...broken, ...smaller },
     { ...broken, cutShort: true },
     0,
   ],
   [
-    "it broke in another run, and was cut short",
+    "the failing run differs, and shrinking was cut short",
     { ...broken, cutShort: true },
     { ...broken, runs: 4 },
     1,
   ],
-  ["it held once, and was cut short", { ...broken, cutShort: true }, held, 1],
+  ["one held, and the other was cut short while shrinking", { ...broken, cutShort: true }, held, 1],
   [
-    "how far a slow one came",
+    "both are too slow, after different numbers of runs",
     { ...held, outcome: "too-slow" },
     { ...held, outcome: "too-slow", runs: 9 },
     0,
   ],
-  ["a slow machine did not get through", held, { ...held, outcome: "too-slow", runs: 9 }, 0],
-  ["a slow machine did not get there", { ...held, outcome: "too-slow", runs: 2 }, broken, 0],
-  ["a slow one passed where the other broke", broken, { ...held, outcome: "too-slow" }, 1],
-])("of two runs at one seed: %s", (_, one, two, findings) => {
+  [
+    "one held, and the other was too slow to finish",
+    held,
+    { ...held, outcome: "too-slow", runs: 9 },
+    0,
+  ],
+  [
+    "one was too slow to reach the failing run",
+    { ...held, outcome: "too-slow", runs: 2 },
+    broken,
+    0,
+  ],
+  [
+    "a slow one got past the run where the other failed",
+    broken,
+    { ...held, outcome: "too-slow" },
+    1,
+  ],
+])("two runs with the same seed: %s", (_, one, two, findings) => {
   expect(findingsOf(one, two)).toBe(findings);
 });
 
-test("a run that the clock stopped says nothing of the properties behind", () => {
+test("properties that a timed-out run did not reach are not compared", () => {
   expect(findingsOf(broken, undefined, "stopped")).toBe(0);
   expect(findingsOf(held, broken, "stopped")).toBe(1);
 });

@@ -1,14 +1,14 @@
-import type { PropertyRecord } from "../../model/outcome.ts";
-import type { SubjectRun } from "../../run/run-spec.ts";
+import type { PropertyRecord } from "../../content/model/outcome.ts";
+import type { SubjectRun } from "../../grading/run/run-spec.ts";
 import { allSubjects, type EvidenceCheck } from "../evidence.ts";
 
-/** Two runs at one seed agree in every outcome and counterexample. */
+/** Two runs with the same seed agree on every outcome and counterexample. */
 export const deterministic: EvidenceCheck = {
   id: "deterministic",
   find({ kata, first, second }) {
     return allSubjects(kata).flatMap(({ name, file }) => {
       const [one, two] = [recordsOf(first.get(name)), recordsOf(second.get(name))];
-      // A run that the clock stopped did not come to the properties behind.
+      // A run that timed out never reached the remaining properties.
       const wasStopped = second.get(name)?.end.kind === "stopped";
       return [...one]
         .filter(([id, record]) => !(wasStopped && !two.has(id)) && !agree(record, two.get(id)))
@@ -28,24 +28,24 @@ function recordsOf(run: SubjectRun | undefined): ReadonlyMap<string, PropertyRec
   return new Map((run?.records ?? []).map((record) => [record.id, record]));
 }
 
-/** In all that does not depend on the speed of the machine. */
+/** Compares only what is independent of the machine's speed. */
 function agree(one: PropertyRecord, two: PropertyRecord | undefined): boolean {
-  // What was too slow is not run again.
+  // A property that was too slow is not rerun.
   if (two === undefined) return one.outcome === "too-slow";
-  // How far a slow property came: no further than to where the other broke.
+  // A slow run must have stopped before the point where the other failed.
   if (one.outcome === "too-slow") return !isBroken(two) || two.runs > one.runs;
   if (two.outcome === "too-slow") return agree(two, one);
   if (one.outcome !== two.outcome || one.runs !== two.runs) return false;
-  // How small a failure became that the clock kept from becoming smaller.
+  // If shrinking ran out of time, the counterexamples may differ.
   if (one.cutShort === true || two.cutShort === true) return true;
-  return essenceOf(one) === essenceOf(two);
+  return failureKey(one) === failureKey(two);
 }
 
 function isBroken({ outcome }: PropertyRecord): boolean {
   return outcome === "violated" || outcome === "errored";
 }
 
-function essenceOf({ path, failure }: PropertyRecord): string {
+function failureKey({ path, failure }: PropertyRecord): string {
   return JSON.stringify([
     path,
     failure === undefined ? undefined : { ...failure, stack: undefined },

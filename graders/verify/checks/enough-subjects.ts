@@ -1,10 +1,10 @@
-import { readMistakes } from "../../mistakes/read-mistakes.ts";
-import type { Finding } from "../../model/finding.ts";
+import { readMistakes } from "../../content/mistakes/read-mistakes.ts";
+import type { Finding } from "../../content/model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
 
-const FEWEST_WRONGS = 5;
+const MIN_WRONGS = 5;
 
-/** There are wrong answers to catch, and another correct design to let through. */
+/** The kata has enough wrong answers to catch, and an alternative design to accept. */
 export const enoughSubjects: FileCheck = {
   id: "enough-subjects",
   find(kata) {
@@ -14,8 +14,8 @@ export const enoughSubjects: FileCheck = {
     const add = (file: string, message: string, fix: string): void => {
       findings.push({ check: "enough-subjects", file, line: 1, message, fix });
     };
-    if (wrongs.length < FEWEST_WRONGS) {
-      const message = `${wrongs.length} wrong answers, at least ${FEWEST_WRONGS} are needed`;
+    if (wrongs.length < MIN_WRONGS) {
+      const message = `${wrongs.length} wrong answers, at least ${MIN_WRONGS} are needed`;
       add(
         paths.isFlat ? paths.wrongDir : paths.mistakes,
         message,

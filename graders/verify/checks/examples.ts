@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
-import { lineOf, type Finding } from "../../model/finding.ts";
-import { runExamples } from "../../run/run-examples.ts";
+import { lineOf, type Finding } from "../../content/model/finding.ts";
+import { runExamples } from "../../grading/run/run-examples.ts";
 import { correctSubjects, type Trial } from "../evidence.ts";
 
-const FEWEST = 3;
-const MOST = 6;
+const MIN_TESTS = 3;
+const MAX_TESTS = 6;
 
 /** There are a few example tests; every right answer passes them all, and the stub passes none. */
 export const examples = {
@@ -18,8 +18,8 @@ export const examples = {
       message,
       fix,
     });
-    const most = Math.max(MOST, FEWEST * (kata.manifest.levels?.length ?? 0));
-    const advice = `Write ${FEWEST} to ${most} vitest tests that import ./stub.ts, in the order one would build it.`;
+    const maxTests = Math.max(MAX_TESTS, MIN_TESTS * (kata.manifest.levels?.length ?? 0));
+    const advice = `Write ${MIN_TESTS} to ${maxTests} vitest tests that import ./stub.ts, in the order one would build it.`;
     if (!existsSync(file)) return [finding("is missing", advice)];
 
     const subjects = [kata.stub, ...correctSubjects(kata)];
@@ -32,7 +32,7 @@ export const examples = {
     const onStub = tests.filter(({ suite }) => suite === kata.stub.name);
     const onRight = tests.filter(({ suite }) => suite !== kata.stub.name);
     return [
-      ...(onStub.length < FEWEST || onStub.length > most
+      ...(onStub.length < MIN_TESTS || onStub.length > maxTests
         ? [finding(`the number of tests is ${onStub.length}`, advice)]
         : []),
       ...onStub

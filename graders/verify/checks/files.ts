@@ -1,10 +1,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { chapterPage } from "../../catalog/paths.ts";
-import type { Finding } from "../../model/finding.ts";
+import { chapterPage } from "../../content/catalog/paths.ts";
+import type { Finding } from "../../content/model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
 
-/** Every file is there, and no other. */
+/** Every required file exists, and there are no stray ones. */
 export const files: FileCheck = {
   id: "files",
   find({ paths, chapter }, root) {

@@ -13,7 +13,7 @@ defineSpec<typeof Stub>("x", ({ X }, check) => {
 });
 `;
 
-test("reads ids, points and rules as they are written", () => {
+test("reads IDs, points and rules from the source", () => {
   expect(propertiesIn(BEFORE)).toEqual([
     { id: "keeps-order", points: 60, rules: [1, 2] },
     { id: "adds", points: 40, rules: [3] },
@@ -43,14 +43,14 @@ const adds: Now = { id: "adds", points: 40, rules: [3] };
 
 test.each([
   ["nothing changed", [order, adds], []],
-  ["an id is gone", [order], ["the stable property adds is gone"]],
-  ["a new id takes its place", [order, { ...adds, id: "sums", replaces: "adds" }], []],
+  ["an ID is removed", [order], ["the stable property adds is gone"]],
+  ["a new ID replaces it", [order, { ...adds, id: "sums", replaces: "adds" }], []],
   ["points changed", [order, { ...adds, points: 30 }], ["adds gave 40 points and now gives 30"]],
   ["rules changed", [{ ...order, rules: [1] }, adds], ["keeps-order judged rule 1, 2 and now 1"]],
 ])("%s", (_, now, messages) => {
   expect(find(now)).toEqual(messages);
 });
 
-test("a draft may change as it likes", () => {
+test("a draft may change freely", () => {
   expect(find([], false)).toEqual([]);
 });

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
-import { withoutClaims } from "../../catalog/without-claims.ts";
-import { lineOf, type Finding } from "../../model/finding.ts";
+import { withoutClaims } from "../../content/catalog/without-claims.ts";
+import { lineOf, type Finding } from "../../content/model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 
 /**
- * An id of a stable kata keeps its meaning: it neither vanishes nor changes its points or rules,
- * unless a new id says which one it replaces. Old scores keep their sense that way.
+ * A property of a stable kata is never removed, and its points and rules never change, unless a new
+ * ID `replaces` it. This keeps old scores meaningful.
  */
 export const idsImmutable: EvidenceCheck = {
   id: "ids-immutable",
@@ -47,7 +47,7 @@ interface PastProperty {
   readonly rules: readonly number[];
 }
 
-/** Ids, points and rules as they are written in a spec: ids are literals, and so is what follows. */
+/** Reads IDs, points and rules from a spec's source, where they are literals. */
 export function propertiesIn(spec: string): PastProperty[] {
   const call = /check\s*\.\s*\w+(?:<[^(]*>)?\(\s*"([a-z0-9-]+)"\s*,\s*\{([^{}]*)/g;
   return [...withoutClaims(spec).matchAll(call)].flatMap(([, id = "", meta = ""]) => {

@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
-import { exampleTests } from "../../catalog/levels/example-parts.ts";
-import { type StubPart, stubParts } from "../../catalog/levels/stub-parts.ts";
-import { parseStatement } from "../../catalog/statement.ts";
-import { withAsked } from "../../grade/asked-of.ts";
-import { COMMON_SEED } from "../../grade/grade-attempt.ts";
-import { withWrongs } from "../../mistakes/with-wrongs.ts";
-import { type Finding, lineOf } from "../../model/finding.ts";
-import type { KataLevel } from "../../model/kata-manifest.ts";
-import type { DeclaredProperty } from "../../model/outcome.ts";
-import { runExamples } from "../../run/run-examples.ts";
-import { typecheck } from "../../run/typecheck.ts";
+import { exampleTests } from "../../content/catalog/levels/example-parts.ts";
+import { type StubPart, stubParts } from "../../content/catalog/levels/stub-parts.ts";
+import { parseStatement } from "../../content/catalog/statement.ts";
+import { withWrongAnswers } from "../../content/mistakes/with-wrong-answers.ts";
+import { type Finding, lineOf } from "../../content/model/finding.ts";
+import type { KataLevel } from "../../content/model/kata-manifest.ts";
+import type { DeclaredProperty } from "../../content/model/outcome.ts";
+import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { withRequirements } from "../../grading/grade/requirements.ts";
+import { runExamples } from "../../grading/run/run-examples.ts";
+import { typecheck } from "../../grading/run/typecheck.ts";
 import type { Trial } from "../evidence.ts";
 import { runSubjects } from "../run-subjects.ts";
 
@@ -77,7 +77,10 @@ function checkLists(
   ];
 }
 
-/** The reference, with the methods of later levels taken away, must pass the properties and examples of each. */
+/**
+ * At each level, the reference must pass the properties and examples without the later levels'
+ * methods.
+ */
 async function checkEachLevel(
   { kata, job, signal }: Trial,
   all: readonly KataLevel[],
@@ -92,7 +95,7 @@ async function checkEachLevel(
     place: { file: kata.paths.manifest, line: 1 },
     source: referenceUpTo(parts, at + 1),
   }));
-  return await withWrongs(kata, modules, async (subjects) => {
+  return await withWrongAnswers(kata, modules, async (subjects) => {
     const planned = subjects.map(({ name, file }, at) => ({
       name,
       file,
@@ -105,7 +108,7 @@ async function checkEachLevel(
     const problems: Problem[] = [];
     for (const [at, { name }] of subjects.entries()) {
       const types = await job(() =>
-        withAsked(kata, at + 1, ({ stub }) => typecheck(stub, stub, signal)),
+        withRequirements(kata, at + 1, ({ stub }) => typecheck(stub, stub, signal)),
       );
       const failed = [
         ...(runs.subjects.get(name)?.records ?? [])
@@ -129,7 +132,7 @@ async function checkEachLevel(
   });
 }
 
-/** A module like the reference in which whatever comes after a level throws when it is used from outside. */
+/** A wrapper around the reference that throws when a caller uses anything from a later level. */
 function referenceUpTo(parts: readonly StubPart[], level: number): string {
   const later = parts.filter((part) => part.level > level).map(({ name }) => name);
   const exports = parts.filter(({ owner, isType }) => owner === undefined && !isType);

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import { lineOf, type Finding } from "../../model/finding.ts";
+import { lineOf, type Finding } from "../../content/model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 
-/** The points sum to 100, and every id is written out, so that a search finds it. */
+/** The points add up to 100, and every ID is a string literal, so that it can be searched for. */
 export const points: EvidenceCheck = {
   id: "points",
   find({ kata, declared }) {

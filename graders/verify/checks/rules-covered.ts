@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
-import { parseStatement } from "../../catalog/statement.ts";
-import { lineOf, type Finding } from "../../model/finding.ts";
+import { parseStatement } from "../../content/catalog/statement.ts";
+import { lineOf, type Finding } from "../../content/model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 
 /** Every rule of the statement is checked, and everything checked is a rule of the statement. */

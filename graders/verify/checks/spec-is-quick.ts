@@ -1,12 +1,12 @@
-import type { Finding } from "../../model/finding.ts";
+import type { Finding } from "../../content/model/finding.ts";
 import { correctSubjects, type EvidenceCheck } from "../evidence.ts";
-import { fastestMs } from "./two-looks.ts";
+import { fastestMs } from "./spec-duration.ts";
 
-const IMPORT_MS = 100;
-const SPEC_MS = 4_000;
-const SIMULATION_MS = 8_000;
+const MAX_IMPORT_MS = 100;
+const MAX_SPEC_MS = 4_000;
+const MAX_SIMULATION_MS = 8_000;
 
-/** A candidate waits for the spec at every save: it loads at once, and is soon through. */
+/** Candidates wait for the spec on every save, so it must load and run quickly. */
 export const specIsQuick: EvidenceCheck = {
   id: "spec-is-quick",
   find({ kata, first, second, seeds, importMs }) {
@@ -15,22 +15,22 @@ export const specIsQuick: EvidenceCheck = {
     const add = (message: string, fix: string): void => {
       findings.push({ check: "spec-is-quick", file, line: 1, message, fix, timing: "clear" });
     };
-    if (importMs > IMPORT_MS) {
+    if (importMs > MAX_IMPORT_MS) {
       const fix = "Build large inputs inside the properties, and import less.";
       add(
-        `importing the spec takes ${Math.round(importMs)} ms of CPU time, at most ${IMPORT_MS}`,
+        `importing the spec takes ${Math.round(importMs)} ms of CPU time, at most ${MAX_IMPORT_MS}`,
         fix,
       );
     }
     const [reference] = correctSubjects(kata);
     const runs = [first, second].map((round) => round.get(reference?.name ?? ""));
-    const more = seeds.filter(({ subject }) => subject.kind === "reference");
-    const fastest = fastestMs([...runs, ...more.map(({ run }) => run)]);
-    const most = kata.manifest.kind === "simulation" ? SIMULATION_MS : SPEC_MS;
-    if (fastest > most && fastest !== Infinity) {
-      const seconds = (fastest / 1000).toFixed(1);
+    const seeded = seeds.filter(({ subject }) => subject.kind === "reference");
+    const specMs = fastestMs([...runs, ...seeded.map(({ run }) => run)]);
+    const maxMs = kata.manifest.kind === "simulation" ? MAX_SIMULATION_MS : MAX_SPEC_MS;
+    if (specMs > maxMs && specMs !== Infinity) {
+      const seconds = (specMs / 1000).toFixed(1);
       const fix = "Give the properties fewer or smaller runs.";
-      add(`the spec takes ${seconds} s on the reference, at most ${most / 1000} s`, fix);
+      add(`the spec takes ${seconds} s on the reference, at most ${maxMs / 1000} s`, fix);
     }
     return findings;
   },

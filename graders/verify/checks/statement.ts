@@ -1,16 +1,17 @@
 import { existsSync, readFileSync } from "node:fs";
-import { withLf } from "../../catalog/line-ends.ts";
-import { citedIds, sharedRules } from "../../catalog/shared-rules.ts";
+import { citedIds, sharedRules } from "../../content/catalog/shared-rules.ts";
 import {
   declarationsOf,
   OPTIONAL_HEADINGS,
   parseStatement,
   STATEMENT_HEADINGS,
-} from "../../catalog/statement.ts";
-import { lineOf, type Finding } from "../../model/finding.ts";
+} from "../../content/catalog/statement.ts";
+import { withLf } from "../../content/files/line-endings.ts";
+import { lineOf, type Finding } from "../../content/model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
 
-const FEWEST_HINTS = 3;
+const MIN_HINTS = 3;
+
 /** README.md has its headings, numbered rules, hints, and the stub as its interface. */
 export const statement: FileCheck = {
   id: "statement",
@@ -38,8 +39,8 @@ export const statement: FileCheck = {
     for (const id of citedIds(markdown).filter((cited) => !sharedRules().has(cited))) {
       add(lineOf(markdown, id), `there is no shared rule ${id}`, "Cite one from katas/RULES.md.");
     }
-    if (found.hints.length < FEWEST_HINTS) {
-      const message = `${found.hints.length} hints, at least ${FEWEST_HINTS} are needed`;
+    if (found.hints.length < MIN_HINTS) {
+      const message = `${found.hints.length} hints, at least ${MIN_HINTS} are needed`;
       add(1, message, "Add <details> under ## Hints.");
     }
     if (existsSync(stub)) {
@@ -50,7 +51,7 @@ export const statement: FileCheck = {
         add(
           shown?.line ?? 1,
           message,
-          `Copy it: ${pack === undefined ? "npm run docs" : "kata --pack . docs"}`,
+          `Copy it: ${pack === undefined ? "npm run docs" : "kata --pack . author docs"}`,
         );
       }
     }

@@ -1,7 +1,7 @@
 import type { EvidenceCheck } from "../evidence.ts";
 import { STOCK_MISTAKES } from "../stock/stock-mistakes.ts";
 
-/** The spec sees what is long, large, late or rude. */
+/** The spec catches bugs that need long runs, large inputs, elapsed time or a rude caller. */
 export const stockMistakesCaught: EvidenceCheck = {
   id: "stock-mistakes",
   find: ({ kata, stock }) =>
@@ -14,5 +14,6 @@ export const stockMistakesCaught: EvidenceCheck = {
       message: `no property catches ${id}: ${bug}`,
       fix: `${fix} If no rule forbids it, waive it in kata.json and say why.`,
       about: id,
+      ...(stock.some((it) => it.id === id && it.isAllowed) && { isExempt: true }),
     })),
 };

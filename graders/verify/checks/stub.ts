@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
-import { valueExports } from "../../catalog/stub-exports.ts";
-import { lineOf, type Finding } from "../../model/finding.ts";
+import { valueExports } from "../../content/catalog/stub-exports.ts";
+import { lineOf, type Finding } from "../../content/model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
 
-/** stub.ts exports something to write, throws `unimplemented`, and has public members only. */
+/** stub.ts exports something to implement, throws `unimplemented` and has only public members. */
 export const stub: FileCheck = {
   id: "stub",
   find({ paths: { stub: file } }) {

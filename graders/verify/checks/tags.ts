@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
-import { readMistakes } from "../../mistakes/read-mistakes.ts";
-import { readTags } from "../../mistakes/subject-tags.ts";
-import type { Finding } from "../../model/finding.ts";
+import { readMistakes } from "../../content/mistakes/read-mistakes.ts";
+import { readTags } from "../../content/mistakes/subject-tags.ts";
+import type { Finding } from "../../content/model/finding.ts";
 import type { FileCheck } from "../evidence.ts";
 
-/** Wrong answers say what is wrong with them and what catches them; alternatives how they differ. */
+/** Each wrong answer describes its bug and names its killers; each alternative describes its design. */
 export const tags: FileCheck = {
   id: "tags",
   find(kata) {

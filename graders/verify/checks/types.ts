@@ -1,8 +1,8 @@
-import type { Finding } from "../../model/finding.ts";
-import type { TypeCheck } from "../../run/typecheck.ts";
+import type { Finding } from "../../content/model/finding.ts";
+import type { TypeCheck } from "../../grading/run/typecheck.ts";
 import { allSubjects, type KataWithWrongs } from "../evidence.ts";
 
-/** Every subject compiles and fits the stub; nothing runs before that. */
+/** Every subject compiles and matches the stub. Nothing runs until this passes. */
 export const types = {
   id: "types",
   find(kata: KataWithWrongs, checked: ReadonlyMap<string, TypeCheck>): Finding[] {

@@ -1,10 +1,10 @@
-import { BUDGET, namedProperties } from "../../mistakes/read-mistakes.ts";
-import type { Finding } from "../../model/finding.ts";
+import { BUDGET, namedProperties } from "../../content/mistakes/read-mistakes.ts";
+import type { Finding } from "../../content/model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 import { isReliable } from "../matrix.ts";
 import { timingOf } from "../noise.ts";
 
-/** Every wrong answer dies by each property and budget it names, whatever the seed. */
+/** Every wrong answer is caught by each property and budget it names, on nearly every seed. */
 export const wrongsKilled: EvidenceCheck = {
   id: "wrongs-killed",
   find({ kata, depth, matrix, budgets }) {

@@ -1,5 +1,9 @@
-import { namedProperties, readMistakes, type Mistake } from "../../mistakes/read-mistakes.ts";
-import type { Kata } from "../../model/kata.ts";
+import {
+  namedProperties,
+  readMistakes,
+  type Mistake,
+} from "../../content/mistakes/read-mistakes.ts";
+import type { Kata } from "../../content/model/kata.ts";
 
 /** A wrong answer that a hunt can find. */
 export interface HuntableWrong extends Mistake {
@@ -7,7 +11,7 @@ export interface HuntableWrong extends Mistake {
   readonly killers: readonly string[];
 }
 
-/** The wrong answers that give a wrong answer to some call; those that only cost too much are left out. */
+/** The wrong answers that misbehave on some call. Those that only exceed a budget are excluded. */
 export function huntableWrongs(kata: Kata): HuntableWrong[] {
   return readMistakes(kata)
     .map((mistake) => ({ ...mistake, killers: namedProperties(mistake) }))

@@ -1,15 +1,16 @@
 import { readFileSync } from "node:fs";
-import { valueExports } from "../../catalog/stub-exports.ts";
-import { COMMON_SEED } from "../../grade/grade-attempt.ts";
-import type { Kata } from "../../model/kata.ts";
-import type { SpecPlan } from "../../model/outcome.ts";
-import { runSpec, type SubjectRun } from "../../run/run-spec.ts";
+import { valueExports } from "../../content/catalog/stub-exports.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { SpecPlan } from "../../content/model/outcome.ts";
+import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { runSpec, type SubjectRun } from "../../grading/run/run-spec.ts";
 
 const NAME = "wrong";
 
 /**
- * Calls on a wrong answer in the shortest shrunk counterexample of the properties that must catch it.
- * Undefined when there is none to count: tables do not shrink, and a simulation makes its calls itself.
+ * The number of calls in the shortest shrunk counterexample that a wrong answer's killers find.
+ * Undefined if there is nothing to count: tables do not shrink, and a simulation makes its own
+ * calls.
  */
 export async function shortestKill(
   kata: Kata,
@@ -39,7 +40,7 @@ export async function shortestKill(
   };
   const counts: number[] = [];
   for (const killer of killers) {
-    // What random inputs find is made small; a pinned example stays as it is.
+    // Prefer random inputs: they shrink, and pinned examples do not.
     const calls = (await count(killer, true)) ?? (await count(killer, false));
     if (calls !== undefined) counts.push(calls);
   }

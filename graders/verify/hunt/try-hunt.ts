@@ -1,27 +1,26 @@
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
-import { runHunt, type HuntEnd } from "../../run/run-hunt.ts";
-import { checksBeforeRun } from "../../run/sandbox.ts";
-import { isOverLimit, staticCheck } from "../../run/static-check.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import { runHunt, type HuntEnd } from "../../grading/run/run-hunt.ts";
+import { isStaticCheckEnabled } from "../../grading/run/sandbox.ts";
+import { isOverLimit, staticCheck } from "../../grading/run/static-check.ts";
 
-/** What a hunt is worth. */
 export type HuntResult =
   | { readonly kind: "found"; readonly what: string; readonly calls: number }
-  /** It threw on what is right. */
+  /** The hunt threw on a right answer. */
   | { readonly kind: "rejects"; readonly who: string; readonly what: string }
-  /** It threw on nothing, or did not come to an end on the wrong answer. */
+  /** The hunt never threw, or did not finish on the wrong answer. */
   | { readonly kind: "missed"; readonly calls: number; readonly isEndless: boolean };
 
 export interface HuntFile {
   /** Absolute path. */
   readonly file: string;
-  /** What a message calls it. */
+  /** The name to use in messages. */
   readonly shownAs: string;
 }
 
 /**
- * Runs a hunt on the reference and every alternative, on which it must not throw, and then on a wrong
- * answer, on which it must.
+ * Runs a hunt on the reference and every alternative, where it must not throw, and then on a wrong
+ * answer, where it must.
  * @throws KataError `hunt-unusable`, or `interrupted`.
  */
 export async function tryHunt(
@@ -33,7 +32,7 @@ export async function tryHunt(
   const { slug, reference, alternatives } = kata;
   const unusable = (why: string): KataError =>
     new KataError("hunt-unusable", { file: shownAs, why, slug });
-  const use = (await staticCheck(huntFile)).find((it) => checksBeforeRun() || isOverLimit(it));
+  const use = (await staticCheck(huntFile)).find((it) => isStaticCheckEnabled() || isOverLimit(it));
   if (use !== undefined) {
     const { line, column, what, why } = use;
     throw unusable(`${what} in ${line}:${column} is not allowed, ${why}`);

@@ -18,7 +18,7 @@ const SOURCE = `export class Counter {
 }
 `;
 
-/** The change of each `+=` to `-=`, wherever the text has one. */
+/** One change to `-=` for each `+=` in the source. */
 function changesIn(source: string): Change[] {
   const lines = source.split("\n");
   return lines.flatMap((text, line) =>
@@ -35,13 +35,13 @@ function changesIn(source: string): Change[] {
 const idsOf = (source: string): string[] =>
   identifyMutants(source, changesIn(source)).map(({ id }) => id);
 
-test("equal changes have ids of their own, in different places and in one line", () => {
+test("identical changes get distinct IDs, even on the same line", () => {
   const ids = idsOf(SOURCE);
   expect(ids).toHaveLength(4);
   expect(new Set(ids).size).toBe(4);
 });
 
-test("an id outlives edits elsewhere, other indentation and new mutants before it", () => {
+test("an ID survives edits elsewhere, reindentation and new mutants before it", () => {
   const before = idsOf(SOURCE);
   const edited = SOURCE.replace("  #count = 0;", "  #count = 0;\n\n  #name = 'x';").replace(
     "  up(): void {",
@@ -52,13 +52,13 @@ test("an id outlives edits elsewhere, other indentation and new mutants before i
   expect(idsOf(SOURCE.replaceAll("  ", "    "))).toEqual(before);
 });
 
-test("an id ends when the code around the change becomes another", () => {
+test("an ID changes when the enclosing code does", () => {
   const before = idsOf(SOURCE);
   const after = idsOf(SOURCE.replace("  down(): void {", "  down(by: number): void {"));
   expect(after.map((id, i) => id === before[i])).toEqual([true, false, true, true]);
 });
 
-test("a mutant tells its line and shows the line before and after", () => {
+test("a mutant has its line number, and the line before and after the change", () => {
   expect(identifyMutants(SOURCE, changesIn(SOURCE))[3]).toMatchObject({
     line: 13,
     before: ["this.#count += 1; this.#count += 1;"],
@@ -66,7 +66,7 @@ test("a mutant tells its line and shows the line before and after", () => {
   });
 });
 
-test("a change over many lines is shown in part", () => {
+test("a long change is truncated", () => {
   const body = ["{", ...Array.from({ length: 9 }, (_, i) => `    step(${i});`), "  }"];
   const source = `class A {\n  run() ${body.join("\n")}\n}\n`;
   const change: Change = {

@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
-import type { Mutant } from "../../model/mutation.ts";
+import type { Mutant } from "../../content/model/mutation.ts";
 
 const ID_LENGTH = 10;
-/** Lines of a change that are kept to show it. */
+/** How many lines of a change are displayed. */
 const SHOWN_LINES = 6;
 
-/** A change as the instrumenter tells it; lines and columns from 0. */
+/** A change as the instrumenter reports it. Lines and columns are 0-based. */
 export interface Change {
   readonly number: string;
   readonly mutator: string;
@@ -15,9 +15,8 @@ export interface Change {
 }
 
 /**
- * Gives each change an id that edits elsewhere leave alone: a hash of the change, of the lines it
- * stands in, and of the lines that enclose those by their indentation. Changes that agree in all
- * of that are counted.
+ * Gives each change an ID that survives edits elsewhere: a hash of the change, its line, and the
+ * lines that enclose it by indentation. Changes that are identical in all of these are numbered.
  */
 export function identifyMutants(source: string, changes: readonly Change[]): Mutant[] {
   const lines = source.split("\n");
@@ -28,7 +27,7 @@ export function identifyMutants(source: string, changes: readonly Change[]): Mut
     const original = textBetween(place, start.column, end.column);
     const enclosing = enclosingLines(lines, start.line);
     const facts = [mutator, original, replacement, lines[start.line] ?? "", ...enclosing];
-    const key = facts.map(squeeze).join("\0");
+    const key = facts.map(collapseSpaces).join("\0");
     const occurrence = (seen.get(key) ?? 0) + 1;
     seen.set(key, occurrence);
     const id = createHash("sha256").update(`${key}\0${occurrence}`).digest("hex");
@@ -70,14 +69,14 @@ function indentOf(line: string): number {
   return line.length - line.trimStart().length;
 }
 
-function squeeze(text: string): string {
+function collapseSpaces(text: string): string {
   return text.replace(/\s+/g, " ").trim();
 }
 
 function shown(lines: readonly string[]): string[] {
   const kept = lines.filter((line) => line.trim() !== "");
-  // The replacement comes from another printer, with an indentation of its own.
-  const least = Math.min(...kept.slice(0, 1).map(indentOf));
-  const cut = kept.map((line) => line.slice(Math.min(least, indentOf(line))));
+  // The replacement comes from another printer, which indents differently.
+  const baseIndent = Math.min(...kept.slice(0, 1).map(indentOf));
+  const cut = kept.map((line) => line.slice(Math.min(baseIndent, indentOf(line))));
   return cut.length <= SHOWN_LINES ? cut : [...cut.slice(0, SHOWN_LINES - 1), "…"];
 }

@@ -1,16 +1,16 @@
 import { readFileSync } from "node:fs";
-import { lineOf, type Finding } from "../../model/finding.ts";
-import type { EquivalentMutant } from "../../model/kata-manifest.ts";
-import type { Kata } from "../../model/kata.ts";
-import type { TriedMutant, TriedMutants } from "../../model/mutation.ts";
-import { plural } from "../../model/plural.ts";
+import { lineOf, type Finding } from "../../content/model/finding.ts";
+import type { EquivalentMutant } from "../../content/model/kata-manifest.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { TriedMutant, TriedMutants } from "../../content/model/mutation.ts";
+import { plural } from "../../content/model/plural.ts";
 
-/** Percentage of mutants that the properties of a kata must notice. */
-const LEAST_SCORE = 95;
+/** The percentage of mutants that a kata's properties must catch. */
+const MIN_SCORE = 95;
 
 export interface JudgedMutant extends Omit<TriedMutant, "fate"> {
   readonly fate: TriedMutant["fate"] | "equivalent";
-  /** Why nobody can tell an equivalent mutant from the reference. */
+  /** Why an equivalent mutant behaves like the reference. */
   readonly reason?: string;
 }
 
@@ -19,14 +19,14 @@ export interface MutantJudgement {
   readonly mutants: readonly JudgedMutant[];
   readonly killed: number;
   readonly timedOut: number;
-  /** Uncovered ones among them. */
+  /** Includes the uncovered mutants. */
   readonly survived: number;
   readonly equivalent: number;
-  /** Of all but the equivalent ones, the percentage that a property notices, to one decimal. */
+  /** The percentage of non-equivalent mutants that are caught, to one decimal place. */
   readonly score: number;
 }
 
-/** Counts the fates, takes the reviewed equivalents out, and says what is wrong. */
+/** Counts the outcomes, excludes the reviewed equivalents and reports findings. */
 export function judgeMutants(kata: Kata, { broken, mutants }: TriedMutants): MutantJudgement {
   const records = kata.manifest.equivalentMutants ?? [];
   const judged = mutants.map((mutant): JudgedMutant => {
@@ -44,13 +44,13 @@ export function judgeMutants(kata: Kata, { broken, mutants }: TriedMutants): Mut
   const findings = [
     ...broken.map((id) => findBroken(kata, id)),
     ...(broken.length > 0 ? [] : records.flatMap((record) => findStale(kata, record, mutants))),
-    ...(broken.length === 0 && score < LEAST_SCORE ? [findLowScore(kata, score, survived)] : []),
+    ...(broken.length === 0 && score < MIN_SCORE ? [findLowScore(kata, score, survived)] : []),
   ];
   const equivalent = count("equivalent");
   return { findings, mutants: judged, killed, timedOut, survived, equivalent, score };
 }
 
-/** Whether no property notices a mutant. */
+/** Whether no property catches a mutant. */
 export function isAlive({ fate }: TriedMutant): boolean {
   return fate === "survived" || fate === "uncovered";
 }
@@ -61,7 +61,7 @@ function findBroken({ reference }: Kata, id: string): Finding {
     file: reference.file,
     line: 1,
     message: `the reference breaks ${id}, so no mutant can be judged`,
-    fix: "Fix the code or the spec first: kata verify shows the counterexample.",
+    fix: "Fix the code or the spec first: kata author verify shows the counterexample.",
   };
 }
 
@@ -93,7 +93,7 @@ function findLowScore({ paths: { spec: file } }: Kata, score: number, survived: 
     check: "mutation-score",
     file,
     line: 1,
-    message: `${score} % of the mutants are noticed, at least ${LEAST_SCORE} % must be; ${survived} ${plural(survived, "survives", "survive")}`,
-    fix: "Sharpen a property for each survivor, or record it: kata verify <slug> --equivalent <id> --reason <why>",
+    message: `${score} % of the mutants are noticed, at least ${MIN_SCORE} % must be; ${survived} ${plural(survived, "survives", "survive")}`,
+    fix: "Sharpen a property for each survivor, or record it: kata author verify <slug> --equivalent <id> --reason <why>",
   };
 }

@@ -2,18 +2,18 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import type * as Stryker from "@stryker-mutator/instrumenter";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
-import type { Mutant } from "../../model/mutation.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { Mutant } from "../../content/model/mutation.ts";
 import { identifyMutants } from "./identify-mutants.ts";
 
 const PACKAGE = "@stryker-mutator/instrumenter";
-/** The version that is tried here. It brings Babel along, so candidates do not install it. */
-const TRIED_VERSION = "9.6.1";
+/** The version we test with. It pulls in Babel, so it is not installed for candidates. */
+const TESTED_VERSION = "9.6.1";
 const OPTIONS = {
   plugins: null,
-  // A message is free: no property compares it.
+  // Error messages are unspecified, so no property compares them.
   excludedMutations: ["StringLiteral"],
   ignorers: [],
   noHeader: true,
@@ -60,13 +60,13 @@ export async function makeMutants({ slug, reference }: Kata): Promise<Instrument
   return { mutants: identifyMutants(source, changes), text: files[0]?.content ?? source };
 }
 
-/** An instrumented source that is one mutant for good, by its number. */
-export function fixMutant({ text }: InstrumentedSource, number: string): string {
+/** The instrumented source with one mutant permanently active. */
+export function activateMutant({ text }: InstrumentedSource, number: string): string {
   const isActive = `const stryMutAct_9fa48 = (mutant) => mutant === "${number}";`;
   return `${isActive}\nconst stryCov_9fa48 = () => {};\n${text}`;
 }
 
-/** Which instrumenter makes the mutants. @throws KataError `needs-package`. */
+/** @throws KataError `needs-package`. */
 export function instrumenterVersion(): string {
   const require = createRequire(import.meta.url);
   try {
@@ -88,16 +88,19 @@ function explain(error: unknown): unknown {
   const { code = "" } = error as NodeJS.ErrnoException;
   if (!code.endsWith("MODULE_NOT_FOUND")) return error;
   const params = {
-    what: "kata verify --mutants",
+    what: "kata author verify --mutants",
     name: PACKAGE,
-    version: TRIED_VERSION,
-    where: besideKata(),
+    version: TESTED_VERSION,
+    where: installOptions(),
   };
   return new KataError("needs-package", params, error);
 }
 
-/** npm's options for the place where this kata finds packages. One inside a pack is never loaded. */
-function besideKata(): string {
+/**
+ * The npm options that install a package where this kata can load it. Packages in a pack are never
+ * loaded.
+ */
+function installOptions(): string {
   const isInstalled = basename(dirname(PACKAGE_ROOT)) === "node_modules";
   const project = isInstalled ? join(PACKAGE_ROOT, "../..") : PACKAGE_ROOT;
   return existsSync(join(project, "package.json"))

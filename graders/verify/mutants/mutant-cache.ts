@@ -1,14 +1,17 @@
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { fileHash, specHash } from "../../catalog/hash/spec-hash.ts";
-import { PACKAGE_ROOT, mutantCacheFile } from "../../catalog/paths.ts";
-import { replaceFile } from "../../catalog/replace-file.ts";
-import type { Kata } from "../../model/kata.ts";
-import { TriedMutants } from "../../model/mutation.ts";
+import { fileHash, specHash } from "../../content/catalog/hash/spec-hash.ts";
+import { PACKAGE_ROOT, mutantCacheFile } from "../../content/catalog/paths.ts";
+import { replaceFile } from "../../content/files/replace-file.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import { TriedMutants } from "../../content/model/mutation.ts";
 import { instrumenterVersion } from "./make-mutants.ts";
 
-/** Hash of all that decides a mutant's fate: the reference, what judges it, and what mutates it. */
+/**
+ * Hashes everything that determines a mutant's outcome: the reference, the spec and the mutation
+ * code.
+ */
 export function mutantsKey(kata: Kata): string {
   const hash = createHash("sha256");
   hash.update([specHash(kata), fileHash(kata.reference.file), instrumenterVersion()].join(" "));
@@ -18,23 +21,23 @@ export function mutantsKey(kata: Kata): string {
   return hash.digest("hex").slice(0, 16);
 }
 
-/** What was found before under the same key, if anything was. */
+/** The cached results for this key, if any. */
 export function readMutants(root: string, slug: string, key: string): TriedMutants | undefined {
   try {
     const json: unknown = JSON.parse(readFileSync(mutantCacheFile(root, slug), "utf8"));
     const { data } = TriedMutants.safeParse(json);
     return data?.key === key ? data : undefined;
   } catch {
-    return undefined; // Never written, or torn.
+    return undefined; // Never written, or corrupt.
   }
 }
 
-/** Keeps it for the next time, where that is possible. */
-export function keepMutants(root: string, slug: string, tried: TriedMutants): void {
+/** Caches the results, if possible. */
+export function cacheMutants(root: string, slug: string, tried: TriedMutants): void {
   const file = mutantCacheFile(root, slug);
   try {
     replaceFile(file, JSON.stringify(tried));
   } catch {
-    // A read-only collection is tried anew each time.
+    // A read-only collection is not cached.
   }
 }

@@ -1,14 +1,14 @@
-import type { Baseline, MutantFate, MutationRecord } from "../../model/mutation.ts";
-import type { DeclaredProperty, SpecRecord } from "../../model/outcome.ts";
-import { LIMITS } from "../../run/limits.ts";
+import type { Baseline, MutantFate, MutationRecord } from "../../content/model/mutation.ts";
+import type { DeclaredProperty, SpecRecord } from "../../content/model/outcome.ts";
+import { LIMITS } from "../../grading/run/limits.ts";
 
-/** What workers told of the mutants, in order, and so what is running at each moment. */
+/** Collects the workers' reports on mutants, and tracks which one is running. */
 export class MutantLog {
   declared: readonly DeclaredProperty[] = [];
   baseline: Baseline | undefined;
   /** By the mutant's number. */
   readonly fates = new Map<string, MutantFate>();
-  /** Why nothing can be tried. */
+  /** Why no mutant can be run. */
   broken: string | undefined;
   isDone = false;
   trying: { readonly mutant?: string | undefined; readonly by: string } | undefined;
@@ -48,7 +48,7 @@ export class MutantLog {
     }
   }
 
-  /** The worker died, or was stopped, while it tried this mutant. */
+  /** Records that the worker died or was stopped while running this mutant. */
   blame(mutant: string, by: string): void {
     this.fates.set(mutant, { t: "mutant", mutant, fate: "timed-out", by });
     this.trying = undefined;

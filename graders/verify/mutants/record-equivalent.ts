@@ -1,13 +1,13 @@
-import { writeManifest } from "../../catalog/write-manifest.ts";
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
-import { EquivalentMutant } from "../../model/kata-manifest.ts";
+import { writeManifest } from "../../content/catalog/write-manifest.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import { EquivalentMutant } from "../../content/model/kata-manifest.ts";
+import type { Kata } from "../../content/model/kata.ts";
 import type { JudgedMutant } from "./judge-mutants.ts";
 
 /**
- * Writes into kata.json that a surviving mutant was reviewed and cannot be told from the reference.
- * Said again, the new reason takes the place of the old one.
- * @throws KataError `unknown-mutant`, or `bad-option` when the reason says too little.
+ * Records in kata.json that a surviving mutant was reviewed and is equivalent to the reference.
+ * Recording it again replaces the reason.
+ * @throws KataError `unknown-mutant`, or `bad-option` if the reason is too short.
  */
 export function recordEquivalent(
   kata: Kata,
@@ -23,7 +23,12 @@ export function recordEquivalent(
   const parsed = EquivalentMutant.safeParse({ id, change, reason: reason.trim() });
   if (!parsed.success) {
     const why = parsed.error.issues.map(({ message }) => message).join("; ");
-    const params = { option: "--reason", value: JSON.stringify(reason), why, command: "verify" };
+    const params = {
+      option: "--reason",
+      value: JSON.stringify(reason),
+      why,
+      command: "author verify",
+    };
     throw new KataError("bad-option", params);
   }
   writeManifest(kata.paths.manifest, (manifest) => {

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
-import { valueExports } from "../../catalog/stub-exports.ts";
-import { COMMON_SEED } from "../../grade/grade-attempt.ts";
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
-import { type Baseline, MutationRecord } from "../../model/mutation.ts";
-import { SpecRecord, type SpecPlan } from "../../model/outcome.ts";
-import { containSpec } from "../../run/contain-spec.ts";
+import { valueExports } from "../../content/catalog/stub-exports.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import { type Baseline, MutationRecord } from "../../content/model/mutation.ts";
+import { SpecRecord, type SpecPlan } from "../../content/model/outcome.ts";
+import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { containSpec } from "../../grading/run/contain-spec.ts";
 import type { InstrumentedSource } from "./make-mutants.ts";
 import { MutantLog } from "./mutant-log.ts";
 
@@ -16,8 +16,8 @@ export interface RunMutantsOptions {
 }
 
 /**
- * Tries all mutants in one worker. One that hangs it is stopped there, and those behind it go on in
- * a fresh worker.
+ * Runs all mutants in one worker. If one hangs, the worker is stopped and the rest continue in a new
+ * one.
  * @throws KataError `content-broken` when the spec or the instrumented reference cannot be loaded.
  */
 export async function runMutants(
@@ -43,7 +43,7 @@ export async function runMutants(
     if (log.broken !== undefined) {
       throw new KataError("content-broken", { slug: kata.slug, why: log.broken });
     }
-    // What killed the worker is known, or nobody can be blamed.
+    // The worker died between runs, so no mutant is to blame.
     if (log.trying === undefined) {
       const why = `the mutants' worker ended (${end.reason}, code ${end.code}): ${end.output.trim()}`;
       throw new KataError("grader-broken", { slug: kata.slug, why });

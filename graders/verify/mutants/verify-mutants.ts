@@ -1,51 +1,51 @@
 import { existsSync } from "node:fs";
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
-import type { TriedMutant, TriedMutants } from "../../model/mutation.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { TriedMutant, TriedMutants } from "../../content/model/mutation.ts";
+import { checkSurvivorMemory } from "./check-survivor-memory.ts";
 import { judgeMutants, type MutantJudgement } from "./judge-mutants.ts";
 import { makeMutants } from "./make-mutants.ts";
-import { keepMutants, mutantsKey, readMutants } from "./mutant-cache.ts";
+import { cacheMutants, mutantsKey, readMutants } from "./mutant-cache.ts";
 import { runMutants } from "./run-mutants.ts";
-import { weighSurvivors } from "./weigh-survivors.ts";
 
 export interface VerifyMutantsOptions {
   readonly root: string;
-  /** Tries again what was tried before. */
+  /** Ignores the cache. */
   readonly fresh?: boolean;
   readonly signal?: AbortSignal;
-  /** What is being done, in a few words. */
+  /** Reports progress in a few words. */
   readonly onStep?: (step: string) => void;
 }
 
 export interface MutantVerification extends MutantJudgement {
   readonly kata: string;
   readonly seconds: number;
-  /** Whether all is as it was and nothing had to be run. */
+  /** Whether every result came from the cache. */
   readonly cached: boolean;
 }
 
 /**
- * Proves a spec: which small changes of the reference does it let pass?
- * @throws KataError `needs-package`, or `content-broken` when there is nothing to change or to judge by.
+ * Runs mutation tests: which small changes to the reference does the spec miss?
+ * @throws KataError `needs-package`, or `content-broken` if the reference, spec or stub is missing.
  */
 export async function verifyMutants(
   kata: Kata,
   options: VerifyMutantsOptions,
 ): Promise<MutantVerification> {
-  const started = performance.now();
+  const startedMs = performance.now();
   const { spec, stub, reference } = kata.paths;
-  const gap = [spec, stub, reference].find((file) => !existsSync(file));
-  if (gap !== undefined) {
-    throw new KataError("content-broken", { slug: kata.slug, why: `${gap} is missing` });
+  const missingFile = [spec, stub, reference].find((file) => !existsSync(file));
+  if (missingFile !== undefined) {
+    throw new KataError("content-broken", { slug: kata.slug, why: `${missingFile} is missing` });
   }
   const key = mutantsKey(kata);
   const known = options.fresh === true ? undefined : readMutants(options.root, kata.slug, key);
   const tried = known ?? (await tryAll(kata, key, options));
-  const weighed = await weighSurvivors(kata, tried, options);
+  const weighed = await checkSurvivorMemory(kata, tried, options);
   if (weighed !== known && options.signal?.aborted !== true) {
-    keepMutants(options.root, kata.slug, weighed);
+    cacheMutants(options.root, kata.slug, weighed);
   }
-  const seconds = Math.round((performance.now() - started) / 100) / 10;
+  const seconds = Math.round((performance.now() - startedMs) / 100) / 10;
   return { kata: kata.slug, ...judgeMutants(kata, weighed), seconds, cached: weighed === known };
 }
 

@@ -1,12 +1,12 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { modulesIn } from "../../catalog/paths.ts";
-import { makeScratchFolder, removeScratchFolder } from "../../catalog/scratch-folder.ts";
-import { gradeAttempt } from "../../grade/grade-attempt.ts";
-import { applyHunks, changesBetween, linesOf, makeHunks } from "../../mistakes/edit.ts";
-import type { GradeReport } from "../../model/grade-report.ts";
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
+import { modulesIn } from "../../content/catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../content/files/scratch-folder.ts";
+import { applyHunks, changesBetween, linesOf, makeHunks } from "../../content/mistakes/edit.ts";
+import type { GradeReport } from "../../content/model/grade-report.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import { gradeAttempt } from "../../grading/grade/grade-attempt.ts";
 import type { Planted } from "./plant-mistakes.ts";
 
 export interface RepairResult {
@@ -20,13 +20,16 @@ export interface RepairResult {
   /** Properties that fail, and that no remaining mistake explains. */
   readonly broken: readonly string[];
   readonly linesChanged: number;
-  /** By our fixes. */
+  /** The lines that our fixes change. */
   readonly linesNeeded: number;
-  /** The share of the mistakes that are gone, out of 100; half of that if anything else broke. */
+  /** The percentage of mistakes that are fixed, halved if anything else broke. */
   readonly points: number;
 }
 
-/** Tells which planted mistakes are gone from a file, however they were fixed. @param report its grade */
+/**
+ * Determines which planted mistakes are gone from a file, however they were fixed.
+ * @param report the file's grade
+ */
 export async function judgeRepair(
   kata: Kata,
   planted: Planted,
@@ -40,15 +43,16 @@ export async function judgeRepair(
   for (const mistake of planted.mistakes) {
     const { id, bug, breaks, fixed } = mistake;
     const fix = makeHunks(planted.source, fixed);
-    const isPutBack = fits(text, makeHunks(fixed, planted.source)) && !fits(text, fix);
+    const isReverted = fits(text, makeHunks(fixed, planted.source)) && !fits(text, fix);
     const holds = (it: readonly string[]): boolean =>
       !breaks.some((property) => it.includes(property));
-    // Mistakes break the same properties, so each is judged with the others fixed for the candidate.
+    // Mistakes can break the same properties, so each is judged with our fixes applied to the
+    // others.
     const alone = (): Promise<GradeReport> =>
       gradeText(kata, file, withOthersFixed(text, planted, mistake), signal);
     const isGone =
       report.verdict !== "ungradable" &&
-      (holds(failing) || isPutBack || holds(failingIn(await alone(), planted)));
+      (holds(failing) || isReverted || holds(failingIn(await alone(), planted)));
     mistakes.push({
       id,
       bug,
@@ -70,7 +74,10 @@ export async function judgeRepair(
   };
 }
 
-/** Code that was not run has fixed nothing. @throws KataError `too-busy` */
+/**
+ * Ungradable code counts as fixing nothing.
+ * @throws KataError `too-busy`
+ */
 function failingIn({ properties, verdict }: GradeReport, { mistakes }: Planted): string[] {
   if (verdict === "inconclusive") throw new KataError("too-busy");
   if (verdict === "ungradable") return [...new Set(mistakes.flatMap(({ breaks }) => breaks))];

@@ -1,18 +1,18 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { COMMON_SEED } from "../../grade/grade-attempt.ts";
-import { applyHunks, linesOf } from "../../mistakes/edit.ts";
+import { codeBesideStub } from "../../content/mistakes/convert-mistake.ts";
+import { applyHunks, linesOf } from "../../content/mistakes/edit.ts";
 import {
   type Mistake,
   basesOf,
   namedProperties,
   readMistakes,
-} from "../../mistakes/read-mistakes.ts";
-import { codeBesideStub } from "../../mistakes/whole-module.ts";
-import { withWrongs } from "../../mistakes/with-wrongs.ts";
-import type { Kata } from "../../model/kata.ts";
-import type { SubjectRun } from "../../run/run-spec.ts";
-import { typecheck } from "../../run/typecheck.ts";
+} from "../../content/mistakes/read-mistakes.ts";
+import { withWrongAnswers } from "../../content/mistakes/with-wrong-answers.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import type { SubjectRun } from "../../grading/run/run-spec.ts";
+import { typecheck } from "../../grading/run/typecheck.ts";
 import { runSubjects } from "../run-subjects.ts";
 
 /** A right answer with mistakes in it. Each text imports `./stub.ts`. */
@@ -35,11 +35,12 @@ interface Base {
 
 const TRIES_PER_BASE = 6;
 /** A longer edit is a rewrite, which a candidate cannot fix by finding it. */
-const MOST_CHANGED_LINES = 14;
+const MAX_CHANGED_LINES = 14;
 
 /**
- * Plants mistakes of one base that do not overlap, compile together and each show. Seed 1 takes the
- * largest base with enough of them, seed 2 the next. Undefined when no such set is found.
+ * Plants mistakes that share a base, do not overlap, compile together and each cause a failure. Seed
+ * 1 uses the largest base that has enough mistakes, seed 2 the next. Undefined if no such set is
+ * found.
  */
 export async function plantMistakes(
   kata: Kata,
@@ -63,7 +64,7 @@ export async function plantMistakes(
 function basesWith(kata: Kata, count: number): Base[] {
   const usable = readMistakes(kata).filter((mistake) => {
     const changed = mistake.edit?.hunks.flat().filter((line) => !line.startsWith(" ")) ?? [];
-    return namedProperties(mistake).length > 0 && changed.length <= MOST_CHANGED_LINES;
+    return namedProperties(mistake).length > 0 && changed.length <= MAX_CHANGED_LINES;
   });
   return [...basesOf(kata)]
     .map(([name, file]) => ({
@@ -74,7 +75,7 @@ function basesWith(kata: Kata, count: number): Base[] {
     .toSorted((a, b) => linesOf(b.text).length - linesOf(a.text).length);
 }
 
-/** In the order of the seed, those that overlap none before them; first those caught by another property. */
+/** Draws non-overlapping mistakes in seeded order, preferring ones that different properties catch. */
 function draw(base: Base, count: number, seed: string): Mistake[] {
   const rank = ({ id }: Mistake): string =>
     createHash("sha256").update(`${seed}/${id}`).digest("hex");
@@ -97,7 +98,7 @@ function sourceWith({ text }: Base, mistakes: readonly Mistake[]): string | unde
   return typeof source === "string" ? source : undefined;
 }
 
-/** Runs all together, each alone, and all but each: whatever the order of fixing, a failure must show. */
+/** Runs all together, each alone, and all but one: a failure must remain whichever is fixed first. */
 async function tryTogether(
   kata: Kata,
   base: Base,
@@ -112,7 +113,7 @@ async function tryTogether(
     name: `set-${at}`,
     source: sourceWith(base, set) ?? "",
   }));
-  const failures = await withWrongs(kata, modules, async (subjects) => {
+  const failures = await withWrongAnswers(kata, modules, async (subjects) => {
     const { problems, missing } = await typecheck(subjects[0]?.file ?? "", kata.paths.stub, signal);
     if (problems.length + missing.length > 0) return [[]];
     const planned = subjects.map(({ name, file }) => ({ name, file, briefly: true }));
@@ -126,13 +127,15 @@ async function tryTogether(
     breaks: alone[at] ?? [],
     fixed: codeBesideStub(sourceWith(base, others(mistake)) ?? ""),
   }));
-  const shows =
+  const isDetectable =
     failures.every((it) => it.length > 0) &&
     mistakes.every(({ breaks }) => breaks.some((id) => together.includes(id)));
-  return shows ? { source: codeBesideStub(sourceWith(base, drawn) ?? ""), mistakes } : undefined;
+  return isDetectable
+    ? { source: codeBesideStub(sourceWith(base, drawn) ?? ""), mistakes }
+    : undefined;
 }
 
-/** None for a run that hung or crashed: a candidate would learn nothing from it. */
+/** Empty for a run that hung or crashed: a candidate would learn nothing from it. */
 function failedProperties(run: SubjectRun | undefined): string[] {
   if (run?.end.kind !== "complete") return [];
   return run.records

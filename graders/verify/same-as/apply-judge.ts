@@ -1,14 +1,15 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { BudgetResult } from "../../model/grade-report.ts";
-import type { Kata } from "../../model/kata.ts";
-import type { PlannedSubject } from "../../model/outcome.ts";
+import type { BudgetResult } from "../../content/model/grade-report.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { PlannedSubject } from "../../content/model/outcome.ts";
 import type { SubjectsRun } from "../run-subjects.ts";
 import type { JudgeRequest, Verdicts } from "./compare-judges.ts";
 
 /**
- * A process that judges subjects with the kata that is built in a folder, today's or an earlier one:
- * `node apply-judge.js <folder>`, the request on stdin. What it uses of that kata lies where 1c3bc04 has it.
+ * A process that judges subjects with the current or an earlier build of kata:
+ * `node apply-judge.js <folder>`, with the request on stdin. It must find its modules in every build since 1c3bc04.
  */
 
 interface Engine {
@@ -35,7 +36,8 @@ for await (const chunk of process.stdin.setEncoding("utf8")) input.push(chunk as
 const request = JSON.parse(input.join("")) as JudgeRequest;
 const { loadKata, specHash } = (await load("index.js")) as Engine;
 const { runSubjects } = (await load("verify/run-subjects.js")) as Specs;
-const { judgeBudgets } = (await load("grade/judge-budgets.js")) as Budgets;
+const grading = existsSync(join(build, "dist/graders/grading")) ? "grading/grade" : "grade";
+const { judgeBudgets } = (await load(`${grading}/judge-budgets.js`)) as Budgets;
 
 const kata = loadKata({ root: request.root, packs: [] }, request.slug);
 const verdicts: Verdicts = { specHash: specHash(kata), points: {}, properties: {}, budgets: {} };
@@ -58,5 +60,5 @@ for (const { name, file, only } of request.budgets) {
   }
 }
 process.stdout.write(JSON.stringify(verdicts));
-// vitest, which serves the modules, takes a wrong answer that is caught for a failure of this process.
+// vitest, which serves the modules, sets a failing exit code when a wrong answer is caught.
 process.exitCode = 0;

@@ -2,10 +2,10 @@ import { execFile } from "node:child_process";
 import { existsSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
-import { makeScratchFolder, removeScratchFolder } from "../../catalog/scratch-folder.ts";
-import { KataError } from "../../model/kata-error.ts";
-import { checkOut, commitOf } from "../../run/git.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../content/files/scratch-folder.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import { checkOut, commitOf } from "../../grading/run/git.ts";
 
 const run = promisify(execFile);
 
@@ -17,12 +17,16 @@ export interface PastBuild {
 }
 
 /**
- * Builds an earlier kata with the packages that are installed here.
+ * Builds an earlier version of kata with the currently installed packages.
  * @throws KataError `bad-option` when there is no such commit, or it does not build.
  */
 export async function buildCommit(ref: string): Promise<PastBuild> {
   const refuse = (why: string, cause?: unknown): KataError =>
-    new KataError("bad-option", { option: "--same-as", value: ref, why, command: "verify" }, cause);
+    new KataError(
+      "bad-option",
+      { option: "--same-as", value: ref, why, command: "author verify" },
+      cause,
+    );
   const commit = commitOf(PACKAGE_ROOT, ref);
   if (commit === undefined) throw refuse("there is no git repository with such a commit here");
   const root = makeScratchFolder("same-as");

@@ -1,34 +1,35 @@
 import { spawn } from "node:child_process";
-import { findKatas, loadKataAt } from "../../catalog/catalog.ts";
-import { codeHash, specHash } from "../../catalog/hash/spec-hash.ts";
-import { BUILT, PACKAGE_ROOT } from "../../catalog/paths.ts";
-import { writeManifest } from "../../catalog/write-manifest.ts";
-import { COMMON_SEED } from "../../grade/grade-attempt.ts";
-import { namedBudgets, readMistakes } from "../../mistakes/read-mistakes.ts";
-import { withWrongs } from "../../mistakes/with-wrongs.ts";
-import { KataError } from "../../model/kata-error.ts";
-import type { Kata } from "../../model/kata.ts";
-import type { EqualSpec } from "../../model/kata-manifest.ts";
-import type { PlannedSubject } from "../../model/outcome.ts";
+import { findKatas, loadKataAt } from "../../content/catalog/catalog.ts";
+import { codeHash, specHash } from "../../content/catalog/hash/spec-hash.ts";
+import { BUILT, PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { writeManifest } from "../../content/catalog/write-manifest.ts";
+import { namedBudgets, readMistakes } from "../../content/mistakes/read-mistakes.ts";
+import { withWrongAnswers } from "../../content/mistakes/with-wrong-answers.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { EqualSpec } from "../../content/model/kata-manifest.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { PlannedSubject } from "../../content/model/outcome.ts";
+import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
 import { editsFit } from "../checks/edits-fit.ts";
 import { allSubjects, correctSubjects, type KataWithWrongs } from "../evidence.ts";
 import type { PastBuild } from "./build-commit.ts";
+import { liveRecords } from "./live-records.ts";
 
-/** What `apply-judge.ts` is asked. */
+/** The input of `apply-judge.ts`. */
 export interface JudgeRequest {
   /** The collection whose spec is applied. */
   readonly root: string;
   readonly slug: string;
   readonly seed: number;
-  /** By all properties. */
+  /** Judged by all properties. */
   readonly subjects: readonly PlannedSubject[];
-  /** By some budgets, or by all. */
+  /** Judged by the budgets in `only`, or by all. */
   readonly budgets: readonly { name: string; file: string; only?: readonly string[] }[];
 }
 
-/** What it answers, by subject and property or budget. */
+/** The output of `apply-judge.ts`, keyed by subject and property or budget. */
 export interface Verdicts {
-  /** By the kata of that build. */
+  /** As computed by that build. */
   readonly specHash: string;
   readonly points: Record<string, string>;
   readonly properties: Record<string, string>;
@@ -39,23 +40,25 @@ export interface Verdicts {
 export interface JudgeComparison {
   readonly kata: string;
   readonly commit: string;
-  /** What is kept in kata.json, as nothing differs; undefined when something does. */
+  /** The record for kata.json; undefined if anything differs. */
   readonly equal: EqualSpec | undefined;
   /** Subject, property or budget, and the two verdicts. */
   readonly differences: readonly string[];
 }
 
 /**
- * Judges every right and wrong answer of a kata with the spec of an earlier commit and with today's, and
- * keeps in kata.json that the scores of both count the same if no verdict differs. Where both load the
- * same code there is nothing to run.
+ * Judges every right and wrong answer with both an earlier commit's spec and the current one. If no
+ * verdict differs, records in kata.json that their scores are comparable. Nothing is run if both
+ * load the same code.
  */
 export async function compareJudges(kata: Kata, past: PastBuild): Promise<JudgeComparison> {
-  const [misfit] = editsFit.find(kata, kata.root);
-  if (misfit !== undefined) {
-    throw new KataError("content-broken", { slug: kata.slug, why: misfit.message });
+  const [badEdit] = editsFit.find(kata, kata.root);
+  if (badEdit !== undefined) {
+    throw new KataError("content-broken", { slug: kata.slug, why: badEdit.message });
   }
-  return await withWrongs(kata, readMistakes(kata), (wrongs) => compare({ ...kata, wrongs }, past));
+  return await withWrongAnswers(kata, readMistakes(kata), (wrongs) =>
+    compare({ ...kata, wrongs }, past),
+  );
 }
 
 async function compare(kata: KataWithWrongs, past: PastBuild): Promise<JudgeComparison> {
@@ -63,19 +66,19 @@ async function compare(kata: KataWithWrongs, past: PastBuild): Promise<JudgeComp
   const place = findKatas(past.root).find((each) => each.slug === slug);
   if (place === undefined) {
     const why = `it has no kata ${slug}`;
-    const facts = { option: "--same-as", value: past.commit, why, command: "verify" };
+    const facts = { option: "--same-as", value: past.commit, why, command: "author verify" };
     throw new KataError("bad-option", facts);
   }
   const before = loadKataAt(past.root, place);
-  const loadsOther = (file: "spec" | "bench"): boolean =>
+  const codeDiffers = (file: "spec" | "bench"): boolean =>
     codeHash(before.paths[file], past.root) !== codeHash(kata.paths[file]);
   const request = {
     slug,
     seed: COMMON_SEED,
-    subjects: loadsOther("spec")
+    subjects: codeDiffers("spec")
       ? allSubjects(kata).map(({ name, file }) => ({ name, file, briefly: true }))
       : [],
-    budgets: loadsOther("bench") ? budgetsToMeasure(kata) : [],
+    budgets: codeDiffers("bench") ? budgetsToMeasure(kata) : [],
   };
   const [then, now] = await Promise.all([
     judge(past.root, { ...request, root: past.root }),
@@ -99,27 +102,32 @@ async function compare(kata: KataWithWrongs, past: PastBuild): Promise<JudgeComp
   };
   if (equal.specHash !== equal.as) {
     writeManifest(kata.paths.manifest, ({ sameAs = [] }) => {
-      return { sameAs: [...sameAs.filter(({ specHash }) => specHash !== equal.specHash), equal] };
+      // A proof of the changed spec may have pruned the records that this one links up again.
+      const pruned = (before.manifest.sameAs ?? []).filter((old) =>
+        sameAs.every(({ specHash }) => specHash !== old.specHash),
+      );
+      const others = [...pruned, ...sameAs].filter(({ specHash }) => specHash !== equal.specHash);
+      return { sameAs: liveRecords([...others, equal], equal.as) };
     });
   }
   return { ...base, equal };
 }
 
-/** All of the right answers, and for a wrong one those that are said to catch it. */
+/** Every budget for right answers, and only the named ones for wrong answers. */
 function budgetsToMeasure(kata: KataWithWrongs): JudgeRequest["budgets"] {
   const wrongs = kata.wrongs.map((wrong) => ({ ...wrong, only: namedBudgets(wrong) }));
   return [...correctSubjects(kata), ...wrongs.filter(({ only }) => only.length > 0)];
 }
 
-/** A budget that could not be measured says nothing. */
+/** An inconclusive budget is not a difference. */
 function differencesOf(
   then: Readonly<Record<string, string>>,
   now: Readonly<Record<string, string>>,
 ): string[] {
   return [...new Set([...Object.keys(then), ...Object.keys(now)])].flatMap((what) => {
     const [before = "not judged", after = "not judged"] = [then[what], now[what]];
-    const isOpen = [before, after].some((verdict) => verdict === "inconclusive");
-    return before === after || isOpen ? [] : [`${what}: ${before} then, ${after} now`];
+    const isInconclusive = [before, after].some((verdict) => verdict === "inconclusive");
+    return before === after || isInconclusive ? [] : [`${what}: ${before} then, ${after} now`];
   });
 }
 

@@ -1,10 +1,10 @@
-import { children, type Node, type Program } from "../../run/static/syntax.ts";
+import { children, type Node, type Program, unwrap } from "../../grading/run/static/syntax.ts";
 
-/** Text to put into the source, at an offset. */
+/** Text to insert into the source at an offset. */
 export type Insertion = readonly [at: number, text: string];
 export type Of<Type extends Node["type"]> = Node & { readonly type: Type };
 
-/** Methods that put something into a collection. */
+/** Methods that add to a collection. */
 export const ADDS: readonly string[] = ["set", "add", "push"];
 
 export function nodesIn<Type extends Node["type"]>(root: Node, type: Type): Of<Type>[] {
@@ -30,11 +30,11 @@ export function methodsOf({ body }: Of<"ClassDeclaration">): Of<"MethodDefinitio
   });
 }
 
-/** The object of a call of one of these methods. */
+/** The receiver, if the node calls one of these methods. */
 export function receiverOf(node: Node, methods: readonly string[]): Node | undefined {
   if (node.type !== "CallExpression" || node.callee.type !== "MemberExpression") return undefined;
   const { object, property } = node.callee;
-  // Wrapping a part of an optional chain would end its short cut.
+  // Wrapping part of an optional chain would break its short-circuiting.
   const isOptional = nodesIn(object, "MemberExpression").some(({ optional }) => optional);
   return methods.includes(nameOf(property)) && object.type !== "Super" && !isOptional
     ? object
@@ -45,7 +45,19 @@ export function nameOf(node: Node | null | undefined): string {
   return node?.type === "Identifier" ? node.name : "";
 }
 
-/** Code at the start of a function. */
+/** The `a.b` of `a.b.c`. */
+export function ownerOf(place: Node): Node | undefined {
+  const node = unwrap(place);
+  return node.type === "MemberExpression" ? node.object : undefined;
+}
+
+/** The `a` of `a.b.c`. */
+export function rootOf(node: Node): Node {
+  const owner = ownerOf(node);
+  return owner === undefined ? node : rootOf(owner);
+}
+
+/** Inserts code at the start of a function. */
 export function first({ body }: { readonly body: Node | null }, code: string): Insertion[] {
   return body === null ? [] : [[body.start + 1, code]];
 }

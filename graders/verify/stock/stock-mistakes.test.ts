@@ -1,7 +1,7 @@
 import { runInThisContext } from "node:vm";
 import { transformSync } from "rolldown/utils";
 import { expect, test } from "vitest";
-import { parseModule, type Program } from "../../run/static/syntax.ts";
+import { parseModule, type Program } from "../../grading/run/static/syntax.ts";
 import { insert } from "./reference-source.ts";
 import { STOCK_MISTAKES } from "./stock-mistakes.ts";
 
@@ -48,7 +48,7 @@ test.each([
     "return [9, 2e5].map((n) => new Log({}).size(new Uint8Array(n)))",
     [9, 131_072],
   ],
-])("%s does what it says (%#)", async (id, source, script, expected) => {
+])("%s behaves as described (%#)", async (id, source, script, expected) => {
   const { prelude, plant } = STOCK_MISTAKES.find((it) => it.id === id)!;
   const [insertions = []] = plant((await parseModule(source)) as Program);
   const { code } = transformSync("planted.ts", prelude + insert(source, insertions));

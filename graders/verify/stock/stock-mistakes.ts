@@ -1,4 +1,4 @@
-import { unwrap, type Node, type Program } from "../../run/static/syntax.ts";
+import type { Node, Program } from "../../grading/run/static/syntax.ts";
 import {
   ADDS,
   around,
@@ -8,20 +8,27 @@ import {
   methodsOf,
   nameOf,
   nodesIn,
+  ownerOf,
   receiverOf,
+  rootOf,
 } from "./reference-source.ts";
 
-/** A bug that is made from any reference, and shows only in what is long, large, late or rude. */
+/**
+ * A bug that can be injected into any reference. It takes a long run, a large input, elapsed time or
+ * a rude caller to expose.
+ */
 export interface StockMistake {
   readonly id: string;
   readonly bug: string;
   readonly fix: string;
-  /** Why it cannot apply when there is no place for it. */
+  /** The reason to report if the reference has no place to inject it. */
   readonly needs: string;
-  /** What the insertions call. */
+  /** Helper code that the insertions call. */
   readonly prelude: string;
-  /** The insertions of each version of it; a spec must catch them all. */
+  /** The insertions for each variant. A spec must catch them all. */
   readonly plant: (program: Program) => Insertion[][];
+  /** For a bug that a contract may allow: whether this rule forbids it. */
+  readonly isForbiddenBy?: (rule: string) => boolean;
 }
 
 const tires: StockMistake = {
@@ -60,7 +67,10 @@ const lateAlias: StockMistake = {
   bug: "an argument of the constructor that is changed before the first call shows in the answers",
   fix: "Add check.rudeCaller.",
   needs: "no exported class of the reference is given anything",
-  // If the arguments have changed by then, the first call builds a twin from them, which answers from there on.
+  // Matches shared rule S2, or a sentence to the same effect.
+  isForbiddenBy: (rule) =>
+    rule.split(/[.;]/).some((part) => /\boptions\b/i.test(part) && /\b(chang|mutat)/i.test(part)),
+  // If the arguments change before the first call, a twin built from them answers from then on.
   prelude: `const $given = new WeakMap();
     const $print = (it, depth = 0) => {
       if (typeof it !== "object" || it === null || ArrayBuffer.isView(it)) return String(it);
@@ -76,18 +86,18 @@ const lateAlias: StockMistake = {
     };`,
   plant: (program) =>
     exported(program, "ClassDeclaration").flatMap((owner) => {
-      const made = nodesIn(owner, "MethodDefinition").find(
+      const ctor = nodesIn(owner, "MethodDefinition").find(
         ({ kind }) => kind === "constructor",
       )?.value;
-      const asks = methodsOf(owner).flatMap(({ key, kind, value }) =>
+      const forwards = methodsOf(owner).flatMap(({ key, kind, value }) =>
         first(
           value,
           `if ($twin(this)) return $twin(this).${nameOf(key)}${kind === "get" ? "" : "(...arguments)"};`,
         ),
       );
-      if (!made?.body || made.params.length === 0 || asks.length === 0) return [];
+      if (!ctor?.body || ctor.params.length === 0 || forwards.length === 0) return [];
       const keep = ";$given.set(this, { args: [...arguments], print: $print([...arguments]) });";
-      return [[[made.body.end - 1, keep], ...asks]];
+      return [[[ctor.body.end - 1, keep], ...forwards]];
     }),
 };
 
@@ -154,7 +164,7 @@ function wrapReceivers(program: Program, methods: readonly string[], wrapper: st
     .flatMap((receiver) => around(receiver, `${wrapper}(`, ")"));
 }
 
-/** Statements that change an object, unless the method has just made it. */
+/** Statements that modify an object, unless the method itself created it. */
 function changesIn(method: Node): Node[] {
   const fresh = nodesIn(method, "VariableDeclarator")
     .filter(({ init }) => /^(Array|Object|New)Expression$/.test(init?.type ?? ""))
@@ -169,16 +179,6 @@ function changedBy(expression: Node): Node | undefined {
   if (expression.type === "AssignmentExpression") return ownerOf(expression.left);
   if (expression.type === "UpdateExpression") return ownerOf(expression.argument);
   return receiverOf(expression, [...ADDS, "delete", "splice"]);
-}
-
-function ownerOf(place: Node): Node | undefined {
-  const node = unwrap(place);
-  return node.type === "MemberExpression" ? node.object : undefined;
-}
-
-function rootOf(node: Node): Node {
-  const owner = ownerOf(node);
-  return owner === undefined ? node : rootOf(owner);
 }
 
 function isBytes(parameter: Node): boolean {

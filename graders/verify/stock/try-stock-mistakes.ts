@@ -1,22 +1,16 @@
-import { readFileSync } from "node:fs";
-import { COMMON_SEED } from "../../grade/grade-attempt.ts";
-import type { Mistake } from "../../mistakes/read-mistakes.ts";
-import { withWrongs } from "../../mistakes/with-wrongs.ts";
-import type { SubjectRun } from "../../run/run-spec.ts";
-import { parseModule } from "../../run/static/syntax.ts";
-import type { Trial } from "../evidence.ts";
+import { existsSync, readFileSync } from "node:fs";
+import { parseStatement } from "../../content/catalog/statement.ts";
+import type { Mistake } from "../../content/mistakes/read-mistakes.ts";
+import { withWrongAnswers } from "../../content/mistakes/with-wrong-answers.ts";
+import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import type { SubjectRun } from "../../grading/run/run-spec.ts";
+import { parseModule } from "../../grading/run/static/syntax.ts";
+import type { StockResult, Trial } from "../evidence.ts";
 import { runSubjects } from "../run-subjects.ts";
 import { insert } from "./reference-source.ts";
 import { STOCK_MISTAKES } from "./stock-mistakes.ts";
 
-export interface StockResult {
-  readonly id: string;
-  readonly fate: "caught" | "survived" | "does-not-apply";
-  /** The property that caught it, or why it does not apply. */
-  readonly why?: string;
-}
-
-/** Plants each stock mistake in the reference and runs the spec on it, at the common seed. */
+/** Injects each stock mistake into the reference and runs the spec on it with the common seed. */
 export async function tryStockMistakes({
   kata,
   signal,
@@ -40,7 +34,7 @@ export async function tryStockMistakes({
         source: `${prelude}\n${insert(reference, insertions)}`,
       })),
   );
-  const { subjects } = await withWrongs(kata, planted, (wrongs) =>
+  const { subjects } = await withWrongAnswers(kata, planted, (wrongs) =>
     job(() => {
       const planned = wrongs.map(({ name, file }) => ({
         name,
@@ -54,7 +48,7 @@ export async function tryStockMistakes({
       });
     }),
   );
-  return STOCK_MISTAKES.map(({ id, needs }): StockResult => {
+  return STOCK_MISTAKES.map(({ id, needs, isForbiddenBy }): StockResult => {
     const runs = planted
       .filter(({ name }) => name.startsWith(`${id}.`))
       .map(({ name }) => subjects.get(name));
@@ -63,13 +57,20 @@ export async function tryStockMistakes({
       return { id, fate: "does-not-apply", why: "the reference does not load with it" };
     }
     const killers = runs.map(killerOf);
-    return killers.includes(undefined)
-      ? { id, fate: "survived" }
-      : { id, fate: "caught", why: killers.join(", ") };
+    if (!killers.includes(undefined)) return { id, fate: "caught", why: killers.join(", ") };
+    const isAllowed = isForbiddenBy !== undefined && !rulesOf(kata).some(isForbiddenBy);
+    return { id, fate: "survived", ...(isAllowed && { isAllowed }) };
   });
 }
 
-/** Being slow does not count: the planted code costs time of its own. */
+/** The text of each rule, with the shared rules that it cites. */
+function rulesOf({ paths }: Trial["kata"]): string[] {
+  if (!existsSync(paths.statement)) return [];
+  const { rules } = parseStatement(readFileSync(paths.statement, "utf8"));
+  return [...rules.values()].map(({ text }) => text);
+}
+
+/** Being slow does not count, because the injected code adds overhead. */
 function killerOf(run: SubjectRun | undefined): string | undefined {
   const broken = run?.records.find(
     ({ outcome }) => outcome === "violated" || outcome === "errored",

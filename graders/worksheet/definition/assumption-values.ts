@@ -1,14 +1,14 @@
-import { KataError } from "../../model/kata-error.ts";
+import { KataError } from "../../content/model/kata-error.ts";
 import { DIMENSIONS, type Quantity } from "../quantity/dimension.ts";
 import { parseQuantity } from "../quantity/parse-quantity.ts";
 import type { Assumption, System } from "./system.ts";
 
-/** Own values for assumptions by name, as they were written. */
+/** User-supplied assumption values by name, as typed. */
 export type Overrides = Readonly<Record<string, string>>;
 
 /**
- * The value of every assumption, the overrides in place of the given ones.
- * @throws KataError `definition-invalid` for a value of the definition, `bad-option` for an override.
+ * The value of every assumption, with overrides applied.
+ * @throws KataError `definition-invalid` for a bad default, `bad-option` for a bad override.
  */
 export function assumptionValues(
   system: System,
@@ -16,11 +16,11 @@ export function assumptionValues(
 ): ReadonlyMap<string, Quantity> {
   return new Map(
     Object.entries(system.assumptions).map(([id, assumption]) => {
-      const own = Object.hasOwn(overrides, id) ? overrides[id] : undefined;
+      const override = Object.hasOwn(overrides, id) ? overrides[id] : undefined;
       const value =
-        own === undefined
+        override === undefined
           ? readGiven(system, `assumptions.${id}.value`, assumption.value, assumption)
-          : readOverride(id, own, assumption);
+          : readOverride(id, override, assumption);
       return [id, { value, ...DIMENSIONS[assumption.kind] }];
     }),
   );

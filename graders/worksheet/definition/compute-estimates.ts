@@ -1,4 +1,4 @@
-import { KataError } from "../../model/kata-error.ts";
+import { KataError } from "../../content/model/kata-error.ts";
 import { evaluateFormula } from "../formula/evaluate-formula.ts";
 import { FormulaError } from "../formula/formula-error.ts";
 import { type Formula, parseFormula } from "../formula/parse-formula.ts";
@@ -6,30 +6,30 @@ import { DIMENSIONS, type Quantity, dimensionText, sameDimension } from "../quan
 import type { System } from "./system.ts";
 
 /**
- * The formulas of a system, each after those whose results it uses.
- * @throws KataError `definition-invalid` on one that cannot be read, and on a cycle.
+ * A system's formulas in dependency order.
+ * @throws KataError `definition-invalid` for a syntax error or a cycle.
  */
 export function orderFormulas(system: System): ReadonlyMap<string, Formula> {
   const parsed = new Map(
     Object.entries(system.estimates).map(([id, { formula }]) => [
       id,
-      blame(system, id, () => parseFormula(formula)),
+      inFormulaOf(system, id, () => parseFormula(formula)),
     ]),
   );
   const ordered = new Map<string, Formula>();
-  const open: string[] = [];
+  const visiting: string[] = [];
   const visit = (id: string, formula: Formula): void => {
     if (ordered.has(id)) return;
-    if (open.includes(id)) {
-      const why = `the formulas are circular: ${[...open, id].join(" -> ")}`;
+    if (visiting.includes(id)) {
+      const why = `the formulas are circular: ${[...visiting, id].join(" -> ")}`;
       throw new KataError("definition-invalid", { slug: system.slug, why });
     }
-    open.push(id);
+    visiting.push(id);
     for (const name of formula.names) {
       const upstream = parsed.get(name);
       if (upstream !== undefined) visit(name, upstream);
     }
-    open.pop();
+    visiting.pop();
     ordered.set(id, formula);
   };
   for (const [id, formula] of parsed) visit(id, formula);
@@ -37,9 +37,9 @@ export function orderFormulas(system: System): ReadonlyMap<string, Formula> {
 }
 
 /**
- * Every estimate, in base units, from the values of the assumptions. `answers` take the place of
- * computed results, so that a chain can be followed from a candidate's own figures.
- * @throws KataError `definition-invalid` when a formula does not give what its kind declares.
+ * Computes every estimate, in base units. Later formulas use `answers` instead of the computed
+ * results, so a chain can be followed from a candidate's own numbers.
+ * @throws KataError `definition-invalid` when a formula's dimension does not match its `kind`.
  */
 export function computeEstimates(
   system: System,
@@ -52,7 +52,7 @@ export function computeEstimates(
     const estimate = system.estimates[id];
     if (estimate === undefined) continue;
     const dimension = DIMENSIONS[estimate.kind];
-    const result = blame(system, id, () => {
+    const result = inFormulaOf(system, id, () => {
       const computed = evaluateFormula(formula, (name) => known.get(name));
       if (sameDimension(computed, dimension)) return computed.value;
       const found = dimensionText(computed);
@@ -64,7 +64,7 @@ export function computeEstimates(
   return results;
 }
 
-function blame<T>({ slug }: System, id: string, compute: () => T): T {
+function inFormulaOf<T>({ slug }: System, id: string, compute: () => T): T {
   try {
     return compute();
   } catch (error) {

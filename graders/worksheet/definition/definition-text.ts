@@ -6,18 +6,17 @@ import {
   parseTree,
   printParseErrorCode,
 } from "jsonc-parser";
-import { MAX_COUNT } from "../../model/input-limits.ts";
+import { MAX_COUNT } from "../../content/model/input-limits.ts";
 
-/** A way into a definition. An element of a list is named by its index, or by its `id` or `slug`. */
+/** A path into a definition. A list element is identified by its index, `id` or `slug`. */
 export type Place = readonly PropertyKey[];
 
-/** What is wrong at one line of a definition. */
 export interface DefinitionProblem {
   readonly line: number;
   readonly message: string;
 }
 
-/** The JSON of a definition, which knows the line of each of its parts. */
+/** A definition's JSON, with the line number of each part. */
 export class DefinitionText {
   readonly #lineEnds: readonly number[];
   readonly #tooDeepAt: number | undefined;
@@ -34,7 +33,7 @@ export class DefinitionText {
         : undefined;
   }
 
-  /** The first error on each line: the others follow from it. */
+  /** Only the first error on each line, since the rest are caused by it. */
   get syntaxProblems(): DefinitionProblem[] {
     if (this.#tooDeepAt !== undefined) {
       const message = `it is nested more than ${MAX_COUNT.definitionNesting} levels deep`;
@@ -50,14 +49,14 @@ export class DefinitionText {
       .filter(({ line }, at, all) => line !== all[at - 1]?.line);
   }
 
-  /** Without the keys that begin with `//`, which are comments. */
+  /** The parsed JSON, without the keys that start with `//`, which are comments. */
   get value(): unknown {
     if (this.#root === undefined) return undefined;
     const json = JSON.stringify(getNodeValue(this.#root));
     return JSON.parse(json, (key, value: unknown) => (key.startsWith("//") ? undefined : value));
   }
 
-  /** The line of a part, or of the nearest part around it that is there. */
+  /** The line of a part or, if it is missing, of its nearest ancestor. */
   lineOf(place: Place): number {
     let node = this.#root;
     for (const step of place) {
@@ -79,14 +78,16 @@ export class DefinitionText {
   }
 }
 
-/** Where the nesting passes its limit. The parser recurses, and would overflow the stack. */
+/**
+ * The offset where nesting exceeds the limit. The parser is recursive and would overflow the stack.
+ */
 function tooDeepAt(text: string): number | undefined {
   const scanner = createScanner(text, true);
   const closers: string[] = [];
   for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
-    const sign = text[scanner.getTokenOffset()];
-    if (sign === "[" || sign === "{") closers.push(sign === "[" ? "]" : "}");
-    else if (sign === closers.at(-1)) closers.pop();
+    const char = text[scanner.getTokenOffset()];
+    if (char === "[" || char === "{") closers.push(char === "[" ? "]" : "}");
+    else if (char === closers.at(-1)) closers.pop();
     if (closers.length > MAX_COUNT.definitionNesting) return scanner.getTokenOffset();
   }
   return undefined;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { type Overrides, assumptionValues } from "./assumption-values.ts";
 import { computeEstimates, orderFormulas } from "./compute-estimates.ts";
@@ -14,7 +14,7 @@ interface Row {
   readonly ours: boolean;
   readonly formula: string;
   readonly kind: string;
-  /** Value and display for the given assumptions, and under the override sets A and B. */
+  /** Value and display text for the default assumptions, then for override sets A and B. */
   readonly expected: readonly { readonly value: number; readonly display: string }[];
 }
 
@@ -23,7 +23,7 @@ const { rows, overrides } = readTables(
 );
 const SLUGS = [...overrides.keys()];
 
-test("the table holds the 66 estimates of five systems", () => {
+test("the table lists the 66 estimates of five systems", () => {
   expect(rows.length).toBe(66);
   expect(SLUGS).toEqual(["url-shortener", "whatsapp", "twitter", "netflix", "uber"]);
 });
@@ -52,7 +52,7 @@ describe.each(SLUGS)("%s", (slug) => {
   });
 });
 
-describe("a definition is refused", () => {
+describe("a definition is rejected", () => {
   const system = loadSystem(PACKAGE_ROOT, "url-shortener");
   const withFormulas = (formulas: Record<string, string>): System => ({
     ...system,
@@ -76,7 +76,7 @@ describe("a definition is refused", () => {
     expect(() => compute(formulas)).toThrow(reason);
   });
 
-  test("formulas come after what they use", () => {
+  test("formulas are ordered after their dependencies", () => {
     const order = [...orderFormulas(withFormulas({ c: "b", b: "a", a: "alphabet" })).keys()];
     expect(order).toEqual(["a", "b", "c"]);
   });

@@ -1,13 +1,16 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 
-/** Where a coach keeps definitions, below the workspace. */
+/** The interview outline and rubric that all systems share. */
+export const INTERVIEW_FILE: string = join(PACKAGE_ROOT, "templates/worksheets/interview.json");
+
+/** The workspace folder for user-defined systems. */
 export function ownSystemsFolder(workspace: string): string {
   return join(workspace, "worksheets/systems");
 }
 
-/** Every definition file by slug; those of the workspace stand before ours. */
+/** Every definition file by slug. The workspace's take precedence over the built-in ones. */
 export function findSystems(workspace: string): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const folder of [

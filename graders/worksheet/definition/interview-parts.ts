@@ -20,7 +20,7 @@ export const Section = z.strictObject({
   id: z.enum(SECTIONS),
   minutes: z.number().positive(),
   prompt: Text,
-  /** What the interviewer watches. */
+  /** What the interviewer watches for. */
   watch: z.array(Text).default([]),
   followUps: z.array(
     z.strictObject({
@@ -28,7 +28,7 @@ export const Section = z.strictObject({
       listenFor: z.array(Text).min(1),
       level: z.enum(LEVELS),
       since,
-      /** Fits any system, so it is asked after the system's own. */
+      /** Applies to any system, so it is asked after the system-specific ones. */
       shared: z.boolean().optional(),
       /** `blank(fanoutRps)`: only when that row or slot is empty. */
       when: z
@@ -44,18 +44,18 @@ export type Section = z.infer<typeof Section>;
 export const Rubric = z.strictObject({
   id: Id,
   label: Text,
-  /** Behaviour at 1, 2, 3 and 4. */
+  /** The behavior that earns a score of 1, 2, 3 and 4. */
   anchors: z.tuple([Text, Text, Text, Text]),
   expect: z.strictObject({ mid: z.int(), senior: z.int(), staff: z.int() }),
 });
 export type Rubric = z.infer<typeof Rubric>;
 
 export const Twist = z.strictObject({
-  /** Share of the session's time at which it comes. */
+  /** When it is introduced, as a fraction of the session's length. */
   at: z.number().min(0).max(1).default(0.6),
   say: Text,
   set: z.record(Id, Text).default({}),
-  /** Estimates that must move. */
+  /** Estimates that must change. */
   changes: z.array(Id),
   since,
 });
@@ -64,7 +64,7 @@ export type Twist = z.infer<typeof Twist>;
 /** What the interviewer says when a candidate asks. */
 export const Clarification = z.strictObject({
   ask: Text,
-  /** Words by which the question is known, however it is put. */
+  /** Keywords that identify the question, however it is phrased. */
   any: z.array(Text).min(1),
   answer: Text,
 });

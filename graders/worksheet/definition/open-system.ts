@@ -1,22 +1,22 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
-import { suggest } from "../../catalog/suggest.ts";
-import { KataError } from "../../model/kata-error.ts";
-import { findSystems } from "./find-systems.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { suggest } from "../../content/catalog/suggest.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import { INTERVIEW_FILE, findSystems } from "./find-systems.ts";
 import { readDefinitionFile } from "./read-definition-file.ts";
 import type { System } from "./system.ts";
 
-/** A definition that the build has checked, and the text that it was. */
+/** A definition that was validated at build time, with the hash of its source text. */
 export interface CheckedSystem {
   readonly sourceHash: string;
   readonly system: System;
 }
 
 /**
- * Opens a definition: one that the build has checked at once, any other through the schema, whose
- * library takes longer to load than a worksheet to write.
+ * Opens a definition. One that was validated at build time is returned directly, because loading
+ * the schema library takes longer than rendering a worksheet. Any other is validated now.
  * @throws KataError `unknown-system`, `definition-invalid`.
  */
 export async function openSystem(workspace: string, slug: string): Promise<System> {
@@ -26,11 +26,13 @@ export async function openSystem(workspace: string, slug: string): Promise<Syste
     const { sourceHash, system } = JSON.parse(readFileSync(checked, "utf8")) as CheckedSystem;
     if (sourceHash === hashSources(file)) return system;
   }
-  const { readSystem } = await import("./load-system.ts");
+  const { readSystem } = await import("./read-system.ts");
   return readSystem(file);
 }
 
-/** The file of a definition. @throws KataError `unknown-system`, with the nearest when one is near. */
+/**
+ * The path of a definition. @throws KataError `unknown-system`, suggesting a similar slug if any.
+ */
 export function findSystem(workspace: string, slug: string): string {
   const systems = findSystems(workspace);
   const file = systems.get(slug);
@@ -43,9 +45,6 @@ export function findSystem(workspace: string, slug: string): string {
 export function checkedFile(slug: string): string {
   return join(PACKAGE_ROOT, "dist/worksheets", `${slug}.json`);
 }
-
-/** What all systems share: the course of an interview and the rubric. */
-export const INTERVIEW_FILE: string = join(PACKAGE_ROOT, "templates/worksheets/interview.json");
 
 export function hashSources(file: string): string {
   return createHash("sha256")

@@ -1,24 +1,24 @@
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { loadSystem } from "./load-system.ts";
 import { createVariant } from "./variant.ts";
 
-const DAY = 86_400;
+const DAY_SECONDS = 86_400;
 
-/** The figures that decide each design, worked out from its assumptions, in bytes and seconds. */
-const FIGURES = {
+/** The numbers that drive each design, derived from its assumptions, in bytes and seconds. */
+const KEY_ESTIMATES = {
   "photo-sharing": {
-    egress: (500e6 * 100 * 150e3) / DAY,
+    egress: (500e6 * 100 * 150e3) / DAY_SECONDS,
     storageTotal: 500e6 * 0.2 * (3e6 + 500e3) * 3650,
   },
-  "file-sync": { chunkIngress: (20e6 * 20 * 10e6 * 0.1) / DAY, pollRps: 30e6 / 5 },
+  "file-sync": { chunkIngress: (20e6 * 20 * 10e6 * 0.1) / DAY_SECONDS, pollRps: 30e6 / 5 },
   "notification-service": {
     campaignRps: 100e6 / 600,
     queueWait: 100e6 / 50e3,
-    backlog: (200e6 * 5 * 1800) / DAY,
+    backlog: (200e6 * 5 * 1800) / DAY_SECONDS,
   },
   "web-crawler": {
-    activeHosts: (5e9 / (30 * DAY)) * 5,
+    activeHosts: (5e9 / (30 * DAY_SECONDS)) * 5,
     largeHostTime: 50e6 * 5,
     filterMemory: (20e9 * 10) / 8,
   },
@@ -28,7 +28,7 @@ const FIGURES = {
     ledgerStorage: 10e6 * 4 * 500 * 7 * 365,
   },
   "search-engine": {
-    shardRps: (2e9 / DAY) * 2 * 0.6 * 200,
+    shardRps: (2e9 / DAY_SECONDS) * 2 * 0.6 * 200,
     servers: 200 * 14,
     slowQueries: 1 - 0.99 ** 200,
   },
@@ -39,18 +39,18 @@ const FIGURES = {
   },
   "job-scheduler": {
     midnightRps: (100e6 * 0.1) / 60,
-    workers: Math.ceil(((1e9 / DAY) * 10 * 2) / 50),
-    drainTime: (10e6 * 10) / (4630 * 50 - (1e9 / DAY) * 10),
+    workers: Math.ceil(((1e9 / DAY_SECONDS) * 10 * 2) / 50),
+    drainTime: (10e6 * 10) / (4630 * 50 - (1e9 / DAY_SECONDS) * 10),
   },
   "shopping-cart": {
-    refusedWrites: ((50e6 * 4) / DAY) * 10 * 0.4 * 60,
+    refusedWrites: ((50e6 * 4) / DAY_SECONDS) * 10 * 0.4 * 60,
     lockedByCarts: 20e6 * 0.75 * 3 * 30,
-    lockedByCheckout: ((20e6 * 0.25) / DAY) * 3 * 600,
+    lockedByCheckout: ((20e6 * 0.25) / DAY_SECONDS) * 3 * 600,
   },
   "ad-click-aggregation": {
     scannedClicks: 1e9 * 0.01 * 30,
     dedupMemory: (1e9 / 24) * 5 * 32,
-    hotRps: (1e9 / DAY) * 5 * 0.2,
+    hotRps: (1e9 / DAY_SECONDS) * 5 * 0.2,
   },
   "rate-limiter": {
     nodes: (1e6 * 2) / 50e3,
@@ -64,10 +64,10 @@ const FIGURES = {
   },
 };
 
-describe.each(Object.entries(FIGURES))("%s", (slug, figures) => {
+describe.each(Object.entries(KEY_ESTIMATES))("%s", (slug, estimates) => {
   const { results } = createVariant(loadSystem(PACKAGE_ROOT, slug));
 
-  test.each(Object.entries(figures))("%s", (id, expected) => {
+  test.each(Object.entries(estimates))("%s", (id, expected) => {
     expect((results.get(id) ?? Number.NaN) / expected).toBeCloseTo(1, 9);
   });
 });

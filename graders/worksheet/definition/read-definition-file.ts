@@ -1,7 +1,7 @@
 import { basename } from "node:path";
-import { readInput } from "../../catalog/read-input.ts";
-import { MAX_BYTES } from "../../model/input-limits.ts";
-import { KataError } from "../../model/kata-error.ts";
+import { readInput } from "../../content/files/read-input.ts";
+import { MAX_BYTES } from "../../content/model/input-limits.ts";
+import { KataError } from "../../content/model/kata-error.ts";
 
 /**
  * The text of a definition, or of a wrong worksheet that belongs to one.

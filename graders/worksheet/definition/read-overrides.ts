@@ -1,14 +1,14 @@
 import { resolve } from "node:path";
-import { readInput } from "../../catalog/read-input.ts";
-import { suggest } from "../../catalog/suggest.ts";
-import { MAX_BYTES } from "../../model/input-limits.ts";
-import { KataError } from "../../model/kata-error.ts";
+import { suggest } from "../../content/catalog/suggest.ts";
+import { readInput } from "../../content/files/read-input.ts";
+import { MAX_BYTES } from "../../content/model/input-limits.ts";
+import { KataError } from "../../content/model/kata-error.ts";
 import { parseFormula } from "../formula/parse-formula.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { type Overrides, assumptionValues, plausibleRange } from "./assumption-values.ts";
 import type { System } from "./system.ts";
 
-/** `name=value` pairs as typed, and the JSON file they come on top of. */
+/** `name=value` pairs as typed, and a JSON file whose values they override. */
 export interface OverrideRequest {
   readonly cwd: string;
   readonly set?: readonly string[];
@@ -16,7 +16,7 @@ export interface OverrideRequest {
 }
 
 /**
- * Own values for assumptions, in the order of the definition. The last one given wins.
+ * The user's assumption values, in definition order. The last value given for a name wins.
  * @throws KataError `bad-option` or `unknown-assumption`.
  */
 export function readOverrides(
@@ -38,8 +38,8 @@ export function readOverrides(
   return overrides;
 }
 
-/** A sentence for each override outside the plausible range; it is used all the same. */
-export function implausible(system: System, overrides: Overrides): string[] {
+/** A warning for each override outside the plausible range. The value is still used. */
+export function plausibilityWarnings(system: System, overrides: Overrides): string[] {
   const values = assumptionValues(system, overrides);
   return Object.keys(overrides).flatMap((id) => {
     const assumption = system.assumptions[id];

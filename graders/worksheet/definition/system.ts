@@ -5,17 +5,17 @@ import { Id, Text, since } from "./fields.ts";
 import { Clarification, Rubric, Section, Twist } from "./interview-parts.ts";
 
 /**
- * A system definition, `templates/worksheets/systems/<slug>.json`: data only, so that a definition
- * can never run anything. Every figure is text in the grammar of parse-quantity.ts.
+ * A system definition, `templates/worksheets/systems/<slug>.json`. It is data only, so it can never
+ * run code. Every quantity is a string in the grammar of parse-quantity.ts.
  */
 
 const Slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, "must be kebab-case");
 
-/** Where a figure is from: the course notes, the course they were cut from, or ours. */
+/** Where a part comes from: `kata` is the author's own; `seed` and `course` both mean one of `sources`. */
 const Source = z.enum(["seed", "course", "kata"]);
 export type Source = z.infer<typeof Source>;
 
-/** Words by which an answer shows that it knows an idea; `*` is any word ending. */
+/** Keywords that show that an answer covers an idea. `*` matches any word ending. */
 const Words = z.strictObject({
   id: Id.optional(),
   say: Text.optional(),
@@ -27,14 +27,14 @@ export type Concept = z.infer<typeof Words>;
 /** A list of words is short for `{ "any": [...] }`. */
 const Concept = z.preprocess((value) => (Array.isArray(value) ? { any: value } : value), Words);
 
-/** A concept that reports and answers name. */
+/** A concept with a display name, for reports and answer sheets. */
 const NamedConcept = Words.extend({ say: Text });
 
 const Requirement = z.strictObject({
   id: Id,
   kind: z.enum(["functional", "nonFunctional", "extended"]),
   text: Text,
-  /** A figure to state; always ours. */
+  /** A numeric target. It never comes from a source. */
   target: Text.optional(),
   concept: Concept,
   /** Why no operation serves it. */
@@ -48,7 +48,7 @@ const Assumption = z.strictObject({
   label: Text,
   value: Text,
   kind: z.enum(KINDS),
-  /** Range of the plausible: an own value of the candidate outside it is not carried on. */
+  /** The plausible range. A candidate's value outside it is ignored. */
   min: Text,
   max: Text,
   source: Source,
@@ -61,7 +61,7 @@ const Estimate = z.strictObject({
   label: Text,
   kind: z.enum(KINDS),
   formula: Text.max(MAX_FORMULA_LENGTH),
-  /** What the figure decides. */
+  /** Why the estimate matters for the design. */
   why: Text,
   /** Largest ratio to the expected value for full, near and order-of-magnitude credit. */
   tolerance: z
@@ -71,7 +71,7 @@ const Estimate = z.strictObject({
   asked: z.boolean().default(true),
   source: Source,
   seedFigure: Text.optional(),
-  /** Why ours differs from the seed's figure, or what else to know. */
+  /** Why our result differs from `seedFigure`, the source's number, or any other comment. */
   note: Text.optional(),
   since,
 });
@@ -104,15 +104,15 @@ const Operation = z.strictObject({
   label: Text,
   requirement: Id,
   verbs: z.array(Text).min(1),
-  /** Resources that are this operation by their method alone: `members` in `POST …/members`. */
+  /** Resources that identify it together with the method: `members` in `POST …/members`. */
   nouns: z.array(Text).min(1),
-  /** Resources that also take one of its verbs or cues: `POST /groups` does not join a group. */
+  /** Resources that also need one of its verbs or cues: `POST /groups` does not join a group. */
   objects: z.array(Text).default([]),
-  /** Parameters that give it away: `q` in `GET /tweets?q=`. */
+  /** Parameters that identify it: `q` in `GET /tweets?q=`. */
   cues: z.array(Text).default([]),
   http: Text,
   signature: Text,
-  /** What its line must show besides: a cursor, an idempotency key. */
+  /** What else its line must show: a cursor, an idempotency key. */
   needs: z.array(NamedConcept).default([]),
   required: z.boolean().default(true),
   source: Source.default("seed"),
@@ -120,7 +120,7 @@ const Operation = z.strictObject({
 });
 export type Operation = z.infer<typeof Operation>;
 
-/** Most specific first: a label that fits two is the first of them. */
+/** Most specific first: a label that matches two roles gets the earlier one. */
 export const ROLES = [
   "kgs",
   "objectStore",
@@ -144,9 +144,9 @@ const Component = z.strictObject({
   label: Text,
   role: z.enum(ROLES),
   duty: Text,
-  /** How many of it stand side by side. */
+  /** The number of instances. */
   replicas: z.int().positive().default(1),
-  /** How it survives losing one, where a count does not say it: "cluster", "replicated". */
+  /** How it survives losing an instance, if not by `replicas`: "cluster", "replicated". */
   redundancy: Text.optional(),
   since,
 });
@@ -162,14 +162,14 @@ const Edge = z.strictObject({
 });
 export type Edge = z.infer<typeof Edge>;
 
-/** A path that a diagram must have; from, via and to name components, whose roles are compared. */
+/** A path that a diagram must have. `from`, `via` and `to` name components, which match by role. */
 const Flow = z.strictObject({
   id: Id,
   label: Text,
   from: Id,
   to: Id,
   via: z.array(Id).default([]),
-  /** Words for its boxes and arrows, besides those in its components' labels. */
+  /** Keywords for its boxes and arrows, in addition to those in its components' labels. */
   words: z.array(Text).default([]),
   critical: z.boolean(),
   async: z.boolean().default(false),
@@ -190,12 +190,12 @@ const Decision = z.strictObject({
       }),
     )
     .min(2),
-  /** Name of the option that the model design takes. */
+  /** The name of the option that the model answer chooses. */
   choice: Text,
   because: Text,
   concepts: z.array(Concept),
   followUps: z.array(Text).default([]),
-  /** Worth a deep dive of its own. */
+  /** Whether it deserves a deep dive. */
   deep: z.boolean().default(false),
   source: Source.default("seed"),
   since,

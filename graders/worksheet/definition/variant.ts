@@ -3,7 +3,7 @@ import { type Overrides, assumptionValues } from "./assumption-values.ts";
 import { computeEstimates } from "./compute-estimates.ts";
 import type { System } from "./system.ts";
 
-/** A system with the assumptions that are in force, and what follows from them. */
+/** A system with its effective assumptions and the estimates computed from them. */
 export interface Variant {
   readonly system: System;
   readonly overrides: Overrides;

@@ -1,7 +1,7 @@
 import type { Role } from "../definition/system.ts";
 import type { Box } from "./diagram.ts";
 
-/** What a box does in a design; `unknown` is never held against anybody. */
+/** What a box does in a design. `unknown` is never penalized. */
 export type BoxRole = Role | "unknown";
 
 /** Most specific first: "API gateway" is a gateway, "Redis cache server" a cache. */
@@ -60,42 +60,44 @@ const WORDS: readonly (readonly [BoxRole, RegExp])[] = [
   ],
 ];
 
-/** What is called a service, and is one first, whatever it works on: "Search service". */
-const SERVES: ReadonlySet<BoxRole> = new Set(["search", "worker", "db", "external"]);
+/** Roles that become secondary when the label says "service": "Search service". */
+const SECONDARY_TO_SERVICE: ReadonlySet<BoxRole> = new Set(["search", "worker", "db", "external"]);
 const IS_SERVICE = /\b(?:service|svc|api|front ?end)\b/;
 
-/** The role, and others that the box may also fill: the first is what it is. */
+/** The primary role of a box, followed by any others that it can also fill. */
 export function rolesOf(box: Box): readonly [BoxRole, ...BoxRole[]] {
   const words = plainWords(box.label);
-  // What stands in parentheses describes the box: "Chat server (Redis pub/sub)" is a server.
+  // Text in parentheses only describes the box: "Chat server (Redis pub/sub)" is a server.
   const name = plainWords(box.label.replace(/\(.*/, ""));
   const named = roleIn(name);
   const role = named === "service" ? named : roleIn(words);
   if (role === "unknown" || role === "client") {
-    // A class is a style first: it tags only a box whose label leaves its role open.
+    // Classes are mainly for styling, so they set the role only if the label does not.
     const stated = box.classes.map(statedRole).find((it) => it !== undefined);
     return [stated ?? (box.shape === "[(" ? "db" : role)];
   }
   if (role === "gateway" && HOLDS_SOCKETS.test(words)) return [role, "service"];
-  // "Job DB" holds jobs, and does not run them.
+  // "Job DB" stores jobs; it does not run them.
   if (role === "worker" && (box.shape === "[(" || /\b(?:db|database|store)$/.test(name)))
     return ["db"];
   if (role === "search" && box.shape === "[(") return [role];
-  if (!SERVES.has(role) || !IS_SERVICE.test(name)) return [role];
+  if (!SECONDARY_TO_SERVICE.has(role) || !IS_SERVICE.test(name)) return [role];
   return role === "external" && !/\b(?:service|svc)\b/.test(name) ? [role] : ["service", role];
 }
 
 const HOLDS_SOCKETS = /\b(?:web ?socket|ws|chat|connection)\b/;
 
-/** The role that words in lower case name. */
+/** The role that a lowercase text names. */
 export function roleIn(words: string): BoxRole {
   return WORDS.find(([, pattern]) => pattern.test(words))?.[0] ?? "unknown";
 }
 
-/** "App" and "Users" are clients or services, depending on where they stand. */
-export function mayServe(box: Box): boolean {
+/**
+ * Whether a box could be a service: "App" and "Users" can be either, depending on their position.
+ */
+export function mayBeService(box: Box): boolean {
   return (
-    isSeveral(box) ||
+    hasMultipleInstances(box) ||
     !/client|browser|mobile|phone|device|\w apps?\b(?<!web apps?)/.test(plainWords(box.label))
   );
 }
@@ -106,18 +108,18 @@ function statedRole(name: string): BoxRole | undefined {
 
 const COPIES =
   /\bx ?(?:[2-9]|\d{2,})\b|\b(?:[2-9]|\d{2,}) ?x\b|\b(?:rf|replication(?: factor)?) ?[2-9]\b|\b(?:[2-9]|\d{2,}) (?:nodes|pods|servers|copies|brokers)\b|\bx ?n\b|\b(?:fleet|asg|sentinel|clustered|cluster|replicas?|replicated|pool|pair|standby|instances|fail ?over|redundant|ha|auto ?scal\w*|multi (?:az|region|zone)|active (?:active|passive))\b/;
-const DENIED =
+const NEGATED =
   /\b(?:no|not|non|without|un|single|one) (?:\w+ )?(?:cluster\w*|replica\w*|pool\w*|pair|standby|instances?|fail ?over|redundan\w*)/g;
 const REDUNDANT_CLASSES: ReadonlySet<string> = new Set(["redundant", "replicated", "cluster"]);
 
-/** Whether the box stands for several. "sharded" is not enough: a lost shard takes its keys along. */
-export function isSeveral(box: Box): boolean {
+/** Whether a box has multiple instances. "sharded" is not enough: losing a shard loses its keys. */
+export function hasMultipleInstances(box: Box): boolean {
   if (box.shape === "[[" || box.classes.some((name) => REDUNDANT_CLASSES.has(name))) return true;
-  return COPIES.test(plainWords(box.label).replace(DENIED, ""));
+  return COPIES.test(plainWords(box.label).replace(NEGATED, ""));
 }
 
-/** Whether a database only answers reads: losing the primary stops all writes. */
-export function isReadCopy(box: Box): boolean {
+/** Whether a database only serves reads, so that losing the primary stops all writes. */
+export function isReadReplica(box: Box): boolean {
   const words = plainWords(box.label);
   return /\breplica\b|\bfollower\b|\bsecondary\b|\bread only\b/.test(words) && !canTakeOver(box);
 }
@@ -126,7 +128,7 @@ export function canTakeOver(box: Box): boolean {
   return /standby|fail ?over|promot|multi (?:primary|master|leader)/.test(plainWords(box.label));
 }
 
-/** Products that come replicated. */
+/** Products with built-in replication. */
 const MANAGED =
   /\b(?:managed|serverless|[aen]lb|dynamo\w*|aurora|spanner|bigtable|firestore|cosmos\w*|s[qn]s|kinesis|lambda)\b/;
 
@@ -134,7 +136,7 @@ export function isManaged(box: Box): boolean {
   return box.classes.includes("managed") || MANAGED.test(plainWords(box.label));
 }
 
-/** Lower case, with camelCase, hyphens and signs as spaces. */
+/** Lowercases a label and splits it at camelCase, hyphens and punctuation. */
 function plainWords(label: string): string {
   return label
     .replace(/([a-z])([A-Z][a-z])/g, "$1 $2")

@@ -4,7 +4,7 @@ export const MAX_ARROWS = 2000;
 /** A box as drawn. */
 export interface Box {
   readonly id: string;
-  /** What the reader sees: the text in the shape, or the id where there is none. */
+  /** The visible text: the label in the shape, or the ID if there is none. */
   readonly label: string;
   /** The opening bracket of the shape: `[`, `[[`, `[(`, `([` …; empty for a bare id. */
   readonly shape: string;
@@ -13,7 +13,7 @@ export interface Box {
   readonly line: number;
 }
 
-/** An arrow as drawn; a line without heads, or with two, goes both ways. */
+/** An arrow as drawn. A line with no arrowheads, or with two, is bidirectional. */
 export interface Arrow {
   readonly from: string;
   readonly to: string;

@@ -2,13 +2,13 @@ import type { Component, Flow, System } from "../definition/system.ts";
 import { meaningfulWords, singular } from "../prose/words.ts";
 import { type BoxRole, roleIn } from "./box-role.ts";
 
-/** Words that fit the diagram of any system. */
-const STOCK: ReadonlySet<string> = new Set(
+/** Words that could appear in any system's diagram. */
+const GENERIC_WORDS: ReadonlySet<string> = new Set(
   "api app cluster data edge external index load object open pool provider read server service system user worker write".split(
     " ",
   ),
 );
-/** So do the names of these, Kafka and Redis among them. */
+/** Roles whose names are just as generic, including products such as Kafka and Redis. */
 const INFRASTRUCTURE: ReadonlySet<BoxRole> = new Set([
   "cache",
   "cdn",
@@ -19,18 +19,18 @@ const INFRASTRUCTURE: ReadonlySet<BoxRole> = new Set([
   "objectStore",
   "queue",
 ]);
-const LEAST_STEM = 5;
+const MIN_STEM_LENGTH = 5;
 
 /**
- * The words by which a box or an arrow belongs to a flow: those of its components behind the client,
- * their synonyms among the entities, and those that the definition adds.
+ * The keywords that tie a box or an arrow to a flow: the labels of its components other than the
+ * client, their synonyms among the entities, and any that the definition adds.
  */
 export function flowWords(
   { words }: Flow,
   components: readonly Component[],
   entities: System["entities"],
 ): string[] {
-  const own = components
+  const labelWords = components
     .filter(({ role }) => role !== "client")
     .flatMap(({ label }) => wordsOf(label))
     .filter(isSpecific);
@@ -41,13 +41,13 @@ export function flowWords(
         .filter((it) => it.length === 1)
         .flat(),
     )
-    .filter((names) => names.some((name) => own.includes(name)))
+    .filter((names) => names.some((name) => labelWords.includes(name)))
     .flat();
-  return [...new Set([...own, ...words.flatMap(wordsOf), ...synonyms.filter(isSpecific)])];
+  return [...new Set([...labelWords, ...words.flatMap(wordsOf), ...synonyms.filter(isSpecific)])];
 }
 
 function isSpecific(word: string): boolean {
-  return !STOCK.has(word) && !INFRASTRUCTURE.has(roleIn(word));
+  return !GENERIC_WORDS.has(word) && !INFRASTRUCTURE.has(roleIn(word));
 }
 
 /** Whether a label has one of the words, or a longer form of it: "shortener" for "shorten". */
@@ -55,7 +55,8 @@ export function hasFlowWord(label: string, words: readonly string[]): boolean {
   const written = wordsOf(label);
   return written.some((it) =>
     words.some(
-      (word) => it === word || (word.length >= LEAST_STEM && it.startsWith(word.replace(/e$/, ""))),
+      (word) =>
+        it === word || (word.length >= MIN_STEM_LENGTH && it.startsWith(word.replace(/e$/, ""))),
     ),
   );
 }

@@ -1,5 +1,5 @@
 import type { NumberedLine } from "../text/numbered-line.ts";
-import { MAX_LINE } from "./split-statements.ts";
+import { MAX_LINE_LENGTH } from "./split-statements.ts";
 
 const NAME = String.raw`"[^"]+"|\[[^\]]+\]|[\p{L}\p{N}_]+`;
 const DECLARED = new RegExp(
@@ -24,11 +24,11 @@ export function isMessages(text: string): boolean {
   return /^ *(?:@startuml|sequenceDiagram *$)/m.test(text);
 }
 
-/** The same as the statements of a flowchart. */
+/** Converts PlantUML or a sequence diagram to flowchart statements. */
 export function fromMessages(lines: readonly NumberedLine[]): NumberedLine[] {
   return lines.flatMap(({ text: raw, line }) => {
     const text = raw.trim();
-    if (text.length > MAX_LINE) return [{ text, line }];
+    if (text.length > MAX_LINE_LENGTH) return [{ text, line }];
     const statement =
       fromMessage(text) ?? (text === "" || LAYOUT.test(text) ? "" : fromDeclaration(text));
     return statement === "" ? [] : [{ text: statement ?? text, line }];
@@ -38,7 +38,7 @@ export function fromMessages(lines: readonly NumberedLine[]): NumberedLine[] {
 function fromMessage(text: string): string | undefined {
   const [, from, tail, shaft = "", head, to = "", label = ""] = MESSAGE.exec(text) ?? [];
   if (from === undefined) return undefined;
-  // A dashed `-->>` is the reply to a call that was drawn already.
+  // A dashed `-->>` is the reply to a call that is already drawn.
   if (shaft === "--" && head === ">>") return "";
   const [source, target] = tail !== "" && head === "" ? [to, from] : [from, to];
   const isBoth = (tail === "") === (head === "");

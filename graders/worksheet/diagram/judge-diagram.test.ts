@@ -4,8 +4,6 @@ import { type DiagramVerdict, judgeDiagram } from "./judge-diagram.ts";
 import { parseDiagram } from "./parse-diagram.ts";
 import type { RequiredFlow } from "./required-flow.ts";
 
-// Acceptance cases of design note 6.1 and the rules of 3.6.
-
 function flow(
   id: string,
   roles: readonly BoxRole[],
@@ -50,7 +48,7 @@ describe("single points of failure", () => {
     });
   });
 
-  test("are gone where everything stands twice or says so", () => {
+  test("disappear when every box is duplicated or marked as redundant", () => {
     const twice = `flowchart LR
       C([Client]) --> LB1[Load balancer 1] & LB2[Load balancer 2] --> API[API service x3]
       API --> R[(Redis cache)]
@@ -86,14 +84,14 @@ describe("single points of failure", () => {
     expect(singlePoints(judge(standby, [write]))).toEqual({ write: [] });
   });
 
-  test("a cache beside the database is none, one before it is", () => {
+  test("a cache is one if it is in front of the database, but not if it is beside it", () => {
     const beside = "C[Client] --> A[API x2] --> D[DB x2]\nA --> R[Redis]";
     expect(singlePoints(judge(beside, [READ]))["read"]).toEqual([]);
     const before = "C[Client] --> A[API x2] --> R[Redis] --> D[DB x2]";
     expect(singlePoints(judge(before, [READ]))["read"]).toEqual(["Redis"]);
   });
 
-  test("a lost cache is no lost answer where the service reaches the database as well", () => {
+  test("a cache is exempt if the service also reaches the database", () => {
     const hit = flow("hit", ["client", "service", "cache"]);
     const beside = "C[Client] --> A[API x2] --> R[Redis]\nA --> D[DB x2]";
     expect(judge(beside, [hit])).toMatchObject({ exempt: ["Redis"], points: { singlePoints: 4 } });
@@ -119,7 +117,7 @@ describe("single points of failure", () => {
 });
 
 describe("flows", () => {
-  test("a client that goes straight to the database is told so, and the flow is missing", () => {
+  test("a client that goes straight to the database is flagged, and the flow is missing", () => {
     const verdict = judge("U[User] --> DB[(DB)]\nU --> S[Chat service]", [READ]);
     expect(verdict.forbidden.map(({ line }) => line)).toEqual([1]);
     expect(verdict.flows[0]?.path).toBeUndefined();
@@ -127,7 +125,7 @@ describe("flows", () => {
     expect(verdict.points).toMatchObject({ flows: 0, forbidden: 0, singlePoints: 0 });
   });
 
-  test("extra boxes may lie between, a store may not", () => {
+  test("a path may pass through extra boxes, but not through a store", () => {
     const between =
       "C[Client] --> N[DNS] --> G[Gateway] --> A[User service] --> B[Auth service] --> D[DB]";
     expect(judge(between, [READ]).flows[0]?.path).toEqual([
@@ -142,7 +140,7 @@ describe("flows", () => {
     expect(judge(through, [READ]).flows[0]?.path).toBeUndefined();
   });
 
-  test("a load balancer stands for a gateway; a service behind a queue for its worker", () => {
+  test("a load balancer counts as a gateway, and a service behind a queue as a worker", () => {
     const gateway = flow("send", ["client", "gateway", "service", "db"]);
     expect(judge("C[App] --> L[LB] --> S[Chat service] --> D[DB]", [gateway]).points.flows).toBe(8);
     const fanOut = flow("fan-out", ["client", "service", "queue", "worker", "cache"], {
@@ -153,7 +151,7 @@ describe("flows", () => {
     expect(judge(text.replace("K[Kafka] --> ", ""), [fanOut]).points.async).toBe(0);
   });
 
-  test("arrows may be drawn where the data go", () => {
+  test("arrows may point in the direction of the data", () => {
     const play = flow("play", ["client", "cdn", "objectStore"]);
     expect(judge("O[S3] --> E[CDN] --> C[Viewer app]", [play]).points.flows).toBe(8);
   });
@@ -176,7 +174,7 @@ describe("points", () => {
     .replace("URL DB", "URL DB replicas")
     .replace("Key DB", "Key DB + standby");
 
-  test("all of them for a whole design", () => {
+  test("all of them for a complete design", () => {
     expect(judge(GOOD, [READ, CREATE, CLICKS]).points).toEqual({
       roles: 4,
       flows: 8,
@@ -192,7 +190,7 @@ describe("points", () => {
     expect(judge("A --> B", [READ, CREATE, CLICKS]).points).toEqual(none);
   });
 
-  test("what is not drawn is named by its role", () => {
+  test("a missing box is reported by its role", () => {
     expect(judge(GOOD.replace(/API -\..*/, ""), [READ, CLICKS]).missingRoles).toEqual(["queue"]);
   });
 });

@@ -2,9 +2,9 @@ import type { BoxRole } from "./box-role.ts";
 import type { Diagram } from "./diagram.ts";
 import type { RequiredFlow } from "./required-flow.ts";
 import { RoleGraph, type Stop } from "./role-path.ts";
-import { type SinglePoint, findSinglePoints, findWay } from "./single-points.ts";
+import { type SinglePoint, findSinglePoints, findFlowPath } from "./single-points.ts";
 
-/** What each check is worth; together 20. */
+/** The points for each check, 20 in total. */
 export const DIAGRAM_POINTS = {
   roles: 4,
   flows: 8,
@@ -15,25 +15,25 @@ export const DIAGRAM_POINTS = {
 export type DiagramCheck = keyof typeof DIAGRAM_POINTS;
 
 /**
- * Credit for a way through boxes such as "Service" and "Cache" where the diagram is about this
- * system elsewhere. Where nothing in it is, it is a stock diagram, and its ways earn nothing.
+ * Credit for a path through generic boxes such as "Service" and "Cache", provided that another path
+ * is specific to this system. If none is, it is a stock diagram and its paths earn nothing.
  */
-const UNNAMED = 0.5;
+const GENERIC_PATH_CREDIT = 0.5;
 
 export interface FlowVerdict {
   readonly id: string;
   readonly label: string;
   readonly critical: boolean;
   readonly async: boolean;
-  /** 1 for a way that names what it does; see {@link UNNAMED}. */
+  /** 1 for a path whose labels say what it does; see {@link GENERIC_PATH_CREDIT}. */
   readonly credit: number;
-  /** The labels of the boxes on the shortest way, missing where there is none that counts. */
+  /** The box labels on the shortest path. Absent if no path earns credit. */
   readonly path?: readonly string[];
-  /** Where the last box of that way is first drawn. */
+  /** The line where the path's last box first appears. */
   readonly line?: number | undefined;
-  /** Set where a way has the right roles but none of these words. */
+  /** Set if a path has the right roles but none of these keywords. */
   readonly unnamed?: { readonly path: readonly string[]; readonly words: readonly string[] };
-  /** The roles that the way must pass, as text. */
+  /** The roles that the path must pass through, as text. */
   readonly wanted: string;
   readonly singlePoints: readonly {
     readonly label: string;
@@ -49,10 +49,12 @@ export interface DiagramVerdict {
   readonly flows: readonly FlowVerdict[];
   readonly missingRoles: readonly string[];
   readonly forbidden: readonly { readonly text: string; readonly line: number }[];
-  /** Single boxes that others keep running, or whose role is not known: listed, not counted. */
+  /**
+   * Single boxes that are managed externally or have an unknown role: listed, but not penalized.
+   */
   readonly exempt: readonly string[];
   readonly unknown: readonly string[];
-  /** What each box was taken for. */
+  /** The role detected for each box. */
   readonly boxes: readonly {
     readonly label: string;
     readonly role: string;
@@ -88,26 +90,28 @@ export function judgeDiagram(
   required: readonly RequiredFlow[],
   isNamed: (label: string) => boolean,
 ): DiagramVerdict {
-  const along = new RoleGraph(diagram);
-  const against = new RoleGraph(diagram, true);
+  const forward = new RoleGraph(diagram);
+  const backward = new RoleGraph(diagram, true);
   const exempt = new Set<string>();
-  const ways = required.map((flow) => findBestWay([along, against], flow));
-  const isStock = !ways.some(({ isOwn }) => isOwn);
-  const flows = ways.map((way) => judgeFlow(way, isStock, isNamed, exempt));
+  const paths = required.map((flow) => findBestPath([forward, backward], flow));
+  const isStock = !paths.some(({ isSpecific }) => isSpecific);
+  const flows = paths.map((path) => judgeFlow(path, isStock, isNamed, exempt));
   const wanted = new Map(
     required.flatMap(({ stops }) => stops).map(({ roles }) => [roles.join(), roles]),
   );
-  const ids = [...along.boxes.keys()];
-  const missing = [...wanted.values()].filter((roles) => !ids.some((id) => along.plays(id, roles)));
-  const forbidden = findForbidden(diagram, along);
+  const ids = [...forward.boxes.keys()];
+  const missing = [...wanted.values()].filter(
+    (roles) => !ids.some((id) => forward.plays(id, roles)),
+  );
+  const forbidden = findForbidden(diagram, forward);
   const met = mean(flows.map(({ credit }) => credit));
-  const aside = flows.filter((flow) => flow.async).map(({ credit }) => credit);
+  const asyncCredits = flows.filter((flow) => flow.async).map(({ credit }) => credit);
   return {
     points: {
       roles: DIAGRAM_POINTS.roles * (1 - missing.length / Math.max(1, wanted.size)),
       flows: DIAGRAM_POINTS.flows * met,
-      async: DIAGRAM_POINTS.async * (aside.length > 0 ? mean(aside) : met),
-      // An arrow that is not drawn breaks nothing: it takes a flow to earn these.
+      async: DIAGRAM_POINTS.async * (asyncCredits.length > 0 ? mean(asyncCredits) : met),
+      // An empty diagram has no forbidden arrows either, so these points depend on the flows.
       forbidden: forbidden.length === 0 ? DIAGRAM_POINTS.forbidden * met : 0,
       singlePoints:
         DIAGRAM_POINTS.singlePoints * mean(flows.filter((flow) => flow.critical).map(safety)),
@@ -116,42 +120,42 @@ export function judgeDiagram(
     missingRoles: missing.map(roleText),
     forbidden,
     exempt: [...exempt],
-    unknown: ids.filter((id) => along.roleOf(id) === "unknown").map((id) => labelOf(along, id)),
+    unknown: ids.filter((id) => forward.roleOf(id) === "unknown").map((id) => labelOf(forward, id)),
     boxes: diagram.boxes.map(({ id, label, line }) => ({
       label,
-      role: ROLE_NAMES[along.roleOf(id)],
+      role: ROLE_NAMES[forward.roleOf(id)],
       line,
     })),
   };
 }
 
-interface FoundWay {
+interface FoundPath {
   readonly flow: RequiredFlow;
   readonly graph: RoleGraph;
   readonly path: readonly string[] | undefined;
   /** Whether a box or an arrow on it names what the flow does. */
-  readonly isOwn: boolean;
+  readonly isSpecific: boolean;
 }
 
-function findBestWay(graphs: readonly [RoleGraph, RoleGraph], flow: RequiredFlow): FoundWay {
+function findBestPath(graphs: readonly [RoleGraph, RoleGraph], flow: RequiredFlow): FoundPath {
   for (const words of [flow.words, []]) {
     for (const graph of graphs) {
-      const path = findWay(graph, flow, { words });
-      if (path !== undefined) return { flow, graph, path, isOwn: words === flow.words };
+      const path = findFlowPath(graph, flow, { words });
+      if (path !== undefined) return { flow, graph, path, isSpecific: words === flow.words };
     }
   }
-  return { flow, graph: graphs[0], path: undefined, isOwn: false };
+  return { flow, graph: graphs[0], path: undefined, isSpecific: false };
 }
 
 function judgeFlow(
-  { graph, flow, path, isOwn }: FoundWay,
+  { graph, flow, path, isSpecific }: FoundPath,
   isStock: boolean,
   isNamed: (label: string) => boolean,
   exempt: Set<string>,
 ): FlowVerdict {
   const { id, label, critical, async, stops, words } = flow;
   const labels = path?.map((box) => labelOf(graph, box));
-  const credit = isOwn ? 1 : path === undefined || isStock ? 0 : UNNAMED;
+  const credit = isSpecific ? 1 : path === undefined || isStock ? 0 : GENERIC_PATH_CREDIT;
   const single = critical ? singlePointsOf(graph, flow, path !== undefined) : undefined;
   for (const box of single?.exempt ?? []) exempt.add(labelOf(graph, box));
   return {
@@ -163,12 +167,12 @@ function judgeFlow(
     ...(labels === undefined || credit === 0
       ? {}
       : { path: labels, line: graph.boxes.get(path?.at(-1) ?? "")?.line }),
-    ...(labels === undefined || isOwn ? {} : { unnamed: { path: labels, words } }),
+    ...(labels === undefined || isSpecific ? {} : { unnamed: { path: labels, words } }),
     wanted: stops.map(({ roles }) => roleText(roles)).join(" > "),
-    singlePoints: (single?.found ?? []).map(({ box, path: way }) => ({
+    singlePoints: (single?.found ?? []).map(({ box, path: ids }) => ({
       label: labelOf(graph, box),
       line: graph.boxes.get(box)?.line ?? 0,
-      path: way.map((it) => labelOf(graph, it)),
+      path: ids.map((it) => labelOf(graph, it)),
       isNamed: isNamed(labelOf(graph, box)),
     })),
   };
@@ -180,18 +184,20 @@ function singlePointsOf(
   isMet: boolean,
 ): { readonly found: readonly SinglePoint[]; readonly exempt: readonly string[] } {
   if (isMet) return findSinglePoints(graph, { stops, writes });
-  // Without the flow itself, whatever way leads to its end tells the most.
+  // If the flow is missing, any path to its last stop is the best approximation.
   const ends: Stop[] = [{ roles: ["client"] }, { roles: stops.at(-1)?.roles ?? [] }];
   return findSinglePoints(graph, { stops: ends, writes });
 }
 
-/** Half back for a risk that is seen and named; nothing where the flow is not drawn. */
+/** Half credit if every single point is acknowledged, and none if the flow is not drawn. */
 function safety({ credit, singlePoints }: FlowVerdict): number {
   if (singlePoints.length === 0) return credit;
   return singlePoints.every(({ isNamed }) => isNamed) ? credit / 2 : 0;
 }
 
-/** Clients that reach past every service: into a database, a cache, or writing to a store. */
+/**
+ * Clients that bypass the services: they access a database or cache, or write to an object store.
+ */
 function findForbidden(
   diagram: Diagram,
   graph: RoleGraph,

@@ -57,7 +57,7 @@ test.each([
   expect(ours(text)).toEqual(theirs(text));
 });
 
-test("a directive and front matter come before the kind", () => {
+test("a directive and front matter may precede the diagram type", () => {
   const text = `---\ntitle: pie\n---\n%%{\n  init: { "theme": "dark" }\n}%%\ngraph TD\nA --> B`;
   expect(ours(text)).toEqual(theirs(text));
 });

@@ -1,6 +1,6 @@
 import type { Component, Role, System } from "../definition/system.ts";
 
-/** Brackets of a box by what it is; `[[ ]]` says that there are several of it. */
+/** Roles that are drawn as cylinders. Other boxes use `[[ ]]` if they have multiple instances. */
 const STORES: ReadonlySet<Role> = new Set(["db", "cache", "objectStore"]);
 
 /** The model diagram of a definition as a Mermaid flowchart. */
@@ -13,7 +13,7 @@ export function modelDiagram({ components, edges }: System): string {
   return ["flowchart LR", ...boxes, ...arrows].join("\n");
 }
 
-/** What stands in a box: the name and how it survives the loss of one. */
+/** A box's label: the component's name and its redundancy. */
 export function boxLabel({ label, replicas, redundancy }: Component): string {
   const copies = replicas > 1 ? `x${replicas}` : "";
   return [label, redundancy, copies].filter(Boolean).join(" ");

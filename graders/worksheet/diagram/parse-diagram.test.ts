@@ -87,7 +87,7 @@ describe("a flowchart", () => {
     expect(arrows(text)).toEqual(["LB>A1", "LB>A2", "A1>DB", "A2>DB"]);
   });
 
-  test("looks, comments and front matter are left out", () => {
+  test("styles, comments and front matter are ignored", () => {
     const text = "---\ntitle: x\n---\n%% a comment\nflowchart LR\nstyle A fill:#fff\nA --> B\n";
     expect(parseDiagram(text)).toMatchObject({ problems: [], boxes: [{ id: "A" }, { id: "B" }] });
   });
@@ -136,8 +136,8 @@ client --> | LB | --> | app server |---+
   expect(arrows(text)).toEqual(expected);
 });
 
-describe("what cannot be read", () => {
-  test("is a problem with its line, and the rest is read", () => {
+describe("unreadable input", () => {
+  test("is reported with its line, and the rest is still read", () => {
     const { problems, boxes } = parseDiagram("flowchart LR\nA[unclosed --> B\nC --> D", 40);
     expect(problems).toEqual([{ line: 41, text: 'cannot read "A[unclosed --> B"' }]);
     expect(boxes.map(({ id }) => id)).toEqual(["C", "D"]);
@@ -149,7 +149,7 @@ describe("what cannot be read", () => {
     expect(problems[0]?.text).toContain("mindmap is not scored");
   });
 
-  test("too much of anything ends the reading, quickly", () => {
+  test("parsing stops quickly at each size limit", () => {
     const fan = Array.from({ length: 300 }, (_, i) => `n${i}`).join(" & ");
     const many = Array.from({ length: 3000 }, (_, i) => `a${i} --> b${i}`).join("\n");
     const group = `subgraph g\n${fan.split(" & ").join("\n")}\nend\n${"g --> g\n".repeat(2000)}`;

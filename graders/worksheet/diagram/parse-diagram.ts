@@ -9,7 +9,7 @@ import { splitStatements } from "./split-statements.ts";
  * Reads the boxes and arrows of a Mermaid flowchart or sequence diagram, PlantUML, ASCII art, or a
  * list of arrows (`Client -> API -> DB`). Whatever cannot be read becomes a problem with its line.
  *
- * @param firstLine the 1-based number of the first line in the file that holds the diagram
+ * @param firstLine the 1-based line of the file on which the diagram starts
  */
 export function parseDiagram(text: string, firstLine = 1): Diagram {
   const lines = numberLines(text, firstLine);

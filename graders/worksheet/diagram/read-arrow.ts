@@ -1,7 +1,7 @@
 import type { LineCursor } from "../text/line-cursor.ts";
 import { cleanLabel } from "./read-box.ts";
 
-/** What stands between two boxes. */
+/** The link between two boxes. */
 export interface ArrowMention {
   readonly label: string;
   readonly async: boolean;
@@ -15,8 +15,8 @@ const INVISIBLE = /~{3,}/y;
 const LABEL = /\|(\s*"[^"]*"\s*|[^|]*)\|/y;
 
 /**
- * Each kind of line: with its label inside (`-- text -->`), then without. A head of `x` or `o` must
- * end the arrow, for in `A---orders` it begins a name.
+ * Each line style, with an inline label (`-- text -->`) and without. An `x` or `o` head must be
+ * followed by a space, because in `A---orders` the `o` starts a name.
  */
 const HEAD = "(>|[xo](?=\\s))?";
 const TAIL = "(<|[xo](?=[-=]))?";
@@ -44,7 +44,7 @@ export function readArrow(cursor: LineCursor): ArrowMention | undefined {
   for (const { pattern, async } of LINES) {
     const match = cursor.take(pattern);
     if (match === undefined) continue;
-    // The third pattern ends in its head, so that its group is missing.
+    // The third pattern has a literal `>` instead of a group for the head.
     const hasHead = match[3] !== undefined ? match[3] !== "" : match[0].endsWith(">");
     cursor.skipSpace();
     const label = cursor.take(LABEL)?.[1] ?? match[2] ?? "";

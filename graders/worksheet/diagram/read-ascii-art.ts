@@ -11,7 +11,9 @@ const FREE_TEXT =
 const WIRE = /[-=.|/\\+<>^vV─-╿▶►▼▲◀◄←-↓]/;
 
 type Cell = readonly [row: number, column: number];
-/** Each direction, with the heads that point that way and the wires that cannot go there. */
+/**
+ * Each direction, with the arrowheads that point that way and the characters that run across it.
+ */
 const DIRECTIONS: readonly {
   readonly step: Cell;
   readonly head: RegExp;
@@ -41,7 +43,7 @@ export function readAsciiArt(lines: readonly NumberedLine[]): Diagram {
 class Drawing {
   readonly boxes: Box[] = [];
   readonly #firstLine: number;
-  /** What is left of the characters: boxes and traced wires are taken out. */
+  /** The remaining characters. Boxes and traced wires are blanked out. */
   readonly #rows: string[][];
   readonly #owners = new Map<string, string>();
 

@@ -1,6 +1,6 @@
 import type { LineCursor } from "../text/line-cursor.ts";
 
-/** A box where it is mentioned; without a shape it says nothing about its label. */
+/** One mention of a box. Without a shape, it does not set the label. */
 export interface BoxMention {
   readonly id: string;
   readonly label?: string;
@@ -8,7 +8,7 @@ export interface BoxMention {
   readonly classes: readonly string[];
 }
 
-// A single hyphen may stand inside an id (`api-gw`); two begin an arrow.
+// An ID may contain single hyphens (`api-gw`). Two in a row start an arrow.
 const ID = /[\p{L}\p{N}_](?:[\p{L}\p{N}_./#$!?*+%'&]|[-:](?=[\p{L}\p{N}_]))*/uy;
 const CLASS = /:::(\w+(?:-\w+)*)/y;
 const ATTRIBUTES = /@\{((?:"[^"]*"|[^}"])*)\}/y;
@@ -43,7 +43,7 @@ export function readBox(cursor: LineCursor): BoxMention | undefined {
   return { id, ...drawn, classes };
 }
 
-/** Nothing where no shape begins, null where one begins and does not end. */
+/** Returns `{}` if no shape starts here, and null if one starts but is never closed. */
 function readShape(cursor: LineCursor): Pick<BoxMention, "label" | "shape"> | null {
   const start = cursor.at;
   for (const [open, ...close] of SHAPES) {
@@ -70,7 +70,7 @@ function readQuoted(cursor: LineCursor, closers: readonly string[]): string | un
   return undefined;
 }
 
-/** Up to the first closer that leaves the brackets inside the label in pairs. */
+/** Reads up to the first closing bracket that leaves the label's own brackets balanced. */
 function readPlain(cursor: LineCursor, closers: readonly string[]): string | undefined {
   let first: { readonly label: string; readonly end: number } | undefined;
   for (let end = cursor.at; end < cursor.text.length; end += 1) {
@@ -78,7 +78,7 @@ function readPlain(cursor: LineCursor, closers: readonly string[]): string | und
     if (close === undefined) continue;
     const label = cursor.text.slice(cursor.at, end);
     first ??= { label, end: end + close.length };
-    if (isPaired(label)) {
+    if (isBalanced(label)) {
       cursor.at = end + close.length;
       return label;
     }
@@ -88,7 +88,7 @@ function readPlain(cursor: LineCursor, closers: readonly string[]): string | und
   return first.label;
 }
 
-function isPaired(label: string): boolean {
+function isBalanced(label: string): boolean {
   let depth = 0;
   for (const char of label) {
     if ("([{".includes(char)) depth += 1;
@@ -98,7 +98,7 @@ function isPaired(label: string): boolean {
   return depth === 0;
 }
 
-const SEVERAL =
+const STACKED =
   /^(?:procs|processes|st-rect|stacked-rectangle|subproc(?:ess)?|subroutine|fr-rect|framed-rectangle)$/;
 const CYLINDER = /^(?:cyl|cylinder|db|database|lin-cyl|lined-cylinder|disk|datastore|data-store)$/;
 
@@ -106,11 +106,11 @@ function fromAttributes(attributes: string): Pick<BoxMention, "label" | "shape">
   const label = /label:\s*(?:"([^"]*)"|'([^']*)'|([^,\n]*))/.exec(attributes);
   const shape = /shape:\s*["']?([\w-]+)/.exec(attributes)?.[1] ?? "";
   const text = label?.[1] ?? label?.[2] ?? label?.[3];
-  const open = SEVERAL.test(shape) ? "[[" : CYLINDER.test(shape) ? "[(" : "[";
+  const open = STACKED.test(shape) ? "[[" : CYLINDER.test(shape) ? "[(" : "[";
   return text === undefined ? { shape: open } : { label: cleanLabel(text), shape: open };
 }
 
-const MAX_LABEL = 200;
+const MAX_LABEL_LENGTH = 200;
 
 /** The words of a label, without quotes, tags and entities. */
 export function cleanLabel(text: string): string {
@@ -120,5 +120,5 @@ export function cleanLabel(text: string): string {
     .replace(/["`*_]/g, " ")
     .replace(/\s+/g, " ")
     .trim()
-    .slice(0, MAX_LABEL);
+    .slice(0, MAX_LABEL_LENGTH);
 }

@@ -9,22 +9,25 @@ import {
 } from "./diagram.ts";
 import { type BoxMention, cleanLabel } from "./read-box.ts";
 import { readStatement } from "./read-statement.ts";
-import { MAX_LINE } from "./split-statements.ts";
+import { MAX_LINE_LENGTH } from "./split-statements.ts";
 
 const MAX_PROBLEMS = 50;
 
 const HEADER = /^(?:flowchart|graph)(?:-elk)?(?:\s+(?:(?:TB|TD|BT|RL|LR|BR)\b|[<>^v]$)|$)\s*/i;
 const OTHER_KIND =
   /^(classDiagram|stateDiagram|erDiagram|journey|gantt|pie|mindmap|timeline|gitGraph|C4\w+|requirementDiagram|quadrantChart|sankey|block|architecture)(?:-beta|-v2)?(?:$|\s(?!.*(?:[-=]>|--|→)))/;
-const LOOKS_ONLY = /^(?:(?:style|classDef|click|linkStyle)\s+[\w"]|direction\s+[A-Z]{2}$)/;
-/** The `e1` of `A e1@--> B`, which `e1@{ animate: true }` later sets up. */
+const STYLING = /^(?:(?:style|classDef|click|linkStyle)\s+[\w"]|direction\s+[A-Z]{2}$)/;
+/** The `e1` of `A e1@--> B`, which `e1@{ animate: true }` later configures. */
 const EDGE_ID = /(?<![\w-])([\w-]+)@(?=[-=<~xo])/g;
 
-/** Reads the statements of a Mermaid flowchart. As in Mermaid, only the first says what kind it is. */
+/**
+ * Reads the statements of a Mermaid flowchart. As in Mermaid, only the first can set the diagram
+ * type.
+ */
 export function readFlowchart(statements: readonly NumberedLine[]): Diagram {
   const [first, ...rest] = statements;
   if (first === undefined) return { boxes: [], arrows: [], problems: [] };
-  const other = OTHER_KIND.exec(first.text.slice(0, MAX_LINE))?.[1];
+  const other = OTHER_KIND.exec(first.text.slice(0, MAX_LINE_LENGTH))?.[1];
   if (other !== undefined) {
     const text = `a ${other} is not scored: draw a flowchart`;
     return { boxes: [], arrows: [], problems: [{ line: first.line, text }] };
@@ -43,18 +46,21 @@ class DiagramReader {
   readonly #classes = new Map<string, string[]>();
   readonly #members = new Map<string, Set<string>>();
   readonly #edgeIds = new Set<string>();
-  readonly #open: string[] = [];
+  readonly #openGroups: string[] = [];
   #isFull = false;
 
   /** False when nothing after this line can be read. */
   readLine(text: string, line: number): boolean {
-    if (text.length > MAX_LINE) {
-      this.#report(line, `a line of ${text.length} characters was skipped (at most ${MAX_LINE})`);
+    if (text.length > MAX_LINE_LENGTH) {
+      this.#report(
+        line,
+        `a line of ${text.length} characters was skipped (at most ${MAX_LINE_LENGTH})`,
+      );
       return true;
     }
     for (const [, id = ""] of text.matchAll(EDGE_ID)) this.#edgeIds.add(id);
     const isEdge = this.#edgeIds.has(text.split("@{")[0] ?? "");
-    if (text !== "" && !isEdge && !LOOKS_ONLY.test(text)) this.#readStatement(text, line);
+    if (text !== "" && !isEdge && !STYLING.test(text)) this.#readStatement(text, line);
     return !this.#isFull;
   }
 
@@ -67,7 +73,7 @@ class DiagramReader {
     const arrows: Arrow[] = [];
     for (const arrow of this.#arrows) {
       if (arrows.length >= MAX_ARROWS) break;
-      arrows.push(...this.#unfold(arrow, MAX_ARROWS - arrows.length));
+      arrows.push(...this.#expand(arrow, MAX_ARROWS - arrows.length));
     }
     return { boxes, arrows, problems: this.#problems };
   }
@@ -75,7 +81,7 @@ class DiagramReader {
   #readStatement(text: string, line: number): void {
     const group = /^subgraph(?:$|\s+(.*)$)/s.exec(text);
     if (group !== null) return this.#openGroup(group[1] ?? "");
-    if (text === "end") return void this.#open.pop();
+    if (text === "end") return void this.#openGroups.pop();
     const named = /^class\s+(\w[^>]*)\s([\w-]+)$/.exec(text);
     if (named !== null) return this.#addClass((named[1] ?? "").split(","), named[2] ?? "");
     const statement = readStatement(text);
@@ -89,7 +95,7 @@ class DiagramReader {
 
   #openGroup(words: string): void {
     const id = /^([^\s["]+)\s*(?:\[.*)?$/s.exec(words)?.[1] ?? cleanLabel(words);
-    this.#open.push(id);
+    this.#openGroups.push(id);
     if (!this.#members.has(id)) this.#members.set(id, new Set());
   }
 
@@ -110,7 +116,7 @@ class DiagramReader {
       classes: [...(known?.classes ?? []), ...classes],
       line: known?.line ?? line,
     });
-    for (const group of this.#open) if (group !== id) this.#members.get(group)?.add(id);
+    for (const group of this.#openGroups) if (group !== id) this.#members.get(group)?.add(id);
   }
 
   #addArrow(arrow: Arrow): void {
@@ -118,14 +124,14 @@ class DiagramReader {
     if (this.#boxes.has(arrow.from) && this.#boxes.has(arrow.to)) this.#arrows.push(arrow);
   }
 
-  /** An arrow to a subgraph goes to each of its boxes; at most `room` arrows. */
-  #unfold(arrow: Arrow, room: number): Arrow[] {
+  /** Expands an arrow to or from a subgraph into one per box, up to `limit` arrows. */
+  #expand(arrow: Arrow, limit: number): Arrow[] {
     const ends = (id: string): readonly string[] =>
       [...(this.#members.get(id) ?? [id])].filter((it) => this.#boxes.has(it));
     const all: Arrow[] = [];
     const targets = ends(arrow.to);
     for (const from of ends(arrow.from)) {
-      all.push(...targets.slice(0, room - all.length).map((to) => ({ ...arrow, from, to })));
+      all.push(...targets.slice(0, limit - all.length).map((to) => ({ ...arrow, from, to })));
     }
     return all;
   }

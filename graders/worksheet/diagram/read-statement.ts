@@ -59,7 +59,7 @@ function between(
 
 /** `- Load balancer -> API service -> User DB, Cache`: names of several words, no shapes. */
 function readArrowList(text: string): Statement | undefined {
-  const [, names = "", said = ""] =
+  const [, names = "", caption = ""] =
     /^(?:[-*+]\s+|\d+[.)]\s+)?(.*?)(?::\s([^>→]*))?$/s.exec(text) ?? [];
   const bare = names.replace(/(?<=^|[>→,]\s*)(?:\[([^[\]]*)\]|"([^"]*)")/g, "$1$2");
   const steps = bare.split(/<?-+>|[→⟶⇒↔]|=+>/);
@@ -77,7 +77,7 @@ function readArrowList(text: string): Statement | undefined {
   );
   if (fans.some((fan) => fan.length === 0)) return undefined;
   const arrow: ArrowMention = {
-    label: said,
+    label: caption,
     async: false,
     direction: /<-|↔/.test(bare) ? "both" : "forward",
     invisible: false,

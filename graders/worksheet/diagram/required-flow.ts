@@ -2,17 +2,17 @@ import type { Role, System } from "../definition/system.ts";
 import { flowWords } from "./flow-words.ts";
 import type { Stop } from "./role-path.ts";
 
-/** A flow of a definition as a diagram is asked for it. */
+/** A definition's flow, in the form that a diagram is checked against. */
 export interface RequiredFlow {
   readonly id: string;
   readonly label: string;
   readonly critical: boolean;
   readonly async: boolean;
-  /** Whether it changes what is stored, so that a read-only copy is no help. */
+  /** Whether it writes data, in which case a read replica does not help. */
   readonly writes: boolean;
-  /** From the client on. */
+  /** In order, starting at the client. */
   readonly stops: readonly Stop[];
-  /** A box or an arrow on its way must say one of these, if there are any. */
+  /** Unless this is empty, a box or an arrow on the path must contain one of these words. */
   readonly words: readonly string[];
 }
 
@@ -20,8 +20,8 @@ const WRITES =
   /creat|post|send|writ|upload|shorten|request|book|trip|pay|order|edit|delet|accept|publish/i;
 
 /**
- * Roles instead of components: any box of the role will do, and any boxes may lie between. A load
- * balancer stands for a gateway and the other way round.
+ * Converts components to roles: any box with the role matches, and other boxes may come in between.
+ * Load balancers and gateways are interchangeable.
  */
 export function requiredFlows(
   system: Pick<System, "components" | "flows" | "entities">,
@@ -40,7 +40,7 @@ export function requiredFlows(
       const before = stops[index - 1]?.roles;
       return before === undefined || own.join() !== before.join();
     });
-    // What begins at a service must still be set off by a client, in whatever way.
+    // A flow that starts at a service must still be triggered by a client, over any path.
     const start: Stop[] = named[0] === "client" ? [] : [{ roles: ["client"], open: true }];
     return {
       id,
@@ -58,7 +58,7 @@ function alternatives(role: Role): readonly Role[] {
   return role === "lb" || role === "gateway" ? ["lb", "gateway"] : [role];
 }
 
-/** Who takes the work off the request: a queue, its worker, or the provider that delivers. */
+/** The roles that can end an asynchronous flow: a queue, its worker, or the delivery provider. */
 function alternativesAtTheEnd(role: Role): readonly Role[] {
   if (role === "queue") return ["queue", "worker"];
   return role === "worker" ? ["worker", "external"] : alternatives(role);

@@ -22,7 +22,7 @@ test.each([
   expect(graphOf(text).roleOf("X")).toBe(role);
 });
 
-test("work flows from a table to whoever polls it, but not to whoever reads it", () => {
+test("work flows from a table to a box that polls it, but not to one that only reads it", () => {
   expect(graphOf("S[Scheduler] -->|poll next minute| D[(DB)]").next("D")).toEqual(["S"]);
   expect(graphOf("S[Scheduler] -->|read| D[(DB)]").next("D")).toEqual([]);
 });

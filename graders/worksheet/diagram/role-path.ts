@@ -1,15 +1,17 @@
-import { type BoxRole, isSeveral, mayServe, rolesOf } from "./box-role.ts";
+import { type BoxRole, hasMultipleInstances, mayBeService, rolesOf } from "./box-role.ts";
 import type { Box, Diagram } from "./diagram.ts";
 import { hasFlowWord } from "./flow-words.ts";
 
 /** One stop of a flow: any of these roles will do. */
 export interface Stop {
   readonly roles: readonly BoxRole[];
-  /** After it, anything may lie before the next stop, not only {@link PASSED_THROUGH}. */
+  /** Whether any box may come before the next stop, not only {@link PASSED_THROUGH}. */
   readonly open?: boolean;
 }
 
-/** Boxes that may lie on a way without being named: a request does not run on through a store. */
+/**
+ * Roles that a path may pass through between stops. A request does not continue through a store.
+ */
 const PASSED_THROUGH: ReadonlySet<BoxRole> = new Set([
   "dns",
   "cdn",
@@ -20,9 +22,9 @@ const PASSED_THROUGH: ReadonlySet<BoxRole> = new Set([
   "unknown",
 ]);
 
-const ENTRANCES: ReadonlySet<BoxRole> = new Set(["lb", "gateway"]);
+const ENTRY_POINTS: ReadonlySet<BoxRole> = new Set(["lb", "gateway"]);
 const FRONT: ReadonlySet<BoxRole> = new Set(["client", "dns", "cdn", "lb", "gateway"]);
-const ASIDE: ReadonlySet<BoxRole> = new Set(["queue", "worker"]);
+const ASYNC_ROLES: ReadonlySet<BoxRole> = new Set(["queue", "worker"]);
 const POLLS = /\b(?:poll|tail|cdc|claim|due\b)/i;
 
 interface Step {
@@ -37,11 +39,11 @@ export class RoleGraph {
   readonly boxes: ReadonlyMap<string, Box>;
   readonly #roles = new Map<string, readonly [BoxRole, ...BoxRole[]]>();
   readonly #next: ReadonlyMap<string, readonly string[]>;
-  /** What is written on the arrows between two boxes. */
+  /** The labels of the arrows between each pair of boxes. */
   readonly #labels = new Map<string, string>();
 
-  /** @param against whether to walk the arrows backwards: some draw where the data go. */
-  constructor(diagram: Diagram, against = false) {
+  /** @param reversed whether to follow arrows backward, since some people draw the data flow */
+  constructor(diagram: Diagram, reversed = false) {
     this.boxes = new Map(diagram.boxes.map((box) => [box.id, box]));
     for (const box of diagram.boxes) this.#roles.set(box.id, rolesOf(box));
     this.#findServices(diagram);
@@ -55,14 +57,15 @@ export class RoleGraph {
         pairOf(from, to),
         `${this.#labels.get(pairOf(from, to)) ?? ""} ${label}`.slice(0, 500),
       );
-      link(...(against ? ([to, from] as const) : ([from, to] as const)));
-      // A worker that asks the queue, or polls a table, is drawn with its arrow the other way.
-      const asks = this.roleOf(from) === "worker" && this.roleOf(to) === "queue";
+      link(...(reversed ? ([to, from] as const) : ([from, to] as const)));
+      // A worker that pulls from a queue or polls a table is drawn with its arrow reversed.
+      const pulls = this.roleOf(from) === "worker" && this.roleOf(to) === "queue";
       const polls = this.roleOf(to) === "db" && POLLS.test(label);
-      if (both || asks || polls) link(...(against ? ([from, to] as const) : ([to, from] as const)));
+      if (both || pulls || polls)
+        link(...(reversed ? ([from, to] as const) : ([to, from] as const)));
     }
     this.#next = next;
-    for (const { from, to } of diagram.arrows) this.#hireConsumer(from, to);
+    for (const { from, to } of diagram.arrows) this.#markConsumer(from, to);
   }
 
   roleOf(id: string): BoxRole {
@@ -82,10 +85,10 @@ export class RoleGraph {
   }
 
   /**
-   * The shortest way from `start`, the first stop, past all other stops in order; O(boxes x stops).
-   *
-   * @param skip boxes that are taken as lost
-   * @param words a box or an arrow on the way must say one of them, if there are any
+   * The shortest path from `start`, the first stop, through all other stops in order. O(boxes x
+   * stops).
+   * @param skip boxes to treat as failed
+   * @param words unless empty, a box or an arrow on the path must contain one of them
    */
   findPath(
     start: string,
@@ -94,9 +97,9 @@ export class RoleGraph {
     words: readonly string[] = [],
   ): string[] | undefined {
     const last = stops.length - 1;
-    const says = (text = ""): boolean => words.length === 0 || hasFlowWord(text, words);
+    const hasKeyword = (text = ""): boolean => words.length === 0 || hasFlowWord(text, words);
     const queue: Step[] = [
-      { id: start, stop: 0, isNamed: says(this.boxes.get(start)?.label), before: undefined },
+      { id: start, stop: 0, isNamed: hasKeyword(this.boxes.get(start)?.label), before: undefined },
     ];
     const seen = new Set<string>();
     for (let at = 0; at < queue.length; at += 1) {
@@ -111,7 +114,7 @@ export class RoleGraph {
         if (skip(id, stop === last)) return;
         const isNamed =
           step.isNamed ||
-          says(`${this.boxes.get(id)?.label} ${this.#labels.get(pairOf(step.id, id))}`);
+          hasKeyword(`${this.boxes.get(id)?.label} ${this.#labels.get(pairOf(step.id, id))}`);
         if (seen.has(`${stop} ${isNamed} ${id}`)) return;
         seen.add(`${stop} ${isNamed} ${id}`);
         queue.push({ id, stop, isNamed, before: step });
@@ -127,15 +130,15 @@ export class RoleGraph {
   #passes(id: string, stop: Stop | undefined): boolean {
     const role = this.roleOf(id);
     if (PASSED_THROUGH.has(role) || stop?.open === true) return true;
-    // Once the work is off the request, it may take any number of queues and workers.
-    const isAside = stop?.roles.some((it) => ASIDE.has(it)) ?? false;
-    return isAside && ASIDE.has(role);
+    // Once the work is asynchronous, it may pass through any number of queues and workers.
+    const isAsync = stop?.roles.some((it) => ASYNC_ROLES.has(it)) ?? false;
+    return isAsync && ASYNC_ROLES.has(role);
   }
 
-  /** What stands between the entrance and the stores is a service, whatever it is called: `App x3`. */
+  /** A box between the entry point and the stores is a service, whatever its name: `App x3`. */
   #findServices({ arrows }: Diagram): void {
     const entered = new Set(
-      arrows.filter(({ from }) => ENTRANCES.has(this.roleOf(from))).map(({ to }) => to),
+      arrows.filter(({ from }) => ENTRY_POINTS.has(this.roleOf(from))).map(({ to }) => to),
     );
     const working = new Set(
       arrows.filter(({ to }) => !FRONT.has(this.roleOf(to))).map(({ from }) => from),
@@ -143,26 +146,27 @@ export class RoleGraph {
     for (const id of entered) {
       const box = this.boxes.get(id);
       const isOpen =
-        ["unknown", "client"].includes(this.roleOf(id)) && box !== undefined && mayServe(box);
-      if (isOpen && (working.has(id) || isSeveral(box))) this.#roles.set(id, ["service"]);
+        ["unknown", "client"].includes(this.roleOf(id)) && box !== undefined && mayBeService(box);
+      if (isOpen && (working.has(id) || hasMultipleInstances(box)))
+        this.#roles.set(id, ["service"]);
     }
   }
 
-  /** Whatever calls the entrance and is not called itself is a client: `Order service`, `Crawler`. */
+  /** A box that calls the entry point and has no caller is a client: `Order service`, `Crawler`. */
   #findClients({ arrows }: Diagram): void {
     const called = new Set(arrows.map(({ to }) => to));
     const hasClient = this.withRole("client").length > 0;
     for (const { from, to } of arrows) {
       const callsIn =
-        ENTRANCES.has(this.roleOf(to)) || (!hasClient && this.roleOf(to) === "service");
+        ENTRY_POINTS.has(this.roleOf(to)) || (!hasClient && this.roleOf(to) === "service");
       const mayCall =
         this.roleOf(from) === "unknown" || (!hasClient && this.roleOf(from) === "service");
       if (callsIn && mayCall && !called.has(from)) this.#roles.set(from, ["client"]);
     }
   }
 
-  /** A service that is fed by a queue does a worker's job. */
-  #hireConsumer(from: string, to: string): void {
+  /** A service that consumes from a queue also counts as a worker. */
+  #markConsumer(from: string, to: string): void {
     const roles = this.#roles.get(to);
     if (this.roleOf(from) !== "queue" || roles === undefined) return;
     if (roles[0] === "unknown") this.#roles.set(to, ["worker"]);

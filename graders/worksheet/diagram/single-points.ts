@@ -1,27 +1,33 @@
-import { type BoxRole, canTakeOver, isManaged, isReadCopy, isSeveral } from "./box-role.ts";
+import {
+  type BoxRole,
+  canTakeOver,
+  isManaged,
+  isReadReplica,
+  hasMultipleInstances,
+} from "./box-role.ts";
 import type { RoleGraph, Stop } from "./role-path.ts";
 
-/** A box whose loss ends a flow. */
+/** A box whose failure breaks a flow. */
 export interface SinglePoint {
   readonly box: string;
-  /** The way that it lies on, as box ids, from the client to the last stop. */
+  /** The path that it is on, as box IDs from the client to the last stop. */
   readonly path: readonly string[];
 }
 
-/** Others keep these running, or nobody knows what they are. */
+/** These are managed externally, or their role is unknown. */
 const EXEMPT: ReadonlySet<BoxRole> = new Set(["dns", "cdn", "objectStore", "external", "unknown"]);
 
-/** What a flow asks of a diagram, as far as ways are concerned. */
-export interface Way {
+/** What a flow requires of a path. */
+export interface PathSpec {
   readonly stops: readonly Stop[];
-  /** Whether it changes what is stored: a copy that only answers reads is no help then. */
+  /** Whether it writes data, in which case a read replica does not help. */
   readonly writes: boolean;
 }
 
-/** The shortest way past all stops from one client, or from any. */
-export function findWay(
+/** The shortest path through all stops, from the first of `clients` that has one. */
+export function findFlowPath(
   graph: RoleGraph,
-  { stops, writes }: Way,
+  { stops, writes }: PathSpec,
   {
     clients = graph.withRole("client"),
     without,
@@ -30,7 +36,7 @@ export function findWay(
 ): string[] | undefined {
   const isLost = (id: string, isLast: boolean): boolean => {
     const box = graph.boxes.get(id);
-    return id === without || (isLast && writes && box !== undefined && isReadCopy(box));
+    return id === without || (isLast && writes && box !== undefined && isReadReplica(box));
   };
   for (const client of clients) {
     const path = graph.findPath(client, stops, isLost, words);
@@ -40,21 +46,21 @@ export function findWay(
 }
 
 /**
- * The boxes without which no way is left from a client past all stops: the dominators of the last
- * stop, and the last stop itself where there is only one. Boxes that stand for several are none.
- * One search for each box of one way: a box that is not on it cannot be a dominator.
+ * The boxes that every path from a client through all stops depends on: the dominators of the last
+ * stop, and the last stop itself if there is only one. Boxes with multiple instances are excluded.
+ * Only the boxes on one path need to be tried, because a dominator is on every path.
  */
 export function findSinglePoints(
   graph: RoleGraph,
-  way: Way,
+  spec: PathSpec,
 ): { readonly found: readonly SinglePoint[]; readonly exempt: readonly string[] } {
   const found = new Map<string, SinglePoint>();
   const exempt = new Set<string>();
   for (const client of graph.withRole("client")) {
-    const path = findWay(graph, way, { clients: [client] }) ?? [];
+    const path = findFlowPath(graph, spec, { clients: [client] }) ?? [];
     for (const box of path.slice(1)) {
-      if (isSafe(graph, box, way.writes)) continue;
-      if (findWay(graph, way, { clients: [client], without: box }) !== undefined) continue;
+      if (isSafe(graph, box, spec.writes)) continue;
+      if (findFlowPath(graph, spec, { clients: [client], without: box }) !== undefined) continue;
       if (isExempt(graph, box) || isBesideStore(graph, box, path)) exempt.add(box);
       else if (!found.has(box)) found.set(box, { box, path });
     }
@@ -64,16 +70,16 @@ export function findSinglePoints(
 
 function isSafe(graph: RoleGraph, id: string, writes: boolean): boolean {
   const box = graph.boxes.get(id);
-  if (box === undefined || isSeveral(box)) return true;
-  // A copy drawn behind the box, which the flow itself does not reach.
+  if (box === undefined || hasMultipleInstances(box)) return true;
+  // A replica drawn behind the box, which the flow itself does not reach.
   return graph.next(id).some((it) => {
     const copy = graph.boxes.get(it);
     if (copy === undefined || graph.roleOf(it) !== graph.roleOf(id)) return false;
-    return canTakeOver(copy) || (!writes && isReadCopy(copy));
+    return canTakeOver(copy) || (!writes && isReadReplica(copy));
   });
 }
 
-/** A lost cache costs load, not answers, where a box before it reaches the database as well. */
+/** Losing a cache only adds load if an earlier box on the path also reaches the database. */
 function isBesideStore(graph: RoleGraph, id: string, path: readonly string[]): boolean {
   const before = path.slice(0, path.indexOf(id));
   const reachesStore = (box: string): boolean =>

@@ -1,16 +1,16 @@
 import type { NumberedLine } from "../text/numbered-line.ts";
 
-/** A label or a list of settings that is still open after this many lines was never closed. */
-const MOST_JOINED = 30;
-/** More than the most boxes and arrows that are read. */
+/** A label or attribute list that is still open after this many lines is treated as unclosed. */
+const MAX_JOINED_LINES = 30;
+/** Higher than the limits on boxes and arrows combined. */
 const MAX_LINES = 5000;
-export const MAX_LINE = 2000;
+export const MAX_LINE_LENGTH = 2000;
 const ENDS_IN_LINK = /(?:-->?|\.->?|==>?|&)(?:\s*\|[^|]*\|)?$/;
 const BEGINS_WITH_LINK = /^(?:<?-[-.>]|<?==|& )/;
 
 /**
  * The statements of a Mermaid text, each with its first line. A statement ends at a `;` or a line
- * break that stands in no label or bracket. Front matter, comments and directives are left out.
+ * break outside labels and brackets. Front matter, comments and directives are skipped.
  */
 export function splitStatements(all: readonly NumberedLine[]): NumberedLine[] {
   const lines = withoutFrontMatter(
@@ -19,11 +19,11 @@ export function splitStatements(all: readonly NumberedLine[]): NumberedLine[] {
   const statements: NumberedLine[] = [];
   for (let at = 0; at < lines.length && at < MAX_LINES; at += 1) {
     const { text: first, line } = lines[at] as NumberedLine;
-    if (first.length > MAX_LINE) {
+    if (first.length > MAX_LINE_LENGTH) {
       statements.push({ text: first, line });
       continue;
     }
-    const ahead = lines.slice(at, at + MOST_JOINED).map(({ text }) => text);
+    const ahead = lines.slice(at, at + MAX_JOINED_LINES).map(({ text }) => text);
     if (/^(?:%%\{|accDescr\s*\{)/.test(first)) {
       at += Math.max(
         0,
@@ -51,11 +51,11 @@ function readStatements(lines: readonly string[]): {
   let text = "";
   for (const [at, line] of lines.entries()) {
     text += at === 0 ? line : `\n${line}`;
-    if (text.length > MAX_LINE) break;
+    if (text.length > MAX_LINE_LENGTH) break;
     const { parts, isOpen } = scan(text);
-    const goesOn =
+    const continues =
       ENDS_IN_LINK.test(parts.at(-1) ?? "") || BEGINS_WITH_LINK.test(lines[at + 1] ?? "");
-    if (!isOpen && !goesOn) return { parts, length: at + 1 };
+    if (!isOpen && !continues) return { parts, length: at + 1 };
   }
   return { parts: scan(lines[0] ?? "").parts, length: 1 };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { judgeDiagram } from "./judge-diagram.ts";
 import { parseDiagram } from "./parse-diagram.ts";
@@ -14,7 +14,7 @@ test.each([
   [STOCK, { post: 0, readTimeline: 0 }],
   [STOCK.replace("(DB", "(Posts DB"), { post: 1, readTimeline: 0.5 }],
   [STOCK.replace("S --> R", "S -->|home timeline| R"), { post: 0.5, readTimeline: 1 }],
-])("flows are earned by naming what they do: %j", (text, credits) => {
+])("flows earn credit when their labels say what they do: %j", (text, credits) => {
   expect(Object.fromEntries(judge(text).flows.map(({ id, credit }) => [id, credit]))).toMatchObject(
     credits,
   );

@@ -7,7 +7,7 @@ const OTHER_FORMATS: readonly (readonly [RegExp, string])[] = [
   [/^(?:PK\p{Cc}|\{\\rtf)/u, "it is a word processor's file. Save it as plain text"],
 ];
 
-/** The text of a file as editors save it: UTF-8, UTF-16 with or without a mark, or Windows-1252. */
+/** Decodes the encodings that editors use: UTF-8, UTF-16 with or without a BOM, or Windows-1252. */
 export function decodeWorksheet(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) {
@@ -23,7 +23,7 @@ export function decodeWorksheet(bytes: Uint8Array): string {
   }
 }
 
-/** What to do instead, where a text is a format that people hand in by mistake. */
+/** If the text is in a format that people submit by mistake, says what to do instead. */
 export function otherFormat(text: string): string | undefined {
   return OTHER_FORMATS.find(([start]) => start.test(text.slice(0, 100)))?.[1];
 }

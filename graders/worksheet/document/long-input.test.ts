@@ -11,7 +11,7 @@ test.each(["a", "a1", "1"])("a set: line with a megabyte of %j", (piece) => {
   expect(front?.set).toEqual({ dau: "2M" });
 });
 
-test("a megabyte of spaces in what begins like a slot's marker", () => {
+test("a megabyte of spaces in a line that starts like a slot marker", () => {
   const line = `<!-- slot:${" ".repeat(990_000)}!`;
   const { slots } = parseWorksheet(`${FRONT}---\n<!-- slot: api -->\n~~~\n${line}\n~~~\n`);
   expect(slots.get("api")?.body).toHaveLength(line.length);

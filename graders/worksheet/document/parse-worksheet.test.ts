@@ -1,6 +1,6 @@
 import { format } from "prettier";
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
@@ -17,7 +17,7 @@ function render(index: number, audience: Audience, overrides = {}): string {
   return renderMarkdown({ variant, audience, prefix: "decimal", hints: false, katas: [] });
 }
 
-/** All that is read, lines left out: formatters move them. */
+/** Everything that is parsed except line numbers, which formatters change. */
 function content({ front, rows, slots, problems }: Worksheet): object {
   return {
     front,
@@ -36,7 +36,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
       ...Object.keys(system?.estimates ?? {}),
     ];
 
-    test("blank, it reads back without a problem and with nothing in it", () => {
+    test("a blank sheet parses as empty, without problems", () => {
       const sheet = parseWorksheet(render(index, "candidate"));
       expect(sheet.problems).toEqual([]);
       expect(sheet.front).toEqual({ system: slug, version: system?.version, set: {} });
@@ -47,7 +47,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
       );
     });
 
-    test("with hints, it is as blank", () => {
+    test("a sheet with hints also parses as empty", () => {
       const variant = createVariant(loadSystem(PACKAGE_ROOT, slug));
       const hinted = { variant, audience: "candidate", prefix: "decimal", katas: [] } as const;
       const text = renderMarkdown({ ...hinted, hints: true });
@@ -57,7 +57,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
       );
     });
 
-    test("answered, every estimate and slot is filled", () => {
+    test("the answer sheet fills every estimate and slot", () => {
       const sheet = parseWorksheet(render(index, "answers"));
       expect(sheet.problems).toEqual([]);
       for (const id of Object.keys(system?.estimates ?? {})) {
@@ -89,7 +89,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
   },
 );
 
-test("overrides come back from the front matter, also after prettier", async () => {
+test("overrides round-trip through the front matter, even after prettier", async () => {
   const set = { dau: "100M", retention: "5 years" };
   const index = SYSTEMS.findIndex(({ slug }) => slug === "twitter");
   const text = render(index, "candidate", set);
@@ -122,7 +122,7 @@ describe("a table", () => {
       "| id | why | Your Answer | how (optional formula) | x |\n| - | --- | --- | --- | --- |\n| `rps` | a \\| b | 12K/s | `dau / day` | |",
     ],
     [
-      "without outer strokes at the end",
+      "without trailing pipes",
       "| id | your answer | how (optional formula)\n| --- | --- | ---\n| `rps` | 12K/s | dau / day",
     ],
   ])("%s", (_, table) => {
@@ -130,58 +130,68 @@ describe("a table", () => {
   });
 });
 
-describe("what cannot be read is reported, with its line", () => {
+describe("unreadable input is reported with its line", () => {
   const head = "---\nkata-worksheet: 1\nsystem: x\nversion: 1\nset: {}\n---\n";
-  const whole = SLOT_IDS.map((id) => writeSlot(id, "")).join("\n");
+  const allSlots = SLOT_IDS.map((id) => writeSlot(id, "")).join("\n");
   const table = "| id | your answer |\n| --- | --- |\n";
 
   test.each<[name: string, text: string, line: number, message: RegExp]>([
-    ["no front matter", whole, 1, /front matter is missing/],
+    ["no front matter", allSlots, 1, /front matter is missing/],
     [
       "another format",
-      `${head.replace("worksheet: 1", "worksheet: 9")}${whole}`,
+      `${head.replace("worksheet: 1", "worksheet: 9")}${allSlots}`,
       1,
       /kata-worksheet: 1/,
     ],
-    ["no system", `${head.replace("system: x\n", "")}${whole}`, 1, /no system/],
-    ["a missing slot", head + whole.replace("slot: api", "sl: api"), 30, /slot "api" is missing/],
-    ["a slot twice", `${head}${whole}\n${writeSlot("api", "x")}`, 31, /slot "api" appears twice/],
+    ["no system", `${head.replace("system: x\n", "")}${allSlots}`, 1, /no system/],
+    [
+      "a missing slot",
+      head + allSlots.replace("slot: api", "sl: api"),
+      30,
+      /slot "api" is missing/,
+    ],
+    [
+      "a slot twice",
+      `${head}${allSlots}\n${writeSlot("api", "x")}`,
+      31,
+      /slot "api" appears twice/,
+    ],
     [
       "an unknown slot",
-      `${head}<!-- slot: nope -->\n\`\`\`\n\`\`\`\n${whole}`,
+      `${head}<!-- slot: nope -->\n\`\`\`\n\`\`\`\n${allSlots}`,
       7,
       /no slot "nope"/,
     ],
     [
       "a slot without a fence",
-      `${head}<!-- slot: api -->\ntext\n${whole.replace(writeSlot("api", ""), "")}`,
+      `${head}<!-- slot: api -->\ntext\n${allSlots.replace(writeSlot("api", ""), "")}`,
       8,
       /outside its fenced block/,
     ],
-    ["an unclosed fence", `${head}${whole}\n\`\`\`text\nabc`, 31, /never closed/],
+    ["an unclosed fence", `${head}${allSlots}\n\`\`\`text\nabc`, 31, /never closed/],
     [
       "a row twice",
-      `${head}${whole}\n${table}| \`a\` | 1 |\n| \`a\` | 2 |`,
+      `${head}${allSlots}\n${table}| \`a\` | 1 |\n| \`a\` | 2 |`,
       34,
       /row "a" appears twice/,
     ],
-    ["too large", `${head}${whole}${"x".repeat(MAX_WORKSHEET_BYTES)}`, 1, /larger than 1 MB/],
+    ["too large", `${head}${allSlots}${"x".repeat(MAX_WORKSHEET_BYTES)}`, 1, /larger than 1 MB/],
   ])("%s", (_, text, line, message) => {
     const { problems } = parseWorksheet(text);
     expect(problems.filter((problem) => message.test(problem.message))).toMatchObject([{ line }]);
     expect(problems.length).toBeLessThanOrEqual(_ === "too large" ? 1 : 2);
   });
 
-  test("more rows than anybody needs", () => {
+  test("too many rows", () => {
     const rows = Array.from({ length: 2500 }, (_, index) => `| \`r${index}\` | 1 |`).join("\n");
-    const { rows: read, problems } = parseWorksheet(`${head}${whole}\n${table}${rows}`);
+    const { rows: read, problems } = parseWorksheet(`${head}${allSlots}\n${table}${rows}`);
     expect(read.size).toBe(2000);
     expect(problems.at(-1)?.message).toMatch(/more than 2000 rows/);
   });
 
   test("a fence inside an answer does not end it", () => {
     const body = "```\ncode\n```\n<!-- slot: diagram -->";
-    const text = head + whole.replace(writeSlot("api", ""), writeSlot("api", body));
+    const text = head + allSlots.replace(writeSlot("api", ""), writeSlot("api", body));
     expect(parseWorksheet(text).slots.get("api")?.body).toBe(body);
   });
 });

@@ -1,4 +1,4 @@
-import { formatLimit } from "../../model/input-limits.ts";
+import { formatLimit } from "../../content/model/input-limits.ts";
 import { otherFormat } from "./decode-worksheet.ts";
 import { readFrontMatter } from "./read-front-matter.ts";
 import { type WorksheetRow, readRows } from "./read-rows.ts";
@@ -12,13 +12,13 @@ export interface Worksheet {
   readonly front: FrontMatter | undefined;
   readonly rows: ReadonlyMap<string, WorksheetRow>;
   readonly slots: ReadonlyMap<SlotId, WorksheetSlot>;
-  /** By line. Nothing is thrown: one broken slot leaves the others readable. */
+  /** Sorted by line. Parsing never throws, so one broken slot leaves the others readable. */
   readonly problems: readonly WorksheetProblem[];
 }
 
-/** Of a file that is something else. */
+/** Limits the output for a file that is not a worksheet at all. */
 const MAX_PROBLEMS = 200;
-/** What word processors and web pages leave in pasted text. */
+/** Characters that word processors and web pages leave in pasted text. */
 const INVISIBLE = /[\uFEFF\u200B\u2060\u00AD]/g;
 const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
 

@@ -1,7 +1,9 @@
 import { FORMAT_VERSION, type FrontMatter } from "./slots.ts";
 import type { Report } from "./worksheet-problem.ts";
 
-/** It starts only where a word does: trying every letter of a long one would take quadratic time. */
+/**
+ * Anchored to the start of a word: trying every letter of a long word would take quadratic time.
+ */
 const PAIR = /(?<![A-Za-z0-9])\d*([A-Za-z][A-Za-z0-9]*)\s*:\s*("[^"\n]*"|'[^'\n]*'|[^,}\n]+)/g;
 
 /** The front matter, and the index of the first line after it. */
@@ -33,7 +35,7 @@ export function readFrontMatter(
     report(first + 1, "the front matter names no system and version");
     return { front: undefined, next };
   }
-  return { front: { system: bare(system), version, set: readSet(block) }, next };
+  return { front: { system: unquote(system), version, set: readSet(block) }, next };
 }
 
 /** `set: { a: "1", b: "2" }` on one line or many, or one indented line each. */
@@ -47,9 +49,9 @@ function readSet(block: readonly string[]): Record<string, string> {
     ...rest.slice(0, until === -1 ? undefined : until),
   ];
   const pairs = inside.join("\n").matchAll(PAIR);
-  return Object.fromEntries([...pairs].map(([, name = "", value = ""]) => [name, bare(value)]));
+  return Object.fromEntries([...pairs].map(([, name = "", value = ""]) => [name, unquote(value)]));
 }
 
-function bare(text: string): string {
+function unquote(text: string): string {
   return text.trim().replace(/^(["'])(.*)\1$/, "$2");
 }

@@ -5,36 +5,36 @@ import type { Report } from "./worksheet-problem.ts";
 /** A row of the assumptions or the estimates. Cells that the table does not have are "". */
 export interface WorksheetRow {
   readonly id: string;
-  /** First line of the file is 1. */
+  /** 1-based. */
   readonly line: number;
-  /** The answer to an estimate, or the candidate's own value of an assumption. */
+  /** The answer to an estimate, or the candidate's value for an assumption. */
   readonly answer: string;
   readonly how: string;
-  /** The value that was printed for an assumption, which people edit too. */
+  /** The value that was printed for an assumption. People sometimes edit it in place. */
   readonly given: string;
 }
 
 const ID = /^[`*\s]*([A-Za-z][\w-]*)[`*\s]*$/;
-const ANSWER_HEAD = /^(?:your answer|my answer|answer|yours|mine)\b/;
+const ANSWER_HEADER = /^(?:your answer|my answer|answer|yours|mine)\b/;
 
-/** Columns are found by their heads, so that others may be added and all be moved. */
+/** Columns are found by their headers, so they can be reordered and others can be added. */
 export function readRows(blocks: readonly Block[], report: Report): Map<string, WorksheetRow> {
   const rows = new Map<string, WorksheetRow>();
-  let head: readonly string[] = [];
+  let header: readonly string[] = [];
   for (const { kind, line, lines } of blocks) {
     const text = kind === "text" ? (lines[0] ?? "") : "";
-    if (text.startsWith("#")) head = [];
+    if (text.startsWith("#")) header = [];
     const cells = cellsOf(text);
     if (cells === undefined) continue;
     const names = cells.map((cell) => cell.replace(/[*`]/g, "").toLowerCase());
     if (names.includes(COLUMNS.id) && !cells.includes("`id`")) {
-      head = names;
-      if (names.includes("estimate") && !names.some((name) => ANSWER_HEAD.test(name))) {
+      header = names;
+      if (names.includes("estimate") && !names.some((name) => ANSWER_HEADER.test(name))) {
         report(line, `this table has no column "${COLUMNS.answer}": restore that heading`);
       }
       continue;
     }
-    const row = readRow(cells, head, line, report);
+    const row = readRow(cells, header, line, report);
     if (row === undefined) continue;
     if (rows.has(row.id)) report(line, `the row "${row.id}" appears twice; the first counts`);
     else if (rows.size < MAX_ROWS) rows.set(row.id, row);
@@ -54,13 +54,14 @@ function cellsOf(text: string): string[] | undefined {
 
 function readRow(
   cells: readonly string[],
-  head: readonly string[],
+  header: readonly string[],
   line: number,
   report: Report,
 ): WorksheetRow | undefined {
-  const under = (isHead: (name: string) => boolean): string => cells[head.findIndex(isHead)] ?? "";
-  if (!head.some((name) => ANSWER_HEAD.test(name))) {
-    const stray = head.length === 0 ? /^`(\w+)`$/.exec(cells[0] ?? "")?.[1] : undefined;
+  const under = (isHeader: (name: string) => boolean): string =>
+    cells[header.findIndex(isHeader)] ?? "";
+  if (!header.some((name) => ANSWER_HEADER.test(name))) {
+    const stray = header.length === 0 ? /^`(\w+)`$/.exec(cells[0] ?? "")?.[1] : undefined;
     if (stray !== undefined && cells.length > 3 && /\d/.test(cells.slice(3).join())) {
       report(line, `the row "${stray}" has no table heading above it: restore the heading`);
     }
@@ -70,28 +71,30 @@ function readRow(
   if (id === undefined) return undefined;
   const how = unquote(under((name) => name.startsWith("how")));
   const given = under((name) => name === COLUMNS.given);
-  let answer = under((name) => ANSWER_HEAD.test(name));
-  const beyond = cells.slice(head.length).filter((cell) => cell !== "");
-  const misplaced = [under((name) => name === COLUMNS.unit), ...beyond].find((it) => /\d/.test(it));
+  let answer = under((name) => ANSWER_HEADER.test(name));
+  const extraCells = cells.slice(header.length).filter((cell) => cell !== "");
+  const misplaced = [under((name) => name === COLUMNS.unit), ...extraCells].find((it) =>
+    /\d/.test(it),
+  );
   if (answer === "" && misplaced !== undefined) {
     answer = misplaced;
     report(line, `the answer for "${id}" is in the wrong column; it was read anyway`, "warning");
-  } else if (beyond.length > 0) {
+  } else if (extraCells.length > 0) {
     report(
       line,
-      `the row "${id}" has too many cells: "${beyond.join(" | ")}" was not read`,
+      `the row "${id}" has too many cells: "${extraCells.join(" | ")}" was not read`,
       "warning",
     );
   }
   return { id, line, answer: unescaped(answer), how, given };
 }
 
-/** A formula may stand in backticks. */
+/** A formula may be wrapped in backticks. */
 function unquote(text: string): string {
   return unescaped(text.replace(/^`(.*)`$/, "$1"));
 }
 
-/** Editors escape stars and tildes. */
+/** Editors escape asterisks and tildes. */
 function unescaped(text: string): string {
   return text.replace(/\\([*^_~<>])/g, "$1");
 }

@@ -7,11 +7,11 @@ export interface WorksheetSlot {
   /** Line of the first line of `body`. */
   readonly line: number;
   readonly body: string;
-  /** Where text outside the block begins: the writer's own notes, which are not graded. */
+  /** The first line of text outside the block: the candidate's notes, which are not graded. */
   readonly notesLine?: number;
 }
 
-/** What stands under one heading or marker. */
+/** The content under one heading or marker. */
 interface Section {
   id: string;
   line: number;
@@ -22,8 +22,8 @@ interface Section {
 }
 
 /**
- * A slot is the fenced blocks between its marker, or its heading, and the next section. Where they
- * are empty or gone, it is the text that was typed around them.
+ * A slot consists of the fenced blocks between its marker or heading and the next section. If those
+ * are empty or missing, the text typed around them is used instead.
  */
 export function readSlots(
   blocks: readonly Block[],
@@ -74,11 +74,11 @@ function splitSections(blocks: readonly Block[]): Section[] {
 function readSlot(id: SlotId, section: Section, report: Report): WorksheetSlot {
   const own = section.hasMarker ? section.blocks : afterInstructions(section.blocks);
   const fences = own.filter(({ kind }) => kind === "fence");
-  if (fences.some(isWritten)) {
-    const notesLine = own.find((block) => block.kind === "text" && isWritten(block))?.line;
+  if (fences.some(hasContent)) {
+    const notesLine = own.find((block) => block.kind === "text" && hasContent(block))?.line;
     return { id, ...joined(fences), ...(notesLine === undefined ? {} : { notesLine }) };
   }
-  const typed = [...afterInstructions(section.above), ...own].filter(isWritten);
+  const typed = [...afterInstructions(section.above), ...own].filter(hasContent);
   const [first] = typed;
   if (first === undefined) return { id, line: fences[0]?.line ?? section.line, body: "" };
   report(
@@ -91,19 +91,19 @@ function readSlot(id: SlotId, section: Section, report: Report): WorksheetSlot {
 
 /** Without the paragraph that we print under a heading, and the questions of `--hints`. */
 function afterInstructions(blocks: readonly Block[]): Block[] {
-  const start = blocks.findIndex(isWritten);
+  const start = blocks.findIndex(hasContent);
   const end = blocks.findIndex(
-    (block, at) => at > start && (block.kind === "fence" || !isWritten(block)),
+    (block, at) => at > start && (block.kind === "fence" || !hasContent(block)),
   );
   const rest = blocks[start]?.kind === "fence" ? blocks : end === -1 ? [] : blocks.slice(end);
   return rest.filter(({ kind, lines }) => kind === "fence" || !/^[-*] .*\?$/.test(lines[0] ?? ""));
 }
 
-function isWritten({ lines }: Block): boolean {
+function hasContent({ lines }: Block): boolean {
   return lines.some((text) => !/^(?:<!--.*-->|-{3,})?$/.test(text.trim()));
 }
 
-/** The lines of blocks, with blank ones for what lies between, so that line numbers stay true. */
+/** Joins blocks, filling the gaps with blank lines so that line numbers stay correct. */
 function joined(blocks: readonly Block[]): Pick<WorksheetSlot, "line" | "body"> {
   const line = blocks[0]?.line ?? 1;
   const lines: string[] = [];

@@ -1,10 +1,10 @@
 /**
- * How a worksheet is written so that it can be read back. Rendering and parse-worksheet.ts both take
- * the syntax from here.
+ * The worksheet syntax, shared by rendering and parse-worksheet.ts so that a sheet can be read
+ * back.
  */
-import { MAX_BYTES } from "../../model/input-limits.ts";
+import { MAX_BYTES } from "../../content/model/input-limits.ts";
 
-/** Text slots of a worksheet, in its order, with the info string of their fence. */
+/** A worksheet's text slots in order, each with the info string of its fence. */
 export const SLOTS = {
   requirements: "text",
   dataModel: "text",
@@ -16,14 +16,14 @@ export const SLOTS = {
 export type SlotId = keyof typeof SLOTS;
 export const SLOT_IDS = Object.keys(SLOTS) as SlotId[];
 
-/** Heads of the columns that are read; others may stand beside them. */
+/** The headers of the columns that are read. Other columns are ignored. */
 export const COLUMNS = {
   id: "id",
   given: "given",
   unit: "unit",
-  /** Of an assumption: the candidate's own value. */
+  /** The candidate's value for an assumption. */
   yours: "yours",
-  /** Of an estimate. */
+  /** The answer to an estimate. */
   answer: "your answer",
   how: "how (optional formula)",
 } as const;
@@ -34,7 +34,7 @@ const SECTIONS: ReadonlyMap<string, string> = new Map([
   ["estimates", "estimates"],
 ]);
 
-/** The section that a line is the heading of: `## Data model` is `dataModel`. */
+/** The section that a heading starts: `## Data model` is `dataModel`. */
 export function sectionOf(line: string): string | undefined {
   return line.startsWith("## ")
     ? SECTIONS.get(line.slice(3).replaceAll(" ", "").toLowerCase())
@@ -59,12 +59,12 @@ function fence(info: string, body: string): string {
   return `${ticks}${info}\n${body === "" ? "" : `${body}\n`}${ticks}`;
 }
 
-/** A text slot with what stands in it. */
+/** Renders a text slot with its content. */
 export function writeSlot(id: SlotId, body: string): string {
   return `${slotMarker(id)}\n\n${fence(SLOTS[id], body)}`;
 }
 
-/** Text as a cell of a Markdown table. */
+/** Escapes text for a Markdown table cell. */
 export function cell(text: string): string {
   return text.replace(/\s*\n\s*/g, " ").replace(/\\?\|/g, "\\|");
 }
@@ -73,7 +73,7 @@ export function tableRow(cells: readonly string[]): string {
   return `| ${cells.map(cell).join(" | ")} |`;
 }
 
-/** Cells of a table row without their padding, undefined for a line that is none. */
+/** The trimmed cells of a table row, or undefined if the line is not a row. */
 export function splitRow(line: string): string[] | undefined {
   const trimmed = line.trim();
   if (!trimmed.startsWith("|")) return undefined;

@@ -4,25 +4,30 @@ import type { Report } from "./worksheet-problem.ts";
 /** One line outside of fences, or all the lines inside one. */
 export interface Block {
   readonly kind: "text" | "fence";
-  /** Of the first of its lines; the first line of the file is 1. */
+  /** The 1-based number of its first line. */
   readonly line: number;
   readonly lines: readonly string[];
 }
 
-/** Outside of fences; longer ones are no table row of ours. */
-const MAX_LINE = 2000;
-/** Each costs a search through the rest of the file. After so many, no block runs past its section. */
+/** Applies outside fences. No table row that we write is this long. */
+const MAX_LINE_LENGTH = 2000;
+/**
+ * Each unclosed fence scans the rest of the file. After this many, blocks end with their section.
+ */
 const MAX_UNCLOSED = 10;
 const FENCE = /^ {0,3}(`{3,}(?!`)|~{3,}(?!~))(?!.*`)\s*(\S*)/;
 
-/** Splits the lines from an index on into text and fenced blocks. */
+/** Splits the lines from index `from` onward into text and fenced blocks. */
 export function splitBlocks(lines: readonly string[], from: number, report: Report): Block[] {
   const blocks: Block[] = [];
   let unclosed = 0;
   for (let at = from; at < lines.length; at += 1) {
     const text = lines[at] ?? "";
-    if (text.length > MAX_LINE) {
-      report(at + 1, `a line of ${text.length} characters is not read (at most ${MAX_LINE})`);
+    if (text.length > MAX_LINE_LENGTH) {
+      report(
+        at + 1,
+        `a line of ${text.length} characters is not read (at most ${MAX_LINE_LENGTH})`,
+      );
       continue;
     }
     const ticks = FENCE.exec(text)?.[1];
@@ -46,8 +51,8 @@ export function splitBlocks(lines: readonly string[], from: number, report: Repo
 }
 
 /**
- * Markdown would end a block at the end of a ```sql block pasted into it. Here that inner block
- * counts as a pair, and a block that is left open ends with its section.
+ * In Markdown, the closing fence of a pasted ```sql block would end the outer block. Here inner
+ * fences are matched in pairs, and an unclosed block ends with its section.
  */
 function readFence(
   lines: readonly string[],
@@ -63,7 +68,7 @@ function readFence(
     const text = lines[at] ?? "";
     if (!isQuoting && SLOT_MARKER.test(text)) break;
     if (endsWithSection && sectionOf(text) !== undefined) break;
-    const [, run = "", info] = FENCE.exec(text.slice(0, MAX_LINE).trimStart()) ?? [];
+    const [, run = "", info] = FENCE.exec(text.slice(0, MAX_LINE_LENGTH).trimStart()) ?? [];
     const isFence = run.startsWith(ticks);
     if (isFence) depth += info === "" ? -1 : 1;
     if (depth === 0) return { body, isClosed: true };

@@ -1,4 +1,4 @@
-/** Something that was lost (an error), or was read although it stood in the wrong place. */
+/** Content that was lost (an error), or that was misplaced but still read (a warning). */
 export interface WorksheetProblem {
   readonly line: number;
   readonly severity: "error" | "warning";

@@ -11,9 +11,8 @@ const TIMES: ReadonlyMap<string, Quantity> = new Map(
 );
 
 /**
- * Computes a formula with its dimension. `scope` gives the value of a name, undefined for one that
- * is not known.
- * @throws FormulaError on an unknown name, on dimensions that do not fit, and when the result is not finite.
+ * Evaluates a formula and its dimension. `scope` returns a name's value, or undefined if unknown.
+ * @throws FormulaError for an unknown name, mismatched dimensions, or a result that is not finite.
  */
 export function evaluateFormula(
   formula: Formula,

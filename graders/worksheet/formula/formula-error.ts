@@ -1,4 +1,4 @@
-/** Why a formula cannot be read or computed. The message is for the one who wrote it. */
+/** Why a formula cannot be parsed or evaluated. The message is shown to its author. */
 export class FormulaError extends Error {
   override readonly name = "FormulaError";
 }

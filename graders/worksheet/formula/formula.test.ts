@@ -14,7 +14,7 @@ function compute(text: string): Quantity {
   return evaluateFormula(parseFormula(text), (name) => VALUES.get(name));
 }
 
-describe("what can be computed", () => {
+describe("valid formulas", () => {
   test.each([
     ["2 + 3 * 4", 14],
     ["(2 + 3) * 4", 20],
@@ -43,12 +43,12 @@ describe("what can be computed", () => {
     expect(compute("max(storage, storage * 2)")).toMatchObject({ value: 1.2e13, bytes: 1 });
   });
 
-  test("names it uses, each once", () => {
+  test("lists each name that it uses once", () => {
     expect(parseFormula("dau * day + dau / second").names).toEqual(["dau", "day", "second"]);
   });
 });
 
-describe("what is refused", () => {
+describe("invalid formulas", () => {
   test.each([
     ["", /empty/],
     ["   ", /empty/],

@@ -27,13 +27,13 @@ const MAX_DEPTH = 32;
 const TOKEN = /\s*(?:(\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)|([A-Za-z][A-Za-z0-9]*)|([-+*/^(),]))/y;
 
 interface Token {
-  readonly kind: "number" | "name" | "sign";
+  readonly kind: "number" | "name" | "symbol";
   readonly text: string;
 }
 
 /**
- * Reads `name number + - * / ^ ( )` and calls of FUNCTIONS, nothing else: there is no member access,
- * no string and no assignment that could be refused too late.
+ * Parses `name number + - * / ^ ( )` and calls to FUNCTIONS, and nothing else. The grammar has no
+ * member access, strings or assignment, so no later check has to catch them.
  * @throws FormulaError
  */
 export function parseFormula(text: string): Formula {
@@ -54,10 +54,10 @@ function tokenize(text: string): Token[] {
     if (match === null) {
       throw new FormulaError(`"${text.slice(at).trim().charAt(0)}" has no meaning in a formula`);
     }
-    const [, number, name, sign] = match;
+    const [, number, name, symbol] = match;
     if (number !== undefined) tokens.push({ kind: "number", text: number });
     else if (name !== undefined) tokens.push({ kind: "name", text: name });
-    else tokens.push({ kind: "sign", text: sign ?? "" });
+    else tokens.push({ kind: "symbol", text: symbol ?? "" });
   }
   return tokens;
 }
@@ -90,7 +90,7 @@ class FormulaReader {
 
   #readChain(operators: ReadonlySet<string>, readOperand: () => FormulaNode): FormulaNode {
     let left = readOperand();
-    while (operators.has(this.#sign())) {
+    while (operators.has(this.#peekSymbol())) {
       const operator = this.#take().text as Operator;
       left = { type: "binary", operator, left, right: readOperand() };
     }
@@ -99,17 +99,18 @@ class FormulaReader {
 
   #readPower(): FormulaNode {
     const left = this.#readAtom();
-    if (this.#sign() !== "^") return left;
+    if (this.#peekSymbol() !== "^") return left;
     this.#take();
-    return this.#deeper(() => ({ type: "binary", operator: "^", left, right: this.#readPower() }));
+    return this.#nested(() => ({ type: "binary", operator: "^", left, right: this.#readPower() }));
   }
 
   #readAtom(): FormulaNode {
     const { kind, text } = this.#take();
     if (kind === "number") return { type: "number", value: Number(text), text };
-    if (kind === "name") return this.#sign() === "(" ? this.#readCall(text) : this.#readName(text);
+    if (kind === "name")
+      return this.#peekSymbol() === "(" ? this.#readCall(text) : this.#readName(text);
     if (text !== "(") throw new FormulaError(`"${text}" is not expected there`);
-    const inner = this.#deeper(() => this.#readSum());
+    const inner = this.#nested(() => this.#readSum());
     this.#expect(")");
     return inner;
   }
@@ -123,20 +124,20 @@ class FormulaReader {
     const name = FUNCTIONS.find((known) => known === text);
     if (name === undefined) throw new FormulaError(`there is no function "${text}"`);
     this.#expect("(");
-    const args = [this.#deeper(() => this.#readSum())];
-    while (this.#sign() === ",") {
+    const args = [this.#nested(() => this.#readSum())];
+    while (this.#peekSymbol() === ",") {
       this.#take();
-      args.push(this.#deeper(() => this.#readSum()));
+      args.push(this.#nested(() => this.#readSum()));
     }
     this.#expect(")");
-    const takesMore = name === "min" || name === "max";
-    if (takesMore ? args.length < 2 : args.length !== 1) {
-      throw new FormulaError(`${name} takes ${takesMore ? "two numbers or more" : "one number"}`);
+    const isVariadic = name === "min" || name === "max";
+    if (isVariadic ? args.length < 2 : args.length !== 1) {
+      throw new FormulaError(`${name} takes ${isVariadic ? "two numbers or more" : "one number"}`);
     }
     return { type: "call", name, args };
   }
 
-  #deeper<T>(read: () => T): T {
+  #nested<T>(read: () => T): T {
     this.#depth += 1;
     if (this.#depth > MAX_DEPTH) throw new FormulaError(`nested deeper than ${MAX_DEPTH}`);
     const result = read();
@@ -144,9 +145,9 @@ class FormulaReader {
     return result;
   }
 
-  #sign(): string {
+  #peekSymbol(): string {
     const token = this.#tokens[this.#at];
-    return token?.kind === "sign" ? token.text : "";
+    return token?.kind === "symbol" ? token.text : "";
   }
 
   #take(): Token {
@@ -156,8 +157,8 @@ class FormulaReader {
     return token;
   }
 
-  #expect(sign: string): void {
-    if (this.#sign() !== sign) throw new FormulaError(`a "${sign}" is missing`);
+  #expect(symbol: string): void {
+    if (this.#peekSymbol() !== symbol) throw new FormulaError(`a "${symbol}" is missing`);
     this.#at += 1;
   }
 }

@@ -1,9 +1,9 @@
 import type { FormulaNode } from "./parse-formula.ts";
 
-const STRENGTH = { "+": 1, "-": 1, "*": 2, "/": 2, "^": 3 } as const;
-const SIGNS = { "+": "+", "-": "-", "*": "×", "/": "/", "^": "^" } as const;
+const PRECEDENCE = { "+": 1, "-": 1, "*": 2, "/": 2, "^": 3 } as const;
+const SYMBOLS = { "+": "+", "-": "-", "*": "×", "/": "/", "^": "^" } as const;
 
-/** A formula with something else in the place of its names, and no more parentheses than it needs. */
+/** Formats a formula with its names substituted, using only the parentheses that it needs. */
 export function printFormula(node: FormulaNode, substitute: (name: string) => string): string {
   switch (node.type) {
     case "number":
@@ -14,24 +14,26 @@ export function printFormula(node: FormulaNode, substitute: (name: string) => st
       return `${node.name}(${node.args.map((arg) => printFormula(arg, substitute)).join(", ")})`;
     case "binary": {
       const { operator, left, right } = node;
-      const side = (child: FormulaNode, tightest: boolean): string => {
+      const side = (child: FormulaNode, opposesAssociativity: boolean): string => {
         const text = printFormula(child, substitute);
         // `2 M / 100 M/month` would divide twice.
-        const isFraction = child.type === "name" && text.includes("/") && tightest;
-        return isFraction || needsParentheses(child, operator, tightest) ? `(${text})` : text;
+        const isFraction = child.type === "name" && text.includes("/") && opposesAssociativity;
+        return isFraction || needsParentheses(child, operator, opposesAssociativity)
+          ? `(${text})`
+          : text;
       };
       const isPower = operator === "^";
-      return `${side(left, isPower)} ${SIGNS[operator]} ${side(right, !isPower)}`;
+      return `${side(left, isPower)} ${SYMBOLS[operator]} ${side(right, !isPower)}`;
     }
   }
 }
 
 function needsParentheses(
   child: FormulaNode,
-  parent: keyof typeof STRENGTH,
-  againstTheGrain: boolean,
+  parent: keyof typeof PRECEDENCE,
+  opposesAssociativity: boolean,
 ): boolean {
   if (child.type !== "binary") return false;
-  const difference = STRENGTH[child.operator] - STRENGTH[parent];
-  return difference < 0 || (difference === 0 && againstTheGrain);
+  const difference = PRECEDENCE[child.operator] - PRECEDENCE[parent];
+  return difference < 0 || (difference === 0 && opposesAssociativity);
 }

@@ -1,14 +1,13 @@
 /**
- * Pairs rows with columns so that the sum of the weights is largest; a column serves one row at most,
- * a weight of 0 pairs nothing. The Hungarian method, O(rows² x columns).
- *
- * @param weights one row for each thing that wants a partner; all weights >= 0
- * @returns the column of each row, undefined where it stays alone
+ * Pairs rows with columns to maximize the total weight. Each column is used at most once, and a
+ * weight of 0 never pairs. The Hungarian algorithm, O(rows² x columns).
+ * @param weights one row for each thing to match; all weights >= 0
+ * @returns each row's column, or undefined if the row is unmatched
  */
 export function assignBest(weights: readonly (readonly number[])[]): (number | undefined)[] {
   const rows = weights.length;
   const width = Math.max(0, ...weights.map((row) => row.length));
-  // One idle column for each row, so that nobody is forced into a pair.
+  // One dummy column per row, so that any row can stay unmatched.
   const columns = width + rows;
   const cost = (row: number, column: number): number => -(weights[row]?.[column] ?? 0);
   const rowPotential = new Float64Array(rows + 1);
@@ -17,7 +16,7 @@ export function assignBest(weights: readonly (readonly number[])[]): (number | u
   const rowOf = new Int32Array(columns + 1);
   const before = new Int32Array(columns + 1);
   for (let row = 1; row <= rows; row += 1) {
-    const least = new Float64Array(columns + 1).fill(Number.POSITIVE_INFINITY);
+    const minSlack = new Float64Array(columns + 1).fill(Number.POSITIVE_INFINITY);
     const used = new Uint8Array(columns + 1);
     rowOf[0] = row;
     let at = 0;
@@ -30,12 +29,12 @@ export function assignBest(weights: readonly (readonly number[])[]): (number | u
         if (used[column] === 1) continue;
         const reduced =
           cost(current - 1, column - 1) - at0(rowPotential, current) - at0(columnPotential, column);
-        if (reduced < at0(least, column)) {
-          least[column] = reduced;
+        if (reduced < at0(minSlack, column)) {
+          minSlack[column] = reduced;
           before[column] = at;
         }
-        if (at0(least, column) < step) {
-          step = at0(least, column);
+        if (at0(minSlack, column) < step) {
+          step = at0(minSlack, column);
           next = column;
         }
       }
@@ -45,7 +44,7 @@ export function assignBest(weights: readonly (readonly number[])[]): (number | u
           rowPotential[taken] = at0(rowPotential, taken) + step;
           columnPotential[column] = at0(columnPotential, column) - step;
         } else {
-          least[column] = at0(least, column) - step;
+          minSlack[column] = at0(minSlack, column) - step;
         }
       }
       at = next;

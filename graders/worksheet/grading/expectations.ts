@@ -1,10 +1,11 @@
-import { DIAGRAM_POINTS } from "../diagram/judge-diagram.ts";
-import { API_POINTS } from "./api/judge-api.ts";
-import type { HeldRuling } from "./rulings.ts";
-import { sum } from "./score.ts";
-import type { WorksheetReport } from "./worksheet-report.ts";
+import { DIAGRAM_POINTS, type DiagramVerdict } from "../diagram/judge-diagram.ts";
+import { API_POINTS, type ApiVerdict } from "./api/judge-api.ts";
+import type { DataModelVerdict } from "./data-model/judge-data-model.ts";
+import type { EstimateGrade } from "./estimates/grade-estimates.ts";
+import type { AppliedRuling } from "./rulings.ts";
+import { type Score, sum } from "./score.ts";
 
-/** One expected thing that earns points. */
+/** One expected item that earns points. */
 export interface Expectation {
   /** As in `--accept api.search=96`. */
   readonly id: string;
@@ -12,18 +13,20 @@ export interface Expectation {
   readonly worth: number;
   /** In [0, 1], as computed: no ruling changes it. */
   readonly credit: number;
-  /** The line that was taken for it. */
+  /** The line that matched. */
   readonly line?: number | undefined;
-  readonly ruling?: HeldRuling;
+  readonly ruling?: AppliedRuling;
+}
+
+interface GradedParts {
+  readonly estimates: Score & { readonly rows: readonly EstimateGrade[] };
+  readonly dataModel: DataModelVerdict;
+  readonly api: ApiVerdict;
+  readonly diagram: { readonly verdict: DiagramVerdict };
 }
 
 /** Every estimate, entity, operation and flow that earns points, in the order of the sheet. */
-export function expectationsOf({
-  estimates,
-  dataModel,
-  api,
-  diagram,
-}: Pick<WorksheetReport, "estimates" | "dataModel" | "api" | "diagram">): Expectation[] {
+export function expectationsOf({ estimates, dataModel, api, diagram }: GradedParts): Expectation[] {
   const weights = sum(estimates.rows.map(({ points }) => points));
   const operations = api.operations.filter(({ required }) => required);
   const { flows } = diagram.verdict;

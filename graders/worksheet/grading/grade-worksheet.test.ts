@@ -1,6 +1,6 @@
 import { format } from "prettier";
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import type { Concept, System } from "../definition/system.ts";
@@ -24,7 +24,7 @@ function grade(system: System, text: string, options: Partial<GradeOptions> = {}
   return gradeWorksheet(system, parseWorksheet(text), { hints: true, threshold: 60, ...options });
 }
 
-/** A worksheet with one text in place of a slot's. */
+/** Replaces the content of one slot. */
 function withSlot(text: string, id: SlotId, body: string): string {
   const from = text.indexOf(slotMarker(id));
   const rest = text.slice(from);
@@ -35,7 +35,7 @@ function withSlot(text: string, id: SlotId, body: string): string {
   return text.slice(0, from) + filled;
 }
 
-/** What must not depend on how the file is laid out. */
+/** The parts of a report that must not depend on the file's layout. */
 function judged(report: WorksheetReport): unknown {
   const placed = new Set(["line", "firstLine", "problems"]);
   const json = JSON.stringify(report, (key, value: unknown) =>
@@ -60,7 +60,7 @@ describe.each(SYSTEMS)("%s", (_, system) => {
     expect(grade(system, render(system, "answers", { [id]: max })).estimates.points).toBe(35);
   });
 
-  test("a blank one gets nothing", () => {
+  test("a blank sheet gets nothing", () => {
     const report = grade(system, render(system, "candidate"));
     expect([report.computed.points, report.matched.points, report.hints?.points]).toEqual([
       0, 0, 0,
@@ -70,17 +70,17 @@ describe.each(SYSTEMS)("%s", (_, system) => {
     expect(report.parsed.rows.filled + report.parsed.slots.filled).toBe(0);
   });
 
-  test("copied from the model answer, texts are not scored", () => {
+  test("prose copied from the model answer is not scored", () => {
     expect(grade(system, answers).hints?.points).toBeLessThanOrEqual(5);
   });
 
-  test("a salad of all keywords stays within a quarter of the hints", () => {
+  test("keyword stuffing earns at most a quarter of the hint points", () => {
     const concepts = (some: readonly Concept[]): string =>
       some
         .flatMap(({ any }) => any)
         .join(" ")
         .replaceAll("*", "");
-    const salads: Partial<Record<SlotId, readonly string[]>> = {
+    const stuffing: Partial<Record<SlotId, readonly string[]>> = {
       requirements: system.requirements.map(({ concept }) => concepts([concept])),
       bottlenecks: system.bottlenecks.map(({ risk, fixes }) => concepts([risk, ...fixes])),
       decisions: system.decisions.map((it) =>
@@ -89,14 +89,14 @@ describe.each(SYSTEMS)("%s", (_, system) => {
     };
     for (const glue of [" ", "\n- ", "\n\n"]) {
       let text = render(system, "candidate");
-      for (const [id, parts] of Object.entries(salads)) {
+      for (const [id, parts] of Object.entries(stuffing)) {
         text = withSlot(text, id as SlotId, parts.join(glue));
       }
       expect(grade(system, text).hints?.points).toBeLessThanOrEqual(15 / 4);
     }
   });
 
-  test("every line it names is there and holds what it names", () => {
+  test("every line number points to the right content", () => {
     const report = grade(system, answers);
     const lines = answers.split("\n");
     for (const { id, line = 0 } of report.estimates.rows)
@@ -116,7 +116,7 @@ describe.each(["twitter", "llm-inference"])("%s, laid out differently", (slug) =
   test.each([
     ["CRLF", (text: string) => text.replaceAll("\n", "\r\n")],
     ["a BOM", (text: string) => `\uFEFF${text}`],
-    ["columns padded anew", (text: string) => text.replace(/ \| /g, "    |  ")],
+    ["repadding the columns", (text: string) => text.replace(/ \| /g, "    |  ")],
     ["prettier", (text: string) => format(text, { parser: "markdown" })],
     [
       "prettier, prose wrapped",
@@ -133,13 +133,13 @@ describe.each(["twitter", "llm-inference"])("%s, laid out differently", (slug) =
       (line, at) => isRow(line) && at > answers.indexOf("## Estimates") / 1e9,
     );
     const to = lines.findIndex((line, at) => at > from && !isRow(line));
-    const turned = [
+    const reordered = [
       ...lines.slice(0, from),
       ...lines.slice(from, to).reverse(),
       ...lines.slice(to),
     ];
-    expect(turned.join("\n")).not.toBe(answers);
-    expect(judged(grade(system, turned.join("\n")))).toEqual(judged(grade(system, answers)));
+    expect(reordered.join("\n")).not.toBe(answers);
+    expect(judged(grade(system, reordered.join("\n")))).toEqual(judged(grade(system, answers)));
   });
 });
 
@@ -165,7 +165,7 @@ describe("options", () => {
     expect(grade(twitter, render(twitter, "candidate"), { threshold: 0 }).reached).toBe(true);
   });
 
-  test("a person overrules a hint, in either way", () => {
+  test("a person can overrule a hint in either direction", () => {
     const id = `bottlenecks.${twitter.bottlenecks[0]?.id}`;
     const blank = render(twitter, "candidate");
     const by = { id, by: "Ada", at: "2026-11-21T10:00:00.000Z" };
@@ -184,25 +184,27 @@ describe("remarks", () => {
     const text = ANSWERS.replace(/version: \d+/, "version: 99")
       .replace("set: {}", 'set: { dau: "a lot", nobody: "5" }')
       .replace(/^(\| `tweetsPerUser` \|.*)$/m, (line) => line.replace(/\|\s*\|/, "| 5 GB |"));
-    const said = grade(twitter, text).remarks.map(
+    const remarks = grade(twitter, text).remarks.map(
       ({ line, slot, text: it }) => `${line} ${slot} ${it}`,
     );
-    expect(said.join("\n")).toContain("1 version written for version 99 of twitter");
-    expect(said.join("\n")).toContain('1 set dau: "a lot" was not used: no number in "a lot"');
-    expect(said.join("\n")).toContain(
+    expect(remarks.join("\n")).toContain("1 version written for version 99 of twitter");
+    expect(remarks.join("\n")).toContain('1 set dau: "a lot" was not used: no number in "a lot"');
+    expect(remarks.join("\n")).toContain(
       '1 set nobody: "5" was not used: there is no such assumption',
     );
   });
 
   test("no peak anywhere", () => {
-    const said = (text: string): boolean =>
+    const warnsOfPeak = (text: string): boolean =>
       grade(twitter, text).remarks.some(({ text: it }) => it.startsWith("no peak"));
-    expect(said(ANSWERS)).toBe(true);
-    expect(said(withSlot(ANSWERS, "bottlenecks", "- The peak is three times that."))).toBe(false);
+    expect(warnsOfPeak(ANSWERS)).toBe(true);
+    expect(warnsOfPeak(withSlot(ANSWERS, "bottlenecks", "- The peak is three times that."))).toBe(
+      false,
+    );
   });
 });
 
-test("one slip loses just where it should", () => {
+test("one slip loses only the points that it should", () => {
   const lost = (text: string): string[] => {
     const report = grade(twitter, text);
     return [
@@ -217,12 +219,12 @@ test("one slip loses just where it should", () => {
   expect(lost(ANSWERS.replace("/v1/feed?cursor=&limit=", "/v1/feed"))).toEqual(["getNewsfeed"]);
 });
 
-test("next katas come from what was lost, ready ones first, planned ones after", () => {
+test("next katas match the lost points, and only available ones are named", () => {
   const report = grade(twitter, render(twitter, "candidate"), {
     isReady: (slug) => slug === "lru-cache",
   });
-  expect(report.nextKatas).toHaveLength(3);
-  expect(report.nextKatas[0]).toBe("lru-cache");
-  const whole = grade(twitter, ANSWERS, { hints: false });
-  expect(whole.nextKatas).toEqual([]);
+  expect(report.nextKatas).toEqual(["lru-cache"]);
+  const options = { hints: false, isReady: () => true };
+  expect(grade(twitter, render(twitter, "candidate"), options).nextKatas).toHaveLength(3);
+  expect(grade(twitter, ANSWERS, options).nextKatas).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
+import { atVersion } from "../../compat/worksheet-versions.ts";
 import type { Overrides } from "../definition/assumption-values.ts";
-import { atVersion } from "../definition/at-version.ts";
 import type { System } from "../definition/system.ts";
 import { DIAGRAM_POINTS, judgeDiagram } from "../diagram/judge-diagram.ts";
 import { parseDiagram } from "../diagram/parse-diagram.ts";
@@ -16,10 +16,10 @@ import { type Expectation, claimedPoints, expectationsOf } from "./expectations.
 import { judgeCoverage } from "./judge-coverage.ts";
 import { type ScoredPart, judgeMark } from "./judge-mark.ts";
 import { nextKatas } from "./next-katas.ts";
-import { remarkOnFigures } from "./remark-on-figures.ts";
+import { remarkOnEstimates } from "./remark-on-estimates.ts";
 import { type Ruling, findRuling } from "./rulings.ts";
-import { add, score, sum } from "./score.ts";
-import type { Score, WorksheetReport } from "./worksheet-report.ts";
+import { type Score, add, score, sum } from "./score.ts";
+import type { WorksheetReport } from "./worksheet-report.ts";
 
 const ESTIMATE_POINTS = 35;
 
@@ -31,11 +31,11 @@ export interface GradeOptions {
   /** Assumptions that changed after the sheet was written, as in an interview's twist. */
   readonly set?: Overrides;
   readonly rulings?: readonly Ruling[];
-  /** Katas of the collection, so that what is ready is named first. */
+  /** Whether a kata can be started. Only those are recommended; by default, none. */
   readonly isReady?: (slug: string) => boolean;
 }
 
-/** Grades a parsed worksheet against its system. Pure: the same worksheet, the same report. */
+/** Grades a parsed worksheet against its system. Pure: the same input gives the same report. */
 export function gradeWorksheet(
   definition: System,
   worksheet: Worksheet,
@@ -85,7 +85,7 @@ export function gradeWorksheet(
       ...versionRemark(system, worksheet),
       ...assumptions.remarks,
       ...ungradedRemarks(definition, worksheet),
-      ...remarkOnFigures(system, worksheet, rows),
+      ...remarkOnEstimates(system, worksheet, rows),
       ...dataModel.remarks,
       ...api.remarks,
     ],
@@ -104,11 +104,11 @@ function withRuling(
   rulings: readonly Ruling[],
 ): Expectation {
   const ruling = findRuling(worksheet, it.id, rulings);
-  // Rejecting a line says nothing against another that was taken since.
-  const holds =
+  // A rejection applies only to its own line, not to another that has matched since.
+  const applies =
     ruling?.line !== undefined &&
     (ruling.ruling === "accept" || (it.line ?? ruling.line) === ruling.line);
-  return holds ? { ...it, ruling } : it;
+  return applies ? { ...it, ruling } : it;
 }
 
 function withClaims(
@@ -127,7 +127,7 @@ function withClaims(
   };
 }
 
-/** What was written and plays no part in the grade. */
+/** Remarks on content that was not graded. */
 function ungradedRemarks(system: System, { rows, slots }: Worksheet): WorksheetReport["remarks"] {
   const isKnown = (id: string): boolean =>
     Object.hasOwn(system.estimates, id) || Object.hasOwn(system.assumptions, id);
@@ -154,7 +154,7 @@ function ungradedRemarks(system: System, { rows, slots }: Worksheet): WorksheetR
   ];
 }
 
-/** The text of a slot, "" where it is missing. */
+/** The text of a slot, or "" if it is missing. */
 function bodyOf(worksheet: Worksheet, id: SlotId): string {
   return worksheet.slots.get(id)?.body ?? "";
 }

@@ -17,7 +17,7 @@ import type { RuledHit, WorksheetReport } from "./worksheet-report.ts";
 const POINTS = { requirements: 5, bottlenecks: 5, decisions: 5 } as const;
 const EMPTY: Prose = { body: "", line: 1 };
 
-/** What the texts touch, by their words, and what a person ruled about it. */
+/** Scores the prose by keyword coverage, then applies any manual rulings. */
 export function judgeCoverage(
   system: System,
   worksheet: Worksheet,

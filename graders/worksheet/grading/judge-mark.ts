@@ -1,7 +1,6 @@
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { meaningfulWords } from "../prose/words.ts";
-import { score, sum } from "./score.ts";
-import type { Score } from "./worksheet-report.ts";
+import { type Score, score, sum } from "./score.ts";
 
 export const SCORED_PARTS = ["estimates", "dataModel", "api", "diagram"] as const;
 export type ScoredPart = (typeof SCORED_PARTS)[number];
@@ -17,8 +16,8 @@ export interface Mark extends Score {
 const PLACEHOLDER = /^(?:todo|tbd|tba|wip|none|nothing|later|skip\w*|n|na|x+|see|above|below)$/;
 
 /**
- * The mark takes enough points and something in every part. Points are compared as they are printed,
- * to a tenth, so that "51 of 85" never misses a mark of 51.
+ * A pass needs enough points and something in every part. Points are compared as printed, to a
+ * tenth, so that "51 of 85" never misses a pass mark of 51.
  */
 export function judgeMark(
   worksheet: Worksheet,
@@ -29,7 +28,7 @@ export function judgeMark(
   const total = score(sum(all.map(({ points }) => points)), sum(all.map(({ of }) => of)));
   const emptyParts = [
     ...SCORED_PARTS.filter((part) => scores[part].points <= 0),
-    ...PROSE_PARTS.filter((part) => !saysSomething(worksheet.slots.get(part)?.body ?? "")),
+    ...PROSE_PARTS.filter((part) => !hasContent(worksheet.slots.get(part)?.body ?? "")),
   ];
   const hasPoints = toTenth(total.points) >= pointsNeeded(threshold, total.of);
   return {
@@ -43,12 +42,12 @@ export function pointsNeeded(threshold: number, of: number): number {
   return toTenth((threshold / 100) * of);
 }
 
-/** A tenth is as fine as these points are. */
+/** These points are not meaningful beyond a tenth. */
 export function toTenth(points: number): number {
   return Math.round(points * 10) / 10;
 }
 
-function saysSomething(text: string): boolean {
+function hasContent(text: string): boolean {
   return meaningfulWords(text.slice(0, 5000)).some(
     (word) => /\p{L}{2}/u.test(word) && !PLACEHOLDER.test(word),
   );

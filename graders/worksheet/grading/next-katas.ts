@@ -2,7 +2,7 @@ import type { System } from "../definition/system.ts";
 import { meaningfulWords, singular } from "../prose/words.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
-const MOST = 3;
+const MAX_KATAS = 3;
 
 interface Parts {
   readonly estimates: WorksheetReport["estimates"]["rows"];
@@ -12,7 +12,7 @@ interface Parts {
   readonly coverage: WorksheetReport["hints"];
 }
 
-/** The katas that train what points were lost on: those whose words are nearest, ready ones first. */
+/** The available katas whose descriptions share the most words with whatever lost points. */
 export function nextKatas(
   { katas }: System,
   parts: Parts,
@@ -20,15 +20,16 @@ export function nextKatas(
 ): string[] {
   const lost = new Set(lostTexts(parts).flatMap(wordsOf));
   const scored = katas
+    .filter(({ slug }) => isReady(slug))
     .map(({ slug, trains }) => {
-      const near = [...new Set(wordsOf(`${slug} ${trains}`))].filter((word) =>
+      const sharedWords = [...new Set(wordsOf(`${slug} ${trains}`))].filter((word) =>
         lost.has(word),
       ).length;
-      return { slug, near, ready: isReady(slug) };
+      return { slug, sharedWords };
     })
-    .filter(({ near }) => near > 0)
-    .toSorted((a, b) => Number(b.ready) - Number(a.ready) || b.near - a.near);
-  return scored.slice(0, MOST).map(({ slug }) => slug);
+    .filter(({ sharedWords }) => sharedWords > 0)
+    .toSorted((a, b) => b.sharedWords - a.sharedWords);
+  return scored.slice(0, MAX_KATAS).map(({ slug }) => slug);
 }
 
 function lostTexts({ estimates, diagram, api, dataModel, coverage }: Parts): string[] {

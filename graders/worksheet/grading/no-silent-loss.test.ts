@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { decodeWorksheet } from "../document/decode-worksheet.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
@@ -18,7 +18,7 @@ const points = (text: string) => {
   const { estimates, diagram, api, dataModel, hints } = grade(text);
   return [estimates, diagram, api, dataModel, hints].map((part) => part?.points);
 };
-const said = (text: string) => {
+const messages = (text: string) => {
   const { problems, remarks } = grade(text);
   return [...problems.map(({ message }) => message), ...remarks.map((it) => it.text)].join("\n");
 };
@@ -30,10 +30,7 @@ describe("a sheet keeps all its points with", () => {
       "text above the markers",
       SHEET.replace(/(<!-- slot.*)\n\n```(\w+)\n([^`]*)```/g, "$3\n$1\n\n```$2\n```"),
     ],
-    [
-      "a block of its own below each empty one",
-      SHEET.replace(FENCE, "```text\n```\n\n```sql\n$2```"),
-    ],
+    ["a new block below each empty one", SHEET.replace(FENCE, "```text\n```\n\n```sql\n$2```")],
     ["a fence in each fence", SHEET.replace(FENCE, "```text\n```$1\n$2```\n```")],
     ["a bare fence in each fence", SHEET.replace(FENCE, "```$1\n```\n$2```\n```")],
     ["no fences", SHEET.replace(FENCE, "$2")],
@@ -54,7 +51,7 @@ describe("a sheet keeps all its points with", () => {
 
   test.each<[string, Uint8Array]>([
     ["UTF-16", Buffer.from(`\uFEFF${SHEET}`, "utf16le")],
-    ["UTF-16 without a mark", Buffer.from(SHEET, "utf16le")],
+    ["UTF-16 without a BOM", Buffer.from(SHEET, "utf16le")],
     ["big-endian UTF-16", Buffer.from(`\uFEFF${SHEET}`, "utf16le").swap16()],
     ["Windows-1252", Buffer.from(SHEET.replace("| 100M ", "| 1B × 10% "), "latin1")],
   ])("%s", (_, bytes) => {
@@ -73,20 +70,20 @@ test.each([
   ],
   ["text below an empty block", SHEET.replace(FENCE, "```$1\n```\n$2"), "it was read anyway"],
 ])("the cause is named for %s", (_, text, cause) => {
-  expect(said(SHEET)).not.toContain(cause);
-  expect(said(text)).toContain(cause);
+  expect(messages(SHEET)).not.toContain(cause);
+  expect(messages(text)).toContain(cause);
 });
 
-test('an edit in the "given" column is used and said', () => {
+test('an edit in the "given" column is used and reported', () => {
   const edited = SHEET.replace(/(`dau`.*?)200M/, "$1 10M");
   expect(grade(edited).estimates.rows[0]).toMatchObject({ id: "tweetsPerDay", expected: 10e6 * 5 });
-  expect(said(edited)).toContain('you changed "given" to 10M');
+  expect(messages(edited)).toContain('you changed "given" to 10M');
 });
 
-describe("the mark", () => {
+describe("the pass mark", () => {
   const part = (earned: number, of: number) => ({ points: earned, of });
 
-  test("is reached by points that print as the mark", () => {
+  test("is reached by points that round to it", () => {
     const mark = (estimates: number) =>
       judgeMark(
         parseWorksheet(SHEET),

@@ -1,4 +1,4 @@
-/** Something said about a place of a worksheet that costs no points by itself. */
+/** A comment on part of a worksheet. By itself, it costs no points. */
 export interface Remark {
   /** 1-based line of the file. */
   readonly line: number;

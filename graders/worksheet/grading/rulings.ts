@@ -2,24 +2,27 @@ import type { Worksheet } from "../document/parse-worksheet.ts";
 import { SLOT_IDS } from "../document/slots.ts";
 import { type NumberedLine, numberLines } from "../text/numbered-line.ts";
 
-/** What a person decided about one expected thing, such as `api.search`. */
+/** A person's decision on one expected item, such as `api.search`. */
 export interface Ruling {
   readonly id: string;
   readonly ruling: "accept" | "reject";
   readonly by: string;
   readonly at: string;
-  /** The line it is about. It holds only while the section has a line with this text. */
+  /** The line that it refers to. It applies only while the section has a line with this text. */
   readonly text?: string;
   /** A group's file has rulings for several systems. */
   readonly system?: string;
 }
 
-/** A ruling that holds, with the line where its text stands now. */
-export interface HeldRuling extends Ruling {
+/** A ruling that still applies, with the current line of its text. */
+export interface AppliedRuling extends Ruling {
   readonly line?: number;
 }
 
-/** The lines that a ruling on an id can be about: those of its section, without their spacing. */
+/**
+ * The lines that a ruling on this ID can refer to: those in its section, with whitespace
+ * normalized.
+ */
 export function linesFor({ rows, slots }: Worksheet, id: string): NumberedLine[] {
   const [part = "", name = ""] = id.split(".");
   if (part === "estimates") {
@@ -34,18 +37,18 @@ export function linesFor({ rows, slots }: Worksheet, id: string): NumberedLine[]
     .filter(({ text }) => text !== "");
 }
 
-/** The last ruling on an id that holds for this worksheet. */
+/** The latest ruling on an ID that applies to this worksheet. */
 export function findRuling(
   worksheet: Worksheet,
   id: string,
   rulings: readonly Ruling[],
-): HeldRuling | undefined {
-  const held = rulings
+): AppliedRuling | undefined {
+  const applicable = rulings
     .filter((ruling) => ruling.id === id)
-    .flatMap((ruling): HeldRuling[] => {
+    .flatMap((ruling): AppliedRuling[] => {
       if (ruling.text === undefined) return [ruling];
       const line = linesFor(worksheet, id).find(({ text }) => text === ruling.text)?.line;
       return line === undefined ? [] : [{ ...ruling, line }];
     });
-  return held.at(-1);
+  return applicable.at(-1);
 }

@@ -1,6 +1,10 @@
-import type { Score } from "./worksheet-report.ts";
+/** Points earned, out of the maximum. */
+export interface Score {
+  readonly points: number;
+  readonly of: number;
+}
 
-/** Rounded to a hundredth, so that no report shows the noise of sums. */
+/** Rounds to a hundredth, so that reports never show floating-point noise. */
 export function score(points: number, of: number): Score {
   return { points: Math.round(points * 100) / 100, of };
 }

@@ -10,28 +10,25 @@ import type { EstimateGrade } from "./estimates/grade-estimates.ts";
 import type { Expectation } from "./expectations.ts";
 import type { Mark, Part } from "./judge-mark.ts";
 import type { Remark } from "./remark.ts";
-import type { HeldRuling } from "./rulings.ts";
+import type { AppliedRuling } from "./rulings.ts";
+import type { Score } from "./score.ts";
 
-/** Points earned out of those there are. */
-export interface Score {
-  readonly points: number;
-  readonly of: number;
-}
+export type { Score };
 
 /** A coverage hint, and who overruled it. */
 export interface RuledHit extends Hit {
-  readonly ruling?: HeldRuling;
+  readonly ruling?: AppliedRuling;
 }
 
-/** A graded worksheet: `--json`, and what the text report is made of. */
+/** A graded worksheet: the `--json` output, and the input of the text report. */
 export interface WorksheetReport {
   readonly schemaVersion: 1;
   readonly system: string;
   readonly title: string;
-  /** Of the definition it was graded by. */
+  /** The version of the definition that it was graded against. */
   readonly definitionVersion: number;
   readonly overrides: Overrides;
-  /** Compare reports only where it is the same: definition, version and overrides. */
+  /** Covers the system, version and overrides. Reports are comparable only if it is equal. */
   readonly variantHash: string;
   readonly parsed: {
     readonly rows: { readonly filled: number; readonly asked: number };
@@ -53,7 +50,7 @@ export interface WorksheetReport {
     | (Score & {
         readonly requirements: Score & { readonly hits: readonly RuledHit[] };
         readonly reasoning: Score & { readonly hits: readonly RuledHit[] };
-        /** Items that nothing was expected for. */
+        /** Items that match nothing expected. */
         readonly unrecognised: readonly {
           readonly slot: SlotId;
           readonly line: number;
@@ -65,12 +62,14 @@ export interface WorksheetReport {
   readonly problems: readonly WorksheetProblem[];
   readonly remarks: readonly Remark[];
   readonly nextKatas: readonly string[];
-  /** Percent of the computed and matched points that make a pass. */
+  /** The percentage of the computed and matched points needed to pass. */
   readonly threshold: number;
-  /** Parts with nothing in them. With one of these, no number of points is a pass. */
+  /** Parts with nothing in them. Any one of these prevents a pass. */
   readonly emptyParts: readonly Part[];
   readonly reached: boolean;
   readonly expectations: readonly Expectation[];
-  /** The mark with the rulings on expectations counted; null without any. It decides nothing. */
+  /**
+   * The result with rulings on expectations applied, or null if there are none. Informational only.
+   */
   readonly claimed: Mark | null;
 }

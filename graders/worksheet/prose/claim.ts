@@ -1,6 +1,6 @@
 import type { Item } from "./split-items.ts";
 
-/** How well an item answers what is expected there, and by which of its words. */
+/** How well an item covers an expected point, and the words that show it. */
 export interface Claim {
   readonly credit: number;
   readonly evidence: readonly string[];
@@ -19,7 +19,7 @@ export interface Hit {
   readonly note?: Claim["note"];
 }
 
-/** What is expected of a text. */
+/** A point that a text is expected to make. */
 export interface Expected {
   readonly id: string;
   readonly say: string;
@@ -27,11 +27,11 @@ export interface Expected {
   claimOf(item: Item): Claim | undefined;
 }
 
-const MOST_PER_ITEM = 2;
+const MAX_POINTS_PER_ITEM = 2;
 
 /**
- * Gives each expected point the item that serves it best. One item serves two at most, so that a
- * sentence with every word in it does not answer everything.
+ * Assigns each expected point its best item. An item counts for at most two points, so that a
+ * sentence containing every keyword does not answer everything.
  */
 export function assignItems(items: readonly Item[], expected: readonly Expected[]): Hit[] {
   const offers = expected
@@ -46,7 +46,7 @@ export function assignItems(items: readonly Item[], expected: readonly Expected[
   const taken = new Map<Expected, (typeof offers)[number]>();
   for (const offer of offers) {
     const used = uses.get(offer.item) ?? 0;
-    if (taken.has(offer.point) || (offer.claim.credit > 0 && used >= MOST_PER_ITEM)) continue;
+    if (taken.has(offer.point) || (offer.claim.credit > 0 && used >= MAX_POINTS_PER_ITEM)) continue;
     taken.set(offer.point, offer);
     if (offer.claim.credit > 0) uses.set(offer.item, used + 1);
   }
@@ -59,9 +59,9 @@ export function assignItems(items: readonly Item[], expected: readonly Expected[
   });
 }
 
-/** Points for a list of hits, out of `most`. */
-export function hitPoints(hits: readonly Hit[], most: number): number {
+/** Points for a list of hits, out of `max`. */
+export function hitPoints(hits: readonly Hit[], max: number): number {
   const total = hits.reduce((sum, { weight }) => sum + weight, 0);
   const earned = hits.reduce((sum, { weight, credit }) => sum + weight * credit, 0);
-  return total === 0 ? 0 : (most * earned) / total;
+  return total === 0 ? 0 : (max * earned) / total;
 }

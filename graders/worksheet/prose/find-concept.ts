@@ -2,14 +2,14 @@ import type { Concept } from "../definition/system.ts";
 import type { Item } from "./split-items.ts";
 import { type Word, splitWords } from "./words.ts";
 
-/** Where an item speaks of a concept. */
+/** Where an item mentions a concept. */
 export interface Mention {
-  /** The words of the answer, as they stand there. */
+  /** The answer's words, verbatim. */
   readonly quote: string;
   /** Index of the first word and of the one after the last. */
   readonly from: number;
   readonly to: number;
-  /** "no cache", "instead of Kafka": what is meant, a person must say. */
+  /** "no cache", "instead of Kafka": a person has to decide what is meant. */
   readonly negated: boolean;
 }
 
@@ -18,7 +18,7 @@ export function findConcept(item: Item, concept: Concept): Mention | undefined {
   return findTerms(item, concept.any);
 }
 
-/** @param terms phrases; a word that ends in `*` may end otherwise */
+/** @param terms phrases; a word that ends in `*` matches any ending */
 export function findTerms(item: Item, terms: readonly string[]): Mention | undefined {
   let negated: Mention | undefined;
   for (const mention of allMentions(item, terms)) {
@@ -35,7 +35,7 @@ export function allMentions(item: Item, terms: readonly string[]): Mention[] {
     if (pattern.length === 0) return [];
     const found: Mention[] = [];
     for (let from = 0; from + pattern.length <= item.words.length; from += 1) {
-      if (pattern.every((fits, index) => fits(item.words[from + index] as Word))) {
+      if (pattern.every((matches, index) => matches(item.words[from + index] as Word))) {
         const to = from + pattern.length;
         found.push({
           quote: quoteOf(item, from, to),
@@ -49,14 +49,14 @@ export function allMentions(item: Item, terms: readonly string[]): Mention[] {
   });
 }
 
-type Fits = (word: Word) => boolean;
+type WordMatcher = (word: Word) => boolean;
 
-const patterns = new Map<string, readonly Fits[]>();
+const patterns = new Map<string, readonly WordMatcher[]>();
 
-function patternOf(term: string): readonly Fits[] {
+function patternOf(term: string): readonly WordMatcher[] {
   const known = patterns.get(term);
   if (known !== undefined) return known;
-  const pattern = splitWords(term).map(({ text, one, to }): Fits => {
+  const pattern = splitWords(term).map(({ text, one, to }): WordMatcher => {
     if (term[to] === "*") return (word) => word.text.startsWith(text);
     return (word) => word.one === one;
   });
@@ -71,7 +71,7 @@ const NEGATIONS: ReadonlySet<string> = new Set(
 );
 const NEGATION_WINDOW = 3;
 
-/** Whether "no", "without", "instead of" stands at most three words before, in the same clause. */
+/** Whether the three words before, within the clause, include "no", "without" or "instead of". */
 function isNegated(words: readonly Word[], from: number): boolean {
   for (let at = from - 1; at >= Math.max(0, from - NEGATION_WINDOW); at -= 1) {
     if (words[at + 1]?.begins === true) return false;
@@ -82,13 +82,14 @@ function isNegated(words: readonly Word[], from: number): boolean {
   return false;
 }
 
-const AROUND = 2;
-const MAX_QUOTE = 60;
+const CONTEXT_WORDS = 2;
+const MAX_QUOTE_LENGTH = 60;
 
-/** The mention with a little of what stands around it. */
+/** The mention with a little context. */
 function quoteOf(item: Item, from: number, to: number): string {
-  const start = item.words[Math.max(0, from - AROUND)]?.from ?? 0;
-  const end = item.words[Math.min(item.words.length, to + AROUND) - 1]?.to ?? item.text.length;
+  const start = item.words[Math.max(0, from - CONTEXT_WORDS)]?.from ?? 0;
+  const end =
+    item.words[Math.min(item.words.length, to + CONTEXT_WORDS) - 1]?.to ?? item.text.length;
   const quote = item.text.slice(start, end);
-  return quote.length <= MAX_QUOTE ? quote : `${quote.slice(0, MAX_QUOTE - 1)}…`;
+  return quote.length <= MAX_QUOTE_LENGTH ? quote : `${quote.slice(0, MAX_QUOTE_LENGTH - 1)}…`;
 }

@@ -9,7 +9,7 @@ import {
   unusedItems,
 } from "./judge-prose.ts";
 
-// Acceptance cases of design note 6.1: four bottlenecks, and what each way to write scores.
+// Four bottlenecks, and the score that each style of answer gets.
 
 function concept(id: string, ...any: string[]): Concept & { say: string } {
   return { id, say: id, any, weight: 1 };
@@ -48,7 +48,7 @@ const HONEST = `
 - A celebrity with a hundred million followers is read at request time: hybrid fan-out.`;
 
 describe("bottlenecks", () => {
-  test("honest bullets count whole, with the words that show it", () => {
+  test("honest bullets get full credit, with evidence", () => {
     expect(points(HONEST)).toBe(4);
     const [first] = judgeBottlenecks(prose(HONEST), FOUR, []);
     expect(first).toMatchObject({ id: "bottlenecks.crash", credit: 1, line: 11 });
@@ -61,13 +61,13 @@ describe("bottlenecks", () => {
     expect(points("crash replicas overload cache stampede jitter celebrity hybrid")).toBe(0.4);
   });
 
-  test("what is denied is left to a person", () => {
-    const denied = `
+  test("negated mentions are left to a person", () => {
+    const negated = `
 - The database is overloaded and there is no cache for it.
 - A celebrity is pushed like everybody, instead of hybrid delivery.
 - One box crashes.`;
-    const hits = judgeBottlenecks(prose(denied), FOUR, []);
-    expect(points(denied)).toBe(0.4);
+    const hits = judgeBottlenecks(prose(negated), FOUR, []);
+    expect(points(negated)).toBe(0.4);
     expect(hits.filter(({ note }) => note === "negated").map(({ id }) => id)).toEqual([
       "bottlenecks.dbLoad",
       "bottlenecks.hotKey",
@@ -81,7 +81,7 @@ describe("bottlenecks", () => {
     expect(points(padded)).toBe(2);
   });
 
-  test("a denial ends with its clause", () => {
+  test("a negation ends with its clause", () => {
     expect(points("- There is no magic: when a box crashes, several instances are left.")).toBe(1);
   });
 
@@ -96,7 +96,7 @@ describe("bottlenecks", () => {
     expect(hit).toMatchObject({ credit: 0, note: "copied" });
   });
 
-  test("what nothing was expected for is kept for a person", () => {
+  test("unexpected items are kept for a person to review", () => {
     const body = `${HONEST}\n- Clock skew between regions reorders posts.`;
     const hits = judgeBottlenecks(prose(body), FOUR, []);
     expect(unusedItems(prose(body), hits).map(({ text, line }) => [line, text])).toEqual([

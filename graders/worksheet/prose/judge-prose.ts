@@ -12,15 +12,17 @@ export interface Prose {
 }
 
 /** Half of a pair: a risk without its fix, an option without its reason. */
-const HALF = 0.4;
-/** What a bare list of terms is worth at most. */
-const LIST = 0.2;
+const PARTIAL_CREDIT = 0.4;
+/** The maximum credit for a bare list of terms. */
+const MAX_LIST_CREDIT = 0.2;
 const LIST_SHARE = 0.6;
-/** "High availability" is a requirement as it stands; a risk and its fix are two terms already. */
-const LEAST_LISTED = { requirements: 3, pairs: 2 } as const;
-const SHINGLE = 8;
+/**
+ * "High availability" is a complete requirement, whereas a risk and its fix are already two terms.
+ */
+const MIN_LIST_TERMS = { requirements: 3, pairs: 2 } as const;
+const SHINGLE_WORDS = 8;
 
-/** What a text was given to copy from. */
+/** The texts that a candidate could have copied from. */
 type Given = readonly string[];
 
 export function judgeRequirements(
@@ -38,12 +40,12 @@ export function judgeRequirements(
   return judge(
     prose,
     expected,
-    { groups, least: LEAST_LISTED.requirements, figures: "claim" },
+    { groups, minTerms: MIN_LIST_TERMS.requirements, numbers: "claim" },
     given,
   );
 }
 
-/** Full marks take the risk and a fix in one item. */
+/** Full credit requires the risk and a fix in the same item. */
 export function judgeBottlenecks(
   prose: Prose,
   bottlenecks: readonly Bottleneck[],
@@ -61,12 +63,12 @@ export function judgeBottlenecks(
   return judge(
     prose,
     expected,
-    { groups: [terms], least: LEAST_LISTED.pairs, figures: "count" },
+    { groups: [terms], minTerms: MIN_LIST_TERMS.pairs, numbers: "count" },
     given,
   );
 }
 
-/** Full marks take an option, a reason, and what speaks for or against it, in one item. */
+/** Full credit requires an option, a reason, and a pro or con in the same item. */
 export function judgeDecisions(prose: Prose, decisions: readonly Decision[], given: Given): Hit[] {
   const expected = decisions.map((decision) => ({
     id: `decisions.${decision.id}`,
@@ -81,12 +83,12 @@ export function judgeDecisions(prose: Prose, decisions: readonly Decision[], giv
   return judge(
     prose,
     expected,
-    { groups: [terms], least: LEAST_LISTED.pairs, figures: "count" },
+    { groups: [terms], minTerms: MIN_LIST_TERMS.pairs, numbers: "count" },
     given,
   );
 }
 
-/** Items that serve nothing expected: maybe excellent, a person should look. */
+/** Items that match nothing expected. They may be excellent, so a person should read them. */
 export function unusedItems(prose: Prose, hits: readonly Hit[]): Item[] {
   const used = new Set(hits.map(({ line }) => line));
   return splitItems(prose.body, prose.line).filter(({ line }) => !used.has(line));
@@ -108,13 +110,15 @@ const REDUNDANCY = [
   "backup",
 ];
 
-/** What is said of a box after its name, and before it. */
+/** Failure terms that follow a box's name, and those that precede it. */
 const FAILS = ["single point*", "spof", "dies", "die", "fail*", "crash*", "down", "lost", "outage"];
 const LOSING = ["single point*", "spof", "losing", "lose", "loss of", "without"];
-const FAR_AFTER = 6;
-const FAR_BEFORE = 4;
+const MAX_WORDS_AFTER = 6;
+const MAX_WORDS_BEFORE = 4;
 
-/** Whether an item says that a box may be lost, and what saves it: "The URL DB fails: a standby". */
+/**
+ * Whether an item says that a box can fail and gives a mitigation: "The URL DB fails: a standby".
+ */
 export function namesWithFix({ body, line }: Prose, label: string): boolean {
   const name = meaningfulWords(label).join(" ");
   if (name === "") return false;
@@ -124,8 +128,8 @@ export function namesWithFix({ body, line }: Prose, label: string): boolean {
     const losing = allMentions(item, LOSING);
     return allMentions(item, [name]).some(
       ({ from, to }) =>
-        fails.some((it) => it.from >= to && it.from - to <= FAR_AFTER) ||
-        losing.some((it) => it.to <= from && from - it.to <= FAR_BEFORE),
+        fails.some((it) => it.from >= to && it.from - to <= MAX_WORDS_AFTER) ||
+        losing.some((it) => it.to <= from && from - it.to <= MAX_WORDS_BEFORE),
     );
   });
 }
@@ -138,12 +142,12 @@ interface Wanted extends Omit<Expected, "claimOf"> {
 function judge(
   { body, line }: Prose,
   wanted: readonly Wanted[],
-  listed: Listed,
+  listRule: ListRule,
   given: Given,
 ): Hit[] {
   const items = splitItems(body, line);
   const copied = new Set(shinglesOf(given));
-  const lists = new Set(items.filter((item) => isList(item, listed)));
+  const lists = new Set(items.filter((item) => isList(item, listRule)));
   const copies = new Set(
     items.filter((item) => shinglesOf([item.text]).some((it) => copied.has(it))),
   );
@@ -153,7 +157,8 @@ function judge(
       const found = claim(item);
       if (found === undefined) return undefined;
       if (copies.has(item)) return { ...found, credit: 0, note: "copied" };
-      if (lists.has(item)) return { ...found, credit: Math.min(LIST, found.credit), note: "list" };
+      if (lists.has(item))
+        return { ...found, credit: Math.min(MAX_LIST_CREDIT, found.credit), note: "list" };
       return found;
     },
   }));
@@ -170,10 +175,12 @@ function claimPair(risk: Mention | undefined, fix: Mention | undefined): Claim |
   const both = [risk, fix].filter((it) => it !== undefined);
   const [one] = both;
   if (one === undefined) return undefined;
-  const denied = both.find((it) => it.negated);
-  if (denied !== undefined) return negated(denied);
+  const negatedMention = both.find((it) => it.negated);
+  if (negatedMention !== undefined) return negated(negatedMention);
   const evidence = [...new Set(both.map(({ quote }) => quote))];
-  return both.length === 2 ? { credit: 1, evidence } : { credit: HALF, evidence, note: "half" };
+  return both.length === 2
+    ? { credit: 1, evidence }
+    : { credit: PARTIAL_CREDIT, evidence, note: "half" };
 }
 
 const REASONS = [
@@ -205,17 +212,19 @@ function claimDecision(item: Item, decision: Decision): Claim | undefined {
     const apart = ({ from, to }: Mention): boolean => to <= option.from || from >= option.to;
     const points = [
       ...decision.concepts.flatMap(({ any }) => allMentions(item, any)).filter(apart),
-      ...[...pro, ...con].flatMap((sentence) => findSense(item, sentence) ?? []),
+      ...[...pro, ...con].flatMap((sentence) => findParaphrase(item, sentence) ?? []),
     ];
     const point = points.find(({ negated: isNegated }) => !isNegated);
     const evidence = [...new Set([option.quote, ...(point === undefined ? [] : [point.quote])])];
     if (reason !== undefined && point !== undefined) return { credit: 1, evidence };
-    return { credit: HALF, evidence, note: "half" };
+    return { credit: PARTIAL_CREDIT, evidence, note: "half" };
   }
   return undefined;
 }
 
-/** "Push (fan-out on write)" is known by either half of its name, or by half of its words. */
+/**
+ * "Push (fan-out on write)" matches by either part of its name, or by half of that part's words.
+ */
 function findOption(item: Item, name: string): Mention | undefined {
   const parts = optionTerms(name);
   const found = parts.flatMap((part) => findTerms(item, [part]) ?? findWords(item, part, 1) ?? []);
@@ -229,18 +238,18 @@ function optionTerms(name: string): string[] {
     .filter((part) => part.length > 1);
 }
 
-/** Half of the meaningful words of a sentence, at least two. */
-function findSense(item: Item, sentence: string): Mention | undefined {
+/** Matches if the item has half of the sentence's meaningful words, and at least two. */
+function findParaphrase(item: Item, sentence: string): Mention | undefined {
   return findWords(item, sentence, 2);
 }
 
-function findWords(item: Item, text: string, least: number): Mention | undefined {
+function findWords(item: Item, text: string, minWords: number): Mention | undefined {
   const words = [...new Set(meaningfulWords(text))];
   const found = words.flatMap((word) => findTerms(item, [stem(word)]) ?? []);
-  return found.length >= Math.max(least, words.length / 2) ? found[0] : undefined;
+  return found.length >= Math.max(minWords, words.length / 2) ? found[0] : undefined;
 }
 
-/** "deletion" and "delete" begin alike. */
+/** "deletion" and "delete" share a prefix. */
 function stem(word: string): string {
   return word.length < 6 ? word : `${word.slice(0, Math.max(4, word.length - 3))}*`;
 }
@@ -254,34 +263,36 @@ function negated({ quote }: Mention): Claim {
   return { credit: 0, evidence: [quote], note: "negated" };
 }
 
-interface Listed {
-  /** Terms that say the same. */
+interface ListRule {
+  /** Groups of synonyms. */
   readonly groups: readonly (readonly string[])[];
-  /** Fewer terms than this are no list, unless there is nothing but terms of one group. */
-  readonly least: number;
-  /** "99.9 % uptime, p99 below 300 ms" is made of terms only, and is a claim. */
-  readonly figures: "claim" | "count";
+  /** Fewer terms than this are not a list, unless the item has only terms and repeats a group. */
+  readonly minTerms: number;
+  /** "99.9 % uptime, p99 below 300 ms" consists only of terms, but is still a claim. */
+  readonly numbers: "claim" | "count";
 }
 
-function isList(item: Item, { groups, least, figures }: Listed): boolean {
+function isList(item: Item, { groups, minTerms, numbers }: ListRule): boolean {
   const mentions = groups.map((terms) => allMentions(item, terms));
   const covered = new Set<number>();
   for (const { from, to } of mentions.flat()) {
     for (let at = from; at < to; at += 1) covered.add(at);
   }
   const places = (all: readonly Mention[]): number => new Set(all.map(({ from }) => from)).size;
-  const isFigure = ({ text }: Item["words"][number], at: number): boolean =>
+  const isNumber = ({ text }: Item["words"][number], at: number): boolean =>
     /^\d/.test(text) && (!covered.has(at) || places(mentions.flat()) <= 2);
-  if (figures === "claim" && item.words.some(isFigure)) return false;
+  if (numbers === "claim" && item.words.some(isNumber)) return false;
   // Two synonyms are a list; "Search tweets", of two groups, is not.
   const repeats = mentions.some((all) => places(all) > 1);
   if (covered.size === item.words.length && repeats) return true;
-  return places(mentions.flat()) >= least && covered.size >= LIST_SHARE * item.words.length;
+  return places(mentions.flat()) >= minTerms && covered.size >= LIST_SHARE * item.words.length;
 }
 
 function shinglesOf(texts: readonly string[]): string[] {
   return texts.flatMap((text) => {
     const words = splitWords(text).map((word) => word.text);
-    return words.slice(SHINGLE - 1).map((_, at) => words.slice(at, at + SHINGLE).join(" "));
+    return words
+      .slice(SHINGLE_WORDS - 1)
+      .map((_, at) => words.slice(at, at + SHINGLE_WORDS).join(" "));
   });
 }

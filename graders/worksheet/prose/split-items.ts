@@ -10,8 +10,8 @@ export interface Item {
 
 const MAX_ITEMS = 200;
 const MAX_ITEM_LENGTH = 2000;
-/** "Non-functional:" says where one is, not what is claimed. */
-const LONGEST_TITLE = 40;
+/** A short line such as "Non-functional:" is a heading, not a claim. */
+const MAX_TITLE_LENGTH = 40;
 const BULLET = /^\s*(?:[-*+•]|\d{1,3}[.)])\s+/;
 
 /**
@@ -29,7 +29,7 @@ export function splitItems(text: string, firstLine: number): Item[] {
       .replace(BULLET, "")
       .replace(/^\s*(?:#+|>)\s*/, "")
       .trim();
-    if (words === "" || (isTitle && words.length <= LONGEST_TITLE)) {
+    if (words === "" || (isTitle && words.length <= MAX_TITLE_LENGTH)) {
       open = false;
     } else if (isNew || !open) {
       drafts.push({ lines: [words], line: firstLine + index });

@@ -1,6 +1,6 @@
-/** A word of a text, with its place, so that evidence can be quoted. */
+/** A word of a text, with its position, so that evidence can be quoted. */
 export interface Word {
-  /** Lower case. */
+  /** Lowercase. */
   readonly text: string;
   /** Its singular, roughly. */
   readonly one: string;
@@ -10,7 +10,7 @@ export interface Word {
   readonly begins: boolean;
 }
 
-// A figure keeps its point (99.99); camelCase is two words, p99 and base62 are one.
+// A number keeps its decimal point (99.99). camelCase is two words; p99 and base62 are one each.
 const WORD = /\d+(?:\.\d+)+|[\p{Lu}]?[\p{Ll}\p{N}']+|[\p{Lu}\p{N}]+(?![\p{Ll}])|[\p{L}\p{N}]+/gu;
 
 export function splitWords(text: string): Word[] {

@@ -4,12 +4,12 @@ import { parseFormula } from "../formula/parse-formula.ts";
 import { DIMENSIONS, type Kind, type Quantity, dimensionText, sameDimension } from "./dimension.ts";
 import type { Expression } from "./read-expression.ts";
 import type { Term } from "./read-term.ts";
-import { Unreadable } from "./unreadable.ts";
+import { UnreadableError } from "./unreadable-error.ts";
 
 /** What a row asks for. */
 export interface Asked {
   readonly kind: Kind;
-  /** "Tweets per day" makes `1B/day` a billion, and "Peak …" picks the peak of two figures. */
+  /** "Tweets per day" makes `1B/day` a billion, and "Peak …" picks the peak of two values. */
   readonly label?: string;
   /** Values of the names that a formula may use. */
   readonly scope?: (name: string) => Quantity | undefined;
@@ -18,33 +18,33 @@ export interface Asked {
 export interface Computed {
   /** In base units. */
   readonly value: number;
-  /** What was assumed where the writer left a unit out. */
+  /** What was assumed where the user omitted a unit. */
   readonly guesses: readonly string[];
-  /** A fault in the unit of a figure that can still be read. */
+  /** A unit error in an answer that can still be read. */
   readonly slip?: string;
 }
 
-const MOST_AMBIGUOUS = 6;
+const MAX_AMBIGUOUS_TERMS = 6;
 
 /**
- * Computes an expression in the unit that is asked for. Each lone `B` is a byte or a billion,
- * whichever leaves the fewest units to guess: the choice looks at dimensions, never at values.
- * @throws Unreadable
+ * Evaluates an expression in the requested unit. Each lone `B` is a byte or a billion, whichever
+ * leaves the fewest units to guess. The choice depends on dimensions, never on values.
+ * @throws UnreadableError
  */
 export function computeExpression(expression: Expression, asked: Asked): Computed {
-  const open = terms(expression).filter(({ bytesOrBillion }) => bytesOrBillion !== undefined);
-  const choices = 2 ** Math.min(open.length, MOST_AMBIGUOUS);
+  const ambiguous = terms(expression).filter(({ bytesOrBillion }) => bytesOrBillion !== undefined);
+  const choices = 2 ** Math.min(ambiguous.length, MAX_AMBIGUOUS_TERMS);
   const readings: Computed[] = [];
   let failure: unknown;
   for (let choice = 0; choice < choices; choice += 1) {
-    const areBytes = open.toReversed().filter((_, bit) => (choice >> bit) % 2 === 1);
-    const settled = expression.map((part) =>
-      typeof part === "string" ? part : settle(part, areBytes.includes(part)),
+    const areBytes = ambiguous.toReversed().filter((_, bit) => (choice >> bit) % 2 === 1);
+    const resolved = expression.map((part) =>
+      typeof part === "string" ? part : disambiguate(part, areBytes.includes(part)),
     );
     try {
-      readings.push(fit(settled, asked));
+      readings.push(fit(resolved, asked));
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error;
+      if (!(error instanceof UnreadableError)) throw error;
       failure ??= error;
     }
   }
@@ -53,7 +53,7 @@ export function computeExpression(expression: Expression, asked: Asked): Compute
   return best;
 }
 
-function settle(term: Term, isData: boolean): Term {
+function disambiguate(term: Term, isData: boolean): Term {
   const { bytesOrBillion, scale } = term;
   if (bytesOrBillion === undefined) return term;
   return isData
@@ -72,15 +72,15 @@ const PERIOD_SECONDS = {
 
 function fit(expression: Expression, asked: Asked): Computed {
   const wanted = DIMENSIONS[asked.kind];
-  // In `1B/day / 86400` the writer converts by hand, and "/day" is a mere label.
+  // In `1B/day / 86400` the user converts by hand, and "/day" is only a label.
   const result = evaluate(
     expression,
     asked,
     asked.kind !== "duration" && convertsByHand(expression),
   );
   const guesses: string[] = [];
-  const refuse = (): Unreadable =>
-    new Unreadable(`expected ${dimensionText(wanted)}, got ${dimensionText(result)}`);
+  const refuse = (): UnreadableError =>
+    new UnreadableError(`expected ${dimensionText(wanted)}, got ${dimensionText(result)}`);
   if (sameDimension(result, wanted)) return { value: result.value, guesses };
   if (result.bytes === 0 && wanted.bytes === 1) guesses.push("read as bytes");
   else if (result.bytes !== wanted.bytes) throw refuse();
@@ -133,15 +133,15 @@ function convertsByHand(expression: Expression): boolean {
   });
 }
 
-/** @param atFaceValue whether units of time are left out */
-function evaluate(expression: Expression, { scope }: Asked, atFaceValue: boolean): Quantity {
+/** @param ignoreTime whether to ignore units of time */
+function evaluate(expression: Expression, { scope }: Asked, ignoreTime: boolean): Quantity {
   const values = new Map<string, Quantity>();
   const text = expression.map((part) => {
     if (typeof part === "string") return part;
     const { digits, scale, timeScale, bytes, seconds } = part;
     const name = `N${values.size}`;
-    const value = digits * scale * (atFaceValue ? 1 : timeScale);
-    values.set(name, { value, bytes, seconds: atFaceValue ? 0 : seconds });
+    const value = digits * scale * (ignoreTime ? 1 : timeScale);
+    values.set(name, { value, bytes, seconds: ignoreTime ? 0 : seconds });
     return name;
   });
   try {
@@ -151,7 +151,7 @@ function evaluate(expression: Expression, { scope }: Asked, atFaceValue: boolean
     );
   } catch (error) {
     if (!(error instanceof FormulaError)) throw error;
-    throw new Unreadable(error.message.replace(/"N\d+"/, "a number"));
+    throw new UnreadableError(error.message.replace(/"N\d+"/, "a number"));
   }
 }
 

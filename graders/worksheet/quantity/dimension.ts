@@ -1,4 +1,4 @@
-/** What a figure measures. Values are kept in base units: bytes, seconds, and one over seconds. */
+/** What a quantity measures. Values are stored in base units: bytes, seconds and 1/seconds. */
 export const KINDS = ["count", "ratio", "bytes", "duration", "rate", "bandwidth"] as const;
 export type Kind = (typeof KINDS)[number];
 
@@ -26,21 +26,23 @@ export function sameDimension(a: Dimension, b: Dimension): boolean {
   return a.bytes === b.bytes && a.seconds === b.seconds;
 }
 
-/** A dimension in words: "an amount of data", "bytes² per second". */
+/** A dimension in words: "an amount of data", "bytes^2 per seconds". */
 export function dimensionText({ bytes, seconds }: Dimension): string {
   const known = KNOWN.get(`${bytes},${seconds}`);
   if (known !== undefined) return known;
   const power = (unit: string, exponent: number): string =>
     exponent === 1 ? unit : `${unit}^${exponent}`;
-  const over = [
+  const numerator = [
     ...(bytes > 0 ? [power("bytes", bytes)] : []),
     ...(seconds > 0 ? [power("seconds", seconds)] : []),
   ].join(" x ");
-  const under = [
+  const denominator = [
     ...(bytes < 0 ? [power("bytes", -bytes)] : []),
     ...(seconds < 0 ? [power("seconds", -seconds)] : []),
   ].join(" x ");
-  return under === "" ? over : `${over === "" ? "1" : over} per ${under}`;
+  return denominator === ""
+    ? numerator
+    : `${numerator === "" ? "1" : numerator} per ${denominator}`;
 }
 
 const KNOWN: ReadonlyMap<string, string> = new Map([

@@ -25,7 +25,7 @@ test.each<[number, Kind, string]>([
   expect(formatQuantity(value, kind)).toBe(text);
 });
 
-test("halves go up as on paper", () => {
+test("halves round up, as on paper", () => {
   expect(threeDigits(1.825)).toBe("1.83");
   expect(threeDigits(1.005)).toBe("1.01");
   expect(threeDigits(0.1 + 0.2)).toBe("0.3");

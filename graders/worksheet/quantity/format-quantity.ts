@@ -27,7 +27,7 @@ const TIMES: readonly Step[] = [
   [31_536_000, "y"],
 ];
 
-/** A value in base units as people write it: three significant digits and the fitting prefix. */
+/** A value in base units as people write it: three significant digits and a suitable prefix. */
 export function formatQuantity(value: number, kind: Kind, prefix: Prefix = "decimal"): string {
   const data = prefix === "decimal" ? DECIMAL : BINARY;
   switch (kind) {
@@ -52,18 +52,20 @@ function scaled(value: number, steps: readonly Step[]): string {
     0,
     steps.findLastIndex(([size]) => Math.abs(value) >= size),
   );
-  const fits = (step: number): string => threeDigits(value / (steps[step]?.[0] ?? 1));
-  // 999.9 K rounds to a full million: the next prefix says it better.
+  const digitsAt = (step: number): string => threeDigits(value / (steps[step]?.[0] ?? 1));
+  // 999.9 K rounds to 1000 K, which reads better as 1 M.
   const next = steps[at + 1];
-  if (next !== undefined && at < last && Number(fits(at)) >= next[0] / (steps[at]?.[0] ?? 1))
+  if (next !== undefined && at < last && Number(digitsAt(at)) >= next[0] / (steps[at]?.[0] ?? 1))
     at += 1;
-  return `${fits(at)} ${steps[at]?.[1] ?? ""}`.trimEnd();
+  return `${digitsAt(at)} ${steps[at]?.[1] ?? ""}`.trimEnd();
 }
 
-/** Three significant digits, halves up as on paper: 1.825 is 1.83, though its binary is below. */
+/**
+ * Three significant digits, rounding half up: 1.825 gives 1.83, though its double is slightly less.
+ */
 export function threeDigits(value: number): string {
   if (value === 0 || !Number.isFinite(value)) return String(value);
-  // Fifteen digits are what a double surely holds; the noise behind them would turn halves down.
+  // A double is reliable to 15 digits. The noise beyond them would round some halves down.
   const [mantissa = "0", exponent = "0"] = Math.abs(value).toExponential(14).split("e");
   const digits = mantissa.replace(".", "");
   const kept = Number(digits.slice(0, 3)) + (Number(digits[3]) >= 5 ? 1 : 0);

@@ -41,7 +41,7 @@ const READ: [text: string, kind: Kind, value: number][] = [
   ["1.5 months", "duration", 3_888_000],
 ];
 
-describe("what can be read", () => {
+describe("valid quantities", () => {
   test.each(READ)("%s as %s", (text, kind, value) => {
     const read = parseQuantity(text, kind);
     expect(read).toMatchObject({ ok: true });
@@ -61,7 +61,7 @@ describe("what can be read", () => {
   });
 });
 
-describe("what is refused", () => {
+describe("invalid quantities", () => {
   test.each<[string, Kind, RegExp]>([
     ["35 GB/day", "bytes", /expected an amount of data, got a rate/],
     ["35 GB", "bandwidth", /which unit\? Expected a data rate/],

@@ -1,67 +1,73 @@
 import { type Asked, type Computed, computeExpression } from "./compute-expression.ts";
 import { DIMENSIONS, type Kind, dimensionText } from "./dimension.ts";
+import { normalizeCell } from "./normalize-cell.ts";
 import { pickAnswer } from "./pick-answer.ts";
-import { plainFigure } from "./plain-figure.ts";
 import { type Expression, readExpression } from "./read-expression.ts";
-import { Unreadable } from "./unreadable.ts";
+import { UnreadableError } from "./unreadable-error.ts";
 
-export interface Figure extends Computed {
+export interface ParsedValue extends Computed {
   readonly ok: true;
-  /** How what could be read in two ways was read. */
+  /** How each ambiguity was resolved. */
   readonly notes: readonly string[];
   readonly expression: Expression;
 }
 
-/** What stands in a cell, or why it cannot be read. */
-export type ReadQuantity = Figure | { readonly ok: false; readonly reason: string };
+/** A cell's value, or why it cannot be read. */
+export type ReadQuantity = ParsedValue | { readonly ok: false; readonly reason: string };
 
 const MAX_LENGTH = 300;
 
 /**
  * Reads an answer as people write it: `12K RPS`, `200M × 5 = 1B`, `5.1 TB * 365 * 10`, `1m40s`,
- * `18.6 PB (x3 = 56 PB)`. It is never told the expected value, so no reading can be chosen to match.
+ * `18.6 PB (x3 = 56 PB)`. It never sees the expected value, so it cannot favor a match.
  */
-export function readFigure(text: string, asked: Asked): ReadQuantity {
+export function readAnswerValue(text: string, asked: Asked): ReadQuantity {
   try {
-    if (text.length > MAX_LENGTH) throw new Unreadable(`longer than ${MAX_LENGTH} characters`);
-    const answer = pickAnswer(plainFigure(text), asked.label ?? "");
+    if (text.length > MAX_LENGTH) throw new UnreadableError(`longer than ${MAX_LENGTH} characters`);
+    const answer = pickAnswer(normalizeCell(text), asked.label ?? "");
     if (!/\d|\w\s*[-+*/^(]\s*\w{2}/.test(answer) && asked.scope?.(answer) === undefined) {
-      throw new Unreadable(`no number in "${text.trim()}"`);
+      throw new UnreadableError(`no number in "${text.trim()}"`);
     }
     const notes: string[] = [];
     const expression = readExpression(firstOfTwo(answer, asked, notes), asked.kind, notes);
     const computed = computeExpression(expression, asked);
-    if (computed.value < 0) throw new Unreadable("negative");
+    if (computed.value < 0) throw new UnreadableError("negative");
     if (asked.kind === "duration" && /^[^*/]*\d ?M$/.test(answer)) {
-      throw new Unreadable('"M" is ambiguous: write min, months or million s');
+      throw new UnreadableError('"M" is ambiguous: write min, months or million s');
     }
     return { ok: true, ...computed, notes: [...new Set(notes)], expression };
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error;
+    if (!(error instanceof UnreadableError)) throw error;
     return { ok: false, reason: error.message };
   }
 }
 
-/** `60 MB/s or 480 Mbps`, `19 PB / 57 PB replicated`: each half has the unit asked for, so neither divides. */
+/**
+ * `60 MB/s or 480 Mbps`, `19 PB / 57 PB replicated`: both halves have the requested unit, so this
+ * is not a division.
+ */
 function firstOfTwo(answer: string, { kind }: Asked, notes: string[]): string {
   const halves = answer.split(/ (?:or|\/) (?=\d)/);
   const [first = ""] = halves;
-  const isWhole = (half: string): boolean => {
-    const read = readFigure(half, { kind });
+  const isComplete = (half: string): boolean => {
+    const read = readAnswerValue(half, { kind });
     return read.ok && read.guesses.length === 0 && !/\d ?B$/.test(half);
   };
-  if (halves.length !== 2 || kind === "count" || kind === "ratio" || !halves.every(isWhole))
+  if (halves.length !== 2 || kind === "count" || kind === "ratio" || !halves.every(isComplete))
     return answer;
   notes.push(`of two figures, the first is read: ${first}`);
   return first;
 }
 
-/** Reads a value of a definition or of `--set`. Nobody sees a guess there, so units must be written. */
+/**
+ * Parses a value from a definition or `--set`. A guess would go unnoticed there, so units are
+ * required.
+ */
 export function parseQuantity(text: string, kind: Kind): ReadQuantity {
   if (kind === "duration" && /\d ?m$/.test(text.trim())) {
     return { ok: false, reason: 'is "m" minutes (min), months (mo) or millions (M)?' };
   }
-  const read = readFigure(text, { kind });
+  const read = readAnswerValue(text, { kind });
   if (!read.ok) return read;
   const wanted = dimensionText(DIMENSIONS[kind]);
   if (read.slip !== undefined) return { ok: false, reason: `expected ${wanted}, got a rate` };

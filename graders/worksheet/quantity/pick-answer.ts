@@ -1,6 +1,9 @@
 import { FUNCTIONS } from "../formula/parse-formula.ts";
 
-/** Ways in which two figures of one cell differ. A row that says neither wants the first of a pair. */
+/**
+ * Labels that distinguish two values in one cell. A row that names neither wants the first of a
+ * pair.
+ */
 const SIDES: readonly (readonly [RegExp, RegExp])[] = [
   [/\b(?:avg|average|mean|sustained|steady)\b/i, /\b(?:peak|max|burst)s?\b(?!\()/i],
   [/\b(?:incoming|ingress|inbound)\b|\bin$/i, /\b(?:outgoing|egress|outbound|out)\b/i],
@@ -10,11 +13,11 @@ const BETWEEN_SIDES = /\s(?:\/|and|vs\.?|but)\s|(?<=\d.*\s(?:avg|average))\s(?=~
 const CALL = new RegExp(`(?:${FUNCTIONS.join("|")})$`);
 
 /**
- * The part of a cell that is its answer: what follows the last `=`, without remarks. Of "peak 36k,
- * avg 12k" it is the one that the row's label asks for; the expected value plays no part.
+ * Extracts the answer from a cell: whatever follows the last `=`, without remarks. In "peak 36k,
+ * avg 12k", the row's label decides. The expected value is never used.
  */
 export function pickAnswer(text: string, label: string): string {
-  const { outside, remarks, restore } = setAsideParentheses(text);
+  const { outside, remarks, restore } = extractParentheses(text);
   const asksOther = SIDES.filter(([, other]) => other.test(label));
   const hasSides = SIDES.some((pair) => pair.every((side) => side.test(outside)));
   const clauses = outside
@@ -32,15 +35,15 @@ export function pickAnswer(text: string, label: string): string {
   return restore(answer).trim();
 }
 
-/** Stands for a parenthesis of the arithmetic, so that its commas and signs split nothing. */
-const HELD = /\uE000(\d+)\uE001/g;
+/** A placeholder for a parenthesized subexpression, so that nothing is split inside it. */
+const PLACEHOLDER = /\uE000(\d+)\uE001/g;
 
-function setAsideParentheses(text: string): {
+function extractParentheses(text: string): {
   readonly outside: string;
   readonly remarks: readonly string[];
   readonly restore: (part: string) => string;
 } {
-  const held: string[] = [];
+  const groups: string[] = [];
   const remarks: string[] = [];
   let outside = "";
   for (let at = 0; at < text.length; at += 1) {
@@ -51,7 +54,7 @@ function setAsideParentheses(text: string): {
     const end = closingOf(text, at);
     const inside = text.slice(at + 1, end);
     if ((/(?:^|[-+*/^=~])\s*$/.test(outside) && !/\S\+ $/.test(outside)) || CALL.test(outside)) {
-      outside += `\uE000${held.push(text.slice(at, end + 1)) - 1}\uE001`;
+      outside += `\uE000${groups.push(text.slice(at, end + 1)) - 1}\uE001`;
     } else {
       remarks.push(inside);
     }
@@ -60,7 +63,7 @@ function setAsideParentheses(text: string): {
   return {
     outside,
     remarks,
-    restore: (part) => part.replace(HELD, (_, index) => held[Number(index)] ?? ""),
+    restore: (part) => part.replace(PLACEHOLDER, (_, index) => groups[Number(index)] ?? ""),
   };
 }
 

@@ -52,7 +52,7 @@ const texts = fc.oneof(
   pieces.map((all) => all.join("")),
 );
 
-test("any text is a finite amount or a reason", () => {
+test("any text gives a finite amount or a reason", () => {
   fc.assert(
     fc.property(texts, kinds, (text, kind) => {
       const read = parseQuantity(text, kind);
@@ -63,7 +63,7 @@ test("any text is a finite amount or a reason", () => {
   );
 });
 
-test("what is printed is read back, to three digits", () => {
+test("formatted values round-trip to three digits", () => {
   const values = fc.double({ min: 1e-3, max: 1e20, noNaN: true });
   fc.assert(
     fc.property(values, kinds, fc.constantFrom("decimal", "binary"), (value, kind, prefix) => {
@@ -76,7 +76,7 @@ test("what is printed is read back, to three digits", () => {
   );
 });
 
-test("any text is a formula or a reason", () => {
+test("any text evaluates or throws a FormulaError", () => {
   fc.assert(
     fc.property(texts, (text) => {
       try {
@@ -89,7 +89,7 @@ test("any text is a formula or a reason", () => {
   );
 });
 
-/** Formulas over plain numbers, as text with every parenthesis. */
+/** Formulas over plain numbers, fully parenthesized. */
 const { formula } = fc.letrec<{ formula: string }>((tie) => ({
   formula: fc.oneof(
     { maxDepth: 4 },

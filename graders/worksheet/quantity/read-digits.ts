@@ -1,4 +1,4 @@
-import { Unreadable } from "./unreadable.ts";
+import { UnreadableError } from "./unreadable-error.ts";
 
 /** Digits with any separators, then a fraction, an exponent or a power. */
 export const DIGITS =
@@ -6,7 +6,7 @@ export const DIGITS =
 
 /**
  * The value of a match of {@link DIGITS}: `12,000`, `11,6`, `1.000.000`, `1'000`, `1 2/3`, `10^9`.
- * @throws Unreadable
+ * @throws UnreadableError
  */
 export function readDigits(
   [, digits = "", numerator = "0", denominator = "1", exponent = "0", power = "1"]: RegExpExecArray,
@@ -26,15 +26,17 @@ function withoutSeparators(digits: string, notes: string[]): string {
   if (/^(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?$/.test(digits)) {
     return digits.replaceAll(".", "").replace(",", ".");
   }
-  throw new Unreadable(`"${digits}" is not one number: check its points and commas`);
+  throw new UnreadableError(`"${digits}" is not one number: check its points and commas`);
 }
 
 /** 18.615 is a decimal in English and 18,615 in German. Nobody pads an estimate with zeros. */
 function pointOrThousands(digits: string, notes: string[]): string {
-  const whole = digits.replace(".", "");
+  const integer = digits.replace(".", "");
   if (digits.endsWith("0")) {
-    throw new Unreadable(`"${digits}" is ambiguous: write ${Number(digits)} or ${whole}`);
+    throw new UnreadableError(`"${digits}" is ambiguous: write ${Number(digits)} or ${integer}`);
   }
-  notes.push(`"${digits}" is ambiguous: read as a decimal; write ${whole} if you meant thousands`);
+  notes.push(
+    `"${digits}" is ambiguous: read as a decimal; write ${integer} if you meant thousands`,
+  );
   return digits;
 }

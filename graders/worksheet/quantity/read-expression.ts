@@ -3,23 +3,23 @@ import type { Kind } from "./dimension.ts";
 import { DIGITS, readDigits } from "./read-digits.ts";
 import { type Term, hasUnit, readTerm } from "./read-term.ts";
 import { TIME_UNITS } from "./units.ts";
-import { Unreadable } from "./unreadable.ts";
+import { UnreadableError } from "./unreadable-error.ts";
 
-/** Terms, and between them signs and names as the formula language writes them. */
+/** Terms, interleaved with operators and names in formula syntax. */
 export type Expression = readonly (Term | string)[];
 
-/** "roughly", "avg:", "~", ">": whatever stands before the first digit and is no arithmetic. */
+/** "roughly", "avg:", "~", ">": anything before the first digit that is not arithmetic. */
 const LEAD_IN = /^(?:[\p{L}.]+(?::\s*|\s+)|[~≈<>≤≥约]\s*|x(?=\d))*(?=\.?\d|\()/u;
 const TAIL = /\s*(?:[.!?+:,]|\p{So}|ish)+$/u;
 const NAME = /[A-Za-z][A-Za-z0-9]*/y;
-const SIGN = /[-+*/^(),]|to\b/y;
+const OPERATOR = /[-+*/^(),]|to\b/y;
 const CLOCK = /^(?:(\d+):)?(\d+):([0-5]\d)\s*(\p{L}*)$/u;
 
-/** Splits an answer into terms and signs. A range becomes its midpoint. @throws Unreadable */
+/** Splits an answer into terms and operators. A range becomes its midpoint. @throws UnreadableError */
 export function readExpression(answer: string, kind: Kind, notes: string[]): Expression {
-  if (/^(?:not|no)\b/i.test(answer)) throw new Unreadable("it says what the answer is not");
+  if (/^(?:not|no)\b/i.test(answer)) throw new UnreadableError("it says what the answer is not");
   const bare = answer.replace(LEAD_IN, "").replace(TAIL, "").replace(/~/g, "");
-  if (/^-\s*[\d.]/.test(bare)) throw new Unreadable("negative");
+  if (/^-\s*[\d.]/.test(bare)) throw new UnreadableError("negative");
   const text =
     kind === "duration" ? fromClock(bare, notes) : bare.replace(/(?<=\d) ?: ?(?=\d)/, "/");
   const isPlainTime = kind === "duration" && !/[*/]/.test(text.replace(/\d \d\/\d/, ""));
@@ -29,7 +29,7 @@ export function readExpression(answer: string, kind: Kind, notes: string[]): Exp
     const digits = cursor.take(DIGITS);
     const before = parts.at(-1);
     if (digits === undefined) {
-      parts.push(readSignOrName(cursor));
+      parts.push(readOperatorOrName(cursor));
       continue;
     }
     const context = { kind, isPlainTime, isDivisor: before === "/", notes };
@@ -40,12 +40,13 @@ export function readExpression(answer: string, kind: Kind, notes: string[]): Exp
   return midpoint(parts, notes) ?? parts;
 }
 
-function readSignOrName(cursor: LineCursor): Term | string {
-  const sign = cursor.take(SIGN)?.[0];
-  if (sign !== undefined) return sign;
+function readOperatorOrName(cursor: LineCursor): Term | string {
+  const operator = cursor.take(OPERATOR)?.[0];
+  if (operator !== undefined) return operator;
   const name = cursor.take(NAME)?.[0];
-  if (name === undefined) throw new Unreadable(`"${cursor.peek()}" has no meaning in a figure`);
-  if (name === "or" || name === "and") throw new Unreadable(TWO_NUMBERS);
+  if (name === undefined)
+    throw new UnreadableError(`"${cursor.peek()}" has no meaning in a figure`);
+  if (name === "or" || name === "and") throw new UnreadableError(TWO_NUMBERS);
   const seconds = cursor.peek() === "(" ? undefined : TIME_UNITS.get(name);
   if (seconds === undefined) return name;
   return { digits: 1, scale: 1, timeScale: seconds, bytes: 0, seconds: 1 };
@@ -53,11 +54,11 @@ function readSignOrName(cursor: LineCursor): Term | string {
 
 const TWO_NUMBERS = "two numbers: keep one, and put the other in parentheses";
 
-/** `1 min 40 s`, and `1h30` whose last unit goes without saying. */
+/** `1 min 40 s`, and `1h30` where the last unit is implied. */
 function addTimes(first: Term, second: Term): Term {
   const unit = hasUnit(second) ? second.timeScale : first.timeScale / 60;
   const isTime = first.seconds === 1 && (second.seconds === 1 || !hasUnit(second));
-  if (!isTime || unit >= first.timeScale) throw new Unreadable(TWO_NUMBERS);
+  if (!isTime || unit >= first.timeScale) throw new UnreadableError(TWO_NUMBERS);
   return { ...first, digits: first.digits + (second.digits * unit) / first.timeScale };
 }
 
@@ -72,9 +73,9 @@ function fromClock(text: string, notes: string[]): string {
 
 /** `10-20 TB`, `12k to 15k/s`: two terms, the smaller first. The first may leave out units. */
 function midpoint(parts: Expression, notes: string[]): Expression | undefined {
-  const [low, sign, high] = parts;
+  const [low, operator, high] = parts;
   if (parts.length !== 3 || typeof low !== "object" || typeof high !== "object") return undefined;
-  if (sign !== "-" && sign !== "to") return undefined;
+  if (operator !== "-" && operator !== "to") return undefined;
   const size = ({ scale, bytesOrBillion }: Term): number =>
     scale * (bytesOrBillion === undefined ? 1 : 1e9);
   const shares = !hasUnit(low) && low.digits <= high.digits;

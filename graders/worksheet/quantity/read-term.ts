@@ -1,19 +1,19 @@
 import type { LineCursor } from "../text/line-cursor.ts";
 import type { Kind } from "./dimension.ts";
 import { DATA_UNITS, MAGNITUDES, NOUNS, PERIODS, TIME_UNITS, prefixFactor } from "./units.ts";
-import { Unreadable } from "./unreadable.ts";
+import { UnreadableError } from "./unreadable-error.ts";
 
 /** A number with the units that follow it: `5.1 TB/day`. */
 export interface Term {
   /** The digits alone: 5.1. */
   readonly digits: number;
-  /** What magnitudes and units of data multiply by: 10^12. */
+  /** The factor from magnitudes and data units: 10^12. */
   scale: number;
-  /** What units of time multiply by: 1/86,400. */
+  /** The factor from time units: 1/86,400. */
   timeScale: number;
   bytes: number;
   seconds: number;
-  /** A lone `B` is a byte or a billion, and a lone `b` a bit. These are the bytes it may stand for. */
+  /** A lone `B` is a byte or a billion, and a lone `b` a bit. Its size in bytes, if it is data. */
   bytesOrBillion?: number;
 }
 
@@ -29,12 +29,12 @@ export interface TermContext {
 const WORD = / ?(%|\p{sc=Han}+|\p{L}+(?:-\p{L}{2,})*\.?(?<!\.(?=\d)))/uy;
 const PER =
   /( ?\/ ?| (?:per|pro|par|por|an?|each|every|в) |每)(\p{L}+)\b(?<![a-z][A-Z]\w*)|()\/(\P{ASCII}+)/uy;
-/** What follows these explains the figure and is not part of it. */
+/** Text after these words is commentary, not part of the value. */
 const REMARK =
   / (?:over|with|without|for|at|in|on|across|assuming|if|because|since|so|from|after|before|incl|including|excl|excluding|based|given|when|which|i\.e|e\.g|-(?= \p{L}{3,}\b(?! ?[-+*/)])))(?![\p{L}(]).*/iuy;
 const ENDS_TERM = /^(?:to|or|and)$/;
 
-/** Reads the units and nouns after a number. @throws Unreadable */
+/** Reads the units and nouns after a number. @throws UnreadableError */
 export function readTerm(cursor: LineCursor, digits: number, context: TermContext): Term {
   const term: Term = { digits, scale: 1, timeScale: 1, bytes: 0, seconds: 0 };
   for (;;) {
@@ -46,7 +46,7 @@ export function readTerm(cursor: LineCursor, digits: number, context: TermContex
       cursor.at = start;
       return term;
     }
-    for (const part of splitGlued(word)) readWord(part, term, context);
+    for (const part of splitCompound(word)) readWord(part, term, context);
   }
 }
 
@@ -61,7 +61,7 @@ function readPeriod(cursor: LineCursor, term: Term, { isDivisor }: TermContext):
   const match = cursor.take(PER);
   const per = match?.[1] ?? "";
   const word = (match?.[2] ?? match?.[4] ?? "").toLowerCase();
-  if (word === "m") throw new Unreadable('"/m" is ambiguous: write /min or /month');
+  if (word === "m") throw new UnreadableError('"/m" is ambiguous: write /min or /month');
   const seconds = TIME_UNITS.get(word);
   if (seconds !== undefined && !(isDivisor && per === " / ")) {
     divideByTime(term, seconds);
@@ -88,7 +88,7 @@ function divideByTime(term: Term, seconds: number): void {
 const HAN_UNIT = /万亿|百万|千万|毫秒|分钟|小时|字节|./gu;
 
 /** `Krps` and `万条` are two words. */
-function splitGlued(word: string): string[] {
+function splitCompound(word: string): string[] {
   if (/^\p{sc=Han}/u.test(word)) return word.match(HAN_UNIT) ?? [];
   return /^([kmb])([rqtw]ps|reqs?|hz)$/i.exec(word)?.slice(1) ?? [word];
 }
@@ -105,7 +105,7 @@ function readWord(word: string, term: Term, context: TermContext): void {
   const period = PERIODS.get(lower);
   if (time !== undefined) {
     if (word === "m") context.notes.push("m read as minutes");
-    settleAsBillion(term);
+    resolveAsBillion(term);
     term.timeScale *= time;
     term.seconds += 1;
   } else if (period !== undefined) {
@@ -114,23 +114,23 @@ function readWord(word: string, term: Term, context: TermContext): void {
     term.scale *= magnitude ?? 1e6;
   } else if (hasUnit(term) || isNoun(lower, context.kind)) {
     // "1B tweets" counts tweets, and "100 B each" does not.
-    if (/[^s]s$/.test(lower)) settleAsBillion(term);
+    if (/[^s]s$/.test(lower)) resolveAsBillion(term);
   } else {
-    throw new Unreadable(`unknown unit "${word}"`);
+    throw new UnreadableError(`unknown unit "${word}"`);
   }
 }
 
 function isNoun(word: string, kind: Kind): boolean {
   const isCounted = kind === "count" || kind === "ratio" || kind === "rate";
   const isPlural = /^[a-z-]{3,}s$/.test(word) && (isCounted || !/byte|bit/.test(word));
-  // We cannot tell a noun of another script from a unit, but its units are known.
+  // Nouns in other scripts look like units to us, but the real units were already matched.
   const isForeign = isCounted && /^\p{sc=Cyrillic}{5,}$/u.test(word);
   return (
     word === "x" || isPlural || isForeign || NOUNS.has(word) || NOUNS.has(word.replace(/s$/, ""))
   );
 }
 
-function settleAsBillion(term: Term): void {
+function resolveAsBillion(term: Term): void {
   if (term.bytesOrBillion === undefined) return;
   delete term.bytesOrBillion;
   term.scale *= 1e9;
@@ -144,7 +144,7 @@ function readData(word: string, term: Term, { kind, notes }: TermContext): boole
   const isPerSecond = suffix?.toLowerCase() === "ps";
   let size = DATA_UNITS.get(word.toLowerCase());
   if (letter === "o" || letter === "O") {
-    // French octets; in lower case these are months and English words.
+    // French octets; in lowercase these are months and English words.
     if (/^[KMGTP]$/.test(prefix) && binary === "" && suffix === undefined && kind !== "duration")
       size = prefixFactor(prefix, false);
   } else if (letter !== undefined) {
@@ -157,7 +157,7 @@ function readData(word: string, term: Term, { kind, notes }: TermContext): boole
     size = prefixFactor(prefix, binary !== "") / (isBits ? 8 : 1);
   }
   if (size === undefined) return false;
-  settleAsBillion(term);
+  resolveAsBillion(term);
   term.scale *= size;
   term.bytes = 1;
   if (isPerSecond) divideByTime(term, 1);

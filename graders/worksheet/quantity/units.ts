@@ -1,5 +1,5 @@
-/** Seconds of a unit of time, by each way to write it. A month is 30 days, a year 365. */
-export const TIME_UNITS: ReadonlyMap<string, number> = spell([
+/** Seconds per unit of time, for each spelling. A month is 30 days and a year 365. */
+export const TIME_UNITS: ReadonlyMap<string, number> = bySpelling([
   [1e-6, "us µs μs microsecond microseconds"],
   [1e-3, "ms msec millis millisecond milliseconds мс 毫秒"],
   [1, "s sec secs second seconds sek sekunde sekunden seconde secondes seg segundos с сек 秒"],
@@ -15,7 +15,7 @@ export const TIME_UNITS: ReadonlyMap<string, number> = spell([
 ]);
 
 /** Words that mean "per" a unit of time, with its seconds. */
-export const PERIODS: ReadonlyMap<string, number> = spell([
+export const PERIODS: ReadonlyMap<string, number> = bySpelling([
   [1, "rps qps tps wps eps iops hz"],
   [60, "rpm qpm tpm"],
   [3600, "hourly"],
@@ -25,8 +25,8 @@ export const PERIODS: ReadonlyMap<string, number> = spell([
   [31_536_000, "yearly annually"],
 ]);
 
-/** Factors of counts, in lower case. `B` and `m` depend on what is asked for, and are not here. */
-export const MAGNITUDES: ReadonlyMap<string, number> = spell([
+/** Multipliers for counts, in lowercase. `B` and `m` depend on context, so they are not listed. */
+export const MAGNITUDES: ReadonlyMap<string, number> = bySpelling([
   [1e-2, "% percent pct"],
   [1e2, "hundred"],
   [1e3, "k thousand thousands tsd тыс к 千"],
@@ -49,8 +49,10 @@ const PREFIXES = [
   ["e", "exa", "exbi", "э"],
 ] as const;
 
-/** Bytes of a unit of data whose case does not matter, in lower case. `Mb` and `MB` are not here. */
-export const DATA_UNITS: ReadonlyMap<string, number> = spell([
+/**
+ * Bytes per data unit, for case-insensitive spellings, in lowercase. `Mb` and `MB` are not listed.
+ */
+export const DATA_UNITS: ReadonlyMap<string, number> = bySpelling([
   [1, "byte bytes octet octets байт 字节"],
   [1 / 8, "bit bits"],
   [1e6, "meg megs"],
@@ -70,7 +72,7 @@ export const DATA_UNITS: ReadonlyMap<string, number> = spell([
   }),
 ]);
 
-/** What the letter before `B`, `b` or the French `o` multiplies by. */
+/** The multiplier for the letter before `B`, `b` or the French `o`. */
 export function prefixFactor(letter: string, isBinary: boolean): number {
   const steps = PREFIXES.findIndex(([prefix]) => prefix === letter.toLowerCase()) + 1;
   return (isBinary ? 1024 : 1000) ** steps;
@@ -86,7 +88,9 @@ export const NOUNS: ReadonlySet<string> = new Set(
   ).split(" "),
 );
 
-function spell(units: readonly (readonly [factor: number, words: string])[]): Map<string, number> {
+function bySpelling(
+  units: readonly (readonly [factor: number, words: string])[],
+): Map<string, number> {
   return new Map(
     units.flatMap(([factor, words]) => words.split(" ").map((word) => [word, factor] as const)),
   );

@@ -1,13 +1,13 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import Handlebars from "handlebars";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { type SlotId, cell, writeSlot } from "../document/slots.ts";
 
 const TEMPLATES = join(PACKAGE_ROOT, "templates/worksheets");
 
 /**
- * Fills a template of templates/worksheets. Definitions and answers are data, never templates; a
+ * Fills a template in templates/worksheets. Definitions and answers are data, never templates; a
  * name that is missing from `data` is an error.
  */
 export function fillTemplate(name: string, data: object): string {

@@ -4,19 +4,19 @@ import { scopeAnswer } from "./scope-answer.ts";
 
 const LEVEL_ORDER = { mid: 0, senior: 1, staff: 2 } as const;
 
-/** What an interviewer needs at hand: the course of the session and what changes at the twist. */
+/** The interviewer's template data: the session outline and the effects of each twist. */
 export function interviewScript(variant: Variant, prefix: Prefix): object {
   const { system } = variant;
-  let elapsed = 0;
+  let elapsedMinutes = 0;
   const script = system.sections.map((section, index) => {
-    const from = elapsed;
-    elapsed += section.minutes;
+    const from = elapsedMinutes;
+    elapsedMinutes += section.minutes;
     return {
       ...section,
       number: index + 1,
       title: TITLES[section.id],
       from: clock(from),
-      until: clock(elapsed),
+      until: clock(elapsedMinutes),
       followUps: section.followUps
         .filter(({ shared }) => shared !== true)
         .toSorted((a, b) => LEVEL_ORDER[a.level] - LEVEL_ORDER[b.level])
@@ -31,15 +31,21 @@ export function interviewScript(variant: Variant, prefix: Prefix): object {
   });
   const twists = system.twists.map((twist) => ({
     say: twist.say,
-    at: clock(Math.round(twist.at * elapsed)),
-    moves: movedFigures(variant, twist.set, twist.changes, prefix),
+    at: clock(Math.round(twist.at * elapsedMinutes)),
+    moves: changedEstimates(variant, twist.set, twist.changes, prefix),
   }));
   const rubric = system.rubric.map(({ label, anchors, expect }) => ({
     label,
     expect,
     anchors: anchors.map((text, index) => ({ score: index + 1, text })),
   }));
-  return { script, scope: system.requirements.map(scopeAnswer), twists, rubric, minutes: elapsed };
+  return {
+    script,
+    scope: system.requirements.map(scopeAnswer),
+    twists,
+    rubric,
+    minutes: elapsedMinutes,
+  };
 }
 
 const TITLES: Readonly<Record<Variant["system"]["sections"][number]["id"], string>> = {
@@ -57,7 +63,7 @@ function clock(minutes: number): string {
   return `${String(Math.floor(minutes)).padStart(2, "0")}:00`;
 }
 
-function movedFigures(
+function changedEstimates(
   { system, overrides, results }: Variant,
   set: Readonly<Record<string, string>>,
   changes: readonly string[],

@@ -2,7 +2,7 @@ import type { Bottleneck, Decision, Entity, Requirement, System } from "../defin
 import { modelDiagram } from "../diagram/model-diagram.ts";
 import type { SlotId } from "../document/slots.ts";
 
-/** What a full answer has in each text slot, in the forms that a candidate may use. */
+/** The model answer for each text slot, in notations that a candidate may use. */
 export function modelAnswer(system: System): Readonly<Record<SlotId, string>> {
   return {
     requirements: REQUIREMENT_KINDS.flatMap(({ kind, title }) => {

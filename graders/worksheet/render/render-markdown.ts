@@ -1,11 +1,12 @@
+import type { System } from "../definition/system.ts";
 import type { Variant } from "../definition/variant.ts";
 import { SLOT_IDS, writeFrontMatter } from "../document/slots.ts";
 import type { Prefix } from "../quantity/format-quantity.ts";
-import { assumptionRows, estimateRows } from "./figures.ts";
 import { fillTemplate } from "./fill-template.ts";
 import { interviewScript } from "./interview-script.ts";
 import type { KataRow } from "./kata-rows.ts";
 import { modelAnswer } from "./model-answer.ts";
+import { assumptionRows, estimateRows } from "./number-rows.ts";
 
 export const AUDIENCES = ["candidate", "interviewer", "answers"] as const;
 export type Audience = (typeof AUDIENCES)[number];
@@ -14,7 +15,7 @@ export interface MarkdownRequest {
   readonly variant: Variant;
   readonly audience: Audience;
   readonly prefix: Prefix;
-  /** Shows a candidate the formulas and what there is to decide. */
+  /** Shows a candidate the formulas and the decisions to make. */
   readonly hints: boolean;
   readonly katas: readonly KataRow[];
 }
@@ -32,10 +33,16 @@ export function renderMarkdown(request: MarkdownRequest): string {
     assumptionRows: assumptionRows(variant),
     estimateRows: estimateRows(variant, prefix),
     katas: request.katas,
+    hasSource: hasSource(system),
     ...partsOf(request),
   };
   const text = fillTemplate(`${audience}.md.hbs`, data);
   return `${text.replace(/\n{3,}/g, "\n\n").trimEnd()}\n`;
+}
+
+/** Whether the system is based on a published design, whose numbers are then shown next to ours. */
+function hasSource({ estimates }: System): boolean {
+  return Object.values(estimates).some(({ source }) => source !== "kata");
 }
 
 function partsOf({ variant, audience, prefix, hints }: MarkdownRequest): object {
@@ -51,10 +58,7 @@ function partsOf({ variant, audience, prefix, hints }: MarkdownRequest): object 
 }
 
 function answerParts({ system }: Variant): object {
-  // Only some systems come from course notes, whose figures are then shown beside ours.
-  const hasNotes = Object.values(system.estimates).some(({ source }) => source !== "kata");
   return {
-    hasNotes,
     remarks: Object.entries(system.estimates)
       .filter(([, { note }]) => note !== undefined)
       .map(([id, { note }]) => ({ id, note })),
@@ -73,7 +77,7 @@ function answerParts({ system }: Variant): object {
     })),
     decisions: system.decisions.map((decision) => ({
       ...decision,
-      isAdded: hasNotes && decision.source === "kata",
+      isAdded: hasSource(system) && decision.source === "kata",
       options: decision.options.map((option) => ({
         ...option,
         name: option.name === decision.choice ? `**${option.name}**` : option.name,
@@ -82,7 +86,9 @@ function answerParts({ system }: Variant): object {
       })),
     })),
     ourRequirements: system.requirements
-      .filter(({ source, target }) => hasNotes && (source === "kata" || target !== undefined))
+      .filter(
+        ({ source, target }) => hasSource(system) && (source === "kata" || target !== undefined),
+      )
       .map(({ text, target, source }) => ({
         text: source === "kata" ? text : `${text} The figure: ${target}.`,
       })),

@@ -1,6 +1,6 @@
 import type { Requirement } from "../definition/system.ts";
 
-const STANDING: Readonly<Record<Requirement["kind"], string>> = {
+const SCOPE_LABELS: Readonly<Record<Requirement["kind"], string>> = {
   functional: "In scope",
   nonFunctional: "Required",
   extended: "Nice to have",
@@ -8,5 +8,5 @@ const STANDING: Readonly<Record<Requirement["kind"], string>> = {
 
 /** What an interviewer says when asked about a requirement. */
 export function scopeAnswer({ kind, text, target }: Requirement): string {
-  return `${STANDING[kind]}: ${text}${target === undefined ? "" : ` Target: ${target}.`}`;
+  return `${SCOPE_LABELS[kind]}: ${text}${target === undefined ? "" : ` Target: ${target}.`}`;
 }

@@ -1,4 +1,4 @@
-/** Splits at commas and semicolons that stand in no bracket and no double quotes. */
+/** Splits at commas and semicolons outside brackets and double quotes. */
 export function splitOutside(text: string): string[] {
   const parts: string[] = [];
   let depth = 0;
@@ -20,7 +20,7 @@ export function splitOutside(text: string): string[] {
 }
 
 /**
- * Follows brackets through a text that begins `depth` deep in them.
+ * Tracks bracket nesting through a text, starting at `depth`.
  * @returns where the outermost one closes (-1 if it does not), and the depth at the end of the text
  */
 export function followBrackets(

@@ -1,4 +1,4 @@
-/** A place in one line of text. */
+/** A position in one line of text. */
 export class LineCursor {
   readonly text: string;
   at = 0;
@@ -7,7 +7,7 @@ export class LineCursor {
     this.text = text;
   }
 
-  /** Moves over a match of a sticky pattern. */
+  /** Consumes a match of a sticky pattern. */
   take(pattern: RegExp): RegExpExecArray | undefined {
     pattern.lastIndex = this.at;
     const match = pattern.exec(this.text);

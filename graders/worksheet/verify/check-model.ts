@@ -1,10 +1,10 @@
 import type { System } from "../definition/system.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
-import type { Fault } from "./fault.ts";
-import { lostPoints, placeOfPoint } from "./machine-points.ts";
+import { lostPoints, placeOfPoint } from "./lost-points.ts";
+import type { Problem } from "./problem.ts";
 
-/** The definition's own answer must be readable and earn every machine point. */
-export function checkModel(system: System, report: WorksheetReport): Fault[] {
+/** The model answer must parse and earn every automatically graded point. */
+export function checkModel(system: System, report: WorksheetReport): Problem[] {
   const unreadable = [
     ...report.problems,
     ...report.diagram.unreadable.map(({ line, text }) => ({ line, message: text })),

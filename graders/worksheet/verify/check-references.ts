@@ -1,10 +1,10 @@
 import type { Place } from "../definition/definition-text.ts";
 import type { System } from "../definition/system.ts";
 import { SLOT_IDS } from "../document/slots.ts";
-import type { Fault } from "./fault.ts";
+import type { Problem } from "./problem.ts";
 
-/** Everything that is named must exist, and everything that is required must be served. */
-export function checkReferences(system: System): Fault[] {
+/** Every reference must resolve, and every functional requirement must have an operation. */
+export function checkReferences(system: System): Problem[] {
   return [
     ...checkIds(system),
     ...checkNames(system),
@@ -25,12 +25,12 @@ const LISTS = [
   "sections",
 ] as const;
 
-function checkIds(system: System): Fault[] {
+function checkIds(system: System): Problem[] {
   const lists = [
     ...LISTS.map((list) => ({ list, ids: system[list].map(({ id }) => id) })),
     { list: "katas", ids: system.katas.map(({ slug }) => slug) },
   ];
-  const fault = (place: Place, message: string): Fault => ({
+  const problem = (place: Place, message: string): Problem => ({
     check: "ids",
     place,
     message,
@@ -39,16 +39,16 @@ function checkIds(system: System): Fault[] {
   return [
     ...lists.flatMap(({ list, ids }) =>
       ids.flatMap((id, at) =>
-        ids.indexOf(id) === at ? [] : [fault([list, at], `"${id}" appears twice in ${list}.`)],
+        ids.indexOf(id) === at ? [] : [problem([list, at], `"${id}" appears twice in ${list}.`)],
       ),
     ),
     ...Object.keys(system.estimates)
       .filter((id) => Object.hasOwn(system.assumptions, id))
-      .map((id) => fault(["estimates", id], `"${id}" is an assumption and an estimate.`)),
+      .map((id) => problem(["estimates", id], `"${id}" is an assumption and an estimate.`)),
   ];
 }
 
-function checkNames(system: System): Fault[] {
+function checkNames(system: System): Problem[] {
   const assumptions = Object.keys(system.assumptions);
   const estimates = Object.keys(system.estimates);
   const components = system.components.map(({ id }) => id);
@@ -88,7 +88,7 @@ function missing(
   what: string,
   named: readonly string[],
   known: readonly string[],
-): Fault[] {
+): Problem[] {
   return named
     .filter((name) => !known.includes(name))
     .map((name) => ({
@@ -99,7 +99,7 @@ function missing(
     }));
 }
 
-function checkServed({ requirements, operations }: System): Fault[] {
+function checkServed({ requirements, operations }: System): Problem[] {
   return requirements
     .filter(({ kind, noApi }) => kind === "functional" && noApi === undefined)
     .filter(({ id }) => !operations.some(({ requirement }) => requirement === id))
@@ -111,12 +111,12 @@ function checkServed({ requirements, operations }: System): Fault[] {
     }));
 }
 
-const MINUTES = 45;
+const SESSION_MINUTES = 45;
 
-function checkMinutes({ sections }: System): Fault[] {
+function checkMinutes({ sections }: System): Problem[] {
   const total = sections.reduce((sum, { minutes }) => sum + minutes, 0);
-  if (total === MINUTES) return [];
-  const message = `The sections take ${total} minutes, a session has ${MINUTES}.`;
+  if (total === SESSION_MINUTES) return [];
+  const message = `The sections take ${total} minutes, a session has ${SESSION_MINUTES}.`;
   return [
     { check: "minutes", place: ["sections"], message, fix: "Adjust them so that they add up." },
   ];

@@ -9,47 +9,48 @@ import { gradeWorksheet } from "../grading/grade-worksheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
 import { checkModel } from "./check-model.ts";
-import type { Fault } from "./fault.ts";
+import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
 import { keywordStuffing } from "./keyword-stuffing.ts";
-import { lostPoints, placeOfPoint } from "./machine-points.ts";
-import { type MadeSlip, makeSlips } from "./make-slips.ts";
+import { lostPoints, placeOfPoint } from "./lost-points.ts";
+import type { Problem } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
 
-/** What a text may earn that holds every keyword and says nothing. */
-const MOST_STUFFING_SHARE = 0.25;
+/** The largest share of the coverage points that keyword stuffing may earn. */
+const MAX_STUFFING_SHARE = 0.25;
 
 export interface Sensitivity {
-  readonly faults: readonly Fault[];
-  /** Wrong worksheets that were tried. */
+  readonly problems: readonly Problem[];
+  /** The number of wrong worksheets tried. */
   readonly wrong: number;
   /** Share of the coverage points that keyword stuffing earned. */
   readonly stuffingShare: number;
 }
 
 /**
- * A definition must give the model answer all machine points, a blank worksheet none, and keyword
- * stuffing hardly a hint. Each wrong worksheet, made here or stored, must lose the points of its slip.
+ * A definition must give the model answer every automatically graded point, a blank worksheet none,
+ * and keyword stuffing very few. Each wrong worksheet, generated or stored, must lose the points
+ * for its slip.
  */
 export function checkSensitivity(system: System, wrongFolder: string): Sensitivity {
   const model = render(system, "answers");
   const blank = render(system, "candidate");
   const stuffed = grade(system, parseWorksheet(keywordStuffing(blank, system))).hints;
   const stuffingShare = stuffed === null ? 0 : stuffed.points / stuffed.of;
-  const made = makeSlips(createVariant(system), parseWorksheet(model));
+  const generated = generateSlips(createVariant(system), parseWorksheet(model));
   const files = existsSync(wrongFolder)
     ? readdirSync(wrongFolder).filter((name) => name.endsWith(".md"))
     : [];
   return {
-    faults: [
+    problems: [
       ...checkModel(system, grade(system, parseWorksheet(model))),
       ...checkBlank(grade(system, parseWorksheet(blank))),
       ...checkStuffing(stuffingShare),
-      ...made.flatMap((slip) => checkMade(system, slip)),
+      ...generated.flatMap((slip) => checkGenerated(system, slip)),
       ...files
         .toSorted()
         .flatMap((name) => checkStored(system, model, join(wrongFolder, name), name)),
     ],
-    wrong: made.length + files.length,
+    wrong: generated.length + files.length,
     stuffingShare,
   };
 }
@@ -63,16 +64,16 @@ function grade(system: System, worksheet: Worksheet, hints = true): WorksheetRep
   return gradeWorksheet(system, worksheet, { hints, threshold: 60 });
 }
 
-function checkBlank(report: WorksheetReport): Fault[] {
+function checkBlank(report: WorksheetReport): Problem[] {
   const points = report.computed.points + report.matched.points + (report.hints?.points ?? 0);
   if (points === 0) return [];
   const message = `A blank worksheet earns ${points} points.`;
   return [{ check: "blank", place: [], message, fix: "Report this: it is a bug in the grader." }];
 }
 
-function checkStuffing(share: number): Fault[] {
-  if (share <= MOST_STUFFING_SHARE) return [];
-  const message = `A list of all keywords earns ${Math.round(share * 100)} % of the coverage points, more than ${MOST_STUFFING_SHARE * 100} %.`;
+function checkStuffing(share: number): Problem[] {
+  if (share <= MAX_STUFFING_SHARE) return [];
+  const message = `A list of all keywords earns ${Math.round(share * 100)} % of the coverage points, more than ${MAX_STUFFING_SHARE * 100} %.`;
   return [
     {
       check: "salad",
@@ -83,7 +84,7 @@ function checkStuffing(share: number): Fault[] {
   ];
 }
 
-const SHARPEN: Readonly<Record<string, string>> = {
+const FIX_BY_PART: Readonly<Record<string, string>> = {
   estimates: "Narrow its tolerance.",
   dataModel: "Another entity's table is taken for it: remove the synonym that they share.",
   api: "Another operation's line is taken for it: move the noun that they share to objects.",
@@ -91,20 +92,20 @@ const SHARPEN: Readonly<Record<string, string>> = {
     "Name its components for what they do in this system, and keep general terms out of words.",
 };
 
-function checkMade(system: System, { slip, loses, worksheet }: MadeSlip): Fault[] {
+function checkGenerated(system: System, { slip, loses, worksheet }: GeneratedSlip): Problem[] {
   const lost = lostPoints(grade(system, worksheet, false));
   return loses
     .filter((point) => !lost.includes(point))
     .map((point) =>
       wrong(
         `A worksheet with ${slip} keeps ${point}.`,
-        SHARPEN[point.split(".")[0] ?? ""] ?? "",
+        FIX_BY_PART[point.split(".")[0] ?? ""] ?? "",
         placeOfPoint(point),
       ),
     );
 }
 
-function checkStored(system: System, model: string, file: string, name: string): Fault[] {
+function checkStored(system: System, model: string, file: string, name: string): Problem[] {
   const stored = readWrongWorksheet(readDefinitionFile(file, system.slug));
   if (typeof stored === "string")
     return [wrong(`wrong/${name}: ${stored}.`, "See the others for the form.")];
@@ -120,7 +121,7 @@ function checkStored(system: System, model: string, file: string, name: string):
   const report = grade(system, parseWorksheet(applied.text));
   const lost = lostPoints(report);
   const { slip, loses, says } = stored;
-  const isSaid = says === undefined || JSON.stringify(report).includes(says);
+  const isReported = says === undefined || JSON.stringify(report).includes(says);
   return [
     ...loses
       .filter((point) => !lost.includes(point))
@@ -140,7 +141,7 @@ function checkStored(system: System, model: string, file: string, name: string):
           placeOfPoint(point),
         ),
       ),
-    ...(isSaid
+    ...(isReported
       ? []
       : [
           wrong(
@@ -151,6 +152,6 @@ function checkStored(system: System, model: string, file: string, name: string):
   ];
 }
 
-function wrong(message: string, fix: string, place: Place = []): Fault {
+function wrong(message: string, fix: string, place: Place = []): Problem {
   return { check: "wrong", place, message, fix };
 }

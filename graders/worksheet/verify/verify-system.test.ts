@@ -2,21 +2,21 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { fillTemplate } from "../render/fill-template.ts";
 import { type SystemVerification, verifySystem } from "./verify-system.ts";
 
-/** Parts of a definition that are spoilt on purpose. */
+/** Parts of a definition that are broken on purpose. */
 type Json = Record<string, never>;
 
-test.each([...findSystems(PACKAGE_ROOT)])("%s has teeth", async (_, file) => {
+test.each([...findSystems(PACKAGE_ROOT)])("%s passes verification", async (_, file) => {
   const { findings, wrongWorksheets } = await verifySystem(PACKAGE_ROOT, file);
   expect(findings).toEqual([]);
   expect(wrongWorksheets).toBeGreaterThanOrEqual(12);
 });
 
-describe("what is planted is found", () => {
+describe("planted problems are found", () => {
   let folder = "";
   const source = join(PACKAGE_ROOT, "templates/worksheets/systems");
 
@@ -26,31 +26,37 @@ describe("what is planted is found", () => {
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  const verifySpoilt = (spoil: (definition: Json) => void): Promise<SystemVerification> => {
+  const verifyEdited = (edit: (definition: Json) => void): Promise<SystemVerification> => {
     const definition = JSON.parse(readFileSync(join(source, "twitter.json"), "utf8")) as Json;
-    spoil(definition);
+    edit(definition);
     const file = join(folder, "twitter.json");
     writeFileSync(file, JSON.stringify(definition, null, 2));
     return verifySystem(PACKAGE_ROOT, file);
   };
 
   test.each<[name: string, path: string, value: unknown, check: string, message: RegExp]>([
-    ["a key that is no key", "colour", "blue", "schema", /colour/],
+    ["an unknown key", "colour", "blue", "schema", /colour/],
     ["a missing title", "title", undefined, "schema", /title/],
     ["another slug", "slug", "twittr", "schema", /slug is "twittr"/],
     ["a flow to nowhere", "flows.0.to", "nowhere", "names", /no component "nowhere"/],
     ["an edge to nowhere", "edges.0.to", "nowhere", "names", /no component "nowhere"/],
-    ["a choice that is no option", "decisions.0.choice", "Both", "names", /no option "Both"/],
+    ["a choice that is not an option", "decisions.0.choice", "Both", "names", /no option "Both"/],
+    ["an unknown requirement", "operations.0.requirement", "fly", "names", /no requirement "fly"/],
     [
-      "a requirement nobody has",
-      "operations.0.requirement",
-      "fly",
-      "names",
-      /no requirement "fly"/,
+      "a requirement without an operation",
+      "operations.4.requirement",
+      "post",
+      "served",
+      /"search"/,
     ],
-    ["a requirement nobody serves", "operations.4.requirement", "post", "served", /"search"/],
-    ["a follow-up on no row", "sections.1.followUps.0.when", "blank(nope)", "names", /"nope"/],
-    ["two of one id", "components.1.id", "client", "ids", /"client" appears twice/],
+    [
+      "a follow-up on an unknown row",
+      "sections.1.followUps.0.when",
+      "blank(nope)",
+      "names",
+      /"nope"/,
+    ],
+    ["a duplicate ID", "components.1.id", "client", "ids", /"client" appears twice/],
     [
       "a formula of the wrong dimension",
       "estimates.tweetRps.formula",
@@ -59,7 +65,7 @@ describe("what is planted is found", () => {
       /the result is a time/,
     ],
     [
-      "a formula that goes round",
+      "a circular formula",
       "estimates.tweetsPerDay.formula",
       "tweetRps * day",
       "formulas",
@@ -72,7 +78,7 @@ describe("what is planted is found", () => {
       "ranges",
       /not between min and max/,
     ],
-    ["a least of zero", "assumptions.dau.min", "0", "ranges", /not above zero/],
+    ["a min of zero", "assumptions.dau.min", "0", "ranges", /not above zero/],
     [
       "a corner that is negative",
       "estimates.feedCache.formula",
@@ -88,24 +94,36 @@ describe("what is planted is found", () => {
       /depends on no assumption/,
     ],
     [
-      "a figure that is off",
+      "a source number that differs without a note",
       "estimates.ingress.seedFigure",
       "90 MB/s",
       "sources",
       /no note says why/,
     ],
-    ["a figure that is not theirs", "estimates.fanoutRps.seedFigure", "2M/s", "sources", /is ours/],
     [
-      "a twist that moves nothing",
+      "a source number on our own estimate",
+      "estimates.fanoutRps.seedFigure",
+      "2M/s",
+      "sources",
+      /is ours/,
+    ],
+    [
+      "a twist that changes nothing",
       "twists.2.changes.0",
       "ingress",
       "twists",
       /does not move ingress/,
     ],
-    ["a kata that nobody knows", "katas.0.slug", "no-such-kata", "katas", /no kata "no-such-kata"/],
-    ["minutes that are too many", "sections.1.minutes", 50, "minutes", /take 90 minutes/],
     [
-      "words that miss their text",
+      "a kata that does not exist",
+      "katas.0.slug",
+      "no-such-kata",
+      "katas",
+      /no kata "no-such-kata"/,
+    ],
+    ["too many minutes", "sections.1.minutes", 50, "minutes", /take 90 minutes/],
+    [
+      "keywords that do not match their text",
       "requirements.0.concept.any",
       ["zzz"],
       "words",
@@ -114,14 +132,14 @@ describe("what is planted is found", () => {
     ["a model with a single point", "components.4.replicas", 1, "model", /singlePoints/],
     ["a model without a flow", "edges.3.to", "users", "model", /flows/],
     [
-      "an answer that lacks its need",
+      "a model operation that lacks what it needs",
       "operations.3.http",
       "GET /v1/feed -> 200",
       "model",
       /api.getNewsfeed/,
     ],
     [
-      "a tolerance without teeth",
+      "a tolerance that is too wide",
       "estimates.ingress.tolerance",
       { full: 1e9, near: 1e9, order: 1e9 },
       "wrong",
@@ -135,7 +153,7 @@ describe("what is planted is found", () => {
       /list of all keywords/,
     ],
   ])("%s", async (_, path, value, check, message) => {
-    const { findings } = await verifySpoilt((definition) =>
+    const { findings } = await verifyEdited((definition) =>
       value === "single words" ? keepOneWord(definition) : put(definition, path, value),
     );
     const found = findings.filter((finding) => finding.check === check);
@@ -145,7 +163,7 @@ describe("what is planted is found", () => {
   });
 
   test("a finding points at the line", async () => {
-    const { findings } = await verifySpoilt((it) =>
+    const { findings } = await verifyEdited((it) =>
       put(it, "estimates.fanoutRps.seedFigure", "2M/s"),
     );
     const [first] = findings;
@@ -157,12 +175,12 @@ describe("what is planted is found", () => {
     ["a slip without a name", "---\nloses: estimates.ingress\n---\n", /no "slip"/],
     ["a slip that loses nothing", "---\nslip: x\n---\n", /no "loses"/],
     [
-      "a slip on no row",
+      "a slip on an unknown row",
       "---\nslip: x\nloses: estimates.ingress\n---\n| id | your answer |\n| --- | --- |\n| `nope` | 1 |\n",
       /no row "nope"/,
     ],
     [
-      "a slip on a line that is not there",
+      "a slip on a missing line",
       "---\nslip: x\nloses: flows.post\n---\n<!-- slot: diagram -->\n```diff\n-  a --> b\n```\n",
       /no line "  a --> b"/,
     ],
@@ -172,14 +190,14 @@ describe("what is planted is found", () => {
       /also loses estimates.feedCache/,
     ],
     [
-      "a report that does not say it",
+      "a report without the expected text",
       "---\nslip: x\nloses: estimates.ingress\nsays: unicorns\n---\n| id | your answer |\n| --- | --- |\n| `ingress` | 1 B/s |\n",
       /does not say "unicorns"/,
     ],
   ])("%s", async (_, text, message) => {
     const file = join(folder, "twitter/wrong/planted.md");
     writeFileSync(file, text);
-    const { findings } = await verifySpoilt(() => undefined);
+    const { findings } = await verifyEdited(() => undefined);
     rmSync(file);
     expect(findings.map((it) => it.message).join("\n")).toMatch(message);
     expect(findings.every(({ check }) => check === "wrong")).toBe(true);
@@ -200,23 +218,23 @@ describe("what `worksheet new` writes", () => {
     return {
       text,
       wrongWorksheets,
-      said: findings.map(({ line, message }) => [lines[line - 1]?.trim(), message]),
+      reported: findings.map(({ line, message }) => [lines[line - 1]?.trim(), message]),
     };
   };
 
   test("verifies as it is, and is plain JSON", async () => {
-    const { text, said, wrongWorksheets } = await verifyNew((it) => it);
-    expect(said).toEqual([]);
+    const { text, reported, wrongWorksheets } = await verifyNew((it) => it);
+    expect(reported).toEqual([]);
     // Four estimates, one entity, two operations, two diagrams.
     expect(wrongWorksheets).toBe(9);
     expect(JSON.parse(text)).toMatchObject({ slug: "note-keeper" });
   });
 
   test("each error has its own line", async () => {
-    const { said } = await verifyNew((it) =>
+    const { reported } = await verifyNew((it) =>
       it.replace('"role": "lb"', '"role": "proxy"').replace('"because":', '"becuase":'),
     );
-    expect(said).toEqual([
+    expect(reported).toEqual([
       [expect.stringContaining('"proxy"'), expect.stringMatching(/^components.lb.role: /)],
       ["{", "decisions.store.because: is missing"],
       [expect.stringContaining("becuase"), expect.stringContaining("becuase")],
@@ -224,7 +242,7 @@ describe("what `worksheet new` writes", () => {
     const broken = await verifyNew((it) =>
       it.replace('"level": "beginner",', '"level": "beginner"'),
     );
-    expect(broken.said).toEqual([
+    expect(broken.reported).toEqual([
       [expect.stringContaining("// source"), "it is not JSON: comma expected"],
     ]);
   });
@@ -237,7 +255,7 @@ describe("what `worksheet new` writes", () => {
       /stock diagram keeps flows.store/,
     ],
     [
-      "a tolerance without teeth",
+      "a tolerance that is too wide",
       '"why": "sizes',
       (it: string) => `"tolerance": {"full": 9, "near": 9, "order": 9}, ${it}`,
       /8 times too high keeps/,
@@ -249,8 +267,8 @@ describe("what `worksheet new` writes", () => {
       /In version 1: .*noteSize/,
     ],
   ])("%s is found", async (_, from, to, message) => {
-    const { said } = await verifyNew((it) => it.replace(from, to));
-    expect(said.map(([, text]) => text).join()).toMatch(message);
+    const { reported } = await verifyNew((it) => it.replace(from, to));
+    expect(reported.map(([, text]) => text).join()).toMatch(message);
   });
 });
 

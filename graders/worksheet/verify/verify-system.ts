@@ -1,16 +1,16 @@
 import { basename, dirname, join } from "node:path";
-import type { Finding } from "../../model/finding.ts";
-import { atVersion } from "../definition/at-version.ts";
+import { atVersion } from "../../compat/worksheet-versions.ts";
+import type { Finding } from "../../content/model/finding.ts";
 import { DefinitionText } from "../definition/definition-text.ts";
-import { checkDefinition } from "../definition/load-system.ts";
 import { readDefinitionFile } from "../definition/read-definition-file.ts";
+import { checkDefinition } from "../definition/read-system.ts";
 import type { System } from "../definition/system.ts";
 import { kataRows } from "../render/kata-rows.ts";
-import { checkFigures } from "./check-figures.ts";
+import { checkEstimates } from "./check-estimates.ts";
 import { checkReferences } from "./check-references.ts";
 import { type Sensitivity, checkSensitivity } from "./check-sensitivity.ts";
 import { checkWords } from "./check-words.ts";
-import type { Fault } from "./fault.ts";
+import type { Problem } from "./problem.ts";
 
 export interface SystemVerification {
   readonly system: string;
@@ -21,12 +21,12 @@ export interface SystemVerification {
   readonly salad: number;
 }
 
-/** Checks that a definition is whole and that grading by it notices wrong answers. */
+/** Checks that a definition is consistent and that grading against it catches wrong answers. */
 export async function verifySystem(root: string, file: string): Promise<SystemVerification> {
   const text = new DefinitionText(readDefinitionFile(file));
   const slug = basename(file, ".json");
-  const locate = ({ place, ...fault }: Fault): Finding => ({
-    ...fault,
+  const locate = ({ place, ...problem }: Problem): Finding => ({
+    ...problem,
     file,
     line: text.lineOf(place),
   });
@@ -36,50 +36,50 @@ export async function verifySystem(root: string, file: string): Promise<SystemVe
     const findings = system.map((problem) => ({ check: "schema", file, ...problem, fix }));
     return { system: slug, estimates: 0, wrongWorksheets: 0, salad: 0, findings };
   }
-  const current = [...checkReferences(system), ...checkFigures(system)];
+  const current = [...checkReferences(system), ...checkEstimates(system)];
   const broken = current.length > 0 ? current : checkEarlierVersions(system);
-  // Worksheets of a definition that is not whole prove nothing.
+  // Grading against a broken definition proves nothing.
   const sensitivity: Sensitivity =
     broken.length > 0
-      ? { faults: [], wrong: 0, stuffingShare: 0 }
+      ? { problems: [], wrong: 0, stuffingShare: 0 }
       : checkSensitivity(system, join(dirname(file), slug, "wrong"));
-  const faults = [
+  const problems = [
     ...broken,
     ...(await checkKatas(root, system)),
     ...checkWords(system),
-    ...sensitivity.faults,
+    ...sensitivity.problems,
   ];
   return {
     system: slug,
-    findings: faults.map(locate),
+    findings: problems.map(locate),
     estimates: Object.keys(system.estimates).length,
     wrongWorksheets: sensitivity.wrong,
     salad: sensitivity.stuffingShare,
   };
 }
 
-const MOST_VERSIONS = 20;
+const MAX_VERSIONS = 20;
 
-/** Stored sheets are graded without the later parts, so no earlier part may need one of those. */
-function checkEarlierVersions(system: System): Fault[] {
-  const count = Math.min(system.version - 1, MOST_VERSIONS);
+/** Stored sheets are graded without the later parts, so no earlier part may depend on one. */
+function checkEarlierVersions(system: System): Problem[] {
+  const count = Math.min(system.version - 1, MAX_VERSIONS);
   return Array.from({ length: count }, (_, at) => atVersion(system, at + 1)).flatMap((earlier) =>
-    [...checkReferences(earlier), ...checkFigures(earlier)].map((fault) => ({
-      ...fault,
-      message: `In version ${earlier.version}: ${fault.message}`,
+    [...checkReferences(earlier), ...checkEstimates(earlier)].map((problem) => ({
+      ...problem,
+      message: `In version ${earlier.version}: ${problem.message}`,
       fix: "Give it the same since as the part that it needs.",
     })),
   );
 }
 
-async function checkKatas(root: string, system: System): Promise<Fault[]> {
-  const rows = await kataRows({ root }, system);
-  return rows
-    .filter(({ state }) => state === "unknown")
+async function checkKatas(root: string, system: System): Promise<Problem[]> {
+  const available = await kataRows({ root }, system);
+  return system.katas
+    .filter((kata) => !available.includes(kata))
     .map(({ slug }) => ({
       check: "katas",
       place: ["katas", slug],
-      message: `There is no kata "${slug}", and none is planned.`,
-      fix: "Correct the slug. See them all: kata list",
+      message: `There is no kata "${slug}".`,
+      fix: "Correct the slug, or remove the entry. See them all: kata list",
     }));
 }

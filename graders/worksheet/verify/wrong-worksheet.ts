@@ -2,21 +2,21 @@ import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { COLUMNS, type SlotId, slotMarker, splitRow, tableRow } from "../document/slots.ts";
 
 /**
- * A stored wrong worksheet: the model answer but for one slip. Its rows take the place of the model's
- * rows; in its slots, lines beginning with `-` are taken out of the model's text and those beginning
- * with `+` are put in their place.
+ * A stored wrong worksheet: the model answer with one slip. Its rows replace the model's rows. In
+ * its slots, lines starting with `-` are removed from the model's text and lines starting with `+`
+ * are inserted in their place.
  */
 export interface WrongWorksheet {
   /** What the slip is, in words. */
   readonly slip: string;
-  /** The machine points it must lose, and no others. */
+  /** Exactly the automatically graded points that it must lose. */
   readonly loses: readonly string[];
-  /** What the report must say of it, where it must. */
+  /** Text that the report must contain, if any. */
   readonly says: string | undefined;
   readonly text: string;
 }
 
-/** Reads the front matter of a wrong worksheet; says why it cannot. */
+/** Reads the front matter of a wrong worksheet, or returns why it is invalid. */
 export function readWrongWorksheet(text: string): WrongWorksheet | string {
   const field = (name: string): string | undefined =>
     new RegExp(`^${name}:\\s*(.+)$`, "m").exec(text)?.[1]?.trim();
@@ -30,7 +30,7 @@ export function readWrongWorksheet(text: string): WrongWorksheet | string {
   return { slip, loses, says: field("says"), text };
 }
 
-/** Puts a slip into a model answer. @returns the worksheet, or why the slip does not fit it. */
+/** Applies a slip to a model answer. @returns the worksheet, or why the slip does not apply. */
 export function applySlip(
   model: string,
   { text }: WrongWorksheet,

@@ -1,18 +1,18 @@
 import type { Stuck } from "./explain.ts";
 
 const WIDTH = 80;
-const MOST_ROWS = 24;
+const MAX_ROWS = 24;
 const LONGEST_NAME = 34;
 const MARK = " <- breaks it";
 
 interface Row {
   readonly name: string;
-  /** Places among the events that are shown, from 0. */
+  /** Indexes into the displayed events. */
   readonly from: number;
   readonly to: number;
-  /** It had not returned yet. */
+  /** The operation had not returned yet. */
   readonly isOpen: boolean;
-  /** One of those that cannot be ordered; the others only give the picture. */
+  /** One of the operations that cannot be ordered. The others are shown only for context. */
   readonly isBlocked: boolean;
   readonly isLast: boolean;
 }
@@ -24,8 +24,8 @@ interface Drawing {
 }
 
 /**
- * The failure in words, and below it the operations as intervals from call to return, one a line,
- * in 80 columns: solid those that cannot be ordered, dotted what went on beside them.
+ * Describes the failure, then draws each operation as an interval from call to return, one per
+ * line, in 80 columns. Operations that cannot be ordered are solid; concurrent ones are dotted.
  */
 export function stuckAsText(stuck: Stuck): string {
   const { rows, events, words } = layOut(stuck);
@@ -42,7 +42,7 @@ export function stuckAsText(stuck: Stuck): string {
   return [...words, "", ...lines].join("\n");
 }
 
-/** The same drawing as one `<svg>` element that needs nothing from elsewhere. */
+/** The same drawing as a self-contained `<svg>` element. */
 export function stuckAsSvg(stuck: Stuck): string {
   const { rows, events, words } = layOut(stuck);
   const [top, rowPx, namePx] = [60, 26, 280];
@@ -51,15 +51,15 @@ export function stuckAsSvg(stuck: Stuck): string {
   const drawn = rows.map((row, index) => {
     const y = top + index * rowPx;
     const [x1, x2] = [namePx + row.from * eventPx, namePx + row.to * eventPx];
-    const colour = row.isLast ? "#b3261e" : row.isBlocked ? "#1a5fb4" : "#6b6b6b";
-    const line = `stroke="${colour}" stroke-width="${row.isBlocked ? 4 : 2}"`;
+    const color = row.isLast ? "#b3261e" : row.isBlocked ? "#1a5fb4" : "#6b6b6b";
+    const line = `stroke="${color}" stroke-width="${row.isBlocked ? 4 : 2}"`;
     const dash = row.isBlocked ? "" : ' stroke-dasharray="2 5"';
     const end = row.isOpen ? `M${x2 - 6} ${y - 6}L${x2} ${y}L${x2 - 6} ${y + 6}` : capAt(x2, y);
     return [
       `<text x="8" y="${y + 4}"${row.isLast ? ' font-weight="bold"' : ""}>${escape(row.name)}</text>`,
       `<path d="M${x1} ${y}H${x2}" ${line}${dash}/>`,
       `<path d="${capAt(x1, y)}${end}" ${line} fill="none"/>`,
-      row.isLast ? `<text x="${x2 + 8}" y="${y + 4}" fill="${colour}">breaks it</text>` : "",
+      row.isLast ? `<text x="${x2 + 8}" y="${y + 4}" fill="${color}">breaks it</text>` : "",
     ].join("");
   });
   const size = `viewBox="0 0 ${width} ${height}" width="${width}" height="${height}"`;
@@ -81,10 +81,10 @@ function capAt(x: number, y: number): string {
 function layOut({ partition, prefix, last, blocked, told }: Stuck): Drawing {
   const start = blocked[0]!.call;
   const beside = prefix.filter((op) => !blocked.includes(op) && op.ret > start);
-  const room = Math.max(0, MOST_ROWS - blocked.length);
+  const spareRows = Math.max(0, MAX_ROWS - blocked.length);
   const shown = new Set([
-    ...blocked.slice(-MOST_ROWS),
-    ...beside.slice(Math.max(0, beside.length - room)),
+    ...blocked.slice(-MAX_ROWS),
+    ...beside.slice(Math.max(0, beside.length - spareRows)),
   ]);
   const ops = prefix.filter((op) => shown.has(op));
   const events = ops.flatMap(({ call, ret }) => (ret === Infinity ? [call] : [call, ret]));
@@ -117,12 +117,12 @@ function layOut({ partition, prefix, last, blocked, told }: Stuck): Drawing {
   };
 }
 
-/** One line of ordinary characters: names come from values that a candidate made. */
-function plain(text: string, longest: number): string {
+/** Reduces text to one line of printable characters: names come from the candidate's values. */
+function plain(text: string, maxLength: number): string {
   const shown = text.replaceAll(/[\p{C}\p{Z}]/gu, (one) => (one === " " ? " " : "?"));
   const characters = Array.from(shown);
-  if (characters.length <= longest) return shown;
-  return `${characters.slice(0, longest - 1).join("")}…`;
+  if (characters.length <= maxLength) return shown;
+  return `${characters.slice(0, maxLength - 1).join("")}…`;
 }
 
 function escape(text: string): string {

@@ -13,7 +13,7 @@ import { stuckAsSvg, stuckAsText } from "./draw-intervals.ts";
 import { linearizable } from "./linearizable.ts";
 import { register, type RegisterInput } from "./models.ts";
 
-test("a failure explains itself: the shortest prefix, and operations that alone have no order", () => {
+test("a failure reports the shortest prefix and a minimal set of unorderable operations", () => {
   let failures = 0;
   fc.assert(
     fc.property(histories(10, registerCalls, 4), (ops) => {
@@ -28,7 +28,8 @@ test("a failure explains itself: the shortest prefix, and operations that alone 
       expect(judged(until(last.ret), model).linearizable).toBe(false);
       const earlier = Math.max(-1, ...ops.map((op) => op.ret).filter((ret) => ret < last.ret));
       expect(judged(until(earlier), model).linearizable).toBe(true);
-      // All but the blamed may have happened or not; of the blamed, not one can be spared.
+      // The failure remains with all other operations unknown, and every blamed one is needed for
+      // it.
       const only = (kept: readonly Op[]): typeof ops =>
         until(last.ret).map((op) => (kept.some(({ id }) => id === op.id) ? op : lose(op)));
       expect(judged(only(blocked), model).linearizable).toBe(false);
@@ -71,7 +72,7 @@ the 3 drawn solid cannot be ordered; dotted ones do not help, wherever they go
 `);
 });
 
-test("names of candidates' making stay on one line and inside the picture", () => {
+test("names from a candidate's values stay on one line and inside the drawing", () => {
   const model: Model<number, string, string> = { init: () => 0, step: () => [], key: () => "" };
   const name = `<script>\u001b[31m\n${"long ".repeat(50)}\u{1f600}`;
   const result = linearizable(history<string, string>([name, name, name, 1, 2]), model);

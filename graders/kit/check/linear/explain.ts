@@ -1,32 +1,36 @@
 import type { Model, Op } from "../history.ts";
 import { search, type Found, type Frontier } from "./search.ts";
 
-/** Why there is no order. */
+/** Explains why a history has no valid order. */
 export interface Stuck<Input = unknown, Output = unknown> {
-  /** The partition without an order; absent when there are no partitions. */
+  /** The partition that has no valid order; absent when there are no partitions. */
   readonly partition?: string;
-  /** The shortest beginning of the history that has no order, by call; what was open then is `info`. */
+  /**
+   * The shortest prefix with no valid order, sorted by call. Operations still open become `info`.
+   */
   readonly prefix: readonly Op<Input, Output>[];
-  /** The operation whose return ends that beginning. */
+  /** The operation whose return ends the prefix. */
   readonly last: Op<Input, Output>;
   /**
-   * The operations that cannot be ordered, by call, `last` among them. The others could have
-   * answered anything, or never have happened, and there would still be no order.
+   * The operations that cannot be ordered, including `last`, sorted by call. There would be no
+   * valid order even if the others had returned anything else or never happened.
    */
   readonly blocked: readonly Op<Input, Output>[];
-  /** Ids of a longest legal order that the search tried on that beginning. */
+  /** The IDs of a longest legal order that the search found for the prefix. */
   readonly longest: readonly number[];
-  /** `prefix` in words, one for one: `c1 read -> 0`. */
+  /** A description of each operation in `prefix`: `c1 read -> 0`. */
   readonly told: readonly string[];
 }
 
-/** Steps for all attempts to leave operations out: an explanation may be longer, never late. */
+/**
+ * The total step budget for removing operations. A longer explanation is better than a slow one.
+ */
 const STEPS_IN_ALL = 300_000;
 const STEPS_EACH = 20_000;
 
 /**
  * Finds the shortest failing prefix, then the operations in it that are to blame.
- * @param ops sorted by call; they have no order
+ * @param ops sorted by call; must have no valid order
  */
 export function explain<State, Input, Output>(
   ops: readonly Op<Input, Output>[],
@@ -55,7 +59,7 @@ export function explain<State, Input, Output>(
   };
 }
 
-/** A prefix of one that has an order has one: halve between one that fails and one that does not. */
+/** Binary search. It works because every prefix of an orderable history is orderable. */
 function shortestPrefix<Input, Output>(
   ops: readonly Op<Input, Output>[],
   hasNone: (some: readonly Op<Input, Output>[]) => boolean,
@@ -71,7 +75,7 @@ function shortestPrefix<Input, Output>(
   return upTo(ops, returns[fails]!);
 }
 
-/** The history as it stood right after an event: what had not returned may have happened or not. */
+/** The history right after an event. Operations that had not returned become `info`. */
 function upTo<Input, Output>(
   ops: readonly Op<Input, Output>[],
   event: number,
@@ -85,7 +89,10 @@ function lost<Input, Output>({ id, process, input, call }: Op<Input, Output>): O
   return { id, process, input, call, ret: Infinity, status: "info" };
 }
 
-/** Loses one half, one quarter … one operation after the other, as long as what is left has no order. */
+/**
+ * Turns ever smaller groups of operations into `info`, as long as the rest still has no valid
+ * order.
+ */
 function blame<Input, Output>(
   prefix: readonly Op<Input, Output>[],
   last: Op<Input, Output>,

@@ -68,7 +68,7 @@ describe("Porcupine's README", () => {
       ["c1", read, 100, 25, 75],
       ["c2", read, 0, 30, 60],
     );
-    // A write answers nothing, which a status of "ok" says by itself.
+    // A write has no output; the "ok" status is enough.
     expect(linearizable(h, register(0)).verdict).toBe("ok");
   });
 
@@ -82,7 +82,7 @@ describe("Porcupine's README", () => {
   });
 });
 
-/** Lamport 1979 by way of Attiya and Welch 1994: store buffering is in no sequential order. */
+/** Lamport 1979, via Attiya and Welch 1994: store buffering has no sequential order. */
 test("store buffering is not even sequential", () => {
   type Input = { at: string } & RegisterInput<number>;
   const cells: Model<Record<string, number>, Input, number | boolean | null> = {
@@ -102,7 +102,7 @@ test("store buffering is not even sequential", () => {
   expect(judged(h, cells)).toEqual({ linearizable: false, sequential: false });
 });
 
-/** A choice that the model leaves to the object: a bag. */
+/** The model leaves a choice to the object: a coin flip. */
 test("a model with a choice of states", () => {
   const coin: Model<string, "flip" | "look", string> = {
     init: () => "?",
@@ -126,7 +126,7 @@ test("a model with a choice of states", () => {
   expect(judged(looks("heads", "tails"), coin).linearizable).toBe(false);
 });
 
-describe("agrees with every order tried in turn, on histories of up to 6 operations", () => {
+describe("agrees with brute force on histories of up to 6 operations", () => {
   const agree = <S, I, O>(
     calls: fc.Arbitrary<readonly [I, O]>,
     model: Model<S, I, O>,
@@ -156,7 +156,7 @@ describe("agrees with every order tried in turn, on histories of up to 6 operati
   });
 });
 
-test("a witness is an order of all ok operations, in real time, that the model can answer", () => {
+test("a witness is a real-time order of all ok operations that the model accepts", () => {
   fc.assert(
     fc.property(histories(12, registerCalls, 4), (ops) => {
       const model = register(0);
@@ -203,7 +203,7 @@ test("a search that takes too long gives no verdict", () => {
   expect(linearizable(h, register(0), { maxSteps: 1_000 }).verdict).toBe("unknown");
 });
 
-test("whatever comes in, it answers or refuses with a RangeError", () => {
+test("any input gives a verdict or a RangeError", () => {
   const numbers = fc.oneof(fc.nat(12), fc.constantFrom(Number.NaN, Infinity, -Infinity, -1, 0.5));
   const op = fc.record({
     id: fc.nat(8),

@@ -6,16 +6,16 @@ import { search, type Frontier } from "./search.ts";
 
 export interface OrderOptions<Input = unknown> {
   /**
-   * Operations of different partitions touch different objects: each partition is searched alone,
-   * which is sound for linearizability (Herlihy and Wing 1990, locality; Horn and Kroening 2015)
-   * and for nothing weaker.
+   * Operations in different partitions touch different objects, so each partition is searched
+   * separately. This is sound for linearizability (Herlihy and Wing 1990, locality; Horn and
+   * Kroening 2015) but not for weaker models.
    */
   readonly partition?: (op: Op<Input>) => string;
-  /** Calls of the model after which the verdict is `unknown`; default 2,000,000. */
+  /** The number of model calls after which the verdict is `unknown`; default 2,000,000. */
   readonly maxSteps?: number;
 }
 
-/** Calls of the model that were made; an order of ids, or why there is none. */
+/** The number of model calls made, and either a valid order of IDs or why there is none. */
 export type OrderResult<Input = unknown, Output = unknown> =
   | { readonly verdict: "ok"; readonly steps: number; readonly witness: readonly number[] }
   | { readonly verdict: "unknown"; readonly steps: number }
@@ -28,9 +28,10 @@ export type OrderResult<Input = unknown, Output = unknown> =
 const DEFAULT_STEPS = 2_000_000;
 
 /**
- * Whether each operation can be given an instant between its call and its return so that the model
- * answers as the object did. `info` operations may take effect at any time after their call, or
- * never; `fail` ones did not. At most 60 operations a key of 6 clients are quick in any case.
+ * Whether each operation can be assigned an instant between its call and its return so that the
+ * model gives the recorded outputs. `info` operations may take effect at any time after their call,
+ * or never; `fail` operations had no effect. Up to 60 operations per key from 6 clients is always
+ * fast.
  * @throws RangeError for a history that no client could have recorded.
  */
 export function linearizable<State, Input, Output>(
@@ -65,8 +66,8 @@ export function linearizable<State, Input, Output>(
 }
 
 /**
- * Whether all operations can be put into one order that keeps the order of each process and that
- * the model can answer, whatever the clock said (Lamport 1979).
+ * Whether there is a total order of the operations that preserves each process's order and that the
+ * model accepts, regardless of real time (Lamport 1979).
  * @throws RangeError for a history that no client could have recorded.
  */
 export function sequential<State, Input, Output>(
@@ -100,7 +101,7 @@ function order<State, Input, Output>(
   return { verdict, steps, stuck: explain(ops, model, frontierOf) };
 }
 
-/** One order of all, from one of each partition: an operation happens when it can at the earliest. */
+/** Merges the partitions' orders into one, placing each operation as early as possible. */
 function merge(orders: readonly Op[][]): number[] {
   const timed = orders.flatMap((ops) => {
     let at = -Infinity;

@@ -1,14 +1,16 @@
 import type { Model } from "../history.ts";
 
-/** One register. A read that answers nothing is told by `output` undefined, as for any model. */
+/**
+ * An operation on one register. As in any model, an undefined `output` means the result is unknown.
+ */
 export type RegisterInput<Value> =
   | { readonly op: "read" }
   | { readonly op: "write"; readonly value: Value }
   | { readonly op: "cas"; readonly from: Value; readonly to: Value };
 
 /**
- * A register that holds JSON values; `read` answers the value, `write` anything, and `cas` whether it
- * found `from`.
+ * A register of JSON values. `read` returns the value, `write` may return anything, and `cas`
+ * returns whether it found `from`.
  */
 export function register<Value>(
   initial: Value,
@@ -37,7 +39,7 @@ export function register<Value>(
   };
 }
 
-/** Most values are plain, and compared millions of times. */
+/** Has a fast path, because most values are primitives and are compared millions of times. */
 function same(a: unknown, b: unknown): boolean {
   return a === b || (typeof a === "object" && JSON.stringify(a) === JSON.stringify(b));
 }
@@ -45,7 +47,7 @@ function same(a: unknown, b: unknown): boolean {
 export type QueueInput<Value> =
   { readonly op: "enq"; readonly value: Value } | { readonly op: "deq" };
 
-/** A first-in, first-out queue of JSON values; `deq` answers the oldest, or null when there is none. */
+/** A FIFO queue of JSON values. `deq` returns the oldest value, or null if the queue is empty. */
 export function queue<Value>(): Model<readonly Value[], QueueInput<Value>, Value | null> {
   return {
     init: () => [],

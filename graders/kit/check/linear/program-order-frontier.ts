@@ -2,8 +2,8 @@ import type { Op } from "../history.ts";
 import type { Frontier } from "./search.ts";
 
 /**
- * Operations in the order of their processes alone: one may come next when the `ok` operation
- * before it in its process was taken. An `info` operation holds up nobody.
+ * Orders operations by process only: an operation may come next once the previous `ok` operation of
+ * its process has been taken. An `info` operation blocks nothing.
  * @param ops sorted by call
  */
 export function programOrderFrontier(ops: readonly Op[]): Frontier {
@@ -14,7 +14,7 @@ export function programOrderFrontier(ops: readonly Op[]): Frontier {
     if (op.status === "ok") lastOk.set(op.process, index);
     return previous;
   });
-  /** Those that are released when an operation is taken; -1 releases the first ones. */
+  /** The operations that each one unblocks when it is taken; -1 unblocks the first ones. */
   const released = new Map<number, number[]>();
   waitsFor.forEach((previous, op) => {
     const all = released.get(previous);
@@ -33,7 +33,8 @@ export function programOrderFrontier(ops: readonly Op[]): Frontier {
     unlift() {
       candidates = past.pop()!;
     },
-    // What is missing is a candidate or waits for one.
+    // Every remaining operation is a candidate or waits for one, so the candidates identify the
+    // set.
     key: () => candidates.filter((op) => ops[op]!.status === "ok").join(","),
   };
 }

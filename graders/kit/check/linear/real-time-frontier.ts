@@ -4,9 +4,9 @@ import type { Frontier } from "./search.ts";
 const END = -1;
 
 /**
- * Operations in the order of real time: one may come next when it was called before every pending
- * return. Calls and returns form one doubly linked list; lifting an operation takes both out of it,
- * and putting it back needs no search (Lowe 2017).
+ * Orders operations by real time: an operation may come next if it was called before every pending
+ * return. Calls and returns form one doubly linked list. Lifting an operation unlinks both, and
+ * restoring it needs no search (Lowe 2017).
  * @param ops sorted by call
  */
 export function realTimeFrontier(ops: readonly Op[]): Frontier {
@@ -52,7 +52,7 @@ export function realTimeFrontier(ops: readonly Op[]): Frontier {
       highest.pop();
     },
     key() {
-      // Whatever is not lifted below the highest lifted one is still pending, so the list is short.
+      // Any unlifted operation below the highest lifted one is still pending, so the list is short.
       const top = highest.at(-1)!;
       let key = `${top}`;
       for (let entry = after[0]!; entry !== END; entry = after[entry]!) {

@@ -1,22 +1,24 @@
 import type { Model, Op } from "../history.ts";
 
-/** Which operations may come next. Operations are numbers: their places in the list handed in. */
+/**
+ * Tracks which operations may come next. An operation is identified by its index in the input list.
+ */
 export interface Frontier {
   /** The candidate after `op`, or the first one after -1; -1 when there is none. */
   readonly next: (op: number) => number;
-  /** Takes an operation as the next of the order. */
+  /** Appends an operation to the order. */
   readonly lift: (op: number) => void;
-  /** Takes back the last lift. */
+  /** Undoes the last lift. */
   readonly unlift: (op: number) => void;
-  /** Names the set of lifted `ok` operations: equal sets, and only those, have equal names. */
+  /** Identifies the set of lifted `ok` operations: two keys are equal exactly when the sets are. */
   readonly key: () => string;
 }
 
 export interface Found {
   readonly verdict: "ok" | "violation" | "unknown";
-  /** Calls of the model's `step`. */
+  /** The number of calls to the model's `step`. */
   readonly steps: number;
-  /** The order found, or a longest legal beginning that was tried. */
+  /** The order found, or a longest legal prefix that was tried. */
   readonly order: number[];
 }
 
@@ -25,7 +27,7 @@ interface Choice<State> {
   readonly state: State;
 }
 
-/** A set of operations that was ordered, the state it leads to, and how to go on. */
+/** A search frame: the operation just ordered, and the choices for the next one. */
 interface Place<State> {
   /** The operation that led here, -1 at the start. */
   readonly op: number;
@@ -34,10 +36,11 @@ interface Place<State> {
 }
 
 /**
- * Looks for an order of all `ok` operations, and of any of the `info` ones, that the model can
- * answer: depth first on a stack of its own, and never twice into the same set of operations with
- * the same state (Wing and Gong 1993; Lowe 2017), nor into one that differs from an earlier one
- * only by `info` operations that were spent in addition: it can do nothing that the other could not.
+ * Searches for an order of all `ok` operations, plus any of the `info` ones, that the model
+ * accepts. The search is depth-first with an explicit stack. It never revisits the same set of
+ * operations with the same state (Wing and Gong 1993; Lowe 2017). It also skips a configuration
+ * that differs from an earlier one only by having used more `info` operations, since that cannot
+ * reach anything new.
  */
 export function search<State, Input, Output>(
   ops: readonly Op<Input, Output>[],
@@ -45,8 +48,8 @@ export function search<State, Input, Output>(
   frontier: Frontier,
   maxSteps: number,
 ): Found {
-  /** Where the search has been: the sets of `info` operations that were spent on the way there. */
-  const been = new Map<string, bigint[]>();
+  /** For each visited configuration, the sets of `info` operations that were used to reach it. */
+  const visited = new Map<string, bigint[]>();
   const isInfo = ops.map((op) => op.status === "info");
   let bits = 0;
   const bitOf = isInfo.map((info) => (info ? 1n << BigInt(bits++) : 0n));
@@ -65,18 +68,18 @@ export function search<State, Input, Output>(
       if (isRead && isInfo[op]) continue;
       const after = model.step(state, input, output);
       steps += 1;
-      // A read that is right already can as well come first.
+      // A read that matches the current state can safely go first.
       if (isRead && after.length > 0) return [{ op, state }];
       for (const next of after) (isInfo[op] ? doubtful : sure).push({ op, state: next });
     }
     return [...sure, ...doubtful];
   };
 
-  /** Remembers where the search has been; false when it need not go there. */
+  /** Marks a configuration as visited. Returns false if it can be skipped. */
   const isNew = (state: State): boolean => {
     const key = `${frontier.key()}|${model.key(state)}`;
-    const before = been.get(key);
-    if (before === undefined) been.set(key, [spent]);
+    const before = visited.get(key);
+    if (before === undefined) visited.set(key, [spent]);
     else if (before.some((less) => (less & spent) === less)) return false;
     else before.push(spent);
     return true;

@@ -17,7 +17,7 @@ export type Anomaly =
   | "internal"
   | "incompatible order";
 
-/** A fault that needs no cycle to be seen. */
+/** An anomaly that can be detected without finding a cycle. */
 export interface Fault {
   readonly anomaly: Anomaly;
   readonly transactions: readonly number[];
@@ -33,9 +33,9 @@ interface KeyHistory {
 }
 
 /**
- * What each transaction saw, and wrote, forces an order on pairs of them (Adya, Liskov and O'Neil
- * 2000): lists show the order of their elements, so nothing has to be guessed (Kingsbury and Alvaro
- * 2020). Transactions are numbers: their places in the list handed in.
+ * Derives ordering constraints between transactions from what each read and wrote (Adya, Liskov and
+ * O'Neil 2000). Lists reveal the order of their elements, so nothing has to be guessed (Kingsbury
+ * and Alvaro 2020). A transaction is identified by its index in the input list.
  * @throws RangeError when an element is appended twice to one key.
  */
 export function dependencies(
@@ -44,7 +44,7 @@ export function dependencies(
   const place = new Map(transactions.map((one, index) => [one, index]));
   const at = (one: Transaction): number => place.get(one)!;
   const keys = byKey(transactions);
-  /** An unknown transaction was committed if anything of it was seen. */
+  /** A transaction with an unknown outcome counts as committed if any of its writes was read. */
   const committed = new Set(transactions.filter(({ status }) => status === "ok"));
   for (const { writer, reads } of keys.values()) {
     for (const element of reads.flatMap(({ list }) => list)) {
@@ -98,7 +98,7 @@ export function dependencies(
   return { edges };
 }
 
-/** Only keys that somebody read: nothing is known of the others. */
+/** Includes only keys that were read: nothing is known about the others. */
 function byKey(transactions: readonly Transaction[]): Map<string, KeyHistory> {
   const keys = new Map<string, KeyHistory>();
   for (const transaction of transactions) {
@@ -119,7 +119,7 @@ function byKey(transactions: readonly Transaction[]): Map<string, KeyHistory> {
   return new Map([...keys].filter(([, { reads }]) => reads.length > 0));
 }
 
-/** A transaction sees its own appends, and reads a key twice alike. */
+/** A transaction must see its own appends, and repeated reads of a key must agree. */
 function internalFault(transaction: Transaction, at: number): Fault | undefined {
   if (transaction.status !== "ok") return undefined;
   const known = new Map<string, { base: readonly Element[] | undefined; own: Element[] }>();
@@ -146,7 +146,9 @@ function internalFault(transaction: Transaction, at: number): Fault | undefined 
   return undefined;
 }
 
-/** What others had appended, if the read agrees with what this transaction knows. */
+/**
+ * The elements that other transactions appended, if the read agrees with this one's own history.
+ */
 function expectedBase(
   { list }: Read,
   { base, own }: { base: readonly Element[] | undefined; own: readonly Element[] },
@@ -159,7 +161,9 @@ function expectedBase(
   return list.length >= own.length && isOwnAtEnd && isBaseKept ? others : undefined;
 }
 
-/** Elements of nobody, of aborted transactions, or of only the first part of one. */
+/**
+ * Finds a read of an element that was never appended, was aborted, or was an intermediate write.
+ */
 function dirtyFault(
   key: string,
   { by, list }: KeyHistory["reads"][number],

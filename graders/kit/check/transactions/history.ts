@@ -1,9 +1,9 @@
-/** One thing that a transaction did, in its order. Elements appended to one key are all different. */
+/** One step of a transaction. The elements appended to a key must all be distinct. */
 export type ListAccess =
   | { readonly f: "append"; readonly key: string; readonly element: string | number }
   | { readonly f: "read"; readonly key: string; readonly list: readonly (string | number)[] };
 
-/** Registers whose versions are known: the store numbers them from 1 for each key; 0 is the initial one. */
+/** An access to a versioned register. Each key's versions count from 1; 0 is the initial value. */
 export type VersionAccess =
   | { readonly f: "write"; readonly key: string; readonly version: number }
   | { readonly f: "read"; readonly key: string; readonly version: number };
@@ -15,11 +15,11 @@ export interface Transaction<Access = ListAccess> {
   /** Event numbers, as in an `Op`. */
   readonly call: number;
   readonly ret: number;
-  /** `ok`: committed; `fail`: aborted; `info`: nobody knows, and its reads count for nothing. */
+  /** `ok`: committed; `fail`: aborted; `info`: outcome unknown, and its reads are ignored. */
   readonly status: "ok" | "fail" | "info";
 }
 
-/** The same history on lists: a version is the list of all committed versions up to it. */
+/** Converts a history to lists: a version becomes the list of all committed versions up to it. */
 export function asLists(
   transactions: readonly Transaction<VersionAccess>[],
 ): Transaction<ListAccess>[] {
@@ -28,7 +28,7 @@ export function asLists(
     for (const { f, key, version } of status === "fail" ? [] : accesses) {
       const own = versions.get(key) ?? new Set();
       versions.set(key, own);
-      // An unknown transaction took place if somebody saw it.
+      // A transaction with an unknown outcome counts as committed if its write was read.
       if (version !== 0 && (f === "read" || status === "ok")) own.add(version);
     }
   }

@@ -79,8 +79,8 @@ test("TiDB: G-single", () => {
   });
 });
 
-/** Berenson and others, "A critique of ANSI SQL isolation levels", 1995, on versions. */
-describe("Berenson and others 1995", () => {
+/** Berenson et al., "A critique of ANSI SQL isolation levels", 1995, on versions. */
+describe("Berenson et al. 1995", () => {
   const versions = (...accesses: VersionAccess[][]): Transaction[] =>
     asLists(
       accesses.map((own, id) => ({
@@ -117,13 +117,13 @@ describe("Berenson and others 1995", () => {
   });
 });
 
-test("a stale read is serializable, and not strictly so", () => {
+test("a stale read is serializable, but not strictly", () => {
   const history = txns("ax1", "rx", "rx1");
   expect(anomalyOf(history)).toBe("ok");
   expect(anomalyOf(history, true)).toBe("G-single-realtime");
 });
 
-test("what an unknown transaction did counts once any of it was seen", () => {
+test("a transaction with an unknown outcome counts once any of its writes is read", () => {
   expect(anomalyOf(txns("ax1ay1?", "ry"))).toBe("ok");
   expect(anomalyOf(txns("ax1ay1?", "rx1ry"))).toBe("G-single");
 });
@@ -132,7 +132,7 @@ test("an element appended twice is refused", () => {
   expect(() => serializable(txns("ax1", "ax1"))).toThrow('1 is appended twice to "x"');
 });
 
-/** Runs the transactions in every order, unknown ones or not, and looks what they would have seen. */
+/** Runs the transactions in every order, with and without unknown ones, and checks their reads. */
 function bruteForce(history: readonly Transaction[], strict: boolean): boolean {
   const go = (left: Transaction[], lists: Record<string, (string | number)[]>): boolean =>
     left.every(({ status }) => status === "info") ||
@@ -203,7 +203,7 @@ const histories = fc
     }));
   });
 
-test.each([false, true])("agrees with all orders tried in turn (strict %s)", (strict) => {
+test.each([false, true])("agrees with brute force (strict %s)", (strict) => {
   const seen = { ok: 0, violation: 0 };
   fc.assert(
     fc.property(histories, (history) => {
@@ -216,7 +216,7 @@ test.each([false, true])("agrees with all orders tried in turn (strict %s)", (st
   expect(Math.min(seen.ok, seen.violation)).toBeGreaterThan(500);
 });
 
-test("whatever comes in, it answers or refuses with a RangeError", () => {
+test("any input gives a verdict or a RangeError", () => {
   const element = fc.oneof(fc.nat(3), fc.constantFrom("", "__proto__", Number.NaN));
   const key = fc.constantFrom("x", "__proto__", "");
   const access: fc.Arbitrary<ListAccess> = fc.oneof(

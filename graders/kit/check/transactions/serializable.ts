@@ -8,16 +8,19 @@ export type SerializableResult =
   | { readonly verdict: "ok" }
   | {
       readonly verdict: "violation";
-      /** Cycles that need the clock end in `-realtime`. */
+      /** The name of a cycle that depends on real-time order ends in `-realtime`. */
       readonly anomaly: Anomaly | CycleName | `${CycleName}-realtime`;
-      /** Ids; of a cycle each comes before the next, and the last before the first. */
+      /** Transaction IDs. In a cycle, each precedes the next, and the last precedes the first. */
       readonly transactions: readonly number[];
-      /** Why, one line for each edge of a cycle. */
+      /** The explanation, with one line for each edge of a cycle. */
       readonly story: readonly string[];
     };
 
-/** What a cycle may be made of, from the worst on, and at most how many `rw` edges it has. */
-const CYCLES: readonly [name: CycleName, kinds: readonly EdgeKind[], mostRw: number][] = [
+/**
+ * The kinds of cycle, most severe first: their allowed edges and their maximum number of `rw`
+ * edges.
+ */
+const CYCLES: readonly [name: CycleName, kinds: readonly EdgeKind[], maxRw: number][] = [
   ["G0", ["ww"], 0],
   ["G1c", ["ww", "wr"], 0],
   ["G-single", ["ww", "wr"], 1],
@@ -25,10 +28,10 @@ const CYCLES: readonly [name: CycleName, kinds: readonly EdgeKind[], mostRw: num
 ];
 
 /**
- * Whether the committed transactions can be put into one order in which each would have seen and
- * appended what it did; with `strict`, an order that real time allows. If not, the fault is named
- * after Adya (1999) and Kingsbury and Alvaro (2020), with a shortest cycle of the worst kind.
- * O(n + edges), with `strict` O(n^2).
+ * Whether the committed transactions have a serial order in which each would have read and appended
+ * what it did; with `strict`, an order consistent with real time. If not, the anomaly is named
+ * after Adya (1999) and Kingsbury and Alvaro (2020), with a shortest cycle of the most severe kind.
+ * O(n + edges), or O(n^2) with `strict`.
  * @throws RangeError when an element is appended twice to one key, or a return is not after its call.
  */
 export function serializable(
@@ -63,16 +66,16 @@ function worstCycle(
   edges: readonly Edge[],
   clock: readonly Edge[],
 ): { name: CycleName; edges: readonly Edge[] } | undefined {
-  for (const [name, kinds, mostRw] of CYCLES) {
+  for (const [name, kinds, maxRw] of CYCLES) {
     const free = [...edges.filter(({ kind }) => kinds.includes(kind)), ...clock];
-    const once = mostRw === 1 ? edges.filter(({ kind }) => kind === "rw") : [];
+    const once = maxRw === 1 ? edges.filter(({ kind }) => kind === "rw") : [];
     const cycle = shortestCycle(count, free, once);
     if (cycle !== undefined) return { name, edges: cycle };
   }
   return undefined;
 }
 
-/** Who committed before whom began. */
+/** An edge from each committed transaction to each one that began after it. */
 function realTime(transactions: readonly Transaction[]): Edge[] {
   return transactions.flatMap((before, from) =>
     before.status !== "ok"

@@ -14,7 +14,7 @@ export function shortestCycle(
   if (once.length > 0) {
     return shortest(once.map((edge) => withPath(edge, path(next, edge.to, edge.from))));
   }
-  // A cycle lies within one component: without any of two or more nodes there is nothing to search.
+  // A cycle stays within one strongly connected component, so only edges inside one are searched.
   const component = components(next);
   const inside = free.filter(({ from, to }) => component[from] === component[to]);
   return shortest(inside.map((edge) => withPath(edge, path(next, edge.to, edge.from))));
@@ -51,7 +51,7 @@ function path(next: readonly (readonly Edge[])[], from: number, to: number): Edg
   return undefined;
 }
 
-/** The strongly connected component of each node (Tarjan 1972), on a stack of its own. */
+/** The strongly connected component of each node (Tarjan 1972), using an explicit stack. */
 function components(next: readonly (readonly Edge[])[]): Int32Array {
   const component = new Int32Array(next.length).fill(-1);
   const index = new Int32Array(next.length).fill(-1);

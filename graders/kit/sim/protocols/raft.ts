@@ -17,7 +17,7 @@ type Message =
   | { type: "heartbeat"; term: number };
 export type RaftOutput = { type: "leader"; term: number };
 
-/** Leader election of Raft (Ongaro and Ousterhout 2014, section 5.2), with at most one bug. */
+/** Raft leader election (Ongaro and Ousterhout 2014, section 5.2), with at most one planted bug. */
 export function createRaft(
   ctx: NodeContext<Message, RaftOutput>,
   bug?: RaftBug,

@@ -1,15 +1,15 @@
 import type { Json } from "../node.ts";
 
-const LONGEST = 60;
+const MAX_LENGTH = 60;
 
-/** A message as one would say it: `vote(term 2, granted true)`. */
-export function label(data: Json | undefined, longest: number = LONGEST): string {
+/** Formats a message compactly: `vote(term 2, granted true)`. */
+export function label(data: Json | undefined, maxLength: number = MAX_LENGTH): string {
   if (data === undefined) return "";
-  const text = said(data);
-  return text.length > longest ? `${text.slice(0, longest - 1)}…` : text;
+  const text = formatMessage(data);
+  return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
 }
 
-function said(data: Json): string {
+function formatMessage(data: Json): string {
   if (!isRecord(data)) return bare(data);
   const { type, ...rest } = data;
   if (typeof type !== "string") return bare(data);

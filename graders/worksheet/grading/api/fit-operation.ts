@@ -3,18 +3,19 @@ import { readHead } from "./read-head.ts";
 import { classesOf, isPlainVerb, nameWords } from "./verbs.ts";
 import type { MethodClass, OperationHead, WrittenOperation } from "./written-operation.ts";
 
-/** An operation of a definition, with what its model line says. */
+/** A definition's operation, with its parsed model line. */
 interface Wanted extends Operation {
   readonly model: OperationHead | undefined;
   readonly classes: readonly MethodClass[];
   /** Verbs that say more than a method does: `join`, but not `add`. */
-  readonly ownVerbs: readonly string[];
+  readonly specificVerbs: readonly string[];
   readonly known: ReadonlySet<string>;
 }
 
 /**
- * How well written lines fit an operation: 0 where a line cannot be it. A line must act on the right
- * thing in the right way: `GET /tweets/{id}` does not search, `POST /rides/{id}/complete` does not book.
+ * Scores how well a written line matches an operation, or 0 for no match. A line needs both the
+ * right resource and the right action: `GET /tweets/{id}` does not search, and `POST
+ * /rides/{id}/complete` does not book.
  */
 export function fitOperation(operation: Operation): (line: WrittenOperation) => number {
   const { verbs, nouns, objects, http, signature } = operation;
@@ -23,43 +24,45 @@ export function fitOperation(operation: Operation): (line: WrittenOperation) => 
     ...operation,
     model,
     classes: model?.classes ?? classesOf(nameWords(signature.split("(")[0] ?? "")),
-    ownVerbs: verbs.filter((verb) => !isPlainVerb(verb)),
+    specificVerbs: verbs.filter((verb) => !isPlainVerb(verb)),
     known: new Set([...verbs, ...nouns, ...objects].flatMap(nameWords)),
   };
   return (line) => fitByVerb(line, wanted) || fitByResource(line, wanted);
 }
 
-/** `cancelRide`, `POST /shorten`. With a noun of something else it is not: `searchUsers`. */
+/** Matches `cancelRide` or `POST /shorten`, but not a verb on another resource: `searchUsers`. */
 function fitByVerb(
   line: WrittenOperation,
-  { nouns, objects, ownVerbs, known, classes }: Wanted,
+  { nouns, objects, specificVerbs, known, classes }: Wanted,
 ): number {
   const { words, method } = line;
   const last = nameWords(line.segments.at(-1) ?? "");
-  const things = [...nouns, ...objects].filter((noun) => !ownVerbs.includes(noun));
+  const things = [...nouns, ...objects].filter((noun) => !specificVerbs.includes(noun));
   const isAboutIt =
     hasAny(words, things) || words.every((word) => known.has(word) || isPlainVerb(word));
-  if (!hasAny(words, ownVerbs) || !isAboutIt || !last.some((word) => known.has(word))) return 0;
-  // Reading changes nothing and deleting creates nothing, whatever the path is called.
-  const said = method === undefined ? classesOf(words) : line.classes;
-  if (said.includes("read") && !classes.every((kind) => kind === "read" || kind === "stream"))
+  if (!hasAny(words, specificVerbs) || !isAboutIt || !last.some((word) => known.has(word)))
     return 0;
-  if (said.includes("delete") && !classes.includes("delete")) return 0;
-  return hasAny(last, ownVerbs) ? 3.5 : 3;
+  // A read changes nothing and a delete creates nothing, whatever the path says.
+  const actions = method === undefined ? classesOf(words) : line.classes;
+  if (actions.includes("read") && !classes.every((kind) => kind === "read" || kind === "stream"))
+    return 0;
+  if (actions.includes("delete") && !classes.includes("delete")) return 0;
+  return hasAny(last, specificVerbs) ? 3.5 : 3;
 }
 
 /** `DELETE /follows/{id}`, `getFeed`; with a cue, `GET /tweets?q=`. */
 function fitByResource(line: WrittenOperation, wanted: Wanted): number {
-  const { nouns, objects, verbs, ownVerbs, cues, model, classes } = wanted;
+  const { nouns, objects, verbs, specificVerbs, cues, model, classes } = wanted;
   // `/users/search` ends in our noun, but that is a verb, and fitByVerb found it to be about users.
-  const isOthers =
+  const isOtherResource =
     classes.includes("read") &&
     line.words.length > 1 &&
-    ownVerbs.includes(line.segments.at(-1) ?? "");
-  if (isOthers || !acts(line, wanted) || mistakesNumber(line, wanted)) return 0;
+    specificVerbs.includes(line.segments.at(-1) ?? "");
+  if (isOtherResource || !matchesAction(line, wanted) || confusesItemAndCollection(line, wanted))
+    return 0;
   const [subject = "", target = ""] = (line.segments.at(-1) ?? "").split(PREPOSITION);
   const head = headOf(subject);
-  const isCued = hasAny(nameWords(line.input), [...ownVerbs, ...cues]);
+  const isCued = hasAny(nameWords(line.input), [...specificVerbs, ...cues]);
   const isBareItem = [line, model].every(
     (it) => it?.item !== undefined && it.item === it.segments[0],
   );
@@ -74,8 +77,8 @@ function fitByResource(line: WrittenOperation, wanted: Wanted): number {
 }
 
 const PREPOSITION = /(?:By|For|To|From|Of|In)(?=[A-Z])|[_ -](?:by|for|to|from|of|in)[_ -]/;
-/** Last words that do not change what a name is about: `chatList`. */
-const PACKAGING: ReadonlySet<string> = new Set([
+/** Suffixes that do not change what a name refers to: `chatInfo`. */
+const FILLER_WORDS: ReadonlySet<string> = new Set([
   "page",
   "info",
   "detail",
@@ -87,13 +90,17 @@ const PACKAGING: ReadonlySet<string> = new Set([
 /** What a name is about: `getTweetLikes` is about likes, `createPost` about a post. */
 function headOf(name: string): string[] {
   const words = nameWords(name);
-  const head = words.findLast((word) => !isPlainVerb(word) && !PACKAGING.has(word)) ?? words.at(-1);
+  const head =
+    words.findLast((word) => !isPlainVerb(word) && !FILLER_WORDS.has(word)) ?? words.at(-1);
   // `upload-url` and `short-link` are about both of their words.
   return head === "url" || head === "link" ? words.slice(-2) : [head ?? ""];
 }
 
-/** `/tweets/{id}` lists and creates no tweets, and `/videos` plays none. */
-function mistakesNumber(
+/**
+ * Detects an item used for a collection or vice versa: `/tweets/{id}` does not list or create
+ * tweets, and `/videos` does not play one.
+ */
+function confusesItemAndCollection(
   { form, item, segments }: WrittenOperation,
   { model, http, classes }: Wanted,
 ): boolean {
@@ -112,19 +119,19 @@ function mistakesNumber(
 }
 
 /** Whether the method, or the verb of a call, does what the operation does. */
-function acts(
-  { classes: said, words, method }: WrittenOperation,
+function matchesAction(
+  { classes: actions, words, method }: WrittenOperation,
   { classes, known, http }: Wanted,
 ): boolean {
   // A name without a verb, `homeFeed()`, reads; one with an unknown verb, `pinMessage()`, does not.
-  if (said.length === 0) return classes.includes("read") && known.has(words[0] ?? "");
-  if (classes.includes("delete") || said.includes("delete"))
-    return classes.includes("delete") && said.includes("delete");
+  if (actions.length === 0) return classes.includes("read") && known.has(words[0] ?? "");
+  if (classes.includes("delete") || actions.includes("delete"))
+    return classes.includes("delete") && actions.includes("delete");
   if (!writes(classes))
-    return !writes(said) && (said.includes("read") || classes.includes("stream"));
-  // HTTP's three methods for writing stand in for each other, but editing creates nothing.
-  const isEdit = method === undefined ? !said.includes("create") : method === "PATCH";
-  return writes(said) && !(isEdit && creates(http));
+    return !writes(actions) && (actions.includes("read") || classes.includes("stream"));
+  // POST, PUT and PATCH are interchangeable, except that an edit does not create anything.
+  const isEdit = method === undefined ? !actions.includes("create") : method === "PATCH";
+  return writes(actions) && !(isEdit && creates(http));
 }
 
 function writes(classes: readonly MethodClass[]): boolean {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../../content/catalog/paths.ts";
 import { loadSystem } from "../../definition/load-system.ts";
 import { judgeApi } from "./judge-api.ts";
 
@@ -216,7 +216,7 @@ test.each([
   expect(served.map(({ id }) => id).join()).toBe(expected);
 });
 
-test("a second line for one operation is not handed to another", () => {
+test("a second line for one operation is not assigned to another", () => {
   const { operations, unused } = judge("uber", "POST /rides/{id}/accept\nPOST /rides/{id}/decline");
   expect(operations.filter(({ line }) => line !== undefined)).toHaveLength(1);
   expect(unused).toHaveLength(1);

@@ -26,7 +26,7 @@ describe("each way to write an operation", () => {
     expect(parseOperations(text, 3)).toMatchObject([{ form, classes, words, line: 3 }]);
   });
 
-  test("lines that begin none belong to the one before", () => {
+  test("a line that starts no operation belongs to the previous one", () => {
     const text =
       "POST /tweets\n  body: {content}\n  -> 201 {id}, 429\n\n## Reading\nGET /feed?cursor=";
     const [post, get] = parseOperations(text, 1);
@@ -35,7 +35,7 @@ describe("each way to write an operation", () => {
     expect(get?.line).toBe(6);
   });
 
-  test("prose is no operation", () => {
+  test("prose is not an operation", () => {
     expect(parseOperations("We would post things, and get them back (soon).", 1)).toEqual([]);
   });
 });
@@ -128,7 +128,7 @@ describe("the verdict", () => {
     expect(credits(text)).toEqual({ post: 1, follow: 0, feed: 1, search: 1 });
   });
 
-  test("more than is asked costs nothing", () => {
+  test("extra operations cost nothing", () => {
     const text = "POST /tweets\nPOST /users/{id}/followers\nGET /feed?cursor=";
     expect(judge(`${text}\nPOST /bots\nDELETE /mutes/{id}`)).toMatchObject({
       points: 15,
@@ -149,14 +149,14 @@ describe("remarks", () => {
     ["POST /tweets {content} -> 201 {id}, 401, 429", undefined],
     ["GET /{key} -> 302 Location, 404, 410", undefined],
     ["GET /feed?cursor= -> 200, 401", undefined],
-  ])("%s", (text, said) => {
+  ])("%s", (text, expected) => {
     const all = judge(text).remarks.map((it) => it.text);
-    if (said === undefined) expect(all).toEqual([]);
-    else expect(all.join()).toContain(said);
+    if (expected === undefined) expect(all).toEqual([]);
+    else expect(all.join()).toContain(expected);
   });
 });
 
-test("the assignment is the best there is", () => {
+test("the assignment is optimal", () => {
   const matrix = fc
     .tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 5 }))
     .chain(([rows, columns]) =>
@@ -170,8 +170,8 @@ test("the assignment is the best there is", () => {
     if (row === undefined) return 0;
     const alone = best(rest, taken);
     return row.reduce(
-      (most, weight, column) =>
-        taken.includes(column) ? most : Math.max(most, weight + best(rest, [...taken, column])),
+      (max, weight, column) =>
+        taken.includes(column) ? max : Math.max(max, weight + best(rest, [...taken, column])),
       alone,
     );
   };

@@ -12,14 +12,14 @@ export interface OperationVerdict {
   readonly id: string;
   readonly label: string;
   readonly required: boolean;
-  /** In [0, 1]: 0.8 for the operation, 0.2 for what it needs besides. */
+  /** In [0, 1]: 0.8 for the operation itself and 0.2 for its `needs`. */
   readonly credit: number;
-  /** The line that was taken for it. */
+  /** The line that matched. */
   readonly evidence?: string;
   readonly line?: number;
   /** What its line does not show. */
   readonly lacking: readonly string[];
-  /** A line that would have been taken. */
+  /** An example of a line that would match. */
   readonly lookedFor: string;
 }
 
@@ -27,17 +27,19 @@ export interface ApiVerdict {
   /** Out of 15. */
   readonly points: number;
   readonly operations: readonly OperationVerdict[];
-  /** Lines that serve nothing required: they cost nothing. */
+  /** The number of lines that match no operation. They cost nothing. */
   readonly extra: number;
-  /** Those lines, for a writer who meant one of them as an operation that was not found. */
+  /** Those lines, in case the candidate meant one as an operation that was not found. */
   readonly unused: readonly NumberedLine[];
   readonly remarks: readonly Remark[];
 }
 
 export const API_POINTS = 15;
-const FOUND = 0.8;
+const FOUND_CREDIT = 0.8;
 
-/** Matches what is written with what is required by name; a line serves the one it fits best. */
+/**
+ * Matches written lines to the required operations by name. Each line counts for its best match.
+ */
 export function judgeApi(
   text: string,
   firstLine: number,
@@ -66,7 +68,7 @@ export function judgeApi(
       id,
       label,
       required,
-      credit: FOUND + (1 - FOUND) * met,
+      credit: FOUND_CREDIT + (1 - FOUND_CREDIT) * met,
       evidence: partner.text,
       line: partner.line,
       lacking: lacking.map(({ say }) => say),

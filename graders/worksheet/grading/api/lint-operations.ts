@@ -8,7 +8,7 @@ const VERB_FIRST =
   /^(?:create|get|fetch|read|list|add|make|insert|update|edit|modify|delete|remove)(?:$|[A-Z_-])/;
 const PAGED = /cursor|limit|page|offset|since|before|after|next|token/i;
 
-/** What an interviewer would ask about; it costs no points. */
+/** Issues that an interviewer would ask about. They cost no points. */
 export function lintOperations(operations: readonly WrittenOperation[]): Remark[] {
   const remarks = operations.flatMap((operation) =>
     CHECKS.flatMap((check) => {
@@ -52,7 +52,8 @@ const CHECKS: readonly Check[] = [
     const changes = classes.some((kind) => kind !== "read");
     const fields = input.split(",").filter((field) => /\w/.test(field));
     const named = fields.find((field) => CALLER.test(field));
-    // `POST /follows {userID}` names whom to follow: alone, or not first in a call, it may be anybody.
+    // `POST /follows {userID}` names the user to follow. An ID that is the only field, or not the
+    // first argument of a call, need not be the caller's.
     const isCaller =
       form === "call" ? named !== undefined && named === fields[0] : fields.length > 1;
     return changes && named !== undefined && isCaller

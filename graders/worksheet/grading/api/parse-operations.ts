@@ -6,10 +6,10 @@ import { readOpenApi } from "./read-open-api.ts";
 import type { OperationHead, WrittenOperation } from "./written-operation.ts";
 
 const MAX_OPERATIONS = 100;
-const MAX_LINE = 500;
-const MAX_DETAILS = 3000;
+const MAX_LINE_LENGTH = 500;
+const MAX_DETAILS_LENGTH = 3000;
 /** Larger than any API written by hand, and small enough for the parsers to be quick. */
-const MAX_DOCUMENT = 100_000;
+const MAX_DOCUMENT_LENGTH = 100_000;
 
 const ARROW = /\s*(?:->|=>|→|⇒|\breturns?\b:?|\bresponse:)\s*/i;
 /** A line that describes the operation above it, even after a blank line. */
@@ -18,13 +18,12 @@ const DETAIL =
 const TYPE = /^[ \t]*(?:export )?(?:message|input|interface|type) (\w+)(?: =)? ?\{([^{}]*)\}/gm;
 
 /**
- * Reads HTTP lines, calls, proto, GraphQL, OpenAPI and socket messages, in bullets, tables or bare.
- * A line that begins no operation belongs to the one before.
- *
+ * Parses HTTP lines, calls, proto, GraphQL, OpenAPI and socket messages, as bullets, table rows or
+ * plain lines. A line that starts no operation belongs to the previous one.
  * @param firstLine the line of the file on which the text begins
  */
-export function parseOperations(whole: string, firstLine: number): WrittenOperation[] {
-  const text = whole.slice(0, MAX_DOCUMENT);
+export function parseOperations(source: string, firstLine: number): WrittenOperation[] {
+  const text = source.slice(0, MAX_DOCUMENT_LENGTH);
   const lines =
     readOpenApi(text, firstLine) ?? readGraphql(text, firstLine) ?? numberLines(text, firstLine);
   const types = new Map([...text.matchAll(TYPE)].map(([, name = "", body = ""]) => [name, body]));
@@ -34,19 +33,21 @@ export function parseOperations(whole: string, firstLine: number): WrittenOperat
     const fields = (sent.match(/\b[A-Z]\w+/g) ?? [])
       .slice(0, 10)
       .flatMap((name) => types.get(name) ?? []);
-    const all = [...texts, ...fields].join(" ").slice(0, MAX_DETAILS);
+    const all = [...texts, ...fields].join(" ").slice(0, MAX_DETAILS_LENGTH);
     return {
       ...head,
       line,
       text: texts[0] ?? "",
       all: { text: all, line, words: splitWords(all) },
-      input: [sent, ...fields].join(" ").slice(0, MAX_DETAILS),
+      input: [sent, ...fields].join(" ").slice(0, MAX_DETAILS_LENGTH),
       output: returned,
     };
   });
 }
 
-/** What is sent, and what follows an arrow. A line that begins with "Body" is sent wherever it stands. */
+/**
+ * Splits request from response at the arrow. A line that starts with "Body" is always the request.
+ */
 function splitDirections(lines: readonly string[]): {
   readonly sent: string;
   readonly returned: string;
@@ -75,13 +76,13 @@ function group(lines: readonly NumberedLine[]): Group[] {
   let root = "";
   for (const { text: raw, line } of lines) {
     if (groups.length >= MAX_OPERATIONS) break;
-    const text = plain(raw.slice(0, MAX_DETAILS));
+    const text = plain(raw.slice(0, MAX_DETAILS_LENGTH));
     const isDetail =
       DETAIL.test(text) && !/^\{ ?"?(?:type|action|event|op)\b|^-> ?[a-z]/.test(text);
     const head =
       isDetail && open !== undefined
         ? undefined
-        : readHead(`${/^\w+[(:]/.test(text) ? root : ""}${text.slice(0, MAX_LINE)}`);
+        : readHead(`${/^\w+[(:]/.test(text) ? root : ""}${text.slice(0, MAX_LINE_LENGTH)}`);
     const block = /^type (Query|Mutation|Subscription)\b/.exec(text)?.[1];
     if (block !== undefined || text === "}") root = block === undefined ? "" : `${block} `;
     if (head !== undefined) {
@@ -97,7 +98,7 @@ function group(lines: readonly NumberedLine[]): Group[] {
   return groups;
 }
 
-/** A line that introduces the next operation or a type, and so says nothing of the last. */
+/** Whether a line introduces the next operation or a type, and so ends the previous operation. */
 function isHeading(raw: string, isAfterBlank: boolean): boolean {
   return (
     /^(?:#|\*\*[^*]+\*\*\s*$|(?:message|input|interface|type) \w)/.test(raw) ||
@@ -105,11 +106,11 @@ function isHeading(raw: string, isAfterBlank: boolean): boolean {
   );
 }
 
-/** "Method: POST" and "Path: /tweets" on lines of their own, in either order, as one line. */
+/** Joins "Method: POST" and "Path: /tweets" from consecutive lines, in either order. */
 function joinLabeled(lines: readonly NumberedLine[]): NumberedLine[] {
   const valueOf = (at: number): string | undefined =>
     /^(?:method|verb|path|url|route|endpoint) ?: (\S+)$/i.exec(
-      plain(lines[at]?.text.slice(0, MAX_LINE) ?? ""),
+      plain(lines[at]?.text.slice(0, MAX_LINE_LENGTH) ?? ""),
     )?.[1];
   const joined: NumberedLine[] = [];
   for (let at = 0; at < lines.length; at += 1) {

@@ -7,7 +7,7 @@ const ROOT =
 const MAX_TOKENS = 20_000;
 
 /**
- * The root fields of a GraphQL schema or of GraphQL requests, one a line: `query feed(after: ID)`.
+ * The root fields of a GraphQL schema or request, one per line: `query feed(after: ID)`.
  * Undefined for a text that GraphQL's own parser does not accept.
  */
 export function readGraphql(text: string, firstLine: number): NumberedLine[] | undefined {
@@ -20,9 +20,9 @@ export function readGraphql(text: string, firstLine: number): NumberedLine[] | u
   }
   return definitions.flatMap((definition) => {
     const [keyword, fields] = rootFields(definition);
-    return fields.map(({ name: { loc }, loc: whole }) => ({
+    return fields.map(({ name: { loc }, loc: fieldLoc }) => ({
       line: firstLine + (loc?.startToken.line ?? 1) - 1,
-      text: `${keyword} ${text.slice(loc?.start, whole?.end).replace(/\s+/g, " ")}`,
+      text: `${keyword} ${text.slice(loc?.start, fieldLoc?.end).replace(/\s+/g, " ")}`,
     }));
   });
 }

@@ -29,12 +29,13 @@ const CLASS_OF_METHOD: Readonly<Record<string, MethodClass>> = {
   DELETE: "delete",
 };
 
-/** The operation that a line without markup begins, if any. */
+/** The operation that a line starts, if any. The line must be free of markup. */
 export function readHead(line: string): OperationHead | undefined {
   const [, method, path = "", rest = ""] = METHOD_FIRST.exec(line) ?? BARE_PATH.exec(line) ?? [];
   if (method !== undefined) return fromPath(method.toUpperCase(), path, rest);
-  const late = PATH_FIRST.exec(line);
-  if (late !== null) return fromPath(late[2] ?? "", late[1] ?? "", late[3] ?? "");
+  const pathFirst = PATH_FIRST.exec(line);
+  if (pathFirst !== null)
+    return fromPath(pathFirst[2] ?? "", pathFirst[1] ?? "", pathFirst[3] ?? "");
   return readMessage(line) ?? readCall(line);
 }
 
@@ -46,7 +47,7 @@ function readMessage(line: string): OperationHead | undefined {
   }
   const [, name, rest = ""] = MESSAGE.exec(line) ?? [];
   if (name === undefined) return undefined;
-  // What the server pushes is watched, whatever it is called.
+  // A message that the server pushes is a stream, whatever its name.
   const isPushed = /^(?:<-+ |←|s(?:erver)? ?(?:-+>|→))/i.test(line);
   const head = fromName("stream", name, ["stream"], rest);
   return isPushed ? { ...head, classes: ["stream"] } : head;
@@ -67,7 +68,7 @@ function readCall(line: string): OperationHead | undefined {
   const [, name, space, input = "", rest = ""] = CALL.exec(line) ?? [];
   if (name === undefined) return undefined;
   const head = fromName("call", name, [], `${input} ${rest.replace(/^\s*:/, " ->")}`);
-  // "Body (JSON)" goes on with the operation above it.
+  // "Body (JSON)" continues the operation above it.
   const isProse = space !== "" && head.classes.length === 0 && !/[a-z][A-Z_]/.test(name);
   return isProse || /^returns?\b/i.test(name) ? undefined : head;
 }
@@ -80,17 +81,18 @@ function fromPath(method: string, path: string, rest: string): OperationHead {
     .split("/")
     .filter((part) => isParameter(part) || nameWords(part).length > 0);
   const named = parts.filter((part) => !isParameter(part));
-  // `GET /{key}`: the parameter is all that names the thing.
+  // `GET /{key}`: only the parameter names the resource.
   const segments = named.length > 0 ? named : parts;
   const words = segments.flatMap(nameWords);
   const kind = CLASS_OF_METHOD[method] ?? "read";
   const last = parts.at(-1) ?? "";
   // `POST /tweets/delete` deletes, and `POST /posts` creates either way.
-  const said = kind === "create" ? classesOf(nameWords(segments.at(-1) ?? "").slice(0, 1)) : [];
+  const verbClasses =
+    kind === "create" ? classesOf(nameWords(segments.at(-1) ?? "").slice(0, 1)) : [];
   return {
     form: "http",
     method,
-    classes: said.length > 0 && !last.endsWith("s") ? said : [kind],
+    classes: verbClasses.length > 0 && !last.endsWith("s") ? verbClasses : [kind],
     words,
     segments,
     ...(isParameter(last) ? { item: last } : {}),

@@ -6,7 +6,7 @@ const HAS_PATHS = /^ *["']?\/[^\s"']*["']? *: *\{? *$|"paths" *:/m;
 
 /**
  * The operations of an OpenAPI document, or of its `paths` alone, in YAML or JSON, as HTTP lines.
- * Undefined for a text that is none.
+ * Undefined if the text is not OpenAPI.
  */
 export function readOpenApi(text: string, firstLine: number): NumberedLine[] | undefined {
   if (!HAS_PATHS.test(text)) return undefined;

@@ -14,8 +14,8 @@ const PLAIN_VERBS: ReadonlyMap<string, MethodClass> = new Map(
   ).flatMap(([kind, verbs]) => verbs.split(" ").map((verb) => [verb, kind] as const)),
 );
 
-/** Words of a path or name that say nothing. */
-const EMPTY_WORDS: ReadonlySet<string> = new Set(
+/** Words of a path or name that carry no meaning. */
+const FILLER_WORDS: ReadonlySet<string> = new Set(
   "api data public rest http https v service com www the a an of for by to me my".split(" "),
 );
 
@@ -35,5 +35,5 @@ export function classesOf(words: readonly string[]): MethodClass[] {
 export function nameWords(name: string): string[] {
   return splitWords(name.replaceAll("_", " "))
     .map(({ one }) => one)
-    .filter((word) => !EMPTY_WORDS.has(word) && !/^v\d+$/.test(word));
+    .filter((word) => !FILLER_WORDS.has(word) && !/^v\d+$/.test(word));
 }

@@ -5,7 +5,7 @@ export type MethodClass = "create" | "read" | "update" | "delete" | "stream";
 /** What the first line of an operation says. */
 export interface OperationHead {
   readonly form: "http" | "call" | "stream";
-  /** Of an HTTP line, in capitals. */
+  /** The HTTP method, in uppercase. */
   readonly method?: string;
   readonly classes: readonly MethodClass[];
   /** Words of the name or path, singular, without versions and parameters. */
@@ -23,10 +23,10 @@ export interface WrittenOperation extends OperationHead {
   /** First line, as written. */
   readonly text: string;
   readonly line: number;
-  /** Everything said about it, for what it needs besides. */
+  /** All of its text, which is searched for the operation's `needs`. */
   readonly all: Item;
-  /** What is sent: between the path or name and the arrow. */
+  /** The request: the text between the path or name and the arrow. */
   readonly input: string;
-  /** What comes back. */
+  /** The response. */
   readonly output: string;
 }

@@ -7,13 +7,13 @@ const MAX_COLUMNS = 60;
 /** A line about keys, not a column: `PRIMARY KEY (a, b)`, `@@index([a])`, `Partition key: a`. */
 export const KEY_LINE =
   /^(?:@@|(?:constraint \S+ )?(?:(?:primary|foreign|composite|partition|clustering|sort|shard|range|hash) key|(?:partition|shard|index)(?:ed)? (?:by|on)|unique|indexe?s?|key|pk|sk|gsi)\b(?: \w+)? ?[:(=]|(?:partition(?:ed)?|shard(?:ed)?|index(?:ed)?|gsi) (?:by|on) )/i;
-/** `hash: string, pk`: said of the column before. */
+/** `hash: string, pk`: applies to the previous column. */
 const ONLY_MARKS = /^\(?(?:pk|primary(?: key)?|fk|uk|unique|index(?:ed)?|not null|nullable)\)?$/i;
 const PRIMARY_WORD = /^(?:primary|pk|composite|@@id)$/i;
 const OTHER_WORD =
   /^(?:@@)?(?:partition\w*|shard\w*|index\w*|unique|sort\w*|clustering|fk|foreign|secondary|gsi|sk|range)$/i;
 
-/** An entity while its lines are read. */
+/** An entity that is still being parsed. */
 export class EntityDraft {
   readonly name: string;
   readonly line: number;
@@ -26,7 +26,7 @@ export class EntityDraft {
     this.#isTypeFirst = isTypeFirst;
   }
 
-  /** Columns between commas, and table-wide keys among them. */
+  /** Adds comma-separated columns, and any table-level keys among them. */
   addColumns(text: string): void {
     for (const part of splitOutside(text)) {
       if (ONLY_MARKS.test(part)) this.markLast(part);
@@ -45,18 +45,18 @@ export class EntityDraft {
     if (column !== undefined) this.columns.push(column);
   }
 
-  /** Keys that a comment or a description gives the last column. */
+  /** Applies the key markers in a comment or description to the last column. */
   markLast(words: string): void {
     const last = this.columns.pop();
     if (last !== undefined) this.columns.push(withMarks(last, words));
   }
 
   /**
-   * `pk hash, index userID`: a word says what the names after it are.
-   * @param unsaid what names are before any such word
+   * Parses `pk hash, index userID`, where each keyword applies to the names after it.
+   * @param defaultKind applies to names before the first keyword
    */
-  addKeys(text: string, unsaid?: "primary" | "other"): void {
-    let current = unsaid;
+  addKeys(text: string, defaultKind?: "primary" | "other"): void {
+    let current = defaultKind;
     for (const word of wordsOf(text.replace(/\breferences\b.*/i, ""))) {
       if (PRIMARY_WORD.test(word)) current = "primary";
       else if (OTHER_WORD.test(word)) current = "other";
@@ -64,7 +64,7 @@ export class EntityDraft {
     }
   }
 
-  /** Where no key is marked, `id` is the primary key; so are a partition key with a sort key. */
+  /** If no primary key is marked, it is `id`, or the partition and sort keys. */
   finish(): WrittenEntity {
     const { name, line, columns } = this;
     const isImplied = (column: WrittenColumn): boolean =>
@@ -81,7 +81,7 @@ export class EntityDraft {
     }
   }
 
-  /** `PK: userId` marks a column that is there, and adds one that is not. */
+  /** `PK: userId` marks the column if it exists, and adds it otherwise. */
   #namesColumn(text: string): boolean {
     const words = new Set(wordsOf(text.toLowerCase()));
     return (

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../../content/catalog/paths.ts";
 import { loadSystem } from "../../definition/load-system.ts";
 import { judgeDataModel } from "./judge-data-model.ts";
 import { parseEntities } from "./parse-entities.ts";
@@ -10,7 +10,7 @@ const judge = (text: string) => judgeDataModel(text, 1, entities, { counts: new 
 describe("tweets and follows in each notation", () => {
   test.each([
     [
-      "SQL with keys apart",
+      "SQL with separate key clauses",
       `CREATE TABLE public.tweets
 (
   id BIGINT, -- snowflake, sorts by time
@@ -190,10 +190,10 @@ Table: follows
     ],
   ])("%s", (_, text) => {
     const { entities: verdicts, unused, remarks } = judge(text);
-    const whole = { missingColumns: [], missingKeys: [], credit: 1 };
+    const complete = { missingColumns: [], missingKeys: [], credit: 1 };
     expect(verdicts.filter(({ line }) => line !== undefined)).toMatchObject([
-      { id: "tweets", ...whole },
-      { id: "followers", ...whole },
+      { id: "tweets", ...complete },
+      { id: "followers", ...complete },
     ]);
     expect(unused).toEqual([]);
     expect(remarks.filter(({ text: it }) => it.includes("likes"))).toEqual([]);

@@ -25,7 +25,7 @@ describe("each way to write two tables", () => {
 create table if not exists "users" (userID bigint, email varchar(255) unique, primary key (userID));`,
     ],
     [
-      "SQL with an index apart",
+      "SQL with a separate index",
       `CREATE TABLE urls (hash CHAR(7), originalURL TEXT, userID BIGINT, PRIMARY KEY (hash));
 CREATE INDEX by_user ON urls (userID);
 CREATE TABLE users (
@@ -125,12 +125,12 @@ function judge(text: string, counts: Record<string, number> = {}): DataModelVerd
 }
 
 describe("the verdict", () => {
-  const WHOLE =
+  const COMPLETE =
     "Message(id pk, channel_id partition, body, sent_at)\nlikes(user_id pk, tweet_id pk)";
 
-  test("knows synonyms, plurals, snake_case and camelCase", () => {
-    expect(judge(WHOLE).points).toBe(15);
-    expect(judge(WHOLE).entities).toMatchObject([{ evidence: "Message", line: 5 }, { line: 6 }]);
+  test("accepts synonyms, plurals, snake_case and camelCase", () => {
+    expect(judge(COMPLETE).points).toBe(15);
+    expect(judge(COMPLETE).entities).toMatchObject([{ evidence: "Message", line: 5 }, { line: 6 }]);
   });
 
   test("gives 60 % for entities, 25 % for columns, 15 % for keys", () => {
@@ -143,7 +143,7 @@ describe("the verdict", () => {
     expect(judge("").points).toBe(0);
   });
 
-  test("says which columns and keys are not there", () => {
+  test("lists the missing columns and keys", () => {
     expect(judge("messages(messageID, chatID)").entities[0]).toMatchObject({
       missingColumns: ["content"],
       missingKeys: ["a primary key", "chatID"],
@@ -169,10 +169,10 @@ describe("remarks", () => {
     ["messages(id pk, content)", {}, "nothing to sort by"],
     ["photos(id pk, data BLOB)", {}, "keep media in an object store"],
     ["users(id pk, followers bigint[])", {}, "grows without bound"],
-  ])("%s", (text, counts, said) => {
+  ])("%s", (text, counts, expected) => {
     const { remarks } = judge(text, counts as Record<string, number>);
-    if (said === "") expect(remarks).toEqual([]);
-    else expect(remarks.map((it) => it.text).join()).toContain(said);
+    if (expected === "") expect(remarks).toEqual([]);
+    else expect(remarks.map((it) => it.text).join()).toContain(expected);
     for (const { line } of remarks) expect(line).toBe(5);
   });
 
@@ -184,11 +184,11 @@ describe("remarks", () => {
       columns: [{ name: "hash", type: "VARCHAR(7)", key: "pk" }],
     });
     const context = { counts: new Map<string, number>(), keyLength: 7 };
-    const said = (text: string): string[] =>
+    const remarksOn = (text: string): string[] =>
       judgeDataModel(text, 1, [urls], context).remarks.map((it) => it.text);
-    expect(said("urls(hash varchar(6) pk)")).toEqual([
+    expect(remarksOn("urls(hash varchar(6) pk)")).toEqual([
       "hash varchar(6) is too short for keys of 7 characters",
     ]);
-    expect(said("urls(hash varchar(10) pk)")).toEqual([]);
+    expect(remarksOn("urls(hash varchar(10) pk)")).toEqual([]);
   });
 });

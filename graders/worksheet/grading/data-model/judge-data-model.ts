@@ -3,7 +3,7 @@ import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { Remark } from "../remark.ts";
 import { sum } from "../score.ts";
 import { type ModelContext, lintEntities } from "./lint-entities.ts";
-import { findColumn, matchEntities, normal } from "./match-entities.ts";
+import { findColumn, matchEntities, normalizeName } from "./match-entities.ts";
 import { parseEntities } from "./parse-entities.ts";
 import type { WrittenEntity } from "./written-entity.ts";
 
@@ -14,15 +14,15 @@ export interface EntityVerdict {
   readonly worth: number;
   /** In [0, 1]. */
   readonly credit: number;
-  /** The name as written, missing where there is none. */
+  /** The name as written. Absent if no table matched. */
   readonly evidence?: string;
   readonly line?: number;
-  /** Whether it has no table of its own, and its columns stand in another. */
+  /** Whether its columns are in another table instead of its own. */
   readonly merged: boolean;
   readonly missingColumns: readonly string[];
-  /** What rows cannot be found by: "a primary key", "chatID". */
+  /** For example "a primary key" or "chatID". */
   readonly missingKeys: readonly string[];
-  /** Names that would have been taken. */
+  /** Names that would have matched. */
   readonly lookedFor: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export interface DataModelVerdict {
   /** Out of 15. */
   readonly points: number;
   readonly entities: readonly EntityVerdict[];
-  /** Tables that serve no entity: they cost nothing. */
+  /** Tables that match no entity. They cost nothing. */
   readonly unused: readonly NumberedLine[];
   readonly remarks: readonly Remark[];
 }
@@ -39,7 +39,7 @@ export const DATA_MODEL_POINTS = 15;
 const SHARE = { entities: 0.6, columns: 0.25, keys: 0.15 } as const;
 const PRIMARY = "a primary key";
 
-/** Matches entities, their columns and keys by name and synonym. Each needs a table of its own. */
+/** Matches entities, their columns and keys by name and synonym. Each needs its own table. */
 export function judgeDataModel(
   text: string,
   firstLine: number,
@@ -49,8 +49,10 @@ export function judgeDataModel(
   const written = parseEntities(text, firstLine);
   const tables = matchEntities(entities, written);
   const unused = written.filter((table) => !tables.includes(table));
-  const prices = pricesOf(entities.filter(({ required }) => required));
-  const verdicts = entities.map((entity, at) => judgeEntity(entity, tables[at], written, prices));
+  const unitPoints = unitPointsOf(entities.filter(({ required }) => required));
+  const verdicts = entities.map((entity, at) =>
+    judgeEntity(entity, tables[at], written, unitPoints),
+  );
   const matched = entities.flatMap((entity, at) => {
     const table = tables[at];
     return table === undefined ? [] : [{ entity, written: table }];
@@ -64,15 +66,15 @@ export function judgeDataModel(
 }
 
 /** Points for one entity, one column and one key. */
-type Prices = Readonly<Record<keyof typeof SHARE, number>>;
+type UnitPoints = Readonly<Record<keyof typeof SHARE, number>>;
 
-function pricesOf(required: readonly Entity[]): Prices {
+function unitPointsOf(required: readonly Entity[]): UnitPoints {
   const each = (share: number, count: number): number =>
     (DATA_MODEL_POINTS * share) / Math.max(1, count);
   return {
     entities: each(SHARE.entities, required.length),
     columns: each(SHARE.columns, required.flatMap(requiredColumns).length),
-    keys: each(SHARE.keys, required.length + required.flatMap(pathColumns).length),
+    keys: each(SHARE.keys, required.length + required.flatMap(partitionColumns).length),
   };
 }
 
@@ -80,28 +82,30 @@ function judgeEntity(
   entity: Entity,
   table: WrittenEntity | undefined,
   written: readonly WrittenEntity[],
-  prices: Prices,
+  unitPoints: UnitPoints,
 ): EntityVerdict {
   const { id, required, synonyms } = entity;
   const columns = requiredColumns(entity);
-  const paths = pathColumns(entity);
+  const partitionKeys = partitionColumns(entity);
   const lacking = (it: WrittenEntity | undefined): Column[] =>
     columns.filter((column) => it === undefined || findColumn(entity, it, column) === undefined);
   const missingColumns = lacking(table).map(({ name }) => name);
   const missingKeys = [
     ...(table?.columns.some(({ isPrimary }) => isPrimary) === true ? [] : [PRIMARY]),
-    ...paths
+    ...partitionKeys
       .filter((column) => table === undefined || findColumn(entity, table, column)?.isKey !== true)
       .map(({ name }) => name),
   ];
   // A name without a single column is half an entity.
   const missingEntity = table === undefined ? 1 : table.columns.length === 0 ? 0.5 : 0;
   const worth =
-    prices.entities + prices.columns * columns.length + prices.keys * (1 + paths.length);
+    unitPoints.entities +
+    unitPoints.columns * columns.length +
+    unitPoints.keys * (1 + partitionKeys.length);
   const lost =
-    prices.entities * missingEntity +
-    prices.columns * missingColumns.length +
-    prices.keys * missingKeys.length;
+    unitPoints.entities * missingEntity +
+    unitPoints.columns * missingColumns.length +
+    unitPoints.keys * missingKeys.length;
   return {
     id,
     required,
@@ -113,7 +117,7 @@ function judgeEntity(
     missingColumns,
     missingKeys,
     lookedFor: [id, ...synonyms].filter(
-      (name, at, all) => all.findIndex((it) => normal(it) === normal(name)) === at,
+      (name, at, all) => all.findIndex((it) => normalizeName(it) === normalizeName(name)) === at,
     ),
   };
 }
@@ -122,8 +126,8 @@ function requiredColumns({ columns }: Entity): Column[] {
   return columns.filter(({ required }) => required);
 }
 
-/** Columns by which rows are read besides the primary key: where the data are split. */
-function pathColumns({ columns, partitionBy = "" }: Entity): Column[] {
-  const names = partitionBy.split(/[\s,+]+/).map(normal);
-  return columns.filter(({ name, key }) => names.includes(normal(name)) && key !== "pk");
+/** The partition key columns that are not part of the primary key. */
+function partitionColumns({ columns, partitionBy = "" }: Entity): Column[] {
+  const names = partitionBy.split(/[\s,+]+/).map(normalizeName);
+  return columns.filter(({ name, key }) => names.includes(normalizeName(name)) && key !== "pk");
 }

@@ -3,11 +3,11 @@ import { formatQuantity } from "../../quantity/format-quantity.ts";
 import type { Remark } from "../remark.ts";
 import type { WrittenColumn, WrittenEntity } from "./written-entity.ts";
 
-/** What the candidate's own figures say about the tables. */
+/** The candidate's numbers, which the tables are checked against. */
 export interface ModelContext {
   /** Counts by estimate id, the candidate's own where given. */
   readonly counts: ReadonlyMap<string, number>;
-  /** Characters of a key, where the system has such keys. */
+  /** The key length in characters, if the system has such keys. */
   readonly keyLength?: number;
 }
 
@@ -17,11 +17,11 @@ interface Matched {
 }
 
 const SLOT = "dataModel";
-const INT_MOST = 2 ** 31 - 1;
+const MAX_INT32 = 2 ** 31 - 1;
 const IS_INT = /^(?:unsigned\s+)?(?:int|integer|int4|int32|serial|mediumint)\b/i;
 const DAY_SECONDS = 86_400;
 
-/** Faults that the candidate's own figures show; they cost no points. */
+/** Schema problems, some of them revealed by the candidate's own numbers. They cost no points. */
 export function lintEntities(
   matched: readonly Matched[],
   written: readonly WrittenEntity[],
@@ -40,7 +40,7 @@ function remark({ line }: WrittenEntity, text: string): Remark {
   return { line, slot: SLOT, text };
 }
 
-/** A 32-bit key against the number of rows that the candidate's own figures promise. */
+/** Checks a 32-bit key against the row count that the candidate's estimates imply. */
 function overflow({ entity, written }: Matched, { counts }: ModelContext): Remark[] {
   const key = written.columns.find(({ isPrimary, type }) => isPrimary && IS_INT.test(type));
   if (key === undefined) return [];
@@ -48,11 +48,11 @@ function overflow({ entity, written }: Matched, { counts }: ModelContext): Remar
   for (const [id, count] of counts) {
     const isPerDay = id === `${stem}sPerDay`;
     const isTotal = id === "records" && !/^(?:user|customer|driver|account)s?$/.test(entity.id);
-    if (!isPerDay && !(isTotal && count > INT_MOST)) continue;
-    const most = formatQuantity(INT_MOST, "count");
+    if (!isPerDay && !(isTotal && count > MAX_INT32)) continue;
+    const max = formatQuantity(MAX_INT32, "count");
     const text = isPerDay
-      ? `${key.name} ${key.type} overflows at ${most} after ${formatQuantity((INT_MOST / count) * DAY_SECONDS, "duration")} of your ${formatQuantity(count, "count")} a day: 64 bits`
-      : `${key.name} ${key.type} overflows at ${most}, you expect ${formatQuantity(count, "count")}: 64 bits`;
+      ? `${key.name} ${key.type} overflows at ${max} after ${formatQuantity((MAX_INT32 / count) * DAY_SECONDS, "duration")} of your ${formatQuantity(count, "count")} a day: 64 bits`
+      : `${key.name} ${key.type} overflows at ${max}, you expect ${formatQuantity(count, "count")}: 64 bits`;
     return [remark(written, text)];
   }
   return [];

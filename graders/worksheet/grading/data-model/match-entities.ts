@@ -3,11 +3,11 @@ import { splitWords } from "../../prose/words.ts";
 import { assignBest } from "../assign-best.ts";
 import type { WrittenColumn, WrittenEntity } from "./written-entity.ts";
 
-/** Last words that do not change what a table holds: `video_metadata`. */
-const PACKAGING =
+/** Suffixes that do not change what a table holds: `video_metadata`. */
+const FILLER_WORD =
   /^(?:metadata|meta|info|data|detail|record|store|cache|graph|entry|item|list|map|index)$/;
 
-/** The table of each entity, if it has one of its own. Names decide; columns break ties. */
+/** Each entity's table, if it has one. Names decide, and columns break ties. */
 export function matchEntities(
   entities: readonly Entity[],
   written: readonly WrittenEntity[],
@@ -26,48 +26,54 @@ export function matchEntities(
   return assignBest(weights).map((at) => written[at ?? -1]);
 }
 
-/** 2 and more for one of its names, 1 for a name that ends in one: `user_timeline`, `messages_by_chat`. */
+/**
+ * 2 or more for an exact name, 1 for a name that ends in one: `user_timeline`, `messages_by_chat`.
+ */
 function nameFit({ id, synonyms }: Entity, { name }: WrittenEntity): number {
-  if (normal(name) === normal(id)) return 2.2;
-  const names = [id, ...synonyms].map(normal);
-  if (names.includes(normal(name))) return 2;
+  if (normalizeName(name) === normalizeName(id)) return 2.2;
+  const names = [id, ...synonyms].map(normalizeName);
+  if (names.includes(normalizeName(name))) return 2;
   const words = wordsOf(name);
   const head = words.slice(0, words.includes("by") ? words.indexOf("by") : undefined);
-  const bare = PACKAGING.test(head.at(-1) ?? "") ? head.slice(0, -1) : head;
+  const bare = FILLER_WORD.test(head.at(-1) ?? "") ? head.slice(0, -1) : head;
   const endsInName = [head, bare].some((all) =>
     all.some((_, from) => names.includes(all.slice(from).join(""))),
   );
   return endsInName ? 1 : 0;
 }
 
-/** A column by its name, a synonym, or either with more words in front: `tweet_text`. */
+/** Finds a column by its name or a synonym, allowing one extra word at either end: `tweet_text`. */
 export function findColumn(
   entity: Entity,
   table: WrittenEntity,
   column: Column,
 ): WrittenColumn | undefined {
   const names = namesOf(column);
-  const ofOthers = new Set(entity.columns.filter((it) => it !== column).flatMap(namesOf));
+  const otherNames = new Set(entity.columns.filter((it) => it !== column).flatMap(namesOf));
   const isOwnId = (name: string): boolean =>
     names.includes("id") &&
-    [table.name, ...entity.synonyms].some((it) => name === `${normal(it)}id`);
+    [table.name, ...entity.synonyms].some((it) => name === `${normalizeName(it)}id`);
   const isVariant = (words: readonly string[]): boolean =>
     [words.slice(1), words.slice(0, -1)].some(
       (part) => part.join("") !== "id" && names.includes(part.join("")),
     );
   return (
-    table.columns.find(({ name }) => normal(name) === names[0]) ??
-    table.columns.find(({ name }) => names.includes(normal(name)) || isOwnId(normal(name))) ??
-    table.columns.find(({ name }) => !ofOthers.has(normal(name)) && isVariant(wordsOf(name)))
+    table.columns.find(({ name }) => normalizeName(name) === names[0]) ??
+    table.columns.find(
+      ({ name }) => names.includes(normalizeName(name)) || isOwnId(normalizeName(name)),
+    ) ??
+    table.columns.find(
+      ({ name }) => !otherNames.has(normalizeName(name)) && isVariant(wordsOf(name)),
+    )
   );
 }
 
 function namesOf({ name, synonyms }: Column): string[] {
-  return [name, ...synonyms].map(normal);
+  return [name, ...synonyms].map(normalizeName);
 }
 
-/** `user_ids`, `UserIDs` and "user id" are one name. */
-export function normal(name: string): string {
+/** `user_ids`, `UserIDs` and "user id" are the same name. */
+export function normalizeName(name: string): string {
   return wordsOf(name).join("");
 }
 

@@ -8,7 +8,7 @@ import { readTable } from "./read-table.ts";
 import type { WrittenEntity } from "./written-entity.ts";
 
 const MAX_ENTITIES = 60;
-const MAX_LINE = 1000;
+const MAX_LINE_LENGTH = 1000;
 
 const BULLET = /^\s*(?:[-*+•]|\d{1,3}[.)])\s+/;
 const COMMENT = /(?:^| )(?:--+|\/\/|\/\*|%%|#)(?= |$)|^\/\//;
@@ -35,14 +35,14 @@ const REDIS_KEY = /^(\w+):[{<](\w+)[}>](?::(\w+))? ?(?:->|→|=>?|:)? ?(?:\{([^{
 /**
  * Reads SQL, Prisma, DBML, TypeScript, documents, Mermaid's `erDiagram`, `name(col pk, …)`,
  * `name: col, …`, tables, and columns listed under a name. Sketches are seldom valid in any of these
- * languages, so it goes by brackets and indentation.
+ * languages, so this relies on brackets and indentation.
  *
  * @param firstLine the line of the file on which the text begins
  */
 export function parseEntities(text: string, firstLine: number): WrittenEntity[] {
   const reader = new EntityReader(/^[ \t]*erDiagram/m.test(text));
   for (const it of numberLines(text, firstLine))
-    reader.read({ ...it, text: it.text.slice(0, MAX_LINE) });
+    reader.read({ ...it, text: it.text.slice(0, MAX_LINE_LENGTH) });
   return reader.finish();
 }
 
@@ -61,7 +61,7 @@ class EntityReader {
   #block: Block | undefined;
   #heading: Heading | undefined;
   #table: NumberedLine[] = [];
-  /** The last comment on a line of its own, which names a document below it. */
+  /** The last standalone comment, which may name a document below it. */
   #caption: NumberedLine | undefined;
   #isAfterBlank = false;
 
@@ -166,7 +166,7 @@ class EntityReader {
     this.#readBlock(inside.trim(), comment);
   }
 
-  /** The entity of a bracket on a line of its own. */
+  /** The entity that a bracket at the start of a line belongs to. */
   #draftAbove(): EntityDraft | undefined {
     const caption = this.#caption;
     const above = this.#heading?.draft;

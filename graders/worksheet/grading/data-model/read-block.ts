@@ -1,19 +1,21 @@
 import { followBrackets } from "../../text/brackets.ts";
 import type { EntityDraft } from "./entity-draft.ts";
 
-/** The columns between an entity's brackets, which may take many lines: SQL, Prisma, TypeScript, JSON. */
+/**
+ * The columns between an entity's brackets, on one or more lines: SQL, Prisma, TypeScript, JSON.
+ */
 export class Block {
   readonly #draft: EntityDraft | undefined;
   #depth = 1;
   /** DBML's `indexes { … }`. Whatever else is nested belongs to one column. */
   #isInIndexes = false;
 
-  /** @param draft undefined for a block that is no entity, such as an `enum` */
+  /** @param draft undefined for a block that is not an entity, such as an `enum` */
   constructor(draft: EntityDraft | undefined) {
     this.#draft = draft;
   }
 
-  /** @returns whether the block goes on after this line */
+  /** @returns whether the block continues after this line */
   read(code: string, comment: string): boolean {
     const isNested = this.#depth > 1;
     const { end, depth } = followBrackets(code, this.#depth);

@@ -10,7 +10,7 @@ const MARK =
 const MODIFIER =
   /^(?:(?:readonly|private|public|final|repeated|optional|required|val|var|pub|an?|the|and) )+(?=[\w"])/;
 /** Second words that belong to a name: `user id`, `created at`. */
-const NAME_GOES_ON = /^(?:ids?|at|url|name)$/i;
+const NAME_SUFFIX = /^(?:ids?|at|url|name)$/i;
 
 /** Whether words begin with a type or a key mark, and so describe a column. */
 export function describesColumn(words: string): boolean {
@@ -34,7 +34,7 @@ export function readColumn(text: string, isTypeFirst: boolean): WrittenColumn | 
     /^[A-Za-z_]\w*$/.test(second) &&
     !/^\S+\??:/.test(words) &&
     (isTypeFirst ? !/^(?:PK|FK|UK)$/.test(second) : TYPE.test(first) && !describesColumn(second));
-  const length = !hasTypeFirst && NAME_GOES_ON.test(second) && !words.includes(":") ? 2 : 1;
+  const length = !hasTypeFirst && NAME_SUFFIX.test(second) && !words.includes(":") ? 2 : 1;
   const name = (hasTypeFirst ? second : tokens.slice(0, length).join(" ")).replace(
     /^[(["'*#+]+|[)\]"'*.[]+$/g,
     "",
@@ -50,7 +50,7 @@ export function readColumn(text: string, isTypeFirst: boolean): WrittenColumn | 
   return withMarks(column, rest);
 }
 
-/** A column with the keys that some words give it. */
+/** Applies the key markers in `words` to a column. */
 export function withMarks(column: WrittenColumn, words: string): WrittenColumn {
   const isPrimary = column.isPrimary || IS_PRIMARY.test(words);
   return { ...column, isPrimary, isKey: isPrimary || column.isKey || IS_KEY.test(words) };

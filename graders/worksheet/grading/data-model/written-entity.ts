@@ -1,7 +1,7 @@
 /** A column as written. */
 export interface WrittenColumn {
   readonly name: string;
-  /** As written, "" where there is none. */
+  /** As written, or "" if there is none. */
   readonly type: string;
   readonly isPrimary: boolean;
   /** Whether rows can be found by it: any key, index or partition. */

@@ -6,17 +6,17 @@ export interface Banded {
   readonly band: Band;
   /** In [0, 1]. */
   readonly credit: number;
-  /** How far apart, at least 1. */
+  /** The larger value divided by the smaller. */
   readonly ratio: number;
 }
 
-const NEAR = 0.8;
-const ORDER = 0.4;
+const NEAR_CREDIT = 0.8;
+const ORDER_CREDIT = 0.4;
 
 /**
- * Compares an answer with what is expected, both above zero. The default bands: 1.25 takes every
- * rounding of the course and the day of 100 000 s; 2 is what a back of an envelope promises; within
- * 10 the design is still the same.
+ * Compares an answer with the expected value; both must be positive. Of the default bands, 1.25
+ * allows for the usual rounding and a 100,000-second day, 2 is back-of-the-envelope accuracy, and
+ * within 10 the design stays the same.
  */
 export function bandOf(
   value: number,
@@ -25,8 +25,8 @@ export function bandOf(
 ): Banded {
   const ratio = Math.max(value / expected, expected / value);
   if (ratio <= full || isBinaryPrefix(ratio)) return { band: "ok", credit: 1, ratio };
-  if (ratio <= near) return { band: "near", credit: NEAR, ratio };
-  if (ratio <= order) return { band: "near", credit: ORDER, ratio };
+  if (ratio <= near) return { band: "near", credit: NEAR_CREDIT, ratio };
+  if (ratio <= order) return { band: "near", credit: ORDER_CREDIT, ratio };
   return { band: "off", credit: 0, ratio };
 }
 

@@ -4,18 +4,18 @@ import type { Formula, FormulaNode } from "../../formula/parse-formula.ts";
 import type { Quantity } from "../../quantity/dimension.ts";
 
 /** How close a ratio must come to a known slip. */
-const CLOSE = 1.06;
-const DAY = 86_400;
-const YEAR = 31_536_000;
+const TOLERANCE = 1.06;
+const DAY_SECONDS = 86_400;
+const YEAR_SECONDS = 31_536_000;
 
-/** Ratios that tell what went wrong. */
-const KNOWN: readonly (readonly [ratio: number, what: string])[] = [
+/** Ratios that point to a specific mistake. */
+const KNOWN_SLIPS: readonly (readonly [ratio: number, what: string])[] = [
   [8, "bits and bytes mixed up"],
   [10, "a decimal place"],
   [1e3, "one prefix step (K/M/G) off"],
   [1e6, "two prefix steps (K/M/G) off"],
   [1e9, "three prefix steps (K/M/G) off"],
-  [DAY, "per second and per day mixed up (x 86 400)"],
+  [DAY_SECONDS, "per second and per day mixed up (x 86 400)"],
   [3600, "hours and seconds mixed up (x 3600)"],
   [60, "minutes and seconds mixed up (x 60)"],
   [24, "hours and days mixed up (x 24)"],
@@ -51,7 +51,7 @@ export function diagnoseSlip(
     return { text: `the factor ${describe(factor)} seems to be missing`, factor };
   }
   const ratio = Math.max(value / expected, expected / value);
-  const known = KNOWN.find(([at]) => isClose(ratio, at));
+  const known = KNOWN_SLIPS.find(([at]) => isClose(ratio, at));
   return known === undefined ? undefined : { text: known[1] };
 }
 
@@ -64,7 +64,7 @@ function findMissingFactor(
 ): string | undefined {
   if (formula.names.length < 2) return undefined;
   return formula.names.find((name) => {
-    const units = scope(name)?.seconds === 1 ? [1, DAY, YEAR] : [1];
+    const units = scope(name)?.seconds === 1 ? [1, DAY_SECONDS, YEAR_SECONDS] : [1];
     return units.some((unit) => {
       const without = evaluateWithout(formula, scope, name, unit);
       return without !== undefined && isClose(without, value) && !isClose(without, expected);
@@ -91,7 +91,7 @@ function evaluateWithout(
   }
 }
 
-/** The names of times stand for fixed values: they have to be replaced in the formula itself. */
+/** Time names such as `day` are constants, so they must be replaced in the formula itself. */
 function replace(node: FormulaNode, name: string, value: number): FormulaNode {
   switch (node.type) {
     case "number":
@@ -110,5 +110,5 @@ function replace(node: FormulaNode, name: string, value: number): FormulaNode {
 }
 
 function isClose(a: number, b: number): boolean {
-  return a > 0 && b > 0 && Math.max(a / b, b / a) <= CLOSE;
+  return a > 0 && b > 0 && Math.max(a / b, b / a) <= TOLERANCE;
 }

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../catalog/paths.ts";
-import { findSystems } from "../../definition/find-systems.ts";
+import { PACKAGE_ROOT } from "../../../content/catalog/paths.ts";
 import { loadSystem } from "../../definition/load-system.ts";
 import type { WorksheetRow } from "../../document/read-rows.ts";
 import { type EstimateGrade, gradeEstimates } from "./grade-estimates.ts";
@@ -26,7 +25,7 @@ function one(slug: string, id: string, cell: Cells[string]): EstimateGrade | und
   return grade(slug, { [id]: cell ?? "" }).get(id);
 }
 
-/** Design note 6.1. */
+/** System, row, answer, ratio to the expected value, percent credit, and message. */
 const CASES: readonly (readonly [string, string, string, number | undefined, number, string])[] = [
   ["url-shortener", "writeRps", "40/s", 1.04, 100, "ok"],
   ["url-shortener", "readRps", "4000 req/s", 1.04, 100, "ok"],
@@ -65,19 +64,15 @@ const CASES: readonly (readonly [string, string, string, number | undefined, num
   ["uber", "driverIndex", "-5 MB", undefined, 0, "refused: negative"],
   ["uber", "driverIndex", "a lot", undefined, 0, 'refused: no number in "a lot"'],
 ];
-const isDefined = (slug: string): boolean => findSystems(PACKAGE_ROOT).has(slug);
 
-test.each(CASES.filter(([slug]) => isDefined(slug)))(
-  "%s %s = %s",
-  (slug, id, answer, ratio, percent, message) => {
-    const graded = one(slug, id, answer);
-    expect(Math.round((graded?.credit ?? 0) * 100)).toBe(percent);
-    if (ratio === undefined) expect(graded?.ratio).toBeUndefined();
-    else expect(Number((graded?.ratio ?? 0).toPrecision(3))).toBeCloseTo(ratio, 1);
-    const said = graded?.status === "refused" ? `refused: ${graded.notes[0]}` : graded?.status;
-    expect([said, graded?.slip?.text].filter(Boolean).join("; ")).toBe(message);
-  },
-);
+test.each(CASES)("%s %s = %s", (slug, id, answer, ratio, percent, message) => {
+  const graded = one(slug, id, answer);
+  expect(Math.round((graded?.credit ?? 0) * 100)).toBe(percent);
+  if (ratio === undefined) expect(graded?.ratio).toBeUndefined();
+  else expect(Number((graded?.ratio ?? 0).toPrecision(3))).toBeCloseTo(ratio, 1);
+  const status = graded?.status === "refused" ? `refused: ${graded.notes[0]}` : graded?.status;
+  expect([status, graded?.slip?.text].filter(Boolean).join("; ")).toBe(message);
+});
 
 function credits(graded: Map<string, EstimateGrade>, ids: readonly string[]): string[] {
   return ids.map((id) => {
@@ -86,7 +81,7 @@ function credits(graded: Map<string, EstimateGrade>, ids: readonly string[]): st
   });
 }
 
-describe.skipIf(!isDefined("twitter"))("a chain, twitter", () => {
+describe("a chain, twitter", () => {
   const slipped = {
     tweetsPerDay: "200M",
     mediaPerDay: "20M",
@@ -107,18 +102,18 @@ describe.skipIf(!isDefined("twitter"))("a chain, twitter", () => {
     expect(graded.get("tweetsPerDay")?.slip?.factor).toBe("tweetsPerUser");
   });
 
-  test("follows the candidate's own assumptions, which is no carrying", () => {
+  test("uses the candidate's assumptions, which does not count as carrying", () => {
     const graded = grade("twitter", { dau: "100M", tweetsPerDay: "500M", tweetRps: "5.8K/s" });
     expect(credits(graded, ["tweetsPerDay", "tweetRps"])).toEqual(["100", "100"]);
   });
 
-  test("an own assumption out of range is noted and not used", () => {
+  test("a candidate's assumption that is out of range is noted and ignored", () => {
     const graded = grade("twitter", { dau: "5", tweetsPerDay: "25" });
     expect(graded.get("tweetsPerDay")).toMatchObject({ credit: 0, expected: 1e9 });
   });
 });
 
-test.skipIf(!isDefined("whatsapp"))("a chain, whatsapp: the followers of a slip are whole", () => {
+test("a chain, whatsapp: rows that follow from a slip get full credit", () => {
   const cells = {
     messagesPerUser: "10",
     messagesPerDay: "500M",
@@ -136,27 +131,27 @@ test.skipIf(!isDefined("whatsapp"))("a chain, whatsapp: the followers of a slip 
   ]);
 });
 
-test.skipIf(!isDefined("netflix"))("an absurd answer is not carried on", () => {
+test("an absurd answer is not carried forward", () => {
   const cells = { viewsPerDay: "1", uploadsPerDay: "1", viewRps: "1/day" };
   expect(credits(grade("netflix", cells), Object.keys(cells))).toEqual(["0", "0", "0"]);
 });
 
-describe("guards of the chain", () => {
-  test("a figure written down again earns nothing where the formula changes it", () => {
-    // 200/s instead of 38.6/s is a slip of 5; the same figure as reads is no reading of it.
+describe("limits on carrying forward", () => {
+  test("a copied number earns nothing if the formula should have changed it", () => {
+    // 200/s instead of 38.6/s is off by 5x. Copying it as the read rate does not apply the formula.
     const graded = grade("url-shortener", { writeRps: "200/s", readRps: "200/s" });
     expect(credits(graded, ["writeRps", "readRps"])).toEqual(["40", "0"]);
   });
 
   test("carried rows are worth half when nothing they follow from is right", () => {
-    // A thousand times off: within what is carried, outside of what scores.
+    // Off by 1000x: close enough to be carried forward, too far to score.
     const graded = grade("url-shortener", { writeRps: "38.6K/s", readRps: "3.86M/s" });
     expect(credits(graded, ["writeRps", "readRps"])).toEqual(["0", "50 carried"]);
   });
 });
 
 describe("a formula in the row", () => {
-  test("without a figure is computed, and earns half", () => {
+  test("without a number is evaluated and earns half", () => {
     const graded = one("url-shortener", "storage", {
       answer: "",
       how: "newUrls*month*120*500*keyByte",
@@ -180,7 +175,7 @@ describe("a formula in the row", () => {
     });
   });
 
-  test("gives half when it is right and the number is not, and the difference is said", () => {
+  test("earns half if it is right and the number is wrong, and the difference is reported", () => {
     const how = "newUrls * readWriteRatio";
     const graded = one("url-shortener", "readRps", { answer: "38/s", how });
     expect(graded).toMatchObject({ status: "off", credit: 0.5 });
@@ -193,20 +188,20 @@ describe("a formula in the row", () => {
     ["a row left blank", "writeRps * 100"],
     ["an unknown name", "constructor"],
     ["the wrong dimension", "newUrls * month"],
-    ["a number alone is no method", "3858"],
+    ["a bare number", "3858"],
     ["not a formula", "alert(1)"],
   ])("earns nothing: %s", (_, how) => {
     expect(one("url-shortener", "readRps", { answer: "1/s", how })?.credit).toBe(0);
   });
 
-  test("may use answers of other rows, in a circle never", () => {
+  test("may use the answers in other rows, but not in a cycle", () => {
     const both = { writeRps: "40/s", readRps: { answer: "", how: "writeRps * 100" } };
     expect(grade("url-shortener", both).get("readRps")).toMatchObject({ credit: 0.5, value: 4000 });
-    const circle = {
+    const cycle = {
       writeRps: { answer: "", how: "readRps / 100" },
       readRps: { answer: "", how: "writeRps * 100" },
     };
-    expect(credits(grade("url-shortener", circle), ["writeRps", "readRps"])).toEqual(["0", "0"]);
+    expect(credits(grade("url-shortener", cycle), ["writeRps", "readRps"])).toEqual(["0", "0"]);
   });
 });
 

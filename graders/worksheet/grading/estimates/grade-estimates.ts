@@ -16,11 +16,11 @@ export interface EstimateGrade {
   /** In [0, 1]. */
   readonly credit: number;
   readonly status: Band | "blank" | "refused" | "missing";
-  /** Whether the credit is for what follows from an earlier answer of the candidate. */
+  /** Whether the credit was carried forward from one of the candidate's earlier answers. */
   readonly carried: boolean;
-  /** Set when the row has a formula and no figure, which earns half. */
+  /** Set when the row has a formula but no number, which earns half. */
   readonly formulaAlone?: true;
-  /** Missing when the row is. */
+  /** Absent if the row is missing. */
   readonly line?: number;
   readonly answer: string;
   /** In base units. */
@@ -34,18 +34,20 @@ export interface EstimateGrade {
   readonly notes: readonly string[];
 }
 
-/** An answer further from the truth than this is not carried on: it would make later rows trivial. */
-const ABSURD = 1e4;
-const ROOT = 0.4;
-/** For a right formula with no figure or a wrong one: in an interview nobody does the sum for you. */
-const METHOD = 0.5;
-/** At most, for a right number with a wrong unit of time. */
-const UNIT_SLIP = 0.8;
+/** An answer off by more than this is not carried forward, as it would make later rows trivial. */
+const MAX_CARRIED_RATIO = 1e4;
+const MIN_ROOT_CREDIT = 0.4;
+/**
+ * For a correct formula with a missing or wrong number: in an interview, you do the math yourself.
+ */
+const METHOD_CREDIT = 0.5;
+/** For a correct number with the wrong unit of time. */
+const MAX_UNIT_SLIP_CREDIT = 0.8;
 
 /**
  * Grades every estimate that is asked for, in the order of the definition. Each answer is compared
  * with what follows from the candidate's assumptions, and with what follows from the candidate's own
- * earlier answers; the better counts, so that one slip costs one row.
+ * earlier answers; the better result counts, so one slip costs one row.
  */
 export function gradeEstimates(
   system: System,
@@ -58,7 +60,7 @@ export function gradeEstimates(
   for (const [id, right] of expected) {
     const value = reader.read(id)?.value;
     if (value === undefined) continue;
-    if (Math.max(value / right, right / value) <= ABSURD) carried.set(id, value);
+    if (Math.max(value / right, right / value) <= MAX_CARRIED_RATIO) carried.set(id, value);
   }
   const chain: Chain = {
     system,
@@ -70,7 +72,7 @@ export function gradeEstimates(
   };
   const asked = Object.entries(system.estimates).filter(([, estimate]) => estimate.asked);
   const grades = asked.map(([id, estimate]) => gradeOne(chain, id, estimate, reader.read(id)));
-  const hasRoot = grades.some((grade) => !grade.carried && grade.credit >= ROOT);
+  const hasRoot = grades.some((grade) => !grade.carried && grade.credit >= MIN_ROOT_CREDIT);
   return hasRoot ? grades : grades.map(halveCarried);
 }
 
@@ -97,26 +99,29 @@ function gradeOne(
   const asked = { ...base, line: row.line, answer: row.answer, notes: answer.notes };
   const isRight = (it: number): boolean =>
     [expected, fromOwn].some((right) => bandOf(it, right, tolerance).band === "ok");
-  const forMethod = method !== undefined && isRight(method) ? METHOD : 0;
+  const methodCredit = method !== undefined && isRight(method) ? METHOD_CREDIT : 0;
   if (value === undefined) {
     if (refusal === undefined) return { ...asked, status: "blank" };
     const written = row.answer || row.how;
-    return { ...asked, status: "refused", answer: written, credit: forMethod, notes: [refusal] };
+    return { ...asked, status: "refused", answer: written, credit: methodCredit, notes: [refusal] };
   }
   const direct = bandOf(value, expected, tolerance);
   const follows = mayFollow(chain, id, value) ? bandOf(value, fromOwn, tolerance) : direct;
   const isCarried = follows.credit > direct.credit;
   const best = isCarried ? follows : direct;
   const right = isCarried ? fromOwn : expected;
-  const ofValue = best.band === "ok" ? undefined : slipOf(chain, id, value, [fromOwn, expected]);
-  const slip = unitSlip === undefined ? ofValue : { text: unitSlip };
-  const credit = Math.min(Math.max(best.credit, forMethod), unitSlip === undefined ? 1 : UNIT_SLIP);
+  const valueSlip = best.band === "ok" ? undefined : slipOf(chain, id, value, [fromOwn, expected]);
+  const slip = unitSlip === undefined ? valueSlip : { text: unitSlip };
+  const credit = Math.min(
+    Math.max(best.credit, methodCredit),
+    unitSlip === undefined ? 1 : MAX_UNIT_SLIP_CREDIT,
+  );
   return {
     ...asked,
     ...(row.answer === "" ? { answer: formatQuantity(value, kind) } : {}),
     status: best.band,
     carried: isCarried,
-    credit: isFormulaAlone ? credit * METHOD : credit,
+    credit: isFormulaAlone ? credit * METHOD_CREDIT : credit,
     ...(isFormulaAlone ? { formulaAlone: true } : {}),
     value,
     ratio: Math.max(value / right, right / value),
@@ -125,7 +130,9 @@ function gradeOne(
   };
 }
 
-/** Not from an answer that was only written down again where the formula changes it. */
+/**
+ * An earlier answer that was merely copied does not count if the formula should have changed it.
+ */
 function mayFollow({ formulas, carried, fromOwn }: Chain, id: string, value: number): boolean {
   const copied = formulas.get(id)?.names.some((name) => carried.get(name) === value) ?? false;
   const follows = fromOwn.get(id) ?? Number.NaN;
@@ -136,7 +143,7 @@ function slipOf(
   { system, assumptions, carried, formulas, expected }: Chain,
   id: string,
   value: number,
-  rights: readonly number[],
+  targets: readonly number[],
 ): Slip | undefined {
   const formula = formulas.get(id);
   if (formula === undefined) return undefined;
@@ -158,14 +165,14 @@ function slipOf(
       ? name
       : `${name} (${formatQuantity(known, kind)})`;
   };
-  for (const right of rights) {
+  for (const right of targets) {
     const slip = diagnoseSlip(value, right, { formula, scope, describe });
     if (slip !== undefined) return slip;
   }
   return undefined;
 }
 
-/** A chain that hangs on nothing right is worth half. */
+/** A chain with no correct starting point is worth half. */
 function halveCarried(grade: EstimateGrade): EstimateGrade {
   if (!grade.carried) return grade;
   const note = "half credit: none of its inputs is right";

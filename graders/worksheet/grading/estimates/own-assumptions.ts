@@ -7,13 +7,15 @@ import type { System } from "../../definition/system.ts";
 import type { Worksheet } from "../../document/parse-worksheet.ts";
 import { DIMENSIONS, type Quantity } from "../../quantity/dimension.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
-import { parseQuantity, readFigure } from "../../quantity/parse-quantity.ts";
+import { parseQuantity, readAnswerValue } from "../../quantity/parse-quantity.ts";
 import type { Remark } from "../remark.ts";
 
-/** The assumptions of a worksheet: given, overridden by its front matter, then by the candidate. */
+/**
+ * A worksheet's assumptions: the defaults, overridden by its front matter, then by the candidate.
+ */
 export interface OwnAssumptions {
   readonly values: ReadonlyMap<string, Quantity>;
-  /** Ids the candidate gave a value of their own. */
+  /** The IDs of the assumptions that the candidate changed. */
   readonly own: readonly string[];
   readonly remarks: readonly Remark[];
 }
@@ -29,7 +31,7 @@ export function readAssumptions(
 ): OwnAssumptions {
   const own: string[] = [];
   const remarks: Remark[] = [];
-  const set = readable(system, front?.set ?? {}, remarks);
+  const set = usableOverrides(system, front?.set ?? {}, remarks);
   const printed = assumptionValues(system, set);
   const values = new Map(assumptionValues(system, { ...set, ...changed }));
   for (const [id, { kind, label, value }] of Object.entries(system.assumptions)) {
@@ -39,7 +41,7 @@ export function readAssumptions(
     const isEdited = row.answer === "" && row.given !== "" && row.given !== (set[id] ?? value);
     const text = isEdited ? row.given : row.answer;
     if (text === "") continue;
-    const read = readFigure(text, { kind, label });
+    const read = readAnswerValue(text, { kind, label });
     if (!read.ok) {
       remark(`"${text}" was not used: ${read.reason}`);
       continue;
@@ -63,8 +65,8 @@ export function readAssumptions(
   return { values, own, remarks };
 }
 
-/** Overrides of the front matter that can be used; the others are said. */
-function readable(system: System, overrides: Overrides, remarks: Remark[]): Overrides {
+/** Returns the usable front matter overrides, and adds a remark for each of the others. */
+function usableOverrides(system: System, overrides: Overrides, remarks: Remark[]): Overrides {
   const used = Object.entries(overrides).filter(([id, text]) => {
     const assumption = Object.hasOwn(system.assumptions, id) ? system.assumptions[id] : undefined;
     const read = assumption === undefined ? undefined : parseQuantity(text, assumption.kind);

@@ -2,42 +2,42 @@ import type { Estimate } from "../../definition/system.ts";
 import type { WorksheetRow } from "../../document/read-rows.ts";
 import { DIMENSIONS, type Quantity } from "../../quantity/dimension.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
-import { type Figure, readFigure } from "../../quantity/parse-quantity.ts";
-import { Unreadable } from "../../quantity/unreadable.ts";
+import { type ParsedValue, readAnswerValue } from "../../quantity/parse-quantity.ts";
+import { UnreadableError } from "../../quantity/unreadable-error.ts";
 
-/** What stands in the row of an estimate. */
+/** The parsed content of an estimate's row. */
 export interface Answer {
   readonly id: string;
   readonly row: WorksheetRow;
-  /** In base units; missing when blank or refused. */
+  /** In base units; absent if blank or rejected. */
   readonly value?: number;
-  /** Why what was written cannot be used. */
+  /** Why the answer was rejected. */
   readonly refusal?: string;
-  /** A fault in the unit of a figure that was read all the same. */
+  /** A unit error in an answer that could still be read. */
   readonly unitSlip?: string;
-  /** What the formula of the row gives, where it uses an assumption or an estimate. */
+  /** The value of the row's formula, if it uses an assumption or an estimate. */
   readonly method?: number;
-  /** Whether we did the sum, because the row has a formula and no figure. */
+  /** Whether we did the math, because the row has a formula but no number. */
   readonly isFormulaAlone: boolean;
   readonly notes: readonly string[];
 }
 
-/** A cell's figure, and whether it names an assumption or an estimate. */
+/** A cell's value, and whether it refers to an assumption or an estimate. */
 type Cell =
-  (Figure & { readonly isDerived: boolean }) | { readonly ok: false; readonly reason: string };
+  (ParsedValue & { readonly isDerived: boolean }) | { readonly ok: false; readonly reason: string };
 
 /**
- * Reads answers, and formulas that may use assumptions and other answers. A formula that leans on a
- * row left blank, or on itself, gives nothing: it would only borrow our figure.
+ * Reads answers and formulas, which may use assumptions and other answers. A formula that depends
+ * on a blank row or on itself has no value, since it could only borrow our result.
  */
 export class AnswerReader {
   readonly #estimates: Readonly<Record<string, Estimate>>;
   readonly #rows: ReadonlyMap<string, WorksheetRow>;
   readonly #assumptions: ReadonlyMap<string, Quantity>;
-  /** Ids by their lower case: people write `DAU`. */
+  /** IDs, also by their lowercase form, because people write `DAU`. */
   readonly #ids: ReadonlyMap<string, string>;
-  readonly #read = new Map<string, Answer>();
-  readonly #open = new Set<string>();
+  readonly #cache = new Map<string, Answer>();
+  readonly #inProgress = new Set<string>();
 
   constructor(
     estimates: Readonly<Record<string, Estimate>>,
@@ -54,17 +54,17 @@ export class AnswerReader {
     ]);
   }
 
-  /** Undefined for a row that is not there. */
+  /** Undefined if the row is missing. */
   read(id: string): Answer | undefined {
-    const known = this.#read.get(id);
+    const known = this.#cache.get(id);
     if (known !== undefined) return known;
     const row = this.#rows.get(id);
     const estimate = this.#estimates[id];
-    if (row === undefined || estimate === undefined || this.#open.has(id)) return undefined;
-    this.#open.add(id);
+    if (row === undefined || estimate === undefined || this.#inProgress.has(id)) return undefined;
+    this.#inProgress.add(id);
     const answer = this.#readRow(id, row, estimate);
-    this.#open.delete(id);
-    this.#read.set(id, answer);
+    this.#inProgress.delete(id);
+    this.#cache.set(id, answer);
     return answer;
   }
 
@@ -107,7 +107,7 @@ export class AnswerReader {
       isDerived = true;
       return this.#assumptions.get(id) ?? this.#ownAnswer(id);
     };
-    const read = readFigure(text, { kind, label, scope });
+    const read = readAnswerValue(text, { kind, label, scope });
     if (!read.ok) return read;
     return read.value === 0 ? { ok: false, reason: "zero" } : { ...read, isDerived };
   }
@@ -115,15 +115,15 @@ export class AnswerReader {
   #ownAnswer(id: string): Quantity {
     const kind = this.#estimates[id]?.kind ?? "count";
     const value = this.read(id)?.value;
-    if (value === undefined) throw new Unreadable(`you have no answer for "${id}"`);
+    if (value === undefined) throw new UnreadableError(`you have no answer for "${id}"`);
     return { value, ...DIMENSIONS[kind] };
   }
 }
 
-const MOST_DIGITS = 4;
+const MAX_SIGNIFICANT_DIGITS = 4;
 
 /** 12,000 has two significant digits, 11,574.07 has seven. */
 function isTooPrecise(text: string): boolean {
   const number = /^\W*([\d.,_]*\d)\D*$/.exec(text)?.[1]?.replace(/[.,_]/g, "") ?? "";
-  return number.replace(/^0+|0+$/g, "").length > MOST_DIGITS;
+  return number.replace(/^0+|0+$/g, "").length > MAX_SIGNIFICANT_DIGITS;
 }

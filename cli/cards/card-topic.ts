@@ -1,6 +1,0 @@
-import type { Card } from "../../graders/index.ts";
-
-/** The topic of a judgment card is the first word of its ID: `sql` in `judgment/sql-or-nosql`. */
-export function topicOf({ id }: Pick<Card, "id">): string | undefined {
-  return /^judgment\/([^-]+)/.exec(id)?.[1];
-}

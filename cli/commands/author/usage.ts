@@ -1,0 +1,105 @@
+import { JSON_OPTION, type Usage } from "../usage.ts";
+
+export const AUTHOR = {
+  name: "author",
+  summary: "write and verify your own katas",
+  options: [],
+  examples: ["kata author where lru-cache", "kata author verify my-kata"],
+} as const satisfies Usage;
+
+export const NEW = {
+  name: "new",
+  positional: "<slug>",
+  summary: "scaffold a new kata",
+  options: [
+    { flags: "--chapter <name>", help: "the chapter it belongs to" },
+    { flags: "--title <text>", help: "what it is, in a few words" },
+    { flags: "--level <level>", help: "beginner, intermediate or advanced" },
+    { flags: "--difficulty <n>", help: "from 1 to 5" },
+    { flags: "--minutes <n>", help: "time for a prepared candidate" },
+    { flags: "--plan <week.day>", help: "place in the 35-day plan" },
+    { flags: "--kind <kind>", help: "data-structure, policy, codec, simulation, …" },
+    { flags: "--class <Name>", help: "the class that a candidate writes" },
+  ],
+  examples: [
+    "kata author new my-kata --chapter caching",
+    "kata author new my-kata --chapter caching --level beginner --minutes 20",
+  ],
+} as const satisfies Usage;
+
+export const VERIFY = {
+  name: "verify",
+  positional: "[slugs...]",
+  summary: "check that a kata's spec accepts right answers and catches wrong ones",
+  options: [
+    { flags: "--all", help: "check every kata" },
+    { flags: "--changed", help: "check the katas that changed since the base commit" },
+    {
+      flags: "--unproven",
+      help: "check the katas that changed since they were last fully verified",
+    },
+    { flags: "--quick", help: "one seed and no budgets: a check in seconds, not a proof" },
+    { flags: "--matrix", help: "try every property on every wrong answer, and shrink (slow)" },
+    { flags: "--base <ref>", help: "the commit to compare property IDs with" },
+    { flags: "--fresh", help: "verify again, ignoring cached results" },
+    {
+      flags: "--same-as <commit>",
+      help: "carry over scores from this commit if all verdicts are the same",
+    },
+    {
+      flags: "--html <file>",
+      help: "write a report showing which property catches which mistake",
+    },
+    { flags: "--junit <file>", help: "write the findings as JUnit XML" },
+    { flags: "--mutants", help: "run mutation tests on the reference" },
+    { flags: "--equivalent <id>", help: "mark this mutant as equivalent" },
+    { flags: "--reason <why>", help: "why it is equivalent" },
+    JSON_OPTION,
+  ],
+  examples: [
+    "kata author verify my-kata",
+    "kata author verify --quick",
+    "kata author verify --changed",
+    "kata author verify --mutants my-kata",
+  ],
+} as const satisfies Usage;
+
+export const MISTAKE = {
+  name: "mistake",
+  positional: "<slug> [file-or-id]",
+  summary: "add, show or rebase the wrong answers of a kata",
+  options: [
+    { flags: "--bug <sentence>", help: "with a file: what is wrong (default: its @bug tag)" },
+    { flags: "--id <id>", help: "with a file: the id of the entry (default: the file's name)" },
+    { flags: "--replace", help: "with a file: replace the entry that has this id" },
+    { flags: "--out <file>", help: "with an id: write the whole module, to debug or grade it" },
+    { flags: "--rebase", help: "rewrite the edits after a right answer has changed" },
+    JSON_OPTION,
+  ],
+  examples: [
+    "kata author mistake lru-cache",
+    'kata author mistake lru-cache broken.ts --bug "Evicts too late."',
+    "kata author mistake lru-cache one-early --out one-early.ts",
+    "kata author mistake lru-cache --rebase",
+  ],
+} as const satisfies Usage;
+
+export const DOCS = {
+  name: "docs",
+  positional: "[slug]",
+  summary: "update the generated parts of the docs",
+  options: [{ flags: "--check", help: "write nothing; exit 1 when something is out of date" }],
+  examples: [
+    "kata author docs",
+    "kata author docs lru-cache   only its statement",
+    "kata author docs --check",
+  ],
+} as const satisfies Usage;
+
+export const WHERE = {
+  name: "where",
+  positional: "<slug> [property]",
+  summary: "find the files and lines behind a kata",
+  options: [JSON_OPTION],
+  examples: ["kata author where lru-cache", "kata author where lru-cache update-is-use"],
+} as const satisfies Usage;

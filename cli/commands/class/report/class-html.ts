@@ -1,0 +1,67 @@
+import type { ClassState } from "../../../../graders/class/class-state.ts";
+import type { Item } from "../../../../graders/class/gradebook/class-items.ts";
+import {
+  isOpen,
+  type Mark,
+  type StudentMarks,
+} from "../../../../graders/class/gradebook/gradebook.ts";
+import { summarize } from "../../../../graders/class/gradebook/kata-summary.ts";
+import { plural } from "../../../../graders/index.ts";
+import { PAGE_CSS } from "../../../ui/page/page-css.ts";
+import { renderPage } from "../../../ui/page/render-page.ts";
+import { TRACE_CSS } from "../../../ui/page/trace-css.ts";
+import { PAGE_MARK } from "../../../ui/page/write-page.ts";
+
+const MAX_PAIRS = 100;
+
+/** The teacher's page. Everything in it is escaped. */
+export function classHtml(
+  { katas, similar, freshSeed, rules, hasBudgets }: ClassState,
+  students: readonly StudentMarks[],
+  items: readonly Item[],
+): string {
+  return renderPage("class/class.html.hbs", {
+    mark: PAGE_MARK,
+    css: TRACE_CSS + PAGE_CSS,
+    size: `${students.length} ${plural(students.length, "student")}`,
+    freshSeed,
+    hasBudgets,
+    hasLate: students.some(({ daysLate }) => daysLate),
+    due: rules.due?.replace(":00.000Z", "Z"),
+    latePenalty: rules.latePenalty,
+    katas: katas.map((kata) => ({
+      ...kata,
+      ...summarize(students, kata.slug),
+      items: items
+        .filter((item) => item.kata === kata.slug)
+        .toSorted((a, b) => (b.percent ?? 0) - (a.percent ?? 0)),
+    })),
+    attention: students.flatMap(({ student, notes, marks }) => [
+      ...notes.map((note) => ({ student, note })),
+      ...marks.filter(needsAttention).map(({ kata, status, notes: own, report }) => {
+        return { student, kata, status, note: own.join(" ") || report?.detail };
+      }),
+    ]),
+    students: students.map(({ student, name, folder, daysLate, marks }) => ({
+      student,
+      name: name === student ? undefined : name,
+      daysLate: daysLate || undefined,
+      marks: marks.map((mark) => ({
+        ...mark,
+        text: mark.pointsAfterLateRules ?? "–",
+        before: mark.points === mark.pointsAfterLateRules ? undefined : mark.points,
+        word: mark.report?.reason?.replace("rejected", "failed") ?? mark.status,
+        kind: mark.status === "passed" ? "held" : mark.status === "failed" ? "" : "doubt",
+        link: `feedback/${encodeURIComponent(folder)}/${mark.kata}.html`,
+      })),
+    })),
+    similar: similar.slice(0, MAX_PAIRS),
+    morePairs: Math.max(0, similar.length - MAX_PAIRS),
+  });
+}
+
+/** Whether the teacher may have to act. A missing file is already visible in the table. */
+function needsAttention(mark: Mark): boolean {
+  if (mark.status === "missing" || mark.status === "pending") return false;
+  return isOpen(mark) || mark.notes.length > 0 || mark.report?.reason === "tampered";
+}

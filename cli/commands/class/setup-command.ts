@@ -1,0 +1,33 @@
+import { resolve } from "node:path";
+import { pathFrom, EXIT, type ExitCode, KataError } from "../../../graders/index.ts";
+import type { CliContext } from "../../context.ts";
+import { requireOneOf } from "../../flows/require-one-of.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { classKatas } from "./class-katas.ts";
+import { type Platform, PLATFORMS } from "./platforms/platforms.ts";
+import { writeAutograder } from "./platforms/write-autograder.ts";
+import { readRules } from "./read-rules.ts";
+import type { CLASS_SETUP } from "./usage.ts";
+
+const command = "class setup";
+
+/** Writes a platform's autograder, before there are any submissions. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof CLASS_SETUP>): Promise<ExitCode> {
+  const { freshSeed } = args;
+  const platforms = Object.keys(PLATFORMS) as Platform[];
+  const platform = requireOneOf(command, command, args.platform, platforms);
+  const { due, latePenalty } = readRules(ctx, args, command);
+  if (platform === "github-classroom" && due !== undefined) {
+    const why = "a student's workflow applies no late rules; give them to kata class grade";
+    throw new KataError("bad-option", { option: "--due", value: due, why, command });
+  }
+  const katas = await classKatas(ctx, args.katas, command);
+  const dir = resolve(ctx.cwd, args.out ?? platform);
+  const steps = await writeAutograder(ctx, { platform, katas, dir, freshSeed, due, latePenalty });
+  ctx.stdout.write(
+    args.json === true
+      ? `${JSON.stringify({ schemaVersion: 1, platform, folder: dir, steps }, null, 2)}\n`
+      : `Wrote ${pathFrom(ctx.cwd, dir)}\n${steps.join("\n")}\n`,
+  );
+  return EXIT.ok;
+}

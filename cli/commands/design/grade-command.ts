@@ -1,0 +1,124 @@
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import {
+  pathFrom,
+  EXIT,
+  type ExitCode,
+  KataError,
+  packageVersion,
+  readIndex,
+} from "../../../graders/index.ts";
+import { findWorkspace } from "../../../graders/practice/workspace/workspace.ts";
+import { openSystem } from "../../../graders/worksheet/definition/open-system.ts";
+import { readOverrides } from "../../../graders/worksheet/definition/read-overrides.ts";
+import type { Worksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { readWorksheetFile } from "../../../graders/worksheet/document/read-worksheet-file.ts";
+import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
+import type { Remark } from "../../../graders/worksheet/grading/remark.ts";
+import {
+  addRulings,
+  readRulings,
+  rulingsFile,
+} from "../../../graders/worksheet/grading/rulings-file.ts";
+import { type Ruling, findRuling, linesFor } from "../../../graders/worksheet/grading/rulings.ts";
+import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import type { CliContext } from "../../context.ts";
+import { writePage } from "../../ui/page/write-page.ts";
+import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { rulingsFromOptions } from "./rulings-from-options.ts";
+import type { WORKSHEET_GRADE } from "./usage.ts";
+
+const DEFAULT_THRESHOLD = 60;
+
+/**
+ * Grades a filled worksheet.
+ * @throws KataError `worksheet-missing`, `worksheet-unreadable`, `unknown-system`, `bad-option`.
+ */
+export async function run(
+  ctx: CliContext,
+  args: ArgsOf<typeof WORKSHEET_GRADE>,
+): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
+  const file = locate(ctx.cwd, workspace, args.file);
+  const shown = pathFrom(ctx.cwd, file);
+  const worksheet = readWorksheetFile(file, shown);
+  const system = await openSystem(workspace, worksheet.front.system);
+  const groupFile = locateRulings(ctx.cwd, args);
+  const index = await readIndex(ctx);
+  const ready = new Set(index.filter(({ status }) => status !== "draft").map(({ slug }) => slug));
+  const grade = (): WorksheetReport => {
+    const own = readRulings(rulingsFile(file));
+    const ofGroup = groupFile === undefined ? [] : readRulings(groupFile);
+    const graded = gradeWorksheet(system, worksheet, {
+      hints: args.hints !== false,
+      threshold: args.threshold ?? DEFAULT_THRESHOLD,
+      set: readOverrides(system, { cwd: ctx.cwd, set: args.set ?? [] }),
+      // The coach has the last word.
+      rulings: [...own, ...ofGroup.filter((ruling) => ruling.system === system.slug)],
+      isReady: (slug) => ready.has(slug),
+    });
+    return { ...graded, remarks: [...lapsedRemarks(worksheet, own), ...graded.remarks] };
+  };
+  let report = grade();
+  const given = rulingsFromOptions(ctx, args, worksheet, report);
+  if (given.length > 0) {
+    addRulings(groupFile ?? rulingsFile(file), given);
+    report = grade();
+  }
+  const json = (): string =>
+    `${JSON.stringify({ kataVersion: packageVersion(), file, ...report }, null, 2)}\n`;
+  ctx.stdout.write(args.json === true ? json() : worksheetText(report, shown, ctx));
+  if (args.html !== undefined) {
+    const { reportPage } = await import("../../ui/worksheet/report-page.ts");
+    const page = writePage(
+      ctx.cwd,
+      args.html,
+      reportPage(report, worksheet, { ...args, file: shown }),
+    );
+    ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
+  }
+  return report.reached ? EXIT.ok : EXIT.failed;
+}
+
+function locate(cwd: string, workspace: string, target: string | undefined): string {
+  if (target === undefined) {
+    throw new KataError("missing-argument", {
+      command: "worksheet grade",
+      what: "a worksheet",
+      example: "worksheets/twitter.md",
+    });
+  }
+  const file = resolve(cwd, target);
+  const ofSystem = join(workspace, "worksheets", `${target}.md`);
+  return !existsSync(file) && /^[a-z0-9-]+$/.test(target) ? ofSystem : file;
+}
+
+/**
+ * The first ruling creates a group's file. Without a new ruling, a missing file is probably a typo.
+ */
+function locateRulings(
+  cwd: string,
+  { rulings, accept, reject }: ArgsOf<typeof WORKSHEET_GRADE>,
+): string | undefined {
+  if (rulings === undefined) return undefined;
+  const file = resolve(cwd, rulings);
+  if (existsSync(file) || (accept ?? reject) !== undefined) return file;
+  throw new KataError("bad-option", {
+    option: "--rulings",
+    value: `"${rulings}"`,
+    why: "there is no such file; the first --accept or --reject creates it",
+    command: "worksheet grade",
+  });
+}
+
+function lapsedRemarks(worksheet: Worksheet, own: readonly Ruling[]): Remark[] {
+  const lapsed = new Map(
+    own.filter(({ id }) => findRuling(worksheet, id, own) === undefined).map((it) => [it.id, it]),
+  );
+  return [...lapsed.values()].map(({ id, text }) => ({
+    line: linesFor(worksheet, id)[0]?.line ?? 1,
+    slot: id,
+    text: `the ruling no longer holds, because its line changed: "${text}"`,
+  }));
+}

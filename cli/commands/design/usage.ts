@@ -1,0 +1,86 @@
+import { integerFrom } from "../integer-from.ts";
+import { collect, JSON_OPTION, SET_OPTION, type Usage } from "../usage.ts";
+
+export const WORKSHEET = {
+  name: "worksheet",
+  positional: "[system]",
+  summary: "write and grade design-interview worksheets",
+  options: [
+    { flags: "--for <reader>", help: "candidate (default), interviewer or answers" },
+    {
+      flags: "--format <format>",
+      help: "md, or html: one page that can be filled and printed",
+      values: ["md", "html"],
+    },
+    SET_OPTION,
+    { flags: "--set-file <file>", help: "values for assumptions from a JSON file" },
+    { flags: "--out <file>", help: "write it there instead of in worksheets/; - prints it" },
+    { flags: "--hints", help: "include formulas and the decisions to make" },
+    { flags: "--binary", help: "print KiB, MiB, ... instead of KB, MB, ..." },
+    JSON_OPTION,
+  ],
+  examples: [
+    "kata worksheet                      all systems",
+    "kata worksheet twitter --set dau=100M --set retention=5y",
+    "kata worksheet twitter --for answers",
+    "kata worksheet grade worksheets/twitter.md",
+  ],
+} as const satisfies Usage;
+
+export const WORKSHEET_LIST = {
+  name: "list",
+  summary: "show all systems",
+  options: [JSON_OPTION],
+  examples: ["kata worksheet list"],
+} as const satisfies Usage;
+
+export const WORKSHEET_GRADE = {
+  name: "grade",
+  positional: "[file]",
+  summary: "grade a filled worksheet",
+  options: [
+    { flags: "--no-hints", help: "skip the keyword checklist for prose" },
+    {
+      flags: "--threshold <percent>",
+      help: "passing percentage of the computed and matched points (default: 60)",
+      parse: integerFrom("worksheet grade", "--threshold", { min: 0, max: 100 }),
+    },
+    SET_OPTION,
+    {
+      flags: "--accept <id=line>",
+      help: "claim a point for a line, such as api.search=85; saved next to the file",
+      parse: collect,
+    },
+    { flags: "--reject <id>", help: "withhold credit for a point", parse: collect },
+    { flags: "--by <name>", help: "who accepted or rejected it" },
+    {
+      flags: "--rulings <file>",
+      help: "a coach's rulings for the group; --accept and --reject add to it",
+    },
+    {
+      flags: "--html <file>",
+      help: "also write the report as a page where you tick your claims",
+    },
+    JSON_OPTION,
+  ],
+  examples: [
+    "kata worksheet grade worksheets/twitter.md",
+    "kata worksheet grade twitter --accept api.search=85",
+  ],
+} as const satisfies Usage;
+
+export const WORKSHEET_VERIFY = {
+  name: "verify",
+  positional: "[system]",
+  summary: "check the definitions (for authors)",
+  options: [JSON_OPTION],
+  examples: ["kata worksheet verify", "kata worksheet verify twitter"],
+} as const satisfies Usage;
+
+export const WORKSHEET_NEW = {
+  name: "new",
+  positional: "[name]",
+  summary: "start a system of your own",
+  options: [],
+  examples: ["kata worksheet new food-delivery"],
+} as const satisfies Usage;

@@ -1,0 +1,67 @@
+import { withoutControls } from "../../../graders/index.ts";
+import type { Share } from "../../../graders/practice/group/read-shares.ts";
+import type { SharedMock } from "../../../graders/practice/group/share-details.ts";
+import type { CliContext } from "../../context.ts";
+import { formatTable } from "../../ui/terminal/format-table.ts";
+import { createStyle } from "../../ui/terminal/style.ts";
+
+/** The members who did the same round: same format and task, and for a repair the same mistakes. */
+export interface MockComparison {
+  readonly title: string;
+  readonly standings: readonly (SharedMock & { readonly member: string; readonly place: number })[];
+}
+
+/**
+ * Ranks each member's first try at a round by points, then hints, then minutes. Later tries do not
+ * count, because the task is already known.
+ */
+export function compareMocks(shares: readonly Share[], task?: string): MockComparison[] {
+  const all = shares.flatMap(({ as: member, mocks = [] }) =>
+    mocks
+      .filter(
+        (mock, at) =>
+          mock.kata === (task ?? mock.kata) &&
+          mocks.findIndex((it) => titleOf(it) === titleOf(mock)) === at,
+      )
+      .map((mock) => ({ ...mock, member })),
+  );
+  return [...new Set(all.map(titleOf))].toSorted().map((title) => {
+    const rounds = all.filter((mock) => titleOf(mock) === title).toSorted(byResult);
+    const placeOf = (mock: SharedMock): number =>
+      1 + rounds.filter((it) => byResult(it, mock) < 0).length;
+    return { title, standings: rounds.map((mock) => ({ ...mock, place: placeOf(mock) })) };
+  });
+}
+
+export function mocksText(
+  mocks: readonly MockComparison[],
+  { columns, color }: CliContext,
+): string {
+  const style = createStyle(color);
+  return mocks
+    .map(({ title, standings }) => {
+      const rows = standings.map(({ place, member, points, hints, minutes, plannedMinutes }) => [
+        `${place}`,
+        withoutControls(member),
+        `${points}`,
+        `${hints}`,
+        `${minutes} of ${plannedMinutes}`,
+      ]);
+      const table = formatTable(
+        [["", "member", "points", "hints", "min"], ...rows],
+        ["right", "left", "right", "right", "right"],
+        columns,
+        style,
+      );
+      return `${style.bold(`Mock ${title}`)}\n${table}\n\n`;
+    })
+    .join("");
+}
+
+function titleOf({ format, kata, seed }: SharedMock): string {
+  return `${format} round: ${kata}${seed === undefined ? "" : `, seed ${seed}`}`;
+}
+
+function byResult(a: SharedMock, b: SharedMock): number {
+  return b.points - a.points || a.hints - b.hints || a.minutes - b.minutes;
+}

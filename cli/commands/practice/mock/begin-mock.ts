@@ -1,0 +1,82 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { writeState, KataError, findKata, readLevels } from "../../../../graders/index.ts";
+import { mockStateFile } from "../../../../graders/practice/mock/mock-state-file.ts";
+import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
+import { suggestTask } from "../../../../graders/practice/mock/suggest-task.ts";
+import { FORMATS, type Format } from "../../../../graders/practice/record/rounds.ts";
+import { startAttempt } from "../../../../graders/practice/workspace/start-attempt.ts";
+import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
+import type { CliContext } from "../../../context.ts";
+import { openSession } from "../../../flows/interview/open-session.ts";
+import { requireProof } from "../../../flows/packs/require-proof.ts";
+import { requireOneOf } from "../../../flows/require-one-of.ts";
+import { backupLine } from "../../../ui/start-text.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import { beginRepair } from "../repair/begin-repair.ts";
+import type { MOCK } from "../usage.ts";
+
+const LENGTHS = [45, 60, 90];
+const DESIGN_LENGTHS = [35, ...LENGTHS];
+const DEFAULT_MINUTES: Readonly<Record<Format, number>> = {
+  coding: 45,
+  levels: 90,
+  repair: 45,
+  design: 45,
+};
+
+/** Chooses a task, writes its files and starts the clock. @throws KataError `bad-option`, `no-task`, `solution-locked` */
+export async function beginMock(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<OpenMock> {
+  const { format, task, plannedMinutes } = await chooseRound(ctx, args);
+  const workspace = findWorkspace(ctx.cwd);
+  // This only checks the options, so that a typo leaves no round open.
+  if (format === "design")
+    await openSession(ctx, workspace, { ...args, system: task, minutes: plannedMinutes });
+  else await writeTask(ctx, format, task, plannedMinutes, args);
+  const startedAt = ctx.now().toISOString();
+  const name = `mocks/${startedAt.slice(0, 16).replace(/[-:]/g, "").replace("T", "-")}-${format}`;
+  let folder = name;
+  for (let number = 2; existsSync(join(workspace, folder)); number += 1)
+    folder = `${name}-${number}`;
+  const mock = { format, task, plannedMinutes, startedAt, folder };
+  writeState(mockStateFile(workspace), mock);
+  return mock;
+}
+
+/** The round that the options ask for, with defaults filled in. Nothing is written. */
+export async function chooseRound(
+  ctx: CliContext,
+  args: ArgsOf<typeof MOCK>,
+): Promise<Pick<OpenMock, "format" | "task" | "plannedMinutes">> {
+  const format = requireOneOf("mock", "--format", args.format ?? "coding", FORMATS);
+  const lengths = format === "design" ? DESIGN_LENGTHS : LENGTHS;
+  const minutes = args.minutes ?? DEFAULT_MINUTES[format];
+  const plannedMinutes = requireOneOf("mock", "--minutes", minutes, lengths);
+  const task = args.task ?? (await suggestTask(ctx, format, plannedMinutes));
+  return { format, task, plannedMinutes };
+}
+
+async function writeTask(
+  ctx: CliContext,
+  format: Format,
+  slug: string,
+  timed: number,
+  { seed, giveUp }: ArgsOf<typeof MOCK>,
+): Promise<void> {
+  const kata = await findKata(ctx, slug);
+  await requireProof(ctx, kata);
+  if (format === "repair") {
+    await beginRepair(ctx, slug, { seed, giveUp });
+    return;
+  }
+  if (format === "levels" && readLevels(kata.paths).length === 0) {
+    throw new KataError("no-task", {
+      format,
+      why: `${slug} has no levels`,
+      next: "Leave out --task, or use --format coding.",
+    });
+  }
+  const options = { again: true, timedMinutes: timed, allLevels: format === "coding" };
+  const { backup } = await startAttempt(ctx, kata, options);
+  if (backup !== undefined) ctx.stderr.write(`${backupLine(backup, ctx)}\n`);
+}

@@ -1,0 +1,26 @@
+import { plural } from "../../../../graders/index.ts";
+import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
+import type { FollowUp } from "./follow-ups.ts";
+import type { RoundResult } from "./round-result.ts";
+
+/** The report of a round as Markdown. @param isUnlocked whether answers to the follow-ups may be shown */
+export function mockReport(
+  { format, task, plannedMinutes }: OpenMock,
+  { points, minutes, hints, facts }: RoundResult,
+  followUps: readonly FollowUp[],
+  isUnlocked: boolean,
+): string {
+  const over = minutes > plannedMinutes ? `, ${minutes - plannedMinutes} over` : "";
+  const answers = isUnlocked
+    ? `Our answers: \`kata review ${task} --solution\`. To memorize them: \`kata practice cards ${task}\`.`
+    : `Our answers open when you pass, or when you give up with \`kata review ${task} --solution --give-up\`.`;
+  const asked = followUps.map(
+    ({ question, answer }) => `- ${question}${answer === "" ? "" : ` You: ${answer}`}`,
+  );
+  return `${[
+    `# Mock ${format} round: ${task}`,
+    `**${points} of 100 points** in ${minutes} of ${plannedMinutes} minutes${over}, with ${hints} ${plural(hints, "hint")}.`,
+    ...(facts.length === 0 ? [] : [facts.map((fact) => `- ${fact}`).join("\n")]),
+    ...(followUps.length === 0 ? [] : ["## Follow-ups", asked.join("\n"), answers]),
+  ].join("\n\n")}\n`;
+}

@@ -1,0 +1,126 @@
+import { join } from "node:path";
+import { KataError, isMissingOrEmpty, loadKata } from "../../../../graders/index.ts";
+import { gradeInLevels } from "../../../../graders/practice/levels/grade-in-levels.ts";
+import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
+import { levelMinutes, minutesBetween } from "../../../../graders/practice/record/attempts.ts";
+import { bestOf, isPass } from "../../../../graders/practice/record/grade.ts";
+import { appendReport } from "../../../../graders/practice/record/history-file.ts";
+import { readRecords } from "../../../../graders/practice/record/records.ts";
+import type { MockEnd } from "../../../../graders/practice/record/rounds.ts";
+import { readRepair } from "../../../../graders/practice/repair/read-repair.ts";
+import { locateAttempt } from "../../../../graders/practice/workspace/locate-attempt.ts";
+import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
+import { gradeWorksheet } from "../../../../graders/worksheet/grading/grade-worksheet.ts";
+import {
+  interviewFolder,
+  readSheet,
+} from "../../../../graders/worksheet/interview/interview-folder.ts";
+import type { CliContext } from "../../../context.ts";
+import { openSession } from "../../../flows/interview/open-session.ts";
+import { levelMinutesText } from "../../../ui/grade/level-text.ts";
+import { untilInterrupted } from "../../../ui/terminal/interrupt.ts";
+import { verdictText } from "../../../ui/worksheet/report-summary.ts";
+import { checkRepair, endRepair } from "../repair/end-repair.ts";
+import { scoreText } from "../repair/repair-text.ts";
+
+export interface RoundResult extends Pick<MockEnd, "points" | "minutes" | "hints" | "seed"> {
+  /** One sentence each. */
+  readonly facts: readonly string[];
+}
+
+export function resultOf(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
+  if (mock.format === "design") return designResult(ctx, mock);
+  return mock.format === "repair" ? repairResult(ctx, mock) : codingResult(ctx, mock);
+}
+
+/**
+ * The best grade counts, so that a half-written level does not cost the points of the previous one.
+ */
+async function codingResult(
+  ctx: CliContext,
+  { task, startedAt, plannedMinutes }: OpenMock,
+): Promise<RoundResult> {
+  const endedAt = ctx.now().toISOString();
+  const attemptNow = () => readRecords(ctx).of(task).attempts.at(-1);
+  if (attemptNow()?.end === undefined) {
+    const { file, workspace } = await locateAttempt({ ...ctx, cwd: findWorkspace(ctx.cwd) }, task);
+    const request = { kata: loadKata(ctx, task), file, budget: true };
+    const report = await untilInterrupted((signal) =>
+      gradeInLevels(ctx, workspace, { ...request, signal }),
+    );
+    // Grading time does not count against the candidate.
+    appendReport(ctx, workspace, { ...report, times: { ...report.times, startedAt: endedAt } });
+    // Keep the round open instead of recording a score that a busy machine lowered.
+    if (report.verdict === "inconclusive") throw new KataError("too-busy");
+  }
+  const attempt = attemptNow();
+  const { end, hints = 0 } = attempt ?? {};
+  const grades = (attempt?.grades ?? []).filter(
+    ({ at }) => end?.outcome !== "gave-up" || at < end.at,
+  );
+  const best = grades.find(isPass) ?? bestOf(grades);
+  const minutes = minutesBetween(startedAt, end?.at ?? endedAt) ?? 0;
+  const inTime = bestOf(
+    grades.filter(({ at }) => (minutesBetween(startedAt, at) ?? 0) <= plannedMinutes),
+  );
+  const failing = (best?.properties ?? [])
+    .filter(([, outcome]) => outcome !== "held")
+    .map(([id]) => id);
+  const over = (best?.budgets ?? [])
+    .filter(([, outcome]) => outcome !== "within")
+    .map(([id]) => id);
+  const levels =
+    attempt?.levelsPassedAt === undefined ? undefined : levelMinutesText(levelMinutes(attempt));
+  const facts = [
+    end?.outcome === "passed" && "Passed: every property and budget holds.",
+    end?.outcome === "gave-up" && "You opened the solution; only the grades before that count.",
+    levels !== undefined && `Levels passed: ${levels.join(", ") || "none"}.`,
+    best?.verdict === "ungradable" && `Your code could not be graded: ${best.reason}.`,
+    best?.verdict === "failed" && failing.length > 0 && `Failing: ${failing.join(", ")}.`,
+    over.length > 0 && `Not within budget: ${over.join(", ")}.`,
+    minutes > plannedMinutes && `When time was up, you had ${inTime?.points ?? 0} points.`,
+  ];
+  return { points: best?.points ?? 0, minutes, hints, facts: facts.filter((it) => it !== false) };
+}
+
+async function repairResult(ctx: CliContext, { task, startedAt }: OpenMock): Promise<RoundResult> {
+  const open = readRepair(findWorkspace(ctx.cwd), task);
+  const ended =
+    open === undefined ? undefined : await endRepair(ctx, task, open, await checkRepair(ctx, task));
+  const end = readRecords(ctx)
+    .of(task)
+    .repairs.find(({ at }) => at >= startedAt);
+  if (end === undefined) throw new KataError("no-repair", { slug: task });
+  const mistakes = (ended?.result.mistakes ?? []).map(
+    ({ bug, isGone }) => `${isGone ? "Fixed" : "Missed"}: ${bug}`,
+  );
+  return {
+    points: end.points,
+    minutes: end.minutes,
+    hints: 0,
+    seed: end.seed,
+    facts: [`${scoreText(end)}.`, ...mistakes],
+  };
+}
+
+async function designResult(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
+  const workspace = findWorkspace(ctx.cwd);
+  const dir = join(workspace, mock.folder);
+  if (isMissingOrEmpty(interviewFolder(dir).log))
+    return { points: 0, minutes: 0, hints: 0, facts: ["The interview did not take place."] };
+  const { session, folder } = await openSession(ctx, workspace, { resume: dir });
+  const time = { minutes: Math.round(session.at / 60_000), hints: session.hints };
+  const sheet = readSheet(folder.worksheet);
+  if (sheet === undefined)
+    return { ...time, points: 0, facts: ["The worksheet could not be read."] };
+  const report = gradeWorksheet(session.system, sheet, {
+    hints: false,
+    threshold: 60,
+    set: session.change?.set ?? {},
+  });
+  const { computed, matched } = report;
+  const points = Math.round(
+    (100 * (computed.points + matched.points)) / (computed.of + matched.of),
+  );
+  return { ...time, points, facts: [verdictText(report)] };
+}

@@ -1,0 +1,109 @@
+import { scaleLinear } from "d3-scale";
+import type { KataHistory, PastGrade } from "../../../../graders/practice/record/kata-history.ts";
+import { PLOT } from "../../../ui/page/frame.ts";
+import { type ChartPoint, type Series, lineChart } from "../../../ui/page/line-chart.ts";
+import { logAxis } from "../../../ui/page/log-axis.ts";
+import { localTime } from "./local-time.ts";
+import { timeAxis } from "./time-axis.ts";
+
+/** Charts the points of scored grades over time. Undefined if there are none. */
+export function scoreChart(
+  { kata, attempts }: KataHistory,
+  scored: readonly PastGrade[],
+): string | undefined {
+  const grades = scored.filter(({ at }) => isInstant(at));
+  if (grades.length === 0) return undefined;
+  const starts = attempts.flatMap(({ startedAt }) => startedAt ?? []).filter(isInstant);
+  const series = bySpec(grades, ({ points }) => points);
+  const startPoints = starts.map((at) => ({
+    x: instant(at),
+    y: 0,
+    title: `started ${localTime(at)}`,
+  }));
+  const times = [...grades.map(({ at }) => instant(at)), ...startPoints.map(({ x }) => x)];
+  const scale = scaleLinear().domain([0, 100]).range([PLOT.bottom, PLOT.top]);
+  const ticks = [0, 25, 50, 75, 100].map((value) => ({ at: scale(value), text: String(value) }));
+  const summaries = grades.map((grade) => `${localTime(grade.at)} ${describeGrade(grade)}`);
+  return lineChart({
+    id: `score-${kata}`,
+    title: `${kata}: points of full grades over time`,
+    description: `Filled dots are passes. ${summaries.join("; ")}.`,
+    x: timeAxis(times, [PLOT.left, PLOT.right]),
+    y: { label: "points of 100", ticks, scale },
+    series: [
+      ...series,
+      ...(startPoints.length === 0
+        ? []
+        : [{ name: "start", look: "event", mark: "diamond", points: startPoints } as const]),
+    ],
+  });
+}
+
+/** Charts mean time ratios over time. Undefined if no grade was timed. */
+export function ratioChart(
+  { kata }: KataHistory,
+  grades: readonly PastGrade[],
+): string | undefined {
+  const timed = grades.filter(({ ratio, at }) => ratio !== undefined && isInstant(at));
+  if (timed.length === 0) return undefined;
+  const ratioOf = ({ ratio }: PastGrade): number => ratio ?? 1;
+  const x = timeAxis(
+    timed.map(({ at }) => instant(at)),
+    [PLOT.left, PLOT.right],
+  );
+  const [from, to] = x.scale.domain().map((date) => date.getTime());
+  const reference = [from, to].flatMap((at) => (at === undefined ? [] : [{ x: at, y: 1 }]));
+  const values = [...timed.map(ratioOf), 1];
+  const summaries = timed.map((grade) => `${localTime(grade.at)} ${ratioOf(grade).toFixed(2)}x`);
+  return lineChart({
+    id: `ratio-${kata}`,
+    title: `${kata}: time against the reference, over time`,
+    description: `Geometric mean of the time budgets' ratios. ${summaries.join("; ")}.`,
+    x,
+    y: logAxis(
+      "times the reference (logarithmic)",
+      values,
+      [PLOT.bottom, PLOT.top],
+      formatMultiple,
+    ),
+    series: [
+      { name: "reference", look: "reference", points: reference },
+      ...bySpec(timed, ratioOf),
+    ],
+  });
+}
+
+/** Separates grades by the current spec from older ones, because they are not comparable. */
+function bySpec(grades: readonly PastGrade[], valueOf: (grade: PastGrade) => number): Series[] {
+  const pointOf = (grade: PastGrade): ChartPoint => ({
+    x: instant(grade.at),
+    y: valueOf(grade),
+    fill: grade.isWhole && grade.verdict === "passed" ? "full" : "hollow",
+    title: `${localTime(grade.at)}: ${describeGrade(grade)}`,
+  });
+  const older = grades.filter(({ isByOlderSpec }) => isByOlderSpec).map(pointOf);
+  const current = grades.filter(({ isByOlderSpec }) => !isByOlderSpec).map(pointOf);
+  const series: Series[] = [
+    { name: "by an older spec", look: "reference", mark: "square", points: older },
+    { name: "by this spec", look: "mine", mark: "dot", points: current },
+  ];
+  return series.filter(({ points }) => points.length > 0);
+}
+
+function describeGrade({ verdict, points, isWhole, isByOlderSpec }: PastGrade): string {
+  return `${verdict} ${points}${isWhole ? "" : " without budgets"}${isByOlderSpec ? " by an older spec" : ""}`;
+}
+
+/** The history file may have been edited by hand. */
+function isInstant(at: string): boolean {
+  return Number.isFinite(instant(at));
+}
+
+function instant(at: string): number {
+  // oxlint-disable-next-line no-restricted-globals -- parses a stored instant, not the clock
+  return Date.parse(at);
+}
+
+function formatMultiple(value: number): string {
+  return `${Number(value.toPrecision(2))}x`;
+}

@@ -1,0 +1,143 @@
+import { withoutControls, plural } from "../../../../graders/index.ts";
+import { bestOf } from "../../../../graders/practice/record/grade.ts";
+import type {
+  KataHistory,
+  PastAttempt,
+  PastGrade,
+} from "../../../../graders/practice/record/kata-history.ts";
+import type { CliContext } from "../../../context.ts";
+import { levelMinutesText } from "../../../ui/grade/level-text.ts";
+import { ratioText } from "../../../ui/grade/ratio-text.ts";
+import { formatTable } from "../../../ui/terminal/format-table.ts";
+import { createStyle, type Style } from "../../../ui/terminal/style.ts";
+import { wrap } from "../../../ui/terminal/wrap.ts";
+import { localTime } from "./local-time.ts";
+import { sparkline } from "./sparkline.ts";
+
+const SPARK_WIDTH = 10;
+const MAX_GRADES = 12;
+/** Marks points that were awarded by an older spec. */
+const OLDER_SPEC_MARK = "*";
+
+type Screen = Pick<CliContext, "columns" | "color">;
+
+/** One row per kata: attempts, points over time, and its best results. */
+export function historyText(katas: readonly KataHistory[], ctx: Screen): string {
+  const style = createStyle(ctx.color);
+  const head = ["kata", "tries", "points", "best", "ratio", "to pass", "hints"];
+  const rows = katas.map((history) => {
+    const { kata, tries, best, ratio, toPass, hints } = summaryOf(history);
+    const bars = sparkline(points(scoredGrades(history.attempts)), 100, SPARK_WIDTH);
+    return [withoutControls(kata), tries, bars, best, ratio, toPass, hints];
+  });
+  const align = ["left", "right", "left", "right", "right", "right", "right"] as const;
+  const next =
+    "One kata in full: kata history <slug>\nAs a page:        kata history --html <file>";
+  const table = formatTable([head, ...rows], align, ctx.columns, style);
+  const blocks = [table, legend(katas, ctx.columns), next];
+  return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
+}
+
+/** The cells of a kata's summary row. */
+export function summaryOf({ kata, attempts }: KataHistory): Record<Column, string> {
+  const grades = scoredGrades(attempts);
+  const best = bestOf(grades);
+  const fastest = smallest(attempts.map(({ minutesToPass }) => minutesToPass));
+  return {
+    kata,
+    tries: String(attempts.length),
+    best: best === undefined ? "-" : `${best.points}${best.isByOlderSpec ? OLDER_SPEC_MARK : ""}`,
+    ratio: ratioText(smallest(grades.map(({ ratio }) => ratio))),
+    toPass: fastest === undefined ? "-" : `${fastest} min`,
+    hints: String(attempts.reduce((sum, { hints }) => sum + hints, 0)),
+  };
+}
+
+type Column = "kata" | "tries" | "best" | "ratio" | "toPass" | "hints";
+
+/** Every attempt at one kata, with its grades. */
+export function kataHistoryText(history: KataHistory, ctx: Screen): string {
+  const style = createStyle(ctx.color);
+  const { attempts, kata } = history;
+  const count = `${attempts.length} ${plural(attempts.length, "attempt")}`;
+  const blocks = [style.bold(withoutControls(`${kata}: ${count}`))];
+  for (const [index, attempt] of attempts.entries()) {
+    blocks.push(attemptBlock(attempt, index + 1, style, ctx.columns));
+  }
+  blocks.push(legend([history], ctx.columns));
+  return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
+}
+
+function attemptBlock(attempt: PastAttempt, number: number, style: Style, columns: number): string {
+  const { startedAt, grades } = attempt;
+  const start = startedAt === undefined ? "" : `, started ${localTime(startedAt)}`;
+  const lines = [style.bold(`Attempt ${number}${start}`)];
+  const bars = sparkline(points(scoredGrades([attempt])), 100, 40);
+  if (bars !== "") lines.push(`  ${bars}`);
+  lines.push(wrap(factsOf(attempt).join(", "), columns, "  "));
+  const shown = grades.slice(-MAX_GRADES);
+  const earlier = grades.length - shown.length;
+  if (earlier > 0) lines.push(`  … ${earlier} earlier grades`);
+  const cells = shown.map((grade) => [
+    localTime(grade.at),
+    grade.reason === undefined ? grade.verdict : `${grade.verdict}: ${grade.reason}`,
+    `${grade.points}${grade.isByOlderSpec ? OLDER_SPEC_MARK : ""}`,
+    ratioText(grade.ratio),
+    noteOf(grade),
+  ]);
+  if (cells.length > 0) {
+    const hasNotes = shown.some((grade) => noteOf(grade) !== "");
+    const head = ["when", "verdict", "points", "ratio", "remark"];
+    const align = ["left", "left", "right", "right", "left"] as const;
+    const rows = [head, ...cells].map((row) => (hasNotes ? row : row.slice(0, -1)));
+    const table = formatTable(rows, align, columns - 2, style);
+    lines.push("", table.replaceAll(/^(?=.)/gm, "  "));
+  }
+  return lines.join("\n");
+}
+
+/** Summarizes an attempt in short phrases. */
+export function factsOf(attempt: PastAttempt): string[] {
+  const { best, minutesToPass, timedMinutes, hints, gaveUp, ratio } = attempt;
+  const over = timedMinutes === undefined ? 0 : (minutesToPass ?? 0) - timedMinutes;
+  const neverPassed = minutesToPass === undefined;
+  return [
+    best === undefined ? "no points yet" : `best ${best}`,
+    ...levelMinutesText(attempt.levelMinutes ?? []),
+    ...(neverPassed ? [] : [`first pass after ${minutesToPass} min`]),
+    ...(timedMinutes === undefined ? [] : [`clock of ${timedMinutes} min`]),
+    ...(over > 0 ? [`${over} min over`] : []),
+    ...(ratio === undefined ? [] : [`${ratioText(ratio)} the reference`]),
+    `${hints} ${plural(hints, "hint")}`,
+    ...(gaveUp ? ["solution opened"] : []),
+  ];
+}
+
+/** The remark column of a grade. */
+export function noteOf({ scope, isRegrade }: PastGrade): string {
+  if (isRegrade) return "graded again";
+  return { whole: "", properties: "no budgets", trial: "in part" }[scope];
+}
+
+/** The grades whose points count, oldest first. */
+export function scoredGrades(attempts: readonly PastAttempt[]): PastGrade[] {
+  return attempts.flatMap(({ grades }) => grades.filter(({ scope }) => scope !== "trial"));
+}
+
+function legend(katas: readonly KataHistory[], columns: number): string {
+  const grades = katas.flatMap(({ attempts }) => attempts.flatMap(({ grades: all }) => all));
+  if (!grades.some(({ isByOlderSpec }) => isByOlderSpec)) return "";
+  return wrap(
+    `${OLDER_SPEC_MARK} graded against an older spec. Grade again: kata grade --outdated`,
+    columns,
+  );
+}
+
+function points(grades: readonly PastGrade[]): number[] {
+  return grades.map((grade) => grade.points);
+}
+
+function smallest(values: readonly (number | undefined)[]): number | undefined {
+  const known = values.filter((value) => value !== undefined);
+  return known.length === 0 ? undefined : Math.min(...known);
+}

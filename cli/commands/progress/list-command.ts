@@ -1,0 +1,35 @@
+import { EXIT, type ExitCode, LEVEL_ORDER } from "../../../graders/index.ts";
+import { isByOlderSpec } from "../../../graders/practice/record/kata-record.ts";
+import { readKataList } from "../../../graders/practice/status/kata-list.ts";
+import { chooseNext } from "../../../graders/practice/status/next-kata.ts";
+import type { CliContext } from "../../context.ts";
+import { requireOneOf } from "../../flows/require-one-of.ts";
+import { listTable } from "../../ui/list-table.ts";
+import type { ArgsOf } from "../args-of.ts";
+import type { LIST } from "./usage.ts";
+
+/** Lists the katas with the user's progress. It avoids heavy imports. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<ExitCode> {
+  const { rows: index, records } = await readKataList(ctx);
+  const chapters = [...new Set(index.map((entry) => entry.chapter))].sort();
+  if (args.chapter !== undefined) requireOneOf("list", "--chapter", args.chapter, chapters);
+  if (args.level !== undefined) requireOneOf("list", "--level", args.level, LEVEL_ORDER);
+
+  const rows = index
+    .filter((entry) => args.chapter === undefined || entry.chapter === args.chapter)
+    .filter((entry) => args.level === undefined || entry.level === args.level);
+
+  if (args.json === true) {
+    const katas = rows.map(({ record, pack, ...entry }) => ({
+      ...entry,
+      pack: pack ?? null,
+      state: record.state,
+      best: record.best?.points ?? null,
+      isByOlderSpec: isByOlderSpec(record, entry),
+    }));
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, katas }, null, 2)}\n`);
+  } else {
+    ctx.stdout.write(listTable(rows, chooseNext(rows, records), ctx));
+  }
+  return EXIT.ok;
+}

@@ -1,0 +1,75 @@
+import type { PlannedDate } from "../../../../graders/practice/plan/lay-out-plan.ts";
+import { addDays, type CalendarDate } from "../../../../graders/practice/schedule/calendar-date.ts";
+
+/** RFC 5545, 3.1: a content line has at most 75 octets before its CRLF. */
+const MAX_OCTETS = 75;
+const START_OF_2026_MS = 1_767_225_600_000;
+
+/** The plan as an iCalendar file (RFC 5545): one all-day event per date, not marked as busy. */
+export function planCalendar(dates: readonly PlannedDate[], name: string, now: Date): string {
+  const stamp = now.toISOString().replace(/[-:]|\.\d+/g, "");
+  // Calendars update an event only if its sequence is higher. Seconds since 2026 fit in 31 bits
+  // until 2094.
+  const sequence = Math.max(0, Math.floor((now.getTime() - START_OF_2026_MS) / 1_000));
+  const lines = [
+    "BEGIN:VCALENDAR",
+    "VERSION:2.0",
+    "PRODID:-//kata//35-day plan//EN",
+    "CALSCALE:GREGORIAN",
+    `X-WR-CALNAME:${escapeText(name)}`,
+    ...dates.flatMap((day) => eventLines(day, stamp, sequence)),
+    "END:VCALENDAR",
+  ];
+  return lines.map((line) => `${foldLine(line)}\r\n`).join("");
+}
+
+function eventLines({ date, work, items }: PlannedDate, stamp: string, sequence: number): string[] {
+  const title = work === undefined ? "what is left" : `${work.day.id} ${work.day.title}`;
+  const description = [
+    ...(work?.day.topics ?? []).map((topic) => `- ${topic}`),
+    ...(work === undefined ? [] : [work.day.practice]),
+    ...(work?.day.reading === undefined ? [] : [`Read: ${work.day.reading.command}`]),
+    ...items.map(({ command, minutes, state, of, extra }) => {
+      const note = state === "done" ? ", done" : state === "moved" ? `, from day ${of}` : "";
+      return `${command} (${minutes} min${note}${extra === true ? ", extra" : ""})`;
+    }),
+  ];
+  return [
+    "BEGIN:VEVENT",
+    // Stable for each day of the plan, so that a later import replaces this event.
+    `UID:${work?.day.id ?? date}@kata-plan`,
+    `DTSTAMP:${stamp}`,
+    `SEQUENCE:${sequence}`,
+    `DTSTART;VALUE=DATE:${compact(date)}`,
+    `DTEND;VALUE=DATE:${compact(addDays(date, 1))}`,
+    `SUMMARY:${escapeText(`kata: ${title}`)}`,
+    `DESCRIPTION:${escapeText(description.join("\n"))}`,
+    "TRANSP:TRANSPARENT",
+    "END:VEVENT",
+  ];
+}
+
+function compact(date: CalendarDate): string {
+  return date.replaceAll("-", "");
+}
+
+/** RFC 5545, 3.3.11: backslash, semicolon and comma are escaped, and a line break is `\n`. */
+export function escapeText(text: string): string {
+  return text.replace(/[\\;,]/g, String.raw`\$&`).replace(/\r\n|\r|\n/g, String.raw`\n`);
+}
+
+/** RFC 5545, 3.1: a long line continues after CRLF and one space. Characters are never split. */
+export function foldLine(line: string): string {
+  let folded = "";
+  let octets = 0;
+  for (const character of line) {
+    const size = Buffer.byteLength(character);
+    if (octets + size > MAX_OCTETS) {
+      folded += "\r\n ";
+      octets = 1;
+    }
+    folded += character;
+    octets += size;
+  }
+  return folded;
+}

@@ -1,0 +1,153 @@
+import {
+  pathFrom,
+  instantOf,
+  EXIT,
+  type ExitCode,
+  KataError,
+  LEVEL_ORDER,
+  readIndex,
+} from "../../../../graders/index.ts";
+import { mockOffer } from "../../../../graders/practice/mock/mock-offer.ts";
+import { layOutPlan, type PlannedDate } from "../../../../graders/practice/plan/lay-out-plan.ts";
+import { loadIsDone } from "../../../../graders/practice/plan/load-is-done.ts";
+import { findWork, type PlanItem } from "../../../../graders/practice/plan/plan-work.ts";
+import { daysOf, loadPlan } from "../../../../graders/practice/plan/plan.ts";
+import {
+  savePlan,
+  readSavedPlan,
+  type SavedPlan,
+} from "../../../../graders/practice/plan/saved-plan.ts";
+import { isPass } from "../../../../graders/practice/record/grade.ts";
+import { type Records, readRecords } from "../../../../graders/practice/record/records.ts";
+import {
+  type CalendarDate,
+  dateOf,
+  isCalendarDate,
+} from "../../../../graders/practice/schedule/calendar-date.ts";
+import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
+import type { CliContext } from "../../../context.ts";
+import { writePage } from "../../../ui/page/write-page.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import type { PLAN } from "../usage.ts";
+import { planCalendar } from "./plan-calendar.ts";
+import { planText } from "./plan-text.ts";
+
+/** Nobody makes up for a missed day in one evening, so work beyond this moves to the next day. */
+const DEFAULT_DAILY_MINUTES = 120;
+
+/** Shows the 35-day plan or a track: today's work, what was carried over, and what is ahead. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
+  const today = dateOf(ctx.now());
+  const saved = args.start === undefined ? readSavedPlan(workspace) : undefined;
+  const chosen = choose(args, saved, today);
+  const isBegun = args.start !== undefined || saved !== undefined;
+  if (isBegun && JSON.stringify(chosen) !== JSON.stringify(saved)) savePlan(workspace, chosen);
+
+  const plan = loadPlan();
+  const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
+  const records = readRecords(ctx);
+  const isDone = await loadIsDone(ctx, records);
+  const work = findWork(daysOf(plan, chosen.track), index, (slug) => records.of(slug).state);
+  const { start, minutes, track } = chosen;
+  const spentToday = minutesSpent(
+    records,
+    work.flatMap(({ items }) => items),
+    today,
+  );
+  const dates = layOutPlan({
+    days: work,
+    start,
+    today,
+    isDone,
+    spentToday,
+    minutes: minutes ?? DEFAULT_DAILY_MINUTES,
+  });
+
+  if (args.ics !== undefined) writeCalendar(ctx, args.ics, dates, track);
+  const mock = isBegun
+    ? mockOffer(workspace, records, ctx.now(), `${start}T00:00:00.000Z`)
+    : undefined;
+  const shown = { plan, mock, isDone, dates, today, isBegun, chosen, isWhole: args.all === true };
+  if (args.json === true) {
+    const days = dates.map(({ date, work: of, items }) => ({
+      date,
+      day: of?.day.id ?? null,
+      title: of?.day.title ?? null,
+      topics: of?.day.topics ?? [],
+      items,
+      reading: of?.day.reading ?? null,
+      // Always empty, but a released field.
+      planned: [],
+    }));
+    const facts = { start, begun: isBegun, minutes: minutes ?? null, track: track ?? null, today };
+    ctx.stdout.write(
+      `${JSON.stringify({ schemaVersion: 1, ...facts, mock: mock ?? null, days }, null, 2)}\n`,
+    );
+  } else {
+    ctx.stdout.write(planText(shown, ctx));
+  }
+  return EXIT.ok;
+}
+
+/** The options override the saved plan. Without either, the plan starts today. */
+function choose(
+  { start, minutes, track }: ArgsOf<typeof PLAN>,
+  saved: SavedPlan | undefined,
+  today: CalendarDate,
+): SavedPlan {
+  const chosenMinutes = minutes ?? saved?.minutes;
+  const chosenTrack = requireTrack(track) ?? saved?.track;
+  return {
+    start: start === undefined ? (saved?.start ?? today) : requireDate(start, today),
+    ...(chosenMinutes === undefined ? {} : { minutes: chosenMinutes }),
+    ...(chosenTrack === undefined ? {} : { track: chosenTrack }),
+  };
+}
+
+function requireDate(value: string, today: CalendarDate): CalendarDate {
+  if (value === "today") return today;
+  if (isCalendarDate(value)) return value;
+  const why = `use a date like ${today}, or today`;
+  throw new KataError("bad-option", {
+    option: "--start",
+    value: `"${value}"`,
+    why,
+    command: "plan",
+  });
+}
+
+function requireTrack(value: string | undefined): SavedPlan["track"] {
+  const level = LEVEL_ORDER.find((name) => name === value);
+  if (value === undefined || level !== undefined) return level;
+  const why = `it must be one of ${LEVEL_ORDER.join(", ")}`;
+  throw new KataError("bad-option", {
+    option: "--track",
+    value: `"${value}"`,
+    why,
+    command: "plan",
+  });
+}
+
+/** The planned minutes of the katas that were first passed today. */
+function minutesSpent(records: Records, items: readonly PlanItem[], today: CalendarDate): number {
+  return items
+    .filter(({ kind, slug }) => {
+      if (kind !== "kata") return false;
+      const passedAt = instantOf(records.of(slug).grades.find(isPass)?.at);
+      return passedAt !== undefined && dateOf(passedAt) === today;
+    })
+    .reduce((sum, { minutes }) => sum + minutes, 0);
+}
+
+function writeCalendar(
+  ctx: CliContext,
+  path: string,
+  dates: readonly PlannedDate[],
+  track: string | undefined,
+): void {
+  const name = track === undefined ? "kata: 35 days" : `kata: ${track} track`;
+  const text = planCalendar(dates, name, ctx.now());
+  const file = writePage(ctx.cwd, path, text, "PRODID:-//kata//");
+  ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
+}

@@ -1,0 +1,157 @@
+import type { PlannedDate, PlannedItem } from "../../../../graders/practice/plan/lay-out-plan.ts";
+import type { PlanItem } from "../../../../graders/practice/plan/plan-work.ts";
+import type { Plan } from "../../../../graders/practice/plan/plan.ts";
+import type { SavedPlan } from "../../../../graders/practice/plan/saved-plan.ts";
+import {
+  type CalendarDate,
+  daysBetween,
+  weekdayOf,
+} from "../../../../graders/practice/schedule/calendar-date.ts";
+import type { CliContext } from "../../../context.ts";
+import { MARKS, isPlain } from "../../../ui/terminal/marks.ts";
+import { createStyle, type Style } from "../../../ui/terminal/style.ts";
+import { wrap } from "../../../ui/terminal/wrap.ts";
+import { GRID_WIDTH, planGrid } from "./plan-grid.ts";
+
+export interface ShownPlan {
+  readonly plan: Plan;
+  readonly dates: readonly PlannedDate[];
+  readonly today: CalendarDate;
+  readonly isDone: (item: PlanItem) => boolean;
+  /** Whether its start date is saved. If not, it is shown as if it started today. */
+  readonly isBegun: boolean;
+  readonly chosen: SavedPlan;
+  /** Every date instead of the overview. */
+  readonly isWhole: boolean;
+  /** The command for a mock round, offered once a week. */
+  readonly mock?: string | undefined;
+}
+
+const DAYS_AHEAD = 6;
+
+/** Formats a plan: today in full, then the grid or one line per date. */
+export function planText(shown: ShownPlan, ctx: Pick<CliContext, "columns" | "color">): string {
+  const { dates, today, isBegun, isWhole, chosen } = shown;
+  const style = createStyle(ctx.color);
+  const width = Math.min(ctx.columns, 100);
+  const current = dates.find(({ date }) => date === today);
+  const others = dates.filter(({ date }) => {
+    const ahead = daysBetween(chosen.start > today ? chosen.start : today, date);
+    return isWhole || !isBegun || (date > today && ahead >= 0 && ahead <= DAYS_AHEAD);
+  });
+  // A screen reader is better served by a list.
+  const hasGrid = !isWhole && chosen.track === undefined && width >= GRID_WIDTH && !isPlain();
+  const blocks = [
+    style.bold(wrap(headline(shown), width)),
+    ...(current !== undefined && isBegun ? [dayBlock(current, style, width)] : []),
+    shown.mock === undefined ? "" : `This week's mock round: ${shown.mock}`,
+    hasGrid
+      ? planGrid(dates, today, shown.isDone, style)
+      : others.map((date) => dateLine(date, shown, style, width)).join("\n"),
+    wrap(footer(shown, chosen), width),
+  ];
+  return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
+}
+
+function headline({ plan, dates, today, isBegun, chosen }: ShownPlan): string {
+  const { start, track } = chosen;
+  const length = dates.filter(({ work }) => work !== undefined).length;
+  const title = plan.tracks.find(({ name }) => name === track)?.title;
+  const name = title === undefined ? `The ${length}-day plan` : `The ${track} track: ${title}`;
+  if (!isBegun) return `${name}, if you start today:`;
+  const dayNumber = daysBetween(start, today) + 1;
+  if (dayNumber < 1) return `${name} begins on ${weekdayOf(start)} ${start}.`;
+  if (dayNumber > length) return `${name} began on ${start}; its ${length} days are over.`;
+  const week = track === undefined ? plan.weeks[Math.floor((dayNumber - 1) / 7)] : undefined;
+  const of = week === undefined ? "" : `, ${week}`;
+  return `${name}: day ${dayNumber} of ${length}${of}.`;
+}
+
+function dayBlock({ work, items }: PlannedDate, style: Style, width: number): string {
+  const lines: string[] = [];
+  if (work !== undefined) {
+    const { id, title, topics, practice } = work.day;
+    lines.push(style.bold(`Today, ${id}: ${title}`));
+    lines.push(...topics.map((topic) => wrap(topic, width, "  - ", "    ")));
+    lines.push(wrap(`Try: ${practice}`, width, "  ", "    "));
+  } else {
+    lines.push(style.bold("Today: what is left"));
+  }
+  const extras = items.filter(({ extra }) => extra);
+  lines.push(
+    ...items.filter(({ extra }) => !extra).flatMap((item) => itemLines(item, style, width)),
+  );
+  const { reading, worksheet } = work?.day ?? {};
+  const later = (work?.items ?? []).filter(
+    (own) => !items.some(({ command }) => command === own.command),
+  );
+  const more = [
+    later.length > 0 && `Moved to a later day: ${later.map(itemName).join(", ")}`,
+    reading && `Read: ${reading.command} (${reading.about})`,
+    worksheet && `Or as a mock interview: kata mock --format design --task ${worksheet}`,
+    extras.length > 0 && `Extras: ${extras.map(itemName).join(", ")}`,
+  ];
+  for (const line of more) if (line) lines.push(wrap(line, width, "  ", "    "));
+  return lines.join("\n");
+}
+
+function itemLines(
+  { command, title, minutes, state, of }: PlannedItem,
+  style: Style,
+  width: number,
+): string[] {
+  const mark =
+    state === "done"
+      ? style.green(MARKS.good)
+      : state === "moved"
+        ? style.yellow(MARKS.part)
+        : MARKS.none;
+  const note = state === "done" ? ", done" : state === "moved" ? `, from day ${of}` : "";
+  const facts = `${command} (${minutes} min${note})`;
+  return [wrap(facts, width, `  ${mark} `, "      "), style.dim(wrap(title, width, "      "))];
+}
+
+function dateLine(
+  { date, work, items }: PlannedDate,
+  { today, isWhole }: ShownPlan,
+  style: Style,
+  width: number,
+): string {
+  const names = items.filter(({ extra }) => !extra).map(itemName);
+  const extras = items.filter(({ extra }) => extra).map(itemName);
+  const more = isWhole ? `extras: ${extras.join(", ")}` : `+${extras.length} extra`;
+  const title = work === undefined ? "What is left" : `${work.day.id} ${work.day.title}`;
+  const own = [...names, work?.day.reading?.command ?? []].flat().join(", ");
+  const what = [own, extras.length > 0 && more].filter(Boolean).join("; ");
+  const head = `${weekdayOf(date)} ${date}  ${title}`;
+  const line = wrap(what === "" ? head : `${head}: ${what}`, width, "", "                  ");
+  return date === today ? style.bold(line) : line;
+}
+
+function itemName({ slug, kind, state = "open" }: PlanItem & Partial<PlannedItem>): string {
+  const name = kind === "kata" ? slug : `${kind} ${slug}`;
+  return state === "open" ? name : `${name} (${state})`;
+}
+
+function footer(
+  { dates, today, isBegun, isWhole }: ShownPlan,
+  { start, track, minutes }: SavedPlan,
+): string {
+  const options = [
+    ...(track === undefined ? [] : [` --track ${track}`]),
+    ...(minutes === undefined ? [] : [` --minutes ${minutes}`]),
+  ].join("");
+  const details = isWhole ? [] : ["Every day's exercises: kata plan --all"];
+  if (!isBegun) return [`Start: kata plan --start today${options}`, ...details].join("\n");
+  const all = dates.flatMap(({ items }) => items).filter(({ extra }) => !extra);
+  const done = all.filter(({ state }) => state === "done").length;
+  const past = new Set(dates.filter(({ date }) => date < today).map(({ work }) => work?.day.id));
+  const moved = all.filter(({ state, of }) => state === "moved" && past.has(of)).length;
+  const more = [
+    `${done} of ${all.length} done since ${start}.`,
+    ...(moved === 0 ? [] : [`${moved} carried over from earlier days.`]),
+    ...(moved > 0 && minutes === undefined ? ["Too much for a day? kata plan --minutes 60"] : []),
+    ...details,
+  ];
+  return more.join("\n");
+}

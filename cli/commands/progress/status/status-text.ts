@@ -1,0 +1,45 @@
+import { nextCommand } from "../../../../graders/practice/status/next-kata.ts";
+import type { Status } from "../../../../graders/practice/status/read-status.ts";
+import type { CliContext } from "../../../context.ts";
+import { isPlain } from "../../../ui/terminal/marks.ts";
+import { createStyle } from "../../../ui/terminal/style.ts";
+import { wrap } from "../../../ui/terminal/wrap.ts";
+
+const BAR_WIDTH = 20;
+
+/** The user's progress, in a few lines. */
+export function statusText(
+  { katas, passed, begun, due, outdated, mock, next }: Status,
+  ctx: Pick<CliContext, "columns" | "color">,
+): string {
+  const style = createStyle(ctx.color);
+  const lines = [progressLine({ katas, passed })];
+  if (begun.length > 0) {
+    const list = begun
+      .map(({ slug, best }) => (best === 0 ? slug : `${slug} (${best} points)`))
+      .join(", ");
+    lines.push(wrap(`In progress: ${list}`, ctx.columns, "", "  "));
+  }
+  if (due.length > 0) {
+    lines.push(wrap(`Due again: ${due.join(", ")} (kata practice drill)`, ctx.columns, "", "  "));
+  }
+  if (outdated.length > 0) {
+    const line = `Graded by an older spec: ${outdated.join(", ")} (kata grade --outdated)`;
+    lines.push(wrap(line, ctx.columns, "", "  "));
+  }
+  lines.push(
+    next === null
+      ? "You have passed every kata. Write one: kata author new <slug>"
+      : `Next: ${style.bold(nextCommand(next))}`,
+    mock === null
+      ? "Ten minutes of questions: kata practice cards"
+      : `This week's mock round: ${mock}`,
+  );
+  return `${lines.join("\n")}\n`;
+}
+
+export function progressLine({ katas, passed }: Pick<Status, "katas" | "passed">): string {
+  const filled = katas === 0 ? 0 : Math.round((BAR_WIDTH * passed) / katas);
+  const bar = `[${"#".repeat(filled)}${".".repeat(BAR_WIDTH - filled)}]`;
+  return `${isPlain() ? "" : `${bar} `}${passed} of ${katas} katas passed`;
+}

@@ -1,0 +1,64 @@
+import { integerFrom } from "../integer-from.ts";
+import { JSON_OPTION, type Usage } from "../usage.ts";
+
+export const LIST = {
+  name: "list",
+  summary: "list the katas and your progress",
+  options: [
+    { flags: "--chapter <name>", help: "only the katas of one chapter" },
+    { flags: "--level <level>", help: "only beginner, intermediate or advanced" },
+    JSON_OPTION,
+  ],
+  examples: ["kata list", "kata list --level beginner"],
+} as const satisfies Usage;
+
+export const STATUS = {
+  name: "status",
+  summary: "show your progress and what is next",
+  options: [
+    { flags: "--html <file>", help: "also write it as one page, with all katas" },
+    JSON_OPTION,
+  ],
+  examples: ["kata status", "kata status --html status.html"],
+} as const satisfies Usage;
+
+export const PLAN = {
+  name: "plan",
+  summary: "follow the 35-day plan; missed work carries over",
+  options: [
+    { flags: "--start <date>", help: "start on a date like 2026-11-21, or today" },
+    {
+      flags: "--minutes <n>",
+      help: "daily time limit (default 120); the rest carries over",
+      parse: integerFrom("plan", "--minutes", { min: 10, max: 1_440 }),
+    },
+    {
+      flags: "--track <level>",
+      help: "a short track instead: beginner, intermediate or advanced",
+    },
+    { flags: "--ics <file>", help: "also write it for your calendar" },
+    { flags: "--all", help: "list the exercises of every day" },
+    JSON_OPTION,
+  ],
+  examples: [
+    "kata plan    a preview, until you start it",
+    "kata plan --start today --minutes 60",
+    "kata plan --ics kata.ics",
+    "kata plan --start 2027-01-04 --track beginner",
+  ],
+} as const satisfies Usage;
+
+export const HISTORY = {
+  name: "history",
+  positional: "[slug]",
+  summary: "show past attempts: points, speed, minutes, hints",
+  options: [{ flags: "--html <file>", help: "also write it as a page with plots" }, JSON_OPTION],
+  examples: ["kata history", "kata history bloom-filter --html history.html"],
+} as const satisfies Usage;
+
+export const NEXT = {
+  name: "next",
+  summary: "suggest the next kata",
+  options: [],
+  examples: [],
+} as const satisfies Usage;

@@ -1,0 +1,18 @@
+import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
+import { replaceFile } from "../../../graders/content/files/replace-file.ts";
+import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
+import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
+import {
+  type CheckedSystem,
+  checkedFile,
+  hashSources,
+} from "../../../graders/worksheet/definition/open-system.ts";
+
+/** Build step: validates the worksheet definitions, so that rendering does not have to. */
+for (const [slug, source] of findSystems(PACKAGE_ROOT)) {
+  const checked: CheckedSystem = {
+    sourceHash: hashSources(source),
+    system: loadSystem(PACKAGE_ROOT, slug),
+  };
+  replaceFile(checkedFile(slug), `${JSON.stringify(checked)}\n`);
+}

@@ -1,0 +1,72 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { PACKAGE_ROOT } from "../../../graders/index.ts";
+import type { CliContext } from "../../context.ts";
+import { runCommandLine } from "../../run-command-line.ts";
+import { gradedLine } from "./graded-line.ts";
+import { awkwardFolder } from "./run-cli.ts";
+
+/** A user whose clock is ours. */
+export class Candidate {
+  readonly dir: string = awkwardFolder();
+  root: string = PACKAGE_ROOT;
+  today = "2026-11-21";
+  /** Minutes past noon. */
+  minute = 0;
+
+  /** What a command prints, on both streams. */
+  async kata(...argv: string[]): Promise<string> {
+    let text = "";
+    const out = { write: (part: string): void => void (text += part) };
+    const ctx: CliContext = {
+      cwd: this.dir,
+      env: {},
+      stdout: out,
+      stderr: out,
+      isTty: false,
+      stderrIsTty: false,
+      columns: 80,
+      color: false,
+      now: () => this.at(12, this.minute),
+      root: this.root,
+      packs: [],
+    };
+    await runCommandLine(ctx, argv);
+    return text;
+  }
+
+  async json(...argv: string[]): Promise<Record<string, unknown>> {
+    return JSON.parse(await this.kata(...argv, "--json")) as Record<string, unknown>;
+  }
+
+  at(hour: number, minute: number): Date {
+    const [year = 0, month = 1, day = 1] = this.today.split("-").map(Number);
+    return new Date(year, month - 1, day, hour, minute);
+  }
+
+  /** As a whole grade at half past twelve leaves it in the history. */
+  passes(kata: string, minute = 30): void {
+    this.#record(gradedLine(kata, "passed", 100, {}, this.at(12, minute).toISOString()));
+  }
+
+  /** As a mock round that ended at half past twelve leaves it. */
+  holdsMock(format: string): void {
+    const at = this.at(12, 30).toISOString();
+    const result = { format, plannedMinutes: 45, minutes: 40, points: 80, hints: 0 };
+    this.#record(`${JSON.stringify({ event: "mock", kata: "leaky-bucket", at, ...result })}\n`);
+  }
+
+  #record(line: string): void {
+    mkdirSync(join(this.dir, ".kata"), { recursive: true });
+    writeFileSync(join(this.dir, ".kata/history.ndjson"), line, { flag: "a" });
+  }
+
+  read(file: string): string {
+    return readFileSync(join(this.dir, file), "utf8");
+  }
+
+  write(file: string, text: string): void {
+    mkdirSync(dirname(join(this.dir, file)), { recursive: true });
+    writeFileSync(join(this.dir, file), text);
+  }
+}

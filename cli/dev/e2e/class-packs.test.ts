@@ -1,0 +1,226 @@
+import { execFileSync } from "node:child_process";
+import * as fs from "node:fs";
+import { join, relative } from "node:path";
+import { beforeAll, describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { filesUnder, GradeReport } from "../../../graders/index.ts";
+import { EXAMPLE, PackFolder, SOUND } from "./pack-folder.ts";
+import { MAIN, runCli } from "./run-cli.ts";
+
+const SLUG = "acme/high-water-mark";
+const PROVING = "before its first use";
+const BUILT = "../acme/acme-for-students";
+const ATTEMPT = `attempts/${SLUG}/high-water-mark.ts`;
+/** Correct, but every call copies the last 200 offsets. */
+const SLOW = SOUND.replace("#highest = 0;", "#highest = 0;\n  #seen: number[] = [];").replace(
+  "    if (offset <= this",
+  "    this.#seen = [...this.#seen.slice(-200), offset];\n$&",
+);
+
+let place: PackFolder;
+let env: Record<string, string>;
+const student = (...args: string[]) => place.kata(args, env);
+const coach = (...args: string[]) => runCli(place.pack, args, env);
+const write = (path: string, text: string) => {
+  fs.mkdirSync(join(place.workspace, path, ".."), { recursive: true });
+  fs.writeFileSync(join(place.workspace, path), text);
+};
+const namesIn = (dir: string) => filesUnder(dir).map((file) => relative(dir, file));
+
+beforeAll(async () => {
+  place = await PackFolder.create("acme");
+  env = { XDG_STATE_HOME: join(place.workspace, "../state-home") };
+  place.write("mine.ts", SOUND);
+});
+
+test("an author's --file is graded at once, but not past the static check", async () => {
+  const trial = ["--pack", ".", "grade", SLUG, "--file", "mine.ts", "--no-budget"];
+  expect(await coach(...trial)).toMatchObject({ code: 0, stderr: "" });
+  const spec = `spec/${EXAMPLE}/high-water-mark.spec.ts`;
+  const before = place.read(spec);
+  place.write(spec, `import "node:fs";\n${before}`);
+  expect(await coach(...trial)).toMatchObject({ code: 4, stdout: "" });
+  // Outside its folder, it is somebody else's pack.
+  const stranger = await student("--pack", "../acme", "grade", SLUG, "--file", "../acme/mine.ts");
+  expect(stranger.stderr).toMatch(/before its first use[^]*tell the author/);
+  const own = await coach("pack", "build", "--for", "students");
+  expect(own).toMatchObject({ code: 4, stderr: expect.not.stringContaining("tell the author") });
+  place.write(spec, before);
+});
+
+describe("a pack for students", () => {
+  let fingerprint = "";
+  beforeAll(async () => {
+    const reason = "It says this.#highest, as only the reference does.";
+    place.change(`katas/${EXAMPLE}/kata.json`, {
+      equivalentMutants: [{ id: "1", change: "", reason }],
+    });
+    const { stdout, stderr } = await coach("pack", "build", "--for", "students");
+    fingerprint = /--fingerprint (\S+)/.exec(stdout)?.[1] ?? stderr;
+  }, 180_000);
+
+  test("has statement, examples, spec and proof, and nothing of the solutions", () => {
+    expect(fingerprint).toMatch(/^([0-9a-f]{4}-){5}[0-9a-f]{4}$/);
+    const dir = join(place.workspace, BUILT);
+    expect(namesIn(dir).map((name) => name.replace(`/${EXAMPLE}`, ""))).toEqual([
+      ".gitattributes",
+      "LICENSE",
+      "README.md",
+      "katas/README.md",
+      "katas/examples.test.ts",
+      "katas/kata.json",
+      "katas/stub.ts",
+      "package.json",
+      "proof.json",
+      "spec/high-water-mark.bench.ts",
+      "spec/high-water-mark.spec.ts",
+    ]);
+    expect(place.read(`solutions/${EXAMPLE}/solution.ts`)).toContain("#highest");
+    for (const file of filesUnder(dir))
+      expect(fs.readFileSync(file, "utf8")).not.toContain("#highest");
+  });
+
+  test("is used once its fingerprint is accepted, without a proof on this machine", async () => {
+    expect(await student("pack", "add", BUILT)).toMatchObject({ code: 0 });
+    expect(await student("start", SLUG)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("--fingerprint"),
+    });
+    expect(await student("pack", "add", BUILT, "--fingerprint", "0000")).toMatchObject({ code: 4 });
+    expect(await student("pack", "add", BUILT, "--fingerprint", fingerprint)).toMatchObject({
+      code: 0,
+    });
+    expect(await student("start", SLUG)).toMatchObject({ code: 0, stderr: "" });
+    for (const command of ["solution", "review", "hunt", "verify"])
+      expect((await student(command, SLUG)).stderr).toContain("was built for students");
+  });
+
+  test("tells a slow attempt from a sound one, and calls that an estimate", async () => {
+    write(ATTEMPT, SOUND);
+    const sound = await student("grade", SLUG);
+    expect(sound.stdout).toMatch(/budgets are estimates[^]*Score 100\/100/);
+    expect(sound.stdout).not.toContain("kata review");
+    write(ATTEMPT, SLOW);
+    const slow = GradeReport.parse(JSON.parse((await student("grade", SLUG, "--json")).stdout));
+    expect(slow).toMatchObject({
+      advisory: true,
+      reason: "over-budget",
+      score: { properties: 70 },
+    });
+    expect(sound.stdout).toContain(`spec ${slow.specHash}`);
+  });
+
+  test.each([
+    [`spec/${EXAMPLE}/high-water-mark.spec.ts`, 4],
+    ["proof.json", 2],
+  ])("is refused when its %s has changed", async (file, code) => {
+    const before = place.read(`acme-for-students/${file}`);
+    place.write(`acme-for-students/${file}`, `${before}\n`);
+    expect(await student("grade", SLUG)).toMatchObject({ code, stdout: "" });
+    place.write(`acme-for-students/${file}`, before);
+  });
+
+  test("is never built over something else", async () => {
+    const run = await coach("pack", "build", "--for", "students", "--out", ".");
+    expect(run).toMatchObject({ code: 2, stderr: expect.stringContaining("holds something else") });
+  });
+});
+
+test("a timing that fails on this machine does not refuse a pack", async () => {
+  const tight = await PackFolder.create("tight");
+  const design = "/**\n * @design It is correct, and far over the time limit.\n */\n";
+  tight.write(`solutions/${EXAMPLE}/alt/slow.ts`, design + SLOW);
+  const { code, stderr } = await runCli(tight.pack, ["pack", "build", "--for", "students"]);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining("not confirmed") });
+}, 180_000);
+
+describe.skipIf(process.platform !== "linux")("autograders", () => {
+  const setUp = async (platform: string) => {
+    const dir = join(place.workspace, platform);
+    const run = await coach(
+      "--pack",
+      ".",
+      "class",
+      "setup",
+      platform,
+      "--katas",
+      "acme",
+      "--out",
+      dir,
+    );
+    expect(run).toMatchObject({ code: 0, stderr: expect.not.stringContaining(PROVING) });
+    return dir;
+  };
+
+  test("GitHub Classroom's has no solutions, and its step hands the reporter a result", async () => {
+    const dir = await setUp("github-classroom");
+    expect(namesIn(dir)).toContain(".kata-course/kata.tgz");
+    expect(namesIn(dir).join()).not.toContain("solution");
+    const workflow = parse(fs.readFileSync(join(dir, ".github/workflows/classroom.yml"), "utf8"));
+    expect(workflow.name).toBe("Autograding Tests");
+    const { run } = workflow.jobs["run-autograding-tests"].steps.find(
+      ({ id }: { id: string }) => id === "kata",
+    );
+    write(`github-classroom/${ATTEMPT}`, SOUND.replace("<=", "<"));
+    const kata = 'kata() { "$NODE" "$MAIN" "$@" --without-bubblewrap; }';
+    const output = join(place.workspace, "output");
+    const runner = {
+      RUNNER_TEMP: place.workspace,
+      GITHUB_OUTPUT: output,
+      NODE: process.execPath,
+      MAIN,
+    };
+    execFileSync("bash", ["-ec", `${kata}\n${run}`], {
+      cwd: dir,
+      env: { ...process.env, ...runner },
+      stdio: "pipe",
+    });
+    const result = Buffer.from(fs.readFileSync(output, "utf8").replace("result=", ""), "base64");
+    expect(JSON.parse(result.toString())).toMatchObject({
+      status: "fail",
+      max_score: 100,
+      tests: [
+        { name: SLUG, score: expect.any(Number), message: expect.stringContaining("violated") },
+      ],
+    });
+  });
+
+  test("Gradescope's has scripts that can be run, and the full pack", async () => {
+    const dir = await setUp("gradescope");
+    const zip = fs.readFileSync(join(dir, "autograder.zip"), "latin1");
+    for (const script of ["setup.sh", "run_autograder"]) {
+      execFileSync("bash", ["-n", join(dir, script)]);
+      fs.accessSync(join(dir, script), fs.constants.X_OK);
+      expect(zip).toContain(script);
+    }
+    expect(zip).toContain(`kata-course/packs/acme/solutions/${EXAMPLE}/solution.ts`);
+  });
+
+  test.skipIf(process.getuid?.() !== 0)(
+    "without bubblewrap, attempts run as a user of their own",
+    async () => {
+      const options = ["--katas", SLUG, "--no-verify", "--student", "ann", "--out", "graded"];
+      const container = {
+        ...env,
+        KATA_PROTECTIONS: "no-eval,prlimit,setpriv",
+        KATA_WORKER_UID: "65534",
+      };
+      const grade = () =>
+        place.kata(["--pack", "../acme", "class", "grade", "ann", ...options], container);
+      write(
+        "ann/high-water-mark.ts",
+        `// @ts-nocheck\nconsole.log("uid", process.getuid());\n${SOUND}`,
+      );
+      expect((await grade()).stderr).toMatch(/that user can read .*solution\.ts/);
+      fs.chmodSync(join(place.pack, "solutions"), 0o700);
+      expect(await grade()).toMatchObject({ code: 0 });
+      const report = fs.readFileSync(
+        join(place.workspace, `graded/reports/ann/${SLUG}.json`),
+        "utf8",
+      );
+      expect(JSON.parse(report)).toMatchObject({ verdict: "passed", output: "uid 65534\n" });
+      fs.chmodSync(join(place.workspace, "graded"), 0o777);
+      expect((await grade()).stderr).toContain("that user can write to");
+    },
+  );
+});

@@ -1,0 +1,184 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, createWriteStream, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { beforeAll, expect, test } from "vitest";
+import { ZipFile } from "yazl";
+import { loadKata, PACKAGE_ROOT } from "../../../graders/index.ts";
+import type { CommandEntry } from "../../commands/command-entry.ts";
+import { COMMANDS } from "../../commands/table.ts";
+import { gradedLine } from "./graded-line.ts";
+import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
+import { awkwardFolder, runCli, spawnCli } from "./run-cli.ts";
+
+/** What an example needs and does, where that is more than exiting with 0 in the prepared workspace. */
+interface Case {
+  before?: string[];
+  cwd?: string;
+  exit?: number;
+  /** It runs until the user ends it, so it is stopped once it has printed this. */
+  until?: RegExp;
+}
+
+const SHARD = "class grade submissions --katas lru-cache --without-bubblewrap --shard";
+const GRADED = ["class grade submissions --katas lru-cache --without-bubblewrap"];
+const MY_KATA = ["author new my-kata --chapter caching"];
+const SHEET = { exit: 1 };
+const CARDS = { until: /1 of \d+/ };
+const SHARED = ["group share --as ada --to ../our-group"];
+const CASES: Record<string, Case> = {
+  "start bloom-filter": { cwd: "../../empty" },
+  "test lru-cache --watch": { until: /Tests +\d+ failed/ },
+  "test -t evicts": { cwd: "attempts/lru-cache", exit: 1 },
+  "test mine.test.ts -- --bail 1": { cwd: "attempts/lru-cache", exit: 1 },
+  "watch bloom-filter": { until: /not implemented|not written|threw/i },
+  "grade bloom-filter": { exit: 1 },
+  grade: { cwd: "attempts/bloom-filter", exit: 1 },
+  "grade bloom-filter --only no-false-negatives": { exit: 1 },
+  debug: { cwd: "attempts/lru-cache", until: /Debugger listening/ },
+  'debug lru-cache --test "evicts"': { until: /Debugger listening/ },
+  "practice cards": CARDS,
+  "practice cards --chapter caching": CARDS,
+  "practice cards lru-cache": CARDS,
+  "practice hunt bloom-filter --reveal": { before: ["practice hunt bloom-filter"] },
+  "practice repair lru-cache --done": { before: ["practice repair lru-cache --bugs 1"], exit: 1 },
+  "mock --done": { before: ["mock --task lru-cache"] },
+  "mock --format design --task twitter --level staff": { until: /The task:/ },
+  "worksheet twitter --set dau=100M --set retention=5y": { cwd: "../../empty" },
+  "worksheet grade worksheets/twitter.md": SHEET,
+  "worksheet grade twitter --accept api.search=85": SHEET,
+  "group compare ../our-group": { before: SHARED },
+  "group compare ada.kata.json bob.kata.json --csv": {
+    before: ["group share --as ada", "group share --as bob"],
+  },
+  "class report results/": { before: GRADED },
+  "class report results/ --due 2026-12-18T23:59Z --late-penalty 10": { before: GRADED },
+  "class report shard-1/ shard-2/ --out results/": {
+    before: [`${SHARD} 1/2 --out shard-1`, `${SHARD} 2/2 --out shard-2`],
+  },
+  "pack remove acme": { before: ["pack add ../acme-katas"] },
+  "pack build --for students": { cwd: "../acme-katas" },
+  "author docs --check": { before: ["author docs"] },
+  "author verify my-kata": { before: MY_KATA, exit: 1 },
+  "author verify --mutants my-kata": { before: MY_KATA },
+};
+
+const PAGES = pagesOf(COMMANDS.filter(({ replacedBy }) => replacedBy === undefined));
+const EXAMPLES = [...new Set(PAGES.flatMap(({ examples }) => examples.map(commandIn)))];
+const prepared = awkwardFolder();
+
+beforeAll(async () => {
+  const write = (file: string, content: string) => {
+    mkdirSync(dirname(join(prepared, file)), { recursive: true });
+    writeFileSync(join(prepared, file), content);
+  };
+  const kata = async (cwd: string, line: string) => {
+    const { code, stderr } = await runCli(join(prepared, cwd), wordsOf(line));
+    if (code !== 0) throw new Error(`kata ${line}: ${stderr}`);
+  };
+  write("empty/.keep", "");
+  write("home/.gitconfig", "[user]\nname = Author\nemail = author@example.com\n");
+  write("home/.local/state/kata/classes-without-bubblewrap", "");
+  const passes = ["lru-cache", "bloom-filter"].map((slug) => gradedLine(slug, "passed", 100));
+  write(
+    "home/work/.kata/history.ndjson",
+    passes.join("").replaceAll('"attemptHash":"0"', '"attemptHash":"00000000"'),
+  );
+  for (const slug of ["lru-cache", "bloom-filter"]) await kata("home/work", `start ${slug}`);
+  const attempt = (name: string) =>
+    readFileSync(join(prepared, "home/work/attempts/lru-cache", name), "utf8");
+  write("home/work/attempts/lru-cache/mine.test.ts", attempt("examples.test.ts"));
+  write("home/work/submissions/ada/lru-cache.ts", attempt("lru-cache.ts"));
+  write(
+    "home/work/grades.csv",
+    "Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Ada,,100\n",
+  );
+  const zip = new ZipFile();
+  zip.addBuffer(Buffer.from(attempt("lru-cache.ts")), "Ada_1_assignsubmission_file_/lru-cache.ts");
+  zip.end();
+  await pipeline(zip.outputStream, createWriteStream(join(prepared, "home/work/moodle.zip")));
+  await kata("home/work", "worksheet twitter");
+  const sheet = readFileSync(join(prepared, "home/work/worksheets/twitter.md"), "utf8");
+  write(
+    "home/work/worksheets/twitter.md",
+    sheet.replace(/(?<=slot: api -->\s+```text\n)/, "GET /lookup\n"),
+  );
+  await kata("empty", "pack new acme --author Author");
+  for (const folder of ["home/acme-katas", "home/work/node_modules/kata-pack-acme"])
+    cpSync(join(prepared, "empty/acme"), join(prepared, folder), { recursive: true });
+
+  // Authors' commands write into the collection, so they get a small copy of ours.
+  const collection = join(prepared, "collection");
+  const { paths } = loadKata({ root: PACKAGE_ROOT }, "lru-cache");
+  for (const path of [
+    paths.kataDir,
+    paths.specDir,
+    dirname(paths.reference),
+    join(paths.kataDir, "../README.md"),
+  ])
+    cpSync(path, join(collection, relative(PACKAGE_ROOT, path)), { recursive: true });
+  const reference = readFileSync(paths.reference, "utf8");
+  write("home/work/broken.ts", reference.replace("this.size <= this.#capacity", "$& + 1"));
+  const git = (...args: string[]) =>
+    execFileSync("git", args, {
+      cwd: collection,
+      env: { ...process.env, HOME: join(prepared, "home") },
+    });
+  git("init", "--quiet", "--initial-branch=main");
+  git("add", ".");
+  git("commit", "--quiet", "--message=start");
+});
+
+test("the help of every command shows its examples", async () => {
+  for (const { path, examples } of PAGES) {
+    const { stdout } = await runCli(prepared, [...path, "--help"]);
+    const shown = stdout.split("\nExamples:\n")[1]?.trimEnd().split("\n");
+    expect(shown, path.join(" ")).toEqual(examples.map((line) => `  ${line}`));
+  }
+  expect(EXAMPLES).toEqual(expect.arrayContaining(Object.keys(CASES)));
+});
+
+test.for(EXAMPLES)("kata %s", { timeout: 120_000 }, async (line, { skip, onTestFinished }) => {
+  const { before = [], cwd = ".", exit = 0, until } = CASES[line] ?? {};
+  const root = awkwardFolder();
+  cpSync(prepared, root, { recursive: true });
+  const dir = join(root, "home/work", cwd);
+  const env = {
+    HOME: join(root, "home"),
+    USER: "ada",
+    ...(line.startsWith("author") && { KATA_ROOT: join(root, "collection") }),
+  };
+  for (const step of before)
+    expect(await runCli(dir, wordsOf(step), env)).toMatchObject({ code: 0 });
+  if (until === undefined) {
+    // vitest, which `kata test` starts, writes past the streams of a reused process.
+    const run = line.startsWith("test") ? spawnCli : runCli;
+    const { code, stdout, stderr } = await run(dir, wordsOf(line), env);
+    expect(code, stdout + stderr).toBe(exit);
+    expect(stdout + stderr).not.toBe("");
+    return;
+  }
+  skip(!HAS_TERMINAL);
+  const cli = new LiveCli(dir, wordsOf(line), env, "terminal");
+  onTestFinished(() => cli.stop());
+  expect(await cli.read(until)).toMatch(until);
+});
+
+function pagesOf(
+  entries: readonly CommandEntry[],
+  parent: string[] = [],
+): { path: string[]; examples: readonly string[] }[] {
+  return entries.flatMap(({ name, examples, subcommands = [] }) => [
+    { path: [...parent, name], examples },
+    ...pagesOf(subcommands, [...parent, name]),
+  ]);
+}
+
+/** The arguments of an example, without its remark and what the shell does around it. */
+function commandIn(example: string): string {
+  return /kata (.*?)(?: {2}| [|>] |\)|$)/.exec(example)?.[1] ?? example;
+}
+
+function wordsOf(line: string): string[] {
+  return [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
+}

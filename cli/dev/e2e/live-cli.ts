@@ -1,0 +1,59 @@
+import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:child_process";
+import { setTimeout } from "node:timers/promises";
+import { shellWord } from "../../../graders/content/files/shell-word.ts";
+import { MAIN } from "./run-cli.ts";
+
+/** A terminal to type in: util-linux's script. */
+export const HAS_TERMINAL: boolean =
+  process.platform === "linux" && spawnSync("script", ["--version"]).status === 0;
+
+/** A running `kata` to read from and type to, on pipes or in a terminal of 80 by 40. */
+export class LiveCli {
+  output = "";
+  readonly exitCode: Promise<number | null>;
+  readonly #child: ChildProcessWithoutNullStreams;
+  #read = 0;
+
+  constructor(
+    cwd: string,
+    args: readonly string[],
+    env: Readonly<Record<string, string>>,
+    on: "pipes" | "terminal",
+  ) {
+    const options = {
+      cwd,
+      env: { PATH: process.env["PATH"], NO_COLOR: "1", ...env },
+      timeout: 55_000,
+    };
+    const line = [process.execPath, MAIN, ...args].map(shellWord).join(" ");
+    this.#child =
+      on === "pipes"
+        ? spawn(process.execPath, [MAIN, ...args], options)
+        : spawn("script", ["-qfec", `stty cols 80 rows 40; exec ${line}`, "/dev/null"], options);
+    for (const stream of [this.#child.stdout, this.#child.stderr]) {
+      stream.setEncoding("utf8").on("data", (text: string) => (this.output += text));
+    }
+    this.exitCode = new Promise((resolve) => this.#child.on("close", resolve));
+  }
+
+  /** Waits for a pattern in what has not been read yet, and returns its text. */
+  async read(pattern: RegExp): Promise<string> {
+    for (let isOver = false; !isOver;) {
+      isOver = await Promise.race([this.exitCode.then(() => true), setTimeout(20, false)]);
+      const match = pattern.exec(this.output.slice(this.#read));
+      if (match === null) continue;
+      this.#read += match.index + match[0].length;
+      return match[0];
+    }
+    throw new Error(`${pattern} is not in:\n${this.output.slice(this.#read)}`);
+  }
+
+  type(keys: string): void {
+    this.#child.stdin.write(keys);
+  }
+
+  async stop(): Promise<void> {
+    this.#child.kill();
+    await this.exitCode;
+  }
+}

@@ -1,0 +1,115 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { beforeEach, expect, test } from "vitest";
+import { askFollowUps } from "../../commands/practice/mock/follow-ups.ts";
+import type { CliContext } from "../../context.ts";
+import type { LineSource } from "../../ui/terminal/line-source.ts";
+import { Candidate } from "./candidate.ts";
+import { awkwardFolder } from "./run-cli.ts";
+import { SOUND, TOYS } from "./tally-folder.ts";
+
+let user: Candidate;
+beforeEach(() => {
+  user = new Candidate();
+});
+
+async function holdRound(candidate: Candidate, minutes: number): Promise<string> {
+  candidate.root = TOYS;
+  await candidate.kata("mock", "--task", "tally");
+  candidate.write("attempts/tally/tally.ts", SOUND);
+  candidate.minute = minutes;
+  return await candidate.kata("mock", "--done");
+}
+
+test("the clock never cuts off; the report and the history say how long it took", async () => {
+  const text = (await holdRound(user, 52)).replace(/\s+/g, " ");
+  expect(text).toContain("100 of 100 points in 52 of 45 minutes, 7 over");
+  expect(text).toContain("When time was up, you had 0 points.");
+  const [folder] = readdirSync(join(user.dir, "mocks"));
+  expect(user.read(`mocks/${folder}/report.md`)).toContain("# Mock coding round: tally");
+  expect(await user.kata("history")).toMatch(/^coding +1 +52 +100$/m);
+  expect(await user.kata("mock", "--done")).toContain("No mock round");
+});
+
+test("a group ranks a round by points, then minutes", async () => {
+  const group = join(awkwardFolder(), "group");
+  await user.kata("group", "init", group);
+  for (const [name, minutes] of [
+    ["Ada", 31],
+    ["Bob", 20],
+  ] as const) {
+    const member = new Candidate();
+    await holdRound(member, minutes);
+    await member.kata("share", "--as", name, "--to", group);
+  }
+  user.root = TOYS;
+  expect(await user.kata("compare", group)).toMatch(
+    /Mock coding round: tally\n.*\n.*\n *1 +Bob +100 +0 +20 of 45\n *2 +Ada +100 +0 +31 of 45/,
+  );
+});
+
+test("a task is new to the candidate and fits the format; a round goes on until it is dropped", async () => {
+  const { task } = await user.json("mock");
+  expect(await user.kata("mock", "--format", "levels")).toContain("still under way");
+  await user.kata("mock", "--drop");
+  expect((await user.json("mock"))["task"]).not.toBe(task);
+  await user.kata("mock", "--drop");
+  const staged = await user.json("mock", "--format", "levels");
+  expect(staged).toMatchObject({ plannedMinutes: 90 });
+  expect(user.read(`attempts/${String(staged["task"])}/README.md`)).toContain("Level 1 of");
+});
+
+test("a repair round draws only from unlocked katas", async () => {
+  expect(await user.kata("mock", "--format", "repair")).toContain("have not passed or given up");
+  user.passes("round-robin", 0);
+  expect(await user.json("mock", "--format", "repair")).toMatchObject({ task: "round-robin" });
+  expect(await user.json("mock", "--done")).toMatchObject({ points: 0, seed: 1 });
+});
+
+test("a round ends with follow-ups whose answers stay locked, and is offered again a week later", async () => {
+  user.passes("round-robin", 0);
+  user.today = "2026-11-28";
+  expect(await user.kata("status")).toContain("This week's mock round: kata mock --format coding");
+  await user.kata("mock", "--task", "lru-cache");
+  const text = await user.kata("mock", "--done");
+  expect(text).toContain("Several threads share the cache");
+  expect(text).toContain("Our answers open when you pass");
+  user.today = "2026-12-04";
+  expect(await user.kata("status")).not.toContain("kata mock");
+  user.today = "2026-12-05";
+  expect(await user.kata("status")).toContain("kata mock --format levels");
+});
+
+test.each([
+  [["--format", "chess"], "one of coding, levels, repair, design"],
+  [["--minutes", "50"], "one of 45, 60, 90"],
+  [["--format", "levels", "--task", "lru-cache"], "lru-cache has no levels"],
+  [["--format", "design"], "needs a terminal"],
+])("mock %j is refused", async (args, why) => {
+  expect(await user.kata("mock", ...args)).toContain(why);
+});
+
+test("two commands that end a repair round at once record the repair and the round once", async () => {
+  user.root = TOYS;
+  await user.kata("mock", "--format", "repair", "--task", "tally", "--give-up");
+  const texts = await Promise.all([user.kata("mock", "--done"), user.kata("mock", "--done")]);
+  expect(texts.filter((text) => text.includes("No mock round"))).toHaveLength(1);
+  const events = user.read(".kata/history.ndjson").match(/(?<="event":")(repaired|mock)/g);
+  expect(events).toEqual(["repaired", "mock"]);
+});
+
+test("a typed answer survives a crash at the next question, and is not asked for again", async () => {
+  const ctx = {
+    root: user.root,
+    stdout: { write: () => true },
+    columns: 80,
+  } as unknown as CliContext;
+  const typing = (...typed: string[]): LineSource => ({
+    next: async () => typed.shift() ?? Promise.reject(new Error("killed")),
+    above: () => undefined,
+    close: () => undefined,
+  });
+  const answer = (...typed: string[]) => askFollowUps(ctx, "lru-cache", user.dir, typing(...typed));
+  await expect(answer("one")).rejects.toThrow("killed");
+  expect((await answer("two", "q")).map((it) => it.answer)).toEqual(["one", "two", ""]);
+});

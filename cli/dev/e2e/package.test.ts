@@ -1,0 +1,258 @@
+import { execFile } from "node:child_process";
+import {
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { isBuiltin } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+import { parseSync } from "rolldown/utils";
+import { beforeAll, describe, expect, test } from "vitest";
+import { filesUnder, GradeReport, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { awkwardFolder } from "./run-cli.ts";
+
+/** The package as a new user gets it: packed, installed globally, used in an empty folder. */
+const run = promisify(execFile);
+const prefix = mkdtempSync(join(tmpdir(), "kata-global-"));
+const bin = join(prefix, "bin", "kata");
+const installed = join(prefix, "lib", "node_modules", "kata");
+const INSTALL = ["install", "--prefer-offline", "--no-audit", "--no-fund"];
+const offline = {
+  npm_config_offline: "true",
+  HTTPS_PROXY: "http://127.0.0.1:9",
+  HTTP_PROXY: "http://127.0.0.1:9",
+};
+
+const { dependencies, devDependencies } = JSON.parse(
+  readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"),
+) as Record<"dependencies" | "devDependencies", Record<string, string>>;
+
+interface Run {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly code: number;
+}
+
+function kata(cwd: string, ...args: string[]): Promise<Run> {
+  const { PATH = "", HOME = "" } = process.env;
+  return run(bin, args, { cwd, env: { PATH, HOME, ...offline } }).then(
+    (done) => ({ ...done, code: 0 }),
+    ({ stdout, stderr, code }: Run) => ({ stdout, stderr, code }),
+  );
+}
+
+describe.skipIf(process.platform === "win32")("the installed package", () => {
+  let warnings = "";
+  beforeAll(async () => {
+    const { stdout } = await run(
+      "npm",
+      ["pack", "--ignore-scripts", "--json", "--pack-destination", prefix],
+      {
+        cwd: PACKAGE_ROOT,
+      },
+    );
+    const [packed] = JSON.parse(stdout) as { filename: string }[];
+    const tarball = join(prefix, packed?.filename ?? "");
+    // Without the lock file: what a user's npm would choose today.
+    const { stderr } = await run("npm", [
+      "install",
+      "--global",
+      "--prefix",
+      prefix,
+      "--prefer-offline",
+      "--no-audit",
+      "--no-fund",
+      tarball,
+    ]);
+    warnings = stderr;
+  }, 240_000);
+
+  test("installs without a warning about scripts", () => {
+    expect(warnings).not.toMatch(/scripts/);
+  });
+
+  test("starts and grades offline, in a folder with an awkward name", async () => {
+    const dir = awkwardFolder();
+    expect(await kata(dir, "start", "bloom-filter")).toMatchObject({ code: 0 });
+    const untouched = await kata(dir, "grade", "bloom-filter");
+    expect(untouched.code).toBe(1);
+    expect(untouched.stdout).toContain("Score 0/100");
+
+    expect((await kata(dir, "test")).stderr).toContain("unimplemented: BloomFilter");
+
+    const attempt = join(dir, "attempts/bloom-filter/bloom-filter.ts");
+    const stub = join(installed, "katas/probabilistic/bloom-filter/stub.ts");
+    const reference = readFileSync(
+      join(installed, "solutions/probabilistic/bloom-filter/solution.ts"),
+      "utf8",
+    );
+    copyFileSync(stub, join(dir, "attempts/bloom-filter/types.ts"));
+    writeFileSync(attempt, reference.replace(/from "[^"]*\/stub\.ts"/, 'from "./types.ts"'));
+    const graded = await kata(dir, "grade", "bloom-filter", "--json");
+    const report = GradeReport.parse(JSON.parse(graded.stdout));
+    expect(report).toMatchObject({ verdict: "passed", score: { points: 100, judged: 100 } });
+    expect(await kata(dir, "test")).toMatchObject({ code: 0 });
+  });
+
+  test("an editor resolves the types of kata/kit next to an attempt", async () => {
+    const dir = awkwardFolder();
+    await kata(dir, "start", "token-bucket");
+    const source =
+      'import { hash32, type Clock } from "kata/kit";\nexport const at = (clock: Clock): number => clock.now() + hash32("a", 1);\n';
+    writeFileSync(join(dir, "attempts/token-bucket/extra.ts"), source);
+    const tsc = join(PACKAGE_ROOT, "node_modules/.bin/tsc");
+    expect(await run(tsc, ["--project", join(dir, "attempts")])).toMatchObject({ stdout: "" });
+  });
+
+  test("computes the same spec hashes as a clone", async () => {
+    const index = join(installed, "dist/catalog.json");
+    const list = () => kata(awkwardFolder(), "list", "--json");
+    const prebuilt = await list();
+    expect(prebuilt.stdout).toContain("specHash");
+    // Without the index that the clone built, the hashes come from the installed files.
+    renameSync(index, `${index}.off`);
+    try {
+      expect(await list()).toEqual(prebuilt);
+    } finally {
+      renameSync(`${index}.off`, index);
+    }
+  });
+
+  test("reads a pack, with the hash that the first release gave it", async () => {
+    const pack = join(PACKAGE_ROOT, "cli/dev/e2e/released/1c3bc04/acme");
+    const listed = await kata(awkwardFolder(), "--pack", pack, "list");
+    expect(listed).toMatchObject({ code: 0, stderr: "" });
+    expect(listed.stdout).toContain("acme/high-water-mark");
+  });
+
+  test("has no instrumenter, and says how to get one when mutants are asked for", async () => {
+    const { stdout, stderr, code } = await kata(
+      awkwardFolder(),
+      "author",
+      "verify",
+      "--mutants",
+      "lru-cache",
+    );
+    expect({ stdout, code }).toEqual({ stdout: "", code: 2 });
+    expect(stderr).toContain("npm install --global @stryker-mutator/instrumenter@9.6.1");
+  });
+
+  test("its compiled files import only shipped files and installed packages", () => {
+    const packages = [...Object.keys(dependencies), "@stryker-mutator/instrumenter"];
+    const isShipped = (id: string, file: string): boolean =>
+      existsSync(join(file, "..", file.endsWith(".d.ts") ? id.replace(/\.ts$/, ".d.ts") : id));
+    const missing = filesUnder(join(installed, "dist"))
+      .filter((file) => /\.[jt]s$/.test(file))
+      .flatMap((file) =>
+        importsOf(file)
+          .filter((id) => !(id.startsWith(".") ? isShipped(id, file) : isProvidedBy(packages, id)))
+          .map((id) => `${file} imports ${id}`),
+      );
+    expect(missing).toEqual([]);
+  });
+
+  test("has the licenses of bundled packages, including indirect ones", () => {
+    const notices = readFileSync(join(installed, "dist/cli/THIRD_PARTY_NOTICES"), "utf8");
+    for (const name of ["commander", "@clack/core", "d3-array", "graphql"]) {
+      expect(notices).toMatch(new RegExp(`--- ${name} [\\d.]+ ---\\s+(.*\\s+){0,3}Copyright`));
+    }
+  });
+
+  test("has one rolldown, shared with vite", () => {
+    const names = readdirSync(installed, { recursive: true, encoding: "utf8" });
+    expect(names.filter((name) => name.endsWith("node_modules/rolldown"))).toHaveLength(1);
+  });
+
+  test("takes less than 100 MB", () => {
+    expect(sizeOf(installed)).toBeLessThan(100 * 1024 * 1024);
+  });
+
+  test("contains no tests or fixtures", () => {
+    const names = readdirSync(installed, { recursive: true, encoding: "utf8" });
+    const ours = names.filter((name) => !name.startsWith("node_modules"));
+    expect(
+      ours.filter((name) => /(?<!examples)\.test\.|fixtures|e2e|protocols.raft/.test(name)),
+    ).toEqual([]);
+  });
+
+  test("a packed pack installs, and gets its mutants from the instrumenter next to kata", async () => {
+    const dir = awkwardFolder();
+    await kata(dir, "pack", "new", "acme", "--author", "Ada");
+    await run("npm", ["pack", "./acme"], { cwd: dir });
+    await run("npm", [...INSTALL, "--prefix", dir, "./kata-pack-acme-0.1.0.tgz"], { cwd: dir });
+    expect(await kata(dir, "pack", "add", "kata-pack-acme")).toMatchObject({ code: 0 });
+    await run("npm", [
+      ...INSTALL,
+      "--global",
+      "--prefix",
+      prefix,
+      "@stryker-mutator/instrumenter@9.6.1",
+    ]);
+    expect((await kata(dir, "author", "verify", "--mutants", "acme")).stdout).toMatch(
+      /of \d+ mutants/,
+    );
+  }, 120_000);
+});
+
+// knip reports the packages that nothing imports, but did not notice that vite was undeclared.
+test("package.json declares every package that the sources import, even for types only", () => {
+  const declared = ["kata", ...Object.keys({ ...dependencies, ...devDependencies })];
+  const undeclared = ["cli", "graders", "katas", "solutions", "spec", "templates"]
+    .flatMap((tree) => filesUnder(join(PACKAGE_ROOT, tree)))
+    .filter((file) => /\.m?[jt]s$/.test(file) && !/[/\\](fixtures|released|peers)[/\\]/.test(file))
+    .flatMap((file) =>
+      importsOf(file)
+        .filter((id) => !id.startsWith(".") && !isProvidedBy(declared, id))
+        .map((id) => `${file} imports ${id}`),
+    );
+  expect(undeclared).toEqual([]);
+});
+
+test.runIf(process.platform !== "win32" && existsSync(join(PACKAGE_ROOT, ".git")))(
+  "the last commit installs from a git URL, and npx kata grades",
+  async () => {
+    const cwd = mkdtempSync(join(tmpdir(), "kata-from-git-"));
+    await run("npm", [...INSTALL, "--prefix", cwd, `git+${pathToFileURL(PACKAGE_ROOT).href}`], {
+      cwd,
+    });
+    await run("npx", ["--no", "kata", "start", "lru-cache"], { cwd });
+    await expect(run("npx", ["--no", "kata", "grade"], { cwd })).rejects.toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/Score 0\/100[^]*npx kata/),
+    });
+  },
+  240_000,
+);
+
+function importsOf(file: string): string[] {
+  const source = readFileSync(file, "utf8");
+  const { staticImports, staticExports, dynamicImports } = parseSync(file, source).module;
+  return [
+    ...staticImports.map(({ moduleRequest }) => moduleRequest.value),
+    ...staticExports.flatMap(({ entries }) =>
+      entries.flatMap((it) => it.moduleRequest?.value ?? []),
+    ),
+    ...dynamicImports.flatMap(
+      ({ moduleRequest: { start, end } }) =>
+        /^"([^"]*)"$/.exec(source.slice(start, end))?.[1] ?? [],
+    ),
+  ];
+}
+
+function isProvidedBy(packages: readonly string[], id: string): boolean {
+  return isBuiltin(id) || packages.some((name) => id === name || id.startsWith(`${name}/`));
+}
+
+function sizeOf(path: string): number {
+  const stat = statSync(path);
+  if (!stat.isDirectory()) return stat.size;
+  return readdirSync(path).reduce((sum, name) => sum + sizeOf(join(path, name)), 0);
+}

@@ -1,0 +1,79 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { isProven, loadKata, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { EXAMPLE, PackFolder } from "./pack-folder.ts";
+import { awkwardFolder } from "./run-cli.ts";
+
+test("a full proof is recorded, outlives a change of prose, and ends with one of code", async () => {
+  const place = await PackFolder.create("acme");
+  const verify = (...args: string[]) => place.asCollection(["verify", ...args]);
+  const proven = () => isProven(loadKata({ root: place.pack }, "high-water-mark"));
+  const quick = JSON.parse((await verify("--quick", "--json")).stdout).results[0];
+  expect([quick.findings, quick.budgets, proven()]).toEqual([[], {}, false]);
+  expect(await verify("--unproven")).toMatchObject({ code: 0 });
+
+  place.edit(`solutions/${EXAMPLE}/NOTES.md`, "Walk-through", "Notes");
+  place.edit(`solutions/${EXAMPLE}/MISTAKES.md`, ". Caught", ", sadly. Caught");
+  place.edit(`katas/${EXAMPLE}/README.md`, "?", ", and why?");
+  expect((await verify("--unproven")).stdout).toContain("there is nothing to verify");
+  expect((await verify("--all")).stdout).toContain("proved before");
+
+  for (const [file, from, to] of [
+    [`solutions/${EXAMPLE}/solution.ts`, "true", "!false"],
+    [`solutions/${EXAMPLE}/MISTAKES.md`, "`is-the-highest`", "`starts-at-zero`"],
+    [`spec/${EXAMPLE}/high-water-mark.bench.ts`, "maxRatio: 5", "maxRatio: 6"],
+    [`katas/${EXAMPLE}/README.md`, "\n6. ", "\n7. "],
+  ] as const) {
+    const before = place.read(file);
+    place.edit(file, from, to);
+    expect([file, proven()]).toEqual([file, false]);
+    place.write(file, before.replaceAll("\n", "\r\n"));
+    expect([file, proven()]).toEqual([file, true]);
+  }
+});
+
+test("nothing else is run after a reference that fails", async () => {
+  const place = await PackFolder.create("acme");
+  place.edit(
+    `solutions/${EXAMPLE}/solution.ts`,
+    "export class",
+    "throw new Error();\nexport class",
+  );
+  const { code, stdout } = await place.asCollection(["verify", "--all", "--json"]);
+  const [{ findings, matrix, budgets }] = JSON.parse(stdout).results;
+  expect([code, matrix, budgets]).toEqual([1, {}, {}]);
+  expect(findings).toMatchObject([{ check: "reference-passes" }]);
+});
+
+test("a fault in the engine that breaks one real kata turns CI red", () => {
+  const clone = awkwardFolder();
+  const content = ["replication/merkle-tree", "resilience/circuit-breaker"].flatMap((kata) => [
+    ...["katas", "solutions", "spec"].map((tree) => join(tree, kata)),
+    join("katas", kata, "../README.md"),
+  ]);
+  for (const path of [
+    ".ci",
+    "dist",
+    "templates/attempt",
+    "katas/RULES.md",
+    "package.json",
+    ...content,
+  ]) {
+    cpSync(join(PACKAGE_ROOT, path), join(clone, path), { recursive: true });
+  }
+  symlinkSync(join(PACKAGE_ROOT, "node_modules"), join(clone, "node_modules"), "junction");
+  const sha256 = join(clone, "dist/graders/kit/sha256.js");
+  writeFileSync(sha256, readFileSync(sha256, "utf8").replace("0x80", "0x81"));
+
+  const env = { PATH: process.env["PATH"] };
+  const { status, stdout } = spawnSync("bash", [".ci/katas"], {
+    cwd: clone,
+    env,
+    encoding: "utf8",
+  });
+  expect(stdout).toMatch(/^✗ merkle-tree .* 0 wrong answers.*\n {2}reference-passes/m);
+  expect(stdout).toMatch(/^✓ circuit-breaker/m);
+  expect(status).toBe(1);
+});

@@ -1,0 +1,78 @@
+import { cpSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { PACKAGE_ROOT } from "../../../graders/index.ts";
+import { awkwardFolder, runCli, type CliRun } from "./run-cli.ts";
+
+/** A folder for each released version, named after its commit: what it stored for its users. */
+const RELEASED: string = join(PACKAGE_ROOT, "cli/dev/e2e/released");
+
+/** A line of a stored history: a grade has a verdict, all else is an event. */
+export interface Line {
+  readonly kata: string;
+  readonly event?: string;
+  readonly at: string;
+  readonly timedMinutes?: number;
+  readonly id: string;
+  readonly verdict?: string;
+  readonly score: { readonly points: number; readonly properties: number };
+}
+
+/** What a member of a group stored for the others. */
+export interface Share {
+  readonly as: string;
+  readonly grades: readonly { kata: string; verdict: string; points: number; source?: string }[];
+}
+
+/** The home of Ada, who upgrades: it was /home/ada when a released version wrote all that is in it. */
+export class ReleasedHome {
+  readonly dir: string = awkwardFolder();
+
+  constructor(release: string) {
+    cpSync(join(RELEASED, release), this.dir, { recursive: true });
+    for (const file of this.files("")) {
+      writeFileSync(join(this.dir, file), this.read(file).replaceAll("/home/ada", this.dir));
+    }
+  }
+
+  /** The files in a folder and below it, as paths from home. */
+  files(folder: string): string[] {
+    return readdirSync(join(this.dir, folder), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => relative(this.dir, join(entry.parentPath, entry.name)));
+  }
+
+  read(file: string): string {
+    return readFileSync(join(this.dir, file), "utf8");
+  }
+
+  json<Stored>(file: string): Stored {
+    return JSON.parse(this.read(file)) as Stored;
+  }
+
+  history(): Line[] {
+    const lines = this.read("practice/.kata/history.ndjson").trimEnd().split("\n");
+    return lines.map((line) => JSON.parse(line) as Line);
+  }
+
+  kata(...args: readonly string[]): Promise<CliRun> {
+    return this.kataIn("practice", ...args);
+  }
+
+  kataIn(folder: string, ...args: readonly string[]): Promise<CliRun> {
+    const env = { XDG_STATE_HOME: join(this.dir, ".local/state") };
+    return runCli(join(this.dir, folder), args, env);
+  }
+
+  /** The exit code of a command, and the fields of its answer. */
+  async outcome(...args: readonly string[]): Promise<object> {
+    const { code, stdout } = await this.kata(...args, "--json");
+    return { ...(JSON.parse(stdout) as object), code };
+  }
+
+  /** What a command answers. @throws Error when it does not end well, or has to warn. */
+  async ask<Answer>(...args: readonly string[]): Promise<Answer> {
+    const { code, stdout, stderr } = await this.kata(...args, "--json");
+    if (code !== 0 || stderr !== "") throw new Error(`${args.join(" ")}: ${code} ${stderr}`);
+    return JSON.parse(stdout) as Answer;
+  }
+}

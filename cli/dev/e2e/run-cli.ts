@@ -1,0 +1,85 @@
+import { execFile, fork, type ChildProcess } from "node:child_process";
+import { chmodSync, existsSync, mkdirSync, mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { PACKAGE_ROOT } from "../../../graders/index.ts";
+
+/** What a finished `kata` left behind. */
+export interface CliRun {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+const NOBODY = 65_534;
+
+export const MAIN: string = join(PACKAGE_ROOT, "dist/cli/main.js");
+
+const WARM_CLI = join(PACKAGE_ROOT, "cli/dev/e2e/warm-cli.mjs");
+const idle: ChildProcess[] = [];
+
+/**
+ * Runs a command line of the built CLI, without a terminal and without the colours of the test runner's
+ * own. Its process is used again: starting one and loading the engine takes longer than most commands.
+ */
+export function runCli(
+  cwd: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): Promise<CliRun> {
+  if (!existsSync(MAIN)) throw new Error("the CLI is not built: npm run build");
+  const { PATH = "", HOME = "" } = process.env;
+  const cli = idle.pop() ?? fork(WARM_CLI, { env: {}, execArgv: [], stdio: "ignore" });
+  return new Promise((resolve, reject) => {
+    const died = (why: unknown): void => reject(new Error(`the CLI died: ${String(why)}`));
+    cli.once("exit", died).once("message", (run) => {
+      idle.push(cli.off("exit", died));
+      resolve(run as CliRun);
+    });
+    cli.send({ cwd, args, env: { PATH, HOME, ...env } }, (error) => error && died(error));
+  });
+}
+
+export function isIdleCli(pid: number): boolean {
+  return idle.some((cli) => cli.pid === pid);
+}
+
+/** Like `runCli`, in a process of its own, as a shell would start it. */
+export function spawnCli(
+  cwd: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+  user: { readonly uid?: number; readonly gid?: number } = {},
+): Promise<CliRun> {
+  if (!existsSync(MAIN)) throw new Error("the CLI is not built: npm run build");
+  const { PATH = "", HOME = "" } = process.env;
+  const options = { cwd, ...user, env: { PATH, HOME, ...env }, maxBuffer: 32 * 1024 * 1024 };
+  return new Promise((resolve) => {
+    execFile(process.execPath, [MAIN, ...args], options, (error, stdout, stderr) => {
+      const code = error === null ? 0 : typeof error.code === "number" ? error.code : -1;
+      resolve({ code, stdout, stderr });
+    });
+  });
+}
+
+/** Like `spawnCli`, as a user who owns nothing: root may write anywhere. */
+export function runCliAsNobody(
+  cwd: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): Promise<CliRun> {
+  const isRoot = process.getuid?.() === 0;
+  return spawnCli(cwd, args, env, isRoot ? { uid: NOBODY, gid: NOBODY } : {});
+}
+
+/** A new empty folder whose path has a space, a quote and letters outside ASCII. */
+export function awkwardFolder(): string {
+  // A grade that somebody once ran there would make every folder of these tests part of its workspace.
+  for (const left of ["attempts", ".kata"].map((name) => join(tmpdir(), name))) {
+    if (existsSync(left)) throw new Error(`remove ${left}, or set TMPDIR, to run these tests`);
+  }
+  const dir = join(mkdtempSync(join(tmpdir(), "kata-e2e-")), "mes réponses d'été 試");
+  mkdirSync(dir);
+  chmodSync(dirname(dir), 0o755);
+  return dir;
+}

@@ -1,0 +1,94 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../graders/index.ts";
+import { awkwardFolder, runCli } from "./run-cli.ts";
+
+const dir = awkwardFolder();
+const ODD = "GET /v1/discover?words=";
+const SHEET = readFileSync(join(PACKAGE_ROOT, "templates/worksheets/example.md"), "utf8").replace(
+  /GET \/v1\/search.*/,
+  ODD,
+);
+const LINE = SHEET.split("\n").indexOf(ODD) + 1;
+const CLAIM = ["--accept", `api.search=${LINE}`, "--by", "Ada"];
+
+async function grade(name: string, text: string, ...options: string[]) {
+  writeFileSync(join(dir, name), text);
+  return runCli(dir, ["worksheet", "grade", name, ...options]);
+}
+const json = async (name: string, text: string, ...options: string[]) =>
+  JSON.parse((await grade(name, text, ...options, "--json")).stdout);
+
+test("the report says what was looked for, which line was left over, and how to claim it", async () => {
+  const { stdout } = await grade("a.md", SHEET);
+  expect(stdout).toContain("looked for one like GET /v1/search?q=");
+  expect(stdout).toContain(`line ${LINE} "${ODD}": not asked for`);
+  expect(stdout).toContain("--accept api.search=<line>");
+});
+
+test("a claim has numbers of its own, follows its line, and lapses when the text changes", async () => {
+  const before = await json("b.md", SHEET);
+  const claimed = await json("b.md", SHEET, ...CLAIM);
+  expect(before.claimed).toBeNull();
+  expect(claimed.api.points).toBe(before.api.points);
+  // One of five operations, which share 15 points.
+  expect(claimed.claimed.points).toBeCloseTo(before.computed.points + before.matched.points + 3);
+
+  const moved = await grade("b.md", SHEET.replace(ODD, `\n\n  ${ODD}`));
+  expect(moved.stdout).toMatch(/^With claims +[\d.]+\/85/m);
+  expect(moved.stdout).toContain(`line ${LINE + 2} api.search: "${ODD}"`);
+
+  const changed = await grade("b.md", SHEET.replace(ODD, "GET /v1/health"));
+  expect(changed.stdout).not.toContain("With claims");
+  expect(changed.stdout).toContain("the ruling no longer holds");
+});
+
+test("claims do not change the exit code", async () => {
+  const { computed, matched } = await json("c.md", SHEET);
+  const threshold = String(Math.ceil(((computed.points + matched.points + 0.1) / 85) * 100));
+  const run = await grade("c.md", SHEET, ...CLAIM, "--threshold", threshold, "--json");
+  expect(JSON.parse(run.stdout)).toMatchObject({ reached: false, claimed: { reached: true } });
+  expect(run.code).toBe(1);
+});
+
+test("a coach's file holds for every sheet with that line, and has the last word", async () => {
+  await grade("ada.md", SHEET, ...CLAIM, "--rulings", "group.json");
+  const group = ["--rulings", "group.json"];
+  expect(
+    (await json("bob.md", `${SHEET.replace("## API", "\n## API")}`, ...group)).claimed,
+  ).not.toBeNull();
+  expect((await json("eve.md", SHEET.replace(ODD, "GET /v1/health"), ...group)).claimed).toBeNull();
+
+  const own = await json("bob.md", SHEET, ...CLAIM);
+  const rejected = await json(
+    "bob.md",
+    SHEET,
+    ...group,
+    "--reject",
+    `api.search=${LINE}`,
+    "--by",
+    "Coach",
+  );
+  expect(rejected.claimed.points).toBeCloseTo(own.claimed.points - 3);
+});
+
+test.each([
+  [["--accept", "api.search"], "name a line with text in that part"],
+  [["--accept", "api.search=3"], "name a line with text in that part"],
+  [["--accept", "api.serch=96"], "api.search"],
+  [["--accept", "estimates.celebrityFanoutTime=69"], "nothing is written"],
+  [["--rulings", "nothing.json"], "there is no such file"],
+])("%j is refused", async (options, said) => {
+  const run = await grade("d.md", SHEET, ...options, "--by", "Ada");
+  expect(run).toMatchObject({ code: 2, stdout: "" });
+  expect(run.stderr.replace(/\s+/g, " ")).toContain(said);
+});
+
+test("the page offers a tick for what was missed, and keeps the sheet's text as text", async () => {
+  await grade("e.md", SHEET.replace(ODD, "GET /<script>x</script>"), "--html", "e.html");
+  const page = readFileSync(join(dir, "e.html"), "utf8");
+  expect(page).toContain('data-id="api.search" data-gain="3"');
+  expect(page).not.toContain('data-id="api.follow"');
+  expect(page).not.toContain("<script>x");
+});

@@ -1,0 +1,206 @@
+import { existsSync } from "node:fs";
+import {
+  appendLine,
+  pathFrom,
+  saveFile,
+  shellWord,
+  cannotWrite,
+  withoutControls,
+  EXIT,
+  type ExitCode,
+} from "../../../graders/index.ts";
+import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
+import { conductSession } from "../../../graders/worksheet/interview/conduct-session.ts";
+import {
+  copySheet,
+  createFolder,
+  readSheet,
+  viewSheet,
+} from "../../../graders/worksheet/interview/interview-folder.ts";
+import type { Command } from "../../../graders/worksheet/interview/read-command.ts";
+import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
+import { appendSessionEvent } from "../../../graders/worksheet/interview/session-log.ts";
+import { kataRows } from "../../../graders/worksheet/render/kata-rows.ts";
+import { renderMarkdown } from "../../../graders/worksheet/render/render-markdown.ts";
+import type { CliContext } from "../../context.ts";
+import type { LineSource } from "../../ui/terminal/line-source.ts";
+import { createStyle } from "../../ui/terminal/style.ts";
+import { wrap } from "../../ui/terminal/wrap.ts";
+import { gradeCommand, interviewReport } from "./interview-report.ts";
+import { openSession, type InterviewOptions, type OpenSession } from "./open-session.ts";
+import {
+  type Page,
+  clockText,
+  commandsText,
+  eventText,
+  interviewerText,
+  scheduleText,
+  timeText,
+} from "./session-text.ts";
+import { setFlags } from "./set-flags.ts";
+
+/**
+ * Runs a mock interview on a terminal, or prints its schedule.
+ * @param lines undefined without a terminal, in which case only the schedule is printed
+ * @throws KataError `unknown-system`, `bad-option`, `session-exists`, `session-unreadable`,
+ * `cannot-write`
+ */
+export async function holdInterview(
+  ctx: CliContext,
+  workspace: string,
+  args: InterviewOptions,
+  lines: (() => LineSource) | undefined,
+): Promise<ExitCode> {
+  const open = await openSession(ctx, workspace, args);
+  const { session, folder, isNew } = open;
+  if (args.plan === true || lines === undefined) {
+    ctx.stdout.write(`${scheduleText(session)}\n`);
+    if (args.plan !== true) {
+      ctx.stderr.write("An interview needs a terminal, so this is only the schedule.\n");
+    }
+    return EXIT.ok;
+  }
+  if (isNew) {
+    createFolder(folder, await blankSheet(ctx, open), pathFrom(ctx.cwd, folder.dir));
+    for (const event of session.events) appendSessionEvent(folder.log, event);
+  }
+  // The report of a finished session may hold a rubric that somebody has filled in.
+  const hasReport = session.isDone && existsSync(folder.report);
+  if (!session.isDone) await runSession(ctx, open, lines());
+  if (session.isDone && !hasReport) await writeReport(ctx, open);
+  const closingText = session.isDone ? finishedText(ctx, open) : stoppedText(ctx, open);
+  ctx.stdout.write(closingText);
+  return EXIT.ok;
+}
+
+async function runSession(ctx: CliContext, open: OpenSession, source: LineSource): Promise<void> {
+  const { session, folder } = open;
+  const print = (text: string): void => {
+    if (text !== "") source.above(() => ctx.stdout.write(`${text}\n`));
+  };
+  print(welcomeText(ctx, open));
+  try {
+    await conductSession(session, {
+      now: () => ctx.now().getTime(),
+      nextLine: (ms) => source.next(ms),
+      sheet: () => viewSheet(folder.worksheet),
+      keep: (event) => {
+        if (event.kind === "twist" && !existsSync(folder.beforeTwist)) {
+          copySheet(folder.worksheet, folder.beforeTwist);
+        }
+        appendSessionEvent(folder.log, event);
+      },
+      show: (event) => print(show(ctx, open, event)),
+      answer: (command, at) => print(answer(open, command, at)),
+      idle: ({ kind }) => print(IDLE_MESSAGES[kind] ?? "There is nothing to do."),
+    });
+  } finally {
+    source.close();
+  }
+}
+
+const IDLE_MESSAGES: Readonly<Partial<Record<Command["kind"], string>>> = {
+  ask: "There are no more follow-ups for this section.",
+  back: "This is the first section.",
+  "maybe-done": "Type next to leave this section, or /done to end the interview.",
+  next: "This section has only just begun. To leave it too, type skip.",
+  twist: "The requirement has already changed.",
+};
+
+function answer({ session }: OpenSession, command: Command, at: number): string {
+  if (command.kind === "time") return timeText(session, at);
+  const commands = commandsText(session.setup.role);
+  if (command.kind !== "unknown") return commands;
+  return `There is no /${withoutControls(command.word)}.\n${commands}`;
+}
+
+async function blankSheet(ctx: CliContext, { session }: OpenSession): Promise<string> {
+  const { system, setup } = session;
+  return renderMarkdown({
+    variant: createVariant(system, setup.overrides),
+    audience: "candidate",
+    prefix: system.conventions.prefix,
+    hints: false,
+    katas: await kataRows(ctx, system),
+  });
+}
+
+function pageOf(ctx: CliContext): Page {
+  return { width: Math.min(ctx.columns, 100), style: createStyle(ctx.color) };
+}
+
+function welcomeText(ctx: CliContext, open: OpenSession): string {
+  const { session, folder, isNew } = open;
+  const page = pageOf(ctx);
+  const [started] = session.events;
+  const currentSection: SessionEvent = { kind: "section", id: session.section.id, at: session.at };
+  return [
+    scheduleText(session),
+    "",
+    commandsText(session.setup.role),
+    "",
+    `Fill in: ${pathFrom(ctx.cwd, folder.worksheet)}`,
+    ...interviewerNotes(ctx, open),
+    wrap(`The task: ${session.system.prompt}`, page.width),
+    ...(isNew ? [] : ["", `Resuming at ${timeText(session, session.at)}`]),
+    show(ctx, open, isNew && started !== undefined ? started : currentSection),
+  ].join("\n");
+}
+
+/** Where the interviewer finds the expected numbers and, in a pair, the script. */
+function interviewerNotes(ctx: CliContext, { session, folder }: OpenSession): string[] {
+  const { role, system, overrides } = session.setup;
+  if (role === "solo") return [];
+  const file = shellWord(pathFrom(ctx.cwd, folder.script));
+  return [
+    `Figures: kata worksheet ${system} --for interviewer --out -${setFlags(overrides)}`,
+    ...(role === "pair" ? [`Script:  tail -f ${file}   for the interviewer only`] : []),
+  ];
+}
+
+/**
+ * Formats an event for this terminal. In a pair, the interviewer's part is appended to a file
+ * instead.
+ */
+function show(ctx: CliContext, { session, folder }: OpenSession, event: SessionEvent): string {
+  const page = pageOf(ctx);
+  const { role } = session.setup;
+  const candidate = eventText(session, event, page);
+  const interviewer = role === "solo" ? "" : interviewerText(session, event, page);
+  if (role === "pair" && interviewer !== "") {
+    try {
+      appendLine(folder.script, `${clockText(event.at)} ${session.section.id}\n${interviewer}`);
+    } catch (error) {
+      throw cannotWrite(folder.script, error);
+    }
+    return candidate;
+  }
+  return [candidate, interviewer].filter((text) => text !== "").join("\n");
+}
+
+function stoppedText(ctx: CliContext, { session, folder }: OpenSession): string {
+  const dir = shellWord(pathFrom(ctx.cwd, folder.dir));
+  return `\nStopped at ${clockText(session.at)}; nothing is lost.\nResume:  kata mock --resume ${dir}\n`;
+}
+
+async function writeReport(ctx: CliContext, { session, folder }: OpenSession): Promise<void> {
+  const report = interviewReport(session, {
+    before: readSheet(folder.beforeTwist),
+    after: readSheet(folder.worksheet),
+    file: "worksheet.md",
+    katas: await kataRows(ctx, session.system),
+  });
+  saveFile(folder.report, report);
+}
+
+function finishedText(ctx: CliContext, { session, folder }: OpenSession): string {
+  return [
+    "",
+    `Done at ${clockText(session.at)}.`,
+    `Report:  ${shellWord(pathFrom(ctx.cwd, folder.report))}`,
+    "Rubric:  at the end of the report; fill it in now",
+    `Grade:   ${gradeCommand(session, pathFrom(ctx.cwd, folder.worksheet))}`,
+    `Answers: kata worksheet ${session.system.slug} --for answers${setFlags(session.overrides)}`,
+    "",
+  ].join("\n");
+}

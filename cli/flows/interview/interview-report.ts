@@ -1,0 +1,190 @@
+import { shellWord } from "../../../graders/index.ts";
+import type { Overrides } from "../../../graders/worksheet/definition/assumption-values.ts";
+import type { Worksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
+import type {
+  Score,
+  WorksheetReport,
+} from "../../../graders/worksheet/grading/worksheet-report.ts";
+import type { SectionId } from "../../../graders/worksheet/interview/plan-sections.ts";
+import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
+import type { Session } from "../../../graders/worksheet/interview/session.ts";
+import { formatQuantity } from "../../../graders/worksheet/quantity/format-quantity.ts";
+import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
+import { changeText, clockText, titleOf } from "./session-text.ts";
+import { setFlags, setPairs } from "./set-flags.ts";
+
+/** The worksheet at the twist and at the end. */
+export interface Sheets {
+  readonly before: Worksheet | undefined;
+  readonly after: Worksheet | undefined;
+  /** The file name to show in messages. */
+  readonly file: string;
+  /** The katas that the report may recommend. */
+  readonly katas?: readonly { readonly slug: string }[];
+}
+
+/**
+ * Renders a session's report as Markdown. It depends only on the events and worksheets, so killing
+ * and resuming a session does not change it.
+ */
+export function interviewReport(session: Session, sheets: Sheets): string {
+  const { setup, system } = session;
+  const set = setPairs(setup.overrides);
+  return `${[
+    `# Interview: ${system.title}`,
+    `${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}${set.length === 0 ? "" : `, with ${set.join(", ")}`}. Hints taken: ${session.hints}.`,
+    "## Time",
+    timeTable(session),
+    "## Notes",
+    notesBySection(session),
+    ...twistPart(session),
+    "## Worksheet",
+    ...sheetPart(session, sheets),
+    "## Rubric",
+    rubricForm(session),
+  ].join("\n\n")}\n`;
+}
+
+/** The command that gives a worksheet the same points as the report does. */
+export function gradeCommand({ change }: Session, file: string): string {
+  return `kata worksheet grade ${shellWord(file)}${setFlags(change?.set ?? {})}`;
+}
+
+function timeTable({ events, usedMs, setup }: Session): string {
+  const [started] = events;
+  const plan = started?.kind === "started" ? started.plan : [];
+  const rows = plan.map(({ id, minutes }) => {
+    const used = usedMs.get(id) ?? 0;
+    const over = used - minutes * 60_000;
+    const planned = clockText(minutes * 60_000);
+    return `| ${titleOf(id)} | ${planned} | ${clockText(used)} | ${over > 0 ? clockText(over) : ""} |`;
+  });
+  const used = [...usedMs.values()].reduce((sum, ms) => sum + ms, 0);
+  const total = `| all | ${clockText(setup.minutes * 60_000)} | ${clockText(used)} | ${used > setup.minutes * 60_000 ? clockText(used - setup.minutes * 60_000) : ""} |`;
+  return ["| section | planned | used | over |", "| --- | --- | --- | --- |", ...rows, total].join(
+    "\n",
+  );
+}
+
+function notesBySection({ events, plan }: Session): string {
+  const lines = new Map<SectionId, string[]>();
+  let section = plan[0]?.id;
+  for (const event of events) {
+    if (event.kind === "section") section = event.id;
+    const line = noteLine(event);
+    if (section === undefined || line === undefined) continue;
+    lines.set(section, [...(lines.get(section) ?? []), `- ${clockText(event.at)} ${line}`]);
+  }
+  if (lines.size === 0) return "None were taken.";
+  return plan
+    .filter(({ id }) => lines.has(id))
+    .map(({ id }) => `### ${titleOf(id)}\n\n${lines.get(id)?.join("\n")}`)
+    .join("\n\n");
+}
+
+function noteLine(event: SessionEvent): string | undefined {
+  switch (event.kind) {
+    case "note":
+      return `${event.tag === undefined ? "" : `(${event.tag}) `}${event.text}`;
+    case "question":
+      return `**you asked:** ${event.text} **Answer:** ${event.answer.replaceAll("\n", " ")}`;
+    case "follow-up":
+      return `**asked:** ${event.ask} (to listen for: ${event.listenFor.join("; ")})`;
+    case "hint":
+      return `**hint:** ${event.text}`;
+    case "section":
+      return event.skipped === true ? "skipped the previous section" : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function twistPart(session: Session): string[] {
+  const event = session.events.find(({ kind }) => kind === "twist");
+  if (event === undefined || session.change === undefined) return [];
+  return ["## Twist", `At ${clockText(event.at)}: ${changeText(session)}`];
+}
+
+function sheetPart(session: Session, { before, after, file, katas }: Sheets): string[] {
+  if (after === undefined) return ["It could not be read, so nothing was graded."];
+  const changed = session.change?.set ?? {};
+  const graded = grade(session, after, changed, katas);
+  const parts =
+    before === undefined ? [] : [comparison(grade(session, before, {}), graded, changed)];
+  const moved = changedEstimates(session, graded);
+  return [
+    ...parts,
+    ...(moved === "" ? [] : [moved]),
+    "```text",
+    worksheetText(graded, file, { columns: 80, color: false }).trimEnd(),
+    "```",
+    `To grade it again: \`${gradeCommand(session, file)}\``,
+  ];
+}
+
+function grade(
+  { system }: Session,
+  sheet: Worksheet,
+  set: Overrides,
+  katas: Sheets["katas"] = [],
+): WorksheetReport {
+  const isReady = (slug: string): boolean => katas.some((kata) => kata.slug === slug);
+  return gradeWorksheet(system, sheet, { hints: true, threshold: 60, set, isReady });
+}
+
+function comparison(before: WorksheetReport, after: WorksheetReport, changed: Overrides): string {
+  const row = (label: string, score: (report: WorksheetReport) => Score): string =>
+    `| ${label} | ${points(score(before))} | ${points(score(after))} |`;
+  const title = Object.keys(changed).length === 0 ? "at the end" : "at the end, by the new figures";
+  return [
+    `| points | at the twist | ${title} |`,
+    "| --- | --- | --- |",
+    row("estimates", ({ estimates }) => estimates),
+    row("diagram", ({ diagram }) => diagram),
+    row("API", ({ api }) => api),
+    row("data model", ({ dataModel }) => dataModel),
+  ].join("\n");
+}
+
+/** Shows whether the candidate updated each estimate that the twist changes. */
+function changedEstimates({ change }: Session, report: WorksheetReport): string {
+  const changes = change?.changes ?? [];
+  const rows = report.estimates.rows.filter(({ id }) => changes.includes(id));
+  if (rows.length === 0) return "";
+  const lines = rows.map(({ id, answer, expected, kind, credit }) => {
+    const followed = credit >= 0.8 ? "yes" : "no";
+    return `| ${id} | ${answer === "" ? "blank" : answer} | ${formatQuantity(expected, kind)} | ${followed} |`;
+  });
+  const head = [
+    "| moved by the twist | yours | expected now | followed |",
+    "| --- | --- | --- | --- |",
+  ];
+  return [...head, ...lines].join("\n");
+}
+
+function points({ points: earned, of }: Score): string {
+  return `${Math.round(earned * 10) / 10}/${of}`;
+}
+
+/** A form to fill in by hand right after the session, evidence first. It is never computed. */
+function rubricForm({ system, setup, events }: Session): string {
+  const tagged = (row: string): string[] =>
+    events.flatMap((event) =>
+      event.kind === "note" && event.tag === row ? [`${clockText(event.at)} ${event.text}`] : [],
+    );
+  const rows = system.rubric.map(({ id, label, anchors, expect }) =>
+    [
+      `### ${label} (expected of ${setup.level}: ${expect[setup.level]})`,
+      "",
+      ...anchors.map((anchor, index) => `- [ ] ${index + 1}: ${anchor}`),
+      "",
+      `Evidence, in their words: ${tagged(id).join("; ") || "______"}`,
+      "",
+      "Self: __  Peer: __  Coach: __",
+    ].join("\n"),
+  );
+  return ["Write down one line of evidence for each row first, then the number.", ...rows].join(
+    "\n\n",
+  );
+}

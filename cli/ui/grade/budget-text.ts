@@ -1,0 +1,79 @@
+import type { BudgetResult } from "../../../graders/index.ts";
+import { padEnd } from "../terminal/fit.ts";
+import { isPlain, MARKS } from "../terminal/marks.ts";
+import type { Style } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+
+/** Formats a budget's measurements and limit, with a small chart for a growth budget. */
+export function budgetText(
+  budget: BudgetResult,
+  nameWidth: number,
+  style: Style,
+  width: number,
+): string {
+  const { id, what, outcome } = budget;
+  const note = outcome === "within" || outcome === "not-run" ? "" : ` (${outcome})`;
+  const indent = " ".repeat(nameWidth + 6);
+  const first = `  ${markOf(outcome, style)} ${padEnd(id, nameWidth)}  `;
+  const line = wrap(`${measurementText(budget)}${note}; ${what}`, width, first, indent);
+  return [line, ...chartLines(budget, indent), ...factorLines(budget, indent)].join("\n");
+}
+
+/** A budget's measurements and limit, or why there are none. */
+export function measurementText({ outcome, kind, limit, why, ...measured }: BudgetResult): string {
+  const { ratio, interval, slope, referenceSlope, bytes, referenceBytes } = measured;
+  const { count, referenceCount } = measured;
+  if (kind === "time" && ratio !== undefined) {
+    const range =
+      interval === undefined ? "" : ` (range ${fixed(interval[0])} to ${fixed(interval[1])})`;
+    return `${fixed(ratio)}x the reference, limit ${limit}x${range}`;
+  }
+  if (kind === "growth" && slope !== undefined) {
+    const reason = why === undefined ? "" : `: ${why}`;
+    return `slope ${fixed(slope)}, reference ${fixed(referenceSlope ?? 0)}, limit ${fixed((referenceSlope ?? 0) + limit)}${reason}`;
+  }
+  if (kind === "count" && count !== undefined) {
+    const times = ratio === undefined ? "" : ` (${fixed(ratio)}x)`;
+    const attempt = `${count.toLocaleString("en")}${times}`;
+    return `${attempt}, reference ${(referenceCount ?? 0).toLocaleString("en")}, limit ${limit}x`;
+  }
+  if (kind === "memory" && bytes !== undefined) {
+    const attempt = `${Math.max(0, bytes).toFixed(1)} bytes each`;
+    return `${attempt}, limit ${limit}, reference ${Math.max(0, referenceBytes ?? 0).toFixed(1)}`;
+  }
+  return `${outcome === "over" ? "too slow to measure" : "not judged"}: ${why ?? "no measurement"}`;
+}
+
+/** Each side's time by size, relative to its time at the smallest size. One block per doubling. */
+function chartLines({ points = [] }: BudgetResult, indent: string): string[] {
+  const [first] = points;
+  if (first === undefined) return [];
+  return points.map(({ size, attemptMs, referenceMs }) => {
+    const growth = attemptMs / first.attemptMs;
+    const doublings = Math.max(0, Math.round(Math.log2(growth)));
+    const you = `${growth.toFixed(1)}x`.padStart(8);
+    const reference = `${(referenceMs / first.referenceMs).toFixed(1)}x`.padStart(7);
+    const bar = isPlain() ? "" : `  ${"▇".repeat(1 + doublings)}`;
+    return `${indent}${size.toLocaleString("en").padStart(9)}${you}  ref${reference}${bar}`;
+  });
+}
+
+/** The slopes as factors over the measured sizes, which is how a statement gives the limit. */
+function factorLines(budget: BudgetResult, indent: string): string[] {
+  const { points = [], slope, referenceSlope = 0, limit } = budget;
+  const range = (points.at(-1)?.size ?? 1) / (points[0]?.size ?? 1);
+  if (slope === undefined || range === 1) return [];
+  const factor = (excess: number): string => `${(range ** excess).toFixed(1)}x`;
+  return [
+    `${indent}${factor(slope - referenceSlope)} the reference's growth, limit ${factor(limit)}`,
+  ];
+}
+
+function markOf(outcome: BudgetResult["outcome"], style: Style): string {
+  if (outcome === "within") return style.green(MARKS.good);
+  return outcome === "over" ? style.red(MARKS.bad) : style.dim(MARKS.part);
+}
+
+function fixed(value: number): string {
+  return value.toFixed(2).replace("-0.00", "0.00");
+}

@@ -1,0 +1,127 @@
+import {
+  withoutControls,
+  plural,
+  type GradeReport,
+  type PropertyResult,
+} from "../../../graders/index.ts";
+import { truncate } from "../terminal/fit.ts";
+import { MARKS } from "../terminal/marks.ts";
+import { textWidth, type Style } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+import { condenseTrace } from "../trace/condense-trace.ts";
+import { traceText } from "../trace/trace-text.ts";
+import { aroundDifference } from "./around-difference.ts";
+import { breakLongWords } from "./break-long-words.ts";
+import { frameIn, replayCommand, stripMarkdown } from "./grade-facts.ts";
+
+/** How much of each part of a failure is shown. */
+export interface FailureLimits {
+  readonly valueLength: number;
+  readonly rulesInFull: number;
+  readonly steps: number;
+  readonly printedLines: number;
+}
+
+export const DEFAULT_LIMITS: FailureLimits = {
+  valueLength: 600,
+  rulesInFull: 2,
+  steps: 25,
+  printedLines: 30,
+};
+
+/** The commands that reproduce a failure. Not wrapped, so that they can be copied. */
+export function replayLines(report: GradeReport, { replay }: PropertyResult): string[] {
+  if (replay === undefined) return [];
+  return [
+    `  Replay     ${replayCommand(report, replay)}`,
+    `  Debug      ${replayCommand(report, replay, "debug")}`,
+  ];
+}
+
+/** One broken property: what it claims, its rules, the counterexample, and what it printed. */
+export function failureBlock(
+  report: GradeReport,
+  { id, claim, rules, rulesText, outcome, failure }: PropertyResult,
+  style: Style,
+  width: number,
+  limits: FailureLimits = DEFAULT_LIMITS,
+): string {
+  const lines = [`${style.red(MARKS.bad)} ${style.bold(id)}  ${outcome}`];
+  lines.push(field("Claim", claim, width));
+  // A trace leaves room only for the rules' names.
+  lines.push(...ruleLines(rules, rulesText, failure?.story ? 0 : limits.rulesInFull, width));
+  if (failure !== undefined) {
+    const { what, input, steps, stack } = failure;
+    const shown = aroundDifference(failure.expected, failure.actual, limits.valueLength);
+    lines.push(field("Checked", what, width));
+    const hasStepsOrTrace = steps !== undefined || failure.story !== undefined;
+    if (!hasStepsOrTrace && input !== what) lines.push(field("Input", input, width));
+    if (steps !== undefined) lines.push(...stepLines(failure, limits.steps, width));
+    lines.push(field("Expected", shown.expected, width), field("Got", shown.actual, width));
+    lines.push(field("Thrown", frameIn(report.subject.file, stack), width));
+    if (failure.story !== undefined) {
+      const brief = condenseTrace(failure.story, `${what} ${failure.actual ?? ""}`);
+      lines.push(traceText(brief, style, width, { truncatesRows: true }));
+      const more =
+        "(shortened; for the full trace, use kata debug --trace with the same --replay token)";
+      if (brief !== failure.story) lines.push(style.dim(wrap(more, width, "  ")));
+    }
+  }
+  lines.push(...printedLines(failure?.printed ?? "", limits.printedLines, width));
+  return lines.filter((line) => line !== "").join("\n");
+}
+
+/** Quotes up to `maxInFull` rules. If there are more, lists only their names. */
+function ruleLines(
+  rules: readonly number[],
+  texts: readonly string[],
+  maxInFull: number,
+  width: number,
+): string[] {
+  if (rules.length <= maxInFull) {
+    return rules.map((rule, index) =>
+      wrap(`Rule ${rule}: ${stripMarkdown(texts[index] ?? "")}`, width, "  ", "    "),
+    );
+  }
+  const names = rules.map((rule, index) => {
+    const name = /^\*\*(.+?)\.?\*\*/.exec(texts[index] ?? "")?.[1];
+    return name === undefined ? String(rule) : `${rule} ${name}`;
+  });
+  return [wrap(`${plural(rules.length, "Rule")} ${names.join(", ")}`, width, "  ", "    ")];
+}
+
+function stepLines(
+  { input, steps = [], earlierSteps = 0 }: NonNullable<PropertyResult["failure"]>,
+  max: number,
+  width: number,
+): string[] {
+  const setup = /^\{"?setup"?:([\s\S]*?),"?steps"?:\[/.exec(input ?? "")?.[1];
+  const skipped = earlierSteps + Math.max(0, steps.length - max);
+  const numbered = steps.slice(-max).map((step, index) => {
+    const label = `  ${String(skipped + index + 1).padStart(3)}. `;
+    const shown = breakLongWords(withoutControls(step), width - label.length);
+    return wrap(shown, width, label, " ".repeat(label.length));
+  });
+  const given = setup === undefined ? field("Input", input, width) : field("Setup", setup, width);
+  return [given, skipped === 0 ? "  Steps" : `  Steps      after ${skipped} more`, ...numbered];
+}
+
+/** The last lines: they are closest to the failure. */
+function printedLines(printed: string, max: number, width: number): string[] {
+  if (printed.trim() === "") return [];
+  const lines = withoutControls(printed.trimEnd()).split("\n");
+  const head =
+    lines.length > max ? `  Printed    the last ${max} lines; kata debug prints all` : "  Printed";
+  return [
+    head,
+    ...lines
+      .slice(-max)
+      .map((line) => `    ${textWidth(line) > 3 * width ? `${truncate(line, 3 * width)}…` : line}`),
+  ];
+}
+
+function field(name: string, value: string | undefined, width: number): string {
+  if (value === undefined || value === "") return "";
+  const shown = breakLongWords(withoutControls(value), width - 13);
+  return wrap(shown, width, `  ${name.padEnd(10)} `, " ".repeat(13));
+}

@@ -1,0 +1,20 @@
+import type { KataOnDisk, Pack } from "../../graders/index.ts";
+import type { TakenHints } from "../../graders/practice/record/take-hints.ts";
+import type { CliContext } from "../context.ts";
+import { renderMarkdown } from "./terminal/markdown.ts";
+
+export function hintsText(
+  { hints, total, remaining }: TakenHints,
+  { slug, pack }: KataOnDisk,
+  ctx: Pick<CliContext, "color" | "columns">,
+): string {
+  const markdown = hints.map(({ number, text }) => `**Hint ${number} of ${total}**\n\n${text}`);
+  const next = remaining === undefined ? "" : `\n${nextStep(slug, remaining, pack)}\n`;
+  return renderMarkdown(markdown.join("\n\n"), ctx) + next;
+}
+
+function nextStep(slug: string, remaining: number, pack: Pack | undefined): string {
+  if (remaining > 0) return `${remaining} more: kata hint ${slug}`;
+  if (pack?.isForStudents === true) return "That was the last one.";
+  return `That was the last one. Still stuck: kata review ${slug} --solution --give-up`;
+}

@@ -1,0 +1,83 @@
+import { type Pack, plural } from "../../graders/index.ts";
+import { isByOlderSpec } from "../../graders/practice/record/kata-record.ts";
+import type { ListRow } from "../../graders/practice/status/kata-list.ts";
+import { type NextKata, nextCommand } from "../../graders/practice/status/next-kata.ts";
+import type { CliContext } from "../context.ts";
+import { padEnd } from "./terminal/fit.ts";
+import { MARKS } from "./terminal/marks.ts";
+import { type Style, createStyle, textWidth } from "./terminal/style.ts";
+import { wrap } from "./terminal/wrap.ts";
+
+/** Lists the katas by chapter: one line each, or two on a narrow terminal. */
+export function listTable(
+  rows: readonly ListRow[],
+  next: NextKata | undefined,
+  { color, columns }: Pick<CliContext, "color" | "columns">,
+): string {
+  const style = createStyle(color);
+  const slugWidth = Math.max(0, ...rows.map((row) => textWidth(row.slug)));
+  const titleWidth = Math.max(0, ...rows.map((row) => textWidth(row.title)));
+  const isNarrow = 2 + slugWidth + FACTS_WIDTH + MARKS.none.length > columns;
+  const showsTitles = 2 + slugWidth + 2 + titleWidth + FACTS_WIDTH + MARKS.none.length <= columns;
+  const lines: string[] = [];
+  let previous: ListRow | undefined;
+  for (const row of rows) {
+    const isSamePack = row.pack?.namespace === previous?.pack?.namespace;
+    if (!isSamePack || row.chapter !== previous?.chapter) {
+      if (previous !== undefined) lines.push("");
+      lines.push(style.bold(heading(row)));
+    }
+    if (row.pack !== undefined && !isSamePack) {
+      lines.push(style.dim(wrap(origin(row.pack), columns, "  ")));
+    }
+    previous = row;
+    const facts = `${row.level.padEnd(12)}  ${String(row.minutes).padStart(3)} min  ${status(row, style)}`;
+    const title = showsTitles ? `  ${padEnd(row.title, titleWidth)}` : "";
+    if (isNarrow) lines.push(`  ${row.slug}`, `    ${facts}`.trimEnd());
+    else lines.push(`  ${row.slug.padEnd(slugWidth)}${title}  ${facts}`.trimEnd());
+  }
+  lines.push("", wrap(summary(rows, next), columns));
+  if (rows.some(isOutdated)) {
+    lines.push(
+      wrap(`${OUTDATED_MARK} graded by an older spec. Grade again: kata grade --outdated`, columns),
+    );
+  }
+  lines.push("");
+  return lines.join("\n");
+}
+
+function heading({ chapter, pack }: ListRow): string {
+  return pack === undefined ? chapter : `${pack.namespace}: ${chapter}`;
+}
+
+/** A pack's version, license and author. */
+function origin({ version, license, author }: Pack): string {
+  return [...(version === undefined ? [] : [version]), license, `by ${author}`].join(", ");
+}
+
+/** Level, minutes and the widest status, with the gaps between them. */
+const FACTS_WIDTH = 2 + 12 + 2 + 7 + 2 + 13;
+
+/** Follows the points of a grade that used an older spec. */
+const OUTDATED_MARK = "*";
+
+function isOutdated({ record, ...entry }: ListRow): boolean {
+  return isByOlderSpec(record, entry);
+}
+
+function status(row: ListRow, style: Style): string {
+  const { state, best } = row.record;
+  const points = best === undefined ? "" : ` ${best.points}${isOutdated(row) ? OUTDATED_MARK : ""}`;
+  if (state === "passed") return style.green(`${MARKS.good} passed${points}`);
+  if (state === "tried") return style.yellow(`${MARKS.part} started${points}`);
+  if (state === "gave-up") return style.dim(`${MARKS.bad} gave up${points}`);
+  return `${MARKS.none} new`;
+}
+
+function summary(rows: readonly ListRow[], next: NextKata | undefined): string {
+  const passed = rows.filter((row) => row.record.state === "passed").length;
+  const count = `${rows.length} ${plural(rows.length, "kata")}`;
+  if (rows.length === 0) return "No kata matches. See them all: kata list";
+  if (next === undefined) return `${count}, ${passed} passed.`;
+  return `${count}, ${passed} passed. Next: ${nextCommand(next)}`;
+}

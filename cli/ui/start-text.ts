@@ -1,0 +1,47 @@
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
+import { pathFrom, shellWord } from "../../graders/index.ts";
+import type { StartedAttempt } from "../../graders/practice/workspace/start-attempt.ts";
+import type { CliContext } from "../context.ts";
+
+type CwdContext = Pick<CliContext, "cwd">;
+
+/** What was written, and the commands to continue with. */
+export function startText(started: StartedAttempt, ctx: CwdContext): string {
+  return `${writtenLines(started, ctx).join("\n")}\n\n${firstStepsText(started, ctx)}`;
+}
+
+/** The most important line comes first. */
+export function writtenLines(
+  { file, isNew, backup, levels }: StartedAttempt,
+  ctx: CwdContext,
+): string[] {
+  const shown = pathFrom(ctx.cwd, file);
+  if (!isNew) return [`${shown} is still the untouched stub.`];
+  const wrote = `Wrote ${shown}${levels === 0 ? "" : `, level 1 of ${levels}`}`;
+  return backup === undefined ? [wrote] : [backupLine(backup, ctx), wrote];
+}
+
+export function backupLine(backup: string, { cwd }: CwdContext): string {
+  return `Your work is backed up in ${pathFrom(cwd, backup)}`;
+}
+
+/** @param isElsewhere whether the attempt is outside attempts/, so that commands cannot find it by slug */
+export function firstStepsText(
+  { kata: { slug, paths }, file }: Pick<StartedAttempt, "kata" | "file">,
+  ctx: CwdContext,
+  isElsewhere = false,
+): string {
+  const command = (name: string): string =>
+    isElsewhere
+      ? `cd ${shellWord(pathFrom(ctx.cwd, dirname(file)))} && kata ${name}`
+      : `kata ${name} ${slug}`;
+  return [
+    `Read:    kata show ${slug}`,
+    `Edit:    ${pathFrom(ctx.cwd, file)}`,
+    ...(existsSync(paths.examples) ? [`Test:    ${command("test")}`] : []),
+    `Grade:   ${command("grade")}`,
+    `Stuck:   kata hint ${slug}`,
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,41 @@
+import { createRequire } from "node:module";
+import type WrapAnsi from "wrap-ansi";
+import { isNarrow, textWidth } from "./style.ts";
+
+const require = createRequire(import.meta.url);
+
+/** Like `String.prototype.padEnd`, but counts terminal columns. */
+export function padEnd(text: string, width: number): string {
+  return text + padding(text, width);
+}
+
+/** Like `String.prototype.padStart`, but counts terminal columns. */
+export function padStart(text: string, width: number): string {
+  return padding(text, width) + text;
+}
+
+/** The start of one unstyled line, at most `width` columns wide. Never splits a character. */
+export function truncate(text: string, width: number): string {
+  if (isNarrow(text)) return text.slice(0, width);
+  if (textWidth(text) <= width) return text;
+  // Loaded on demand, like string-width.
+  const wrapAnsi = (require("wrap-ansi") as { default: typeof WrapAnsi }).default;
+  const [start = ""] = wrapAnsi(text, width, { wordWrap: false, trim: false }).split("\n");
+  return textWidth(start) <= width ? start : "";
+}
+
+/** The end of one unstyled line, at most `width` columns wide. Never splits a character. */
+export function truncateStart(text: string, width: number): string {
+  if (isNarrow(text)) return text.slice(Math.max(0, text.length - width));
+  const characters = new Intl.Segmenter().segment(text);
+  let start = text.length;
+  for (;;) {
+    const previous = characters.containing(start - 1)?.index;
+    if (previous === undefined || textWidth(text.slice(previous)) > width) return text.slice(start);
+    start = previous;
+  }
+}
+
+function padding(text: string, width: number): string {
+  return " ".repeat(Math.max(0, width - textWidth(text)));
+}

@@ -1,0 +1,53 @@
+import type { EntityVerdict } from "../../../graders/worksheet/grading/data-model/judge-data-model.ts";
+import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { type ReportLine, markOf, quoted } from "./report-line.ts";
+
+const MAX_UNUSED = 8;
+
+/** Each entity with the table that matched it, or the names that were looked for. */
+export function dataModelLines({ dataModel: { entities, unused } }: WorksheetReport): ReportLine[] {
+  if (unused.length === 0 && entities.every(({ line }) => line === undefined)) {
+    return [
+      {
+        mark: "warning",
+        text: "no table was read; write one a line, like orders(id pk, userId, total)",
+      },
+    ];
+  }
+  const others = unused
+    .slice(0, MAX_UNUSED)
+    .map(({ text, line }) => `${quoted(text)} (line ${line})`);
+  return [
+    ...entities.filter(({ required, line }) => required || line !== undefined).map(entityLine),
+    ...(others.length === 0
+      ? []
+      : [{ mark: "none" as const, text: `not asked for: ${others.join(", ")}` }]),
+  ];
+}
+
+function entityLine(entity: EntityVerdict): ReportLine {
+  const {
+    required,
+    credit,
+    line,
+    evidence = "",
+    merged,
+    missingColumns,
+    missingKeys,
+    lookedFor,
+  } = entity;
+  const id = `dataModel.${entity.id}`;
+  if (line === undefined) {
+    const why = merged
+      ? "its columns are in another table, but it needs one of its own"
+      : "no table found";
+    return { id, mark: "bad", text: `${id}: ${why}`, more: `looked for ${lookedFor.join(", ")}` };
+  }
+  const text = `line ${line} ${id}: ${quoted(evidence)}`;
+  if (!required) return { mark: "none", text: `${text} (optional)` };
+  const lacks = [
+    ...(missingColumns.length === 0 ? [] : [`no ${missingColumns.join(", ")}`]),
+    ...(missingKeys.length === 0 ? [] : [`no way to find rows by ${missingKeys.join(", ")}`]),
+  ];
+  return { id, mark: markOf(credit), text, more: lacks.join("; ") };
+}

@@ -1,0 +1,63 @@
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { shellWord, PACKAGE_ROOT } from "../../../graders/index.ts";
+import type { Worksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { linesFor } from "../../../graders/worksheet/grading/rulings.ts";
+import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { PAGE_CSS } from "../page/page-css.ts";
+import { renderPage } from "../page/render-page.ts";
+import { TRACE_CSS } from "../page/trace-css.ts";
+import { PAGE_MARK } from "../page/write-page.ts";
+import { MARKS } from "../terminal/marks.ts";
+import type { ReportLine } from "./report-line.ts";
+import { reportSections } from "./report-sections.ts";
+import { scoreRows, verdictText } from "./report-summary.ts";
+
+const MAX_CHOICES = 100;
+
+/** Renders a report as a page. Checking a missed point claims it; the page shows the command that saves the claims. */
+export function reportPage(
+  report: WorksheetReport,
+  worksheet: Worksheet,
+  {
+    file = "",
+    rulings,
+    set = [],
+  }: { readonly file?: string; readonly rulings?: string; readonly set?: readonly string[] },
+): string {
+  const script = readFileSync(join(PACKAGE_ROOT, "templates/worksheets/report/claims.js"), "utf8");
+  const options = [
+    ...(rulings === undefined ? [] : ["--rulings", rulings]),
+    ...set.flatMap((it) => ["--set", it]),
+  ];
+  const claimOf = ({ id, mark }: ReportLine): object | undefined => {
+    const choices = id === undefined || mark === "good" ? [] : linesFor(worksheet, id);
+    const expectation = report.expectations.find((it) => it.id === id);
+    if (choices.length === 0 || expectation?.ruling !== undefined) return undefined;
+    const gain = expectation === undefined ? 0 : expectation.worth * (1 - expectation.credit);
+    const lines = choices
+      .slice(0, MAX_CHOICES)
+      .map((it) => ({ ...it, isTaken: it.line === expectation?.line }));
+    return { id, gain, lines };
+  };
+  const { computed, matched, claimed } = report;
+  return renderPage("worksheets/report/report.html.hbs", {
+    mark: PAGE_MARK,
+    css: TRACE_CSS + PAGE_CSS,
+    script,
+    scriptHash: createHash("sha256").update(script).digest("base64"),
+    title: report.title,
+    file,
+    reached: report.reached,
+    verdict: verdictText(report),
+    scores: scoreRows(report),
+    points: claimed?.points ?? computed.points + matched.points,
+    of: computed.of + matched.of,
+    command: `kata worksheet grade ${[file, ...options].map(shellWord).join(" ")}`,
+    sections: reportSections(report).map(({ title, lines }) => ({
+      title,
+      lines: lines.map((line) => ({ ...line, sign: MARKS[line.mark], claim: claimOf(line) })),
+    })),
+  });
+}

@@ -1,0 +1,71 @@
+import { claimedPoints } from "../../../graders/worksheet/grading/expectations.ts";
+import { toTenth } from "../../../graders/worksheet/grading/judge-mark.ts";
+import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { apiLines } from "./api-lines.ts";
+import { checklistLines } from "./checklist-lines.ts";
+import { dataModelLines } from "./data-model-lines.ts";
+import { diagramLines } from "./diagram-lines.ts";
+import { estimateLines } from "./estimate-lines.ts";
+import { type ReportLine, quoted } from "./report-line.ts";
+
+export interface ReportSection {
+  readonly title: string;
+  readonly lines: readonly ReportLine[];
+}
+
+/** The body of a report, for the terminal and for the page. */
+export function reportSections(report: WorksheetReport): ReportSection[] {
+  const sections = [
+    { title: "Problems reading the sheet", lines: problemLines(report) },
+    { title: "Estimates", lines: estimateLines(report) },
+    { title: "Data model", lines: dataModelLines(report) },
+    { title: "API", lines: apiLines(report) },
+    { title: "Diagram", lines: diagramLines(report) },
+    {
+      title: "Checklist for the prose (keyword matches, may be wrong)",
+      lines: checklistLines(report),
+    },
+    { title: "Claims", lines: claimLines(report) },
+    { title: "Notes (no points lost)", lines: remarkLines(report) },
+  ];
+  return sections.filter(({ lines }) => lines.length > 0);
+}
+
+function claimLines({ expectations }: WorksheetReport): ReportLine[] {
+  return expectations.flatMap((expectation): ReportLine[] => {
+    const { id, ruling } = expectation;
+    if (ruling === undefined) return [];
+    const points = toTenth(claimedPoints(expectation));
+    const text = `line ${ruling.line} ${id}: ${quoted(ruling.text ?? "")}`;
+    const more = `${ruling.ruling}ed by ${ruling.by} on ${ruling.at.slice(0, 10)}, ${points < 0 ? "" : "+"}${points} points`;
+    return [{ mark: ruling.ruling === "accept" ? "good" : "bad", text, more }];
+  });
+}
+
+function remarkLines({ remarks }: WorksheetReport): ReportLine[] {
+  return remarks.map(({ line, slot, text }) => ({
+    mark: "none",
+    text: `line ${line} ${slot}: ${text}`,
+  }));
+}
+
+const MAX_PROBLEMS = 12;
+
+function problemLines({ problems, diagram }: WorksheetReport): ReportLine[] {
+  const all = [
+    ...problems.map(({ line, message, severity }) => ({ line, message, severity })),
+    ...diagram.unreadable.map(({ line, text }) => ({
+      line,
+      message: `diagram: ${text}`,
+      severity: "warning" as const,
+    })),
+  ].toSorted((a, b) => a.line - b.line);
+  const more = all.length - MAX_PROBLEMS;
+  return [
+    ...all.slice(0, MAX_PROBLEMS).map(({ line, message, severity }): ReportLine => ({
+      mark: severity === "error" ? "bad" : "warning",
+      text: `line ${line}: ${message}`,
+    })),
+    ...(more > 0 ? [{ mark: "none" as const, text: `… and ${more} more` }] : []),
+  ];
+}

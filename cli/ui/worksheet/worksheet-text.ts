@@ -1,0 +1,88 @@
+import { withoutControls } from "../../../graders/index.ts";
+import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import type { CliContext } from "../../context.ts";
+import { MARKS } from "../terminal/marks.ts";
+import { type Style, createStyle } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+import { type ReportSection, reportSections } from "./report-sections.ts";
+import { scoreRows, verdictText } from "./report-summary.ts";
+
+type TextContext = Pick<CliContext, "columns" | "color">;
+
+/**
+ * Formats a graded worksheet for the terminal: the points, then how each part was read.
+ *
+ * @param file the path to display
+ */
+export function worksheetText(report: WorksheetReport, file: string, ctx: TextContext): string {
+  const style = createStyle(ctx.color);
+  const width = Math.min(ctx.columns, 100);
+  const blocks = [
+    headLines(report, file, width, style),
+    scoreLines(report, width, style),
+    ...reportSections(report).map((section) => block(section, width, style)),
+    verdictLines(report, width, style),
+  ];
+  return `${blocks.join("\n\n")}\n`;
+}
+
+function headLines(
+  { system, overrides, parsed }: WorksheetReport,
+  file: string,
+  width: number,
+  style: Style,
+): string {
+  const set = Object.entries(overrides).map(([name, value]) => `${name}=${value}`);
+  const { rows, slots } = parsed;
+  return [
+    style.bold(wrap(`${system}: ${withoutControls(file)}`, width)),
+    ...(set.length === 0 ? [] : [wrap(`with ${withoutControls(set.join(", "))}`, width)]),
+    wrap(
+      `filled: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections`,
+      width,
+    ),
+  ].join("\n");
+}
+
+const LABEL_WIDTH = 18;
+const SCORE_WIDTH = 9;
+
+function scoreLines(report: WorksheetReport, width: number, style: Style): string {
+  return scoreRows(report)
+    .map(({ label, score, detail }) => {
+      const head = label.padEnd(LABEL_WIDTH) + score.padEnd(SCORE_WIDTH);
+      return wrap(detail, width, style.bold(head), " ".repeat(LABEL_WIDTH + SCORE_WIDTH));
+    })
+    .join("\n");
+}
+
+function block({ title, lines }: ReportSection, width: number, style: Style): string {
+  const colors = { good: style.green, bad: style.red, warning: style.yellow, part: style.yellow };
+  const shown = lines.flatMap(({ mark, text, more }) => {
+    const color = mark === "none" ? (it: string) => it : colors[mark];
+    return [
+      wrap(withoutControls(text), width, `  ${color(MARKS[mark])} `, "    "),
+      ...(more === undefined || more === "" ? [] : [wrap(withoutControls(more), width, "      ")]),
+    ];
+  });
+  return [style.bold(title), ...shown].join("\n");
+}
+
+function verdictLines(report: WorksheetReport, width: number, style: Style): string {
+  const { reached, nextKatas, system, api, dataModel } = report;
+  const mark = reached ? style.green(MARKS.good) : style.red(MARKS.bad);
+  const hasUnused = (id: string): boolean =>
+    (id.startsWith("api.") && api.unused.length > 0) ||
+    (id.startsWith("dataModel.") && dataModel.unused.length > 0);
+  const claim = report.expectations.find(
+    ({ id, credit, ruling }) => credit === 0 && ruling === undefined && hasUnused(id),
+  )?.id;
+  return [
+    wrap(`${mark} ${verdictText(report)}`, width, "", "  "),
+    ...(claim === undefined
+      ? []
+      : [wrap(`If we missed a line, claim it: add --accept ${claim}=<line>`, width)]),
+    ...(nextKatas.length === 0 ? [] : [wrap(`Next katas: ${nextKatas.join(", ")}`, width)]),
+    wrap(`Expected figures and designs: kata worksheet ${system} --for answers`, width),
+  ].join("\n");
+}

@@ -1,0 +1,78 @@
+import { z } from "zod";
+
+/** A student, as identified by the submissions. */
+const Identity = z.object({
+  student: z.string(),
+  /** The student's ID on the platform. */
+  id: z.string().optional(),
+  platform: z.enum(["moodle", "canvas"]).optional(),
+  /** Another name that a roster may use: an email address, or a repository. */
+  alias: z.string().optional(),
+  /** ISO 8601, in UTC. */
+  submitted: z.string().optional(),
+  note: z.string().optional(),
+});
+export type Identity = z.infer<typeof Identity>;
+
+/** Restricted because it becomes part of a file name. */
+const Key = z.string().regex(/^[0-9a-f]{32}$/);
+
+const SubmittedAttempt = z.union([
+  z.object({ key: Key, file: z.string(), note: z.string().optional() }),
+  z.object({ status: z.enum(["missing", "refused"]), note: z.string() }),
+]);
+
+const SimilarPair = z.object({
+  kata: z.string(),
+  student: z.string(),
+  /** A student, or a file of the kata if `isPublished`. */
+  other: z.string(),
+  isPublished: z.boolean(),
+  kind: z.enum(["identical", "renamed", "near-identical"]),
+  percent: z.number(),
+});
+export type SimilarPair = z.infer<typeof SimilarPair>;
+
+const RosterLine = z.object({
+  student: z.string(),
+  name: z.string().optional(),
+  id: z.string().optional(),
+  platform: Identity.shape.platform,
+  /** Other names that a submission may use for this student. */
+  aliases: z.array(z.string()),
+  submitted: z.string().optional(),
+  /** An individual deadline, which overrides the class's. */
+  due: z.string().optional(),
+  /** Cells that the platform expects back on import, by column. */
+  kept: z.record(z.string(), z.string()),
+});
+export type RosterLine = z.infer<typeof RosterLine>;
+
+/** Settings for the gradebook. Changing them never requires a regrade. */
+const Rules = z.object({
+  roster: z.array(RosterLine).optional(),
+  due: z.string().optional(),
+  latePenalty: z.number().optional(),
+  formats: z.array(z.enum(["moodle", "canvas", "gradescope", "github-classroom"])).optional(),
+});
+export type Rules = z.infer<typeof Rules>;
+
+/** `state/class.json`. Together with the stored grades, it is the only input to the gradebook. */
+export const ClassState = z.object({
+  formatVersion: z.literal(1),
+  freshSeed: z.int(),
+  hasBudgets: z.boolean(),
+  katas: z.array(
+    z.object({
+      slug: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)?$/),
+      specHash: z.string(),
+      /** From a pack for students, whose budgets are estimates. */
+      isAdvisory: z.boolean(),
+    }),
+  ),
+  /** Each `student` is unique. */
+  students: z.array(Identity.extend({ attempts: z.record(z.string(), SubmittedAttempt) })),
+  similar: z.array(SimilarPair),
+  rules: Rules,
+});
+export type ClassState = z.infer<typeof ClassState>;

@@ -1,0 +1,53 @@
+import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../content/model/input-limits.ts";
+import { TEST_FILE } from "../../practice/workspace/workspace.ts";
+import type { Entry } from "./entry.ts";
+import { readZip } from "./read-zip.ts";
+
+/** A student's files that may be code, by path: the content, or why it was not read. */
+export type Code = ReadonlyMap<string, Buffer | string>;
+
+/** TypeScript, and what it is sometimes saved as by mistake. */
+const CODE_FILE = /\.([cm]?[jt]sx?|txt)$/i;
+const OTHER_ARCHIVE = /\.(tar|tgz|gz|7z|rar)$/i;
+
+/** Reads one submission, including the zip archives that the student uploaded, within limits. */
+export async function readCode(entries: readonly Entry[]): Promise<Code> {
+  const code = new Map<string, Buffer | string>();
+  let [bytes, archives] = [0, 0];
+  const isOverLimit = (): boolean =>
+    code.size > MAX_COUNT.studentFiles ||
+    bytes > MAX_BYTES.studentCode ||
+    archives > MAX_COUNT.studentArchives;
+
+  const add = async (entry: Entry, archive = ""): Promise<void> => {
+    const path = archive + entry.path;
+    if (isOverLimit()) return;
+    if (entry.refusal !== undefined) code.set(path, entry.refusal);
+    else if (OTHER_ARCHIVE.test(path)) code.set(path, "is an archive, but only zip is unpacked");
+    else if (/\.zip$/i.test(path)) {
+      const refusal = archive === "" ? await unpack(entry) : "is an archive inside an archive";
+      if (refusal !== undefined) code.set(path, refusal);
+    } else if (CODE_FILE.test(path) && !TEST_FILE.test(path)) {
+      const content = await entry.read(MAX_BYTES.attempt);
+      bytes += content.length;
+      code.set(path, content);
+    }
+  };
+  const unpack = async (entry: Entry): Promise<string | undefined> => {
+    archives += 1;
+    const content = await entry.read(MAX_BYTES.studentArchive);
+    if (typeof content === "string") return content;
+    try {
+      const inner = await readZip(content, MAX_COUNT.studentArchiveEntries);
+      for (const each of inner.entries) await add(each, `${entry.path}/`);
+      return undefined;
+    } catch (error) {
+      return `cannot be unpacked: ${(error as Error).message.replace(/\.( .*)?$/, "")}`;
+    }
+  };
+
+  for (const entry of entries) await add(entry);
+  if (!isOverLimit()) return new Map([...code].sort(([a], [b]) => (a < b ? -1 : 1)));
+  const limits = `${MAX_COUNT.studentFiles} files, ${formatLimit(MAX_BYTES.studentCode)} of code or ${MAX_COUNT.studentArchives} archives`;
+  return new Map([["The submission", `has more than ${limits}`]]);
+}

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../content/catalog/paths.ts";
+import { loadSystem } from "../worksheet/definition/load-system.ts";
+import type { System } from "../worksheet/definition/system.ts";
+import { createVariant } from "../worksheet/definition/variant.ts";
+import { parseWorksheet } from "../worksheet/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../worksheet/grading/grade-worksheet.ts";
+import { renderMarkdown } from "../worksheet/render/render-markdown.ts";
+
+test("parts added to a definition count for new sheets, but not for stored ones", () => {
+  const old = loadSystem(PACKAGE_ROOT, "twitter");
+  const since = old.version + 1;
+  const grown: System = {
+    ...old,
+    version: since,
+    estimates: { ...old.estimates, added: { ...old.estimates["ingress"]!, since } },
+    operations: [
+      ...old.operations,
+      { ...old.operations[0]!, id: "mute", verbs: ["mute"], nouns: ["mute"], since },
+    ],
+  };
+  const sheet = renderMarkdown({
+    variant: createVariant(old),
+    audience: "answers",
+    prefix: "decimal",
+    hints: false,
+    katas: [],
+  });
+  const grade = (text: string) =>
+    gradeWorksheet(grown, parseWorksheet(text), { hints: false, threshold: 60 });
+
+  expect(grade(sheet)).toMatchObject({
+    definitionVersion: old.version,
+    estimates: { points: 35 },
+    api: { points: 15 },
+  });
+  const startedLater = grade(sheet.replace(/^version: .*/m, `version: ${since}`));
+  expect(startedLater.estimates.points).toBeLessThan(35);
+  expect(startedLater.api.points).toBeLessThan(15);
+});

@@ -1,0 +1,42 @@
+import { existsSync } from "node:fs";
+import { parse } from "yaml";
+import { z } from "zod";
+import { cardsFile, kataPaths } from "../catalog/paths.ts";
+import { readIndex } from "../catalog/read-index.ts";
+import { readInput } from "../files/read-input.ts";
+import { MAX_BYTES } from "../model/input-limits.ts";
+import { KataError } from "../model/kata-error.ts";
+import type { Library } from "../model/pack.ts";
+import { type Card, CardEntry } from "./card.ts";
+
+/** The chapter for questions that no kata covers, such as SQL versus NoSQL. */
+const JUDGMENT = "judgment";
+
+/**
+ * Every card in the collection: judgment cards first, then those of chapters, then those of katas.
+ * @throws KataError `content-broken`
+ */
+export async function readCards(library: Library): Promise<Card[]> {
+  const { root } = library;
+  const katas = (await readIndex({ root })).filter(({ status }) => status !== "draft");
+  const chapters = [...new Set(katas.map(({ chapter }) => chapter))];
+  return [
+    ...readFile(cardsFile(root), JUDGMENT),
+    ...chapters.flatMap((chapter) => readFile(cardsFile(root, chapter), chapter)),
+    ...katas.flatMap(({ chapter, slug }) =>
+      readFile(kataPaths(root, chapter, slug).cards, chapter, slug),
+    ),
+  ];
+}
+
+function readFile(file: string, chapter: string, kata?: string): Card[] {
+  if (!existsSync(file)) return [];
+  const owner = kata ?? chapter;
+  try {
+    const cards = CardEntry.array().parse(parse(readInput(file, MAX_BYTES.cards).toString()));
+    return cards.map((card) => ({ ...card, id: `${owner}/${card.id}`, chapter, kata }));
+  } catch (error) {
+    const why = `${file}: ${error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message}`;
+    throw new KataError("content-broken", { slug: owner, why }, error);
+  }
+}

@@ -1,0 +1,12 @@
+import { valueExports as stubExports } from "./stub-exports.ts";
+
+/**
+ * Whether a module exports all these names. The source is not parsed, so it may have syntax errors.
+ */
+export function exportsAll(source: string, names: readonly string[]): boolean {
+  const listed = [...source.matchAll(/^export \{([^{}]*)/gm)].flatMap(([, list = ""]) =>
+    list.split(/\W+/),
+  );
+  const exported = new Set([...stubExports(source), ...listed]);
+  return names.every((name) => exported.has(name));
+}

@@ -1,0 +1,41 @@
+import { resolveCitations } from "./shared-rules.ts";
+
+/** The sections needed to get started, in addition to the opening. */
+const OVERVIEW = /^## (Why it is asked|Interface|Examples)\s/;
+
+/** The statement for a candidate: with the shared rules that it cites, and without its hints. */
+export function fullStatement(markdown: string, slug: string): string {
+  return markedStatement(markdown, slug).replaceAll(/\s*<!-- level \d -->/g, "");
+}
+
+/** The same, with the comments that hide a paragraph until a level opens. */
+export function markedStatement(markdown: string, slug: string): string {
+  const { text, cited } = resolveCitations(markdown);
+  const shared = cited.map((rule) => `- ${rule}\n`).join("");
+  return sectionsOf(text.replaceAll(/^<!-- budgets:.*-->\s+/gm, ""))
+    .map((section) => {
+      if (/^## Hints\s/.test(section))
+        return `## Hints\n\nOne at a time, mildest first: \`kata hint ${slug}\`\n\n`;
+      if (/^## Left to you\s/.test(section)) return section.replace("you", "you (not graded)");
+      if (!/^## Contract\s/.test(section) || shared === "") return section;
+      return `${section.replace(/^Shared rules: [S\d, ]+\.\s+/m, "")}## Shared rules\n\n${shared}\n`;
+    })
+    .join("");
+}
+
+/** Opening, interface and examples. */
+export function overviewOf(statement: string): string {
+  const [opening = "", ...sections] = sectionsOf(statement);
+  return opening + sections.filter((section) => OVERVIEW.test(section)).join("");
+}
+
+/** The title, and everything that the overview leaves out. */
+export function rulesOf(statement: string): string {
+  const [opening = "", ...sections] = sectionsOf(statement);
+  const [title = ""] = opening.split("\n", 1);
+  return `${title}\n\n${sections.filter((section) => !OVERVIEW.test(section)).join("")}`;
+}
+
+function sectionsOf(markdown: string): string[] {
+  return markdown.split(/^(?=## )/m);
+}

@@ -1,0 +1,29 @@
+const KEYWORDS: ReadonlySet<string> = new Set(
+  `async await break case catch class const continue default delete do else extends false finally for
+  function if in instanceof interface new null of return static super switch this throw true try typeof
+  undefined void while yield`.split(/\s+/),
+);
+/** Tokens that a formatter or a quick disguise can change without affecting behavior. */
+const SKIPPED: ReadonlySet<string> = new Set(
+  "; , { } export private protected public readonly".split(" "),
+);
+
+/**
+ * A comment, string, word, number or symbol. No alternative can fail partway, so the scan never
+ * backtracks.
+ */
+const TOKEN =
+  /\/\/.*|\/\*[^]*?(?:\*\/|$)|"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`(?:\\[^]|[^`\\])*`?|#?[\p{L}_$][\p{L}\p{N}_$]*|\d[\w.]*|\S/gu;
+const IMPORT = /^import\s[^;"']{0,500}["'][^"'\n]*["']/gm;
+
+/**
+ * A module's structure: its tokens without comments and imports, with names and strings normalized.
+ */
+export function tokensOf(source: string): string[] {
+  return (source.replace(IMPORT, "").match(TOKEN) ?? []).flatMap((token) => {
+    if (/^\/[/*]/.test(token) || SKIPPED.has(token)) return [];
+    if (/^["'`]/.test(token)) return "text";
+    if (token === "let" || token === "var") return "const";
+    return /^#?[\p{L}_$]/u.test(token) && !KEYWORDS.has(token) ? "name" : token;
+  });
+}

@@ -1,0 +1,291 @@
+import { CLASS_ERRORS } from "./class-errors.ts";
+import { FILE_ERRORS } from "./file-errors.ts";
+import { ROUND_ERRORS } from "./round-errors.ts";
+import { EXIT, type ExitCode } from "./exit-code.ts";
+
+interface ErrorEntry {
+  readonly exit: ExitCode;
+  /** What happened; `{name}` is replaced by a parameter. */
+  readonly title: string;
+  /** What to type next. */
+  readonly hint: string;
+}
+
+/** Every error that a user can get, with its exit code, message and hint. */
+export const ERRORS = {
+  "unknown-kata": {
+    exit: EXIT.usage,
+    title: 'There is no kata "{slug}".{suggestion}',
+    hint: "See them all: kata list",
+  },
+  "unknown-property": {
+    exit: EXIT.usage,
+    title: 'The kata {slug} has no property "{property}".{suggestion}',
+    hint: "See them all: kata author where {slug}",
+  },
+  "unknown-mistake": {
+    exit: EXIT.usage,
+    title: '"{id}" is neither a file nor a mistake of {slug}.{suggestion}',
+    hint: "See them all: kata author mistake {slug}",
+  },
+  "mistake-refused": {
+    exit: EXIT.failed,
+    title: "{id} was not added: {why}.",
+    hint: "{next}",
+  },
+  "no-slug": {
+    exit: EXIT.usage,
+    title: "Which kata? There is no attempt in this folder.",
+    hint: "Name it: kata {command} <slug>, or change into attempts/<slug>",
+  },
+  "bad-option": {
+    exit: EXIT.usage,
+    title: "{option} does not accept {value}: {why}.",
+    hint: "See the options: kata {command} --help",
+  },
+  "missing-argument": {
+    exit: EXIT.usage,
+    title: "kata {command} needs {what}.",
+    hint: "For example: kata {command} {example}",
+  },
+  "no-tests": {
+    exit: EXIT.usage,
+    title: "{slug} has no example tests, and your attempt has no tests yet.",
+    hint: "Write vitest tests in {file}, or grade it: kata grade {slug}",
+  },
+  "nothing-to-debug": {
+    exit: EXIT.usage,
+    title: "Every property of {slug} holds, so there is no failing input to debug.",
+    hint: "Debug a test instead: kata debug {slug} --test <name>",
+  },
+  "pack-untrusted": {
+    exit: EXIT.usage,
+    title: "kata {command} would run code from the pack {namespace} outside the sandbox.",
+    hint: "To allow it, run the command in a terminal and answer y. kata grade and kata watch stay in the sandbox.",
+  },
+  "bad-token": {
+    exit: EXIT.usage,
+    title: "That replay token cannot be used: {why}.",
+    hint: "Copy the whole token from a report of this kata, or grade without --replay to get a new one.",
+  },
+  "no-example": {
+    exit: EXIT.usage,
+    title: "{slug} has no cluster to trace.",
+    hint: "{next}",
+  },
+  "attempt-exists": {
+    exit: EXIT.usage,
+    title: "You already have an attempt: {file}",
+    hint: "Continue: kata grade {slug}. To back it up and start over: kata start {slug} --again",
+  },
+  "attempt-missing": {
+    exit: EXIT.ungradable,
+    title: "There is no attempt to grade: {file} does not exist.",
+    hint: "Start one: kata start {slug}. Or name a file: kata grade {slug} --file <path>",
+  },
+  "attempt-unreadable": {
+    exit: EXIT.ungradable,
+    title: "The attempt {file} cannot be read: {why}.",
+    hint: "Name a TypeScript file: kata grade {slug} --file <path>",
+  },
+  ...FILE_ERRORS,
+  "kata-exists": {
+    exit: EXIT.usage,
+    title: "The kata {slug} already exists, in the chapter {chapter}.",
+    hint: "See what it lacks: kata author verify {slug}. Or choose another slug.",
+  },
+  "new-interrupted": {
+    exit: EXIT.usage,
+    title: "Interrupted; no files were written for {slug}.",
+    hint: "Try again: kata author new {slug}",
+  },
+  "installed-collection": {
+    exit: EXIT.usage,
+    title: "{root} is an installed package: what you write there is lost at its next update.",
+    hint: "Start your own pack: kata pack new <name>. Or work in a clone of the repository.",
+  },
+  "no-shares": {
+    exit: EXIT.usage,
+    title: "There are no shared grades in {where}.",
+    hint: "Write yours: kata group share --as <name> --to <folder>",
+  },
+  "too-many-shares": {
+    exit: EXIT.usage,
+    title: "There are more than {most} members' files.",
+    hint: "Name the files to compare: kata group compare <files>",
+  },
+  "nothing-to-share": {
+    exit: EXIT.usage,
+    title: "There is no full grade to share yet.",
+    hint: "Grade a kata without --only, --runs and --no-budget: kata grade <slug>",
+  },
+  "share-taken": {
+    exit: EXIT.usage,
+    title: "{file} {why}.",
+    hint: "Choose another name with --as <name>, or overwrite it with --replace",
+  },
+  "solution-locked": {
+    exit: EXIT.usage,
+    title: "The solution to {slug} unlocks after you pass.",
+    hint: "Grade your attempt, budgets included: kata grade {slug}. To see it now, recorded as given up: kata {command} {slug} --give-up",
+  },
+  "unknown-system": {
+    exit: EXIT.usage,
+    title: 'There is no worksheet "{slug}".{suggestion}',
+    hint: "See them all: kata worksheet",
+  },
+  "unknown-assumption": {
+    exit: EXIT.usage,
+    title: '{slug} has no assumption "{name}".{suggestion}',
+    hint: "Its assumptions, with their names: kata worksheet {slug} --out -",
+  },
+  "worksheet-exists": {
+    exit: EXIT.usage,
+    title: "{file} already exists and may contain your work, so it was not changed.",
+    hint: "Write the new one elsewhere: kata worksheet {slug} --out <file>",
+  },
+  "worksheet-missing": {
+    exit: EXIT.ungradable,
+    title: "There is no worksheet to grade: {file} does not exist.",
+    hint: "Write one and fill it in: kata worksheet {slug}",
+  },
+  "worksheet-unreadable": {
+    exit: EXIT.ungradable,
+    title: "The worksheet {file} cannot be graded: {why}.",
+    hint: "Write a new one and copy your answers over: kata worksheet <system> --out <file>",
+  },
+  "session-unreadable": {
+    exit: EXIT.usage,
+    title: "The session {file} cannot be resumed: {why}.",
+    hint: "Name an interview's folder or its session.jsonl, or start a new one: kata mock --format design --task <system>",
+  },
+  "session-exists": {
+    exit: EXIT.usage,
+    title: "There is already a session in {dir}; it was not changed.",
+    hint: "Resume it: kata mock --resume {quoted}. Or name another folder: --out <folder>",
+  },
+  "definition-invalid": {
+    exit: EXIT.brokenContent,
+    title: "The definition of {slug} is not valid: {why}.",
+    hint: "Check it: kata worksheet verify {slug}",
+  },
+  interrupted: {
+    exit: EXIT.inconclusive,
+    title: "Interrupted before there was a verdict.",
+    hint: "Grade again when you are ready: kata grade {slug}",
+  },
+  "too-busy": {
+    exit: EXIT.inconclusive,
+    title: "The machine is too busy for a verdict.",
+    hint: "Close programs, then run the command again.",
+  },
+  "unsupported-node": {
+    exit: EXIT.usage,
+    title: "This command cannot run on Node {version}: {why}",
+    hint: "Install Node {supported} and try again.",
+  },
+  "needs-package": {
+    exit: EXIT.usage,
+    title: "{what} needs the package {name}, which is not installed.",
+    hint: "Install it beside kata: npm install {where} {name}@{version}",
+  },
+  "unknown-mutant": {
+    exit: EXIT.usage,
+    title: "{slug} has no surviving mutant {id}: {why}.",
+    hint: "See them: kata author verify --mutants {slug}",
+  },
+  "manifest-invalid": {
+    exit: EXIT.brokenContent,
+    title: "{file} is not a valid manifest: {why}.",
+    hint: "The problem is in the kata, not in your code. Check it: kata author verify {slug}",
+  },
+  "content-broken": {
+    exit: EXIT.brokenContent,
+    title: "The kata {slug} is broken: {why}.",
+    hint: "The problem is in the kata, not in your code. Check it: kata author verify {slug}",
+  },
+  "pack-missing": {
+    exit: EXIT.usage,
+    title: "There is no pack in {source}: neither a folder nor an installed npm package.",
+    hint: "Name another folder, or install the package: npm install {source}",
+  },
+  "pack-gone": {
+    exit: EXIT.usage,
+    title: "The pack {namespace} is no longer in {source}.",
+    hint: "Restore it (for a package: npm install), or remove it: kata pack remove {namespace}",
+  },
+  "unknown-pack": {
+    exit: EXIT.usage,
+    title: 'There is no pack "{namespace}" here.',
+    hint: "See them all: kata pack list",
+  },
+  "pack-clash": {
+    exit: EXIT.usage,
+    title: "{what} is taken: {why}.",
+    hint: "{next}",
+  },
+  "pack-records": {
+    exit: EXIT.usage,
+    title: "{file} cannot be read: {why}.",
+    hint: "Fix it, or delete it and add the packs again: kata pack add <folder or package>",
+  },
+  "pack-manifest": {
+    exit: EXIT.brokenContent,
+    title: "{file} does not describe a pack: {why}.",
+    hint: "See what belongs there: kata pack new <name>",
+  },
+  "pack-layout": {
+    exit: EXIT.brokenContent,
+    title: "The pack {namespace} has an unexpected layout: {why}.",
+    hint: "A pack has <chapter>/<slug>/ in each of katas/, solutions/ and spec/. With formatVersion 1, its specs are directly in spec/<chapter>/.",
+  },
+  "pack-too-new": {
+    exit: EXIT.brokenContent,
+    title: "{file} uses format {format}, but this version of kata reads format {ours}.",
+    hint: "Update kata from the repository or tarball that you installed it from.",
+  },
+  "pack-unsafe": {
+    exit: EXIT.brokenContent,
+    title: "The pack {namespace} is refused: {file} {why}.",
+    hint: "Tell its author. kata reads nothing but plain files inside a pack.",
+  },
+  "pack-too-large": {
+    exit: EXIT.brokenContent,
+    title: "The pack {namespace} is refused: {what}.",
+    hint: "Tell its author: inputs are computed in the spec, not written out.",
+  },
+  "pack-unproven": {
+    exit: EXIT.brokenContent,
+    title: "{slug} cannot be used, because it fails its own checks: {finding}",
+    hint: "See all findings: kata author verify {slug}{report}",
+  },
+  "plan-damaged": {
+    exit: EXIT.usage,
+    title: "Your saved plan cannot be read: {file}",
+    hint: "Start it again; your passes still count: kata plan --start <date>",
+  },
+  "hunt-unusable": {
+    exit: EXIT.ungradable,
+    title: "The hunt {file} cannot be run: {why}.",
+    hint: "It must export a function called hunt, which takes the kata's exports.",
+  },
+  "no-hunt": {
+    exit: EXIT.usage,
+    title: "There is no hunt on {slug} yet.",
+    hint: "Start one: kata practice hunt {slug}",
+  },
+  "nothing-to-hunt": {
+    exit: EXIT.usage,
+    title: "{slug} has no bug that can be found by calling it.",
+    hint: "Choose another: kata list",
+  },
+  "grader-broken": {
+    exit: EXIT.bug,
+    title: "The grader failed before there was a verdict: {why}.",
+    hint: "Run kata doctor and report its output; your attempt and history are untouched.",
+  },
+  ...ROUND_ERRORS,
+  ...CLASS_ERRORS,
+} as const satisfies Record<string, ErrorEntry>;
+
+export type ErrorCode = keyof typeof ERRORS;

@@ -1,0 +1,163 @@
+import { z } from "zod";
+import { ForbiddenUse } from "./forbidden-use.ts";
+import { Failure, GrowthPoint, PROPERTY_OUTCOMES } from "./outcome.ts";
+
+export const VERDICTS = ["passed", "failed", "inconclusive", "ungradable"] as const;
+export type Verdict = (typeof VERDICTS)[number];
+
+/** Why a grade did not pass, one word each. */
+export const REASONS = [
+  "rejected",
+  "too-slow",
+  "over-budget",
+  "timed-out",
+  "memory-limit",
+  "output-limit",
+  "crashed",
+  "tampered",
+  "static-denied",
+  "does-not-compile",
+  "missing-export",
+  "noisy",
+] as const;
+export type Reason = (typeof REASONS)[number];
+
+export const PropertyResult = z.strictObject({
+  id: z.string(),
+  /** What holds, in one sentence. */
+  claim: z.string().optional(),
+  rules: z.array(z.int()),
+  /** The text of those rules in the statement. */
+  rulesText: z.array(z.string()),
+  /** Its weight, as the spec declares it. The weights of all properties add up to 100. */
+  points: z.number(),
+  /** What it adds to the score when it holds: its share of the 70 points for properties. */
+  worth: z.number(),
+  outcome: z.enum(PROPERTY_OUTCOMES),
+  runs: z.int(),
+  ms: z.number(),
+  seed: z.int().optional(),
+  path: z.string().optional(),
+  failure: Failure.optional(),
+  /** The token for `kata grade --replay`. */
+  replay: z.string().optional(),
+});
+export type PropertyResult = z.infer<typeof PropertyResult>;
+
+export const BudgetResult = z.strictObject({
+  id: z.string(),
+  kind: z.enum(["time", "growth", "count", "memory"]),
+  what: z.string(),
+  /** Number of the rule in the statement. */
+  rule: z.int(),
+  limit: z.number(),
+  outcome: z.enum(["within", "over", "inconclusive", "not-run"]),
+  /** Attempt time divided by reference time: the median over all blocks. */
+  ratio: z.number().optional(),
+  /** The 99% bootstrap interval of the ratio. */
+  interval: z.tuple([z.number(), z.number()]).optional(),
+  blocks: z.int().optional(),
+  /** The slope of log time against log size. */
+  slope: z.number().optional(),
+  referenceSlope: z.number().optional(),
+  points: z.array(GrowthPoint).optional(),
+  /** How often the injected objects were used. */
+  count: z.number().optional(),
+  referenceCount: z.number().optional(),
+  /** Bytes retained per element. */
+  bytes: z.number().optional(),
+  referenceBytes: z.number().optional(),
+  why: z.string().optional(),
+});
+export type BudgetResult = z.infer<typeof BudgetResult>;
+
+export const Score = z.strictObject({
+  points: z.number(),
+  of: z.literal(100),
+  /** The maximum for this grade: less than 100 with `--only` or `--no-budget`. */
+  judged: z.number(),
+  properties: z.number(),
+  budgets: z.number(),
+});
+export type Score = z.infer<typeof Score>;
+
+/** A type error in the attempt. */
+export const TypeProblem = z.strictObject({
+  file: z.string(),
+  line: z.int(),
+  column: z.int(),
+  code: z.string(),
+  message: z.string(),
+});
+export type TypeProblem = z.infer<typeof TypeProblem>;
+
+/** A protection that contained the attempt while it ran. */
+export const Protection = z.strictObject({
+  id: z.string(),
+  active: z.boolean(),
+  detail: z.string(),
+});
+export type Protection = z.infer<typeof Protection>;
+
+/** Everything one grade found: `kata grade --json`. */
+export const GradeReport = z.strictObject({
+  schemaVersion: z.literal(1),
+  id: z.string(),
+  kata: z.string(),
+  /** A hash of everything that decides the verdict. Scores with the same hash are comparable. */
+  specHash: z.string(),
+  /** A hash of the reference's code. Time ratios are ranked only against the same reference. */
+  referenceHash: z.string().optional(),
+  subject: z.strictObject({ kind: z.string(), file: z.string(), hash: z.string() }),
+  seed: z.int(),
+  /** The seed of the second run, which happens only if the first found no failure. */
+  freshSeed: z.int().optional(),
+  options: z.strictObject({
+    only: z.string().optional(),
+    runs: z.int().optional(),
+    replay: z.string().optional(),
+    pins: z.literal(false).optional(),
+    budget: z.boolean(),
+  }),
+  environment: z.strictObject({
+    kata: z.string(),
+    node: z.string(),
+    platform: z.string(),
+    arch: z.string(),
+    cpu: z.string(),
+    cores: z.int(),
+  }),
+  protections: z.array(Protection),
+  /** Forbidden uses in the attempt. If there are any, it was not run. */
+  denials: z.array(ForbiddenUse),
+  typeProblems: z.array(TypeProblem),
+  properties: z.array(PropertyResult),
+  budgets: z.array(BudgetResult),
+  /** The budgets were measured against a coach's recorded costs, so they are estimates. */
+  advisory: z.literal(true).optional(),
+  score: Score,
+  /** Present if the attempt is done level by level. */
+  levels: z
+    .strictObject({
+      /** This grade covers the levels up to this one. */
+      judged: z.int(),
+      of: z.int(),
+      /** How long each passed level took, in order; null if unknown. */
+      minutes: z.array(z.number().nullable()),
+    })
+    .optional(),
+  verdict: z.enum(VERDICTS),
+  reason: z.enum(REASONS).optional(),
+  /** One sentence on the reason. */
+  detail: z.string().optional(),
+  /** The start of the attempt's output. */
+  output: z.string(),
+  times: z.strictObject({
+    startedAt: z.string(),
+    typesMs: z.number(),
+    propertiesMs: z.number(),
+    budgetsMs: z.number(),
+    totalMs: z.number(),
+  }),
+});
+export type GradeReport = z.infer<typeof GradeReport>;

@@ -1,0 +1,52 @@
+const KB = 1_000;
+const MB = 1_000_000;
+const MIB = 1024 * 1024;
+
+/** The largest input of each kind that kata reads, in bytes. Each is checked before the file is read. */
+export const MAX_BYTES = {
+  attempt: 500 * KB,
+  worksheet: MB,
+  /** Larger than `worksheet`, so that a saved page or a PDF can be recognized and reported. */
+  worksheetFile: 10 * MB,
+  definition: MB,
+  setFile: 100 * KB,
+  share: 4 * MIB,
+  manifest: 100 * KB,
+  packFile: 100 * KB,
+  proof: MB,
+  cards: MB,
+  roster: 10 * MB,
+  studentCode: 20 * MIB,
+  studentArchive: 100 * MIB,
+  gradescopeMetadata: 256 * MIB,
+  classState: 200 * MB,
+  state: 20 * MB,
+  typeCheckMemory: 1_024 * MIB,
+} as const;
+
+/** How many parts an input may have. */
+export const MAX_COUNT = {
+  attemptFiles: 100,
+  attemptNesting: 500,
+  definitionNesting: 100,
+  shares: 500,
+  sharedSourceCharacters: 200_000,
+  packFiles: 10_000,
+  rosterRows: 50_000,
+  classEntries: 500_000,
+  studentFiles: 2_000,
+  studentArchives: 10,
+  studentArchiveEntries: 50_000,
+} as const;
+
+/** How long kata waits for an input. */
+export const MAX_SECONDS = {
+  typeCheck: 30,
+  pipe: 10,
+} as const;
+
+/** Formats a `MAX_BYTES` limit for messages and docs. */
+export function formatLimit(bytes: number): string {
+  if (bytes % MIB === 0) return `${bytes / MIB} MiB`;
+  return bytes < MB ? `${bytes / KB} KB` : `${bytes / MB} MB`;
+}

@@ -1,0 +1,108 @@
+import { z } from "zod";
+import { MAX_SLUG_LENGTH, SLUG_PATTERN } from "./slug.ts";
+
+const LEVELS = ["beginner", "intermediate", "advanced"] as const;
+const KINDS = [
+  "data-structure",
+  "policy",
+  "state-machine",
+  "codec",
+  "calculator",
+  "checker",
+  "async",
+  "simulation",
+] as const;
+
+/** A mutant that behaves exactly like the reference through the public interface. */
+export const EquivalentMutant = z.strictObject({
+  /** As `kata author verify --mutants` prints it. */
+  id: z.string(),
+  /** The original code and its replacement, for human readers. */
+  change: z.string(),
+  /** Why the two cannot be told apart. */
+  reason: z.string().min(20, "must say in a sentence why the mutant is equivalent"),
+});
+export type EquivalentMutant = z.infer<typeof EquivalentMutant>;
+
+/**
+ * An earlier spec that gives every subject the same results as a later one, so its scores still
+ * count.
+ */
+export const EqualSpec = z.strictObject({
+  specHash: z.string(),
+  /** The hash of the later spec. */
+  as: z.string(),
+  commit: z.string(),
+  /**
+   * The hash of the reference at that commit: time ratios are only ranked against the same
+   * reference.
+   */
+  reference: z.string(),
+  /** How many subjects both specs judged; 0 if they load the same code. */
+  subjects: z.int(),
+  /** How many property verdicts and budget verdicts were compared. */
+  verdicts: z.int(),
+  budgets: z.int(),
+});
+export type EqualSpec = z.infer<typeof EqualSpec>;
+
+/** One level of a kata that is posed in levels. Each list names what the level adds. */
+export const KataLevel = z.strictObject({
+  title: z.string().min(1).max(60),
+  /** What the candidate is asked to do now, in Markdown. */
+  task: z.string().min(1),
+  rules: z.array(z.int().min(1)),
+  /**
+   * Exports of the stub, or members such as `Store.scan`. Anything unlisted belongs to the first
+   * level.
+   */
+  methods: z.array(z.string()).default([]),
+  properties: z.array(z.string()).min(1),
+  /** Names of example tests. */
+  examples: z.array(z.string()).min(1),
+});
+export type KataLevel = z.infer<typeof KataLevel>;
+
+/** The schema of `kata.json`. Points, rules and hints live where they are used. */
+export const KataManifest = z.strictObject({
+  $schema: z.string().optional(),
+  formatVersion: z.literal(1),
+  slug: z.string().max(MAX_SLUG_LENGTH).regex(SLUG_PATTERN, "must be kebab-case"),
+  title: z
+    .string()
+    .min(1)
+    .max(80)
+    .regex(/^\P{Cc}*$/u, "must be one line of text"),
+  level: z.enum(LEVELS),
+  difficulty: z.int().min(1).max(5),
+  minutes: z.int().min(5).max(240),
+  /** Place in the 35-day plan, `week.day`. */
+  plan: z.string().regex(/^[1-5]\.[1-7]$/, 'must look like "1.6" (week.day)'),
+  kind: z.enum(KINDS),
+  prerequisites: z.array(z.string().regex(SLUG_PATTERN)),
+  /** Unused. Older versions require it, so existing packs have it. */
+  seeds: z.array(z.string()).optional(),
+  status: z.enum(["draft", "stable"]),
+  /** A level unlocks when the properties of all earlier levels hold. */
+  levels: z.array(KataLevel).min(2).max(9).optional(),
+  /** The kata predates claims and stock mistakes, so the newer checks only produce remarks. */
+  legacy: z.boolean().optional(),
+  /** Findings of `kata author verify` that the author accepts, with reasons. Every report lists them. */
+  waivers: z
+    .array(
+      z.strictObject({
+        check: z.string(),
+        /** The property, budget or subject to waive; all of them if omitted. */
+        about: z.string().optional(),
+        reason: z.string().min(20, "say why, in a sentence"),
+      }),
+    )
+    .default([]),
+  /** Reviewed with `kata author verify --equivalent`. */
+  equivalentMutants: z.array(EquivalentMutant).optional(),
+  /** Written by `kata author verify --same-as`, oldest first. */
+  sameAs: z.array(EqualSpec).optional(),
+  /** The content hash at the last full proof, written by `kata author verify`. */
+  proven: z.string().optional(),
+});
+export type KataManifest = z.infer<typeof KataManifest>;

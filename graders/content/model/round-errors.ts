@@ -1,0 +1,30 @@
+import { EXIT } from "./exit-code.ts";
+
+/** Errors for repairs and mock rounds; part of the table in error-table.ts. */
+export const ROUND_ERRORS = {
+  "nothing-to-repair": {
+    exit: EXIT.usage,
+    title: "{slug} has no {bugs} mistakes that can be planted together.",
+    hint: "Try fewer with --bugs, or another kata: kata list",
+  },
+  "no-repair": {
+    exit: EXIT.usage,
+    title: "No repair of {slug} is under way.",
+    hint: "Start one: kata practice repair {slug}",
+  },
+  "in-repair": {
+    exit: EXIT.usage,
+    title: "This file is {what}, so kata {command} does not run it.",
+    hint: "Use: kata practice repair {slug}{next}",
+  },
+  "no-mock": {
+    exit: EXIT.usage,
+    title: "No mock round is under way.",
+    hint: "Start one: kata mock",
+  },
+  "no-task": {
+    exit: EXIT.usage,
+    title: "There is no task for a {format} round: {why}.",
+    hint: "{next}",
+  },
+} as const;

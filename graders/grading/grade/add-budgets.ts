@@ -1,0 +1,52 @@
+import { existsSync } from "node:fs";
+import type { GradeReport } from "../../content/model/grade-report.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import { BUDGET_POINTS, score } from "../judge/score.ts";
+import { judgeVerdict } from "../judge/verdict.ts";
+import { judgeBudgets } from "./judge-budgets.ts";
+
+export interface BudgetRequest {
+  readonly kata: Kata;
+  readonly file: string;
+  readonly signal?: AbortSignal | undefined;
+  readonly hasSpareCore?: boolean;
+  readonly onBudget?: (id: string) => void;
+}
+
+/**
+ * Turns a grade of all properties into a full grade. Budgets are measured only if every property holds.
+ * @throws KataError `interrupted`, `content-broken` or `attempt-unreadable`
+ */
+export async function addBudgets(
+  report: GradeReport,
+  { kata, file, signal, hasSpareCore = false, onBudget }: BudgetRequest,
+): Promise<GradeReport> {
+  if (report.verdict !== "passed") return forfeitBudgets(report);
+  const { properties, times } = report;
+  const started = performance.now();
+  const budgets = existsSync(kata.paths.bench)
+    ? await judgeBudgets(kata, file, {
+        hasSpareCore,
+        ...(signal === undefined ? {} : { signal }),
+        onProgress: (progress) => progress.kind === "started" && onBudget?.(progress.budget.id),
+      })
+    : [];
+  if (signal?.aborted === true) throw new KataError("interrupted", { slug: kata.slug });
+  const budgetsMs = performance.now() - started;
+  return {
+    ...report,
+    options: { ...report.options, budget: true },
+    budgets,
+    score: score(properties, budgets),
+    ...judgeVerdict(properties, budgets, undefined),
+    times: { ...times, budgetsMs, totalMs: times.totalMs + budgetsMs },
+  };
+}
+
+/** The full grade of an attempt with a failing property: its budgets earn no points. */
+export function forfeitBudgets(report: GradeReport): GradeReport {
+  const options = { ...report.options, budget: true };
+  const judged = report.score.judged + BUDGET_POINTS;
+  return { ...report, options, score: { ...report.score, judged } };
+}

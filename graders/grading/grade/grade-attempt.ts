@@ -1,0 +1,298 @@
+import { randomInt, randomUUID } from "node:crypto";
+import { lstatSync, readFileSync } from "node:fs";
+import { availableParallelism, cpus } from "node:os";
+import { fileHash, referenceHash, specHash } from "../../content/catalog/hash/spec-hash.ts";
+import { packageVersion } from "../../content/catalog/paths.ts";
+import { parseStatement } from "../../content/catalog/statement.ts";
+import { valueExports } from "../../content/catalog/stub-exports.ts";
+import { canonicalPath } from "../../content/files/canonical-path.ts";
+import type { ForbiddenUse } from "../../content/model/forbidden-use.ts";
+import type { GradeReport, PropertyResult } from "../../content/model/grade-report.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { SpecPlan } from "../../content/model/outcome.ts";
+import type { SubjectKind } from "../../content/model/subject.ts";
+import { type StoppedAt, judgeProperties } from "../judge/judge-properties.ts";
+import { score } from "../judge/score.ts";
+import { judgeVerdict } from "../judge/verdict.ts";
+import { withConfirmedTimeout } from "../run/confirm-timeout.ts";
+import { activeProtections } from "../run/protections.ts";
+import { runSpec, type SpecProgress, type SpecRun } from "../run/run-spec.ts";
+import { isStaticCheckEnabled } from "../run/sandbox.ts";
+import { isOverLimit, staticCheck } from "../run/static-check.ts";
+import { typecheck, type TypeCheck } from "../run/typecheck.ts";
+import type { WarmSpec } from "../run/warm-spec.ts";
+import { addBudgets } from "./add-budgets.ts";
+import { checkProperty, checkReadable, checkReplayed, readToken } from "./check-request.ts";
+import { explainStop } from "./explain-stop.ts";
+import { explainMissing } from "./missing-exports.ts";
+import {
+  FRESH_SEED_SUBJECT,
+  freshSeedOf,
+  judgeDoubt,
+  judgeGradable,
+  judgeStop,
+  attemptRuns,
+  NOTHING_RAN,
+  stopLocation,
+  withFreshSeedNote,
+} from "./read-run.ts";
+import { encodeReplayToken, type ReplayToken } from "./replay-token.ts";
+import { type Requirements, withRequirements } from "./requirements.ts";
+import { tailorAdvice, tailorTypeProblems } from "./tailor-advice.ts";
+
+/** The default seed of a grade, so that all candidates get the same inputs. */
+export const COMMON_SEED = 20_260_101;
+
+export interface GradeRequest {
+  readonly kata: Kata;
+  readonly file: string;
+  readonly kind?: SubjectKind;
+  readonly seed?: number;
+  /** The seed of the second run. If set, even a grade without budgets does that run. */
+  readonly freshSeed?: number;
+  readonly runs?: number;
+  readonly only?: string;
+  /** False skips the spec's pinned examples. */
+  readonly pins?: boolean;
+  readonly replay?: string;
+  readonly budget: boolean;
+  /** Judges only the levels up to this one. Budgets belong to the last. */
+  readonly level?: number | undefined;
+  readonly signal?: AbortSignal;
+  /** Caches state for the next grade of the same attempt. */
+  readonly warm?: WarmSpec;
+  readonly onProgress?: (progress: GradeProgress) => void;
+}
+
+export type GradeProgress =
+  | SpecProgress
+  | { readonly kind: "phase"; readonly phase: "properties" | "budgets" }
+  | { readonly kind: "budget"; readonly id: string }
+  | { readonly kind: "spec-changed" };
+
+/**
+ * Grades one attempt: type check and properties in parallel, then budgets if every property holds.
+ * A bad attempt is a verdict, not an error.
+ * @throws KataError when there is nothing to grade, our content is broken, or it was aborted.
+ */
+export function gradeAttempt(request: GradeRequest): Promise<GradeReport> {
+  return withRequirements(request.kata, request.level, (requirements) =>
+    gradeAgainst(request, requirements),
+  );
+}
+
+async function gradeAgainst(
+  request: GradeRequest,
+  requirements: Requirements,
+): Promise<GradeReport> {
+  const { kata, file, signal } = request;
+  const startedAt = new Date();
+  const started = performance.now();
+  checkReadable(file, kata.slug);
+  const hash = specHash(kata);
+  const token =
+    request.replay === undefined ? undefined : readToken(request.replay, kata.slug, request.only);
+  if (token !== undefined && token.specHash !== hash)
+    request.onProgress?.({ kind: "spec-changed" });
+
+  request.onProgress?.({ kind: "phase", phase: "properties" });
+  const plan = specPlan(request, requirements, token);
+  const denials = await findForbiddenUses(request);
+  const { types, typesMs, run } = await judgeCorrectness(request, requirements, plan, denials);
+  throwIfInterrupted(request);
+  const propertiesMs = performance.now() - started;
+  checkReplayed(plan, run);
+  const stopped = await explainStop(kata, plan, run, signal);
+  throwIfInterrupted(request);
+  const all = propertyResults(kata, run, plan, hash, stopped);
+  const properties = all.filter(({ id }) => requirements.properties?.includes(id) ?? true);
+  checkProperty(plan.only, properties, kata.slug);
+
+  const ungradable = await judgeGradable(denials, types, run, (missing) =>
+    explainMissing(file, requirements.stub, missing),
+  );
+  const stop = ungradable === undefined ? judgeStop(run, kata.slug) : undefined;
+  const partial = request.only !== undefined || token !== undefined;
+  const judged = partial ? properties.filter(({ id }) => id === plan.only) : properties;
+  const judgment =
+    ungradable ?? judgeDoubt(run) ?? withFreshSeedNote(judgeVerdict(judged, [], stop), run);
+  const totalMs = performance.now() - started;
+  const report: GradeReport = {
+    schemaVersion: 1,
+    id: randomUUID(),
+    kata: kata.slug,
+    specHash: hash,
+    referenceHash: referenceHash(kata),
+    subject: { kind: request.kind ?? "attempt", file, hash: fileHash(file) },
+    seed: plan.seed,
+    ...freshSeedOf(plan),
+    options: {
+      budget: request.budget,
+      ...(request.pins === false && { pins: false }),
+      ...(request.only === undefined ? {} : { only: request.only }),
+      ...(request.runs === undefined ? {} : { runs: request.runs }),
+      ...(request.replay === undefined ? {} : { replay: request.replay }),
+    },
+    environment: environment(),
+    protections: activeProtections(),
+    denials,
+    typeProblems: tailorTypeProblems(types.problems, denials),
+    properties,
+    budgets: [],
+    ...(kata.pack?.isForStudents === true && { advisory: true }),
+    score: score(all, undefined, {
+      only: plan.only === undefined ? requirements.properties : [plan.only],
+      nothingCounts: ungradable !== undefined || judgment.reason === "tampered",
+      stopped: stop !== undefined,
+    }),
+    ...judgment,
+    output: run.process.output,
+    times: {
+      startedAt: startedAt.toISOString(),
+      typesMs,
+      propertiesMs,
+      budgetsMs: 0,
+      totalMs,
+    },
+  };
+  if (!request.budget || partial || requirements.properties !== undefined) return report;
+  if (report.verdict === "passed") request.onProgress?.({ kind: "phase", phase: "budgets" });
+  return await addBudgets(report, {
+    kata,
+    file,
+    signal,
+    hasSpareCore: availableParallelism() > 1,
+    onBudget: (id) => request.onProgress?.({ kind: "budget", id }),
+  });
+}
+
+/**
+ * Finds what the attempt must not use. Our own subjects are linted instead. Size limits apply even
+ * if the static check is disabled.
+ */
+async function findForbiddenUses({
+  file,
+  kata,
+  kind = "attempt",
+}: GradeRequest): Promise<ForbiddenUse[]> {
+  if (kind !== "attempt") return [];
+  const uses = await staticCheck(file);
+  if (!isStaticCheckEnabled()) return uses.filter(isOverLimit);
+  const stub = readFileSync(kata.paths.stub, "utf8");
+  return uses.map((use) => tailorAdvice(use, stub));
+}
+
+/**
+ * Runs the type check and the spec in parallel, and aborts the spec if the attempt does not
+ * compile.
+ */
+async function judgeCorrectness(
+  request: GradeRequest,
+  { stub }: Requirements,
+  plan: SpecPlan,
+  denials: readonly ForbiddenUse[],
+): Promise<{ types: TypeCheck; typesMs: number; run: SpecRun }> {
+  if (denials.some(isOverLimit)) {
+    return { types: { problems: [], missing: [] }, typesMs: 0, run: NOTHING_RAN };
+  }
+  const { kata, file, signal, warm, onProgress } = request;
+  const started = performance.now();
+  const stopSpec = new AbortController();
+  const either =
+    signal === undefined ? stopSpec.signal : AbortSignal.any([signal, stopSpec.signal]);
+  let typesMs = 0;
+  // The compiler would resolve imports relative to a link; every other tool uses its target.
+  const target = lstatSync(file).isSymbolicLink() ? canonicalPath(file) : file;
+  const checked = typecheck(target, stub, signal).then((types) => {
+    typesMs = performance.now() - started;
+    if (types.problems.length > 0 || types.missing.length > 0) stopSpec.abort();
+    return types;
+  });
+  const options = { signal: either, ...(warm && { warm }), ...(onProgress && { onProgress }) };
+  const ran =
+    denials.length > 0
+      ? Promise.resolve(NOTHING_RAN)
+      : withConfirmedTimeout(() => runSpec(kata, plan, options), stopLocation);
+  // Both settle before anything is thrown, so that no process is left behind.
+  const [types, run] = await Promise.allSettled([checked, ran]);
+  throwIfInterrupted(request);
+  if (run.status === "rejected") throw run.reason;
+  if (types.status === "rejected") {
+    if (types.reason instanceof KataError) throw types.reason;
+    const why = `the type check did not run: ${String(types.reason)}`;
+    throw new KataError("grader-broken", { slug: kata.slug, why }, types.reason);
+  }
+  return { types: types.value, typesMs, run: run.value };
+}
+
+function specPlan(
+  { kata, file, seed, freshSeed, runs, only, pins, budget }: GradeRequest,
+  { stub, properties }: Requirements,
+  token?: ReplayToken,
+): SpecPlan {
+  const property = token?.property ?? only;
+  const unaided = (token?.pins ?? pins) === false;
+  const subject = { file, unaided, ...(properties !== undefined && { only: properties }) };
+  // Only a full grade can accept an attempt, so other grades run once by default.
+  const isFullGrade = property === undefined && seed === undefined && budget;
+  const secondSeed = freshSeed ?? (isFullGrade ? randomInt(2 ** 31) : undefined);
+  return {
+    slug: kata.slug,
+    subjects: [
+      { name: "attempt", ...subject },
+      ...(secondSeed === undefined
+        ? []
+        : [{ name: FRESH_SEED_SUBJECT, ...subject, seed: secondSeed, afterSuccess: true }]),
+    ],
+    exports: valueExports(readFileSync(stub, "utf8")),
+    seed: seed ?? COMMON_SEED,
+    ...(runs === undefined ? {} : { runs }),
+    ...(property === undefined ? {} : { only: property }),
+    ...(token === undefined ? {} : { replay: { seed: token.seed, path: token.path } }),
+    announces: "runs",
+  };
+}
+
+function propertyResults(
+  kata: Kata,
+  run: SpecRun,
+  plan: SpecPlan,
+  hash: string,
+  stopped: StoppedAt | undefined,
+): PropertyResult[] {
+  const { rules } = parseStatement(readFileSync(kata.paths.statement, "utf8"));
+  const records = attemptRuns(run).flatMap((seedRun) => seedRun.records);
+  const results = judgeProperties(run.declared, records, rules, stopped, ({ runs }) =>
+    plan.replay?.path ? 1 : Math.min(runs, plan.runs ?? runs),
+  );
+  return results.map((result) => {
+    if (result.seed === undefined || result.outcome === "held") return result;
+    const { id: property, seed, path = "" } = result;
+    const token = {
+      kata: kata.slug,
+      specHash: hash,
+      property,
+      seed,
+      path,
+      pins: plan.subjects[0]?.unaided !== true,
+    };
+    return { ...result, replay: encodeReplayToken(token) };
+  });
+}
+
+function throwIfInterrupted({ signal, kata }: GradeRequest): void {
+  if (signal?.aborted === true) throw new KataError("interrupted", { slug: kata.slug });
+}
+
+function environment(): GradeReport["environment"] {
+  const processors = cpus();
+  return {
+    kata: packageVersion(),
+    node: process.version,
+    platform: process.platform,
+    arch: process.arch,
+    cpu: processors[0]?.model ?? "unknown",
+    cores: processors.length,
+  };
+}

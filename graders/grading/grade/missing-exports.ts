@@ -1,0 +1,41 @@
+import { readFileSync } from "node:fs";
+import { type Node, isErased, parseModule, targets } from "../run/static/syntax.ts";
+
+const MAX_NAMES = 8;
+
+/** Explains which exports are missing, what the attempt exports instead, and what to write. */
+export async function explainMissing(
+  file: string,
+  stub: string,
+  missing: readonly string[],
+): Promise<string> {
+  const lacks = `It does not export ${missing.join(", ")}.`;
+  const program = await parseModule(readFileSync(file, "utf8"));
+  if (typeof program === "string") return lacks;
+  const names = program.body.flatMap(exportedBy);
+  const has = names.slice(0, MAX_NAMES).join(", ") + (names.length > MAX_NAMES ? ", …" : "");
+  const wanted = new RegExp(`^export [a-z* ]+ ${missing[0]}\\b`, "m").exec(
+    readFileSync(stub, "utf8"),
+  );
+  return `${lacks} It exports ${has || "nothing"}. Write: ${wanted?.[0] ?? "export"}`;
+}
+
+function exportedBy(statement: Node): string[] {
+  if (statement.type === "ExportDefaultDeclaration") {
+    return [`${namesOf(statement.declaration)[0] ?? "a value"} as default`];
+  }
+  if (statement.type === "ExportAllDeclaration") return [`all of ${statement.source.value}`];
+  if (statement.type !== "ExportNamedDeclaration" || isErased(statement)) return [];
+  const { declaration, specifiers } = statement;
+  return declaration
+    ? namesOf(declaration)
+    : specifiers.flatMap(({ exported }) => namesOf(exported));
+}
+
+function namesOf(node: Node): string[] {
+  if (isErased(node)) return [];
+  if (node.type === "Identifier") return [node.name];
+  if (node.type === "VariableDeclaration")
+    return node.declarations.flatMap(({ id }) => targets(id)).flatMap(namesOf);
+  return "id" in node && node.id ? namesOf(node.id) : [];
+}

@@ -1,0 +1,72 @@
+import { copyFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { readCoachProof } from "../../content/catalog/packs/coach-proof.ts";
+import { kataFolders } from "../../content/catalog/paths.ts";
+import { canonicalPath, isInside } from "../../content/files/canonical-path.ts";
+import type { ReferenceCosts } from "../../content/model/coach-proof.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import type { Kata } from "../../content/model/kata.ts";
+import type { BenchPlan } from "../../content/model/outcome.ts";
+import { nameOf } from "../../content/model/slug.ts";
+import { bundle } from "./bundle.ts";
+
+/**
+ * How many implementations warm up a workload before it is timed. With four or more, the JIT keeps
+ * its code generic.
+ */
+const WARMERS = 4;
+
+/**
+ * Bundles everything that a bench process loads into `dir`. With `figures`, no solution is
+ * included.
+ * @throws KataError `content-broken` or `attempt-unreadable` when the bundler refuses a file.
+ */
+export async function makeBenchPlan(
+  kata: Kata,
+  attemptFile: string,
+  measures: BenchPlan["measures"],
+  dir: string,
+  figures: ReferenceCosts | undefined = coachFigures(kata),
+): Promise<BenchPlan> {
+  const { slug, reference, alternatives, paths } = kata;
+  const bundleKataFile = async (name: string, file: string): Promise<string> => {
+    await bundle([{ name, file }], kataFolders(paths), dir).catch((error: unknown) => {
+      throw new KataError("content-broken", { slug, why: "its bench cannot be bundled" }, error);
+    });
+    return join(dir, `${name}.mjs`);
+  };
+  const bench = await bundleKataFile("bench", paths.bench);
+  const baseline = figures ?? (await bundleKataFile("reference", reference.file));
+  const { attempt } = await bundle(
+    [{ name: "attempt", file: attemptFile }],
+    attemptFolders(kata, attemptFile),
+    dir,
+  ).catch((error: unknown) => {
+    const why = "it cannot be bundled";
+    throw new KataError("attempt-unreadable", { slug, file: attemptFile, why }, error);
+  });
+  const warmers: string[] = [];
+  // Memory measurements need no warmers.
+  if (measures === "time") {
+    for (const { file } of figures === undefined ? alternatives : [])
+      warmers.push(await bundleKataFile(`warmer-${warmers.length}`, file));
+    while (warmers.length < WARMERS) {
+      const copy = join(dir, `warmer-${warmers.length}.mjs`);
+      await copyFile(typeof baseline === "string" ? baseline : attempt, copy);
+      warmers.push(copy);
+    }
+  }
+  return { slug, measures, bench, attempt, reference: baseline, warmers };
+}
+
+function coachFigures({ pack, slug }: Kata): ReferenceCosts | undefined {
+  if (pack?.isForStudents !== true) return undefined;
+  return readCoachProof(pack).figures[nameOf(slug)] ?? {};
+}
+
+/** An attempt may import from its own folder; a solution, from all of its kata's folders. */
+function attemptFolders({ paths, pack }: Kata, attemptFile: string): string[] {
+  const folder = dirname(canonicalPath(attemptFile));
+  if (pack?.isForStudents === true) return [folder];
+  return isInside(paths.solutionDir, folder) ? kataFolders(paths) : [folder];
+}

@@ -1,0 +1,66 @@
+import { execFileSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import { join, sep } from "node:path";
+
+/** Git's output, or undefined if git, the repository or the requested object is missing. */
+function git(cwd: string, args: readonly string[]): string | undefined {
+  try {
+    const options = { cwd, encoding: "utf8", stdio: "pipe", maxBuffer: 64 * 1024 * 1024 } as const;
+    return execFileSync("git", args, options);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The merge base of HEAD and `base`. By default that is origin/main if it exists, or else HEAD. */
+export function baseCommit(cwd: string, base?: string): string | undefined {
+  const wanted = base === undefined ? ["origin/main", "HEAD"] : [base];
+  for (const ref of wanted) {
+    const commit = git(cwd, ["merge-base", ref, "HEAD"])?.trim();
+    if (commit !== undefined) return commit;
+  }
+  return undefined;
+}
+
+/** Every file below `cwd` at a commit, relative to it. */
+export function filesAt(cwd: string, commit: string): string[] {
+  return git(cwd, ["ls-tree", "-r", "--name-only", commit])?.split("\n") ?? [];
+}
+
+/** The text of a file as it was at a commit. */
+export function fileAt(cwd: string, commit: string, file: string): string | undefined {
+  return git(cwd, ["show", `${commit}:./${file}`]);
+}
+
+/** The last commits that changed a file, newest first. */
+export function commitsOf(cwd: string, file: string): string[] {
+  return git(cwd, ["rev-list", "--max-count=20", "HEAD", "--", file])?.match(/\w+/g) ?? [];
+}
+
+/** Files changed since a commit, new ones included, relative to `cwd`. Undefined outside a repository. */
+export function changedFiles(cwd: string, commit: string): string[] | undefined {
+  const changed = git(cwd, ["diff", "--name-only", "--relative", commit]);
+  const untracked = git(cwd, ["ls-files", "--others", "--exclude-standard"]);
+  if (changed === undefined || untracked === undefined) return undefined;
+  return [...new Set([...changed.split("\n"), ...untracked.split("\n")])].filter((it) => it !== "");
+}
+
+/** A commit's short hash, or undefined if there is no such commit. */
+export function commitOf(cwd: string, ref: string): string | undefined {
+  return git(cwd, [
+    "rev-parse",
+    "--short",
+    "--verify",
+    "--end-of-options",
+    `${ref}^{commit}`,
+  ])?.trim();
+}
+
+/** Writes all files of a commit to an empty folder, without changing the repository. */
+export function checkOut(cwd: string, commit: string, dir: string): void {
+  const env = { ...process.env, GIT_INDEX_FILE: join(dir, ".index") };
+  const options = { cwd, env, stdio: "pipe" } as const;
+  execFileSync("git", ["read-tree", commit], options);
+  execFileSync("git", ["checkout-index", "--all", `--prefix=${dir}${sep}`], options);
+  rmSync(env.GIT_INDEX_FILE);
+}

@@ -1,0 +1,17 @@
+/** Resource limits for an attempt. */
+export const LIMITS = {
+  /** Time for the test runner to start, even on a busy machine. */
+  bootMs: 60_000,
+  /** Time for the attempt's module to load. */
+  loadMs: 4_000,
+  /** Added to a property's own limit, which is checked only between runs. */
+  graceMs: 1_500,
+  /** Time to shrink and explain a counterexample. */
+  shrinkMs: 4_500,
+  /** Time for the test runner to shut down after the last property. */
+  teardownMs: 5_000,
+  heapMb: 256,
+  /** Resident memory, including everything off the heap. */
+  rssMb: 512,
+  outputBytes: 4 * 1024 * 1024,
+} as const;

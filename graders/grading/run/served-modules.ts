@@ -1,0 +1,26 @@
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { canonicalPath, withSlashes } from "../../content/files/canonical-path.ts";
+
+/**
+ * Node loads the harness and kit natively. vite would transform them each time and slow every call.
+ */
+const NATIVE = "/dist/graders/(harness|kit|content/model)/";
+/** Except for the modules that import a subject, which is TypeScript and must pass the fence. */
+const THROUGH_VITE =
+  "/dist/graders/(harness/(index|define-spec)\\.js|(?!harness|kit|content/model))";
+
+/** Which modules vite serves and which Node loads. Any of them may be under node_modules. */
+export function servedModules(folders: readonly string[]): {
+  inline: RegExp[];
+  external: RegExp[];
+} {
+  return {
+    inline: [below(PACKAGE_ROOT, THROUGH_VITE), ...folders.map((folder) => below(folder, "/"))],
+    external: [below(PACKAGE_ROOT, NATIVE)],
+  };
+}
+
+function below(folder: string, pattern: string): RegExp {
+  const root = withSlashes(canonicalPath(folder)).replace(/[.*+?^${}()|[\]]/g, "\\$&");
+  return new RegExp(`^${root}${pattern}`);
+}

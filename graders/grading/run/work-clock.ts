@@ -1,0 +1,41 @@
+import { performance } from "node:perf_hooks";
+
+/** Windows counts CPU time in ticks of 15.6 ms. Elsewhere it is exact. */
+export const CPU_TICK_MS: number = process.platform === "win32" ? 16 : 0;
+/** CPU time that is reported late, or by other threads, may offset this much of a later wait. */
+const MAX_CREDIT_MS = 50;
+
+// Captured before any untrusted code runs.
+const { cpuUsage } = process;
+const { min } = Math;
+const realNow = performance.now.bind(performance);
+
+/** The CPU time of this process, over all its threads. */
+export function cpuMs(): number {
+  const { user, system } = cpuUsage();
+  return (user + system) / 1_000;
+}
+
+/**
+ * A clock that stops while this process waits for a core. It advances while the process computes or
+ * is idle, and never faster than real time.
+ */
+export function workClock(
+  realMs: () => number = realNow,
+  usedMs: () => number = () => cpuMs() + performance.nodeTiming.idleTime,
+): () => number {
+  let lastRealMs = realMs();
+  let lastUsedMs = usedMs();
+  let nowMs = lastRealMs;
+  let creditMs = 0;
+  return () => {
+    const real = realMs();
+    const used = usedMs();
+    const availableMs = creditMs + used - lastUsedMs;
+    const stepMs = min(real - lastRealMs, availableMs);
+    creditMs = min(availableMs - stepMs, MAX_CREDIT_MS);
+    lastRealMs = real;
+    lastUsedMs = used;
+    return (nowMs += stepMs);
+  };
+}

@@ -1,0 +1,82 @@
+import { minutesBetween } from "../record/attempts.ts";
+import { type Grade, isFullGrade, isPass } from "../record/grade.ts";
+import { type InstalledSpecs, byOldestSpec } from "../record/installed-specs.ts";
+import type { KataRecord } from "../record/kata-record.ts";
+import { timeRatio } from "../record/time-ratio.ts";
+import type { MemberGrade } from "./read-shares.ts";
+
+/** The best full grade for each kata and spec, sorted by kata. */
+export function bestGrades(records: readonly KataRecord[], specs: InstalledSpecs): MemberGrade[] {
+  return records
+    .toSorted((a, b) => (a.kata < b.kata ? -1 : 1))
+    .flatMap((record) => {
+      const fullGrades = record.grades
+        .filter(isFullGrade)
+        .map((grade) => byOldestSpec(grade, specs));
+      return [...new Set(fullGrades.map(({ specHash }) => specHash))].map((hash) => {
+        const grades = fullGrades.filter(({ specHash }) => specHash === hash);
+        return sharedGrade(grades.reduce(better), grades.find(isPass)?.at, record);
+      });
+    });
+}
+
+function better(older: Grade, newer: Grade): Grade {
+  if (newer.points !== older.points) return newer.points > older.points ? newer : older;
+  // Times against different references are not comparable, so the newer grade wins.
+  if (newer.referenceHash !== older.referenceHash) return newer;
+  return (timeRatio(newer) ?? Infinity) < (timeRatio(older) ?? Infinity) ? newer : older;
+}
+
+/** Minutes and hints count from the very first start: starting over does not reset them. */
+function sharedGrade(
+  grade: Grade,
+  passedAt: string | undefined,
+  { attempts, hintLevel }: KataRecord,
+): MemberGrade {
+  const { seed, versions } = grade;
+  const minutes = minutesBetween(attempts.find((it) => it.startedAt)?.startedAt, passedAt);
+  const timedMinutes = attempts.find((it) => it.timedMinutes)?.timedMinutes;
+  return {
+    ...resultOf(grade),
+    hints: hintLevel,
+    ...(minutes === undefined ? {} : { minutes }),
+    ...(timedMinutes === undefined ? {} : { timedMinutes }),
+    gaveUp: attempts.some(
+      ({ end }) => end?.outcome === "gave-up" && (passedAt === undefined || end.at < passedAt),
+    ),
+    gradedAt: grade.at,
+    seed,
+    versions,
+  };
+}
+
+/** The grader's result, without the member's hints and minutes. */
+export type GradeResult = Pick<
+  MemberGrade,
+  | "kata"
+  | "specHash"
+  | "referenceHash"
+  | "attemptHash"
+  | "verdict"
+  | "points"
+  | "properties"
+  | "budgets"
+>;
+
+export function resultOf(grade: Grade): GradeResult {
+  const { kata, specHash, referenceHash, attemptHash, verdict, points } = grade;
+  return {
+    kata,
+    specHash,
+    referenceHash,
+    attemptHash,
+    verdict,
+    points,
+    properties: grade.properties.map(([id, outcome, points]) => {
+      return { id, points, held: outcome === "held" };
+    }),
+    budgets: grade.budgets.map(([id, outcome, kind, ratio]) => {
+      return { id, kind, outcome, ...(ratio === undefined ? {} : { ratio }) };
+    }),
+  };
+}

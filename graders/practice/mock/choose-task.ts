@@ -1,0 +1,98 @@
+import { KataError } from "../../content/model/kata-error.ts";
+import type { LibraryEntry } from "../../content/model/kata.ts";
+import type { Records } from "../record/records.ts";
+import type { Format } from "../record/rounds.ts";
+
+/** A kata that a round can use. */
+export interface Task extends Pick<
+  LibraryEntry,
+  "slug" | "difficulty" | "minutes" | "prerequisites"
+> {
+  readonly hasLevels: boolean;
+}
+
+export interface Candidate {
+  readonly records: Records;
+  /** Katas whose drill is due. */
+  readonly due: ReadonlySet<string>;
+}
+
+/** The end of a round is reserved for follow-up questions. */
+const FOLLOW_UP_MINUTES = 5;
+const MIN_DIFFICULTY = 2;
+
+/** The mean difficulty of the three hardest katas passed, plus 0.5. */
+export function difficultyFor(katas: readonly Task[], { records }: Candidate): number {
+  const passed = katas
+    .filter(({ slug }) => records.of(slug).state === "passed")
+    .map(({ difficulty }) => difficulty);
+  const hardest = passed.toSorted((a, b) => b - a).slice(0, 3);
+  return hardest.length === 0
+    ? MIN_DIFFICULTY
+    : Math.max(MIN_DIFFICULTY, hardest.reduce((a, b) => a + b) / hardest.length + 0.5);
+}
+
+/**
+ * Picks a kata that is new or due, near the candidate's level, and about as long as the round. A
+ * repair reveals a solution, so it needs a kata that was passed or given up. Never picks one that
+ * is in progress.
+ * @throws KataError `no-task`
+ */
+export function chooseKata(
+  format: Exclude<Format, "design">,
+  minutes: number,
+  katas: readonly Task[],
+  candidate: Candidate,
+): string {
+  const { records, due } = candidate;
+  const isOffered = ({ slug, hasLevels }: Task): boolean => {
+    const { state, isBegun, isUnlocked } = records.of(slug);
+    if (format === "repair") return isUnlocked && !isBegun;
+    return !isBegun && (state === "new" || due.has(slug)) && (hasLevels || format === "coding");
+  };
+  const wanted = difficultyFor(katas, candidate);
+  const isMissing = (slug: string): boolean =>
+    katas.some((it) => it.slug === slug) && !records.of(slug).isUnlocked;
+  const penalty = ({ slug, difficulty, minutes: needed, prerequisites }: Task): number => {
+    const { repairs } = records.of(slug);
+    const distance = Math.abs(difficulty - wanted);
+    if (format === "repair") return 10 * repairs.length + distance;
+    const spareMinutes = minutes - FOLLOW_UP_MINUTES - needed;
+    // Running out of time is worse than finishing early.
+    return (
+      distance +
+      (spareMinutes < 0 ? -spareMinutes / 5 : spareMinutes / 20) +
+      (prerequisites.some(isMissing) ? 1 : 0)
+    );
+  };
+  const [best] = katas
+    .filter(isOffered)
+    .toSorted((a, b) => penalty(a) - penalty(b) || a.slug.localeCompare(b.slug));
+  if (best !== undefined) return best.slug;
+  throw new KataError("no-task", { format, ...(format === "repair" ? NO_REPAIR : NO_KATA) });
+}
+
+const NO_REPAIR = {
+  why: "a repair shows a right answer, and you have not passed or given up a kata that is free",
+  next: "Pass one first: kata status. Or record one as given up: kata mock --format repair --task <slug> --give-up",
+};
+const NO_KATA = {
+  why: "every kata that fits is in progress, or done and not due yet",
+  next: "Name one with --task <slug>, or choose another --format.",
+};
+
+/** The least practiced system. Ties go to the one closest to the candidate's level. */
+export function chooseSystem(
+  systems: readonly {
+    readonly slug: string;
+    readonly difficulty: number;
+    readonly rounds: number;
+  }[],
+  wanted: number,
+): string {
+  const [best] = systems.toSorted(
+    (a, b) =>
+      a.rounds - b.rounds || Math.abs(a.difficulty - wanted) - Math.abs(b.difficulty - wanted),
+  );
+  return best?.slug ?? "";
+}

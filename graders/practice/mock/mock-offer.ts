@@ -1,0 +1,36 @@
+import { existsSync } from "node:fs";
+import { instantOf } from "../../content/model/instant.ts";
+import { type Records, mocksOf } from "../record/records.ts";
+import { FORMATS, type Format } from "../record/rounds.ts";
+import { mockStateFile } from "./mock-state-file.ts";
+
+const WEEK_MS = 7 * 86_400_000;
+
+/**
+ * The command for a mock round, if one is in progress or a week has passed since the last one (or
+ * since practice began). Suggests the least practiced format.
+ */
+export function mockOffer(
+  workspace: string,
+  records: Records,
+  now: Date,
+  planStart?: string,
+): string | undefined {
+  if (existsSync(mockStateFile(workspace))) return "kata mock";
+  const mocks = mocksOf(records);
+  const startTimes = records.all.flatMap(
+    ({ attempts: [first] }) => first?.startedAt ?? first?.grades[0]?.at ?? [],
+  );
+  const since = instantOf(
+    mocks.at(-1)?.at ??
+      [...startTimes, ...(planStart === undefined ? [] : [planStart])].toSorted()[0],
+  );
+  if (since === undefined || now.getTime() - since.getTime() < WEEK_MS) return undefined;
+  const canRepair = records.all.some(({ isUnlocked, isBegun }) => isUnlocked && !isBegun);
+  const roundsOf = (format: Format): number =>
+    mocks.filter((mock) => mock.format === format).length;
+  const [format] = FORMATS.filter((it) => it !== "repair" || canRepair).toSorted(
+    (a, b) => roundsOf(a) - roundsOf(b),
+  );
+  return `kata mock --format ${format}`;
+}

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { readIndex } from "../../content/catalog/read-index.ts";
+import { findWork } from "./plan-work.ts";
+import { loadPlan } from "./plan.ts";
+
+test("the plan has 7 days in each of 5 weeks, with a worksheet at the end of each", () => {
+  const { days, tracks } = loadPlan();
+  const ids = [1, 2, 3, 4, 5].flatMap((week) =>
+    [1, 2, 3, 4, 5, 6, 7].map((day) => `${week}.${day}`),
+  );
+  expect(days.map(({ id }) => id)).toEqual(ids);
+  const withWorksheet = days.filter(({ worksheet }) => worksheet !== undefined);
+  expect(withWorksheet.map(({ id }) => id)).toEqual(["1.7", "2.7", "3.7", "4.7", "5.7"]);
+  expect(tracks.map(({ name }) => name)).toEqual(["beginner", "intermediate", "advanced"]);
+});
+
+test("every kata appears on the day in its manifest", async () => {
+  const { days } = loadPlan();
+  const index = await readIndex({ root: PACKAGE_ROOT });
+  const work = findWork(days, index, () => "new");
+  for (const { slug, plan } of index) {
+    const on = work.filter(({ items }) => items.some((item) => item.slug === slug));
+    expect(on.map(({ day }) => day.id)).toEqual([plan]);
+  }
+  const once = work.flatMap(({ items }) =>
+    items.filter(({ kind }) => kind === "kata").map(({ slug }) => slug),
+  );
+  expect(new Set(once).size).toBe(once.length);
+});
+
+test("the plan and its tracks name only katas that exist", async () => {
+  const { days, tracks } = loadPlan();
+  const known = new Set((await readIndex({ root: PACKAGE_ROOT })).map(({ slug }) => slug));
+  const named = [...days, ...tracks.flatMap((track) => track.days)].flatMap(
+    ({ katas = [], core = [] }) => [...katas, ...core],
+  );
+  expect(named.filter((slug) => !known.has(slug))).toEqual([]);
+});

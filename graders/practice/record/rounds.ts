@@ -1,0 +1,30 @@
+export const FORMATS = ["coding", "levels", "repair", "design"] as const;
+export type Format = (typeof FORMATS)[number];
+
+/** How a repair ended. */
+export interface RepairEnd {
+  readonly seed: number;
+  readonly blind: boolean;
+  readonly bugs: number;
+  readonly gone: number;
+  /** Properties that fail, and that no remaining mistake explains. */
+  readonly broken: number;
+  readonly linesChanged: number;
+  readonly minutes: number;
+  readonly points: number;
+}
+
+/** How a mock round ended. The `kata` of its line is the task: a kata, or a system to design. */
+export interface MockEnd {
+  readonly format: Format;
+  /** Repairs only: with the same seed, everyone gets the same mistakes. */
+  readonly seed?: number;
+  readonly plannedMinutes: number;
+  readonly minutes: number;
+  /** Out of 100. */
+  readonly points: number;
+  readonly hints: number;
+}
+
+/** A result with its task and time. */
+export type Dated<Result> = Result & { readonly kata: string; readonly at: string };

@@ -1,0 +1,24 @@
+import { isV1Pass } from "../../compat/history-v1.ts";
+import type { Context } from "../../content/model/context.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import { findWorkspace } from "../workspace/workspace.ts";
+import { appendEvent } from "./history-file.ts";
+import type { KataRecord } from "./kata-record.ts";
+
+/**
+ * Unlocks the solution after a pass, or records that the user gives up. Viewing it during a later
+ * attempt gives up that attempt.
+ * @param command the command that the error suggests with `--give-up`
+ * @throws KataError `solution-locked`
+ */
+export function unlockSolution(
+  ctx: Context,
+  record: KataRecord,
+  givesUp: boolean,
+  command = "review",
+): void {
+  const { kata, isUnlocked, isBegun, attempts } = record;
+  if (!isUnlocked && !givesUp) throw new KataError("solution-locked", { slug: kata, command });
+  if (isUnlocked && (!isBegun || attempts.at(-1)?.grades.some(isV1Pass))) return;
+  appendEvent(ctx, findWorkspace(ctx.cwd), { event: "gave-up", kata, at: ctx.now().toISOString() });
+}

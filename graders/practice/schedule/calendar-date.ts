@@ -1,0 +1,44 @@
+const DAY_MS = 86_400_000;
+const DATE_PATTERN = /^(\d{4})-(\d{2})-(\d{2})$/;
+export const WEEKDAYS = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
+
+/** A date without a time zone: `2026-11-21`. These strings sort chronologically. */
+export type CalendarDate = string;
+
+/** The date of an instant in the user's time zone. */
+export function dateOf(instant: Date): CalendarDate {
+  const [year, month, day] = [instant.getFullYear(), instant.getMonth() + 1, instant.getDate()];
+  return formatDate(year, month, day);
+}
+
+/** Whether a string is a valid date. */
+export function isCalendarDate(value: string): boolean {
+  return DATE_PATTERN.test(value) && addDays(value, 0) === value;
+}
+
+/** `days` may be negative. */
+export function addDays(date: CalendarDate, days: number): CalendarDate {
+  const moved = midnight(date, days);
+  return formatDate(moved.getUTCFullYear(), moved.getUTCMonth() + 1, moved.getUTCDate());
+}
+
+/** Negative if `to` is before `from`. */
+export function daysBetween(from: CalendarDate, to: CalendarDate): number {
+  return (midnight(to).getTime() - midnight(from).getTime()) / DAY_MS;
+}
+
+export function weekdayOf(date: CalendarDate): (typeof WEEKDAYS)[number] {
+  return WEEKDAYS[midnight(date).getUTCDay()] ?? "Sun";
+}
+
+/** In UTC, where each day has 24 hours. */
+function midnight(date: CalendarDate, offsetDays = 0): Date {
+  const [year = 0, month = 1, day = 1] = (DATE_PATTERN.exec(date)?.slice(1) ?? []).map(Number);
+  // oxlint-disable-next-line no-restricted-globals -- arithmetic on a given date, no clock is read
+  return new Date(Date.UTC(year, month - 1, day + offsetDays));
+}
+
+function formatDate(year: number, month: number, day: number): CalendarDate {
+  const pad = (number: number): string => String(number).padStart(2, "0");
+  return `${String(year).padStart(4, "0")}-${pad(month)}-${pad(day)}`;
+}

@@ -1,0 +1,58 @@
+import { readIndex } from "../../content/catalog/read-index.ts";
+import type { Context } from "../../content/model/context.ts";
+import type { LibraryEntry } from "../../content/model/kata.ts";
+import type { KataStanding } from "../record/kata-record.ts";
+import { type Records, skimRecords } from "../record/records.ts";
+
+/** What to do next, and with which kata. */
+export interface NextKata {
+  readonly slug: string;
+  /** `grade`: an attempt is in progress. */
+  readonly verb: "start" | "grade";
+}
+
+/** The kata to work on next, other than `except`; undefined if all are passed or given up. */
+export async function nextKata(ctx: Context, except?: string): Promise<NextKata | undefined> {
+  const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
+  return chooseNext(index, skimRecords(ctx), except);
+}
+
+/**
+ * Prefers the most recently started kata, then the easiest whose prerequisites are passed, then the
+ * easiest overall.
+ */
+export function chooseNext(
+  entries: readonly LibraryEntry[],
+  records: Records<KataStanding>,
+  except?: string,
+): NextKata | undefined {
+  const others = entries.filter(({ slug }) => slug !== except);
+  const begun = katasInProgress(others, records)[0];
+  if (begun !== undefined) return { slug: begun.kata, verb: "grade" };
+  const known = new Set(entries.map(({ slug }) => slug));
+  const isReady = ({ prerequisites }: LibraryEntry): boolean =>
+    prerequisites.every((slug) => !known.has(slug) || records.of(slug).state === "passed");
+  const [easiest] = others
+    .filter(({ slug }) => records.of(slug).state === "new")
+    .toSorted(
+      (a, b) =>
+        Number(isReady(b)) - Number(isReady(a)) ||
+        a.difficulty - b.difficulty ||
+        (a.slug < b.slug ? -1 : 1),
+    );
+  return easiest === undefined ? undefined : { slug: easiest.slug, verb: "start" };
+}
+
+export function nextCommand({ slug, verb }: NextKata): string {
+  return verb === "grade" ? `kata watch ${slug}` : `kata start ${slug}`;
+}
+
+/** The katas in progress among `entries`, most recently started first. */
+export function katasInProgress(
+  entries: readonly LibraryEntry[],
+  records: Records<KataStanding>,
+): KataStanding[] {
+  return records.all.filter(
+    ({ kata, isBegun }) => isBegun && entries.some(({ slug }) => slug === kata),
+  );
+}

@@ -1,0 +1,44 @@
+import { readIndex } from "../../content/catalog/read-index.ts";
+import type { Context } from "../../content/model/context.ts";
+import type { LibraryEntry } from "../../content/model/kata.ts";
+import { mockOffer } from "../mock/mock-offer.ts";
+import { isByOlderSpec } from "../record/kata-record.ts";
+import { readRecords, type Records } from "../record/records.ts";
+import { planDrills } from "../schedule/plan-drills.ts";
+import { findWorkspace } from "../workspace/workspace.ts";
+import { katasInProgress, chooseNext, type NextKata } from "./next-kata.ts";
+
+export interface Status {
+  readonly katas: number;
+  readonly passed: number;
+  readonly begun: readonly { readonly slug: string; readonly best: number }[];
+  /** Katas to do again from a blank stub. */
+  readonly due: readonly string[];
+  /** Katas whose best grade is from an older spec. */
+  readonly outdated: readonly string[];
+  /** The command for a mock round, offered once a week. */
+  readonly mock: string | null;
+  readonly next: NextKata | null;
+}
+
+/** The user's progress, with the katas and records that it was computed from. */
+export async function readStatus(
+  ctx: Context,
+): Promise<{ status: Status; index: LibraryEntry[]; records: Records }> {
+  const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
+  const records = readRecords(ctx);
+  const next = chooseNext(index, records);
+  const begun = katasInProgress(index, records).map(({ kata, best }) => ({
+    slug: kata,
+    best: best?.points ?? 0,
+  }));
+  const passed = index.filter(({ slug }) => records.of(slug).state === "passed").length;
+  const drills = await planDrills(records, index, ctx.now());
+  const due = drills.filter(({ inDays }) => inDays <= 0).map(({ slug }) => slug);
+  const mock = mockOffer(findWorkspace(ctx.cwd), records, ctx.now()) ?? null;
+  const outdated = index
+    .filter((entry) => isByOlderSpec(records.of(entry.slug), entry))
+    .map(({ slug }) => slug);
+  const status = { katas: index.length, passed, begun, due, outdated, mock, next: next ?? null };
+  return { status, index, records };
+}

@@ -1,0 +1,32 @@
+import type { SubjectRun } from "../../grading/run/run-spec.ts";
+import type { EvidenceCheck } from "../evidence.ts";
+
+const MAX_MS = 1_000;
+const MAX_SIMULATION_MS = 3_000;
+
+/**
+ * A passing grade runs the spec with the common seed and a fresh one. Together, the two must be
+ * quick.
+ */
+export const specDuration: EvidenceCheck = {
+  id: "spec-duration",
+  find({ kata, first, second, seeds }) {
+    const common = [first, second].map((runs) => runs.get(kata.reference.name));
+    const fresh = seeds.filter(({ subject }) => subject.kind === "reference").map(({ run }) => run);
+    const ms = fastestMs(common) + fastestMs(fresh);
+    const maxMs = kata.manifest.kind === "simulation" ? MAX_SIMULATION_MS : MAX_MS;
+    if (ms <= maxMs || ms === Infinity) return [];
+    const message = `the two spec runs of a grade take ${(ms / 1_000).toFixed(2)} s on the reference, at most ${maxMs / 1_000} s`;
+    const fix = "Give the properties fewer runs, and move costly inputs to once.";
+    return [
+      { check: "spec-duration", file: kata.paths.spec, line: 1, message, fix, timing: "clear" },
+    ];
+  },
+};
+
+/** Load only ever adds time, so the fastest run is the best estimate. */
+export function fastestMs(runs: readonly (SubjectRun | undefined)[]): number {
+  return Math.min(
+    ...runs.map((run) => run?.records.reduce((sum, { ms }) => sum + ms, 0) ?? Infinity),
+  );
+}

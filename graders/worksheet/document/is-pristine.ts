@@ -1,0 +1,27 @@
+import { readOverrides } from "../definition/read-overrides.ts";
+import { createVariant } from "../definition/variant.ts";
+import { type MarkdownRequest, renderMarkdown } from "../render/render-markdown.ts";
+import { PAGE_MARK } from "./page-mark.ts";
+import { parseWorksheet } from "./parse-worksheet.ts";
+
+/**
+ * Whether a file is a worksheet exactly as generated, without any of the user's work. An HTML page
+ * never holds work: it is filled in the browser and saved as Markdown.
+ */
+export function isPristine(text: string, request: MarkdownRequest): boolean {
+  if (text.slice(0, 500).includes(PAGE_MARK)) return true;
+  const set = parseWorksheet(text).front?.set ?? {};
+  const { system } = request.variant;
+  let variant;
+  try {
+    const pairs = Object.entries(set).map(([name, value]) => `${name}=${value}`);
+    variant = createVariant(system, readOverrides(system, { cwd: "", set: pairs }));
+  } catch {
+    return false; // Its front matter was edited, so it has the user's work in it.
+  }
+  return [false, true].some((hints) =>
+    (["decimal", "binary"] as const).some(
+      (prefix) => renderMarkdown({ ...request, variant, hints, prefix }) === text,
+    ),
+  );
+}

@@ -1,0 +1,36 @@
+import { readInput } from "../../content/files/read-input.ts";
+import { MAX_BYTES } from "../../content/model/input-limits.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import { decodeWorksheet } from "./decode-worksheet.ts";
+import { type Worksheet, parseWorksheet } from "./parse-worksheet.ts";
+import type { FrontMatter } from "./slots.ts";
+
+/** A worksheet that says which system it is for. */
+export type NamedWorksheet = Worksheet & { readonly front: FrontMatter };
+
+/**
+ * Reads a worksheet file.
+ *
+ * @param shown the path to show in messages
+ * @throws KataError `worksheet-missing`, `worksheet-unreadable`
+ */
+export function readWorksheetFile(file: string, shown: string): NamedWorksheet {
+  const fail = (why: string, cause?: unknown): KataError =>
+    new KataError("worksheet-unreadable", { file: shown, why }, cause);
+  let text: string;
+  try {
+    text = decodeWorksheet(readInput(file, MAX_BYTES.worksheetFile, MAX_BYTES.worksheet));
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT" || code === "ENOTDIR") {
+      throw new KataError("worksheet-missing", { file: shown, slug: "<system>" }, error);
+    }
+    throw fail(code === "EACCES" ? "permission denied" : (code ?? message), error);
+  }
+  const worksheet = parseWorksheet(text);
+  const { front, problems } = worksheet;
+  if (front === undefined) {
+    throw fail(problems.map(({ line, message }) => `line ${line}: ${message}`)[0] ?? "it is empty");
+  }
+  return { ...worksheet, front };
+}

@@ -1,0 +1,54 @@
+import type { Overrides } from "../definition/assumption-values.ts";
+import type { PlannedSection, SectionId } from "./plan-sections.ts";
+
+export const LEVELS = ["mid", "senior", "staff"] as const;
+export type Level = (typeof LEVELS)[number];
+export const ROLES = ["solo", "interviewer", "pair"] as const;
+export type SessionRole = (typeof ROLES)[number];
+export const LENGTHS = [35, 45, 60, 90] as const;
+
+/** The options that a session was started with. */
+export interface SessionSetup {
+  readonly system: string;
+  readonly version: number;
+  readonly minutes: number;
+  readonly level: Level;
+  readonly role: SessionRole;
+  readonly seed: number;
+  readonly overrides: Overrides;
+}
+
+/** `at` is the session time in milliseconds, excluding pauses and interruptions. */
+export type SessionEvent = { readonly at: number } & (
+  | {
+      readonly kind: "started";
+      readonly setup: SessionSetup;
+      readonly plan: readonly PlannedSection[];
+    }
+  | {
+      readonly kind: "section";
+      readonly id: SectionId;
+      readonly skipped?: boolean;
+      /** The section before it ran out of time. */
+      readonly timedOut?: boolean;
+    }
+  | { readonly kind: "question"; readonly text: string; readonly answer: string }
+  | { readonly kind: "note"; readonly text: string; readonly tag?: string }
+  | { readonly kind: "follow-up"; readonly ask: string; readonly listenFor: readonly string[] }
+  | { readonly kind: "hint"; readonly text: string }
+  | { readonly kind: "twist"; readonly index: number }
+  | { readonly kind: "section-ending"; readonly id: SectionId }
+  | { readonly kind: "extended"; readonly byMs: number }
+  | { readonly kind: "section-over"; readonly id: SectionId }
+  | { readonly kind: "time-up" }
+  | { readonly kind: "paused" }
+  | { readonly kind: "continued" }
+  | { readonly kind: "done" }
+);
+
+/** An event without its time. */
+export type UntimedEvent = SessionEvent extends infer E
+  ? E extends SessionEvent
+    ? Omit<E, "at">
+    : never
+  : never;

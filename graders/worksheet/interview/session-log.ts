@@ -1,0 +1,85 @@
+import { z } from "zod";
+import { appendLine } from "../../content/files/append-line.ts";
+import { cannotWrite, describeFileError } from "../../content/files/describe-file-error.ts";
+import { readInput } from "../../content/files/read-input.ts";
+import { MAX_BYTES } from "../../content/model/input-limits.ts";
+import { KataError } from "../../content/model/kata-error.ts";
+import { LEVELS, ROLES, type SessionEvent } from "./session-event.ts";
+
+type Started = SessionEvent & { readonly kind: "started" };
+
+/**
+ * Appends an event as one line and flushes it to disk, so that it survives a crash.
+ * @throws KataError `cannot-write`
+ */
+export function appendSessionEvent(file: string, event: SessionEvent): void {
+  try {
+    appendLine(file, JSON.stringify(event));
+  } catch (error) {
+    throw cannotWrite(file, error);
+  }
+}
+
+/**
+ * The events in a log. A line truncated by a crash is skipped.
+ * @throws KataError `session-unreadable`
+ */
+export function readSessionLog(file: string): readonly [Started, ...SessionEvent[]] {
+  let log: string;
+  try {
+    log = readInput(file, MAX_BYTES.state).toString();
+  } catch (error) {
+    const why =
+      (error as NodeJS.ErrnoException).code === "ENOENT"
+        ? "it does not exist"
+        : describeFileError(error);
+    throw new KataError("session-unreadable", { file, why }, error);
+  }
+  const [first, ...rest] = log.split("\n").flatMap(parseEvent);
+  if (first?.kind !== "started") {
+    throw new KataError("session-unreadable", { file, why: "it is not an interview log" });
+  }
+  return [first, ...rest];
+}
+
+const text = z.string();
+const section = { id: text };
+const setup = z.object({
+  system: text,
+  version: z.int(),
+  minutes: z.number().positive(),
+  level: z.enum(LEVELS),
+  role: z.enum(ROLES),
+  seed: z.number(),
+  overrides: z.record(text, text),
+});
+
+/** The required fields of each kind of event, other than `at`. */
+const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
+  started: { setup, plan: z.array(z.object({ id: text, minutes: z.number() })).min(1) },
+  section,
+  note: { text, tag: text.optional() },
+  "follow-up": { ask: text, listenFor: z.array(text) },
+  hint: { text },
+  twist: { index: z.int() },
+  question: { text, answer: text },
+  "section-ending": section,
+  extended: { byMs: z.number() },
+  "section-over": section,
+  "time-up": {},
+  paused: {},
+  continued: {},
+  done: {},
+};
+const SCHEMAS = new Map(
+  Object.entries(FIELDS).map(([kind, fields]) => [kind, z.object({ at: z.number(), ...fields })]),
+);
+
+function parseEvent(line: string): SessionEvent[] {
+  try {
+    const event = JSON.parse(line) as SessionEvent;
+    return SCHEMAS.get(event.kind)?.safeParse(event).success === true ? [event] : [];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,103 @@
+const SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
+const NUMBER_WORDS =
+  "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen".split(
+    " ",
+  );
+const TENS = "twenty thirty forty fifty sixty seventy eighty ninety".split(" ");
+const MAGNITUDE = "(?=(?:hundred|thousand|million|billion|trillion)\\b)";
+
+type Rewrite = readonly [pattern: RegExp, replacement: string | ((...found: string[]) => string)];
+
+/** Applied before Unicode normalization, which would turn 10⁹ into 109 and 1½ into 11/2. */
+const BEFORE_NORMALIZING: readonly Rewrite[] = [
+  [/\s*\b(s|sec|min|h|d|day)(?:⁻¹|\^\(?-1\)?)/g, "/$1"],
+  [/⁻?[⁰¹²³⁴-⁹]+/g, (run) => `^${run.replace(/./g, (it) => fromSuperscript(it))}`],
+  [/(?<!\d ?)½/g, "0.5"],
+  [/[¼-¾⅐-⅞]/g, " $&"],
+  [/^(\d+)['′](\d\d)["″]$/g, "$1 min $2 s"],
+];
+
+const MARKUP: readonly Rewrite[] = [
+  [/<!--.*?-->|(?:^|\s)(?:\/\/|#\s|--\s|—\s(?=.*\p{L}{4})).*$/gu, ""],
+  [/~~.*?~~/g, ""],
+  [/<sup>(.*?)<\/sup>/g, "^$1"],
+  [/<br\s*\/?>/g, "; "],
+  [/&nbsp;|<\/?[a-z]+>|\\[,;! ]/g, " "],
+  [/&gt;|&lt;/g, "~"],
+  [/\\(?:times|cdot)/g, "*"],
+  [/\\(?:approx|simeq|sim)/g, "≈"],
+  [/\\frac\{([^{}]*)\}\{([^{}]*)\}/g, "($1)/($2)"],
+  [/\\(?:text|mathrm)|[\\{}$`"“”]/g, ""],
+  [/(?<=[\d)])\*\*(?=\d)|(?<=[\d)]) \*\* (?=\d)/g, "^"],
+  [/\*\*|__/g, ""],
+  [/(?<=^|[=≈]\s*)([*_])(.+)\1\s*$/g, "$2"],
+];
+
+const OPERATORS: readonly Rewrite[] = [
+  [/^O\((.*)\)$/g, "$1"],
+  [/^PT(?=\d+[HMS])(.*)$/g, (_, time = "") => time.toLowerCase()],
+  [/(?<=^[\d.]+ ?[kKMB]?)(?:~|\.\.)(?=\d)/g, " to "],
+  [/(?<=^[\d.,]+ ?\p{L}+): .*$/gu, ""],
+  [/\s(?:per|every|each)\s(?=\d)|\sin\s(?=\d+ ?(?:s|sec|seconds|h|hours|min|minutes)\b)/g, " / "],
+  [/(?<=\d ?[kKM]?) ?p\/?s\b/g, "/s"],
+  [/[×✕✖·⋅∗]|(?<=[\d%kKMBGT)])\s*[xX]\s*(?=[\d(])|\s[xX]\s*(?=\d)|\sx\s(?=[\w(])/g, " * "],
+  [/\stimes\s(?=[\w(])|(?<=%)\s*of\s(?=[\d(]|[a-z]+[A-Z]|dau)/g, " * "],
+  [/[÷⁄∕]|(?<=^~?1) in (?=\d)|\sdivided by\s/g, "/"],
+  [/(?<=\S)\s*(?:[-=]+>|[→⇒≈≃≅]|~=|=~|==)|(?<=[\dA-Z)]|\/s)\s*~(?=\s*\d)/g, " = "],
+  [/[−–—]/g, "-"],
+  [/\s*(?:±|\+\/?-).*$/g, ""],
+  [/(?<=\w) ?\* ?$|-ish$|(?<=\d) to 1$/g, ""],
+  [/\[/g, "("],
+  [/\]/g, ")"],
+  [/\b1\/(?=s\b)(?<=[\dkKM] 1\/)/g, "/"],
+  [/\bbetween\s(.+?)\sand\s/gi, "$1 to "],
+];
+
+const WORDS: readonly Rewrite[] = [
+  [/\b(kilo|mega|giga|tera|peta|exa)[ -](?=bytes?\b|bits?\b)/gi, "$1"],
+  [/(?<=^\D*[\d.]+ ?(?:h|hours?|min|minutes?|days?))(?:,| and) (?=\d+ ?(?:h|m|s)[a-z]*$)/g, " "],
+  [/^每(\p{sc=Han})(.+)$/gu, "$2/$1"],
+  [/\bhalf an? /gi, "0.5 "],
+  [/^(?:an?|one|1) (\p{L}+) and a half$/giu, "1.5 $1"],
+  [/(?<=\d) and a half\b/g, ".5"],
+  [new RegExp(`^${MAGNITUDE}`, "gi"), "1 "],
+  [new RegExp(`\\ba ${MAGNITUDE}`, "gi"), "1 "],
+  [
+    /^((?:\p{L}+ )?)an? (?=(?:second|minute|hour|day|week|month|year|\w+byte)$)/giu,
+    (_, before = "") => `${before}1 `,
+  ],
+  [
+    new RegExp(`\\b(${TENS.join("|")})(?:[ -](${NUMBER_WORDS.slice(1, 10).join("|")}))?\\b`, "gi"),
+    (_, tens = "", ones = "zero") =>
+      String(20 + 10 * indexIn(TENS, tens) + indexIn(NUMBER_WORDS, ones)),
+  ],
+  [
+    // After a number, "one" belongs to a remark: "19 PB, one copy".
+    new RegExp(`(?<=^\\D*)\\b(?:${NUMBER_WORDS.join("|")})\\b(?=\\D*$)`, "i"),
+    (word) => String(indexIn(NUMBER_WORDS, word)),
+  ],
+];
+
+/** A cell without Markdown, LaTeX and comments, and with one spelling for each operator. */
+export function normalizeCell(text: string): string {
+  const normal = rewrite(text, BEFORE_NORMALIZING).normalize("NFKC").trim();
+  return rewrite(rewrite(normal, MARKUP).trim(), [...OPERATORS, ...WORDS])
+    .replace(/\s+/g, " ")
+    .trim();
+}
+
+function rewrite(text: string, rewrites: readonly Rewrite[]): string {
+  return rewrites.reduce(
+    (it, [pattern, to]) =>
+      typeof to === "string" ? it.replace(pattern, to) : it.replace(pattern, to),
+    text,
+  );
+}
+
+function fromSuperscript(superscript: string): string {
+  return superscript === "⁻" ? "-" : String(SUPERSCRIPTS.indexOf(superscript));
+}
+
+function indexIn(words: readonly string[], word: string): number {
+  return words.indexOf(word.toLowerCase());
+}

@@ -1,0 +1,48 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import type { Kind } from "./dimension.ts";
+import { readAnswerValue } from "./parse-quantity.ts";
+
+const ANSWERS = readFileSync(new URL("answers.tsv", import.meta.url), "utf8")
+  .split("\n")
+  .filter((line) => line !== "" && !line.startsWith("#"))
+  .map((line) => line.split("\t") as [Kind, string, string]);
+
+const read = (kind: Kind, text: string, label = "Amount per day") =>
+  readAnswerValue(text, { kind, label });
+
+test.each(ANSWERS.filter(([, , value]) => value !== "-"))("%s %s is %s", (kind, text, value) => {
+  const figure = read(kind, text);
+  expect(figure).toMatchObject({ ok: true });
+  expect(figure.ok && figure.value / Number(value)).toBeCloseTo(1, 2);
+});
+
+test.each(ANSWERS.filter(([, , value]) => value === "-"))("%s %s gets a reason", (kind, text) => {
+  const figure = read(kind, text);
+  expect(figure.ok ? figure.notes.join() : figure.reason).toMatch(
+    /ambiguous|no number|two numbers|unknown unit/,
+  );
+});
+
+test.each<[Kind, string, string, number]>([
+  ["rate", "12k rps (peak 36k)", "Requests per second", 12_000],
+  ["rate", "12k rps (peak 36k)", "Peak requests per second", 36_000],
+  ["rate", "avg 12k/s, peak 36k/s", "Peak requests per second", 36_000],
+  ["bandwidth", "60 MB/s in, 6 GB/s out", "Outgoing traffic", 6e9],
+  ["count", "10K/s", "Tweets per day", 864e6],
+  ["count", "1B/day", "Redirects per month", 30e9],
+  ["bytes", "5.1 TB/day * 365 * 10", "Storage in all", 18.615e15],
+  ["count", "100M/month * 12 * 10", "Links in all", 12e9],
+])("%s %j in the row %j is %d", (kind, text, label, value) => {
+  const figure = read(kind, text, label);
+  expect(figure.ok && figure.value / value).toBeCloseTo(1, 9);
+});
+
+test("a rate is not an amount unless the row names a period", () => {
+  expect(read("count", "15M/s", "Open connections")).toMatchObject({ ok: false });
+  expect(read("bytes", "19 PB / 10 years", "Storage in all")).toMatchObject({ ok: false });
+  expect(read("bytes", "35 GB/day", "Cache")).toMatchObject({
+    value: 35e9,
+    slip: expect.stringContaining("an amount"),
+  });
+});

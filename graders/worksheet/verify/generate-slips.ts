@@ -1,0 +1,75 @@
+import type { System } from "../definition/system.ts";
+import type { Variant } from "../definition/variant.ts";
+import { modelDiagram } from "../diagram/model-diagram.ts";
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import type { SlotId } from "../document/slots.ts";
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import { modelAnswer } from "../render/model-answer.ts";
+
+/** The model answer with one slip. */
+export interface GeneratedSlip {
+  readonly slip: string;
+  /** The automatically graded points that it must lose. */
+  readonly loses: readonly string[];
+  readonly worksheet: Worksheet;
+}
+
+/** Client, balancer, service, queue, worker and one store of each kind: it would fit any system. */
+const STOCK_DIAGRAM = `flowchart LR
+  C[Client] --> LB[Load balancer x2] --> S[Service x2] -.-> K[Kafka cluster] -.-> W[Worker x2]
+  S & W --> R[Cache cluster] & DB[(DB replicated)] & E[Elasticsearch] & O[S3] & P[External provider]
+  C --> CDN[CDN] --> O`;
+
+/**
+ * Generates wrong worksheets from the model answer: each estimate wrong, each scored part omitted.
+ */
+export function generateSlips({ system, results }: Variant, model: Worksheet): GeneratedSlip[] {
+  const withSlot = (id: SlotId, body: string): Worksheet => ({
+    ...model,
+    slots: new Map(model.slots).set(id, { id, line: 1, body }),
+  });
+  const without = (id: SlotId, less: Partial<System>): Worksheet =>
+    withSlot(id, modelAnswer({ ...system, ...less })[id]);
+  const { entities, operations, flows } = system;
+  return [
+    ...[...model.rows.values()].flatMap((row) => {
+      const { kind } = system.estimates[row.id] ?? {};
+      if (kind === undefined) return [];
+      const answer = formatQuantity((results.get(row.id) ?? 0) * 8, kind);
+      const rows = new Map(model.rows).set(row.id, { ...row, answer, how: "" });
+      return [
+        {
+          slip: `${row.id} 8 times too high`,
+          loses: [`estimates.${row.id}`],
+          worksheet: { ...model, rows },
+        },
+      ];
+    }),
+    ...entities
+      .filter(({ required }) => required)
+      .map((entity) => ({
+        slip: `no table for ${entity.id}`,
+        loses: [`dataModel.${entity.id}`],
+        worksheet: without("dataModel", {
+          entities: entities.filter((it) => it !== entity && it.required),
+        }),
+      })),
+    ...operations
+      .filter(({ required }) => required)
+      .map((operation) => ({
+        slip: `no line for ${operation.id}`,
+        loses: [`api.${operation.id}`],
+        worksheet: without("api", { operations: operations.filter((it) => it !== operation) }),
+      })),
+    {
+      slip: "boxes without arrows",
+      loses: flows.map(({ id }) => `flows.${id}`),
+      worksheet: withSlot("diagram", modelDiagram({ ...system, edges: [] })),
+    },
+    {
+      slip: "a stock diagram",
+      loses: flows.map(({ id }) => `flows.${id}`),
+      worksheet: withSlot("diagram", STOCK_DIAGRAM),
+    },
+  ];
+}
