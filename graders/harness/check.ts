@@ -9,6 +9,7 @@ import type { Player, Script } from "./script.ts";
 import { explainFailure } from "./sim/explain-failure.ts";
 import { judgeScenario, type SimulationSpec } from "./sim/judge-run.ts";
 import { traceExample, type TracedExample } from "./sim/trace-example.ts";
+import { sweeping, sweepOf } from "./sweep.ts";
 import { equal, stringify } from "./violation.ts";
 
 const DEFAULT_RUNS = 100;
@@ -233,13 +234,14 @@ export class Check {
     more: Pick<Extract<Judge, { kind: "random" }>, "explain" | "runOnce"> = {},
   ): void {
     const { runs = DEFAULT_RUNS, examples = [], once = [] } = meta;
-    const property = (guard: Guard): RandomProperty =>
-      withRareInputs(
-        build(arbitrary, guard),
-        runs,
-        once.map((rare) => build(rare, guard)),
-      );
-    this.#add(id, meta, runs + once.length, { kind: "random", examples, property, ...more });
+    const sweep = sweepOf(arbitrary);
+    const property = (guard: Guard): RandomProperty => {
+      const rare = once.map((each) => build(each, guard));
+      const drawn = withRareInputs(build(arbitrary, guard), runs, rare);
+      return sweep === undefined ? drawn : sweeping(drawn, runs + once.length, sweep);
+    };
+    const judge: Judge = { kind: "random", examples, property, sweep, ...more };
+    this.#add(id, meta, runs + once.length, judge);
   }
 
   #add(id: string, meta: PropertyMeta, runs: number, judge: Judge): void {
@@ -250,10 +252,12 @@ export class Check {
     const limitMs = meta.limitMs ?? DEFAULT_LIMIT_MS;
     const { claim, points, replaces } = meta;
     const random = judge.kind === "random";
-    const declared = { id, rules, points, runs, limitMs, random, ...(claim && { claim }) };
-    this.runners.push({
-      declared: replaces === undefined ? declared : { ...declared, replaces },
-      judge,
-    });
+    const optional = {
+      ...(claim && { claim }),
+      ...(replaces !== undefined && { replaces }),
+      ...(random && judge.sweep && { sweeps: true }),
+    };
+    const declared = { id, rules, points, runs, limitMs, random, ...optional };
+    this.runners.push({ declared, judge });
   }
 }

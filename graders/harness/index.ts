@@ -15,6 +15,7 @@ export type { RudeCaller, Rudeness } from "./laws/rude-caller.ts";
 export {
   close,
   equal,
+  fail,
   holds,
   stringify,
   /** The released name of `stringify`. */
@@ -26,6 +27,7 @@ export {
 } from "./violation.ts";
 export { CallCounter } from "./call-counter.ts";
 export { call, callAt, construct, perform, type Call, type TimedCall } from "./calls.ts";
+export { withSweep } from "./sweep.ts";
 export { inBatches } from "./in-batches.ts";
 export { drainMicrotasks } from "./ambient-guard.ts";
 export { keys, keysOrEmpty } from "./arbitraries/keys.ts";

@@ -51,16 +51,17 @@ const signed = (seed: number): number => seed | 0;
 
 /** Judges one property of one subject. Never throws: a throwing subject is an outcome. */
 export async function runProperty(
-  subject: Pick<PlannedSubject, "name" | "briefly" | "unaided">,
-  { declared, judge }: Runner,
+  subject: Omit<PlannedSubject, "file">,
+  runner: Runner,
   plan: SpecPlan,
 ): Promise<PropertyRecord> {
+  const { declared, judge } = runner;
   const seed = plan.replay?.seed ?? signed(hash32(`${plan.slug}/${declared.id}`, plan.seed));
   const startedMs = now();
   const { name, briefly = false, unaided = false } = subject;
   const trial: Trial = {
     seed,
-    runs: plan.runs ?? declared.runs,
+    runs: runsOf(subject, runner, plan),
     limitMs: plan.debug === undefined ? declared.limitMs : LONGEST_TIMER_MS,
     only: plan.replay?.path || undefined,
     shrinks: (plan.shrinks ?? true) && !briefly,
@@ -82,6 +83,17 @@ export async function runProperty(
     ms: now() - startedMs,
     ...judged,
   };
+}
+
+/** A sweep follows the declared runs, so a trial with fewer never reaches it. */
+function runsOf(
+  { seed, repeatsSweeps = false }: Omit<PlannedSubject, "file">,
+  { declared, judge }: Runner,
+  { runs = declared.runs }: SpecPlan,
+): number {
+  if (judge.kind === "table" || runs < declared.runs) return runs;
+  const isRepeat = seed !== undefined && !repeatsSweeps && runs === declared.runs;
+  return isRepeat ? runs : runs + (judge.sweep?.().length ?? 0);
 }
 
 function judgeBy(judge: Judge, trial: Trial, scenario: string | undefined): Promise<Judged> {

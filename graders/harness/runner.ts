@@ -12,6 +12,8 @@ export type Judge =
       readonly kind: "random";
       readonly property: (guard: Guard) => RandomProperty;
       readonly examples: readonly unknown[];
+      /** The fixed inputs that `property` takes after its declared runs. */
+      readonly sweep?: (() => readonly unknown[]) | undefined;
       /** Shrinks a failing input with a custom strategy and traces its run. */
       readonly explain?: (
         input: unknown,

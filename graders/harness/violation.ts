@@ -54,7 +54,11 @@ export function within(actual: number, min: number, max: number, what: string): 
 
 /** Holds when the condition is true; `expected` and `actual` are sentences. */
 export function holds(condition: boolean, what: string, expected: string, actual: string): void {
-  if (condition) return;
+  if (!condition) fail(what, expected, actual);
+}
+
+/** Reports a broken rule; `expected` and `actual` are sentences. */
+export function fail(what: string, expected: string, actual: string): never {
   throw new Violation({ what, expected, actual });
 }
 

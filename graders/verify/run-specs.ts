@@ -68,7 +68,9 @@ export async function runAuthorSeeds(
   const unaided = manifest.kind === "simulation";
   const planned = wrongs.flatMap((wrong) => [
     { ...plan(trial, wrong), only: finished(wrong).map(({ id }) => id) },
-    ...AUTHOR_SEEDS.map((seed) => atSeed({ ...brief(wrong), only: seeded(wrong), unaided }, seed)),
+    ...AUTHOR_SEEDS.map((seed) =>
+      atSeed({ ...brief(wrong), only: seeded(wrong), unaided, repeatsSweeps: true }, seed),
+    ),
   ]);
   const again = await run(trial, "seeds", [
     brief(stub),

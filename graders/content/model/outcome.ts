@@ -31,6 +31,8 @@ export const DeclaredProperty = z.strictObject({
   limitMs: z.number().min(1),
   /** Whether its inputs are random, so that the seed matters. */
   random: z.boolean(),
+  /** Whether its generator adds fixed inputs after the random ones. `runs` does not count them. */
+  sweeps: z.boolean().optional(),
   /** The ID of the property that it replaces, when a stable property's meaning had to change. */
   replaces: z.string().optional(),
 });
@@ -125,8 +127,10 @@ export type SpecRecord = z.infer<typeof SpecRecord>;
 export interface PlannedSubject {
   readonly name: string;
   readonly file: string;
-  /** Overrides the plan's seed. Tables are then skipped, because they do not depend on a seed. */
+  /** Overrides the plan's seed. Tables and sweeps do not depend on a seed, so they are then skipped. */
   readonly seed?: number;
+  /** Runs sweeps despite `seed`, to see whether a whole grade with that seed would fail. */
+  readonly repeatsSweeps?: boolean;
   /** Judged only if the previous subject had no failure. */
   readonly afterSuccess?: boolean;
   /** Only these properties are judged. */
