@@ -1,11 +1,14 @@
 import fc from "fast-check";
 import type { Scenario } from "../kit/sim/scenario.ts";
+import type { JudgedSystem } from "./async/timeline/async-system.ts";
 import { withRareInputs } from "./draw-once.ts";
 import { judgeRudeCaller, withNeighbour, type RudeCaller } from "./laws/rude-caller.ts";
 import { playScript, type StepJudge } from "./play-script.ts";
 import { judgeThrow, refusalRows, type Refusals, type ThrowCase } from "./refusals.ts";
 import type { Guard, Judge, Runner, RandomProperty } from "./runner.ts";
 import type { Player, Script } from "./script.ts";
+import { playCrowd } from "./scripts/play-crowd.ts";
+import type { CallScript, Step } from "./scripts/step.ts";
 import { explainFailure } from "./sim/explain-failure.ts";
 import { judgeScenario, type SimulationSpec } from "./sim/judge-run.ts";
 import { traceExample, type TracedExample } from "./sim/trace-example.ts";
@@ -128,9 +131,25 @@ export class Check {
     open: (setup: Setup) => (step: Step) => Answer,
     prepare: (setup: Setup) => (step: Step) => StepJudge<Answer>,
   ): void {
-    this.property(id, meta, scripts, ({ setup, steps }) =>
-      playScript(steps, open(setup), prepare(setup)),
-    );
+    this.property(id, meta, scripts, (script) => {
+      const { setup, steps } = script;
+      const { crowd, steps: calls } = script as CallScript;
+      if (crowd === undefined) playScript(steps, open(setup), prepare(setup));
+      else playCrowd(crowd, calls, open(setup) as Player<unknown>);
+    });
+  }
+
+  /**
+   * Plays each script on a promise-based subject, in virtual time. After every step, what happened must
+   * be what happened to the model, and every referee must accept it. A failure shows the timeline.
+   */
+  timeline<Setup>(
+    id: string,
+    meta: RandomMeta<Script<Setup, Step>>,
+    scripts: fc.Arbitrary<Script<Setup, Step>>,
+    judged: JudgedSystem<Setup>,
+  ): void {
+    this.property(id, meta, scripts, async (script) => await judged.play(script));
   }
 
   /**

@@ -27,6 +27,18 @@ export {
 } from "./violation.ts";
 export { CallCounter } from "./call-counter.ts";
 export { call, callAt, construct, perform, type Call, type TimedCall } from "./calls.ts";
+export * as arg from "./scripts/arg.ts";
+export type { Choices, Domain } from "./scripts/domain.ts";
+export type { CallTable, ScriptOptions } from "./scripts/recipe.ts";
+export { scripts, type Changes, type Scripts } from "./scripts/scripts.ts";
+export type { CallScript, Step } from "./scripts/step.ts";
+export {
+  system,
+  type AnswerOptions,
+  type Open,
+  type Surroundings,
+  type System,
+} from "./scripts/system.ts";
 export { withSweep } from "./sweep.ts";
 export { inBatches } from "./in-batches.ts";
 export { drainMicrotasks } from "./ambient-guard.ts";

@@ -1,4 +1,5 @@
 import type { Failure } from "../content/model/outcome.ts";
+import { instantOf } from "./arbitraries/late.ts";
 import { StepThrew, Violation, stringify } from "./violation.ts";
 
 /** A failure in a longer script shows only this many final steps. */
@@ -41,14 +42,21 @@ export function playScript<Step, Answer>(
 
 /** The steps answered so far, plus the next one. */
 export function stepsSoFar(steps: readonly unknown[], answers: readonly unknown[]): Failure {
-  const last = stringify(steps[answers.length]);
+  const last = formatStep(steps, answers.length);
   const earlierSteps = Math.max(0, answers.length + 1 - MAX_STEPS);
   const played = answers
     .slice(earlierSteps)
-    .map((answer, i) => `${stringify(steps[earlierSteps + i])} -> ${stringify(answer)}`);
+    .map((answer, i) => `${formatStep(steps, earlierSteps + i)} -> ${stringify(answer)}`);
   return {
     what: `step ${answers.length + 1}: ${last}`,
     steps: [...played, last],
     ...(earlierSteps > 0 && { earlierSteps }),
   };
+}
+
+/** Points out a clock that stepped back, which is easy to miss in a column of long numbers. */
+function formatStep(steps: readonly unknown[], index: number): string {
+  const backMs = (instantOf(steps[index - 1]) ?? 0) - (instantOf(steps[index]) ?? Infinity);
+  const text = stringify(steps[index]);
+  return backMs > 0 ? `${text} (the clock stepped back ${backMs} ms)` : text;
 }

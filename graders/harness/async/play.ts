@@ -56,12 +56,11 @@ export async function play(
     rejections.stop();
   }
   const steps = story.length > 0 ? story : formatSteps(calls, interleaving);
-  const [unhandled] = rejections.unheard;
-  if (unhandled !== undefined) {
+  if (rejections.reasons.length > 0) {
     throw new Violation({
       what: "an unhandled promise rejection",
       expected: "every rejection reaches the caller, or is caught",
-      actual: String(unhandled.reason),
+      actual: String(rejections.reasons[0]),
       steps,
     });
   }

@@ -1,18 +1,13 @@
-/** A rejection that still had no handler at the end of its event loop turn. */
-export interface UnhandledRejection {
-  readonly reason: unknown;
-}
-
 /**
- * Collects unhandled rejections until `stop` is called. Node reports one after the microtasks of
- * its turn, so read `unheard` only after a macrotask.
+ * Collects the reasons of unhandled rejections until `stop` is called. Node reports one after the
+ * microtasks of its turn, so read `reasons` only after a macrotask.
  */
 export function watchRejections(): {
-  readonly unheard: readonly UnhandledRejection[];
+  readonly reasons: readonly unknown[];
   readonly stop: () => void;
 } {
-  const unheard: UnhandledRejection[] = [];
-  const record = (reason: unknown): void => void unheard.push({ reason });
+  const reasons: unknown[] = [];
+  const record = (reason: unknown): void => void reasons.push(reason);
   process.on("unhandledRejection", record);
-  return { unheard, stop: () => process.off("unhandledRejection", record) };
+  return { reasons, stop: () => process.off("unhandledRejection", record) };
 }

@@ -1,36 +1,19 @@
 /** Judges `cache-aside` by the rules in katas/caching/cache-aside/README.md. */
-import fc from "fast-check";
-import {
-  badOptions,
-  defineSpec,
-  drainMicrotasks,
-  longScripts,
-  type RandomMeta,
-} from "kata/harness";
+import { badOptions, defineSpec } from "kata/harness";
+import { asyncSystem } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/caching/cache-aside/stub.ts";
-import {
-  ABSENCES,
-  DEADLINES,
-  FAILURES,
-  INVALIDATIONS,
-  MANY_KEYS,
-  REFRESHES,
-  scripts,
-  STAMPEDES,
-} from "./inputs.ts";
-import type { Story } from "./script.ts";
-import { playStory } from "./timeline.ts";
-
-const EVERYTHING = { stale: true, negative: true, errors: true, invalidates: true, crowds: true };
-
-/** The stories come first, because they read best, and again with every seed. */
-function pinned(stories: Story[]): Pick<RandomMeta<Story>, "examples" | "once" | "runs"> {
-  return { examples: stories, once: stories.map((story) => fc.constant(story)), runs: 40 };
-}
+import * as inputs from "./inputs.ts";
+import { NaiveCache } from "./model.ts";
 
 defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
-  const likeModel = async (story: Story): Promise<void> => playStory(CacheAside, story);
+  const cache = asyncSystem(
+    { CacheAside },
+    (it, setup: inputs.Setup, t) =>
+      new it.CacheAside({ ...setup, clock: t.clock, load: t.port("load") }),
+    { ignores: ["invalidate"] },
+  );
+  const likeNaive = cache.against({ CacheAside: NaiveCache });
 
   check.vector(
     "expiry-boundary",
@@ -39,80 +22,74 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       rule: 1,
       points: 10,
     },
-    DEADLINES,
-    likeModel,
+    inputs.DEADLINES,
+    likeNaive.play,
   );
 
-  check.property(
+  check.timeline(
     "single-flight",
-    {
-      claim: "gets that miss the same key share one load",
-      rule: 2,
-      points: 20,
-      ...pinned(STAMPEDES),
-    },
-    scripts({ crowds: true }),
-    likeModel,
+    { claim: "gets that miss the same key share one load", rule: 2, points: 20, runs: 40 },
+    inputs.stampedes,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "errors-do-not-stick",
     {
       claim: "a failed load rejects those who wait for it, and nobody else",
       rule: 4,
       points: 10,
-      ...pinned(FAILURES),
+      runs: 40,
     },
-    scripts({ errors: true }),
-    likeModel,
+    inputs.failures,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "stale-while-refresh",
     {
       claim: "a stale value is served at once, while one load refreshes it",
       rule: [2, 3],
       points: 15,
-      ...pinned(REFRESHES),
+      runs: 40,
     },
-    scripts({ stale: true, errors: true }),
-    likeModel,
+    inputs.refreshes,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "negative-caching",
     {
       claim: '"does not exist" is cached for exactly negativeTtlMs',
       rule: 5,
       points: 10,
-      ...pinned(ABSENCES),
+      runs: 40,
     },
-    scripts({ stale: true, negative: true }),
-    likeModel,
+    inputs.absences,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "invalidate-is-a-barrier",
     {
       claim: "a load that began before invalidate affects only those who already wait for it",
       rule: [2, 6],
       points: 20,
-      ...pinned(INVALIDATIONS),
+      runs: 40,
     },
-    scripts({ invalidates: true }),
-    likeModel,
+    inputs.invalidations,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "matches-model",
     {
       claim: "the rules hold together, in any order of calls and loads",
       rule: [1, 2, 3, 4, 5, 6, 7],
       points: 10,
-      once: [longScripts(scripts(EVERYTHING), 500), fc.constant(MANY_KEYS)],
     },
-    scripts(EVERYTHING),
-    likeModel,
+    inputs.mixed,
+    likeNaive,
   );
 
   const MAX = Number.MAX_SAFE_INTEGER;
@@ -129,20 +106,8 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 45 },
-    scripts({ stale: true }),
-    {
-      exports: { CacheAside },
-      subject: (exports, setup) => {
-        const clock = new VirtualClock();
-        let loads = 0;
-        const cache = new exports.CacheAside({ ...setup, clock, load: async () => ++loads });
-        return async (step) => {
-          await drainMicrotasks();
-          if (step.op === "wait") clock.advance(step.ms);
-          return step.op === "get" ? cache.get(step.key) : undefined;
-        };
-      },
-    },
+    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 15 },
+    inputs.expiries,
+    cache,
   );
 });

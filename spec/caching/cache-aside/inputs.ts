@@ -1,151 +1,105 @@
-/** Random scripts for `cache-aside`, and the races that are pinned as stories. */
-import fc from "fast-check";
-import { get, invalidate, peek, settle, wait } from "./script.ts";
-import type { Result, Setup, Step, Story } from "./script.ts";
+/** Timelines for `cache-aside`: one with everything, and one for each rule with its stories. */
+import { arg, call, type Domain, type Script, type Step } from "kata/harness";
+import { event, timelines } from "kata/harness/async";
+import type { CacheAsideOptions } from "../../../katas/caching/cache-aside/stub.ts";
 
-/** What a script may contain besides gets, peeks and loads that find a value. */
-interface Features {
-  readonly stale?: boolean;
-  readonly negative?: boolean;
-  readonly errors?: boolean;
-  readonly invalidates?: boolean;
-  readonly crowds?: boolean;
-}
+export type Setup = Omit<CacheAsideOptions<unknown>, "clock" | "load">;
 
-const KEY_POOLS = [
-  ["a", "b"],
-  ["__proto__", "constructor"],
-  ["a", "A"],
-  ["", " "],
-] as const;
+const key = arg.key(["a", "b"]);
+const duration = arg.optional(arg.integer(0, 1e12, [50, 200]));
+/** Besides a new value each time, loads find these. */
+const finds = (...usual: unknown[]): Domain => arg.optional(arg.oneOf(usual, [0, "", false]));
 
-export function scripts({
-  stale,
-  negative,
-  errors,
-  invalidates,
-  crowds,
-}: Features): fc.Arbitrary<Story> {
-  const results: Result[] = ["a value", "a value", "a value", "null", "0"];
-  if (negative) results.push("undefined", "undefined", "undefined");
-  if (errors) results.push("an error", "an error", "an error");
-  const ops = ["get", "get", "get", "settle", "settle", "settle", "wait", "wait", "peek"];
-  if (errors) ops.push("get, throwing");
-  if (invalidates) ops.push("invalidate", "invalidate");
-  const plan = fc.record({
-    op: fc.constantFrom(...ops),
-    index: fc.constantFrom(0, 0, 0, 1),
-    callers: crowds ? fc.constantFrom(1, 1, 3) : fc.constant(1),
-    retries: errors ? fc.boolean() : fc.constant(false),
-    // Sums of these meet each deadline exactly, or miss it by 1 ms.
-    ms: fc.constantFrom(100, 50, 99, 49, 1),
-    pick: fc.nat(2),
-    result: fc.constantFrom(...results),
-  });
-  const setup = fc.record<Setup>(
-    {
-      ttlMs: fc.constantFrom(100, 100, 1),
-      ...(stale && { staleMs: fc.constantFrom(50, 200, 0) }),
-      ...(negative && { negativeTtlMs: fc.constantFrom(50, 200, 0) }),
-    },
-    { requiredKeys: ["ttlMs"], noNullPrototype: true },
-  );
-  const plans = fc.array(plan, { maxLength: 30, size: "max" });
-  return fc.record({ plans, setup, keys: fc.constantFrom(...KEY_POOLS) }).map((script) => ({
-    setup: script.setup,
-    steps: script.plans.map(({ op, index, callers, retries, ms, pick, result }): Step => {
-      const key = script.keys[index]!;
-      if (op === "get") return { ...get(key, callers), retries };
-      if (op === "settle") return settle(result, pick);
-      if (op === "wait") return wait(ms);
-      return { op, key } as Step;
-    }),
-  }));
-}
+export const mixed = timelines<Setup>({
+  setup: { ttlMs: arg.integer(1, 1e12, [100]), staleMs: duration, negativeTtlMs: duration },
+  writes: { get: [6, key], invalidate: [2, key] },
+  reads: { peek: [1, key] },
+  ports: { load: { results: finds(null, undefined), throws: true } },
+  waitsMs: [100, 50, 99, 49, 1],
+  races: ["on answer"],
+});
 
-const PLAIN = { ttlMs: 100 };
-const GRACE = { ttlMs: 100, staleMs: 50 };
-const cached = [get("a"), settle()];
-const stale = [...cached, wait(100)];
-
-export const STAMPEDES: Story[] = [
-  { setup: PLAIN, steps: [get("a", 3), get("a"), settle()] },
-  // The hot key has just expired.
-  { setup: PLAIN, steps: [...cached, wait(100), get("a", 1_000), settle()] },
-  // The load takes longer than the TTL.
-  { setup: PLAIN, steps: [get("a"), wait(1_000), get("a"), settle()] },
+const [get, peek, invalidate] = [call("get", "a"), call("peek", "a"), call("invalidate", "a")];
+const [loaded, failed, missing] = [
+  event.resolve("load"),
+  event.reject("load"),
+  event.resolve("load", 0, undefined),
 ];
+const { wait, sameTick, onNextAnswer } = event;
+const stale = [get, loaded, wait(100)];
+const crowd = (size: number): Step[] => Array.from({ length: size }, () => [sameTick, get]).flat();
+const story = (more: Partial<Setup>, ...steps: Step[]): Script<Setup, Step> => ({
+  setup: { ttlMs: 100, ...more },
+  steps,
+});
+const GRACE = { staleMs: 50 };
 
-export const INVALIDATIONS: Story[] = [
-  // A load that read the old value arrives after the invalidation.
-  { setup: PLAIN, steps: [get("a"), invalidate("a"), settle(), peek("a"), get("a")] },
-  // The writer reads its own write while that load is running, and the old load comes in last.
-  {
-    setup: PLAIN,
-    steps: [get("a"), invalidate("a"), get("a"), settle("a value", 1), settle(), get("a")],
-  },
-  // The old load ends, either way, while its successor is still running.
-  ...(["a value", "an error"] as const).map((result) => ({
-    setup: PLAIN,
-    steps: [get("a"), invalidate("a"), get("a"), settle(result), get("a"), settle(), peek("a")],
-  })),
-  // The same race with a background refresh.
-  { setup: GRACE, steps: [...stale, get("a"), invalidate("a"), peek("a"), settle(), get("a")] },
-  // Another key is not affected.
-  { setup: PLAIN, steps: [get("a"), invalidate("b"), get("a"), settle(), peek("a")] },
-];
+/** Loads that find a value, and no more options than the TTL. */
+const basic = mixed.only("get", "peek").with({
+  setup: { staleMs: [0], negativeTtlMs: [0] },
+  ports: { load: { results: finds(null), rejects: false } },
+  races: [],
+});
+const failing = { ports: { load: { throws: true } }, races: ["on answer"] } as const;
 
-export const REFRESHES: Story[] = [
-  { setup: GRACE, steps: [...stale, get("a", 3), get("a"), settle(), get("a")] },
-  { setup: GRACE, steps: [...stale, get("a"), settle("an error"), get("a"), wait(50), peek("a")] },
-  // The value runs out during its refresh.
-  ...(["a value", "an error"] as const).map((result) => ({
-    setup: GRACE,
-    steps: [...stale, get("a"), wait(49), get("a"), wait(1), get("a"), settle(result)],
-  })),
-  { setup: GRACE, steps: [...stale, { op: "get, throwing", key: "a" }, get("a")] },
-];
+export const expiries = basic.with({ setup: { ttlMs: [100] }, waitsMs: [100] });
 
-export const FAILURES: Story[] = [
-  { setup: PLAIN, steps: [get("a", 2), settle("an error"), get("a")] },
-  { setup: PLAIN, steps: [{ ...get("a"), retries: true }, settle("an error")] },
-  { setup: PLAIN, steps: [{ op: "get, throwing", key: "a" }, get("a")] },
-];
+export const stampedes = basic.with({
+  races: ["same tick"],
+  stories: [
+    // The hot key has just expired.
+    story({}, ...stale, ...crowd(1_000), loaded),
+    // The load takes longer than the TTL.
+    story({}, get, wait(1_000), get, loaded),
+  ],
+});
 
-export const ABSENCES: Story[] = [
-  ...[30, 200].map((negativeTtlMs) => ({
-    setup: { ...GRACE, negativeTtlMs },
-    steps: [get("a"), settle("undefined"), wait(negativeTtlMs - 1), get("a"), wait(1), get("a")],
-  })),
-  { setup: PLAIN, steps: [get("a"), settle("undefined"), get("a")] },
-  // The key was deleted at the origin, while an older entry is still cached.
-  {
-    setup: GRACE,
-    steps: [get("b"), settle(), ...stale, get("a"), settle("undefined"), peek("a"), get("a")],
-  },
-];
+export const failures = basic.with({
+  ...failing,
+  stories: [story({}, get, onNextAnswer, get, failed)],
+});
+
+export const refreshes = basic.with({
+  ...failing,
+  setup: { staleMs: [50, 200] },
+  stories: [
+    story(GRACE, ...stale, ...crowd(3), get, loaded, get),
+    story(GRACE, ...stale, get, failed, get, wait(50), peek),
+    story(GRACE, ...stale, event.throwNext("load"), get, get),
+    // The value runs out during its refresh.
+    ...[loaded, failed].map((end) => story(GRACE, ...stale, get, wait(49), get, wait(1), get, end)),
+  ],
+});
+
+export const absences = basic.with({
+  setup: { staleMs: duration, negativeTtlMs: duration },
+  ports: { load: { results: finds(undefined), rejects: false } },
+  stories: [
+    ...[30, 200].map((negativeTtlMs) =>
+      story({ ...GRACE, negativeTtlMs }, get, missing, wait(negativeTtlMs - 1), get, wait(1), get),
+    ),
+    // The key was deleted at the origin, while an older entry is still cached.
+    story(GRACE, call("get", "b"), loaded, ...stale, get, missing, peek, get),
+  ],
+});
+
+export const invalidations = basic.with({
+  writes: { invalidate: [3, key] },
+  stories: [
+    // The writer reads its own write while an old load is running, which comes in last.
+    story({}, get, invalidate, get, event.resolve("load", 1), loaded, get),
+    // The old load ends, either way, while its successor is still running.
+    ...[loaded, failed].map((end) => story({}, get, invalidate, get, end, get, loaded, peek)),
+    // The same race with a background refresh.
+    story(GRACE, ...stale, get, invalidate, peek, loaded, get),
+  ],
+});
 
 /** A slow load, then a look on both sides of each deadline. */
-export const DEADLINES: Story[] = [100, 1, 2 ** 32].flatMap((ttlMs) =>
-  [0, 50].map((staleMs) => ({
-    setup: { ttlMs, staleMs },
-    steps: [
-      [get("a"), wait(10), settle(), wait(ttlMs - 1), get("a"), wait(1), get("a")],
-      staleMs > 0 ? [wait(staleMs - 1), peek("a"), wait(1)] : [],
-      [peek("a")],
-    ].flat(),
-  })),
-);
-
-const keys = Array.from({ length: 270 }, (_, i) => `k${i}`);
-/** More than 256 loads at once, and as many entries. */
-export const MANY_KEYS: Story = {
-  setup: PLAIN,
-  steps: [
-    ...keys.map((key) => get(key)),
-    get("k0"),
-    ...keys.map(() => settle()),
-    peek("k0"),
-    get("k1"),
-  ],
-};
+export const DEADLINES = [100, 1, 2 ** 32].flatMap((ttlMs) => {
+  const expiry = [get, wait(10), loaded, wait(ttlMs - 1), get, wait(1), get];
+  return [
+    story({ ttlMs }, ...expiry, peek),
+    story({ ttlMs, ...GRACE }, ...expiry, wait(49), peek, wait(1), peek),
+  ];
+});

@@ -1,47 +1,22 @@
-/** The rules of `cache-aside` without promises: each step returns what must follow from it. */
-import { says, valueOf, type Result, type Setup } from "./script.ts";
+/** A naive cache: it never forgets a result, and looks at the age of one whenever it is asked. */
+import type { CacheAsideOptions } from "../../../katas/caching/cache-aside/stub.ts";
 
-interface Caller {
-  readonly name: string;
-  readonly retries: boolean;
-}
-
-interface Load {
-  readonly number: number;
-  readonly key: string;
-  readonly callers: Caller[];
-  isInvalidated: boolean;
-}
-
-export class Model {
-  nowMs = 0;
-  /** Oldest first. */
-  running: Load[] = [];
-  readonly #setup: Setup;
+export class NaiveCache {
+  readonly #options: CacheAsideOptions<unknown>;
   readonly #results = new Map<string, { value: unknown; atMs: number }>();
-  #loads = 0;
+  readonly #loads = new Map<string, Promise<unknown>>();
 
-  constructor(setup: Setup) {
-    this.#setup = setup;
+  constructor(options: CacheAsideOptions<unknown>) {
+    this.#options = options;
   }
 
-  /** The number of the last load that was started. */
-  get loads(): number {
-    return this.#loads;
-  }
-
-  get(key: string, caller: Caller): string[] {
+  async get(key: string): Promise<unknown> {
     const state = this.#stateOf(key);
-    const effects = state === "gone" ? [] : [says.resolves(caller.name, this.peek(key))];
-    if (state === "fresh") return effects;
-    let load = this.running.find((other) => other.key === key && !other.isInvalidated);
-    if (load === undefined) {
-      load = { number: ++this.#loads, key, callers: [], isInvalidated: false };
-      this.running.push(load);
-      effects.push(says.loadStarts(load.number, key));
-    }
-    if (state === "gone") load.callers.push(caller);
-    return effects;
+    if (state === "fresh") return this.peek(key);
+    const load = this.#loads.get(key) ?? this.#load(key);
+    if (state === "gone") return await load;
+    load.catch(() => undefined);
+    return this.peek(key);
   }
 
   peek(key: string): unknown {
@@ -50,27 +25,26 @@ export class Model {
 
   invalidate(key: string): void {
     this.#results.delete(key);
-    for (const load of this.running) if (load.key === key) load.isInvalidated = true;
+    this.#loads.delete(key);
   }
 
-  settle(load: Load, result: Result): string[] {
-    this.running = this.running.filter((other) => other !== load);
-    if (result === "an error") {
-      return load.callers.flatMap(({ name, retries }) => [
-        says.rejects(name, load.number),
-        ...(retries ? this.get(load.key, { name: `the retry of ${name}`, retries: false }) : []),
-      ]);
-    }
-    const value = valueOf(result, load.number);
-    if (!load.isInvalidated) this.#results.set(load.key, { value, atMs: this.nowMs });
-    return load.callers.map(({ name }) => says.resolves(name, value));
+  #load(key: string): Promise<unknown> {
+    const counts = (): boolean => this.#loads.get(key) === load;
+    const load: Promise<unknown> = (async () => await this.#options.load(key))()
+      .then((value) => {
+        if (counts()) this.#results.set(key, { value, atMs: this.#options.clock.now() });
+        return value;
+      })
+      .finally(() => counts() && this.#loads.delete(key));
+    this.#loads.set(key, load);
+    return load;
   }
 
   #stateOf(key: string): "fresh" | "stale" | "gone" {
-    const { ttlMs, staleMs = 0, negativeTtlMs = 0 } = this.#setup;
+    const { clock, ttlMs, staleMs = 0, negativeTtlMs = 0 } = this.#options;
     const result = this.#results.get(key);
     if (result === undefined) return "gone";
-    const ageMs = this.nowMs - result.atMs;
+    const ageMs = clock.now() - result.atMs;
     if (result.value === undefined) return ageMs < negativeTtlMs ? "fresh" : "gone";
     return ageMs < ttlMs ? "fresh" : ageMs < ttlMs + staleMs ? "stale" : "gone";
   }

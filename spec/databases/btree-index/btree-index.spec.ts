@@ -9,42 +9,15 @@ import {
   longScripts,
   notIntegersIn,
   perform,
+  system,
 } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/databases/btree-index/stub.ts";
-import {
-  mapScripts,
-  oddKeyScripts,
-  rangeScripts,
-  type Step,
-  viewScripts,
-  writeScripts,
-} from "./inputs.ts";
+import { lookups, oddKeys, ranges } from "./inputs.ts";
+import { NaiveIndex } from "./model.ts";
 import { drawPages, judgePages } from "./pages.ts";
 
-type Subject = typeof Stub;
 type Order = "ascending" | "descending" | "shuffled";
-
-function player({ BTreeIndex }: Subject, options: Stub.BTreeOptions) {
-  const index = new BTreeIndex(options);
-  return (step: Step): unknown =>
-    step.method === "size" ? index.size : perform(index as never, step);
-}
-
-function model(map = new Map<string, unknown>()) {
-  return ({ method, args }: Step): unknown => {
-    const [key, value] = args as [string, unknown];
-    if (method === "get") return map.get(key);
-    if (method === "delete") return map.delete(key);
-    if (method === "size") return map.size;
-    if (method === "set") return map.size < map.set(key, value).size;
-    const { from = "", to, reverse, limit } = args[0] as Stub.RangeOptions;
-    const keys = [...map.keys()]
-      .filter((one) => one >= from && (to === undefined || one < to))
-      .sort();
-    return (reverse ? keys.reverse() : keys).slice(0, limit).map((one) => [one, map.get(one)]);
-  };
-}
 
 function inOrder(sorted: readonly string[], order: Order, seed: number): string[] {
   if (order !== "shuffled") return order === "ascending" ? [...sorted] : sorted.toReversed();
@@ -53,24 +26,23 @@ function inOrder(sorted: readonly string[], order: Order, seed: number): string[
   return ranked.sort((a, b) => a.rank - b.rank).map(({ key }) => key);
 }
 
-defineSpec<Subject>("btree-index", ({ BTreeIndex }, check) => {
-  const systems = {
-    subject: (options: Stub.BTreeOptions) => player({ BTreeIndex }, options),
-    model: () => model(),
-  };
+defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
+  const tree = system({ BTreeIndex }, (it, setup: Stub.BTreeOptions) => new it.BTreeIndex(setup));
+  const likeNaive = tree.against({ BTreeIndex: NaiveIndex });
+  const writes = lookups.only("set", "delete");
 
   check.model(
     "matches-model",
-    { claim: "the index answers like a Map", rule: 1, points: 25, once: [longScripts(mapScripts)] },
-    mapScripts,
-    systems,
+    { claim: "the index answers like a Map", rule: 1, points: 25 },
+    lookups,
+    likeNaive,
   );
 
   check.model(
     "ranges",
     { claim: "a range is the matching part of the sorted pairs", rule: 3, points: 20 },
-    rangeScripts,
-    systems,
+    ranges,
+    likeNaive,
   );
 
   check.referee(
@@ -80,9 +52,9 @@ defineSpec<Subject>("btree-index", ({ BTreeIndex }, check) => {
       rule: [4, 5, 6],
       points: 25,
       runs: 120,
-      once: [longScripts(writeScripts, 500)],
+      once: [longScripts(writes, 500)],
     },
-    writeScripts,
+    writes,
     {
       subject: (options) => {
         const index = new BTreeIndex(options);
@@ -93,11 +65,10 @@ defineSpec<Subject>("btree-index", ({ BTreeIndex }, check) => {
         };
       },
       referee: ({ maxKeys }) => {
-        const map = new Map<string, unknown>();
-        const apply = model(map);
-        return (step, { levels }) => {
-          apply(step);
-          judgePages(levels, maxKeys, [...map.keys()].sort(), `in ${drawPages(levels)}, `);
+        const keys = new Set<string>();
+        return ({ method, args: [key] }, { levels }) => {
+          keys[method === "set" ? "add" : "delete"](key as string);
+          judgePages(levels, maxKeys, [...keys].sort(), `in ${drawPages(levels)}, `);
         };
       },
     },
@@ -149,8 +120,8 @@ defineSpec<Subject>("btree-index", ({ BTreeIndex }, check) => {
   check.model(
     "edge-keys",
     { claim: "any string is a key, in code unit order", rule: 2, points: 5, runs: 30 },
-    oddKeyScripts,
-    systems,
+    oddKeys,
+    likeNaive,
   );
 
   check.refuses(
@@ -177,8 +148,8 @@ defineSpec<Subject>("btree-index", ({ BTreeIndex }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change an index", rule: 8, points: 3, runs: 10 },
-    viewScripts,
-    { exports: { BTreeIndex }, subject: player },
+    ranges.with({ reads: { levels: [2] } }),
+    tree,
   );
 
   check.vector(

@@ -1,0 +1,87 @@
+import type { Random } from "../../kit/ports.ts";
+import { type Domain, mapFields } from "./domain.ts";
+import { lookAt, type Move, moveOf, type Operation, type Recipe, scriptOf } from "./recipe.ts";
+import type { CallScript } from "./step.ts";
+
+/** The start of time, just before 32 bits run out, and today. */
+const STARTS_MS = [0, 0, 2 ** 32 - 5, 1_700_000_000_000];
+const MAX_FINAL_KEYS = 4;
+const MAX_SETUP_DRAWS = 1_000;
+
+/** One random script. Every fourth mixes edge values with the usual ones. */
+export function drawScript(recipe: Recipe, random: Random): CallScript<object> {
+  const draw = new Draw(recipe, random, random.next() < 0.25);
+  const moves = draw.moves(1 + Math.floor(random.next() * recipe.maxSteps));
+  // Only at the end, because looking may clean up and hide a bug.
+  const look = [...recipe.finish, ...lookAt(recipe, keysIn(moves).slice(0, MAX_FINAL_KEYS))];
+  return scriptOf(recipe, draw.setup(), [...moves, ...look], draw.oneOf(STARTS_MS));
+}
+
+export function keysIn(moves: readonly Move[]): unknown[] {
+  const keys = moves.flatMap((move) =>
+    typeof move === "number"
+      ? []
+      : move.args.filter((_, i) => move.operation.args?.[i]?.role === "key"),
+  );
+  return [...new Set(keys)];
+}
+
+/** Draws the parts of one script. */
+export class Draw {
+  readonly #recipe: Recipe;
+  readonly #random: Random;
+  readonly #hasEdges: boolean;
+  /** A script keeps to a few edges of each domain, so that it meets an odd key again. */
+  readonly #edges = new Map<Domain, unknown[]>();
+
+  constructor(recipe: Recipe, random: Random, hasEdges = false) {
+    this.#recipe = recipe;
+    this.#random = random;
+    this.#hasEdges = hasEdges;
+  }
+
+  oneOf<T>(values: readonly T[]): T {
+    return values[Math.floor(this.#random.next() * values.length)] as T;
+  }
+
+  setup(): object {
+    for (let draws = 0; draws < MAX_SETUP_DRAWS; draws += 1) {
+      const setup = mapFields(this.#recipe.setup, (field) => this.#value(field));
+      if (this.#recipe.allows(setup)) return setup;
+    }
+    throw new Error("scripts: `where` refuses every setup");
+  }
+
+  moves(count: number): Move[] {
+    const { gapsMs, operations, joins, writes, reads } = this.#recipe;
+    const [steps, calls] = [
+      [...operations, ...joins],
+      [...writes, ...reads],
+    ];
+    const move = (operation: Operation): Move => moveOf(operation, (it) => this.#value(it));
+    const moves: Move[] = [];
+    for (let i = 0; i < count; i += 1) {
+      if (gapsMs.length > 0) moves.push(this.oneOf(gapsMs));
+      const operation = this.#weighted(steps);
+      moves.push(move(operation));
+      if (joins.includes(operation)) moves.push(move(this.#weighted(calls)));
+    }
+    return moves;
+  }
+
+  #weighted(operations: readonly Operation[]): Operation {
+    let left = this.#random.next() * operations.reduce((sum, { weight }) => sum + weight, 0);
+    return operations.find(({ weight }) => (left -= weight) < 0) ?? operations[0]!;
+  }
+
+  #value(domain: Domain): unknown {
+    const { usual, edges, fields } = domain;
+    if (fields !== undefined) return mapFields(fields, (field) => this.#value(field));
+    if (!this.#hasEdges || edges.length === 0 || this.#random.next() < 0.5) {
+      return this.oneOf(usual);
+    }
+    const few = this.#edges.get(domain) ?? [0, 1, 2].map(() => this.oneOf(edges));
+    this.#edges.set(domain, few);
+    return this.oneOf(few);
+  }
+}

@@ -1,0 +1,69 @@
+import { SeededRandom } from "../../kit/seeded-random.ts";
+import { valuesOf } from "./domain.ts";
+import { Draw, keysIn } from "./draw-script.ts";
+import { coverPairs } from "./pairs.ts";
+import { firstKeys, lookAt, type Move, moveOf, moveOn, type Recipe, scriptOf } from "./recipe.ts";
+import { firstSetup, pairedSetups } from "./setups.ts";
+import type { CallScript } from "./step.ts";
+
+type Script = CallScript<object>;
+
+/** Every value in every position of every call, and then every pair of usual arguments. */
+export function edgeArguments(recipe: Recipe): Script[] {
+  const { operations, writes, events, finish, gapsMs } = recipe;
+  const setup = firstSetup(recipe);
+  const moves = operations.flatMap((operation): Move[] => {
+    const { args: domains = [] } = operation;
+    const { args } = moveOf(operation);
+    const alone = domains.flatMap((it, i) => valuesOf(it).map((value) => args.with(i, value)));
+    const pairs = domains.length > 1 ? coverPairs(domains.map((it) => it.usual.slice(0, 4))) : [];
+    return [...alone, ...pairs].map((row) => ({ operation, args: row }));
+  });
+  return moves.map((move) => {
+    const keys = [...new Set([...keysIn([move]), ...firstKeys(recipe)])];
+    // An event needs a call that is under way.
+    const isEvent = typeof move !== "number" && events.includes(move.operation);
+    const before = isEvent ? [moveOf(writes[0]!)] : fill(recipe);
+    const look = [...finish, ...lookAt(recipe, keys)];
+    const later = gapsMs.length > 0 ? [Math.max(...gapsMs), ...look] : [];
+    // Again after the key has been added, so that a call that removes it finds it.
+    const again = [moveOn(writes[0]!, keys[0]), ...finish, move, ...look];
+    return scriptOf(recipe, setup, [...before, move, ...look, ...later, ...again]);
+  });
+}
+
+/** Mixed calls under each pair of options. */
+export function optionPairs(recipe: Recipe): Script[] {
+  const draw = new Draw(recipe, new SeededRandom(1));
+  const look = [...recipe.finish, ...lookAt(recipe, firstKeys(recipe))];
+  return pairedSetups(recipe).map((setup) =>
+    scriptOf(recipe, setup, [...draw.moves(recipe.maxSteps), ...look]),
+  );
+}
+
+/** Each fault before and after each call. Then every read is made twice, and every write again. */
+export function lifeAfterFaults(recipe: Recipe): Script[] {
+  const { faults, writes, reads, finish } = recipe;
+  const setup = firstSetup(recipe);
+  const look = lookAt(recipe, firstKeys(recipe).slice(0, 1));
+  const again = writes.flatMap((write) => [moveOf(write), ...finish, ...look]);
+  const life = [...finish, ...look, ...look, ...again];
+  const orders = faults.flatMap((fault) =>
+    [...writes, ...reads].flatMap((call) => [
+      [moveOf(fault), moveOf(call)],
+      [moveOf(call), moveOf(fault)],
+    ]),
+  );
+  return [[], fill(recipe)].flatMap((before) =>
+    orders.map((moves) => scriptOf(recipe, setup, [...before, ...moves, ...life])),
+  );
+}
+
+/** Adds two entries. */
+function fill(recipe: Recipe): Move[] {
+  const keys = firstKeys(recipe);
+  return [0, 1].flatMap((i) => [
+    moveOn(recipe.writes[0]!, keys.at(i) ?? keys[0]),
+    ...recipe.finish,
+  ]);
+}

@@ -1,0 +1,43 @@
+import { StepThrew, Violation, stringify } from "../violation.ts";
+import type { Crowd, Step } from "./step.ts";
+
+/** The CPU time that a whole crowd may take. A slower design is left to the budgets. */
+const MAX_CPU_MS = 1_200;
+const WARM_UP_MS = 100;
+
+const { cpuUsage } = process;
+
+/** Plays a crowd and the steps after it. No answer is judged: only an exception is a failure. */
+export function playCrowd(
+  { size, stepAt }: Crowd,
+  steps: readonly Step[],
+  subject: (step: Step) => unknown,
+): void {
+  const played: string[] = [];
+  const play = (step: Step, entries: number): void => {
+    try {
+      subject(step);
+    } catch (error) {
+      if (error instanceof Violation) throw error;
+      const calls = `${entries.toLocaleString("en")} calls`;
+      const crowd = `${calls}, from ${stringify(stepAt(0))} to ${stringify(stepAt(entries - 1))}`;
+      const soFar = [...(entries > 0 ? [crowd] : []), ...played, stringify(step)];
+      const what = `${stringify(step)}, after ${calls}`;
+      throw new StepThrew({ what, steps: soFar, expected: "an answer" }, error);
+    }
+  };
+  const start = cpuUsage();
+  for (let i = 0; i < size; i += 1) {
+    if (i % 1_024 === 0 && cpuMsSince(start) > WARM_UP_MS + (MAX_CPU_MS * i) / size) return;
+    play(stepAt(i), i);
+  }
+  for (const step of steps) {
+    play(step, size);
+    played.push(stringify(step));
+  }
+}
+
+function cpuMsSince(start: NodeJS.CpuUsage): number {
+  const { user, system } = cpuUsage(start);
+  return (user + system) / 1_000;
+}

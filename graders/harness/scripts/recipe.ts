@@ -1,0 +1,143 @@
+import type { Script } from "../script.ts";
+import { type Choices, type Domain, domainOf, type Fields, fieldsOf, nthId } from "./domain.ts";
+import { type CallScript, LazyStep, type Step } from "./step.ts";
+
+/** Calls by method name: `set: [7, key, value]` is a weight and the arguments, `size: 1` a getter. */
+export type CallTable = Readonly<
+  Record<string, number | readonly [weight: number, ...args: Choices[]]>
+>;
+
+/** What `scripts` makes scripts from. */
+export interface ScriptOptions<Setup> {
+  /** The choices for each option. Short sequences use the first of each, so make those telling. */
+  readonly setup?: { readonly [Name in keyof Setup]: Choices<Setup[Name]> };
+  /** Rules out setups whose options contradict each other. */
+  readonly where?: (setup: Setup) => boolean;
+  /** Calls that are meant to change something. List the one that adds an entry first. */
+  readonly writes: CallTable;
+  /** Calls that mainly look. Every script ends with them. */
+  readonly reads?: CallTable;
+  /** Steps that make something injected fail. Each is tried around each call, and life goes on. */
+  readonly faults?: CallTable;
+  /** The time between two calls. A negative gap steps the clock back. If absent, calls are not timed. */
+  readonly gapsMs?: readonly number[];
+  /** The most steps of a random script, besides the final reads. Default 30. */
+  readonly maxSteps?: number;
+  /** The most entries that the statement allows. The default, 130,000, overflows `push(...all)`. */
+  readonly maxSize?: number;
+  /** Enumerates sequences of writes up to this length. By default, as far as 500 sequences reach. */
+  readonly depth?: number;
+  /** Handwritten scripts, which run with every grade. */
+  readonly stories?: readonly Script<Setup, Step>[];
+}
+
+export interface Operation {
+  readonly method: string;
+  readonly weight: number;
+  /** Undefined for a getter. */
+  readonly args: readonly Domain[] | undefined;
+}
+
+/** A step whose time is not decided yet, or a pause in ms. */
+export type Move = { readonly operation: Operation; readonly args: readonly unknown[] } | number;
+
+/** `ScriptOptions` with the defaults filled in. */
+export interface Recipe {
+  readonly setup: Fields;
+  readonly allows: (setup: object) => boolean;
+  readonly writes: readonly Operation[];
+  readonly reads: readonly Operation[];
+  readonly faults: readonly Operation[];
+  /** What the surroundings do in a timeline. They are no calls on the subject. */
+  readonly events: readonly Operation[];
+  readonly operations: readonly Operation[];
+  /** Steps that tie the next call to the step before it, in a timeline. Only random scripts have them. */
+  readonly joins: readonly Operation[];
+  /** Lets a call come to its end. Empty if calls are synchronous. */
+  readonly finish: readonly Move[];
+  readonly gapsMs: readonly number[];
+  readonly maxSteps: number;
+  readonly maxSize: number;
+  readonly maxSequences: number;
+  readonly depth: number | undefined;
+}
+
+export function recipeOf<Setup>(
+  options: ScriptOptions<Setup>,
+  { events = [], joins = [], finish = [], maxSequences = 500 }: Partial<Recipe> = {},
+): Recipe {
+  const { setup = {}, where = () => true, gapsMs = [], depth } = options;
+  const { maxSteps = 30, maxSize = 130_000 } = options;
+  const writes = operationsOf(options.writes);
+  const [reads, faults] = [operationsOf(options.reads), operationsOf(options.faults)];
+  if (writes.length === 0) throw new RangeError("scripts need at least one call in writes");
+  return {
+    setup: fieldsOf(setup),
+    allows: where as Recipe["allows"],
+    operations: [...writes, ...reads, ...events, ...faults],
+    ...{ writes, reads, faults, events, joins, finish },
+    ...{ gapsMs, maxSteps, maxSize, maxSequences, depth },
+  };
+}
+
+/** A weight of 0 removes a call. */
+export function operationsOf(table: CallTable = {}): Operation[] {
+  return Object.entries(table)
+    .map(([method, row]): Operation => {
+      if (typeof row === "number") return { method, weight: row, args: undefined };
+      const [weight, ...args] = row;
+      return { method, weight, args: args.map(domainOf) };
+    })
+    .filter(({ weight }) => weight > 0);
+}
+
+/** A call with the first usual value of each argument, unless `choose` has another idea. */
+export function moveOf(
+  operation: Operation,
+  choose: (domain: Domain, position: number) => unknown = ({ usual }) => usual[0],
+): Exclude<Move, number> {
+  return { operation, args: operation.args?.map(choose) ?? [] };
+}
+
+/** A call that has `key` wherever it takes a key. */
+export function moveOn(operation: Operation, key: unknown): Exclude<Move, number> {
+  return moveOf(operation, ({ role, usual }) => (role === "key" ? key : usual[0]));
+}
+
+export function takesKey({ args }: Operation): boolean {
+  return args?.some(({ role }) => role === "key") === true;
+}
+
+/** Every read, on each of the keys if it takes one. */
+export function lookAt({ reads, finish }: Recipe, keys: readonly unknown[]): Move[] {
+  return reads
+    .flatMap((read) => (takesKey(read) ? keys.map((key) => moveOn(read, key)) : [moveOf(read)]))
+    .flatMap((move) => [move, ...finish]);
+}
+
+/** The keys that the short sequences use. */
+export function firstKeys({ operations }: Recipe): readonly unknown[] {
+  const domain = operations.flatMap(({ args = [] }) => args).find(({ role }) => role === "key");
+  return domain?.usual.slice(0, 2) ?? [];
+}
+
+/** Gives the moves their times and their new IDs. */
+export function scriptOf(
+  { gapsMs }: Recipe,
+  setup: object,
+  moves: readonly Move[],
+  startMs = 0,
+): CallScript<object> {
+  const steps: Step[] = [];
+  let [atMs, ids] = [startMs, 0];
+  for (const move of moves) {
+    if (typeof move === "number") {
+      atMs = Math.max(0, atMs + move);
+      continue;
+    }
+    const { method, args: domains } = move.operation;
+    const args = domains?.map(({ role }, i) => (role === "id" ? nthId(ids++) : move.args[i]));
+    steps.push(new LazyStep(method, args, gapsMs.length > 0 ? atMs : undefined));
+  }
+  return { setup, steps };
+}

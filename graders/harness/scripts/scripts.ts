@@ -1,0 +1,123 @@
+import fc from "fast-check";
+import { SeededRandom } from "../../kit/seeded-random.ts";
+import { withSweep } from "../sweep.ts";
+import type { Choices } from "./domain.ts";
+import { drawScript } from "./draw-script.ts";
+import { edgeArguments, lifeAfterFaults, optionPairs } from "./edge-scripts.ts";
+import { churnedHistories, hugeScripts, longHistories, sortedEntries } from "./large-scripts.ts";
+import { type CallTable, type Recipe, recipeOf, type ScriptOptions } from "./recipe.ts";
+import { shortSequences } from "./short-sequences.ts";
+import { smallerScripts } from "./shrink-script.ts";
+import type { CallScript } from "./step.ts";
+
+/** The parts of a sweep. Short scripts come first, because their failures read best. */
+const SWEEP = [
+  shortSequences,
+  edgeArguments,
+  lifeAfterFaults,
+  optionPairs,
+  sortedEntries,
+  longHistories,
+  churnedHistories,
+  hugeScripts,
+];
+
+/**
+ * Generates scripts of calls. After the random ones, a property sweeps what authors forget: all short
+ * sequences over two keys, edge values in every position, each pair of options, life after each fault,
+ * sorted input, long histories and one very large structure.
+ *
+ * @example
+ * const mixed = scripts<Setup>({
+ *   setup: { capacity: arg.integer(1, Infinity, [2, 1, 3]) },
+ *   writes: { set: [7, key, arg.value()], delete: [2, key] },
+ *   reads: { get: [3, key], size: 1 },
+ * });
+ */
+export function scripts<Setup extends object>(options: ScriptOptions<Setup>): Scripts<Setup> {
+  return sweptScripts<Setup, unknown>(options, recipeOf);
+}
+
+export function sweptScripts<Setup, More>(
+  options: ScriptOptions<Setup> & More,
+  toRecipe: (options: ScriptOptions<Setup> & More) => Recipe,
+): Scripts<Setup, More> {
+  const recipe = toRecipe(options);
+  return withSweep(new Scripts<Setup, More>(options, toRecipe), () => [
+    ...(options.stories ?? []),
+    ...(SWEEP.flatMap((part) => part(recipe)) as CallScript<Setup>[]),
+  ]);
+}
+
+/** Options to replace. In `setup` and in the tables of calls, entries that are not named stay. */
+export type Changes<Setup, More = unknown> = Partial<Omit<ScriptOptions<Setup>, "setup"> & More> & {
+  readonly setup?: { readonly [Name in keyof Setup]?: Choices<Setup[Name]> };
+};
+
+/** The generator that `scripts` and `timelines` return. */
+export class Scripts<Setup, More = unknown> extends fc.Arbitrary<CallScript<Setup>> {
+  readonly #options: ScriptOptions<Setup> & More;
+  readonly #recipeOf: (options: ScriptOptions<Setup> & More) => Recipe;
+  readonly #recipe: Recipe;
+
+  /** @internal */
+  constructor(
+    options: ScriptOptions<Setup> & More,
+    toRecipe: (options: ScriptOptions<Setup> & More) => Recipe,
+  ) {
+    super();
+    this.#options = options;
+    this.#recipeOf = toRecipe;
+    this.#recipe = toRecipe(options);
+  }
+
+  /**
+   * A variant for a property about one rule: `mixed.with({ gapsMs: [-1, 5] })`. It has random scripts and
+   * its own `stories`, but no sweep, which one property of a spec is enough to run.
+   */
+  with(changes: Changes<Setup, More>): Scripts<Setup, More> {
+    const { setup, writes, reads, faults } = this.#options;
+    const more = changes as Partial<ScriptOptions<Setup>>;
+    const options = {
+      ...this.#options,
+      ...changes,
+      setup: { ...setup, ...more.setup },
+      writes: { ...writes, ...more.writes },
+      reads: { ...reads, ...more.reads },
+      faults: { ...faults, ...more.faults },
+    };
+    const { stories } = more;
+    const variant = new Scripts<Setup, More>(options, this.#recipeOf);
+    return stories === undefined ? variant : withSweep(variant, () => stories);
+  }
+
+  /** A variant with these calls alone. Write `only` before `with`, or the stories are lost. */
+  only(...methods: string[]): Scripts<Setup, More> {
+    const { writes, reads, faults } = this.#options;
+    const unknown = methods.find((method) => !(method in { ...writes, ...reads, ...faults }));
+    if (unknown !== undefined) throw new RangeError(`only: these scripts never call ${unknown}`);
+    const kept = (table: CallTable = {}): CallTable =>
+      Object.fromEntries(Object.entries(table).filter(([method]) => methods.includes(method)));
+    const tables = { writes: kept(writes), reads: kept(reads), faults: kept(faults) };
+    return new Scripts<Setup, More>({ ...this.#options, ...tables }, this.#recipeOf);
+  }
+
+  /** @internal */
+  generate(random: fc.Random): fc.Value<CallScript<Setup>> {
+    const script = drawScript(this.#recipe, new SeededRandom(random.nextInt(0, 2 ** 31 - 1)));
+    return new fc.Value(script as CallScript<Setup>, Infinity);
+  }
+
+  /** @internal */
+  canShrinkWithoutContext(_value: unknown): _value is CallScript<Setup> {
+    return true;
+  }
+
+  /** @internal The context is the length of the run of steps to remove next. */
+  shrink(script: CallScript<Setup>, context: unknown): fc.Stream<fc.Value<CallScript<Setup>>> {
+    const run = typeof context === "number" ? context : Infinity;
+    return fc
+      .stream(smallerScripts(this.#recipe, script as CallScript<object>, run))
+      .map(([smaller, next]) => new fc.Value(smaller as CallScript<Setup>, next));
+  }
+}

@@ -1,0 +1,116 @@
+import { ABSENT, type Domain, mapFields, valuesOf } from "./domain.ts";
+import type { Recipe } from "./recipe.ts";
+import { type CallScript, LazyStep, type Step } from "./step.ts";
+
+type Script = CallScript<object>;
+
+/** Arguments are simplified only once a script is short enough to read. */
+const MAX_READABLE_STEPS = 150;
+
+/** Smaller scripts, each with the length of the run of steps to remove next. Shorter ones come first. */
+export function* smallerScripts(
+  recipe: Recipe,
+  script: Script,
+  firstRun: number,
+): Generator<[Script, number]> {
+  const { steps, crowd } = script;
+  // Each try would make all its calls again.
+  if (crowd !== undefined) return;
+  const half = Math.ceil(steps.length / 2);
+  for (let run = Math.min(firstRun, half); run >= 1; run >>= 1) {
+    for (let end = steps.length; end > 0; end -= run) {
+      const kept = [...steps.slice(0, Math.max(0, end - run)), ...steps.slice(end)];
+      yield [{ ...script, steps: kept }, run];
+    }
+  }
+  if (steps.length > MAX_READABLE_STEPS) return;
+  for (const setup of simplerValues({ fields: recipe.setup }, script.setup) as object[]) {
+    if (recipe.allows(setup)) yield [{ ...script, setup }, 2];
+  }
+  for (const simplify of [renamedKeys, simplerArguments, earlierTimes]) {
+    for (const simpler of simplify(recipe, steps)) yield [{ ...script, steps: simpler }, 2];
+  }
+}
+
+/** The values that come before this one in its domain. None, if it is not from the domain. */
+function simplerValues(domain: Domain | Pick<Domain, "fields">, value: unknown): unknown[] {
+  const { fields } = domain;
+  if (fields === undefined) {
+    const values = valuesOf(domain as Domain);
+    const rank = values.findIndex((other) => Object.is(other, value));
+    return values.slice(0, Math.max(0, rank));
+  }
+  const given = Object(value) as Record<string, unknown>;
+  const current = (name: string): unknown => (name in given ? given[name] : ABSENT);
+  return Object.entries(fields).flatMap(([name, field]) =>
+    simplerValues(field, current(name)).map((simpler) =>
+      mapFields({ ...given, ...fields }, (_, other) => (other === name ? simpler : current(other))),
+    ),
+  );
+}
+
+/** Gives a key a plainer name wherever it occurs. */
+function* renamedKeys(recipe: Recipe, steps: readonly Step[]): Generator<Step[]> {
+  const isKey = (step: Step, i: number): boolean => domainsOf(recipe, step)?.[i]?.role === "key";
+  const keys = [...new Set(steps.flatMap((step) => step.args.filter((_, i) => isKey(step, i))))];
+  const domain = recipe.operations.flatMap(({ args = [] }) => args).find((it) => it.role === "key");
+  if (domain === undefined) return;
+  const rename = (names: readonly unknown[]): Step[] =>
+    steps.map((step) => {
+      const args = step.args.map((it, i) => (isKey(step, i) ? names[indexIn(keys, it)] : it));
+      return rebuilt(recipe, step, args, step.atMs);
+    });
+  // A wrong order needs two keys, and no single change leads from surrogates to "B" against "a".
+  const isOdder = (key: unknown): boolean => simplerValues(domain, key).includes("B");
+  if (keys.length === 2 && keys.some(isOdder)) {
+    yield rename([domain.usual[0], "B"]);
+    yield rename(["B", domain.usual[0]]);
+  }
+  for (const [i, key] of keys.entries()) {
+    const isMadeUp = !valuesOf(domain).includes(key);
+    for (const name of isMadeUp ? domain.usual : simplerValues(domain, key)) {
+      if (!keys.includes(name)) yield rename(keys.with(i, name));
+    }
+  }
+}
+
+function* simplerArguments(recipe: Recipe, steps: readonly Step[]): Generator<Step[]> {
+  for (const [index, step] of steps.entries()) {
+    const domains = domainsOf(recipe, step) ?? [];
+    const args = domains.map((_, i) => (i < step.args.length ? step.args[i] : ABSENT));
+    for (const [i, domain] of domains.entries()) {
+      for (const simpler of simplerValues(domain, args[i])) {
+        yield steps.with(index, rebuilt(recipe, step, args.with(i, simpler), step.atMs));
+      }
+    }
+  }
+}
+
+/** Closes or halves the gap before a step, which moves all later steps too. */
+function* earlierTimes(recipe: Recipe, steps: readonly Step[]): Generator<Step[]> {
+  for (const [index, { atMs = 0 }] of steps.entries()) {
+    const gapMs = atMs - (steps[index - 1]?.atMs ?? 0);
+    const roomMs = Math.min(...steps.slice(index).map((step) => step.atMs ?? 0));
+    for (const byMs of new Set([gapMs, gapMs / 2, gapMs / 16].map(Math.trunc))) {
+      const earlierMs = Math.min(byMs, roomMs);
+      if (earlierMs === 0) continue;
+      yield steps.map((step, i) =>
+        i < index ? step : rebuilt(recipe, step, step.args, (step.atMs ?? 0) - earlierMs),
+      );
+    }
+  }
+}
+
+function domainsOf({ operations }: Recipe, step: Step): readonly Domain[] | undefined {
+  return operations.find(({ method }) => method === step.method)?.args;
+}
+
+function rebuilt(recipe: Recipe, step: Step, args: readonly unknown[], atMs?: number): Step {
+  const isGetter = recipe.operations.some((it) => it.method === step.method && !it.args);
+  return new LazyStep(step.method, isGetter ? undefined : args, atMs);
+}
+
+/** Unlike `indexOf`, it finds NaN. */
+function indexIn(values: readonly unknown[], value: unknown): number {
+  return values.findIndex((other) => [other].includes(value));
+}
