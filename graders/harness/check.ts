@@ -19,7 +19,8 @@ const DEFAULT_RUNS = 100;
 /** Lower than the default because each run plays its script five times. */
 const RUDE_RUNS = 30;
 const DEFAULT_LIMIT_MS = 4_000;
-const SIMULATION_LIMIT_MS = 8_000;
+/** For a simulation, and for a property with a sweep. */
+const LONG_LIMIT_MS = 8_000;
 /** How many runs of a simulation are repeated to check that they depend only on their input. */
 const REPEATED_RUNS = 5;
 
@@ -32,7 +33,7 @@ export interface PropertyMeta {
   readonly points: number;
   /** Random runs, default 100. */
   readonly runs?: number;
-  /** Time after which the property counts as too slow, in ms; default 4,000. */
+  /** Time after which the property counts as too slow, in ms; default 4,000, or 8,000 with a sweep. */
   readonly limitMs?: number;
   /**
    * The ID that this property replaces, for when the meaning of a stable property has to change.
@@ -50,7 +51,7 @@ export interface RandomMeta<T> extends PropertyMeta {
 /** Declares the properties of a spec. Write IDs as string literals so that they are searchable. */
 export class Check {
   readonly runners: Runner[] = [];
-  tellExample: (() => TracedExample) | undefined;
+  traceExample: (() => TracedExample) | undefined;
 
   /**
    * Holds for every generated value. The predicate asserts with `equal`, `close`, `within` or
@@ -181,7 +182,7 @@ export class Check {
   ): void {
     this.#addRandom(
       id,
-      { limitMs: SIMULATION_LIMIT_MS, ...meta },
+      { limitMs: LONG_LIMIT_MS, ...meta },
       scenarios,
       (inputs, guard) => {
         let left = REPEATED_RUNS;
@@ -205,7 +206,7 @@ export class Check {
     scenario: Scenario<Req, Setup>,
     spec: SimulationSpec<Req, Setup, Options>,
   ): void {
-    this.tellExample = () => traceExample(scenario, spec);
+    this.traceExample = () => traceExample(scenario, spec);
   }
 
   /** Holds for every vector of a table: values from a paper, an RFC or a hand computation. */
@@ -268,13 +269,14 @@ export class Check {
       throw new Error(`the property id "${id}" is used twice`);
     }
     const rules = typeof meta.rule === "number" ? [meta.rule] : [...meta.rule];
-    const limitMs = meta.limitMs ?? DEFAULT_LIMIT_MS;
     const { claim, points, replaces } = meta;
     const random = judge.kind === "random";
+    const sweeps = random && judge.sweep !== undefined;
+    const limitMs = meta.limitMs ?? (sweeps ? LONG_LIMIT_MS : DEFAULT_LIMIT_MS);
     const optional = {
       ...(claim && { claim }),
       ...(replaces !== undefined && { replaces }),
-      ...(random && judge.sweep && { sweeps: true }),
+      ...(sweeps && { sweeps }),
     };
     const declared = { id, rules, points, runs, limitMs, random, ...optional };
     this.runners.push({ declared, judge });

@@ -58,8 +58,8 @@ export function defineSpec<Stub extends object>(
         );
         runners = new Map(check.runners.map((runner) => [runner.declared.id, runner]));
         emit({ t: "loaded", subject: name });
-        if (plan.tracesExample !== true || check.tellExample === undefined) return;
-        emit({ t: "example", subject: name, ...withGuard(check.tellExample) });
+        if (plan.tracesExample !== true || check.traceExample === undefined) return;
+        emit({ t: "example", subject: name, ...withGuard(check.traceExample) });
       });
       for (const { id, random } of plan.tracesExample === true ? [] : declared) {
         if ((seed !== undefined && !random) || only?.includes(id) === false) continue;

@@ -86,14 +86,16 @@ function* simplerArguments(recipe: Recipe, steps: readonly Step[]): Generator<St
   }
 }
 
-/** Closes or halves the gap before a step, which moves all later steps too. */
+/** Closes or narrows the gap before a step, which moves all later steps too. */
 function* earlierTimes(recipe: Recipe, steps: readonly Step[]): Generator<Step[]> {
   for (const [index, { atMs = 0 }] of steps.entries()) {
     const gapMs = atMs - (steps[index - 1]?.atMs ?? 0);
     const roomMs = Math.min(...steps.slice(index).map((step) => step.atMs ?? 0));
-    for (const byMs of new Set([gapMs, gapMs / 2, gapMs / 16].map(Math.trunc))) {
-      const earlierMs = Math.min(byMs, roomMs);
-      if (earlierMs === 0) continue;
+    for (
+      let earlierMs = Math.min(gapMs, roomMs);
+      earlierMs;
+      earlierMs = Math.trunc(earlierMs / 2)
+    ) {
       yield steps.map((step, i) =>
         i < index ? step : rebuilt(recipe, step, step.args, (step.atMs ?? 0) - earlierMs),
       );

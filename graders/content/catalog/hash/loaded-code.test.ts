@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { FORMER_NAMES } from "../../../compat/former-names.ts";
 import { loadedCode } from "./loaded-code.ts";
 
 const SPEC = `
@@ -71,18 +70,4 @@ test.each([
   ["a load-time side effect", { "model.ts": `${FILES["model.ts"]} globalThis.x = 1;` }],
 ])("%s affects the digests", (_, changes) => {
   expect(loaded(changes)).not.toEqual(loaded());
-});
-
-test.each([...FORMER_NAMES])("%s is hashed as %s, but only in kit and harness", (name, former) => {
-  const inHarness = (called: string) =>
-    loaded({
-      "spec.ts": `import { ${called}, use } from "kata/harness"; use(${called});`,
-      "harness/index.js": 'export * from "./one.js"; export * from "./use.js";',
-      "harness/one.js": `export const ${called} = 1;`,
-      "harness/use.js": `import { ${called} } from "./one.js"; export const use = () => ${called};`,
-    });
-  const inSpec = (called: string) => loaded({ "spec.ts": `export const ${called} = 1;` });
-  expect(inHarness(name)).toEqual(inHarness(former));
-  expect(inHarness("unlisted")).not.toEqual(inHarness(former));
-  expect(inSpec(name)).not.toEqual(inSpec(former));
 });

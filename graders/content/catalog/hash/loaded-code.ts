@@ -1,8 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { dirname, join, sep } from "node:path";
+import { dirname, join } from "node:path";
 import { type ESTree, parseSync, transformSync } from "rolldown/utils";
-import { FORMER_NAMES } from "../../../compat/former-names.ts";
 import { declaredNames, statementText } from "./statement-text.ts";
 
 /** Where an imported or re-exported name comes from. */
@@ -42,11 +41,9 @@ export function loadedCode(entries: readonly string[], aliases: Aliases): string
   const reached = new Set<string>();
   const resolve = (file: string, from: string): string | undefined =>
     aliases[from] ?? (from.startsWith(".") ? join(dirname(file), from) : undefined);
-  const libraryDirs = Object.values(aliases).map((entry) => dirname(entry) + sep);
 
   const load = (file: string): Module => {
-    const isLibrary = libraryDirs.some((dir) => file.startsWith(dir));
-    const module = readModule(file, isLibrary);
+    const module = readModule(file);
     if (reached.has(file)) return module;
     reached.add(file);
     for (const statement of module.running) take(file, module, statement);
@@ -97,17 +94,16 @@ export function loadedCode(entries: readonly string[], aliases: Aliases): string
 const modules = new Map<string, Module>();
 
 /** Cached, because the harness is the same for every kata. */
-function readModule(file: string, isLibrary: boolean): Module {
+function readModule(file: string): Module {
   let module = modules.get(file);
   if (module === undefined) {
-    module = parseModule(file, isLibrary);
+    module = parseModule(file);
     modules.set(file, module);
   }
   return module;
 }
 
-/** @param isLibrary whether the file belongs to kit or harness */
-function parseModule(file: string, isLibrary: boolean): Module {
+function parseModule(file: string): Module {
   const source = readFileSync(file, "utf8");
   // Ignore tsconfig.json: a clone has ours, but an installed package has none or someone else's.
   const code = file.endsWith(".ts")
@@ -148,22 +144,13 @@ function parseModule(file: string, isLibrary: boolean): Module {
   const declared = new Map<string, Statement>();
   const running: Statement[] = [];
   for (const node of statements) {
-    const { text, uses } = statementText(node, (name) =>
-      hashedName(name, imported.get(name), isLibrary),
-    );
+    const { text, uses } = statementText(node, (name) => originalName(name, imported.get(name)));
     const statement = { digest: createHash("sha256").update(text).digest("hex"), uses };
     const names = declaredNames(node);
     for (const name of names) declared.set(name, statement);
     if (names.length === 0) running.push(statement);
   }
   return { runs, declared, running, imported, exported, allFrom };
-}
-
-/** Names from kit and harness are hashed as they were before any rename. */
-function hashedName(local: string, source: Source | undefined, isLibrary: boolean): string {
-  const name = originalName(local, source);
-  const isFromLibrary = isLibrary || source?.from.startsWith("kata/") === true;
-  return isFromLibrary ? (FORMER_NAMES.get(name) ?? name) : name;
 }
 
 /** The name that a binding is exported under, prefixed with its package if it comes from one. */

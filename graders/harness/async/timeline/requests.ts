@@ -68,8 +68,10 @@ export class Requests {
     }
     const { deferred } = this;
     this.deferred = undefined;
-    const made = deferred && this.make(subject, deferred);
-    if (made !== undefined) this.#journal.note("log", `its caller at once makes ${made}`, "");
+    if (deferred === undefined) return;
+    const text = formatCall(deferred.method, deferred.args);
+    this.#journal.note("log", `its caller at once calls ${text}`, "");
+    this.make(subject, deferred);
   }
 
   #resolve(request: Mutable<Request>, verb: "returns" | "resolves with", value: unknown): void {

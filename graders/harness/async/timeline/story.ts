@@ -17,11 +17,12 @@ export function formatStory(turns: readonly Turn[]): Pick<Failure, "steps" | "ea
 function formatTurn({ text, effects, moment }: Turn): string {
   const [first, second] = moment.requested;
   const own = second === undefined && moment.moved === undefined ? first?.name : undefined;
+  const isAlone = effects.size === 1;
   const shown = [...effects.values()]
     .filter(
       (effect) => effect.kind !== "order" && (effect.about !== own || effect.text !== "returns"),
     )
-    .map((effect) => (effect.about === own ? effect.text : sentence(effect)));
+    .map((effect) => (effect.about === own && isAlone ? effect.text : sentence(effect)));
   if (shown.length > MAX_EFFECTS) shown.splice(3, Infinity, `and ${shown.length - 3} more`);
   return shown.length === 0 ? text : `${text} -> ${shown.join("; ")}`;
 }
