@@ -8,6 +8,7 @@ export { readCards } from "./content/cards/read-cards.ts";
 export { catalogEntry, findKatas, loadKata, loadKataAt } from "./content/catalog/catalog.ts";
 export { exampleTestsFor } from "./content/catalog/example-tests.ts";
 export { findProperties, type PropertyLocation } from "./content/catalog/find-properties.ts";
+export { familyFiles } from "./content/catalog/families.ts";
 export { equalSpecs, hasFileHash, specHash } from "./content/catalog/hash/spec-hash.ts";
 export { readLevels } from "./content/catalog/levels/read-levels.ts";
 export { checkPackFiles } from "./content/catalog/packs/check-pack-files.ts";
@@ -19,6 +20,7 @@ export { requireSolutions } from "./content/catalog/packs/require-solutions.ts";
 export {
   BUILT,
   PACKAGE_ROOT,
+  chapterFamilies,
   chapterPage,
   filesUnder,
   kataPaths,

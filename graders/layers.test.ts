@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix, relative, sep } from "node:path";
 import { parseSync } from "rolldown/utils";
 import { expect, test } from "vitest";
@@ -12,18 +12,20 @@ const BELOW_RUN = `${CATALOG} ${engine("kit", "harness", "grading/judge")}`;
 const BELOW_USERS = `${CATALOG} ${engine("content", "grading/judge", "grading/grade", "grading/batch")}`;
 const UI = `cli/ui/* cli/context.ts node:* graders/index.ts ${engine("practice", "class", "worksheet")}`;
 const FLOWS = `${UI} cli/flows/*`;
+const HARNESS = "kata/kit kata/harness kata/harness/* fast-check";
 const STUB = "type:katas/OWN/stub.ts";
 
 /**
  * Who may import what, besides the files of its own row. The first row that matches a file counts.
  * `type:` allows types only. OWN is the second and third folder of the importing file: `<chapter>/<slug>`
- * or `commands/<area>`.
+ * or `commands/<area>`. A family's folder is matched as `families/<chapter>/<name>`.
  */
 const MAY_IMPORT = {
   "katas/OWN/stub.ts": "type:kata/kit",
   "katas/OWN/examples.test.ts": "katas/OWN/stub.ts kata/kit kata/harness vitest",
   "solutions/OWN/*": `${STUB} kata/kit`,
-  "spec/OWN/*": `${STUB} kata/kit kata/harness kata/harness/* fast-check`,
+  "spec/OWN/*": `${STUB} ${HARNESS} families/CHAPTER/*`,
+  "families/OWN/*": HARNESS,
   "graders/*.test.ts":
     "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils yazl csv-parse/sync @mermaid-js/*",
   "graders/kit/*": "",
@@ -92,12 +94,29 @@ test.each(["cli", "cli/commands", "graders"])("%s has at most ten folders", (fol
   expect(entries.filter((entry) => entry.isDirectory()).length).toBeLessThanOrEqual(MAX_FOLDERS);
 });
 
+const LRU_SPEC = "spec/caching/lru-cache/lru-cache.spec.ts";
+
+test.each([
+  [LRU_SPEC, 'import "../family/one.ts"'],
+  ["spec/caching/family/one.ts", 'import "./two.ts"; import "kata/harness/async"'],
+])("%s may: %s", (file, source) => {
+  expect(violations(file, importsOf(file, source))).toEqual([]);
+});
+
 test.each([
   ["katas/a/b/stub.ts", 'import { hash32 } from "kata/kit"'],
   ["solutions/a/b/solution.ts", 'import { B } from "../../../katas/a/b/stub.ts"'],
   ["solutions/a/b/solution.ts", 'import type { C } from "../../../katas/a/c/stub.ts"'],
   ["solutions/a/b/alt/one.ts", 'import "../../c/solution.ts"'],
-  ["spec/a/b/b.spec.ts", 'await import("../../../solutions/a/b/solution.ts")'],
+  [LRU_SPEC, 'await import("../../../solutions/caching/lru-cache/solution.ts")'],
+  [LRU_SPEC, 'import "../lfu-cache/model.ts"'],
+  [LRU_SPEC, 'import "../../geo/family/one.ts"'],
+  ["spec/caching/family/one.ts", 'import "../lru-cache/model.ts"'],
+  ["spec/caching/family/one.ts", 'import "../other-family/one.ts"'],
+  [
+    "spec/caching/family/one.ts",
+    'import type { A } from "../../../katas/caching/lru-cache/stub.ts"',
+  ],
   ["graders/kit/sim/one.ts", 'import type { Kata } from "../../content/model/kata.ts"'],
   ["graders/harness/one.ts", 'import fs from "node:fs"'],
   ["graders/grading/run/one.ts", 'export * from "../grade/grade-attempt.ts"'],
@@ -124,10 +143,14 @@ interface Import {
 }
 
 function violations(file: string, imports: Import[]): string[] {
-  const own = file.split("/").slice(1, 3).join("/");
+  const [, chapter = "", name] = file.split("/");
   const matches = (glob: string, path: string) => {
-    const pattern = glob.replace("OWN", own).replaceAll(".", "\\.").replace("*", ".*");
-    return new RegExp(`^${pattern}$`).test(path);
+    const pattern = glob
+      .replace("OWN", `${chapter}/${name}`)
+      .replace("CHAPTER", chapter)
+      .replaceAll(".", "\\.")
+      .replace("*", ".*");
+    return new RegExp(`^${pattern}$`).test(withFamilies(path));
   };
   const row = Object.entries(MAY_IMPORT).find(([glob]) => matches(glob, file));
   if (row === undefined) return [`${file} is in no layer`];
@@ -140,6 +163,12 @@ function violations(file: string, imports: Import[]): string[] {
       return !globs.some((glob) => matches(glob, target));
     })
     .map(({ target }) => `${file} imports ${target}`);
+}
+
+function withFamilies(path: string): string {
+  const [tree, chapter, name] = path.split("/");
+  const isFamily = tree === "spec" && !existsSync(`${PACKAGE_ROOT}/katas/${chapter}/${name}`);
+  return isFamily ? path.replace("spec", "families") : path;
 }
 
 function cyclesIn(imports: Map<string, Import[]>): string[] {

@@ -26,12 +26,15 @@ export async function chooseKatas(
   { slugs, all, changed, quick, unproven, base }: KataChoice,
 ): Promise<string[]> {
   const { root } = ctx;
-  const own = findKatas(root).map(({ slug }) => slug);
+  const own = findKatas(root);
   const isUnnamed = slugs.length === 0 && changed !== true;
   if (all === true || (isUnnamed && (quick === true || unproven === true))) {
     const given = ctx.packs.filter((location) => location.given);
     if (given.length > 0) return slugsOfPacks({ root, packs: given });
-    return [...own, ...(await slugsOfPacks(ctx, (pack) => !pack.isForStudents))];
+    return [
+      ...own.map(({ slug }) => slug),
+      ...(await slugsOfPacks(ctx, (pack) => !pack.isForStudents)),
+    ];
   }
   if (changed === true) {
     const touched = slugsChanged(root, own, base);

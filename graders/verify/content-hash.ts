@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
 import { releasedCheckId } from "../compat/check-ids.ts";
+import { familyFiles } from "../content/catalog/families.ts";
 import { specHash } from "../content/catalog/hash/spec-hash.ts";
 import { filesUnder, kataFolders, PACKAGE_ROOT } from "../content/catalog/paths.ts";
 import { parseStatement } from "../content/catalog/statement.ts";
@@ -21,7 +22,7 @@ import { liveRecords } from "./same-as/live-records.ts";
 export function contentHash(kata: Kata): string {
   const { root, paths, manifest } = kata;
   const prose = [paths.statement, paths.notes, paths.mistakes, paths.cards, paths.manifest];
-  const files = kataFolders(paths).flatMap(filesUnder);
+  const files = [...kataFolders(paths).flatMap(filesUnder), ...familyFiles(paths)];
   const statement = existsSync(paths.statement) ? readFileSync(paths.statement, "utf8") : "";
   const content = {
     code: files

@@ -6,7 +6,11 @@ import { beforeEach, expect, test } from "vitest";
 import { slugOfPath } from "../content/catalog/paths.ts";
 import { slugsChanged } from "./slugs-changed.ts";
 
-const KNOWN = ["bloom-filter", "lru-cache"];
+const KNOWN = [
+  { chapter: "probabilistic", slug: "bloom-filter" },
+  { chapter: "caching", slug: "lru-cache" },
+];
+const ALL = KNOWN.map(({ slug }) => slug);
 let root: string;
 
 function git(...args: string[]): void {
@@ -36,14 +40,26 @@ test("a changed spec and a new wrong answer select their katas", () => {
   write("README.md");
   expect(slugsChanged(root, KNOWN)).toEqual(["lru-cache"]);
   write("solutions/probabilistic/bloom-filter/wrong/new.ts");
-  expect(slugsChanged(root, KNOWN)).toEqual(KNOWN);
+  expect(slugsChanged(root, KNOWN)).toEqual(ALL);
+});
+
+test("a changed family selects the katas that import it", () => {
+  write("katas/caching/lru-cache/stub.ts");
+  write("spec/caching/lru-cache/model.ts", 'import "../evicting/keys.ts";');
+  write("spec/caching/evicting/keys.ts");
+  git("add", ".");
+  git("commit", "-qm", "second");
+  write("spec/caching/unused/keys.ts");
+  expect(slugsChanged(root, KNOWN, "HEAD")).toEqual([]);
+  write("spec/caching/evicting/keys.ts", "y");
+  expect(slugsChanged(root, KNOWN, "HEAD")).toEqual(["lru-cache"]);
 });
 
 test("a change to the engine selects every kata, but a change to its tests does not", () => {
   write("graders/harness/check.test.ts");
   expect(slugsChanged(root, KNOWN)).toEqual([]);
   write("graders/harness/check.ts");
-  expect(slugsChanged(root, KNOWN)).toEqual(KNOWN);
+  expect(slugsChanged(root, KNOWN)).toEqual(ALL);
 });
 
 test("the result is undefined outside a repository, or for an unknown base", () => {

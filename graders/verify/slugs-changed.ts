@@ -1,4 +1,8 @@
-import { slugOfPath } from "../content/catalog/paths.ts";
+import { join } from "node:path";
+import type { KataLocation } from "../content/catalog/catalog.ts";
+import { importedFamilies } from "../content/catalog/families.ts";
+import { kataPaths, slugOfPath } from "../content/catalog/paths.ts";
+import { pathBelow } from "../content/files/canonical-path.ts";
 import { baseCommit, changedFiles } from "../grading/run/git.ts";
 
 /** The code that judges every kata. If it changes, they must all be verified again. */
@@ -6,18 +10,25 @@ const ENGINE =
   /^graders\/(harness|kit|grading\/(run|judge|grade)|content\/mistakes|verify)\/(?!.*\.test\.ts$)/;
 
 /**
- * The katas whose files changed since the base commit; all of them when the engine did. Undefined
- * outside a repository, or when it has no such commit.
+ * The katas whose files or families changed since the base commit; all of them when the engine did.
+ * Undefined outside a repository, or when it has no such commit.
  */
 export function slugsChanged(
   root: string,
-  known: readonly string[],
+  known: readonly KataLocation[],
   base?: string,
 ): string[] | undefined {
   const commit = baseCommit(root, base);
   const files = commit === undefined ? undefined : changedFiles(root, commit);
   if (files === undefined) return undefined;
-  if (files.some((file) => ENGINE.test(file))) return [...known];
+  if (files.some((file) => ENGINE.test(file))) return known.map(({ slug }) => slug);
   const touched = new Set(files.map((file) => slugOfPath(file)));
-  return known.filter((slug) => touched.has(slug));
+  const hasChanged = (family: string): boolean =>
+    files.some((file) => pathBelow(family, join(root, file)) !== undefined);
+  return known
+    .filter(
+      ({ chapter, slug }) =>
+        touched.has(slug) || importedFamilies(kataPaths(root, chapter, slug)).some(hasChanged),
+    )
+    .map(({ slug }) => slug);
 }

@@ -7,6 +7,7 @@ import {
   shellWord,
   describeFileError,
   type ReferenceCosts,
+  familyFiles,
   filesUnder,
   findKatas,
   type Kata,
@@ -111,15 +112,15 @@ function filesForStudents(pack: Pack, katas: readonly Kata[]): Map<string, strin
 }
 
 /**
- * The files in a kata's folder and its spec. In a flat spec folder, other katas' specs are
- * excluded.
+ * The files in a kata's folder, its spec and its families. In a flat spec folder, other katas' specs
+ * are excluded.
  */
 function sharedFiles({ root, slug, paths }: Kata): string[] {
   const others = paths.isFlat ? findKatas(root).filter((it) => it.slug !== nameOf(slug)) : [];
   const spec = filesUnder(paths.specDir).filter(
     (file) => !others.some((other) => basename(file).startsWith(`${other.slug}.`)),
   );
-  return [...filesUnder(paths.kataDir), ...spec];
+  return [...filesUnder(paths.kataDir), ...spec, ...familyFiles(paths)];
 }
 
 function packageForStudents({ root, namespace, format }: Pack): string {

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
-import { modulesIn, specFiles } from "../../content/catalog/paths.ts";
+import { specFiles } from "../../content/catalog/families.ts";
+import { modulesIn } from "../../content/catalog/paths.ts";
 import { withSlashes } from "../../content/files/canonical-path.ts";
 import type { Kata } from "../../content/model/kata.ts";
 import type { SimilarPair } from "../class-state.ts";

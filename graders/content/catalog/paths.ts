@@ -52,7 +52,7 @@ export function kataPaths(
   };
 }
 
-/** The folders that a kata's spec, bench and solutions may import from. */
+/** A kata's own folders, which its spec, bench and solutions may import from. */
 export function kataFolders({ kataDir, solutionDir, specDir }: KataPaths): string[] {
   return [kataDir, solutionDir, specDir];
 }
@@ -101,10 +101,23 @@ export function verificationCacheFile(folder: string, slug: string): string {
   return join(folder, ".kata", "cache", "verify", `${slug}.json`);
 }
 
-/** The files that judge a kata, other than its stub: spec, bench and their helpers. */
-export function specFiles({ specDir, isFlat, spec }: KataPaths): string[] {
+/** A kata's spec, bench and their helpers, without what it shares with a family. */
+export function ownSpecFiles({ specDir, isFlat, spec }: KataPaths): string[] {
   const files = filesUnder(specDir);
   return isFlat ? flatSpecFiles(files, spec) : files;
+}
+
+/**
+ * The folders in `spec/<chapter>/` that are named after no kata. Each holds what a family of katas
+ * shares. The flat layout has none, as its katas already share their folder.
+ */
+export function chapterFamilies({ kataDir, specDir, isFlat }: KataPaths): string[] {
+  const [katas, specs] = [dirname(kataDir), dirname(specDir)];
+  if (isFlat || !existsSync(specs)) return [];
+  return readdirSync(specs, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !existsSync(join(katas, entry.name)))
+    .map(({ name }) => join(specs, name))
+    .toSorted();
 }
 
 /** Every file under a folder, sorted. */

@@ -1,13 +1,19 @@
 import { relative } from "node:path";
 import { expect, test } from "vitest";
 import { findKatas } from "./catalog.ts";
-import { PACKAGE_ROOT, filesUnder, packFolders } from "./paths.ts";
+import { familyFiles } from "./families.ts";
+import { PACKAGE_ROOT, filesUnder, kataPaths, packFolders } from "./paths.ts";
 
-test("every file in katas/, solutions/ and spec/ belongs to a kata or a chapter", () => {
-  const katas = new Set(findKatas(PACKAGE_ROOT).map(({ chapter, slug }) => `${chapter}/${slug}`));
+test("every file in katas/, solutions/ and spec/ belongs to a kata, its family or a chapter", () => {
+  const places = findKatas(PACKAGE_ROOT);
+  const shared = new Set(
+    places.flatMap(({ chapter, slug }) => familyFiles(kataPaths(PACKAGE_ROOT, chapter, slug))),
+  );
+  const katas = new Set(places.map(({ chapter, slug }) => `${chapter}/${slug}`));
   const files = packFolders(PACKAGE_ROOT).flatMap((tree) => filesUnder(tree));
   expect(files.length).toBeGreaterThan(0);
   const strays = files
+    .filter((file) => !shared.has(file))
     .map((file) => relative(PACKAGE_ROOT, file))
     .filter((file) => {
       const [, chapter, slug, ...rest] = file.split("/");

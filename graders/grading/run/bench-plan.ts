@@ -1,5 +1,6 @@
 import { copyFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { importedFamilies } from "../../content/catalog/families.ts";
 import { readCoachProof } from "../../content/catalog/packs/coach-proof.ts";
 import { kataFolders } from "../../content/catalog/paths.ts";
 import { canonicalPath, isInside } from "../../content/files/canonical-path.ts";
@@ -29,13 +30,19 @@ export async function makeBenchPlan(
   figures: ReferenceCosts | undefined = coachFigures(kata),
 ): Promise<BenchPlan> {
   const { slug, reference, alternatives, paths } = kata;
-  const bundleKataFile = async (name: string, file: string): Promise<string> => {
-    await bundle([{ name, file }], kataFolders(paths), dir).catch((error: unknown) => {
-      throw new KataError("content-broken", { slug, why: "its bench cannot be bundled" }, error);
-    });
+  const bundleKataFile = async (
+    name: string,
+    file: string,
+    families: string[] = [],
+  ): Promise<string> => {
+    await bundle([{ name, file }], [...kataFolders(paths), ...families], dir).catch(
+      (error: unknown) => {
+        throw new KataError("content-broken", { slug, why: "its bench cannot be bundled" }, error);
+      },
+    );
     return join(dir, `${name}.mjs`);
   };
-  const bench = await bundleKataFile("bench", paths.bench);
+  const bench = await bundleKataFile("bench", paths.bench, importedFamilies(paths));
   const baseline = figures ?? (await bundleKataFile("reference", reference.file));
   const { attempt } = await bundle(
     [{ name: "attempt", file: attemptFile }],

@@ -8,7 +8,7 @@ import { BenchRecord, type BenchPlan, type DeclaredBudget } from "../../content/
 import { makeBenchPlan } from "./bench-plan.ts";
 import { withConfirmedTimeout } from "./confirm-timeout.ts";
 import { ContainedProcess, type ProcessEnd } from "./contained-process.ts";
-import { FOR_SPECS, staticCheck } from "./static-check.ts";
+import { staticCheckSpec } from "./static-check.ts";
 import { shareWithWorker } from "./worker-user.ts";
 
 /**
@@ -80,7 +80,7 @@ export async function measureBudgets(
  * @throws KataError `content-broken` when the bench does not load.
  */
 export async function declaredBudgets(kata: Kata): Promise<readonly DeclaredBudget[]> {
-  const [denied] = kata.pack === undefined ? [] : await staticCheck(kata.paths.bench, FOR_SPECS);
+  const [denied] = kata.pack === undefined ? [] : await staticCheckSpec(kata.paths, "bench");
   if (denied !== undefined) {
     throw new KataError("content-broken", {
       slug: kata.slug,

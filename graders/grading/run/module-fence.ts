@@ -1,5 +1,6 @@
 import { dirname, isAbsolute, sep } from "node:path";
 import type { Plugin } from "vite";
+import { importedFamilies } from "../../content/catalog/families.ts";
 import { BUILT, PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { canonicalPath, isInside, pathBelow } from "../../content/files/canonical-path.ts";
 import type { Kata } from "../../content/model/kata.ts";
@@ -16,6 +17,7 @@ export function moduleFence(
   const ours = [BUILT.harness, BUILT.kit].map((file) => dirname(dirname(file)));
   const served = [
     ...new Set([paths.spec, ...subjectFiles].map((file) => dirname(canonicalPath(file)))),
+    ...importedFamilies(paths).map(canonicalPath),
   ];
   const roots = [PACKAGE_ROOT, collection].map(canonicalPath);
   const isIn = (parents: readonly string[], file: string): boolean =>

@@ -1,9 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { isOversized } from "../../content/catalog/attempt-size.ts";
+import { importedFamilies } from "../../content/catalog/families.ts";
 import { canonicalPath, isSamePath } from "../../content/files/canonical-path.ts";
 import type { ForbiddenUse } from "../../content/model/forbidden-use.ts";
 import { formatLimit, MAX_BYTES, MAX_COUNT } from "../../content/model/input-limits.ts";
+import type { KataPaths } from "../../content/model/kata.ts";
 import { readImports, typeOnlyFiles, type ImportRules } from "./static/imports.ts";
 import type { Violation } from "./static/names.ts";
 import { applyRules } from "./static/rules.ts";
@@ -16,7 +18,7 @@ const MAX_DENIALS = 50;
 /** Modules that an attempt or a solution may import. */
 const FOR_ATTEMPTS = ["kata/kit"];
 /** Modules that a spec or a bench may import. */
-export const FOR_SPECS: readonly string[] = [
+const FOR_SPECS: readonly string[] = [
   "kata/kit",
   "kata/harness",
   "kata/harness/async",
@@ -34,6 +36,7 @@ export const FOR_EXAMPLES: readonly string[] = [...FOR_SPECS, "vitest"];
 export async function staticCheck(
   entry: string,
   modules: ImportRules["modules"] = FOR_ATTEMPTS,
+  families: ImportRules["families"] = [],
 ): Promise<ForbiddenUse[]> {
   if (!existsSync(entry)) return [];
   const first = canonicalPath(entry);
@@ -50,7 +53,7 @@ export async function staticCheck(
       const name = join(shown, relative(folder, file));
       if (queue.size > MAX_COUNT.attemptFiles)
         return [...denials, { file: name, ...START, ...TOO_MANY }];
-      const checked = await checkFile(file, { folder, modules });
+      const checked = await checkFile(file, { folder, families, modules });
       for (const imported of checked.files) queue.add(imported);
       if (checked.program)
         for (const imported of typeOnlyFiles(checked.program, file)) typeFiles.add(imported);
@@ -59,6 +62,11 @@ export async function staticCheck(
     }
   }
   return denials;
+}
+
+/** The static check of a kata's spec or bench, which may also import the harness and families. */
+export function staticCheckSpec(paths: KataPaths, part: "spec" | "bench"): Promise<ForbiddenUse[]> {
+  return staticCheck(paths[part], FOR_SPECS, importedFamilies(paths).map(canonicalPath));
 }
 
 /** Whether a denial is for too much code or nesting. No other tool may read such an attempt. */

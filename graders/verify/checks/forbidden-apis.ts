@@ -1,6 +1,6 @@
 import type { Finding } from "../../content/model/finding.ts";
 import { isStaticCheckEnabled } from "../../grading/run/sandbox.ts";
-import { FOR_EXAMPLES, FOR_SPECS, staticCheck } from "../../grading/run/static-check.ts";
+import { FOR_EXAMPLES, staticCheck, staticCheckSpec } from "../../grading/run/static-check.ts";
 import { allSubjects, type KataWithWrongs } from "../evidence.ts";
 
 /**
@@ -12,11 +12,11 @@ export const forbiddenApis = {
   id: "forbidden-apis",
   async find(kata: KataWithWrongs): Promise<Finding[]> {
     if (kata.pack === undefined || !isStaticCheckEnabled()) return [];
-    const { spec, bench, examples } = kata.paths;
     const denials = await Promise.all([
       ...allSubjects(kata).map(({ file }) => staticCheck(file)),
-      ...[spec, bench].map((file) => staticCheck(file, FOR_SPECS)),
-      staticCheck(examples, FOR_EXAMPLES).then((uses) =>
+      staticCheckSpec(kata.paths, "spec"),
+      staticCheckSpec(kata.paths, "bench"),
+      staticCheck(kata.paths.examples, FOR_EXAMPLES).then((uses) =>
         uses.filter(({ file }) => file !== kata.stub.file),
       ),
     ]);

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
-import { chapterPage, specFiles } from "../../content/catalog/paths.ts";
+import { specFiles } from "../../content/catalog/families.ts";
+import { chapterPage } from "../../content/catalog/paths.ts";
 import type { FileCheck } from "../evidence.ts";
 
 /** The placeholder that `kata author new` leaves for the author. */

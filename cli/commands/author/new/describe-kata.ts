@@ -1,4 +1,10 @@
-import { findKatas, KataManifest, KataError } from "../../../../graders/index.ts";
+import {
+  chapterFamilies,
+  findKatas,
+  KataManifest,
+  KataError,
+  kataPaths,
+} from "../../../../graders/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { titleFromSlug } from "../../../flows/title-from-slug.ts";
 import type { ArgsOf } from "../../args-of.ts";
@@ -42,6 +48,9 @@ export async function describeKata(
     const why = `name one in kebab-case; there are ${chapters.join(", ") || "none yet"}`;
     throw badOption("--chapter", chapter, why);
   }
+  const paths = kataPaths(root, chapter, slug);
+  if (chapterFamilies(paths).includes(paths.specDir))
+    throw badOption("<slug>", slug, `spec/${chapter}/${slug}/ is a family's folder`);
   const className = args.class ?? classNameOf(slug);
   if (!/^[A-Z][A-Za-z0-9]*$/.test(className)) {
     throw badOption("--class", className, "a class is named like BloomFilter");

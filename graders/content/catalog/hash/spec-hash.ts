@@ -9,8 +9,9 @@ import { bytesToHash, type LineEndings } from "../../files/line-endings.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { SpecVersion } from "../../model/spec-version.ts";
 import { isOversized } from "../attempt-size.ts";
+import { specFiles } from "../families.ts";
 import { readCoachProof } from "../packs/coach-proof.ts";
-import { PACKAGE_ROOT, kataModules, specFiles } from "../paths.ts";
+import { PACKAGE_ROOT, kataModules } from "../paths.ts";
 import { loadedCode } from "./loaded-code.ts";
 import { statementText } from "./statement-text.ts";
 

@@ -2,7 +2,15 @@ import { lstatSync, readFileSync, readdirSync } from "node:fs";
 import { replaceFile } from "../../files/replace-file.ts";
 import type { CatalogEntry, LibraryEntry } from "../../model/kata.ts";
 import type { Pack } from "../../model/pack.ts";
-import { chapterDir, chaptersDir, kataPaths, packageVersion, specFiles } from "../paths.ts";
+import {
+  chapterDir,
+  chapterFamilies,
+  chaptersDir,
+  filesUnder,
+  kataPaths,
+  ownSpecFiles,
+  packageVersion,
+} from "../paths.ts";
 
 /** Increment this when the fields of an entry change, or the way its hash is computed. */
 const ENTRIES_VERSION = 2;
@@ -42,7 +50,8 @@ function stampOf(pack: Pack): string {
     for (const slug of foldersIn(chapterDir(root, chapter))) {
       const paths = kataPaths(root, chapter, slug, pack);
       parts.push(`${chapter}/${slug}`);
-      for (const file of [paths.manifest, paths.stub, ...specFiles(paths)]) {
+      const shared = chapterFamilies(paths).flatMap(filesUnder);
+      for (const file of [paths.manifest, paths.stub, ...ownSpecFiles(paths), ...shared]) {
         const stats = lstatSync(file, { throwIfNoEntry: false });
         parts.push(`${stats?.size} ${stats?.mtimeMs}`);
       }

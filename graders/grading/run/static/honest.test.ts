@@ -6,7 +6,7 @@ import { findKatas, loadKataAt } from "../../../content/catalog/catalog.ts";
 import { PACKAGE_ROOT } from "../../../content/catalog/paths.ts";
 import { readMistakes } from "../../../content/mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../../../content/mistakes/with-wrong-answers.ts";
-import { FOR_SPECS, staticCheck } from "../static-check.ts";
+import { staticCheck, staticCheckSpec } from "../static-check.ts";
 import { typecheck } from "../typecheck.ts";
 
 /** Honest code must not be caught. */
@@ -56,9 +56,14 @@ describe("our subjects", () => {
   });
 
   test("specs and benches pass the check that applies to packs", async () => {
-    const specs = roots.flatMap((root) => filesBelow(join(root, "spec")));
-    const denials = await Promise.all(specs.map((file) => staticCheck(file, FOR_SPECS)));
+    const katas = roots.flatMap((root) => findKatas(root).map((at) => loadKataAt(root, at)));
+    const denials = await Promise.all(
+      katas.flatMap(({ paths }) => [
+        staticCheckSpec(paths, "spec"),
+        staticCheckSpec(paths, "bench"),
+      ]),
+    );
     expect(denials.flat()).toEqual([]);
-    expect(specs.length).toBeGreaterThan(15);
+    expect(katas.length).toBeGreaterThan(15);
   });
 });

@@ -19,6 +19,10 @@ const OUTSIDE: Advice = {
   why: OWN_FILES,
   instead: "move the file into your folder, or write import type if you need only types",
 };
+const OUTSIDE_FAMILY: Advice = {
+  why: "a family depends on no kata and no other family",
+  instead: "move the file into the family's folder, or let each spec pass in what it needs",
+};
 const AMBIGUOUS: Advice = {
   why: "it may be loaded as another file",
   instead: "use the full name of a .ts file",
@@ -35,6 +39,8 @@ const NOT_TEST_API = {
 export interface ImportRules {
   /** The folder's real path. Files inside it are local. */
   readonly folder: string;
+  /** The real paths of other folders whose files may be imported. */
+  readonly families: readonly string[];
   /** The allowed module names. */
   readonly modules: readonly string[];
 }
@@ -43,10 +49,13 @@ export interface ImportRules {
 export function readImports(
   program: Program,
   file: string,
-  { folder, modules }: ImportRules,
+  { folder, families, modules }: ImportRules,
 ): Imports {
   const denied: Violation[] = [];
   const files: string[] = [];
+  const family = families.find((dir) => isInside(dir, file));
+  const folders = family === undefined ? [folder, ...families] : [family];
+  const outside = family === undefined ? OUTSIDE : OUTSIDE_FAMILY;
   for (const statement of program.body) {
     const source = sourceOf(statement);
     if (!source) continue;
@@ -55,10 +64,11 @@ export function readImports(
         denied.push({ at: source, ...NOT_TEST_API });
       continue;
     }
-    const found = find(source.value, dirname(file), folder);
+    const found = find(source.value, dirname(file), folders);
     if (typeof found === "string") files.push(found);
     else if (found) {
-      denied.push({ at: source, what: `${verb(statement)} "${source.value}"`, ...found });
+      const advice = found === OUTSIDE ? outside : found;
+      denied.push({ at: source, what: `${verb(statement)} "${source.value}"`, ...advice });
     }
   }
   return { denied, files };
@@ -109,13 +119,18 @@ function verb(statement: Node): string {
  * The real path of a local file, advice if the import is not allowed, or undefined if it is
  * missing.
  */
-function find(specifier: string, from: string, folder: string): string | Advice | undefined {
+function find(
+  specifier: string,
+  from: string,
+  folders: readonly string[],
+): string | Advice | undefined {
   if (isAbsolute(specifier) || specifier.startsWith("file:")) return OUTSIDE;
   if (!/^\.\.?(\/|$)/.test(specifier)) return adviceOnModule(specifier);
   // A loader treats these as more than a path: `./a.ts?raw`, `./%2e%2e/a.ts`.
   if (/[?#%\\\0]/.test(specifier)) return AMBIGUOUS;
   const path = resolve(from, specifier);
-  if (pathBelow(folder, path) === undefined) return OUTSIDE;
+  const folder = folders.find((dir) => pathBelow(dir, path) !== undefined);
+  if (folder === undefined) return OUTSIDE;
   const found = pick(path);
   if (typeof found !== "string") return found;
   const real = canonicalPath(found);
