@@ -1,24 +1,24 @@
 import type { Scheduler } from "./ports.ts";
+import { TimerQueue, type Timer } from "./timer-queue.ts";
 
-interface Timer {
-  readonly dueMs: number;
-  readonly order: number;
-  readonly callback: () => void;
-}
+const MAX_CALLBACKS = 100_000;
 
 /**
- * A scheduler whose time moves only when it is advanced. The microtask queue is drained between
- * callbacks, so a promise chain settles at the virtual time that triggered it, however many awaits
- * it has.
+ * A scheduler whose time moves only when it is advanced. `advance` and `runUntilIdle` drain the
+ * microtask queue between callbacks, so a promise chain settles at the virtual time that triggered
+ * it, however many awaits it has. Code without promises can use `advanceSync`. Setting, canceling
+ * and running a timer take O(log n).
  */
 export class VirtualScheduler implements Scheduler {
   #nowMs: number;
-  #order = 0;
-  readonly #timers = new Set<Timer>();
+  readonly #timers = new TimerQueue();
   readonly #drain: () => Promise<void>;
 
-  /** `drain` empties the microtask queue; the harness passes one that waits for a real macrotask. */
-  constructor(drain: () => Promise<void>, startMs = 0) {
+  /**
+   * @param drain empties the microtask queue, like the harness's `drainMicrotasks`. Only `advance`
+   *   and `runUntilIdle` need it.
+   */
+  constructor(drain: () => Promise<void> = missingDrain, startMs = 0) {
     this.#drain = drain;
     this.#nowMs = startMs;
   }
@@ -32,59 +32,81 @@ export class VirtualScheduler implements Scheduler {
     return this.#timers.size;
   }
 
-  /** When the next callback is due; undefined if none is pending. */
+  /** When the next callback is due, or now if it is late; undefined if none is pending. */
   get nextDueMs(): number | undefined {
-    return this.#next()?.dueMs;
+    const { first } = this.#timers;
+    return first === undefined ? undefined : Math.max(first.dueMs, this.#nowMs);
   }
 
   after(delayMs: number, callback: () => void): () => void {
-    if (!Number.isInteger(delayMs) || delayMs < 0) {
-      throw new RangeError(`delayMs must be an integer >= 0, got ${delayMs}`);
-    }
-    const timer: Timer = { dueMs: this.#nowMs + delayMs, order: this.#order++, callback };
-    this.#timers.add(timer);
-    return () => {
-      this.#timers.delete(timer);
-    };
+    requireDuration("delayMs", delayMs);
+    const timer = this.#timers.add(this.#nowMs + delayMs, callback);
+    return () => this.#timers.delete(timer);
   }
 
   /** Advances by `ms` and runs every callback that comes due, including at the end. */
   async advance(ms: number): Promise<void> {
     const endMs = this.#nowMs + ms;
     await this.#drain();
-    for (let next = this.#next(); next !== undefined && next.dueMs <= endMs; next = this.#next()) {
-      await this.#run(next);
+    for (let next = this.#dueBy(endMs); next !== undefined; next = this.#dueBy(endMs)) {
+      this.#run(next);
+      await this.#drain();
     }
     this.#nowMs = endMs;
   }
 
+  /**
+   * Like `advance`, but no promise settles between the callbacks. Throws after `maxCallbacks` to
+   * stop a self-renewing timer.
+   */
+  advanceSync(ms: number, maxCallbacks = MAX_CALLBACKS): void {
+    requireDuration("ms", ms);
+    const endMs = this.#nowMs + ms;
+    for (let ran = 0; ; ran += 1) {
+      const next = this.#dueBy(endMs);
+      if (next === undefined) break;
+      if (ran === maxCallbacks) throw new Error(`${ran} timers ran in one step: do not poll`);
+      this.#run(next);
+    }
+    this.#nowMs = Math.max(this.#nowMs, endMs);
+  }
+
+  /** Lets `ms` pass without running any callback. Those that come due run at the next advance. */
+  stall(ms: number): void {
+    requireDuration("ms", ms);
+    this.#nowMs += ms;
+  }
+
   /** Runs until nothing is pending. Throws after `maxCallbacks` to stop a self-renewing timer. */
-  async runUntilIdle(maxCallbacks = 100_000): Promise<void> {
+  async runUntilIdle(maxCallbacks = MAX_CALLBACKS): Promise<void> {
     await this.#drain();
     for (let ran = 0; ; ran += 1) {
-      const next = this.#next();
+      const next = this.#timers.first;
       if (next === undefined) return;
       if (ran === maxCallbacks) throw new Error(`still busy after ${maxCallbacks} callbacks`);
-      await this.#run(next);
+      this.#run(next);
+      await this.#drain();
     }
   }
 
-  async #run(timer: Timer): Promise<void> {
+  #dueBy(endMs: number): Timer | undefined {
+    const { first } = this.#timers;
+    return first !== undefined && first.dueMs <= endMs ? first : undefined;
+  }
+
+  #run(timer: Timer): void {
     this.#timers.delete(timer);
-    this.#nowMs = timer.dueMs;
+    this.#nowMs = Math.max(this.#nowMs, timer.dueMs);
     timer.callback();
-    await this.#drain();
   }
+}
 
-  #next(): Timer | undefined {
-    let first: Timer | undefined;
-    for (const timer of this.#timers) {
-      const earlier =
-        first === undefined ||
-        timer.dueMs < first.dueMs ||
-        (timer.dueMs === first.dueMs && timer.order < first.order);
-      if (earlier) first = timer;
-    }
-    return first;
+function requireDuration(name: string, ms: number): void {
+  if (!Number.isInteger(ms) || ms < 0) {
+    throw new RangeError(`${name} must be an integer >= 0, got ${ms}`);
   }
+}
+
+function missingDrain(): never {
+  throw new TypeError("use advanceSync, or create the VirtualScheduler with drainMicrotasks");
 }
