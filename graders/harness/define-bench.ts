@@ -6,13 +6,17 @@ import type {
 } from "../content/model/outcome.ts";
 import type { CallCounter } from "./call-counter.ts";
 
+/** What a `setup` returns: the function to time, which is awaited only if `setup` is async. */
+export type Timed = (() => unknown) | Promise<() => unknown>;
+
 /** One timed piece of work, the same for attempt and reference. */
 export interface Workload<Stub extends object> extends Omit<TimeBudget, "kind"> {
   /**
    * Prepares one side and returns the function to time. That function is called many times, so it
-   * must leave the structure in a state from which it can run again at the same cost.
+   * must leave the structure in a state from which it can run again at the same cost. If `setup`
+   * is async, each call is timed until its promise settles; otherwise, until it returns.
    */
-  readonly setup: (subject: Stub) => () => unknown;
+  readonly setup: (subject: Stub) => Timed;
 }
 
 /** How the time of a fixed piece of work may grow with the size of the structure. */
@@ -21,7 +25,7 @@ export interface Growth<Stub extends object> extends Omit<GrowthBudget, "kind"> 
    * Like a workload's `setup`, on a structure of `size`. The timed work must not depend on the
    * size.
    */
-  readonly setup: (subject: Stub, size: number) => () => unknown;
+  readonly setup: (subject: Stub, size: number) => Timed;
 }
 
 /** How often injected objects may be used: comparisons, disk reads, messages. */
@@ -38,14 +42,14 @@ export interface Memory<Stub extends object> extends Omit<MemoryBudget, "kind"> 
   /**
    * Fills a structure with `elements` elements and returns it, or returns an array of structures
    * that hold that many in total. The result is kept alive and measured. Create keys inside `fill`
-   * to charge them to the structure, and outside otherwise.
+   * to charge them to the structure, and outside otherwise. It may be async.
    */
   readonly fill: (subject: Stub) => unknown;
 }
 
 export interface Bench<Stub extends object> {
   readonly slug: string;
-  readonly workloads: readonly Workload<Stub>[];
+  readonly workloads?: readonly Workload<Stub>[];
   readonly growth?: readonly Growth<Stub>[];
   readonly counts?: readonly Count<Stub>[];
   readonly memory?: readonly Memory<Stub>[];

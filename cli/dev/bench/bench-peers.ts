@@ -35,7 +35,7 @@ interface Peer {
 }
 
 interface Bench {
-  readonly workloads: readonly { id: string; what: string; setup: (subject: object) => Call }[];
+  readonly workloads?: readonly { id: string; what: string; setup: Contest["peer"] }[];
 }
 
 const requested = process.argv.slice(2);
@@ -62,14 +62,14 @@ for (const slug of slugs) {
     const about = peer.note === undefined ? "" : `\n  ${peer.note}`;
     process.stdout.write(`\n${slug} (${basename(fastest)}): ${name} ${versionOf(name)}${about}\n`);
     for (const { id, what, ...sides } of peer.contests ?? contestsOf(bench, peer)) {
-      const ratio = await compare(sides.reference(reference), sides.peer(peer));
+      const ratio = await compare(await sides.reference(reference), await sides.peer(peer));
       process.stdout.write(`  ${`${ratio.toFixed(2)}x`.padStart(8)}  ${id}: ${what}\n`);
     }
   }
 }
 
 /** The kata's own workloads, with the package as the attempt. */
-function contestsOf({ workloads }: Bench, { only }: Peer): Contest[] {
+function contestsOf({ workloads = [] }: Bench, { only }: Peer): Contest[] {
   return workloads
     .filter(({ id }) => only === undefined || only.includes(id))
     .map(({ id, what, setup }) => ({ id, what, reference: setup, peer: setup }));

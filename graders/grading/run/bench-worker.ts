@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers";
 import { pathToFileURL } from "node:url";
 import type { BenchPlan, BenchRecord, DeclaredBudget } from "../../content/model/outcome.ts";
 import type { Bench } from "../../harness/define-bench.ts";
@@ -8,6 +9,7 @@ import { measureMemory } from "./measure-memory.ts";
 import { measureWorkload, type Sides } from "./measure-workload.ts";
 import { plantCost } from "./plant-cost.ts";
 import { STAND_IN, withStandIn } from "./stand-in.ts";
+import { runSteps } from "./steps.ts";
 
 /**
  * Entry point of the bench process: loads the bundles of a {@link BenchPlan}, measures each
@@ -40,13 +42,21 @@ async function main(plan: BenchPlan): Promise<void> {
     }
     return;
   }
-  for (const workload of bench.workloads) {
+  for (const workload of bench.workloads ?? []) {
     const { id } = workload;
-    await measure(id, () => ({ t: "measured", id, ...measureWorkload(workload, sides) }));
+    await measure(id, async () => ({
+      t: "measured",
+      id,
+      ...(await runSteps(measureWorkload(workload, sides))),
+    }));
   }
   for (const growth of bench.growth ?? []) {
     const { id } = growth;
-    await measure(id, () => ({ t: "grown", id, points: measureGrowth(growth, sides) }));
+    await measure(id, async () => ({
+      t: "grown",
+      id,
+      points: await runSteps(measureGrowth(growth, sides)),
+    }));
   }
   for (const count of bench.counts ?? []) {
     const { id } = count;
@@ -69,7 +79,7 @@ function select(bench: Bench<object>, ids: ReadonlySet<string>): Bench<object> {
 
 /** The grader validates these: loading zod here would make every garbage collection slower. */
 function declare({
-  workloads,
+  workloads = [],
   growth = [],
   counts = [],
   memory = [],
@@ -90,13 +100,25 @@ function declare({
   ];
 }
 
-async function measure(id: string, run: () => BenchRecord | Promise<BenchRecord>): Promise<void> {
+async function measure(id: string, run: () => Promise<BenchRecord>): Promise<void> {
   emit({ t: "started", id });
   try {
-    emit(await run());
+    emit(await unlessStuck(run()));
   } catch (error) {
     emit({ t: "bench-failed", id, message: String(error) });
   }
+}
+
+/** Rejects if the process has nothing left to run, as the work can then never settle. */
+function unlessStuck(work: Promise<BenchRecord>): Promise<BenchRecord> {
+  return new Promise((resolve, reject) => {
+    // A macrotask keeps the process alive for the next budget.
+    const onIdle = (): void => {
+      setImmediate(reject, new Error("it waits for a promise that never settles"));
+    };
+    process.once("beforeExit", onIdle);
+    void work.then(resolve, reject).finally(() => process.off("beforeExit", onIdle));
+  });
 }
 
 async function load(file: string): Promise<object> {

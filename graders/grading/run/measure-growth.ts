@@ -1,6 +1,7 @@
 import type { GrowthPoint } from "../../content/model/outcome.ts";
-import type { Growth } from "../../harness/define-bench.ts";
+import type { Growth, Timed } from "../../harness/define-bench.ts";
 import { chooseIterations, prepare, timeBlock, warmUp, type Sides } from "./measure-workload.ts";
+import type { Steps } from "./steps.ts";
 
 const BLOCKS = 9;
 const WARM_UP_MS = 20;
@@ -11,28 +12,28 @@ const MAX_CALL_MS = 300;
  * Times one call on each side at increasing sizes, in alternating blocks. It takes each side's best
  * time, because a busy machine can only add time.
  */
-export function measureGrowth(growth: Growth<object>, sides: Sides): GrowthPoint[] {
+export function* measureGrowth(growth: Growth<object>, sides: Sides): Steps<GrowthPoint[]> {
   const points: GrowthPoint[] = [];
   for (const size of growth.sizes) {
-    const point = measurePoint(growth, sides, size);
+    const point = yield* measurePoint(growth, sides, size);
     points.push(point);
     if (point.attemptMs > MAX_CALL_MS) break;
   }
   return points;
 }
 
-function measurePoint(growth: Growth<object>, sides: Sides, size: number): GrowthPoint {
-  const setup = (subject: object): (() => unknown) => growth.setup(subject, size);
+function* measurePoint(growth: Growth<object>, sides: Sides, size: number): Steps<GrowthPoint> {
+  const setup = (subject: object): Timed => growth.setup(subject, size);
   const calls = {
-    attempt: prepare(setup, sides.attempt),
-    reference: prepare(setup, sides.reference),
+    attempt: yield* prepare(setup, sides.attempt),
+    reference: yield* prepare(setup, sides.reference),
   };
-  const fastest = warmUp(calls, WARM_UP_MS);
+  const fastest = yield* warmUp(calls, WARM_UP_MS);
   let { attempt: attemptMs, reference: referenceMs } = fastest;
   const iterations = chooseIterations(fastest);
   // At least one block: unlike the warm-up, it leaves out the time spent waiting for a core.
   for (let block = 0; block < BLOCKS && (block === 0 || attemptMs <= MAX_CALL_MS); block += 1) {
-    const times = timeBlock(calls, iterations, block % 2 === 1);
+    const times = yield* timeBlock(calls, iterations, block % 2 === 1);
     attemptMs = Math.min(attemptMs, times.attempt);
     referenceMs = Math.min(referenceMs, times.reference);
   }

@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -36,6 +37,15 @@ test("retained memory counts, and garbage does not", async () => {
   expect(usage.referenceBytes).toBeCloseTo(0, -1);
 });
 
+test("an async fill is weighed when it is done", async () => {
+  const memory = memoryOf(async () => {
+    for (let i = 0; i < 10; i += 1) await setImmediate();
+    return rows();
+  });
+  const usage = await measureMemory(memory, { attempt: {}, reference: {}, warmers: [] });
+  expect(usage.attemptBytes).toBeCloseTo(ROW_BYTES, -1);
+});
+
 test("nothing from an earlier reading survives into the next", async () => {
   const filled: WeakRef<object>[] = [];
   const [attempt, reference]: [number[], number[]] = [[], []];
@@ -47,7 +57,7 @@ test("nothing from an earlier reading survives into the next", async () => {
   });
   await measureMemory(memory, { attempt, reference, warmers: [] });
   // A side's warm-ups run back to back, with no collection in between.
-  const readings = [...attempt.slice(4), ...reference.slice(4)];
+  const readings = [...attempt.slice(3), ...reference.slice(3)];
   expect(readings.length).toBeGreaterThanOrEqual(4);
   expect(readings).toEqual(readings.map(() => 0));
 });

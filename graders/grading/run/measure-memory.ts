@@ -43,19 +43,25 @@ async function bytesPerElement(
 ): Promise<number> {
   for (let i = 0; i < WARM_UPS; i += 1) {
     onRound();
-    fill();
+    await fillInto([], fill);
   }
   const readings: number[] = [];
   while (readings.length < MAX_READINGS && !isSettled(readings, maxBytes)) {
     onRound();
     const before = await retainedBytes();
-    const retained = [fill()];
+    const retained: unknown[] = [];
+    await fillInto(retained, fill);
     const after = await retainedBytes();
     readings.push((after - before) / elements);
     // Keeps it alive until here: the collector may free a value after its last use.
     retained.length = 0;
   }
   return median(readings);
+}
+
+/** A function of its own, because an async function may keep a value that it has awaited. */
+async function fillInto(retained: unknown[], fill: () => unknown): Promise<void> {
+  retained.push(await fill());
 }
 
 /** Whether most readings agree and are far enough from the limit that more would change nothing. */

@@ -1,8 +1,10 @@
 import { performance } from "node:perf_hooks";
+import { isAsyncFunction } from "node:util/types";
 import { Bench as Stopwatch } from "tinybench";
 import type { Workload } from "../../harness/define-bench.ts";
 import { MIN_BLOCKS, judgeRatio } from "../judge/judge-ratio.ts";
 import { median } from "../judge/statistics.ts";
+import type { Steps } from "./steps.ts";
 import { CPU_TICK_MS, cpuMs } from "./work-clock.ts";
 
 const WARMER_CALLS = 30;
@@ -39,7 +41,8 @@ export interface RatioSample {
   readonly ms: number;
 }
 
-export type Call = () => void;
+/** One call of a timed function. It returns a promise only if it is declared `async`. */
+export type Call = () => void | Promise<void>;
 export interface Pair<T> {
   readonly attempt: T;
   readonly reference: T;
@@ -49,20 +52,20 @@ export interface Pair<T> {
  * Times attempt and reference in short alternating blocks and compares them within each block, so
  * that a busy machine slows both sides alike. It stops as soon as the verdict is clear.
  */
-export function measureWorkload(workload: Workload<object>, sides: Sides): RatioSample {
+export function* measureWorkload(workload: Workload<object>, sides: Sides): Steps<RatioSample> {
   const start = now();
-  pollute(workload, sides.warmers);
+  yield* pollute(workload, sides.warmers);
   const calls: Pair<Call> = {
-    attempt: prepare(workload.setup, sides.attempt),
-    reference: prepare(workload.setup, sides.reference),
+    attempt: yield* prepare(workload.setup, sides.attempt),
+    reference: yield* prepare(workload.setup, sides.reference),
   };
-  const iterations = chooseIterations(warmUp(calls, WARM_UP_MS));
+  const iterations = chooseIterations(yield* warmUp(calls, WARM_UP_MS));
   const ratios: number[] = [];
   const attemptMs: number[] = [];
   const referenceMs: number[] = [];
   const blocksStart = now();
   while (ratios.length < MIN_BLOCKS || now() - blocksStart < CAP_MS) {
-    const block = timeBlock(calls, iterations, ratios.length % 2 === 1);
+    const block = yield* timeBlock(calls, iterations, ratios.length % 2 === 1);
     attemptMs.push(block.attempt);
     referenceMs.push(block.reference);
     ratios.push(block.attempt / block.reference);
@@ -81,17 +84,26 @@ export function measureWorkload(workload: Workload<object>, sides: Sides): Ratio
  * Runs other implementations through the workload first, so that the compiler does not specialize
  * the shared code for whichever side runs first.
  */
-function pollute(workload: Workload<object>, warmers: readonly object[]): void {
+function* pollute(workload: Workload<object>, warmers: readonly object[]): Steps<void> {
   for (const warmer of warmers) {
-    const call = prepare(workload.setup, warmer);
+    const call = yield* prepare(workload.setup, warmer);
     const end = now() + WARMERS_MS / warmers.length;
-    for (let i = 0; i < WARMER_CALLS && (i === 0 || now() < end); i += 1) call();
+    for (let i = 0; i < WARMER_CALLS && (i === 0 || now() < end); i += 1) {
+      const pending = call();
+      if (pending !== undefined) yield pending;
+    }
   }
 }
 
-export function prepare(setup: (subject: object) => () => unknown, subject: object): Call {
+/** The call returns no value, because tinybench would read a duration from a returned object. */
+export function* prepare(setup: Workload<object>["setup"], subject: object): Steps<Call> {
   const timed = setup(subject);
-  // Returns nothing, because tinybench would read a duration from a returned object.
+  if (timed instanceof Promise) {
+    const awaited = (yield timed) as Awaited<typeof timed>;
+    return async () => {
+      await awaited();
+    };
+  }
   return () => {
     timed();
   };
@@ -101,14 +113,15 @@ export function prepare(setup: (subject: object) => () => unknown, subject: obje
  * Runs both sides in turn, each for at least half the time, and returns each side's fastest call in
  * ms. A fast side needs many calls to be compiled, however slow the other side is.
  */
-export function warmUp(calls: Pair<Call>, durationMs: number, clock = now): Pair<number> {
+export function* warmUp(calls: Pair<Call>, durationMs: number, clock = now): Steps<Pair<number>> {
   const fastest = { attempt: Infinity, reference: Infinity };
   const remainingMs = { attempt: durationMs / 2, reference: durationMs / 2 };
   do {
     for (const side of ["reference", "attempt"] as const) {
       if (remainingMs[side] <= 0) continue;
       const start = clock();
-      calls[side]();
+      const pending = calls[side]();
+      if (pending !== undefined) yield pending;
       const elapsedMs = clock() - start;
       remainingMs[side] -= elapsedMs;
       fastest[side] = Math.min(fastest[side], elapsedMs);
@@ -128,24 +141,26 @@ export function chooseIterations({ attempt, reference }: Pair<number>): Pair<num
 }
 
 /** The median time of one call of each side, in ms. */
-export function timeBlock(
+export function* timeBlock(
   calls: Pair<Call>,
   iterations: Pair<number>,
   attemptFirst: boolean,
-): Pair<number> {
+): Steps<Pair<number>> {
   const order = attemptFirst
     ? (["attempt", "reference"] as const)
     : (["reference", "attempt"] as const);
   const ms = { attempt: 0, reference: 0 };
-  for (const side of order) ms[side] = medianMs(calls[side], iterations[side]);
+  for (const side of order) ms[side] = yield* medianMs(calls[side], iterations[side]);
   return ms;
 }
 
-function medianMs(call: Call, iterations: number): number {
+function* medianMs(call: Call, iterations: number): Steps<number> {
   const stopwatch = new Stopwatch({ time: 0, iterations, warmup: false, throws: true, now });
-  stopwatch.add("side", call, { async: false });
+  const isAsync = isAsyncFunction(call);
+  stopwatch.add("side", call, { async: isAsync });
   const usedMs = cpuMs();
-  stopwatch.runSync();
+  if (isAsync) yield stopwatch.run();
+  else stopwatch.runSync();
   // On a busy machine a long call is always interrupted and a short one rarely, which no median evens out.
   const workedMs = (cpuMs() - usedMs + CPU_TICK_MS) / iterations;
   const result = stopwatch.getTask("side")?.result;

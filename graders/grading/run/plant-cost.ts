@@ -1,4 +1,4 @@
-import type { Bench } from "../../harness/define-bench.ts";
+import type { Bench, Timed } from "../../harness/define-bench.ts";
 
 /** The factor by which each limit is exceeded. */
 const EXCESS = 1.5;
@@ -11,7 +11,7 @@ const EXCESS = 1.5;
  */
 export function plantCost(bench: Bench<object>, slow: object): Bench<object> {
   const times = (subject: object, count: number): number => (subject === slow ? count : 1);
-  const { workloads, growth = [], counts = [], memory = [] } = bench;
+  const { workloads = [], growth = [], counts = [], memory = [] } = bench;
   return {
     ...bench,
     workloads: workloads.map((workload) => ({
@@ -38,8 +38,8 @@ export function plantCost(bench: Bench<object>, slow: object): Bench<object> {
     })),
     memory: memory.map((one) => ({
       ...one,
-      fill: (subject) => {
-        const retained = [one.fill(subject)];
+      fill: async (subject) => {
+        const retained = [await one.fill(subject)];
         if (subject === slow) {
           const ballast = new Float64Array(Math.ceil((one.maxBytes * EXCESS * one.elements) / 8));
           retained.push(ballast.fill(1));
@@ -50,11 +50,16 @@ export function plantCost(bench: Bench<object>, slow: object): Bench<object> {
   };
 }
 
-function repeated(call: () => unknown, count: number): () => unknown {
-  if (count === 1) return call;
+function repeated(timed: Timed, count: number): Timed {
+  if (count === 1) return timed;
+  if (timed instanceof Promise) {
+    return timed.then((call) => async () => {
+      for (let i = 0; i < count; i += 1) await call();
+    });
+  }
   return () => {
     let last: unknown;
-    for (let i = 0; i < count; i += 1) last = call();
+    for (let i = 0; i < count; i += 1) last = timed();
     return last;
   };
 }

@@ -13,7 +13,7 @@ export const DEFAULT_STEPS = 5_000;
  */
 export function withStandIn(bench: Bench<object>, figures: ReferenceCosts): Bench<object> {
   const cost = (id: string, index = 0): number => figures[id]?.[index] ?? DEFAULT_STEPS;
-  const { workloads, growth = [], counts = [], memory = [] } = bench;
+  const { workloads = [], growth = [], counts = [], memory = [] } = bench;
   return {
     ...bench,
     workloads: workloads.map((one) => ({
