@@ -1,7 +1,7 @@
 /** Plays a script of `presence-tracker`, and reports what the calls return and the listeners hear. */
 import { type Call, perform, type Player, stringify, type TimedCall } from "kata/harness";
+import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/presence-tracker/stub.ts";
-import { Timeline } from "./timeline.ts";
 
 /**
  * `subscribe(watcher, user, "L1")` names its listener, and `unsubscribe("L1")` calls what it returned.
@@ -18,7 +18,11 @@ interface Line {
   text: string;
 }
 
-export function play(Tracker: Create, setup: Setup, scheduler = new Timeline()): Player<Step> {
+export function play(
+  Tracker: Create,
+  setup: Setup,
+  scheduler = new VirtualScheduler(),
+): Player<Step> {
   const tracker = new Tracker({ ...setup, scheduler });
   const unsubscribes = new Map<unknown, () => void>();
   const actions = new Map<unknown, Call<Method>[]>();
@@ -66,12 +70,17 @@ export function play(Tracker: Create, setup: Setup, scheduler = new Timeline()):
   }
 
   return (step) => {
-    if (step.isEarly) scheduler.arriveAt(step.atMs);
-    else scheduler.runThrough(step.atMs);
+    const gapMs = step.atMs - scheduler.now();
+    if (!step.isEarly) {
+      scheduler.advanceSync(gapMs);
+    } else if (gapMs > 0) {
+      scheduler.advanceSync(gapMs - 1);
+      scheduler.stall(1);
+    }
     const returned = act(step);
     const answer = returned === undefined ? {} : { returned };
     if (step.isEarly) return answer;
-    scheduler.runThrough(step.atMs);
+    scheduler.advanceSync(0);
     const heard = lines
       .splice(0)
       .sort(byTimeAndUser)

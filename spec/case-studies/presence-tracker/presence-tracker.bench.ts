@@ -1,7 +1,7 @@
 /** Budgets of `presence-tracker`. They include the scheduler's work for the tracker's timers. */
 import { defineBench, inBatches } from "kata/harness";
+import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/presence-tracker/stub.ts";
-import { Timeline } from "./timeline.ts";
 
 type Subject = typeof Stub;
 const USERS = 20_000;
@@ -30,7 +30,7 @@ export const bench = defineBench<Subject>("presence-tracker", {
         for (const id of users) tracker.subscribe("friend", id, listener);
         return () => {
           for (const id of users) tracker.heartbeat(id, "phone");
-          scheduler.runThrough(scheduler.now() + 2_000);
+          scheduler.advanceSync(2_000);
         };
       },
     },
@@ -57,7 +57,7 @@ export const bench = defineBench<Subject>("presence-tracker", {
         return inBatches(visitors, 50, (id) => {
           tracker.heartbeat(id, "phone");
           tracker.disconnect(id, "phone");
-          scheduler.runThrough(scheduler.now() + 10);
+          scheduler.advanceSync(10);
         });
       },
     },
@@ -93,7 +93,7 @@ export const bench = defineBench<Subject>("presence-tracker", {
 });
 
 function open({ PresenceTracker }: Subject, ttlMs: number) {
-  const scheduler = new Timeline();
+  const scheduler = new VirtualScheduler();
   return { scheduler, tracker: new PresenceTracker({ scheduler, ttlMs, graceMs: 5 }) };
 }
 
@@ -102,7 +102,7 @@ function heartbeats(subject: Subject, size: number): () => void {
   const { scheduler, tracker } = open(subject, 2 * size);
   const users = ids.slice(0, size);
   const beat = (id: string): void => {
-    scheduler.runThrough(scheduler.now() + 1);
+    scheduler.advanceSync(1);
     tracker.heartbeat(id, "phone");
   };
   users.forEach(beat);
@@ -115,7 +115,7 @@ function everyMs(
 ): object {
   const { scheduler, tracker } = open(subject, 5);
   for (const id of ids) {
-    scheduler.runThrough(scheduler.now() + 1);
+    scheduler.advanceSync(1);
     act(tracker, id);
   }
   return tracker;

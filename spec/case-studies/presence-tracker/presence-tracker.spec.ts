@@ -9,6 +9,7 @@ import {
   type Player,
   verbatim,
 } from "kata/harness";
+import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/presence-tracker/stub.ts";
 import {
   busyScripts,
@@ -22,7 +23,6 @@ import {
 } from "./inputs.ts";
 import { NaiveTracker } from "./model.ts";
 import { play, type Setup, type Step } from "./player.ts";
-import { Timeline } from "./timeline.ts";
 
 defineSpec<typeof Stub>("presence-tracker", ({ PresenceTracker }, check) => {
   const likeNaive = {
@@ -87,7 +87,7 @@ defineSpec<typeof Stub>("presence-tracker", ({ PresenceTracker }, check) => {
   );
 
   const idleTimers = (setup: Setup): Player<Step> => {
-    const scheduler = new Timeline();
+    const scheduler = new VirtualScheduler();
     const [subject, model] = [play(PresenceTracker, setup, scheduler), play(NaiveTracker, setup)];
     return (step) => {
       subject(step);
@@ -119,7 +119,7 @@ defineSpec<typeof Stub>("presence-tracker", ({ PresenceTracker }, check) => {
     { exports: { PresenceTracker }, subject: (lent, setup) => play(lent.PresenceTracker, setup) },
   );
 
-  const valid = { scheduler: new Timeline(), ttlMs: 10, graceMs: 0 };
+  const valid = { scheduler: new VirtualScheduler(), ttlMs: 10, graceMs: 0 };
   const listener = Object.assign(() => {}, verbatim("listener"));
   check.refuses(
     "bad-input",
@@ -129,7 +129,7 @@ defineSpec<typeof Stub>("presence-tracker", ({ PresenceTracker }, check) => {
       points: 5,
     },
     {
-      given: () => new PresenceTracker({ ...valid, scheduler: new Timeline() }),
+      given: () => new PresenceTracker({ ...valid, scheduler: new VirtualScheduler() }),
       unchanged: (tracker) => [tracker.get("ana"), tracker.onlineCount()],
       RangeError: [
         call("heartbeat", "", "phone"),
