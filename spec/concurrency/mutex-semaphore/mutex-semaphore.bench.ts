@@ -1,6 +1,6 @@
-/** Budgets of `mutex-semaphore`. Only what a call does before it returns can be timed. */
+/** Budgets of `mutex-semaphore`. Only what a call does before it returns is timed. */
 import { defineBench } from "kata/harness";
-import { Heap } from "kata/kit";
+import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/concurrency/mutex-semaphore/stub.ts";
 
 const WAITERS = 100_000;
@@ -15,7 +15,7 @@ export const bench = defineBench<typeof Stub>("mutex-semaphore", {
       what: "timeouts and grants at both ends of a queue of 100,000",
       maxRatio: 4,
       setup: ({ Semaphore }) => {
-        const scheduler = new Ticker();
+        const scheduler = new VirtualScheduler();
         const semaphore = new Semaphore(PERMITS, { scheduler });
         // From here on, a request for all permits can only time out.
         semaphore.tryAcquire();
@@ -25,7 +25,7 @@ export const bench = defineBench<typeof Stub>("mutex-semaphore", {
         const round = (): void => {
           giveUpAfter(WAITERS / 10);
           for (let i = 0; i < 9; i += 1) void semaphore.acquire();
-          scheduler.tick();
+          scheduler.advanceSync(1);
         };
         for (let i = 0; i < WAITERS / 10; i += 1) round();
         return () => {
@@ -44,40 +44,17 @@ export const bench = defineBench<typeof Stub>("mutex-semaphore", {
       what: "each of 20,000 requests that waited, held and released",
       elements: 20_000,
       maxBytes: 25,
-      fill: ({ Semaphore }) => {
+      fill: async ({ Semaphore }) => {
         const semaphore = new Semaphore(1);
-        void (async () => {
-          let release = await semaphore.acquire();
-          for (let i = 0; i < 20_000; i += 1) {
-            const next = semaphore.acquire();
-            release();
-            release = await next;
-          }
+        let release = await semaphore.acquire();
+        for (let i = 0; i < 20_000; i += 1) {
+          const next = semaphore.acquire();
           release();
-        })();
+          release = await next;
+        }
+        release();
         return semaphore;
       },
     },
   ],
 });
-
-/** Moves 1 ms at a time, and runs its timers synchronously. */
-class Ticker implements Stub.Scheduler {
-  readonly #timers = new Heap<{ dueMs: number; callback: () => void }>((a, b) => a.dueMs - b.dueMs);
-  #nowMs = 0;
-
-  now(): number {
-    return this.#nowMs;
-  }
-
-  after(delayMs: number, callback: () => void): () => void {
-    const timer = { dueMs: this.#nowMs + delayMs, callback };
-    this.#timers.add(timer);
-    return () => void this.#timers.delete(timer);
-  }
-
-  tick(): void {
-    this.#nowMs += 1;
-    while ((this.#timers.peek()?.dueMs ?? Infinity) <= this.#nowMs) this.#timers.pop()!.callback();
-  }
-}
