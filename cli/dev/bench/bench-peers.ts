@@ -22,8 +22,8 @@ type Call = () => unknown;
 interface Contest {
   readonly id: string;
   readonly what: string;
-  readonly reference: (subject: object) => Call;
-  readonly peer: (peer: object) => Call;
+  readonly reference: (subject: object) => Call | Promise<Call>;
+  readonly peer: (peer: object) => Call | Promise<Call>;
 }
 
 /** A module of cli/dev/bench/peers: a kata's interface implemented with a package, or custom contests. */
