@@ -3,7 +3,7 @@ export class WatchedSignal {
   readonly #controller = new AbortController();
   /** Each listener, with the signal that removes it, if it was given one. */
   readonly #listeners = new Map<unknown, AbortSignal | undefined>();
-  readonly signal = this.#controller.signal;
+  readonly signal: AbortSignal = this.#controller.signal;
 
   constructor() {
     const add = this.signal.addEventListener.bind(this.signal);
