@@ -63,7 +63,7 @@ export {
 export { formatDiff } from "./content/mistakes/mistakes-page.ts";
 export { readMistakes, type Mistake } from "./content/mistakes/read-mistakes.ts";
 export { readTags } from "./content/mistakes/subject-tags.ts";
-export { findMistake, mistakeAsModule } from "./content/mistakes/convert-mistake.ts";
+export { findMistake, mistakeAsModule, pageAsModules } from "./content/mistakes/convert-mistake.ts";
 export { withWrongAnswers } from "./content/mistakes/with-wrong-answers.ts";
 export type { ReferenceCosts } from "./content/model/coach-proof.ts";
 export type { Context, Output } from "./content/model/context.ts";

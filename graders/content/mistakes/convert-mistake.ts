@@ -4,8 +4,8 @@ import { suggest } from "../catalog/suggest.ts";
 import { withSlashes } from "../files/canonical-path.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { Kata } from "../model/kata.ts";
-import { linesOf, makeHunks } from "./edit.ts";
-import type { Edit } from "./mistakes-page.ts";
+import { applyHunks, linesOf, makeHunks } from "./edit.ts";
+import { parsePage, type Edit } from "./mistakes-page.ts";
 import { basesOf, readMistakes, type Mistake } from "./read-mistakes.ts";
 
 /** Converts between the two forms of a mistake: a whole module, and an edit of a right answer. */
@@ -34,8 +34,30 @@ export function mistakeAsModule(kata: Kata, id: string, file: string): string {
   if (typeof source !== "string") {
     throw new KataError("content-broken", { slug: kata.slug, why: `${id}: ${source.why}` });
   }
+  return formatTags({ bug, killedBy }) + codeAt(kata, source, file);
+}
+
+/**
+ * The entries of a MISTAKES.md as the modules of `wrong/`, by ID. `bases` holds the sources that
+ * the entries edit, by name.
+ * @throws Error when an edit does not fit.
+ */
+export function pageAsModules(
+  page: string,
+  bases: ReadonlyMap<string, string>,
+  stubImport: string,
+): Map<string, string> {
+  const modules = parsePage(page).map(({ id, edit, ...tags }) => {
+    const source = applyHunks(bases.get(edit?.base ?? "") ?? "", edit?.hunks ?? []);
+    if (typeof source !== "string") throw new Error(`${id}: ${source.why}`);
+    return [id, formatTags(tags) + codeBesideStub(source, stubImport)] as const;
+  });
+  return new Map(modules);
+}
+
+function formatTags({ bug, killedBy }: Pick<Mistake, "bug" | "killedBy">): string {
   const tags = ` * @bug ${bug}\n * @killedBy ${killedBy.join(", ")}`.replaceAll("*/", "* /");
-  return `/**\n${tags}\n */\n${codeAt(kata, source, file)}`;
+  return `/**\n${tags}\n */\n`;
 }
 
 /**

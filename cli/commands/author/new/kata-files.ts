@@ -1,14 +1,18 @@
-import { existsSync } from "node:fs";
-import { relative } from "node:path";
+import { existsSync, readdirSync } from "node:fs";
+import { basename, join, relative } from "node:path";
 import {
   render,
   chapterPage,
   declarationsOf,
   kataPaths,
+  PACKAGE_ROOT,
+  pageAsModules,
   withSlashes,
   type Pack,
 } from "../../../../graders/index.ts";
 import { titleFromSlug } from "../../../flows/title-from-slug.ts";
+
+const TEMPLATES = join(PACKAGE_ROOT, "templates");
 
 /** The values that the kata templates need. */
 export interface NewKata {
@@ -34,9 +38,18 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
   // Older versions read the flat layout, and they require `seeds` in the manifest.
   const isFlat = paths.isFlat ? "true" : "";
   const data = { ...names, chapterTitle: titleFromSlug(chapter), stubOfSpec, isFlat };
-  const stub = render("kata/stub.ts.hbs", data);
-  const fill = (template: string): string =>
-    render(`kata/${template}.hbs`, { ...data, stub: declarationsOf(stub).trimEnd() });
+  const stub = render(templateOf(kata.kind, "stub.ts.hbs"), data);
+  const fill = (name: string): string =>
+    render(templateOf(kata.kind, `${name}.hbs`), { ...data, stub: declarationsOf(stub).trimEnd() });
+  const answers = new Map(answersOf(kata.kind).map((name) => [name, fill(name)]));
+  const stubOfWrong = withSlashes(relative(paths.wrongDir, paths.stub));
+  // The versions that read format 1 know only whole modules.
+  const mistakes =
+    pack?.format === 1
+      ? [...pageAsModules(fill("MISTAKES.md"), answers, stubOfWrong)].map(
+          ([id, source]) => [join(paths.wrongDir, `${id}.ts`), source] as const,
+        )
+      : [[paths.mistakes, fill("MISTAKES.md")] as const];
   const page = chapterPage(root, chapter);
   return new Map([
     [paths.manifest, fill("kata.json")],
@@ -44,15 +57,24 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
     [paths.statement, fill("README.md")],
     [paths.examples, fill("examples.test.ts")],
     [paths.spec, fill("spec.ts")],
-    [paths.reference, fill("solution.ts")],
-    pack?.format === 1
-      ? [`${paths.wrongDir}/first-character.ts`, fill("wrong.ts")]
-      : [paths.mistakes, fill("MISTAKES.md")],
-    [`${paths.altDir}/arrays.ts`, fill("alt.ts")],
+    ...[...answers].map(([name, source]) => [join(paths.solutionDir, name), source] as const),
+    ...mistakes,
     [paths.bench, fill("bench.ts")],
     [paths.notes, fill("NOTES.md")],
     ...(existsSync(page) ? [] : [[page, fill("chapter.md")] as const]),
   ]);
+}
+
+/** A file or folder in templates/kata/<kind>/ takes the place of the one in templates/kata/. */
+function templateOf(kind: string, name: string): string {
+  const ofKind = `kata/${kind}/${name}`;
+  return existsSync(join(TEMPLATES, ofKind)) ? ofKind : `kata/${name}`;
+}
+
+/** The right answers of a scaffold: the reference, and one for each template in `alt/`. */
+function answersOf(kind: string): string[] {
+  const alternatives = readdirSync(join(TEMPLATES, templateOf(kind, "alt"))).toSorted();
+  return ["solution.ts", ...alternatives.map((name) => `alt/${basename(name, ".hbs")}`)];
 }
 
 /** `bloom-filter` as a class: `BloomFilter`. */
