@@ -11,6 +11,7 @@ import { playCrowd } from "./scripts/play-crowd.ts";
 import type { CallScript, Step } from "./scripts/step.ts";
 import { explainFailure } from "./sim/explain-failure.ts";
 import { judgeScenario, type SimulationSpec } from "./sim/judge-run.ts";
+import { variantsOf, withStories, type Stories } from "./sim/stories.ts";
 import { traceExample, type TracedExample } from "./sim/trace-example.ts";
 import { sweeping, sweepOf } from "./sweep.ts";
 import { equal, stringify } from "./violation.ts";
@@ -176,19 +177,23 @@ export class Check {
    */
   simulation<Req, Setup, Options>(
     id: string,
-    meta: RandomMeta<Scenario<Req, Setup>>,
+    meta: RandomMeta<Scenario<Req, Setup>> & Stories<Req, Setup>,
     scenarios: fc.Arbitrary<Scenario<Req, Setup>>,
     spec: SimulationSpec<Req, Setup, Options>,
   ): void {
     this.#addRandom(
       id,
       { limitMs: LONG_LIMIT_MS, ...meta },
-      scenarios,
+      withStories(scenarios, meta),
       (inputs, guard) => {
         let left = REPEATED_RUNS;
         return fc.property(inputs, (scenario) => {
           left -= 1;
-          guard(() => judgeScenario(scenario, spec, { repeats: left >= 0 }), scenario);
+          guard(() => {
+            for (const variant of variantsOf(scenario, spec)) {
+              judgeScenario(variant, spec, { repeats: left >= 0 && variant === scenario });
+            }
+          }, scenario);
         });
       },
       {

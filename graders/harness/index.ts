@@ -64,6 +64,15 @@ export {
 export { wire, Wire, type WireMessage, type WireOptions } from "../kit/sim/wire.ts";
 export { enumerateCrashes, type CrashRange } from "../kit/sim/enumerate-crashes.ts";
 export { calm, type CalmSpec } from "../kit/sim/calm.ts";
+export {
+  scenario,
+  type Nodes,
+  type ScenarioBuilder,
+  type ScenarioSettings,
+} from "../kit/sim/scenario-builder.ts";
+export { FOREVER, UNTIL_HEALED } from "../kit/sim/scenario.ts";
+export type { Stories } from "./sim/stories.ts";
+export { quietAfter } from "./sim/quiet-after.ts";
 export { limiterLaws } from "./laws/limiter.ts";
 export { askManyKeys, askOneKey, churnKeys, pollOneKey } from "./laws/limiter-load.ts";
 export {

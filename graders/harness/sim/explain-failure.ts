@@ -5,6 +5,7 @@ import { simulate } from "../../kit/sim/simulate.ts";
 import { buildTrace, type Trace } from "../../kit/sim/trace/build-trace.ts";
 import { forgetPrinted } from "../printed.ts";
 import { judgeRun, runOptions, type SimulationSpec } from "./judge-run.ts";
+import { variantsOf } from "./stories.ts";
 
 const TRIM_MS = 500;
 
@@ -20,12 +21,13 @@ export interface Explained {
  * only the repeatability check failed.
  */
 export function explainFailure<Req, Setup, Options>(
-  scenario: Scenario<Req, Setup>,
+  failed: Scenario<Req, Setup>,
   spec: SimulationSpec<Req, Setup, Options>,
   isOver: (graceMs?: number) => boolean,
 ): Explained | undefined {
-  const first = attempt(scenario, spec, "off");
-  if (first.error === undefined) return undefined;
+  const first = firstFailure(failed, spec);
+  if (first === undefined) return undefined;
+  const { scenario } = first;
   const kind = nameOf(first.error);
   const fails: Attempt<Req, Setup> = (candidate) => {
     const { run, error } = attempt(candidate, spec, "off");
@@ -36,6 +38,17 @@ export function explainFailure<Req, Setup, Options>(
   const { run, error = first.error } = attempt(input, spec, "full");
   const last = run.outcome === "threw" ? run.trace.at(-1)?.index : run.violation?.event;
   return { error, input, story: buildTrace(input, run, last) };
+}
+
+function firstFailure<Req, Setup, Options>(
+  input: Scenario<Req, Setup>,
+  spec: SimulationSpec<Req, Setup, Options>,
+): { readonly scenario: Scenario<Req, Setup>; readonly error: unknown } | undefined {
+  for (const scenario of variantsOf(input, spec)) {
+    const { error } = attempt(scenario, spec, "off");
+    if (error !== undefined) return { scenario, error };
+  }
+  return undefined;
 }
 
 function attempt<Req, Setup, Options>(

@@ -117,7 +117,7 @@ test("convergence", () => {
     ends(undefined, ["n0", decide(1)], ["n0", decide(2)], ["n1", decide(2)], ["n1", "noise"]),
   ).toBeUndefined();
   expect(ends(undefined, ["n0", decide(1)], ["n1", decide(2)])).toBe("n0 ended with 1, n1 with 2");
-  expect(ends(["n0", "n1"], ["n0", decide(1)])).toBe("n1 told no state");
+  expect(ends(["n0", "n1"], ["n0", decide(1)])).toBe("n1 never reported its state");
 });
 
 test("agreement and election safety agree with all pairs, on up to 6 outputs", () => {

@@ -67,17 +67,18 @@ export function integrity<Out>(decisionOf: DecisionOf<Out>): OutputRule<Out> {
 }
 
 /**
- * At most one leader per term. `leaderOf` reads `[term, leader]` from an output that announces one.
+ * At most one leader per term. `leaderOf` reads `[term, leader]` from an output that announces one,
+ * and also gets the node that emitted it.
  */
 export function electionSafety<Out>(
-  leaderOf: (out: Out) => readonly [term: number, leader: string] | false | undefined,
+  leaderOf: (out: Out, node: string) => readonly [term: number, leader: string] | false | undefined,
 ): OutputRule<Out> {
   return {
     name: "election safety",
     start() {
       const leaders = new Map<number, { by: Output<Out>; leader: string }>();
       return (output) => {
-        const claim = leaderOf(output.out);
+        const claim = leaderOf(output.out, output.node);
         if (claim === undefined || claim === false) return undefined;
         const [term, leader] = claim;
         const first = leaders.get(term);
@@ -106,7 +107,7 @@ export function convergence<Out>(
     if (state !== undefined) last.set(node, asText(state));
   }
   const silent = nodes?.find((node) => !last.has(node));
-  if (silent !== undefined) return `${silent} told no state`;
+  if (silent !== undefined) return `${silent} never reported its state`;
   const [first, ...others] = last;
   if (first === undefined) return undefined;
   const other = others.find(([, state]) => state !== first[1]);

@@ -8,7 +8,13 @@ import type { NodeRuntime } from "./node-runtime.ts";
 import { EventQueue } from "./queue.ts";
 import { Recorder } from "./recorder.ts";
 import type { Outcome, Run, SimulateOptions } from "./run.ts";
-import { DEFAULT_LIMITS, assertScenario, type Limits, type Scenario } from "./scenario.ts";
+import {
+  DEFAULT_LIMITS,
+  assertScenario,
+  type CrashPoint,
+  type Limits,
+  type Scenario,
+} from "./scenario.ts";
 import type { NodeOutput, World } from "./trace-event.ts";
 
 const TIMER_TIE = 9;
@@ -86,6 +92,11 @@ export class Cluster implements NodeHost, World, ClientHost {
 
   bootOf(node: NodeId): number {
     return this.#driver.nodes[this.nodeIds.indexOf(node)]?.boot ?? 0;
+  }
+
+  /** How many effects of a kind the node has had so far, in all of its boots. */
+  countEffects(node: number, effect: CrashPoint): number {
+    return this.#driver.nodes[node]?.count[effect] ?? 0;
   }
 
   schedule: NodeHost["schedule"] = (

@@ -1,4 +1,4 @@
-import type { CrashPoint, Fault, Scenario } from "./scenario.ts";
+import { UNTIL_HEALED, type CrashPoint, type Fault, type Scenario } from "./scenario.ts";
 
 export interface CrashRange {
   readonly effects: readonly CrashPoint[];
@@ -6,7 +6,7 @@ export interface CrashRange {
   readonly upTo: number;
   /** The maximum number of nodes that crash, once each; default 1. */
   readonly nodes?: number;
-  /** How long each is down, in ms; -1 until `healAt`, -2 forever. Default -1. */
+  /** How long each is down, in ms, or `FOREVER`. Default `UNTIL_HEALED`. */
   readonly for?: number;
 }
 
@@ -17,7 +17,7 @@ export interface CrashRange {
  */
 export function* enumerateCrashes<Req, Setup>(
   base: Scenario<Req, Setup>,
-  { effects, upTo, nodes = 1, for: forMs = -1 }: CrashRange,
+  { effects, upTo, nodes = 1, for: forMs = UNTIL_HEALED }: CrashRange,
 ): Generator<Scenario<Req, Setup>> {
   const points = effects.flatMap((effect) => {
     return Array.from({ length: upTo }, (_, nth) => ({ effect, nth }));

@@ -59,9 +59,9 @@ export interface PlannedOp<Req = Json> {
   readonly req: Req;
 }
 
-/** Until `healAt`. */
+/** The downtime of a crashed node that reboots at `healAt`. */
 export const UNTIL_HEALED = -1;
-/** For the rest of the run. */
+/** The downtime of a crashed node that never reboots. */
 export const FOREVER = -2;
 
 /** Nodes are numbers here; every `nth` counts from 0. */
@@ -92,7 +92,7 @@ export type Fault =
       readonly from: number;
       readonly to: number;
     }
-  /** `for`: ms, -1 until `healAt`, -2 forever. */
+  /** `for`: ms, `UNTIL_HEALED` or `FOREVER`. */
   | { readonly kind: "crash"; readonly node: number; readonly at: number; readonly for: number }
   /** Crashes right after its nth effect of a kind; with `recv`, as its nth message arrives. */
   | {

@@ -121,7 +121,7 @@ function rowOf(event: TraceEvent, byIndex: ReadonlyMap<number, TraceEvent>): Tra
     case "pause":
       return row("note", "pauses");
     case "resume":
-      return row("note", "to continue");
+      return row("note", "resumes");
     case "skew":
       return row("note", `its clock jumps by ${label(data)} ms`);
     case "timer":
