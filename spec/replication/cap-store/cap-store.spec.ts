@@ -1,18 +1,16 @@
 /** Grades cap-store on what clients see in each mode: in a partition, without one, and after it. */
-import { afterPause, defineSpec, type Run } from "kata/harness";
+import { afterPause, defineSpec, quietAfter, type Run } from "kata/harness";
 import type * as Stub from "../../../katas/replication/cap-store/stub.ts";
-import { CLIENT_TIMEOUT_MS, optionsOf, type StoreScenario } from "./cluster.ts";
+import { CLIENT_TIMEOUT_MS, GOSSIP_MS, optionsOf, type StoreScenario } from "./cluster.ts";
 import { finalGetsAgree, isLinearizable, neverGoesBack } from "./consistency.ts";
 import * as inputs from "./inputs.ts";
 import {
   onlyMajoritySucceeds,
-  quietSince,
   repliesAreValid,
   repliesInTime,
-  silentSince,
   takesTwoRoundTrips,
 } from "./replies.ts";
-import { partitionStory } from "./stories.ts";
+import { justBack, oneWitness, overwrite, partitionStory } from "./stories.ts";
 
 type Judge = (run: Run, scenario: StoreScenario) => void;
 
@@ -35,7 +33,8 @@ defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
       rule: [1, 2, 9, 10],
       points: 25,
       runs: 120,
-      once: inputs.rareRaces,
+      everyCrashIn: [overwrite("PC/EC"), oneWitness],
+      stories: inputs.rareRaces,
     },
     inputs.hostilePc,
     judgedBy(isLinearizable),
@@ -72,7 +71,8 @@ defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
       rule: [1, 5, 6, 10],
       points: 15,
       runs: 40,
-      once: inputs.hardOverwrites,
+      everyCrashIn: inputs.PA.map(overwrite),
+      stories: inputs.hardOverwrites,
     },
     inputs.hostilePa,
     judgedBy(neverGoesBack),
@@ -85,7 +85,7 @@ defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
       rule: [1, 5],
       points: 10,
       runs: 25,
-      once: inputs.justBack,
+      stories: justBack,
     },
     inputs.reachable,
     judgedBy(isLinearizable),
@@ -114,7 +114,7 @@ defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
       rule: [1, 6, 7, 9],
       points: 17,
       runs: 15,
-      once: inputs.hardHealing,
+      stories: inputs.hardHealing,
     },
     inputs.healing,
     judgedBy(finalGetsAgree, neverGoesBack),
@@ -124,7 +124,7 @@ defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
     "cp-idle",
     { claim: "an idle PC/EC cluster sends nothing", rule: 8, points: 2, runs: 5 },
     inputs.idling(["PC/EC"]),
-    { ...judgedBy(), invariants: [silentSince(inputs.IDLE_MS)] },
+    { ...judgedBy(), invariants: [quietAfter(inputs.IDLE_MS)] },
   );
 
   check.simulation(
@@ -136,6 +136,6 @@ defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
       runs: 5,
     },
     inputs.idling(["PA/EL", "PA/EC"]),
-    { ...judgedBy(), invariants: [quietSince(inputs.IDLE_MS)] },
+    { ...judgedBy(), invariants: [quietAfter(inputs.IDLE_MS, GOSSIP_MS)] },
   );
 });

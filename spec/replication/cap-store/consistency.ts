@@ -1,5 +1,5 @@
 /** The rules on which values gets may return. Each put to a key has a value of its own. */
-import { equal, holds, type Run } from "kata/harness";
+import { equal, fail, holds, type Run } from "kata/harness";
 import {
   linearizable,
   register,
@@ -25,7 +25,7 @@ export function isLinearizable(run: Run): void {
     const result = linearizable(history, register<Value>(null));
     if (result.verdict !== "violation") continue;
     const what = `the requests for ${JSON.stringify(ops[0]?.input.key)}`;
-    holds(false, what, "a linearizable history", stuckAsText(result.stuck));
+    fail(what, "a linearizable history", stuckAsText(result.stuck));
   }
 }
 

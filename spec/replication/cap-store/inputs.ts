@@ -1,6 +1,6 @@
 /** Random scenarios, each tuned to stress one property. */
 import fc from "fast-check";
-import { arbScenario, type Fault, type PlannedOp, type ScenarioSpec } from "kata/harness";
+import { arbScenario, scenario, type PlannedOp, type ScenarioSpec } from "kata/harness";
 import type * as Stub from "../../../katas/replication/cap-store/stub.ts";
 import {
   CLIENT_TIMEOUT_MS,
@@ -14,7 +14,7 @@ import * as stories from "./stories.ts";
 type Spec = ScenarioSpec<Stub.Request, Setup>;
 type Scenarios = fc.Arbitrary<StoreScenario>;
 
-const PA: Mode[] = ["PA/EL", "PA/EC"];
+export const PA: Mode[] = ["PA/EL", "PA/EC"];
 const SIZES = [3, 3, 5];
 /** Delays stay within a tenth of the timeout. */
 const SOUND = { like: "weather", base: [1, 10], jitter: [0, 30], drop: 0, crash: 0 } as const;
@@ -60,7 +60,7 @@ function faulty(modes: Mode[], lengthMs: number, maxRequests: number): Scenarios
 function split(mode: Mode): Scenarios {
   return fc
     .record({
-      scenario: cluster([mode], {
+      sound: cluster([mode], {
         profile: { ...SOUND, dup: [0, 1_000], length: 1_500, settle: CLIENT_TIMEOUT_MS + 1 },
         ops: requests(12, 1_500),
       }),
@@ -69,13 +69,10 @@ function split(mode: Mode): Scenarios {
       at: fc.nat(300),
       isCut: fc.constantFrom(true, true, false),
     })
-    .map(({ scenario, first, size, at, isCut }) => {
-      const { nodes } = scenario;
+    .map(({ sound, first, size, at, isCut }) => {
+      const { nodes } = sound;
       const minority = [first % nodes, (first + 2) % nodes].slice(0, nodes === 3 ? 1 : size);
-      const faults: Fault[] = isCut
-        ? [stories.cutOff(minority, nodes, at, 1_000)]
-        : minority.map((node) => ({ kind: "crash", node, at, for: 1_000 }));
-      return { ...scenario, faults };
+      return scenario(sound)[isCut ? "partition" : "crash"](minority, { at, forMs: 1_000 });
     });
 }
 
@@ -92,25 +89,22 @@ export const hostilePc = fc.oneof(
 
 /** Races that need several things in a row, which random faults hardly ever line up. */
 export const rareRaces = [
-  ...["x", "y"].flatMap((key) =>
-    [true, false].map((restarts) => stories.lateAnswers({ key, restarts })),
-  ),
+  ...["x", "y"].flatMap(stories.lateAnswers),
   ...[107, 112].map(stories.splitDuringPut),
-  ...[0, 1, 2].map(stories.replicaCrashes),
   stories.staleNeighbor,
   stories.straggler,
-].map((scenario) => fc.constant(scenario));
+];
 
 export const splitPc = split("PC/EC");
 export const hostilePa = faulty(PA, 1_000, 14);
 
 /** Requests go only to the majority side, so every one of them can reach a majority. */
-const majoritySide = split("PA/EC").map((scenario) => {
+const majoritySide = split("PA/EC").map((drawn) => {
   const isAway = (node: number): boolean =>
-    scenario.faults.some((fault) =>
+    drawn.faults.some((fault) =>
       fault.kind === "cut" ? (fault.a & (1 << node)) !== 0 : "node" in fault && fault.node === node,
     );
-  return { ...scenario, ops: scenario.ops.filter(({ node }) => !isAway(node)) };
+  return { ...drawn, ops: drawn.ops.filter(({ node }) => !isAway(node)) };
 });
 
 export function faultless(modes: Mode[]): Scenarios {
@@ -123,16 +117,12 @@ export function faultless(modes: Mode[]): Scenarios {
 
 export const reachable = fc.oneof(faultless(["PA/EC"]), majoritySide);
 
-export const justBack = [stories.justBack(320, "get"), stories.justBack(320, "put")].map(
-  (scenario) => fc.constant(scenario),
-);
-
 export const hardOverwrites = [
   stories.slowPut(104),
   stories.slowPut(112),
   ...PA.map(stories.wrongClocks),
   ...PA.map(stories.aloneAfterRestart),
-].map((scenario) => fc.constant(scenario));
+];
 
 /** Faults that are listed end by this time, and so do requests. */
 const QUIET_MS = 1_300;
@@ -141,17 +131,17 @@ const cutsAndCrashes = cluster(PA, {
   profile: { ...SOUND, length: 600 },
   ops: requests(8, 600),
   faults: ["cut", "crash", "skew"],
-}).map((scenario) => {
+}).map((drawn) => {
   // The run no longer heals at 600 ms, so a crash must name its own end.
-  const faults = scenario.faults.map((fault) =>
+  const faults = drawn.faults.map((fault) =>
     fault.kind === "crash" && fault.for < 0 ? { ...fault, for: 600 } : fault,
   );
-  return stories.withIsolatedGets({ ...scenario, faults }, QUIET_MS);
+  return stories.withIsolatedGets({ ...drawn, faults }, QUIET_MS);
 });
 
 export const healing = fc.oneof(
   cutsAndCrashes,
-  faulty(PA, 600, 8).map((scenario) => stories.withFinalGets(scenario, QUIET_MS)),
+  faulty(PA, 600, 8).map((drawn) => stories.withFinalGets(drawn, QUIET_MS)),
 );
 
 export const hardHealing = [
@@ -166,7 +156,7 @@ export const hardHealing = [
     "PA/EC",
     Array.from({ length: 300 }, (_, i) => `k${i}`),
   ),
-].map((scenario) => fc.constant(scenario));
+];
 
 /** From here on, the scenarios of `idling` have nothing left to do. */
 export const IDLE_MS = 500 + CONVERGED_MS;

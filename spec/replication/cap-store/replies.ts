@@ -1,14 +1,6 @@
-/** The rules on whether, when and in what form a node replies, and on what it sends when idle. */
+/** The rules on whether, when and in what form a node replies. */
 import { equal, holds, within, type Invariant, type Run } from "kata/harness";
-import {
-  byKey,
-  describe,
-  GOSSIP_MS,
-  opsOf,
-  TIMEOUT_MS,
-  valueOf,
-  type StoreScenario,
-} from "./cluster.ts";
+import { byKey, describe, opsOf, TIMEOUT_MS, valueOf, type StoreScenario } from "./cluster.ts";
 
 export const repliesInTime: Invariant = {
   name: "a node that stays up replies within timeoutMs",
@@ -78,34 +70,4 @@ export function takesTwoRoundTrips(run: Run, { profile }: StoreScenario): void {
     const what = `ms that the node took for ${describe(op)}`;
     within(waitedMs, 0, 4 * (profile.base + profile.jitter), what);
   }
-}
-
-/** From `sinceMs` on; one message more allows for where the rounds fall. */
-export function quietSince(sinceMs: number): Invariant {
-  return {
-    name: "an idle node sends each peer at most one message per gossipMs",
-    on: ["send"],
-    start: () => {
-      const sent = new Map<string, number>();
-      return ({ at, node, peer }) => {
-        if (at < sinceMs || node === peer) return undefined;
-        const link = `${node} to ${peer}`;
-        const count = (sent.get(link) ?? 0) + 1;
-        sent.set(link, count);
-        if (count <= (at - sinceMs) / GOSSIP_MS + 2) return undefined;
-        return `${count} messages from ${link} within ${at - sinceMs} ms`;
-      };
-    },
-  };
-}
-
-export function silentSince(sinceMs: number): Invariant {
-  return {
-    name: "an idle PC/EC node sends nothing",
-    on: ["send"],
-    start:
-      () =>
-      ({ at, node, peer }) =>
-        at < sinceMs || node === peer ? undefined : `${node} sends a message to ${peer}`,
-  };
 }
