@@ -1,5 +1,5 @@
-/** The cluster under test: its options, key placement and final reads. */
-import type { ClientOp, PlannedOp, Scenario } from "kata/harness";
+/** The cluster under test: its options and key placement. */
+import type { ClientOp, Scenario } from "kata/harness";
 import type * as Stub from "../../../katas/replication/quorum-store/stub.ts";
 
 /** When the convergence scenarios have nothing left to repair. */
@@ -7,8 +7,6 @@ export const IDLE_MS = 5_500;
 export const TIMEOUT_MS = 400;
 export const RETRY_MS = 100;
 export const REPLICAS = 3;
-/** Clients from this number up make the final `local` requests. */
-const LAST_CLIENT = 10;
 
 export interface Quorum {
   readonly r: number;
@@ -40,20 +38,7 @@ export function optionsOf({
   return { n: REPLICAS, r, w, preference, timeoutMs: TIMEOUT_MS, retryMs: RETRY_MS };
 }
 
-/** Adds a final `local` request at every replica of these keys. */
-export function withLocals(
-  scenario: StoreScenario,
-  at: number,
-  keys: readonly string[] = ["x"],
-): StoreScenario {
-  const locals = keys.flatMap((key, i) =>
-    replicasOf(key, scenario.nodes).map((node): PlannedOp<Stub.Request> => {
-      return { at, client: LAST_CLIENT + 3 * i + node, node, req: { op: "local", key } };
-    }),
-  );
-  return { ...scenario, ops: [...scenario.ops, ...locals] };
-}
-
-export function isLast({ client }: ClientOp): boolean {
-  return client >= LAST_CLIENT;
+/** Outside the outages, `local` is only asked at the end, to see what each replica holds. */
+export function isLast({ input }: ClientOp): boolean {
+  return (input as Stub.Request).op === "local";
 }

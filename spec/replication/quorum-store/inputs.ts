@@ -2,8 +2,17 @@
 import fc from "fast-check";
 import { arbScenario, type PlannedOp } from "kata/harness";
 import type * as Stub from "../../../katas/replication/quorum-store/stub.ts";
-import { IDLE_MS, REPLICAS, withLocals, type Quorum, type StoreScenario } from "./cluster.ts";
-import { backlog, coordinatorDies, holderLost, outage, powerCut, replicaAway } from "./stories.ts";
+import { IDLE_MS, REPLICAS, type Quorum, type StoreScenario } from "./cluster.ts";
+import {
+  backlog,
+  coordinatorDies,
+  holderLost,
+  outage,
+  powerCut,
+  replicaAway,
+  twoHints,
+  withLocals,
+} from "./stories.ts";
 
 const ALL_QUORUMS: Quorum[] = [1, 2, 3].flatMap((r) => [1, 2, 3].map((w) => ({ r, w })));
 const STRICT_QUORUMS = ALL_QUORUMS.filter(({ r, w }) => r + w > REPLICAS);
@@ -66,7 +75,7 @@ export const getsAndPuts = fc.oneof(
 
 export const powerCuts = fc
   .record({
-    scenario: arbScenario<Stub.Request, Quorum>({
+    before: arbScenario<Stub.Request, Quorum>({
       nodes: [3, 4],
       setup: fc.constantFrom(...STRICT_QUORUMS),
       profile: {
@@ -94,7 +103,7 @@ export const outages = fc
     nodes: fc.constantFrom(3, 4, 5),
     setup: fc.constantFrom(...ALL_QUORUMS),
     away: fc.subarray([0, 1, 2]),
-    at: fc.nat(4),
+    asked: fc.nat(4),
     isCut: fc.boolean(),
     dup: fc.constantFrom(0, 1_000),
     seed: fc.nat(1_000),
@@ -123,20 +132,21 @@ export const missedPuts = fc
     nodes: fc.constantFrom(3, 4, 5),
     away: fc.nat(2),
     isCut: fc.boolean(),
-    puts: fc.integer({ min: 1, max: 3 }),
-    writers: fc.array(fc.nat(4), { minLength: 3, maxLength: 3 }),
+    writers: fc.array(fc.nat(4), { minLength: 1, maxLength: 3 }),
     restartAt: fc.option(fc.integer({ min: 50, max: 1_900 }), { nil: undefined }),
   })
   .map(replicaAway);
 
-/** Hints that are lost during replay, have awkward keys, wait a long time, or pile up. */
+/** Hints that are lost during replay. */
+export const lossyBacklogs = [300, 400, 500, 600].map((drop) =>
+  fc.nat(1_000).map((seed) => backlog(["u", "v", "w", "x", "y", "z"], { drop, seed })),
+);
+
+/** Hints that have awkward keys, wait a long time, or pile up. */
 export const backlogs = [
-  ...[300, 400, 500, 600].map((drop) =>
-    fc.nat(1_000).map((seed) => backlog(["u", "v", "w", "x", "y", "z"], { drop, seed })),
-  ),
-  fc.constant(backlog(["__proto__", "boot", "", "a b", "a:b"])),
-  fc.constant(backlog(["x"], { awayMs: 30_000 })),
-  fc.constant(backlog(Array.from({ length: 300 }, (_, i) => `k${i}`))),
+  backlog(["__proto__", "boot", "", "a b", "a:b"]),
+  backlog(["x"], { awayMs: 30_000 }),
+  backlog(Array.from({ length: 300 }, (_, i) => `k${i}`)),
 ];
 
 const converging = (quorums: readonly Quorum[], crash: number): fc.Arbitrary<StoreScenario> =>
@@ -166,6 +176,8 @@ const dying = fc
   .map(coordinatorDies);
 const atRest = (scenario: StoreScenario): StoreScenario =>
   withLocals(scenario, IDLE_MS, ["x", "y"]);
+
+export const hintsThenIdle = [0, 3].map(twoHints).map(atRest);
 
 export const putsThenIdle = fc
   .oneof({ weight: 4, arbitrary: converging(STRICT_QUORUMS, 80) }, { weight: 1, arbitrary: dying })

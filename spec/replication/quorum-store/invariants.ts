@@ -2,7 +2,7 @@
 import { equal, holds, type Fault, type Invariant, type Run, type World } from "kata/harness";
 import type { Json } from "kata/kit";
 import type * as Stub from "../../../katas/replication/quorum-store/stub.ts";
-import { IDLE_MS, isLast, REPLICAS, replicasOf, RETRY_MS, type StoreScenario } from "./cluster.ts";
+import { isLast, REPLICAS, replicasOf, type StoreScenario } from "./cluster.ts";
 
 type Op = World["history"][number];
 type Put = Extract<Stub.Request, { op: "put" }>;
@@ -129,23 +129,6 @@ export const replicasAgree: Invariant = {
       first.set(key, other);
       if (other.value === value) return undefined;
       return `${other.node} holds ${other.value} as ${key}, ${node} holds ${value}`;
-    };
-  },
-};
-
-export const quietWhenIdle: Invariant = {
-  name: "an idle node sends each peer at most one message per retryMs",
-  on: ["send"],
-  start: () => {
-    const sent = new Map<string, number>();
-    return ({ at, node, peer }) => {
-      if (at < IDLE_MS || node === peer) return undefined;
-      const link = `${node} to ${peer}`;
-      const count = (sent.get(link) ?? 0) + 1;
-      sent.set(link, count);
-      const spanMs = at - IDLE_MS;
-      if (count <= Math.floor(spanMs / RETRY_MS) + 2) return undefined;
-      return `${count} messages from ${link} within ${spanMs} ms`;
     };
   },
 };

@@ -1,8 +1,7 @@
 /** Grades quorum-store on what clients see under faults, and on what replicas hold afterward. */
-import fc from "fast-check";
-import { defineSpec } from "kata/harness";
+import { defineSpec, quietAfter } from "kata/harness";
 import type * as Stub from "../../../katas/replication/quorum-store/stub.ts";
-import { optionsOf, TIMEOUT_MS } from "./cluster.ts";
+import { IDLE_MS, optionsOf, RETRY_MS, TIMEOUT_MS } from "./cluster.ts";
 import * as inputs from "./inputs.ts";
 import {
   acknowledgedPutsSurvive,
@@ -10,13 +9,11 @@ import {
   answersInForm,
   holdsFresh,
   holdsFreshAfterRead,
-  quietWhenIdle,
   readsFresh,
   replicasAgree,
   succeedsOnlyWithQuorum,
 } from "./invariants.ts";
-import { cutOffStory, lateResponses } from "./stories.ts";
-import { WITNESSES } from "./witnesses.ts";
+import * as stories from "./stories.ts";
 
 /** Just over the node's timeout plus 5 ms each way. */
 const CLIENT_TIMEOUT_MS = TIMEOUT_MS + 11;
@@ -25,7 +22,7 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
   const cluster = { createNode, options: optionsOf, clientTimeoutMs: CLIENT_TIMEOUT_MS };
   const liveCluster = { ...cluster, live: answersFinalLocals };
 
-  check.example(cutOffStory, cluster);
+  check.example(stories.cutOff, cluster);
 
   check.simulation(
     "fresh-reads",
@@ -34,8 +31,8 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
       rule: [2, 3, 4, 5, 11],
       points: 30,
       runs: 300,
-      examples: WITNESSES["fresh-reads"],
-      once: [fc.constant(lateResponses)],
+      everyCrashIn: [stories.overwrite],
+      stories: [stories.lateResponses],
     },
     inputs.getsAndPuts,
     { ...cluster, clientTimeoutMs: 600, invariants: [readsFresh, answersInForm] },
@@ -48,7 +45,7 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
       rule: [2, 11],
       points: 15,
       runs: 250,
-      examples: WITNESSES["durable-acks"],
+      everyCrashIn: [stories.storedEverywhere],
     },
     inputs.powerCuts,
     { ...cluster, check: acknowledgedPutsSurvive },
@@ -85,8 +82,8 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
       rule: 7,
       points: 15,
       runs: 200,
-      examples: WITNESSES["hinted-handoff"],
-      once: inputs.backlogs,
+      once: inputs.lossyBacklogs,
+      stories: [stories.cutOff, ...inputs.backlogs],
     },
     inputs.missedPuts,
     { ...liveCluster, invariants: [holdsFresh] },
@@ -99,10 +96,10 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
       rule: [4, 7, 8, 10, 12],
       points: 10,
       runs: 200,
-      examples: WITNESSES["converges"],
+      everyCrashIn: inputs.hintsThenIdle,
     },
     inputs.putsThenIdle,
-    { ...liveCluster, invariants: [replicasAgree, holdsFresh, quietWhenIdle] },
+    { ...liveCluster, invariants: [replicasAgree, holdsFresh, quietAfter(IDLE_MS, RETRY_MS)] },
   );
 
   check.simulation(
