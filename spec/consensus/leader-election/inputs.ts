@@ -2,6 +2,8 @@
 import fc from "fast-check";
 import {
   arbScenario,
+  FOREVER,
+  scenario,
   type Fault,
   type PlannedOp,
   type Scenario,
@@ -31,11 +33,11 @@ function clusters<Setup = null>(
 }
 
 /** Queries every node at the end, so silent nodes get checked too. */
-export function finalRequests(endsAt: number, nodes = 7): PlannedOp<Stub.Request>[] {
+function finalRequests(endsAt: number): PlannedOp<Stub.Request>[] {
   const ask = (node: number): PlannedOp<Stub.Request> => {
     return { at: endsAt - 20, client: node, node, req: { type: "leader" } };
   };
-  return Array.from({ length: nodes }, (_, node) => ask(node));
+  return Array.from({ length: 7 }, (_, node) => ask(node));
 }
 
 interface Crashes {
@@ -56,7 +58,7 @@ function crashing(
       maxDown: (nodes) => nodes - 1,
       setup: fc.record({ permanent: fc.nat(255) }),
     },
-  ).map((scenario) => ({ ...scenario, faults: scenario.faults.map(asCrash(scenario.setup)) }));
+  ).map((drawn) => ({ ...drawn, faults: drawn.faults.map(asCrash(drawn.setup)) }));
 }
 
 const asCrash =
@@ -64,7 +66,7 @@ const asCrash =
   (fault: Fault, i: number): Fault => {
     if (fault.kind !== "crash" && fault.kind !== "crashOn") return fault;
     const isPermanent = (((setup?.permanent ?? 0) >> i) & 1) === 1;
-    const forMs = isPermanent ? -2 : Math.min(fault.for, 500);
+    const forMs = isPermanent ? FOREVER : Math.min(fault.for, 500);
     if (fault.kind === "crashOn") return { ...fault, for: forMs };
     return { ...fault, for: forMs, at: fault.at >> 1 };
   };
@@ -91,35 +93,23 @@ export const returning: Scenarios<Return> = clusters<Return>(
       againForMs: fc.integer({ min: 1, max: 400 }),
     }),
   },
-).map((scenario) => {
-  const { setup, nodes } = scenario;
-  if (setup === undefined) return scenario;
-  const { at, forMs, nth, againForMs } = setup;
-  const node = nodes - 1;
-  return {
-    ...scenario,
-    faults: [
-      { kind: "crash", node, at, for: forMs },
-      { kind: "crashOn", node, effect: "send", nth, for: againForMs },
-    ],
-  };
+).map((drawn) => {
+  const { at, forMs, nth, againForMs } = drawn.setup!;
+  const highest = drawn.nodes - 1;
+  return scenario(drawn)
+    .crash(highest, { at, forMs })
+    .crashOn(highest, "send", { nth, forMs: againForMs });
 });
 
 /** Asks a node just after it has come back, too. */
 function askAfterBoots(
-  scenario: Scenario<Stub.Request, Crashes | Return>,
+  drawn: Scenario<Stub.Request, Crashes | Return>,
 ): Scenario<Stub.Request, Crashes | Return> {
-  const asked = scenario.faults.flatMap((fault, i) => {
-    if (fault.kind !== "crash" || fault.for < 0) return [];
-    const { node, at, for: forMs } = fault;
-    return [5, 45, 85].map((later, k) => ({
-      at: at + forMs + later,
-      client: 6 + 3 * i + k,
-      node,
-      req: request,
-    }));
-  });
-  return { ...scenario, ops: [...scenario.ops, ...asked] };
+  return drawn.faults.reduce((asked, fault) => {
+    if (fault.kind !== "crash" || fault.for < 0) return asked;
+    const backAt = fault.at + fault.for;
+    return asked.requests(backAt + 5, fault.node, [request, request, request], { everyMs: 40 });
+  }, scenario(drawn));
 }
 
 const SIZES = [3, 1, 2, 4, 5, 6, 7];

@@ -1,5 +1,5 @@
 /** Budgets of `leader-election`: the messages and the time of a fail-over, and time to run. */
-import { calm, defineBench, simulate, type Run } from "kata/harness";
+import { defineBench, scenario, simulate, type Run } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/leader-election/stub.ts";
 
 const options: Stub.Options = { maxDelay: 40, heartbeatEvery: 100 };
@@ -7,8 +7,8 @@ const DIES_MS = 1_500;
 
 /** Seven nodes whose leader crashes. */
 function run({ createNode }: typeof Stub, lengthMs: number): Run {
-  const faults = [{ kind: "crash" as const, node: 6, at: DIES_MS, for: -2 }];
-  return simulate(calm({ nodes: 7, lengthMs, base: 10, faults }), createNode, { options });
+  const cluster = scenario(7, { healAt: lengthMs, profile: { base: 10 } });
+  return simulate(cluster.crash("n6", { at: DIES_MS }), createNode, { options });
 }
 
 export const bench = defineBench<typeof Stub>("leader-election", {

@@ -12,10 +12,10 @@ import {
   settles,
   staysSilent,
 } from "./invariants.ts";
-import * as witnesses from "./witnesses.ts";
+import * as stories from "./stories.ts";
 
 defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
-  check.example(witnesses.example, { createNode, options });
+  check.example(stories.example, { createNode, options });
 
   check.simulation(
     "highest-wins",
@@ -24,7 +24,7 @@ defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
       rule: [1, 4, 5],
       points: 20,
       runs: 60,
-      examples: witnesses.COLD_STARTS,
+      stories: [stories.coldStart],
     },
     inputs.coldStarts,
     { createNode, options, invariants: [settles] },
@@ -37,7 +37,8 @@ defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
       rule: [1, 4],
       points: 25,
       runs: 350,
-      examples: witnesses.FAIL_OVERS,
+      everyCrashIn: [stories.coldStart],
+      stories: stories.failOvers,
     },
     inputs.crashes,
     { createNode, options, invariants: [settles] },
@@ -50,7 +51,7 @@ defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
       rule: [1, 4, 5],
       points: 15,
       runs: 100,
-      examples: witnesses.TAKE_OVERS,
+      stories: [stories.leaderReturns, ...stories.halfAnnounced],
     },
     inputs.returning,
     { createNode, options, invariants: [settles] },
@@ -63,7 +64,7 @@ defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
       rule: 3,
       points: 10,
       runs: 200,
-      examples: witnesses.LOWER_ONES,
+      stories: [stories.lateHeartbeat],
     },
     inputs.crashes,
     { createNode, options, invariants: [neverLower, passesNobodyOver] },
@@ -76,7 +77,7 @@ defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
       rule: 7,
       points: 10,
       runs: 20,
-      examples: witnesses.LATE_OUTPUTS,
+      stories: stories.longRuns,
     },
     inputs.rareCrashes,
     { createNode, options, invariants: [staysSilent] },
@@ -89,7 +90,7 @@ defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
       rule: [2, 6],
       points: 10,
       runs: 150,
-      examples: witnesses.QUESTIONS,
+      stories: stories.questions,
     },
     inputs.requestsDuringCrashes,
     { createNode, options, invariants: [answersAgree], live: answersAtOnce },
@@ -102,7 +103,7 @@ defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
       rule: 8,
       points: 10,
       runs: 20,
-      examples: witnesses.IDLE,
+      stories: stories.idle,
     },
     inputs.healthy,
     { createNode, options, invariants: [isQuiet] },

@@ -1,0 +1,81 @@
+/** Scenarios built around one specific failure. */
+import { scenario, type ScenarioBuilder } from "kata/harness";
+import type { Request } from "../../../katas/consensus/leader-election/stub.ts";
+
+type Story = ScenarioBuilder<Request>;
+
+const ask: Request = { type: "leader" };
+
+/** Ends 1 s after `healAt`, by asking every node, so that silent ones are checked too. */
+function story(nodes: number, { base = 1, healAt = 400 } = {}): Story {
+  const settings = { healAt, settle: 1_000, maxDown: nodes - 1 };
+  return scenario<Request>(nodes, { ...settings, profile: { base, shuffleTies: true } }).request(
+    healAt + 980,
+    "all",
+    ask,
+  );
+}
+
+/** The run that `kata debug --trace` shows. */
+export const example = scenario<Request>(3, { healAt: 760, profile: { base: 10 } })
+  .crash("n2", { at: 250 })
+  .request(740, "n0", ask);
+
+export const coldStart = story(3);
+
+/** The leader is back after the next node has taken over. */
+export const leaderReturns = story(3).crash("n2", { forMs: 262 });
+
+export const failOvers = [
+  story(3).crash("n2", { at: 300 }),
+  story(3).crash("n2"),
+  story(4).crash(["n2", "n3"]),
+  leaderReturns,
+  // The leader is gone, and the nodes between n0 and it are left to notice.
+  story(5).crash("n4", { forMs: 400 }).crash("n0", { forMs: 1 }),
+  // The lowest comes back, and must say again whom it follows.
+  story(3).crash("n0", { at: 1, forMs: 399 }),
+  // The leader crashes after settling, or much later.
+  story(3, { base: 10, healAt: 1_001 }).crash("n2", { at: 1_000 }),
+  story(3, { healAt: 60_001 }).crash("n2", { at: 60_000 }),
+  // Every leader crashes in turn, until only n0 is left.
+  [6, 5, 4, 3, 2, 1].reduce(
+    (before, node) => before.crash(node, { at: 1_200 * (7 - node) }),
+    story(7, { healAt: 7_201 }),
+  ),
+];
+
+/** The leader dies after half of its announcement, or returns just as the others time out. */
+export const halfAnnounced = [
+  story(3).crashOn("n2", "send", { forMs: 82 }),
+  story(3).crashOn("n2", "send", { nth: 1, forMs: 181 }),
+];
+
+/** A heartbeat of n1 is on its way when n2 comes back. */
+export const lateHeartbeat = story(3, { base: 40, healAt: 500 }).crash("n2", { forMs: 420 });
+
+export const longRuns = [
+  story(3, { healAt: 20_000 }),
+  // The leader is down for a little longer than it takes to settle.
+  story(3, { base: 0, healAt: 20_000 }).crash("n2", { forMs: 1_163 }),
+];
+
+export const questions = [
+  ...halfAnnounced,
+  // Before the node has said anything.
+  story(3).request(0, "n0", ask),
+  // When it comes back, while the leader that it had is gone.
+  story(3, { base: 0 }).crash("n2").crash("n0", { at: 1, forMs: 1 }).request(47, "n0", ask),
+  // Long after the leader has come back.
+  story(3, { base: 0 }).crash("n2", { at: 1, forMs: 262 }).request(1_300, "n0", ask),
+  // Repeatedly, in a settled cluster.
+  story(3, { base: 20 }).requests(1_000, "n0", [ask, ask, ask, ask], { everyMs: 50 }),
+  // After a minute of uptime.
+  story(3, { healAt: 60_000 }).request(60_000, "n0", ask),
+];
+
+/** Long enough to count messages for 10 s after settling. */
+export const idle = [3, 7].flatMap((nodes) => {
+  const healthy = story(nodes, { healAt: 11_000 });
+  return [healthy, healthy.crash(nodes - 1, { at: 1_000 })];
+});
