@@ -1,21 +1,10 @@
 /** Cluster-wide rules: at most one leader per term, and eventually a stable one. */
-import { equal, holds, type Invariant, type Run } from "kata/harness";
+import { equal, holds, onOutputs, type Invariant, type Run } from "kata/harness";
+import { electionSafety } from "kata/harness/check";
 import type * as Stub from "../../../katas/consensus/raft-election/stub.ts";
 import { ELECTED_MS, HEAL_MS } from "./inputs.ts";
 
-export const oneLeader: Invariant = {
-  name: "one leader per term",
-  on: ["emit"],
-  start: () => {
-    const leaders = new Map<number, string>();
-    return ({ node, data }) => {
-      const { term } = data as Stub.Output;
-      const other = leaders.get(term) ?? node;
-      leaders.set(term, node);
-      return other === node ? undefined : `two leaders in term ${term}: ${other} and ${node}`;
-    };
-  },
-};
+export const oneLeader = onOutputs(electionSafety<Stub.Output>(({ term }, node) => [term, node]));
 
 const WHEN = `${ELECTED_MS - HEAL_MS} ms after the last fault`;
 
