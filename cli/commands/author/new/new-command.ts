@@ -43,6 +43,9 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
       `See what is left to do:       ${command} author verify ${slug}`,
       ...(pack === undefined ? [`Try it as a candidate would:  kata start ${slug}`] : []),
       "The guide:                    docs/writing-a-kata.md",
+      ...(kata.kind === "simulation"
+        ? ["For clusters:                 docs/cluster-katas.md"]
+        : []),
       "",
     ].join("\n"),
   );
