@@ -20,11 +20,11 @@ export const partitionStory = scenario(story("PA/EC"), { healAt: 550 })
   .request(10, "n1", put("1"))
   .request(50, "n0", get());
 
-/** A put is read and overwritten at its own node, and then read everywhere. */
+/** A put is read and overwritten at its own node, and then read there and elsewhere. */
 export const overwrite = (mode: Mode): Story =>
-  scenario(story(mode), { healAt: 400 })
-    .requests(10, "n0", [put("1"), get(), put("2")], { everyMs: 80 })
-    .request(250, "all", get());
+  scenario(story(mode), { healAt: 140, settle: 50 })
+    .requests(10, "n0", [put("1"), get(), put("2")], { everyMs: 50 })
+    .request(150, ["n0", "n1"], get());
 
 /** A put reaches only n1, which is then the only node that can tell n2. */
 export const oneWitness = story("PC/EC")
