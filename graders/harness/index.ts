@@ -39,6 +39,7 @@ export {
   type Surroundings,
   type System,
 } from "./scripts/system.ts";
+export { withSteps } from "./scripts/with-steps.ts";
 export { withSweep } from "./sweep.ts";
 export { inBatches } from "./in-batches.ts";
 export { drainMicrotasks } from "./ambient-guard.ts";

@@ -61,6 +61,11 @@ export function integer(min: number, max: number, usual: readonly number[]): Dom
   return { ...domainOf(usual), edges, largest };
 }
 
+/** A time relative to that of the call: -5 is 5 ms before it. It is never below 0. */
+export function instant(offsetsMs: readonly number[]): Domain<number> {
+  return { ...domainOf(offsetsMs), largest: Math.max(...offsetsMs), role: "instant" };
+}
+
 /** Like a plain list, with edge values of your own. The last usual value counts as the largest. */
 export function oneOf<T>(usual: readonly T[], edges: readonly T[]): Domain<T> {
   return { ...domainOf(usual), edges };

@@ -8,8 +8,8 @@ export interface Domain<T = unknown> {
   readonly largest: T;
   /** How many of the usual values the short sequences go through. */
   readonly enumerated: number;
-  /** A `key` names an entry. An `id` is new in each call. A `value` is stored and read back. */
-  readonly role?: "key" | "id" | "value";
+  /** Set by the function of `arg` that has this name. */
+  readonly role?: "key" | "id" | "value" | "instant";
   /** Set for an options object. */
   readonly fields?: Fields;
 }

@@ -136,7 +136,10 @@ export function scriptOf(
       continue;
     }
     const { method, args: domains } = move.operation;
-    const args = domains?.map(({ role }, i) => (role === "id" ? nthId(ids++) : move.args[i]));
+    const args = domains?.map(({ role }, i) => {
+      if (role === "id") return nthId(ids++);
+      return role === "instant" ? Math.max(0, atMs + Number(move.args[i])) : move.args[i];
+    });
     steps.push(new LazyStep(method, args, gapsMs.length > 0 ? atMs : undefined));
   }
   return { setup, steps };

@@ -10,6 +10,7 @@ import type { ScriptOptions } from "./recipe.ts";
 import { scripts } from "./scripts.ts";
 import type { CallScript } from "./step.ts";
 import { system } from "./system.ts";
+import { withSteps } from "./with-steps.ts";
 
 interface Setup {
   upper?: boolean;
@@ -195,6 +196,12 @@ test("every two values of different columns meet", () => {
   fc.assert(property, { seed: 1, numRuns: 30 });
 });
 
+test("an instant follows the time of its call", () => {
+  const mixed = scripts({ writes: { at: [1, arg.instant([-2])] }, gapsMs: [1] });
+  const steps = fc.sample(mixed, { seed: 1, numRuns: 20 }).flatMap((script) => script.steps);
+  expect(steps.map(({ args }) => args[0])).toEqual(steps.map(({ atMs }) => Math.max(0, atMs! - 2)));
+});
+
 describe("a failure", () => {
   test.each([1, 2, 3, 4, 5])('prefers "B" against "a" to surrogates (seed %i)', async (seed) => {
     class Locale extends Store {
@@ -253,6 +260,14 @@ describe("a system", () => {
       undefined,
       2,
     ]);
+  });
+
+  test("a wrapper adds steps, and passes the others on", () => {
+    const set = system({}, () => withSteps(new Set(), { fill: () => "filled" }));
+    const play = set.subject({}, {});
+    play(call("add", 1));
+    expect([play(call("fill")), play(call("size"))]).toEqual(["filled", 1]);
+    expect(() => play(call("missing"))).toThrow("missing is not a function");
   });
 
   test("variants keep to their calls and setups, and sweep only their stories", () => {

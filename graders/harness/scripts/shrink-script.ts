@@ -79,6 +79,7 @@ function* simplerArguments(recipe: Recipe, steps: readonly Step[]): Generator<St
     const domains = domainsOf(recipe, step) ?? [];
     const args = domains.map((_, i) => (i < step.args.length ? step.args[i] : ABSENT));
     for (const [i, domain] of domains.entries()) {
+      if (domain.role === "instant") continue;
       for (const simpler of simplerValues(domain, args[i])) {
         yield steps.with(index, rebuilt(recipe, step, args.with(i, simpler), step.atMs));
       }
@@ -96,11 +97,16 @@ function* earlierTimes(recipe: Recipe, steps: readonly Step[]): Generator<Step[]
       earlierMs;
       earlierMs = Math.trunc(earlierMs / 2)
     ) {
-      yield steps.map((step, i) =>
-        i < index ? step : rebuilt(recipe, step, step.args, (step.atMs ?? 0) - earlierMs),
-      );
+      yield steps.map((step, i) => (i < index ? step : movedEarlier(recipe, step, earlierMs)));
     }
   }
+}
+
+function movedEarlier(recipe: Recipe, step: Step, byMs: number): Step {
+  const args = step.args.map((value, i) =>
+    domainsOf(recipe, step)?.[i]?.role === "instant" ? Math.max(0, Number(value) - byMs) : value,
+  );
+  return rebuilt(recipe, step, args, (step.atMs ?? 0) - byMs);
 }
 
 function domainsOf({ operations }: Recipe, step: Step): readonly Domain[] | undefined {
