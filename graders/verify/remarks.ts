@@ -1,5 +1,7 @@
 import type { Finding } from "../content/model/finding.ts";
 import type { Kata } from "../content/model/kata.ts";
+import type { DeclaredProperty } from "../content/model/outcome.ts";
+import { STOCK_MISTAKES } from "./stock/stock-mistakes.ts";
 
 /** Checks that the first release did not have. */
 const NEWER_CHECKS: ReadonlySet<string> = new Set([
@@ -16,12 +18,17 @@ export function isLegacy({ paths, manifest }: Kata): boolean {
 
 /**
  * An upgrade must not reject a kata that used to pass, so the newer checks only remark on legacy
- * katas.
+ * katas, and the newer stock mistakes only on specs without a sweep.
  */
 export function separateRemarks(
   kata: Kata,
   found: readonly Finding[],
+  declared: readonly DeclaredProperty[],
 ): { findings: Finding[]; remarks: Finding[] } {
-  const isRemark = ({ check }: Finding): boolean => isLegacy(kata) && NEWER_CHECKS.has(check);
+  const hasSweep = declared.some(({ sweeps }) => sweeps === true);
+  const excused = STOCK_MISTAKES.filter(({ needsSweep }) => needsSweep && !hasSweep);
+  const isRemark = ({ check, about }: Finding): boolean =>
+    (isLegacy(kata) && NEWER_CHECKS.has(check)) ||
+    (check === "stock-mistakes" && excused.some(({ id }) => id === about));
   return { findings: found.filter((it) => !isRemark(it)), remarks: found.filter(isRemark) };
 }

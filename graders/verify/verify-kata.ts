@@ -141,7 +141,7 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
       ...pointToEntries(found, wrongs),
     ];
     const { findings: left, waived } = applyWaivers(kata, all, { isComplete });
-    const { findings, remarks } = separateRemarks(kata, left);
+    const { findings, remarks } = separateRemarks(kata, left, evidence?.declared ?? []);
     const isBusy =
       findings.some(({ timing }) => timing === "clear") &&
       (await job(() => Promise.resolve(isMachineBusy()), { alone: true }));

@@ -3,6 +3,8 @@ import { children, type Node, type Program, unwrap } from "../../grading/run/sta
 /** Text to insert into the source at an offset. */
 export type Insertion = readonly [at: number, text: string];
 export type Of<Type extends Node["type"]> = Node & { readonly type: Type };
+/** A function that a spec can call. */
+export type Entry = Of<"MethodDefinition">["value"];
 
 /** Methods that add to a collection. */
 export const ADDS: readonly string[] = ["set", "add", "push"];
@@ -73,4 +75,36 @@ export function insert(source: string, insertions: readonly Insertion[]): string
   return insertions
     .toSorted(([a], [b]) => a - b)
     .reduceRight((text, [at, added]) => text.slice(0, at) + added + text.slice(at), source);
+}
+
+export function wrapReceivers(
+  program: Program,
+  methods: readonly string[],
+  wrapper: string,
+): Insertion[] {
+  return nodesIn(program, "CallExpression")
+    .flatMap((call) => receiverOf(call, methods) ?? [])
+    .flatMap((receiver) => around(receiver, `${wrapper}(`, ")"));
+}
+
+/** The exported functions, and the constructors and public methods of the exported classes. */
+export function entriesOf(program: Program): Entry[] {
+  const members = exported(program, "ClassDeclaration").flatMap((owner) => [
+    ...nodesIn(owner, "MethodDefinition").filter(({ kind }) => kind === "constructor"),
+    ...methodsOf(owner),
+  ]);
+  return [...exported(program, "FunctionDeclaration"), ...members.map(({ value }) => value)];
+}
+
+/** The function that creates a cluster node, if the reference is one. */
+export function createNodeOf(program: Program): Entry | undefined {
+  return exported(program, "FunctionDeclaration").find(({ id }) => nameOf(id) === "createNode");
+}
+
+/** The fields of one exported interface, or of all of them. */
+export function fieldsOf(program: Program, name?: string): Of<"TSPropertySignature">[] {
+  return exported(program, "TSInterfaceDeclaration")
+    .filter(({ id }) => name === undefined || id.name === name)
+    .flatMap(({ body }) => body.body)
+    .filter((member) => member.type === "TSPropertySignature");
 }

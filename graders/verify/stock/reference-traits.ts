@@ -5,7 +5,7 @@ import {
   targets,
   unwrap,
 } from "../../grading/run/static/syntax.ts";
-import { exported, nameOf, rootOf } from "./reference-source.ts";
+import { createNodeOf, nameOf, receiverOf, rootOf } from "./reference-source.ts";
 
 /** What a reference can do, judging by its syntax. Calls are resolved by name alone. */
 
@@ -36,9 +36,25 @@ export function canMutateAndRefuse(program: Program): boolean {
     });
 }
 
+/** Whether one call to a cluster node can both write to its storage and reply. */
+export function canStoreAndReply(program: Program): boolean {
+  const functions = descendants(program).flatMap(namedFunction);
+  return functions
+    .filter(([name]) => /^on[A-Z]/.test(name))
+    .map(([, handler]) => reachableFrom(handler, functions))
+    .some((code) => code.some(isStorageWrite) && code.some((it) => receiverOf(it, ["reply"])));
+}
+
+/** `storage.set()` or `ctx.storage.set()`. */
+export function isStorageWrite(node: Node): boolean {
+  const receiver = receiverOf(node, ["set"]);
+  const last = receiver?.type === "MemberExpression" ? receiver.property : receiver;
+  return last !== undefined && /^#?storage$/.test(keyOf(last));
+}
+
 /** The simulator copies every value that enters or leaves a cluster node. */
 export function isClusterNode(program: Program): boolean {
-  return exported(program, "FunctionDeclaration").some(({ id }) => nameOf(id) === "createNode");
+  return createNodeOf(program) !== undefined;
 }
 
 function descendants(node: Node): Node[] {

@@ -49,10 +49,104 @@ test.each([
     [9, 131_072],
   ],
 ])("%s behaves as described (%#)", async (id, source, script, expected) => {
-  const { prelude, plant } = STOCK_MISTAKES.find((it) => it.id === id)!;
-  const [insertions = []] = plant((await parseModule(source)) as Program);
-  const { code } = transformSync("planted.ts", prelude + insert(source, insertions));
-  expect(
-    runInThisContext(`(() => { ${code.replace("export ", "")} ${SETUP} ${script} })()`),
-  ).toEqual(expected);
+  expect((await runVariants(id, source, script))[0]).toEqual(expected);
 });
+
+const INDEX = `export interface RangeOptions { from?: string; to?: string; limit?: number; skip?: number }
+export class Index {
+  #keys = new Set<string>();
+  add(key: string) { this.#keys.add(key) }
+  delete(key: string) { this.#keys.delete(key) }
+  keys(): string[] { return [...this.#keys] }
+  range({ from, to, limit = 9, skip = 0 }: RangeOptions = {}) { return [from, to, limit, skip] }
+}`;
+const GROWTH = "| Growth: an add, by number of keys (200–20,000) | 5× reference |";
+
+test("drops-falsy drops each number alone and all strings together, unless the default is falsy", async () => {
+  const script = `return new Index().range({ from: "", to: "", limit: 0, skip: 0 })`;
+  expect(await runVariants("drops-falsy", INDEX, script)).toEqual([
+    ["", "", 9, 0],
+    [undefined, undefined, 0, 0],
+  ]);
+  const take = "export function take(cost = 1) { return cost }";
+  expect(await runVariants("drops-falsy", take, "return [take(0), take(2)]")).toEqual([[1, 2]]);
+});
+
+test.each(["options: Options", "{ ...options }: Options", "{ ...options }: Options = {}"])(
+  "options-clash loses an option only beside another (%s)",
+  async (parameter) => {
+    const source = `export interface Options { a?: number; b?: number }
+      export function read(${parameter}) { return options }`;
+    const script = "return [read({ b: 2 }), read({ a: 1, b: 2 })]";
+    expect(await runVariants("options-clash", source, script)).toEqual([[{ b: 2 }, { a: 1 }]]);
+  },
+);
+
+test("overflows throws past 10,000 elements, and applies only if a budget grows that far", async () => {
+  const script = (count: number) =>
+    `const index = new Index(); for (let i = 0; i < ${count}; i++) index.add(i); return index.keys().length`;
+  expect(await runVariants("overflows", INDEX, script(10_000), GROWTH)).toEqual([10_000]);
+  await expect(runVariants("overflows", INDEX, script(10_001), GROWTH)).rejects.toThrow(/stack/);
+  const small = GROWTH.replace("20,000", "10,000");
+  expect(await runVariants("overflows", INDEX, script(10_001), small)).toEqual([]);
+});
+
+test("overflows spares a method that returns one page", async () => {
+  const paged = INDEX.replace("keys(): string[]", "keys(limit: number): string[]");
+  expect(await runVariants("overflows", paged, "", GROWTH)).toEqual([]);
+});
+
+test("stays-deleted needs an add before the delete", async () => {
+  const script = `const index = new Index(); index.add("a");
+    for (const key of "ab") { index.delete(key); index.add(key) }
+    return index.keys()`;
+  expect(await runVariants("stays-deleted", INDEX, script)).toEqual([["b"]]);
+});
+
+test("breaks-after-failure spares the call that meets the failure", async () => {
+  const source = `export class Meter {
+    count = 0;
+    async run(task) { try { await task() } catch {} this.count += 1; return this.count }
+  }`;
+  const script = `const meter = new Meter(), pass = async () => {}, fail = () => Promise.reject();
+    return [await meter.run(pass), await meter.run(fail), await meter.run(pass)]`;
+  expect(await runVariants("breaks-after-failure", source, script)).toEqual([[1, 2, 2]]);
+});
+
+test("skips-sync skips one sync at a time", async () => {
+  const source = "export function save(log, index) { log.sync(); index.sync() }";
+  const script = `const synced = [], file = (name) => ({ sync: () => synced.push(name) });
+    save(file("log"), file("index")); return synced`;
+  expect(await runVariants("skips-sync", source, script)).toEqual([["index"], ["log"]]);
+});
+
+test("stores-late lets sends and replies, or only replies, overtake a write that the node can read", async () => {
+  const source = `export function createNode(ctx) { return { onRequest() {
+    ctx.storage.set("a", 1); ctx.emit("stored"); ctx.send("n1", 0); ctx.reply(ctx.storage.get("a"));
+  } } }`;
+  const script = `const seen = [], note = (what) => seen.push(what);
+    createNode({ storage: { set: note }, emit: note, send: note, reply: note }).onRequest(); return seen`;
+  expect(await runVariants("stores-late", source, script)).toEqual([
+    ["n1", 1, "a", "stored"],
+    [1, "a", "stored", "n1"],
+  ]);
+});
+
+/** What the script returns with each variant of the mistake. The source is also its own stub. */
+async function runVariants(
+  id: string,
+  source: string,
+  script: string,
+  statement = "",
+): Promise<unknown[]> {
+  const { prelude, plant } = STOCK_MISTAKES.find((it) => it.id === id)!;
+  const program = (await parseModule(source)) as Program;
+  return Promise.all(
+    plant(program, { stub: program, statement }).map((insertions): unknown => {
+      const { code } = transformSync("planted.ts", prelude + insert(source, insertions));
+      return runInThisContext(
+        `(async () => { ${code.replaceAll("export ", "")} ${SETUP} ${script} })()`,
+      );
+    }),
+  );
+}

@@ -20,9 +20,13 @@ export async function tryStockMistakes({
   const { file } = kata.reference;
   const reference = readFileSync(file, "utf8");
   const program = await parseModule(reference);
-  if (typeof program === "string") return [];
+  const stub = await parseModule(readFileSync(kata.paths.stub, "utf8"));
+  if (typeof program === "string" || typeof stub === "string") return [];
+  const statement = existsSync(kata.paths.statement)
+    ? readFileSync(kata.paths.statement, "utf8")
+    : "";
   const planted = STOCK_MISTAKES.flatMap(({ id, bug, prelude, plant }) =>
-    plant(program)
+    plant(program, { stub, statement })
       .filter((insertions) => insertions.length > 0)
       .map((insertions, index): Mistake => ({
         id: `${id}.${index}`,
@@ -58,15 +62,14 @@ export async function tryStockMistakes({
     }
     const killers = runs.map(killerOf);
     if (!killers.includes(undefined)) return { id, fate: "caught", why: killers.join(", ") };
-    const isAllowed = isForbiddenBy !== undefined && !rulesOf(kata).some(isForbiddenBy);
+    const isAllowed = isForbiddenBy !== undefined && !rulesOf(statement).some(isForbiddenBy);
     return { id, fate: "survived", ...(isAllowed && { isAllowed }) };
   });
 }
 
 /** The text of each rule, with the shared rules that it cites. */
-function rulesOf({ paths }: Trial["kata"]): string[] {
-  if (!existsSync(paths.statement)) return [];
-  const { rules } = parseStatement(readFileSync(paths.statement, "utf8"));
+function rulesOf(statement: string): string[] {
+  const { rules } = parseStatement(statement);
   return [...rules.values()].map(({ text }) => text);
 }
 

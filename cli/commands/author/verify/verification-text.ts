@@ -24,9 +24,10 @@ export function verificationText(result: Verification, isCached: boolean, ctx: C
     ...notMeasured.flatMap((it) =>
       findingLines({ ...it, check: `not measured: ${it.check}` }, ctx),
     ),
-    ...result.remarks.map(({ check, message }) =>
-      wrap(style.dim(withoutControls(`remark: ${check}: ${message}`)), ctx.columns, "  ", "    "),
-    ),
+    ...result.remarks.map(({ check, message, fix }) => {
+      const text = withoutControls(`remark: ${check}: ${message}. ${fix}`);
+      return wrap(style.dim(text), ctx.columns, "  ", "    ");
+    }),
     ...waived.map(({ finding, reason }) => {
       const about = finding.about === undefined ? "" : ` (${finding.about})`;
       return wrap(style.dim(`waived: ${finding.check}${about}: ${reason}`), ctx.columns, "  ");
