@@ -25,6 +25,7 @@ const LONG_LIMIT_MS = 8_000;
 /** How many runs of a simulation are repeated to check that they depend only on their input. */
 const REPEATED_RUNS = 5;
 
+/** What a property claims, which rule it checks and what it is worth. */
 export interface PropertyMeta {
   /** What must hold, in one sentence. List it first: it is the first thing a failure prints. */
   readonly claim?: string;
@@ -42,6 +43,7 @@ export interface PropertyMeta {
   readonly replaces?: string;
 }
 
+/** The settings of a property whose inputs are generated. */
 export interface RandomMeta<T> extends PropertyMeta {
   /** Inputs tried before the random ones: the kata's test vectors and known hard cases. */
   readonly examples?: readonly T[];
@@ -51,7 +53,9 @@ export interface RandomMeta<T> extends PropertyMeta {
 
 /** Declares the properties of a spec. Write IDs as string literals so that they are searchable. */
 export class Check {
+  /** @internal */
   readonly runners: Runner[] = [];
+  /** @internal */
   traceExample: (() => TracedExample) | undefined;
 
   /**

@@ -47,6 +47,7 @@ export interface Memory<Stub extends object> extends Omit<MemoryBudget, "kind"> 
   readonly fill: (subject: Stub) => unknown;
 }
 
+/** The budgets of a kata, as `defineBench` returns them. */
 export interface Bench<Stub extends object> {
   readonly slug: string;
   readonly workloads?: readonly Workload<Stub>[];

@@ -9,6 +9,7 @@ export interface LimiterCall {
   readonly tryAcquire: readonly [key: string, cost?: number];
 }
 
+/** The setups, times and costs from which `limiterScripts` builds its scripts. */
 export interface LimiterMoves<Setup> {
   readonly setups: fc.Arbitrary<Setup>;
   /** Times worth testing, in ms, given the times of earlier calls (initially the clock's start). */
@@ -64,6 +65,7 @@ export function limiterScripts<Setup>(
 
 /** Keys that collide when they are sanitized, normalized or encoded. */
 const SIMILAR_KEYS = ["a:b", "a_b", "A:B", "a:b ", "é", "e\u0301", "\ud800", "\udc00"];
+/** One call at time 0 for each of several keys that a limiter could mistake for one another. */
 export const similarKeyCalls: LimiterCall[] = SIMILAR_KEYS.map((key): LimiterCall => ({
   at: 0,
   tryAcquire: [key],

@@ -17,8 +17,10 @@ const RUDENESS = {
   arguments: { does: "changes its arguments after each call", around: spoilArguments("call") },
   results: { does: "changes every result that it gets", around: spoilResults },
 };
+/** A way in which `check.rudeCaller` interferes with the subject. */
 export type Rudeness = keyof typeof RUDENESS;
 
+/** How `check.rudeCaller` sets up the subject, and what it may do to it. */
 export interface RudeCaller<Exports, Setup, Step> {
   /** The subject's exports that the scripts use: `{ LruCache }`. */
   readonly exports: Exports;

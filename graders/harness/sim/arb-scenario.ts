@@ -9,6 +9,7 @@ import type {
   Scenario,
 } from "../../kit/sim/scenario.ts";
 
+/** The range of scenarios that `arbScenario` generates. */
 export interface ScenarioSpec<Req, Setup> {
   /** Cluster sizes to choose from; shrinks toward the first. */
   readonly nodes: number | readonly number[];
@@ -34,6 +35,7 @@ export interface ScenarioSpec<Req, Setup> {
   readonly limits?: Partial<Limits>;
 }
 
+/** How the client requests of a scenario are generated. */
 export interface OpSpec<Req> {
   readonly request: fc.Arbitrary<Req>;
   readonly min?: number;

@@ -1,9 +1,11 @@
 import { assertHistory, type Op } from "./history.ts";
 
+/** A read or a write of one key, as `causalFault` sees it. */
 export type RegisterAccess =
   | { readonly kind: "write"; readonly key: string; readonly value: unknown }
   | { readonly kind: "read"; readonly key: string; readonly value: unknown };
 
+/** A pattern of operations that causal consistency forbids. */
 export interface CausalFault {
   readonly pattern:
     "cyclic order" | "thin-air read" | "overwritten read" | "initial value after a write";

@@ -18,6 +18,7 @@ export type CrdtStep<Update> =
   | { readonly replica: number; readonly update: Update }
   | { readonly replica: number; readonly mergeFrom: number };
 
+/** A law that `crdtLaws` found broken. */
 export interface BrokenLaw {
   readonly law:
     | "commutative"

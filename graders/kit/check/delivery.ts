@@ -17,12 +17,14 @@ interface Handling {
   readonly at: number;
 }
 
+/** The guarantee that `delivery` checks. */
 export interface DeliveryOptions {
   readonly mode: "at-most-once" | "at-least-once" | "exactly-once-effect";
   /** Whether first deliveries must follow send order within a group; default false. */
   readonly ordered?: boolean;
 }
 
+/** A way in which the deliveries to one consumer break the guarantee. */
 export interface DeliveryFault {
   readonly kind:
     "lost" | "phantom" | "duplicate" | "redelivered after ack" | "reordered within group";

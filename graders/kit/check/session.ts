@@ -14,8 +14,10 @@ export const SESSION_GUARANTEES = [
   "monotonic writes",
   "writes follow reads",
 ] as const;
+/** A guarantee that `sessionFaults` checks. */
 export type SessionGuarantee = (typeof SESSION_GUARANTEES)[number];
 
+/** Two operations of one session that break a session guarantee. */
 export interface SessionFault {
   readonly guarantee: SessionGuarantee;
   readonly key: string;

@@ -1,6 +1,7 @@
 import { PROFILES } from "./profiles.ts";
 import type { Fault, PlannedOp, Scenario } from "./scenario.ts";
 
+/** What happens in a `calm` scenario. */
 export interface CalmSpec<Req, Setup> {
   readonly nodes: number;
   /** How long the run is, in ms. */

@@ -1,5 +1,6 @@
 import { UNTIL_HEALED, type CrashPoint, type Fault, type Scenario } from "./scenario.ts";
 
+/** The crash points that `enumerateCrashes` tries. */
 export interface CrashRange {
   readonly effects: readonly CrashPoint[];
   /** Each node may crash at any of its first `upTo` effects of each kind. */

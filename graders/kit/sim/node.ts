@@ -44,6 +44,7 @@ export interface NodeContext<Msg = FreeFormat, Out = FreeFormat> {
   emit(out: Out): void;
 }
 
+/** A node's key-value store, which survives crashes. Values are JSON data. */
 export interface NodeStorage {
   /** A copy of the value, or undefined. */
   get<T = FreeFormat>(key: string): T | undefined;

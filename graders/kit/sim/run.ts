@@ -3,6 +3,7 @@ import type { Json, NodeId } from "./node.ts";
 import type { Fault } from "./scenario.ts";
 import type { Invariant, NodeOutput, TraceEvent } from "./trace-event.ts";
 
+/** How `simulate` sets up, checks and records a run. */
 export interface SimulateOptions<Options = unknown> {
   /** The second argument of createNode. */
   readonly options?: Options;
@@ -26,6 +27,7 @@ export interface SimulateOptions<Options = unknown> {
  */
 export type Outcome = "settled" | "idle" | "budget" | "zeno" | "threw" | "invariant";
 
+/** What a simulated run cost. */
 export interface RunStats {
   /** Messages between different nodes. */
   readonly sent: number;

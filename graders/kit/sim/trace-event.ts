@@ -66,6 +66,7 @@ export interface World {
   readonly history: readonly ClientOp[];
 }
 
+/** A value that a node emitted, and when. */
 export interface NodeOutput<Out = Json> extends Output<Out> {
   /** True time, in ms. */
   readonly at: number;

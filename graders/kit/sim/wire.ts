@@ -6,6 +6,7 @@ import type { CrashPoint } from "./scenario.ts";
 
 const MAX_EVENTS = 10_000;
 
+/** The cluster that a node on a `Wire` believes it is in. */
 export interface WireOptions<Options> {
   /** The cluster size that the node sees, 1 to 9. */
   readonly nodes: number;
@@ -156,16 +157,19 @@ export class Wire<Options = unknown> implements Host {
     return this.sent.splice(0);
   }
 
+  /** @internal */
   setTimer(_node: NodeRuntime, ms: number, tag: string): number {
     this.#lastTimer += 1;
     this.#timers.push({ id: this.#lastTimer, due: this.now + ms, tag });
     return this.#lastTimer;
   }
 
+  /** @internal */
   cancelTimer(_node: NodeRuntime, timer: number): void {
     this.#timers = this.#timers.filter(({ id }) => id !== timer);
   }
 
+  /** @internal */
   refuseReply({ boot }: NodeRuntime, ticket: string): string | undefined {
     const answeredIn = this.#answeredIn.get(ticket);
     if (answeredIn === undefined) return `there is no ticket ${JSON.stringify(ticket)}`;

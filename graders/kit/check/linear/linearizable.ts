@@ -4,6 +4,7 @@ import { realTimeFrontier } from "./real-time-frontier.ts";
 import { programOrderFrontier } from "./program-order-frontier.ts";
 import { search, type Frontier } from "./search.ts";
 
+/** How the search for a valid order of operations is divided and limited. */
 export interface OrderOptions<Input = unknown> {
   /**
    * Operations in different partitions touch different objects, so each partition is searched

@@ -44,6 +44,7 @@ function same(a: unknown, b: unknown): boolean {
   return a === b || (typeof a === "object" && JSON.stringify(a) === JSON.stringify(b));
 }
 
+/** An operation of the `queue` model. */
 export type QueueInput<Value> =
   { readonly op: "enq"; readonly value: Value } | { readonly op: "deq" };
 

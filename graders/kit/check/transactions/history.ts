@@ -8,6 +8,7 @@ export type VersionAccess =
   | { readonly f: "write"; readonly key: string; readonly version: number }
   | { readonly f: "read"; readonly key: string; readonly version: number };
 
+/** One transaction of a recorded history. */
 export interface Transaction<Access = ListAccess> {
   readonly id: number;
   readonly process: string;

@@ -4,6 +4,7 @@ import { shortestCycle } from "./shortest-cycle.ts";
 
 export type CycleName = "G0" | "G1c" | "G-single" | "G2";
 
+/** The verdict of `serializable`, with the anomaly if it found one. */
 export type SerializableResult =
   | { readonly verdict: "ok" }
   | {
