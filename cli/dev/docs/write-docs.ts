@@ -1,0 +1,46 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
+import { withLf } from "../../../graders/content/files/line-endings.ts";
+import { readApi } from "./read-api.ts";
+import { referencePages } from "./reference-pages.ts";
+
+/*
+ * `npm run docs`: runs `kata author docs`, then writes the reference of the harness and the kit. The
+ * reference is not part of that command because it needs the sources and prettier, which are not shipped.
+ */
+
+const args = process.argv.slice(2);
+const cli = join(PACKAGE_ROOT, "dist/cli/main.js");
+const { status } = spawnSync(process.execPath, [cli, "author", "docs", ...args], {
+  stdio: "inherit",
+});
+process.exitCode = status ?? 1;
+// With a slug, only that kata's statement is wanted.
+if (args.every((arg) => arg === "--check") && !(await updateReference(args.length > 0))) {
+  process.exitCode ||= 1;
+}
+
+/** Returns whether the reference is now complete and up to date. */
+async function updateReference(isCheck: boolean): Promise<boolean> {
+  const modules = readApi(PACKAGE_ROOT);
+  const problems = modules
+    .flatMap(({ entries }) => entries)
+    .filter(({ comment }) => comment === undefined)
+    .map(({ name, source }) => `No doc comment: ${name} in ${source}`);
+  for (const [path, page] of await referencePages(modules)) {
+    const file = join(PACKAGE_ROOT, "docs", path);
+    if (existsSync(file) && withLf(readFileSync(file, "utf8")) === page) continue;
+    if (isCheck) {
+      problems.push(`Out of date: docs/${path}`);
+      continue;
+    }
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, page);
+    console.log(`Wrote: docs/${path}`);
+  }
+  for (const problem of problems) console.error(problem);
+  if (problems.length > 0) console.error("Update the reference: npm run build && npm run docs");
+  return problems.length === 0;
+}
