@@ -62,7 +62,8 @@ export class DeclarationFile {
       const { source, specifiers } = statement;
       const declared = declaredName(statement);
       if (declared !== undefined) {
-        return [{ name: declared, comment: undefined, declaration: this.resolve(declared)! }];
+        const declaration = this.resolve(declared);
+        return declaration ? [{ name: declared, comment: undefined, declaration }] : [];
       }
       const listed = source === null ? [] : (this.#open(source.value)?.exports() ?? []);
       return specifiers.flatMap((specifier) => {
@@ -107,8 +108,8 @@ export function withoutExport(statement: Node): Node {
 
 function declaredName(statement: Node): string | undefined {
   const node = withoutExport(statement);
-  const named = node.type === "VariableDeclaration" ? node.declarations[0]! : node;
-  return "id" in named && named.id ? nameOf(named.id) : undefined;
+  const named = node.type === "VariableDeclaration" ? node.declarations[0] : node;
+  return named && "id" in named && named.id ? nameOf(named.id) : undefined;
 }
 
 function nameOf(node: Node): string {

@@ -68,12 +68,12 @@ function entryOf(
   const isHeader = own !== undefined && text.includes(`${own}\n\n`);
   const code = codeOf(declaration, { withComment: false }).replaceAll(
     new RegExp(`^(\\w+) ${declaration.name}\\b`, "gm"),
-    `$1 ${name.split(".").at(-1)!}`,
+    `$1 ${name.slice(name.lastIndexOf(".") + 1)}`,
   );
   const supporting = typesBehind(declaration, shown).map((it) => codeOf(it, { withComment: true }));
   return {
     name,
-    kind: code.replace(/^abstract /, "").split(" ")[0]!,
+    kind: code.replace(/^abstract /, "").replace(/ .*/s, ""),
     source,
     comment: comment ?? (isHeader ? undefined : own),
     code: [code, ...supporting].join("\n\n"),

@@ -81,7 +81,7 @@ function anchorOf({ kind, name }: ApiEntry): string {
 /** The first sentence. */
 function summaryOf({ comment }: ApiEntry): string {
   const [paragraph = ""] = proseOf(comment).split(/\n\n|\n```/);
-  return paragraph.replaceAll("\n", " ").split(/(?<=\.) (?=[A-Z`])/)[0]!;
+  return paragraph.replaceAll("\n", " ").split(/(?<=\.) (?=[A-Z`])/)[0] ?? "";
 }
 
 /** A doc comment as Markdown. */

@@ -38,9 +38,10 @@ async function updateReference(isCheck: boolean): Promise<boolean> {
     }
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, page);
-    console.log(`Wrote: docs/${path}`);
+    process.stdout.write(`Wrote: docs/${path}\n`);
   }
-  for (const problem of problems) console.error(problem);
-  if (problems.length > 0) console.error("Update the reference: npm run build && npm run docs");
+  for (const problem of problems) process.stderr.write(`${problem}\n`);
+  if (problems.length > 0)
+    process.stderr.write("Update the reference: npm run build && npm run docs\n");
   return problems.length === 0;
 }

@@ -36,6 +36,8 @@ export function optionalArguments(program: Program): OptionalArgument[] {
   return entriesOf(program).flatMap((entry) =>
     entry.params.flatMap((parameter) => {
       if (parameter.type !== "AssignmentPattern" || parameter.right.type !== "Literal") return [];
+      // A type such as `1000 | 1024` has no falsy value.
+      if (parameter.left.typeAnnotation?.typeAnnotation.type === "TSUnionType") return [];
       const { value } = parameter.right;
       return value && (typeof value === "number" || typeof value === "string")
         ? { entry, name: nameOf(parameter.left), fallback: JSON.stringify(value) }
