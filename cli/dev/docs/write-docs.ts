@@ -1,8 +1,9 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
 import { withLf } from "../../../graders/content/files/line-endings.ts";
+import { saveFile } from "../../../graders/content/files/save-file.ts";
 import { readApi } from "./read-api.ts";
 import { referencePages } from "./reference-pages.ts";
 
@@ -36,8 +37,7 @@ async function updateReference(isCheck: boolean): Promise<boolean> {
       problems.push(`Out of date: docs/${path}`);
       continue;
     }
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, page);
+    saveFile(file, page);
     process.stdout.write(`Wrote: docs/${path}\n`);
   }
   for (const problem of problems) process.stderr.write(`${problem}\n`);
