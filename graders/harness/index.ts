@@ -27,6 +27,7 @@ export {
 } from "./violation.ts";
 export { CallCounter } from "./call-counter.ts";
 export { call, callAt, construct, perform, type Call, type TimedCall } from "./calls.ts";
+/** The values that an argument or option of `scripts` or `timelines` can take. */
 export * as arg from "./scripts/arg.ts";
 export type { Choices, Domain } from "./scripts/domain.ts";
 export type { CallTable, ScriptOptions } from "./scripts/recipe.ts";

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
 import { withLf } from "../../../graders/content/files/line-endings.ts";
 import { saveFile } from "../../../graders/content/files/save-file.ts";
@@ -37,6 +37,7 @@ async function updateReference(isCheck: boolean): Promise<boolean> {
       problems.push(`Out of date: docs/${path}`);
       continue;
     }
+    mkdirSync(dirname(file), { recursive: true });
     saveFile(file, page);
     process.stdout.write(`Wrote: docs/${path}\n`);
   }
