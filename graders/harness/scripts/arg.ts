@@ -19,7 +19,7 @@ const WORD_LIMITS = [2 ** 31, 2 ** 32 + 1];
 /**
  * Names an entry. Short sequences use the first two, and large scripts make up sorted strings.
  * @param usual default "a" to "d"
- * @param edges default "", "__proto__", and strings that differ in case or sort unexpectedly
+ * @param edges default "", `"__proto__"`, and strings that differ in case or sort unexpectedly
  */
 export function key<T = string>(
   usual: readonly T[] = LETTERS as T[],
