@@ -10,7 +10,6 @@ import {
   type Operation,
   type Recipe,
   scriptOf,
-  takesKey,
 } from "./recipe.ts";
 import { firstSetup, largestSetup } from "./setups.ts";
 import { type CallScript, LazyStep, type Step } from "./step.ts";
@@ -22,9 +21,6 @@ const LONG_STEPS = 1_000;
 const LONG_PAUSES_MS = [25 * 3_600_000, 2 ** 31, 2 ** 32];
 /** Past 256, and few enough for a naive model. */
 const SORTED_ENTRIES = 300;
-/** Designs tend to clean up after 16, 32 or 64 stale entries. */
-const CHURN_CALLS = 70;
-const CHURNED_SCRIPTS = 8;
 
 /** One long history on the first setup and one on the largest, with pauses of up to 50 days. */
 export function longHistories(recipe: Recipe): Script[] {
@@ -37,32 +33,17 @@ export function longHistories(recipe: Recipe): Script[] {
   });
 }
 
-/** Mixed calls with a flood of writes to another key in between, to set off a design's clean-up. */
-export function churnedHistories(recipe: Recipe): Script[] {
-  const keyed = recipe.writes.filter(takesKey);
-  if (!hasStringKeys(recipe) || keyed.length === 0 || recipe.finish.length > 0) return [];
-  const draw = new Draw(recipe, new SeededRandom(3));
-  const flood = Array.from({ length: CHURN_CALLS }, () =>
-    keyed.map((it) => moveOn(it, "z")),
-  ).flat();
-  const pauses = recipe.gapsMs.length > 0 ? [0, 4 * Math.max(...recipe.gapsMs)] : [0];
-  return Array.from({ length: CHURNED_SCRIPTS }, () => {
-    const blocks = [8, 4, 4, 4, 4].map((count) => draw.moves(count));
-    const look = lookAt(recipe, keysIn(blocks.flat()));
-    const moves = blocks.flatMap((block, i) => (i === 0 ? block : [...flood, ...block]));
-    return scriptOf(recipe, largestSetup(recipe), [
-      ...moves,
-      ...pauses.flatMap((ms) => [ms, ...look]),
-    ]);
-  });
-}
-
 /** Entries added in ascending and in descending order, then the largest calls. */
 export function sortedEntries(recipe: Recipe): Script[] {
   const size = Math.min(SORTED_ENTRIES, recipe.maxSize);
   const ascending = Array.from({ length: size }, (_, i) => entry(recipe, i));
   const ends = keysIn([ascending[0]!, ascending.at(-1)!]);
-  const after = [...recipe.finish, ...lookAt(recipe, ends), ...largestCalls(recipe)];
+  const after = [
+    ...recipe.finish,
+    ...lookAt(recipe, ends),
+    ...largestCalls(recipe),
+    ...lookAt(recipe, ends),
+  ];
   return [
     scriptOf(recipe, largestSetup(recipe), [...ascending, ...after]),
     scriptOf(recipe, firstSetup(recipe), [...ascending.toReversed(), ...after]),
@@ -90,12 +71,12 @@ function entry(recipe: Recipe, index: number): Exclude<Move, number> {
   return moveOn(recipe.writes[0]!, key);
 }
 
-/** Reads first and last, because a write may take everything away. */
+/** Reads first, because a write may take everything away. */
 function largestCalls({ reads, writes, finish }: Recipe): Move[] {
   const largest = (operation: Operation): Move => moveOf(operation, (domain) => domain.largest);
-  return [...reads, ...writes, ...reads].flatMap((operation) => [largest(operation), ...finish]);
+  return [...reads, ...writes].flatMap((operation) => [largest(operation), ...finish]);
 }
 
-function hasStringKeys({ writes: [adds] }: Recipe): boolean {
+export function hasStringKeys({ writes: [adds] }: Recipe): boolean {
   return typeof adds?.args?.find(({ role }) => role === "key")?.usual[0] === "string";
 }

@@ -4,7 +4,8 @@ import { withSweep } from "../sweep.ts";
 import type { Choices } from "./domain.ts";
 import { drawScript } from "./draw-script.ts";
 import { edgeArguments, lifeAfterFaults, optionPairs } from "./edge-scripts.ts";
-import { churnedHistories, hugeScripts, longHistories, sortedEntries } from "./large-scripts.ts";
+import { floodedHistories } from "./flooded-histories.ts";
+import { hugeScripts, longHistories, sortedEntries } from "./large-scripts.ts";
 import { type CallTable, type Recipe, recipeOf, type ScriptOptions } from "./recipe.ts";
 import { shortSequences } from "./short-sequences.ts";
 import { smallerScripts } from "./shrink-script.ts";
@@ -18,7 +19,7 @@ const SWEEP = [
   optionPairs,
   sortedEntries,
   longHistories,
-  churnedHistories,
+  floodedHistories,
   hugeScripts,
 ];
 

@@ -1,8 +1,7 @@
 /** Referees for limit orders. They accept any choice of maker, and judge only quantities or only prices. */
-import { equal, holds, within } from "kata/harness";
+import { equal, holds, within, type Step } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/order-matching/stub.ts";
 import { total } from "./model.ts";
-import type { Step } from "./player.ts";
 
 type Referee = (step: Step, answer: unknown) => void;
 type Arguments = [id: string, side: Stub.Side, price: number, quantity: number];

@@ -1,25 +1,16 @@
 /** Properties of `order-matching`, level by level. Rule numbers refer to its README.md. */
-import { type Call, call, defineSpec, notIntegersIn } from "kata/harness";
+import { type Call, call, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/order-matching/stub.ts";
-import {
-  cancelScripts,
-  dataScripts,
-  deepBook,
-  enoughAtAPrice,
-  hugeTotals,
-  killScripts,
-  limitScripts,
-  mixedScripts,
-  queueEdits,
-  queueScripts,
-} from "./inputs.ts";
+import * as inputs from "./inputs.ts";
 import { balance, prices } from "./laws.ts";
 import { NaiveBook } from "./model.ts";
-import { type Method, play } from "./player.ts";
+import { openBook } from "./open-book.ts";
+
+type Method = keyof Stub.OrderBook;
 
 defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
-  const subject = () => play(OrderBook);
-  const likeNaive = { subject, model: () => play(NaiveBook) };
+  const subject = system({ OrderBook }, openBook);
+  const likeNaive = subject.against({ OrderBook: NaiveBook });
 
   check.referee(
     "balance",
@@ -29,8 +20,8 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       points: 12,
       runs: 30,
     },
-    limitScripts,
-    { subject, referee: balance },
+    inputs.limits,
+    subject.refereedBy(balance),
   );
 
   check.referee(
@@ -41,8 +32,8 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       points: 8,
       runs: 20,
     },
-    limitScripts,
-    { subject, referee: prices },
+    inputs.limits,
+    subject.refereedBy(prices),
   );
 
   check.model(
@@ -52,9 +43,8 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       rule: [1, 3, 5],
       points: 17,
       runs: 60,
-      once: [deepBook],
     },
-    queueScripts,
+    inputs.queues,
     likeNaive,
   );
 
@@ -86,10 +76,9 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       claim: "a canceled order is gone, and all others keep their places",
       rule: [1, 5, 8],
       runs: 60,
-      once: queueEdits,
       points: 15,
     },
-    cancelScripts,
+    inputs.cancels,
     likeNaive,
   );
 
@@ -100,17 +89,16 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       rule: 10,
       points: 15,
       runs: 40,
-      once: [hugeTotals],
     },
-    dataScripts,
+    inputs.marketData,
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
     { claim: "only its own calls change a book", rule: [5, 10], points: 4, runs: 10 },
-    dataScripts,
-    { exports: { OrderBook }, subject: (lent) => play(lent.OrderBook) },
+    inputs.marketData,
+    subject,
   );
 
   check.refuses(
@@ -124,11 +112,10 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
     {
       claim: "fillOrKill trades in full or leaves the book as it was",
       rule: 13,
-      once: [enoughAtAPrice],
       points: 10,
       runs: 60,
     },
-    killScripts,
+    inputs.kills,
     likeNaive,
   );
 
@@ -140,7 +127,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       points: 13,
       runs: 60,
     },
-    mixedScripts,
+    inputs.mixed,
     likeNaive,
   );
 

@@ -1,31 +1,14 @@
 /** Properties of `staged-kv-store`, level by level. Rule numbers refer to its README.md. */
-import { call, defineSpec, hoursApart, longScripts, notIntegersIn } from "kata/harness";
+import { call, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/databases/staged-kv-store/stub.ts";
-import {
-  basicScripts,
-  briefScripts,
-  deepNesting,
-  expiryScripts,
-  longHistory,
-  manyDeadlines,
-  manyKeys,
-  manySnapshots,
-  mixedScripts,
-  nestedScripts,
-  pastScripts,
-  queryScripts,
-  snapshotScripts,
-  withoutClock,
-} from "./inputs.ts";
+import * as inputs from "./inputs.ts";
 import { NaiveStore } from "./model.ts";
-import { play, type Setup } from "./player.ts";
+import { openStore } from "./open-store.ts";
 
 defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
-  const likeNaive = {
-    subject: (setup: Setup) => play(StagedStore, setup),
-    model: (setup: Setup) => play(NaiveStore, setup),
-  };
+  const subject = system({ StagedStore }, openStore, { ignores: ["set", "setFor", "begin"] });
+  const likeNaive = subject.against({ StagedStore: NaiveStore });
 
   check.model(
     "basics",
@@ -34,24 +17,23 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       rule: [1, 2],
       points: 10,
       runs: 50,
-      once: [manyKeys],
     },
-    basicScripts,
+    inputs.basics,
     likeNaive,
   );
 
   check.model(
     "scan-and-count",
     { claim: "scan, size and count agree with what is stored", rule: [3, 4], points: 12, runs: 80 },
-    queryScripts,
+    inputs.queries,
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
     { claim: "only its own calls change a store", rule: [2, 3], points: 3, runs: 25 },
-    queryScripts,
-    { exports: { StagedStore }, subject: (lent, setup) => play(lent.StagedStore, setup) },
+    inputs.queries,
+    subject,
   );
 
   check.model(
@@ -60,9 +42,8 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "a rollback undoes exactly what happened since its begin",
       rule: [6, 7, 8],
       points: 25,
-      once: [deepNesting],
     },
-    nestedScripts,
+    inputs.nested,
     likeNaive,
   );
 
@@ -73,9 +54,8 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       rule: [10, 11, 13],
       points: 13,
       runs: 80,
-      once: [manyDeadlines, withoutClock],
     },
-    expiryScripts,
+    inputs.expiry,
     likeNaive,
   );
 
@@ -87,7 +67,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       points: 10,
       runs: 120,
     },
-    mixedScripts,
+    inputs.expiryInTransactions,
     likeNaive,
   );
 
@@ -115,9 +95,8 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       rule: [16, 17],
       points: 12,
       runs: 120,
-      once: [longHistory, longScripts(briefScripts, 500), hoursApart(briefScripts)],
     },
-    pastScripts,
+    inputs.past,
     likeNaive,
   );
 
@@ -127,9 +106,8 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "restore brings back the content and the time left, and keeps history",
       rule: [18, 19],
       points: 10,
-      once: [manySnapshots],
     },
-    snapshotScripts,
+    inputs.snapshots,
     likeNaive,
   );
 
