@@ -84,3 +84,14 @@ export {
   type LimiterCall,
   type LimiterMoves,
 } from "./laws/limiter-scripts.ts";
+export { FaultyDisk } from "./disk/faulty-disk.ts";
+export type { DiskOptions, FaultyFile } from "./disk/faulty-file.ts";
+export type { DiskCall } from "./disk/controller.ts";
+export type { Damage } from "./disk/damage.ts";
+export type { DurableStore } from "./disk/durable-run.ts";
+export {
+  everyCrashPoint,
+  everyIoError,
+  type CrashPlan,
+  type FaultPlan,
+} from "./disk/every-crash-point.ts";
