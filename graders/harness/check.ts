@@ -5,6 +5,7 @@ import { withRareInputs } from "./draw-once.ts";
 import { judgeRudeCaller, withNeighbour, type RudeCaller } from "./laws/rude-caller.ts";
 import { playScript, type StepJudge } from "./play-script.ts";
 import { judgeThrow, refusalRows, type Refusals, type ThrowCase } from "./refusals.ts";
+import { rejectionRows, type Rejections } from "./rejections.ts";
 import type { Guard, Judge, Runner, RandomProperty } from "./runner.ts";
 import type { Player, Script } from "./script.ts";
 import { playCrowd } from "./scripts/play-crowd.ts";
@@ -243,7 +244,20 @@ export class Check {
     meta: PropertyMeta,
     ...groups: [Refusals<A>, Refusals<B>?, Refusals<C>?]
   ): void {
-    const rows = (groups as Refusals<unknown>[]).flatMap(refusalRows);
+    const rows = (groups as Refusals<unknown>[]).flatMap((group) => refusalRows(group, judgeThrow));
+    this.#add(id, meta, rows.length, { kind: "table", rows });
+  }
+
+  /**
+   * Like `refuses`, for calls that may throw or return a rejected promise. `unchanged` may be
+   * async. A group may also be a list of cases, as for `throws`.
+   */
+  rejects<A, B = never, C = never>(
+    id: string,
+    meta: PropertyMeta,
+    ...groups: [Rejections<A>, Rejections<B>?, Rejections<C>?]
+  ): void {
+    const rows = (groups as Rejections<unknown>[]).flatMap(rejectionRows);
     this.#add(id, meta, rows.length, { kind: "table", rows });
   }
 

@@ -11,6 +11,7 @@ export {
 export type { Check, PropertyMeta, RandomMeta } from "./check.ts";
 export type { Player, Script } from "./script.ts";
 export type { Refusals, ThrowCase } from "./refusals.ts";
+export type { Rejections } from "./rejections.ts";
 export type { RudeCaller, Rudeness } from "./laws/rude-caller.ts";
 export {
   close,

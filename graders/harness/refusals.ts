@@ -26,11 +26,10 @@ export interface ThrowCase {
   readonly unchanged?: () => unknown;
 }
 
-export function refusalRows<Receiver>({
-  given,
-  unchanged,
-  ...byError
-}: Refusals<Receiver>): TableRow[] {
+export function refusalRows<Receiver>(
+  { given, unchanged, ...byError }: Refusals<Receiver>,
+  judge: (refusal: ThrowCase) => void | Promise<void>,
+): TableRow[] {
   return Object.entries(byError as Record<string, readonly Call[]>).flatMap(([error, calls]) =>
     calls.map((call) => ({
       input: call.text,
@@ -42,7 +41,7 @@ export function refusalRows<Receiver>({
           "function",
           `typeof ${call.method}`,
         );
-        judgeThrow({
+        return judge({
           call: call.text,
           error,
           run: () => perform(receiver as never, call),
