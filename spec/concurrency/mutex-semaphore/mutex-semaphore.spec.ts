@@ -4,13 +4,14 @@ import {
   call,
   construct,
   defineSpec,
+  drainMicrotasks,
   equal,
   longScripts,
   notIntegersIn,
-  perform,
   type Script,
 } from "kata/harness";
 import { play } from "kata/harness/async";
+import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/concurrency/mutex-semaphore/stub.ts";
 import { judgeScript, scriptsOf, type Setup, type Step, steps } from "./scripts.ts";
 
@@ -189,39 +190,26 @@ defineSpec<typeof Stub>("mutex-semaphore", (subject, check) => {
     },
   );
 
-  check.vector(
+  const unchanged = ({ available, waiting }: Stub.Semaphore): object => ({ available, waiting });
+  check.rejects(
     "bad-input",
     { claim: "a bad call on a semaphore of 2 is refused, and takes nothing", rule: 10, points: 4 },
-    [
-      ...notIntegersIn(1, Infinity).map((permits) => construct("Semaphore", permits)),
-      ...notIntegersIn(1, 2).flatMap((weight) => [
-        call("acquire", weight),
-        call("tryAcquire", weight),
-      ]),
-      ...notIntegersIn(0, Infinity).map((timeoutMs) => call("acquire", 1, { timeoutMs })),
-    ]
-      .map((step) => ({ step, hasScheduler: true }))
-      .concat(
-        [0, 10].map((timeoutMs) => ({
-          step: call("acquire", 1, { timeoutMs }),
-          hasScheduler: false,
-        })),
-      ),
-    async ({ step, hasScheduler }) => {
-      await play(async ({ scheduler, calls }) => {
-        const semaphore = hasScheduler ? new Semaphore(2, { scheduler }) : new Semaphore(2);
-        void calls.start(step.text, () =>
-          perform((step.isNew ? subject : semaphore) as never, step),
-        );
-        await scheduler.advance(0);
-        const { error, state } = calls.all[0]!;
-        equal(
-          error instanceof Error ? error.name : state,
-          hasScheduler ? "RangeError" : "TypeError",
-          step.text,
-        );
-        equal([semaphore.available, semaphore.waiting], [2, 0], "available and waiting");
-      });
+    {
+      given: () => subject,
+      RangeError: notIntegersIn(1, Infinity).map((permits) => construct("Semaphore", permits)),
+    },
+    {
+      given: () => new Semaphore(2, { scheduler: new VirtualScheduler(drainMicrotasks) }),
+      unchanged,
+      RangeError: [
+        ...notIntegersIn(1, 2).flatMap((n) => [call("acquire", n), call("tryAcquire", n)]),
+        ...notIntegersIn(0, Infinity).map((timeoutMs) => call("acquire", 1, { timeoutMs })),
+      ],
+    },
+    {
+      given: () => new Semaphore(2),
+      unchanged,
+      TypeError: [0, 10].map((timeoutMs) => call("acquire", 1, { timeoutMs })),
     },
   );
 
