@@ -1,78 +1,48 @@
-/** Generators of steps for `write-ahead-log`. */
-import fc from "fast-check";
-import { type Call, call, type Script, verbatim } from "kata/harness";
+/** Scripts for `write-ahead-log`. A call on a transaction has it as its first argument. */
+import type fc from "fast-check";
+import { arg, call, type Domain, type Scripts, scripts, type Step, verbatim } from "kata/harness";
 
-type Method = "get" | "set" | "delete" | "commit" | "rollback" | "keys" | "reopen";
+export const t1 = verbatim("t1");
+const tx = [t1, verbatim("t2"), verbatim("t3"), t1];
+const KEYS = ["a", "b", "c"];
+const VALUES = ["1", "2", "3", "x".repeat(12)];
 
-/** A call on transaction `tx`, or on the store if that is 0. */
-export interface Step extends Call<Method> {
-  readonly tx: number;
+function scriptsOf(key: Domain<string>, value: Domain<string>): Scripts<object> {
+  return scripts({
+    writes: {
+      set: [7, tx, key, value],
+      delete: [3, tx, key],
+      commit: [5, tx],
+      rollback: [1, tx],
+      reopen: [2],
+    },
+    reads: { get: [2, key], getIn: [4, tx, key], keys: [2] },
+    maxSteps: 40,
+    // A larger transaction would use up the time of the whole spec.
+    maxSize: 300,
+  });
 }
 
-export function on(tx: number, method: Method, ...args: string[]): Step {
-  const made = call(method, ...args);
-  return { ...made, ...verbatim(tx === 0 ? made.text : `t${tx}.${made.text}`), tx };
-}
-
-export const reopen = on(0, "reopen");
-
-const plainKeys = fc.constantFrom("a", "b", "c");
-const anyKeys = fc.oneof(
-  { withCrossShrink: true },
-  plainKeys,
-  plainKeys,
-  fc.constantFrom("", "B", "é", "e\u0301", "\ufeffa", "😀", "\uffff", "__proto__", "10", "9", "\n"),
+export const mixed = scriptsOf(
+  arg.key(KEYS, ["B", "", "é", "e\u0301", "\ufeffa", "😀", "\uffff", "__proto__", "10", "9", "\n"]),
+  arg.value(VALUES, ["", "é€", "\ufeff", '"]]\n', "\0\0\0", "null", "\\"]),
 );
-const plainValues = fc.constantFrom("1", "2", "3", "x".repeat(12));
-const anyValues = fc.oneof(
-  { withCrossShrink: true },
-  plainValues,
-  fc.constantFrom("", "é€", "\ufeff", '"]]\n', "\0\0\0", "null", "\\"),
-);
-const txs = fc.constantFrom(1, 1, 2, 3);
+export const plain = scriptsOf(arg.key(KEYS, []), arg.value(VALUES, [])).with({});
 
-function writesOf(keys: fc.Arbitrary<string>, values: fc.Arbitrary<string>): fc.Arbitrary<Step> {
-  const sets = fc.tuple(txs, keys, values).map(([tx, ...args]) => on(tx, "set", ...args));
-  const deletes = fc.tuple(txs, keys).map(([tx, key]) => on(tx, "delete", key));
-  return fc.oneof({ withCrossShrink: true }, sets, sets, deletes);
+/** Sets each key in one transaction, and commits it. */
+export function commitOf(values: Record<string, string>): Step[] {
+  const sets = Object.entries(values).map(([key, value]) => call("set", t1, key, value));
+  return [...sets, call("commit", t1)];
 }
-
-const commits = txs.map((tx) => on(tx, "commit"));
-const rollbacks = txs.map((tx) => on(tx, "rollback"));
-const gets = fc.tuple(fc.nat(3), anyKeys).map(([tx, key]) => on(tx, "get", key));
-
-function scriptsOf(writes: fc.Arbitrary<Step>): fc.Arbitrary<Script<object, Step>> {
-  const step = fc.oneof(
-    { arbitrary: writes, weight: 5 },
-    { arbitrary: commits, weight: 3 },
-    { arbitrary: gets, weight: 3 },
-    { arbitrary: rollbacks, weight: 1 },
-    { arbitrary: fc.constantFrom(on(0, "keys"), reopen), weight: 2 },
-  );
-  return fc.array(step, { maxLength: 40, size: "max" }).map((steps) => ({ setup: {}, steps }));
-}
-
-export const scripts = scriptsOf(writesOf(anyKeys, anyValues));
-export const plainScripts = scriptsOf(writesOf(plainKeys, plainValues));
 
 /** Few steps, because each of their bytes is a crash point. The last one commits a write. */
-export function sessions(maxLength: number): fc.Arbitrary<Step[]> {
-  const writes = writesOf(plainKeys, anyValues);
-  const step = fc.oneof(
-    { arbitrary: writes, weight: 6 },
-    { arbitrary: commits, weight: 2 },
-    { arbitrary: rollbacks, weight: 1 },
-  );
-  return fc
-    .tuple(fc.array(step, { maxLength, size: "max" }), writes)
-    .map(([steps, last]) => [...steps, last, on(last.tx, "commit")]);
+export function sessions(maxSteps: number, lastKey = "c"): fc.Arbitrary<Step[]> {
+  const writes = mixed.only("set", "delete", "commit", "rollback").with({ maxSteps });
+  return writes.map(({ steps }) => [...steps, ...commitOf({ [lastKey]: "9" })]);
 }
 
-/** Shows a long value by its length. */
-export function briefly(step: Step): Step {
-  const text = step.text.replace(
-    /"(\w)\1{9,}"/,
-    (all, letter) => `"${letter}" × ${all.length - 2}`,
-  );
-  return { ...step, ...verbatim(text) };
+/** Shows the value by its length. */
+export function longSet(key: string, length: number): Step {
+  const step = call("set", t1, key, "x".repeat(length));
+  return length < 10 ? step : { ...step, ...verbatim(`set(t1, "${key}", "x" × ${length})`) };
 }

@@ -1,5 +1,5 @@
 /** What a failed store and a closed transaction must refuse. */
-import { holds } from "kata/harness";
+import { fail } from "kata/harness";
 import type * as Stub from "../../../katas/databases/write-ahead-log/stub.ts";
 
 /** Any class of error will do. */
@@ -9,7 +9,7 @@ export function refused(what: string, run: () => unknown): void {
   } catch (error) {
     if (error instanceof Error) return;
   }
-  holds(false, what, "throws an Error", "did not");
+  fail(what, "throws an Error", "did not");
 }
 
 export function refusesCalls(tx: Stub.Tx, when: string): void {

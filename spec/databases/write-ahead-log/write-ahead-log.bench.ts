@@ -1,7 +1,6 @@
 /** Budgets of `write-ahead-log`. */
-import { defineBench } from "kata/harness";
+import { defineBench, FaultyDisk } from "kata/harness";
 import type * as Stub from "../../../katas/databases/write-ahead-log/stub.ts";
-import { MemoryFile } from "./file.ts";
 
 type Subject = typeof Stub;
 const KEYS = Array.from({ length: 150 }, (_, i) => `user${i}`);
@@ -32,7 +31,7 @@ export const bench = defineBench<Subject>("write-ahead-log", {
       sizes: [50, 500, 5_000],
       maxExcess: 0.3,
       setup: ({ WalStore }, size) => {
-        const file = new MemoryFile();
+        const file = new FaultyDisk().file("log");
         const store = new WalStore(file);
         for (let i = 0; i < size; i += 1) commit(store, [`user${i}`]);
         return () => new WalStore(file);
@@ -48,7 +47,7 @@ function commit(store: Stub.WalStore, keys: readonly string[]): void {
 }
 
 function commitBeside({ WalStore }: Subject, size: number): () => void {
-  const store = new WalStore(new Sink());
+  const store = new WalStore(new FaultyDisk({ discardsBytes: true }).file("log"));
   commit(
     store,
     Array.from({ length: size }, (_, i) => `user${i}`),
@@ -56,11 +55,4 @@ function commitBeside({ WalStore }: Subject, size: number): () => void {
   return () => {
     for (let i = 0; i < KEYS.length; i += 3) commit(store, KEYS.slice(i, i + 3));
   };
-}
-
-/** Keeps no bytes, so it does not grow while it is timed. */
-class Sink extends MemoryFile {
-  override append(bytes: Uint8Array): void {
-    this.size += bytes.length;
-  }
 }

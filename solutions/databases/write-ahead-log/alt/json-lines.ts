@@ -1,10 +1,12 @@
 /**
- * @design One line of JSON per commit, and no checksum: neither a prefix of an array nor text with a
- * zero byte parses. It never truncates. Each line starts with a newline, which seals a torn one.
+ * @design One line per commit: a checksum in hex, then JSON. It never truncates. Recovery skips bad
+ * lines, and seals an unfinished one so that later appends cannot complete it.
  */
 import type { LogFile, Tx } from "../../../../katas/databases/write-ahead-log/stub.ts";
 
 type Write = [key: string, value?: string];
+
+const CHECKSUM_DIGITS = 8;
 
 export class WalStore {
   readonly #file: LogFile;
@@ -13,16 +15,18 @@ export class WalStore {
 
   constructor(file: LogFile) {
     this.#file = file;
-    for (const text of new TextDecoder().decode(file.read(0, file.size)).split("\n")) {
-      // A hole may have swallowed the newline after an intact line.
-      const [line = ""] = text.split("\0", 1);
-      if (!line.endsWith("]]")) continue;
-      try {
-        apply(this.#working(), JSON.parse(line) as Write[]);
-      } catch {
-        // A torn line was never acknowledged.
-      }
+    const lines = new TextDecoder("utf-8", { ignoreBOM: true })
+      .decode(file.read(0, file.size))
+      .split("\n");
+    const unfinished = lines.pop();
+    for (const line of lines) {
+      const json = line.slice(CHECKSUM_DIGITS);
+      if (line !== checksum(json) + json) continue;
+      apply(this.#working(), JSON.parse(json) as Write[]);
     }
+    if (unfinished === "") return;
+    file.append(new TextEncoder().encode("!\n"));
+    file.sync();
   }
 
   begin(): Tx {
@@ -48,7 +52,8 @@ export class WalStore {
         if (list.length === 0) return;
         const data = this.#working();
         this.#data = undefined;
-        this.#file.append(new TextEncoder().encode(`\n${JSON.stringify(list)}`));
+        const json = JSON.stringify(list);
+        this.#file.append(new TextEncoder().encode(`${checksum(json)}${json}\n`));
         this.#file.sync();
         this.#data = apply(data, list);
       },
@@ -78,4 +83,11 @@ function apply(data: Map<string, string>, writes: Write[]): Map<string, string> 
     else data.set(key, value);
   }
   return data;
+}
+
+/** FNV-1a over UTF-16 code units. */
+function checksum(text: string): string {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  return (hash >>> 0).toString(16).padStart(CHECKSUM_DIGITS, "0");
 }
