@@ -1,12 +1,13 @@
 /** Budgets of `hash-index`. */
-import { defineBench, inBatches } from "kata/harness";
+import { defineBench, FaultyDisk, inBatches } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/databases/hash-index/stub.ts";
-import { Disk } from "./disk.ts";
+import { newDisk } from "./stores.ts";
 
 type Subject = typeof Stub;
 const VALUE = new Uint8Array(20).fill(7);
 const maxFileBytes = 65_536;
+const newSink = (): FaultyDisk => new FaultyDisk({ discardsBytes: true });
 
 export const bench = defineBench<Subject>("hash-index", {
   workloads: [
@@ -23,7 +24,7 @@ export const bench = defineBench<Subject>("hash-index", {
       what: "recovering 2,000 records",
       maxRatio: 20,
       setup: (subject) => {
-        const directory = new Disk();
+        const directory = newDisk();
         filled(subject, directory, 2_000);
         return () => new subject.HashIndexStore({ directory, maxFileBytes });
       },
@@ -45,7 +46,7 @@ export const bench = defineBench<Subject>("hash-index", {
       sizes: [200, 2_000, 20_000],
       maxExcess: 0.35,
       setup: (subject, size) => {
-        const store = filled(subject, new Disk(), size);
+        const store = filled(subject, newDisk(), size);
         return inBatches(randomKeys(size), 200, (key) => store.get(key));
       },
     },
@@ -57,7 +58,7 @@ export const bench = defineBench<Subject>("hash-index", {
       what: "per key with a value of 1,000 bytes",
       elements: 5_000,
       maxBytes: 400,
-      fill: (subject) => filled(subject, new Sink(), 5_000, new Uint8Array(1_000)),
+      fill: (subject) => filled(subject, newSink(), 5_000, new Uint8Array(1_000)),
     },
   ],
 });
@@ -69,38 +70,11 @@ function filled(subject: Subject, directory: Stub.Directory, size: number, value
 }
 
 function overwrite(subject: Subject, size: number): () => void {
-  const store = filled(subject, new Sink(), size);
+  const store = filled(subject, newSink(), size);
   return inBatches(randomKeys(size), 200, (key) => store.put(key, VALUE));
 }
 
 function randomKeys(size: number): string[] {
   const random = new SeededRandom(1);
   return Array.from({ length: 2_000 }, () => `user-${random.below(size)}`);
-}
-
-/** Keeps no bytes, so it neither grows nor counts as the store's memory. */
-class Sink implements Stub.Directory {
-  readonly #files = new Map<string, Stub.LogFile>();
-
-  list(): string[] {
-    return [...this.#files.keys()].sort();
-  }
-
-  create(name: string): Stub.LogFile {
-    const file = {
-      size: 0,
-      append: ({ length }: Uint8Array) => (file.size += length) - length,
-      read: (_: number, length: number) => new Uint8Array(length),
-    };
-    this.#files.set(name, file);
-    return file;
-  }
-
-  open(name: string): Stub.LogFile {
-    return this.#files.get(name)!;
-  }
-
-  remove(name: string): void {
-    this.#files.delete(name);
-  }
 }

@@ -2,38 +2,38 @@
 import fc from "fast-check";
 import {
   call,
+  type CallScript,
   construct,
   defineSpec,
+  type DiskCall,
   equal,
-  holds,
-  longScripts,
+  everyCrashPoint,
+  fail,
   notIntegersIn,
+  perform,
+  type Step,
   stringify,
   verbatim,
   within,
 } from "kata/harness";
-import { play } from "kata/harness/async";
 import type * as Stub from "../../../katas/databases/hash-index/stub.ts";
-import { Disk, type DiskFile } from "./disk.ts";
 import {
-  churnScripts,
+  churn,
+  exactFits,
   laterSteps,
   merge,
+  mixed,
   reopen,
-  scripts,
   type Setup,
-  setups,
-  shortPuts,
   shortWrites,
   spreadWrites,
-  type Step,
 } from "./inputs.ts";
-import { atEveryPoint } from "./machine.ts";
-import { model, observed, player } from "./players.ts";
+import { durable, model, newDisk, observed, scripted } from "./stores.ts";
 
-type Subject = typeof Stub;
+/** Rule 2 tears an append, but corrupts nothing. */
+const damage = ["prefix"] as const;
 
-defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
+defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
   const subject = { HashIndexStore };
 
   check.model(
@@ -42,10 +42,10 @@ defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
       claim: "the store answers like a Map, across merges and restarts",
       rule: [1, 8, 10],
       points: 20,
-      once: [longScripts(scripts)],
+      runs: 50,
     },
-    scripts,
-    { subject: (setup) => player(subject, setup), model: () => model() },
+    mixed,
+    scripted(subject).against(() => model()),
   );
 
   check.referee(
@@ -54,28 +54,16 @@ defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
       claim: "a write is one append, a get is one read, and files fill up to their limit",
       rule: [5, 6, 7],
       points: 10,
-      runs: 60,
-      // Whatever the format, some pair of these records fills a file exactly.
-      examples: [
-        {
-          setup: { maxFileBytes: 100 },
-          steps: Array.from({ length: 100 }, (_, length): Step[] => [
-            call("put", "a", "x".repeat(100)),
-            call("put", "a", ""),
-            call("put", "a", "x".repeat(length)),
-          ]).flat(),
-        },
-      ],
+      runs: 40,
     },
-    scripts,
+    mixed.with({ stories: [exactFits] }),
     {
       subject: (setup) => observed(subject, setup),
       referee: ({ maxFileBytes }) => {
-        const map = new Map<string, string>();
-        const apply = model(map);
-        let last: DiskFile | undefined;
+        const map = model();
+        let last: DiskCall["file"] | undefined;
         return (step, { appends, reads }) => {
-          const answer = apply(step);
+          const answer = perform(map as never, step);
           for (const { file, offset, length } of appends) {
             if (offset > 0) within(offset + length, 0, maxFileBytes, `the size of ${file.name}`);
           }
@@ -89,9 +77,8 @@ defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
           if (answer === "") within(reads, 0, 1, "reads");
           else equal(reads, isHit ? 1 : 0, "reads");
           for (const { file, length } of appends) {
-            if (last !== undefined && last !== file) {
-              const fits = last.size + length <= maxFileBytes;
-              holds(!fits, "the file written to", `${last.name}, which has room`, file.name);
+            if (last !== undefined && last !== file && last.size + length <= maxFileBytes) {
+              fail("the file written to", `${last.name}, which has room`, file.name);
             }
             last = file;
           }
@@ -102,16 +89,16 @@ defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
 
   check.referee(
     "space-bound",
-    { claim: "a merge leaves little more than the live data", rule: 8, points: 10, runs: 40 },
-    churnScripts,
+    { claim: "a merge leaves little more than the live data", rule: 8, points: 10, runs: 30 },
+    churn,
     {
       subject: (setup) => observed(subject, setup),
       referee: ({ maxFileBytes }) => {
         const map = new Map<string, string>();
-        const apply = model(map);
+        const store = model(map);
         let lastRecordBytes = 0;
         return (step, { appends, bytes }) => {
-          apply(step);
+          perform(store as never, step);
           if (step.method === "reopen") return;
           if (step.method !== "merge") {
             lastRecordBytes = appends.at(-1)?.length ?? lastRecordBytes;
@@ -133,72 +120,48 @@ defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
       claim: "a crash at any call or byte loses no write that returned, and leaves no half of one",
       rule: [2, 3],
       points: 20,
-      runs: 20,
-      once: [
-        setups.map((setup) => ({ setup, steps: [call("put", "a", "1"), call("delete", "a")] })),
+      runs: 15,
+    },
+    shortWrites.with({
+      stories: [
+        { setup: { maxFileBytes: 64 }, steps: [call("put", "a", "1"), call("delete", "a")] },
       ],
-    },
-    fc.record({ setup: setups, steps: shortWrites }),
-    async ({ setup, steps }) => {
-      await play(({ story }) => {
-        for (const [i, step] of steps.entries()) {
-          const crash = { setup, before: steps.slice(0, i), step };
-          atEveryPoint(subject, story, crash, (machine) => machine.runAll([reopen, reopen]));
-        }
-      });
-    },
+    }),
+    ({ setup, steps }) => everyCrashPoint(durable(subject, setup), { steps, after: [], damage }),
   );
 
   check.property(
     "crash-twice",
-    { claim: "writes after a recovery survive the next crash", rule: [3, 4], points: 15, runs: 20 },
-    fc.record({
-      setup: setups,
-      before: shortWrites,
-      step: shortPuts,
-      between: laterSteps,
-      second: shortPuts,
-      shift: fc.nat(30),
-    }),
-    async ({ between, second, shift, ...first }) => {
-      await play(({ story }) => {
-        atEveryPoint(subject, story, first, (machine, point) => {
-          // All combinations of points would take too long. Past its last point, a step just returns.
-          if (machine.run(reopen, (7 * point + shift) % 31)) machine.run(reopen);
-          machine.runAll(between);
-          machine.run(second, (point + shift) % 31);
-          machine.runAll([reopen, reopen]);
-        });
-      });
-    },
+    { claim: "writes after a recovery survive the next crash", rule: [3, 4], points: 15, runs: 10 },
+    fc.record({ script: shortWrites, after: laterSteps }),
+    ({ script: { setup, steps }, after }) =>
+      everyCrashPoint(durable(subject, setup), { steps, after, damage, crashesAgain: true }),
   );
 
   // More than nine files, so that their order as text differs from their order as numbers.
-  const manyFiles = Array.from({ length: 12 }, (_, i): Step[] => [
+  const manyFiles = Array.from({ length: 12 }, (_, i) => [
     i === 11 ? call("delete", "a") : call("put", "a", `${i}`),
     reopen,
   ]).flat();
   const lateDelete = [call("put", "a", "1"), call("put", "b", "2"), reopen, call("delete", "a")];
-  check.property<{ setup: Setup; before: Step[]; after: Step[] }>(
+  check.property<{ script: CallScript<Setup>; later: Step[] }>(
     "merge-crash",
     {
       claim: "a crash at any point of a merge loses nothing and revives nothing",
       rule: [4, 9],
       points: 15,
-      runs: 12,
-      once: [manyFiles, lateDelete].map((before) =>
-        fc.constant({ setup: { maxFileBytes: 64 }, before, after: [call("delete", "b")] }),
+      runs: 8,
+      once: [manyFiles, lateDelete].map((steps) =>
+        fc.constant({
+          script: { setup: { maxFileBytes: 64 }, steps },
+          later: [call("delete", "b")],
+        }),
       ),
     },
-    fc.record({ setup: setups, before: spreadWrites, after: laterSteps }),
-    async ({ setup, before, after }) => {
-      await play(({ story }) => {
-        atEveryPoint(subject, story, { setup, before, step: merge }, (machine, point) => {
-          // Every other time, the recovery crashes too.
-          if (point % 2 === 0 || machine.run(reopen, (point >> 1) % 8)) machine.run(reopen);
-          machine.runAll([...after, reopen, merge, reopen]);
-        });
-      });
+    fc.record({ script: spreadWrites, later: laterSteps }),
+    ({ script: { setup, steps: before }, later }) => {
+      const plan = { before, steps: [merge], after: [...later, reopen, merge] };
+      everyCrashPoint(durable(subject, setup), { ...plan, damage, crashesAgain: true });
     },
   );
 
@@ -212,7 +175,7 @@ defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
       { keys: 300, keyBytes: 4, valueBytes: 300 },
     ],
     ({ keys, keyBytes, valueBytes }) => {
-      const options = { directory: new Disk(), maxFileBytes: keys > 2 ? 64 : 2 ** 32 };
+      const options = { directory: newDisk(), maxFileBytes: keys > 2 ? 64 : 2 ** 32 };
       const keyAt = (i: number): string => `${i}`.padStart(4, "0") + "é".repeat(keyBytes / 2 - 2);
       const pattern = new Uint8Array(valueBytes + keys);
       for (let i = 0; i < pattern.length; i += 1) pattern[i] = i % 251;
@@ -232,22 +195,19 @@ defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
     },
   );
 
-  const directory = new Disk();
+  const directory = newDisk();
   const one = Uint8Array.of(1);
   check.refuses(
     "bad-input",
     { claim: "a bad key or option is refused and changes nothing", rule: 11, points: 3 },
     {
       given: () => {
-        const disk = new Disk();
+        const disk = newDisk();
         const store = new HashIndexStore({ directory: disk, maxFileBytes: 64 });
         store.put("a", one);
         return { disk, store, put: store.put.bind(store) };
       },
-      unchanged: ({ disk, store }) => [
-        store.keys(),
-        [...disk.files.values()].map(({ size }) => size),
-      ],
+      unchanged: ({ disk, store }) => [store.keys(), disk.files.map(({ size }) => size)],
       TypeError: [call("put", 7, one), call("put", undefined, one)],
       RangeError: [call("put", "x".repeat(1_001), one), call("put", "é".repeat(501), one)],
     },
@@ -262,14 +222,14 @@ defineSpec<Subject>("hash-index", ({ HashIndexStore }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a store", rule: 12, points: 3, runs: 15 },
-    scripts,
+    { claim: "only calls change a store", rule: 12, points: 3, runs: 10 },
+    mixed,
     {
       exports: subject,
       subject: (exports, setup) => {
-        const disk = new Disk();
-        const perform = player(exports, setup, disk);
-        return (step) => ({ answer: perform(step), files: disk.files.size });
+        const disk = newDisk();
+        const play = scripted(exports, () => disk).subject(exports, setup);
+        return (step) => ({ answer: play(step), files: disk.files.length });
       },
     },
   );

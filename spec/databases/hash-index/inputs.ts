@@ -1,81 +1,65 @@
-/** Generators of steps for `hash-index`. A value is text with one character per byte. */
-import fc from "fast-check";
-import { type Call, call, type Script } from "kata/harness";
+/** Scripts for `hash-index`. A value is text with one character per byte. */
+import { arg, call, scripts, type Step } from "kata/harness";
 
 export interface Setup {
   readonly maxFileBytes: number;
 }
-export type Step = Call<"put" | "get" | "delete" | "keys" | "size" | "merge" | "reopen">;
 
-/** A view into a larger buffer, as a Node.js `Buffer` often is. */
-export function toBytes(text: string): Uint8Array {
-  const bytes = new Uint8Array(text.length + 2).fill(0xee).subarray(1, -1);
-  for (let i = 0; i < text.length; i += 1) bytes[i] = text.charCodeAt(i);
-  return bytes;
-}
+export const reopen = call("reopen");
+export const merge = call("merge");
 
-export function toText(bytes: Uint8Array | undefined): string | undefined {
-  return bytes?.reduce((text, byte) => text + String.fromCharCode(byte), "");
-}
-
-const plainKeys = fc.constantFrom("a", "b", "c");
-const oddKeys = fc.constantFrom("", "A", "é", "e\u0301", "\ufeffa", "😀", "__proto__", "\0\n");
-const anyKeys = fc.oneof({ withCrossShrink: true }, plainKeys, plainKeys, oddKeys);
-const shortValues = fc.constantFrom("1", "22", "333", "", "\0".repeat(14), "\xff\n\0\xc3");
-const anyValues = fc.oneof(
-  { withCrossShrink: true },
-  shortValues,
-  fc.integer({ min: 1, max: 140 }).map((length) => "x".repeat(length)),
+const SHORT_VALUES = ["1", "22", "333", "", "\0".repeat(14), "\xff\n\0\xc3"];
+/** Two of these never share a small file, and the last ones do not even fit alone. */
+const LONG_VALUES = [30, 45, 57, 90, 140].map((length) => "x".repeat(length));
+const key = arg.key(
+  ["a", "b", "c"],
+  ["", "A", "é", "e\u0301", "\ufeffa", "😀", "__proto__", "\0\n"],
 );
-/** Two of these never share a small file. */
-const fileValues = fc.constantFrom("x".repeat(30), "y".repeat(30));
 
-export const setups = fc.record({ maxFileBytes: fc.constantFrom(64, 65, 100, 512) });
-export const reopen: Step = call("reopen");
-export const merge: Step = call("merge");
-
-function writesOf(keys: fc.Arbitrary<string>, values: fc.Arbitrary<string>): fc.Arbitrary<Step> {
-  return fc.oneof(
-    { arbitrary: fc.tuple(keys, values).map((args) => call("put", ...args)), weight: 2 },
-    { arbitrary: keys.map((key) => call("delete", key)), weight: 1 },
-  );
-}
-
-function listOf(
-  maxLength: number,
-  common: fc.Arbitrary<Step>,
-  ...rare: Step[]
-): fc.Arbitrary<Step[]> {
-  const step = fc.oneof(
-    { withCrossShrink: true },
-    { arbitrary: common, weight: 4 },
-    { arbitrary: fc.constantFrom(...rare), weight: 1 },
-  );
-  return fc.array(step, { maxLength, size: "max" });
-}
-
-const anyWrites = writesOf(anyKeys, anyValues);
-const gets = anyKeys.map((key) => call("get", key));
-
-export const scripts: fc.Arbitrary<Script<Setup, Step>> = fc.record({
-  setup: setups,
-  steps: listOf(40, fc.oneof(anyWrites, gets), reopen, reopen, merge, call("keys"), call("size")),
+export const mixed = scripts<Setup>({
+  setup: { maxFileBytes: [64, 65, 100, 512] },
+  writes: {
+    put: [8, key, arg.value([...SHORT_VALUES, ...LONG_VALUES], [])],
+    delete: [4, key],
+    reopen: [3],
+    merge: [1],
+  },
+  reads: { get: [10, key], keys: [1], size: 1 },
+  maxSteps: 40,
+  maxSize: 300,
 });
 
-export const churnScripts: fc.Arbitrary<Script<Setup, Step>> = fc.record({
-  setup: setups,
-  steps: listOf(50, anyWrites, reopen, merge).map((steps) => [...steps, merge]),
-});
+/** Whatever the format, some pair of these records fills a file exactly. */
+export const exactFits = {
+  setup: { maxFileBytes: 100 },
+  steps: Array.from({ length: 100 }, (_, length) =>
+    [100, 0, length].map((bytes) => call("put", "a", "x".repeat(bytes))),
+  ).flat(),
+};
+
+const writes = mixed.only("put", "delete", "reopen", "merge");
+
+export const churn = writes
+  .with({ maxSteps: 50 })
+  .map(({ setup, steps }) => ({ setup, steps: [...steps, merge] }));
 
 /** Short, because each of their bytes is a crash point. */
-export const shortWrites = listOf(5, writesOf(anyKeys, shortValues), reopen);
-export const shortPuts = fc.tuple(plainKeys, shortValues).map((args): Step => call("put", ...args));
-export const laterSteps = listOf(3, writesOf(plainKeys, shortValues), merge);
+export const shortWrites = writes.with({
+  writes: { put: [8, key, arg.value(SHORT_VALUES, [])], merge: [0] },
+  maxSteps: 5,
+});
+
+export const laterSteps = shortWrites
+  .with({ writes: { reopen: [0], merge: [3] }, maxSteps: 3 })
+  .map(({ steps }): Step[] => [...steps, call("put", "c", "9")]);
+
+const twoKeys = arg.key(["a", "b"], []);
+
 /** Leaves the values and tombstones of a key in different files. */
-export const spreadWrites = listOf(
-  9,
-  writesOf(fc.constantFrom("a", "b"), fc.oneof(shortValues, fileValues)),
-  reopen,
-  reopen,
-  merge,
-);
+export const spreadWrites = writes.with({
+  writes: {
+    put: [8, twoKeys, ["1", "", "\xff\n\0\xc3", "x".repeat(30), "y".repeat(30)]],
+    delete: [4, twoKeys],
+  },
+  maxSteps: 9,
+});
