@@ -7,6 +7,7 @@ import { edgeArguments, lifeAfterFaults, optionPairs } from "./edge-scripts.ts";
 import { floodedHistories } from "./flooded-histories.ts";
 import { hugeScripts, longHistories, sortedEntries } from "./large-scripts.ts";
 import { type CallTable, type Recipe, recipeOf, type ScriptOptions } from "./recipe.ts";
+import { restartSequences } from "./restart-sequences.ts";
 import { shortSequences } from "./short-sequences.ts";
 import { smallerScripts } from "./shrink-script.ts";
 import type { CallScript } from "./step.ts";
@@ -14,6 +15,7 @@ import type { CallScript } from "./step.ts";
 /** The parts of a sweep. Short scripts come first, because their failures read best. */
 const SWEEP = [
   shortSequences,
+  restartSequences,
   edgeArguments,
   lifeAfterFaults,
   optionPairs,
