@@ -2,7 +2,16 @@ import { SeededRandom } from "../../kit/seeded-random.ts";
 import { valuesOf } from "./domain.ts";
 import { Draw, keysIn } from "./draw-script.ts";
 import { coverPairs } from "./pairs.ts";
-import { firstKeys, lookAt, type Move, moveOf, moveOn, type Recipe, scriptOf } from "./recipe.ts";
+import {
+  afterRestart,
+  firstKeys,
+  lookAt,
+  type Move,
+  moveOf,
+  moveOn,
+  type Recipe,
+  scriptOf,
+} from "./recipe.ts";
 import { firstSetup, pairedSetups } from "./setups.ts";
 import type { CallScript } from "./step.ts";
 
@@ -28,7 +37,8 @@ export function edgeArguments(recipe: Recipe): Script[] {
     const later = gapsMs.length > 0 ? [Math.max(...gapsMs), ...look] : [];
     // Again after the key has been added, so that a call that removes it finds it.
     const again = [moveOn(writes[0]!, keys[0]), ...finish, move, ...look];
-    return scriptOf(recipe, setup, [...before, move, ...look, ...later, ...again]);
+    const restarted = afterRestart(recipe, look);
+    return scriptOf(recipe, setup, [...before, move, ...look, ...later, ...again, ...restarted]);
   });
 }
 

@@ -2,7 +2,9 @@ import { SeededRandom } from "../../kit/seeded-random.ts";
 import { nthId } from "./domain.ts";
 import { Draw, keysIn } from "./draw-script.ts";
 import {
+  afterRestart,
   firstKeys,
+  isReopen,
   lookAt,
   type Move,
   moveOf,
@@ -27,9 +29,11 @@ export function longHistories(recipe: Recipe): Script[] {
   const draw = new Draw(recipe, new SeededRandom(2));
   const look = [...recipe.finish, ...lookAt(recipe, firstKeys(recipe))];
   const count = LONG_STEPS / (LONG_PAUSES_MS.length + 1);
-  return [firstSetup(recipe), largestSetup(recipe)].map((setup) => {
+  return [firstSetup(recipe), largestSetup(recipe)].map((setup, i) => {
     const moves = [0, ...LONG_PAUSES_MS].flatMap((ms) => [ms, ...draw.moves(count), ...look]);
-    return scriptOf(recipe, setup, moves);
+    // The second history restarts only at its end, so that one instance grows old.
+    const kept = moves.filter((it) => i === 0 || typeof it === "number" || !isReopen(it.operation));
+    return scriptOf(recipe, setup, [...kept, ...afterRestart(recipe, look)]);
   });
 }
 

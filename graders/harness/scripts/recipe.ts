@@ -115,6 +115,18 @@ export function lookAt({ reads, finish }: Recipe, keys: readonly unknown[]): Mov
     .flatMap((move) => [move, ...finish]);
 }
 
+/** If `reopen` is a call: it, after the keyless writes listed before it (such as `commit`), then `look`. */
+export function afterRestart({ writes, finish }: Recipe, look: readonly Move[]): Move[] {
+  const upToReopen = writes.slice(0, writes.findIndex(isReopen) + 1);
+  if (upToReopen.length === 0) return [];
+  const keyless = upToReopen.filter((write) => !takesKey(write));
+  return [...keyless.flatMap((write) => [moveOf(write), ...finish]), ...look];
+}
+
+export function isReopen({ method }: Operation): boolean {
+  return method === "reopen";
+}
+
 /** The keys that the short sequences use. */
 export function firstKeys({ operations }: Recipe): readonly unknown[] {
   const domain = operations.flatMap(({ args = [] }) => args).find(({ role }) => role === "key");

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import * as arg from "./arg.ts";
+import { edgeArguments } from "./edge-scripts.ts";
+import { longHistories } from "./large-scripts.ts";
 import { type CallTable, recipeOf } from "./recipe.ts";
 import { restartSequences } from "./restart-sequences.ts";
 
@@ -22,4 +24,25 @@ test("sequences reach a write between two restarts, after both keys were deleted
 
 test("there are none without reopen", () => {
   expect(sequencesOf(writes)).toEqual([]);
+});
+
+const transactional = recipeOf({
+  writes: { put: [1, key], commit: [1], reopen: [1] },
+  reads: { get: [1, key] },
+});
+
+test("an edge value is committed and read back after a restart", () => {
+  const texts = edgeArguments(transactional).map(({ steps }) => steps.map(({ text }) => text));
+  expect(texts.find((steps) => steps.includes('put("")'))?.join(" ")).toContain(
+    'commit() reopen() get("")',
+  );
+});
+
+test("one long history restarts often, and the other only at its end", () => {
+  const [often, once] = longHistories(transactional).map(({ steps }) =>
+    steps.flatMap(({ method }, i) => (method === "reopen" ? [i] : [])),
+  );
+  expect(often!.length).toBeGreaterThan(100);
+  expect(once).toHaveLength(1);
+  expect(once![0]).toBeGreaterThan(600);
 });

@@ -1,5 +1,6 @@
 import {
   firstKeys,
+  isReopen,
   lookAt,
   type Move,
   moveOf,
@@ -29,7 +30,7 @@ type Word = readonly Letter[];
  */
 export function restartSequences(recipe: Recipe): CallScript<object>[] {
   const { writes, finish } = recipe;
-  const reopen = writes.find(({ method }) => method === "reopen");
+  const reopen = writes.find(isReopen);
   if (reopen === undefined) return [];
   const keys = firstKeys(recipe);
   const alphabet = writes
