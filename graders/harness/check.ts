@@ -4,6 +4,7 @@ import type { JudgedSystem } from "./async/timeline/async-system.ts";
 import { withRareInputs } from "./draw-once.ts";
 import { judgeRudeCaller, withNeighbour, type RudeCaller } from "./laws/rude-caller.ts";
 import { playScript, type StepJudge } from "./play-script.ts";
+import type { PropertyMeta, RandomMeta } from "./property-meta.ts";
 import { judgeThrow, refusalRows, type Refusals, type ThrowCase } from "./refusals.ts";
 import { rejectionRows, type Rejections } from "./rejections.ts";
 import type { Guard, Judge, Runner, RandomProperty } from "./runner.ts";
@@ -25,32 +26,6 @@ const DEFAULT_LIMIT_MS = 4_000;
 const LONG_LIMIT_MS = 8_000;
 /** How many runs of a simulation are repeated to check that they depend only on their input. */
 const REPEATED_RUNS = 5;
-
-/** What a property claims, which rule it checks and what it is worth. */
-export interface PropertyMeta {
-  /** What must hold, in one sentence. List it first: it is the first thing a failure prints. */
-  readonly claim?: string;
-  /** The number of the rule in the statement, or several numbers. */
-  readonly rule: number | readonly number[];
-  /** The points of a spec sum to 100. */
-  readonly points: number;
-  /** Random runs, default 100. */
-  readonly runs?: number;
-  /** Time after which the property counts as too slow, in ms; default 4,000, or 8,000 with a sweep. */
-  readonly limitMs?: number;
-  /**
-   * The ID that this property replaces, for when the meaning of a stable property has to change.
-   */
-  readonly replaces?: string;
-}
-
-/** The settings of a property whose inputs are generated. */
-export interface RandomMeta<T> extends PropertyMeta {
-  /** Inputs tried before the random ones: the kata's test vectors and known hard cases. */
-  readonly examples?: readonly T[];
-  /** Inputs too expensive for every run. One is generated from each, after the regular runs. */
-  readonly once?: readonly fc.Arbitrary<T>[];
-}
 
 /** Declares the properties of a spec. Write IDs as string literals so that they are searchable. */
 export class Check {
@@ -141,7 +116,8 @@ export class Check {
     this.property(id, meta, scripts, (script) => {
       const { setup, steps } = script;
       const { crowd, steps: calls } = script as CallScript;
-      if (crowd === undefined) playScript(steps, open(setup), prepare(setup));
+      // A handwritten script may have a field of that name too.
+      if (crowd?.stepAt === undefined) playScript(steps, open(setup), prepare(setup));
       else playCrowd(crowd, calls, open(setup) as Player<unknown>);
     });
   }

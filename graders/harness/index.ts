@@ -8,7 +8,8 @@ export {
   type Memory,
   type Workload,
 } from "./define-bench.ts";
-export type { Check, PropertyMeta, RandomMeta } from "./check.ts";
+export type { Check } from "./check.ts";
+export type { PropertyMeta, RandomMeta } from "./property-meta.ts";
 export type { Player, Script } from "./script.ts";
 export type { Refusals, ThrowCase } from "./refusals.ts";
 export type { Rejections } from "./rejections.ts";

@@ -4,6 +4,8 @@ import { StepThrew, Violation, stringify } from "./violation.ts";
 
 /** A failure in a longer script shows only this many final steps. */
 const MAX_STEPS = 100;
+/** Up to this many lines, repeats of a step do not count, because reports fold them. */
+const MAX_REPEATS = 150;
 
 /** Checks the answer to one step. */
 export interface StepJudge<Answer> {
@@ -43,10 +45,13 @@ export function playScript<Step, Answer>(
 /** The steps answered so far, plus the next one. */
 export function stepsSoFar(steps: readonly unknown[], answers: readonly unknown[]): Failure {
   const last = formatStep(steps, answers.length);
-  const earlierSteps = Math.max(0, answers.length + 1 - MAX_STEPS);
-  const played = answers
-    .slice(earlierSteps)
-    .map((answer, i) => `${formatStep(steps, earlierSteps + i)} -> ${stringify(answer)}`);
+  const played: string[] = [];
+  for (let i = answers.length - 1, room = MAX_STEPS - 1; i >= 0 && room > 0; i -= 1) {
+    const line = `${formatStep(steps, i)} -> ${stringify(answers[i])}`;
+    if (line !== played[0] || played.length > MAX_REPEATS) room -= 1;
+    played.unshift(line);
+  }
+  const earlierSteps = answers.length - played.length;
   return {
     what: `step ${answers.length + 1}: ${last}`,
     steps: [...played, last],

@@ -13,6 +13,7 @@ import { traceText } from "../trace/trace-text.ts";
 import { aroundDifference } from "./around-difference.ts";
 import { breakLongWords } from "./break-long-words.ts";
 import { frameIn, replayCommand, stripMarkdown } from "./grade-facts.ts";
+import { foldRepeats } from "./fold-repeats.ts";
 
 /** How much of each part of a failure is shown. */
 export interface FailureLimits {
@@ -96,14 +97,19 @@ function stepLines(
   width: number,
 ): string[] {
   const setup = /^\{"?setup"?:([\s\S]*?),"?steps"?:\[/.exec(input ?? "")?.[1];
-  const skipped = earlierSteps + Math.max(0, steps.length - max);
-  const numbered = steps.slice(-max).map((step, index) => {
-    const label = `  ${String(skipped + index + 1).padStart(3)}. `;
-    const shown = breakLongWords(withoutControls(step), width - label.length);
+  const rows = foldRepeats(steps).slice(-max);
+  const skipped = earlierSteps + (rows[0]?.index ?? 0);
+  const numbered = rows.map(({ text, index }) => {
+    const label = `  ${String(earlierSteps + index + 1).padStart(3)}. `;
+    const shown = breakLongWords(withoutControls(text), width - label.length);
     return wrap(shown, width, label, " ".repeat(label.length));
   });
   const given = setup === undefined ? field("Input", input, width) : field("Setup", setup, width);
-  return [given, skipped === 0 ? "  Steps" : `  Steps      after ${skipped} more`, ...numbered];
+  return [
+    setup === "{}" ? "" : given,
+    skipped === 0 ? "  Steps" : `  Steps      after ${skipped} more`,
+    ...numbered,
+  ];
 }
 
 /** The last lines: they are closest to the failure. */

@@ -59,11 +59,14 @@ export function hugeScripts(recipe: Recipe): Script[] {
   const { maxSize, gapsMs, writes } = recipe;
   if (maxSize <= SORTED_ENTRIES) return [];
   const { method, args: domains } = writes[0]!;
+  const keyAt = hasStringKeys(recipe) ? sortedKey : Number;
   const stepAt = (index: number): Step => {
-    const { args } = entry(recipe, index);
-    // Past the IDs that the largest calls will get.
-    const named = domains?.map(({ role }, i) => (role === "id" ? nthId(26 + index) : args[i]));
-    return new LazyStep(method, named, gapsMs.length > 0 ? 0 : undefined);
+    const args = domains?.map(({ role, usual }) => {
+      // Past the IDs that the largest calls will get.
+      if (role === "id") return nthId(26 + index);
+      return role === "key" ? keyAt(index) : role === "instant" ? 0 : usual[0];
+    });
+    return new LazyStep(method, args, gapsMs.length > 0 ? 0 : undefined);
   };
   const script = scriptOf(recipe, largestSetup(recipe), largestCalls(recipe));
   return [{ ...script, crowd: { size: maxSize, stepAt } }];
@@ -71,8 +74,11 @@ export function hugeScripts(recipe: Recipe): Script[] {
 
 /** The call that adds an entry. Its keys sort by `index`. */
 function entry(recipe: Recipe, index: number): Exclude<Move, number> {
-  const key = hasStringKeys(recipe) ? `k${`${index}`.padStart(6, "0")}` : index;
-  return moveOn(recipe.writes[0]!, key);
+  return moveOn(recipe.writes[0]!, hasStringKeys(recipe) ? sortedKey(index) : index);
+}
+
+function sortedKey(index: number): string {
+  return `k${`${index}`.padStart(6, "0")}`;
 }
 
 /** Reads first, because a write may take everything away. */

@@ -75,8 +75,17 @@ export function recipeOf<Setup>(
     setup: fieldsOf(setup),
     allows: where as Recipe["allows"],
     operations: [...writes, ...reads, ...events, ...faults],
-    ...{ writes, reads, faults, events, joins, finish },
-    ...{ gapsMs, maxSteps, maxSize, maxSequences, depth },
+    writes,
+    reads,
+    faults,
+    events,
+    joins,
+    finish,
+    gapsMs,
+    maxSteps,
+    maxSize,
+    maxSequences,
+    depth,
   };
 }
 

@@ -1,0 +1,27 @@
+import type fc from "fast-check";
+
+/** What a property claims, which rule it checks and what it is worth. */
+export interface PropertyMeta {
+  /** What must hold, in one sentence. List it first: it is the first thing a failure prints. */
+  readonly claim?: string;
+  /** The number of the rule in the statement, or several numbers. */
+  readonly rule: number | readonly number[];
+  /** The points of a spec sum to 100. */
+  readonly points: number;
+  /** Random runs, default 100. */
+  readonly runs?: number;
+  /** Time after which the property counts as too slow, in ms; default 4,000, or 8,000 with a sweep. */
+  readonly limitMs?: number;
+  /**
+   * The ID that this property replaces, for when the meaning of a stable property has to change.
+   */
+  readonly replaces?: string;
+}
+
+/** The settings of a property whose inputs are generated. */
+export interface RandomMeta<T> extends PropertyMeta {
+  /** Inputs tried before the random ones: the kata's test vectors and known hard cases. */
+  readonly examples?: readonly T[];
+  /** Inputs too expensive for every run. One is generated from each, after the regular runs. */
+  readonly once?: readonly fc.Arbitrary<T>[];
+}
