@@ -48,7 +48,7 @@ function unknownKata(library: Library, slug: string): KataError {
   const namespace = namespaceOf(slug);
   const packs = library.packs ?? [];
   if (namespace !== undefined && !packs.some((pack) => pack.namespace === namespace)) {
-    const suggestion = ` No pack is called ${namespace} here: kata pack list`;
+    const suggestion = ` No pack is called ${namespace} here: kata pack list. Inside your own, add --pack .`;
     return new KataError("unknown-kata", { slug, suggestion });
   }
   const slugs = [{ dir: library.root, namespace: undefined }, ...packs].flatMap((from) =>

@@ -29,6 +29,13 @@ test("the interface block is replaced with the stub", () => {
   expect(replaceInterface(page, "new $&\n")).toBe(page.replace("old\n", () => "new $&\n"));
 });
 
+test("a missing interface block is added, and a later example is left alone", () => {
+  const examples = "\n## Examples\n\n```ts\nmine();\n```\n";
+  expect(replaceInterface(`## Interface\n${examples}`, "stub\n")).toBe(
+    `## Interface\n\n\`\`\`ts\nstub\n\`\`\`\n${examples}`,
+  );
+});
+
 test("easier katas come first, but never before their prerequisites", () => {
   const table = chapterTable([entry("hard", 4), entry("easy", 1, ["middle"]), entry("middle", 3)]);
   const order = [...table.matchAll(/^\| \[(\w+)\]/gm)].map((match) => match[1]);

@@ -11,9 +11,15 @@ export function replacePart(markdown: string, name: string, body: string): strin
   return markdown.replace(part, (_, begin: string, end: string) => `${begin}\n\n${body}\n\n${end}`);
 }
 
-/** Replaces the first TypeScript block under `## Interface` with the stub. */
+/** Replaces the first TypeScript block under `## Interface` with the stub, or adds one. */
 export function replaceInterface(statement: string, stub: string): string {
-  const block = /(## Interface\n[\s\S]*?```ts\n)[\s\S]*?(```)/;
+  const block = /(## Interface\n(?:(?!\n## )[\s\S])*?```ts\n)[\s\S]*?(```)/;
+  if (!block.test(statement)) {
+    return statement.replace(
+      "## Interface\n",
+      (heading) => `${heading}\n\`\`\`ts\n${stub}\`\`\`\n`,
+    );
+  }
   return statement.replace(block, (_, before: string, after: string) => `${before}${stub}${after}`);
 }
 
