@@ -10,7 +10,7 @@ export const AUTHOR = {
 export const NEW = {
   name: "new",
   positional: "<slug>",
-  summary: "scaffold a new kata",
+  summary: "start a new kata from a working example of its kind",
   options: [
     { flags: "--chapter <name>", help: "the chapter it belongs to" },
     { flags: "--title <text>", help: "what it is, in a few words" },
@@ -18,12 +18,16 @@ export const NEW = {
     { flags: "--difficulty <n>", help: "from 1 to 5" },
     { flags: "--minutes <n>", help: "time for a prepared candidate" },
     { flags: "--plan <week.day>", help: "place in the 35-day plan" },
-    { flags: "--kind <kind>", help: "data-structure, policy, codec, simulation, …" },
-    { flags: "--class <Name>", help: "the class that a candidate writes" },
+    {
+      flags: "--kind <kind>",
+      help: "picks the example: data-structure, policy, state-machine, codec, calculator, checker, async or simulation",
+    },
+    { flags: "--class <Name>", help: "the class that a candidate writes, if the example has one" },
   ],
   examples: [
     "kata author new my-kata --chapter caching",
     "kata author new my-kata --chapter caching --level beginner --minutes 20",
+    "kata author new my-kata --chapter caching --kind async",
   ],
 } as const satisfies Usage;
 

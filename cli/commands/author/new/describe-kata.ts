@@ -10,7 +10,8 @@ import { titleFromSlug } from "../../../flows/title-from-slug.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { NEW } from "../usage.ts";
 import type { KataAnswers } from "./ask.ts";
-import { classNameOf, type NewKata } from "./kata-files.ts";
+import type { NewKata } from "./kata-files.ts";
+import { isNameTaken, scaffoldOf, type Scaffold } from "./scaffolds.ts";
 
 const DEFAULTS = {
   level: "intermediate",
@@ -19,6 +20,7 @@ const DEFAULTS = {
   plan: "1.1",
   kind: "data-structure",
 } as const;
+const CLASS_NAME = /^[A-Z][A-Za-z0-9]*$/;
 
 /**
  * Describes the new kata from the flags, then from prompts if there is a terminal, then from
@@ -51,18 +53,32 @@ export async function describeKata(
   const paths = kataPaths(root, chapter, slug);
   if (chapterFamilies(paths).includes(paths.specDir))
     throw badOption("<slug>", slug, `spec/${chapter}/${slug}/ is a family's folder`);
-  const className = args.class ?? classNameOf(slug);
-  if (!/^[A-Z][A-Za-z0-9]*$/.test(className)) {
+  checkField("kind", "--kind", kind);
+  const scaffold = scaffoldOf(kind);
+  const className = args.class ?? classNameOf(slug, scaffold);
+  if (!CLASS_NAME.test(className)) {
     throw badOption("--class", className, "a class is named like BloomFilter");
   }
+  if (isNameTaken(scaffold, className)) {
+    throw badOption("--class", className, "the example uses that name for something else");
+  }
   const kata = { slug, chapter, title, className, level, plan, kind };
-  for (const field of ["title", "level", "plan", "kind"] as const) {
+  for (const field of ["title", "level", "plan"] as const) {
     checkField(field, `--${field}`, kata[field]);
   }
   const numbers = { difficulty: Number(difficulty), minutes: Number(minutes) };
   checkField("difficulty", "--difficulty", numbers.difficulty, difficulty);
   checkField("minutes", "--minutes", numbers.minutes, minutes);
   return { ...kata, ...numbers };
+}
+
+/** `bloom-filter` becomes `BloomFilter`. `map` and `2pc` need a prefix: `MyMap` and `My2pc`. */
+function classNameOf(slug: string, scaffold: Scaffold): string {
+  const name = slug
+    .split("-")
+    .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
+    .join("");
+  return CLASS_NAME.test(name) && !isNameTaken(scaffold, name) ? name : `My${name}`;
 }
 
 function checkField(

@@ -1,18 +1,16 @@
-import { existsSync, readdirSync } from "node:fs";
-import { basename, join, relative } from "node:path";
+import { existsSync } from "node:fs";
+import { join, relative } from "node:path";
 import {
   render,
   chapterPage,
   declarationsOf,
   kataPaths,
-  PACKAGE_ROOT,
   pageAsModules,
   withSlashes,
   type Pack,
 } from "../../../../graders/index.ts";
 import { titleFromSlug } from "../../../flows/title-from-slug.ts";
-
-const TEMPLATES = join(PACKAGE_ROOT, "templates");
+import { answersOf, scaffoldOf, templateOf } from "./scaffolds.ts";
 
 /** The values that the kata templates need. */
 export interface NewKata {
@@ -38,10 +36,11 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
   // Older versions read the flat layout, and they require `seeds` in the manifest.
   const isFlat = paths.isFlat ? "true" : "";
   const data = { ...names, chapterTitle: titleFromSlug(chapter), stubOfSpec, isFlat };
-  const stub = render(templateOf(kata.kind, "stub.ts.hbs"), data);
+  const scaffold = scaffoldOf(kata.kind);
+  const stub = render(templateOf(scaffold, "stub.ts"), data);
   const fill = (name: string): string =>
-    render(templateOf(kata.kind, `${name}.hbs`), { ...data, stub: declarationsOf(stub).trimEnd() });
-  const answers = new Map(answersOf(kata.kind).map((name) => [name, fill(name)]));
+    render(templateOf(scaffold, name), { ...data, stub: declarationsOf(stub).trimEnd() });
+  const answers = new Map(answersOf(scaffold).map((name) => [name, fill(name)]));
   const stubOfWrong = withSlashes(relative(paths.wrongDir, paths.stub));
   // The versions that read format 1 know only whole modules.
   const mistakes =
@@ -63,24 +62,4 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
     [paths.notes, fill("NOTES.md")],
     ...(existsSync(page) ? [] : [[page, fill("chapter.md")] as const]),
   ]);
-}
-
-/** A file or folder in templates/kata/<kind>/ takes the place of the one in templates/kata/. */
-function templateOf(kind: string, name: string): string {
-  const ofKind = `kata/${kind}/${name}`;
-  return existsSync(join(TEMPLATES, ofKind)) ? ofKind : `kata/${name}`;
-}
-
-/** The right answers of a scaffold: the reference, and one for each template in `alt/`. */
-function answersOf(kind: string): string[] {
-  const alternatives = readdirSync(join(TEMPLATES, templateOf(kind, "alt"))).toSorted();
-  return ["solution.ts", ...alternatives.map((name) => `alt/${basename(name, ".hbs")}`)];
-}
-
-/** `bloom-filter` as a class: `BloomFilter`. */
-export function classNameOf(slug: string): string {
-  return slug
-    .split("-")
-    .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
-    .join("");
 }

@@ -16,8 +16,9 @@ import { authoredCollection } from "../authored-collection.ts";
 import type { NEW } from "../usage.ts";
 import { describeKata } from "./describe-kata.ts";
 import { kataFiles } from "./kata-files.ts";
+import { scaffoldOf } from "./scaffolds.ts";
 
-/** Scaffolds a kata that compiles and runs, and fails verification where it is still unwritten. */
+/** Writes a complete example kata of the chosen kind, and says how to turn it into a new one. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<ExitCode> {
   const { root, pack, command } = authoredCollection(ctx);
   if (root.split(sep).includes("node_modules")) {
@@ -37,15 +38,23 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
     }
   }
   for (const file of files.keys()) ctx.stdout.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
+  const { example, hasClass, guide } = scaffoldOf(kata.kind);
+  const isClassUnused = args.class !== undefined && !hasClass;
   ctx.stdout.write(
     [
       "",
-      `See what is left to do:       ${command} author verify ${slug}`,
+      `These files are an example, not your kata yet: ${example}.`,
+      "It verifies as it is, so verify will not remind you to replace it before you publish.",
+      ...(isClassUnused ? ["It exports only functions, so --class was not used."] : []),
+      "",
+      "1. Write your interface in stub.ts, and your rules in README.md.",
+      "2. Change the spec as its comments say.",
+      "3. Replace the solutions, mistakes, example tests, budgets and notes.",
+      "",
+      `Check each step:              ${command} author verify ${slug} --quick`,
       ...(pack === undefined ? [`Try it as a candidate would:  kata start ${slug}`] : []),
       "The guide:                    docs/writing-a-kata.md",
-      ...(kata.kind === "simulation"
-        ? ["For clusters:                 docs/cluster-katas.md"]
-        : []),
+      ...(guide === undefined ? [] : [`For this kind of kata:        docs/${guide}`]),
       "",
     ].join("\n"),
   );
