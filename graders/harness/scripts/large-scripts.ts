@@ -42,7 +42,10 @@ export function sortedEntries(recipe: Recipe): Script[] {
   const size = Math.min(SORTED_ENTRIES, recipe.maxSize);
   const ascending = Array.from({ length: size }, (_, i) => entry(recipe, i));
   const ends = keysIn([ascending[0]!, ascending.at(-1)!]);
+  // Finishing may leave nothing to read, so repeat the calls at both ends while all still run.
+  const again = recipe.finish.length > 0 ? [ascending[0]!, ascending.at(-1)!] : [];
   const after = [
+    ...again,
     ...recipe.finish,
     ...lookAt(recipe, ends),
     ...largestCalls(recipe),

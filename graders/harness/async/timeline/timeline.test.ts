@@ -67,6 +67,17 @@ describe("check.timeline", () => {
     expect(await swept(Slower)).toBeUndefined();
   });
 
+  test("finds a design that loses track of one of hundreds of running calls", async () => {
+    class Forgetful extends Flight {
+      override get(key: string) {
+        const load = super.get(key);
+        if (this.loads.size > 256) this.loads.delete(this.loads.keys().next().value!);
+        return load;
+      }
+    }
+    expect((await swept(Forgetful))?.what).toContain("2nd load(");
+  });
+
   test("names the request that behaves differently after a failure", async () => {
     class Sticky extends Flight {
       override get(key: string) {
