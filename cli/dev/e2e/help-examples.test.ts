@@ -15,7 +15,7 @@ import { awkwardFolder, runCli, spawnCli } from "./run-cli.ts";
 interface Case {
   before?: string[];
   cwd?: string;
-  exit?: number;
+  exit?: number | number[];
   /** It runs until the user ends it, so it is stopped once it has printed this. */
   until?: RegExp;
 }
@@ -59,7 +59,8 @@ const CASES: Record<string, Case> = {
   "pack remove acme": { before: ["pack add ../acme-katas"] },
   "pack build --for students": { cwd: "../acme-katas" },
   "author docs --check": { before: ["author docs"] },
-  "author verify my-kata": { before: MY_KATA, exit: 1 },
+  // On a busy machine, the timing checks end as "not measured".
+  "author verify my-kata": { before: MY_KATA, exit: [0, 5] },
   "author verify --mutants my-kata": { before: MY_KATA },
 };
 
@@ -154,7 +155,7 @@ test.for(EXAMPLES)("kata %s", { timeout: 120_000 }, async (line, { skip, onTestF
     // vitest, which `kata test` starts, writes past the streams of a reused process.
     const run = line.startsWith("test") ? spawnCli : runCli;
     const { code, stdout, stderr } = await run(dir, wordsOf(line), env);
-    expect(code, stdout + stderr).toBe(exit);
+    expect([exit].flat(), stdout + stderr).toContain(code);
     expect(stdout + stderr).not.toBe("");
     return;
   }

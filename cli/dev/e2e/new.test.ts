@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
@@ -20,27 +20,48 @@ function written({ stdout }: CliRun): string[] {
   return [...stdout.matchAll(/^Wrote (.+)$/gm)].map(([, file = ""]) => file);
 }
 
-test("writes a kata that runs, and verify lists what it lacks in the order to do it", async () => {
+test("says that it wrote an example, and what to do next", async () => {
   const made = await kata("new", SLUG, "--chapter", "analytics");
   expect(made).toMatchObject({ code: 0, stderr: "" });
   expect(written(made)).toHaveLength(11);
-  const { code, stdout } = await kata("verify", SLUG, "--json");
+  expect(made.stdout).toContain("an example, not your kata yet: a quota per key.");
+  expect(made.stdout).toContain(`kata author verify ${SLUG} --quick`);
+  expect(made.stdout).toContain("docs/call-scripts.md");
+});
+
+test("verify finds the placeholders that are left in a kata and in its chapter", async () => {
+  await kata("new", SLUG, "--chapter", "analytics");
+  appendFileSync(join(dir, "katas/analytics/README.md"), "\nTODO: the topic.\n");
+  appendFileSync(join(dir, "solutions/analytics", SLUG, "NOTES.md"), "\nTODO: one.\nTODO: two.\n");
+  const { code, stdout } = await kata("verify", SLUG, "--quick", "--json");
   expect(code).toBe(1);
-  const { results } = JSON.parse(stdout) as {
-    results: { findings: { check: string; checkId: string }[]; properties: unknown[] }[];
-  };
-  expect(results[0]?.properties).toHaveLength(5);
-  const checks = results[0]?.findings.map(({ check }) => check);
-  expect(checks).toEqual([
-    ...Array<string>(6).fill("unwritten"),
-    "enough-subjects",
-    ...Array<string>(4).fill("stock-mutants"),
-    ...Array<string>(4).fill("no-dead-weight"),
+  const { results } = JSON.parse(stdout) as { results: { findings: unknown[] }[] };
+  expect(results[0]?.findings).toMatchObject([
+    { check: "unwritten", checkId: "placeholders", message: "says TODO in 2 lines" },
+    { check: "unwritten", checkId: "placeholders", message: "says TODO" },
   ]);
-  expect(new Set(results[0]?.findings.map(({ checkId }) => checkId))).toEqual(
-    new Set(["placeholders", "enough-subjects", "required-mistakes", "unused-properties"]),
-  );
 }, 120_000);
+
+test.each([
+  [[SLUG], "HitCounter"],
+  [[SLUG, "--class", "Hits"], "Hits"],
+  [["2pc"], "My2pc"],
+  [["map"], "MyMap"],
+  [["scheduler"], "Scheduler"],
+  [["scheduler", "--kind", "async"], "MyScheduler"],
+])("%j gets the class %s", async (args, name) => {
+  await kata("new", ...args, "--chapter", "basics");
+  const stub = readFileSync(join(dir, "katas/basics", args[0]!, "stub.ts"), "utf8");
+  expect(stub).toMatch(new RegExp(`^export class ${name}\\b`, "m"));
+});
+
+test.each(["codec", "calculator", "checker"])("a %s is functions, with no class", async (kind) => {
+  const made = await kata("new", SLUG, "--chapter", "basics", "--kind", kind, "--class", "Hits");
+  expect(made.stdout).toContain("--class was not used");
+  const read = (file: string) => readFileSync(join(dir, "katas/basics", SLUG, file), "utf8");
+  expect(read("stub.ts")).toContain("export function encode");
+  expect(JSON.parse(read("kata.json"))).toHaveProperty("kind", kind);
+});
 
 test("what it writes is formatted and grades its own reference as passed", async () => {
   const made = await kata("new", SLUG, "--chapter", "analytics", "--title", "Hits, counted");
@@ -51,7 +72,7 @@ test("what it writes is formatted and grades its own reference as passed", async
   const source = join(dir, "solutions/analytics/hit-counter/solution.ts");
   const attempt = join(dir, "mine.ts");
   const text = readFileSync(source, "utf8").replace(/^import.*\n/, "");
-  writeFileSync(attempt, text.replace(" implements Stub", ""));
+  writeFileSync(attempt, text.replace("Stub.Options", "{ limit: number }"));
   const graded = await kata("grade", SLUG, "--file", attempt, "--no-budget");
   expect(graded.code).toBe(0);
 }, 120_000);
@@ -72,6 +93,7 @@ test.each([
   [["new", SLUG, "--chapter", "x", "--plan", "9.9"], "week.day"],
   [["new", SLUG, "--chapter", "x", "--kind", "poem"], "--kind does not accept poem"],
   [["new", SLUG, "--chapter", "x", "--class", "hit counter"], "--class does not accept"],
+  [["new", SLUG, "--chapter", "x", "--class", "Map"], "the example uses that name"],
 ])("%j is refused: %s", async (args, why) => {
   const run = await kata(...args);
   expect(run).toMatchObject({ code: 2, stdout: "" });

@@ -168,9 +168,9 @@ test("a pack of format 1, with its specs flat in their chapter, works as it did"
   expect((await kata("where", "older/high-water-mark")).stdout).toContain(spec);
   const made = await kata("new", "low-water-mark", "--chapter", "basics");
   expect(made.stdout).toContain("spec/basics/low-water-mark.spec.ts");
-  expect(made.stdout).toContain("wrong/first-character.ts");
+  expect(made.stdout).toContain("wrong/zero-is-one.ts");
   const begun = await kata("verify", "older/low-water-mark", "--quick", "--json");
-  expect(begun.stdout).toContain('"many-keys"');
+  expect(begun.code, begun.stdout).toBe(0);
 }, 240_000);
 
 test("kata pack new writes what npm publishes, and never over anything", async () => {

@@ -4,21 +4,24 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { PackFolder } from "./pack-folder.ts";
 
-/** Each kind of kata with a scaffold, and the checks that may have findings right after `new`. */
-const SCAFFOLDS: readonly { readonly kind: string; readonly unfinished: readonly string[] }[] = [
-  { kind: "simulation", unfinished: [] },
+/** One kind for each scaffold. A full proof is slow, so only one of them gets it. */
+const SCAFFOLDS = [
+  { kind: "data-structure", isQuick: true },
+  { kind: "codec", isQuick: true },
+  { kind: "async", isQuick: true },
+  { kind: "simulation", isQuick: false },
 ];
 
 interface Verified {
-  readonly results: { readonly findings: { readonly checkId: string }[]; budgets: object }[];
+  readonly results: { readonly findings: unknown[]; budgets: object }[];
 }
 
 test.each(SCAFFOLDS)(
   "a new $kind kata is formatted and verifies at once",
-  async ({ kind, unfinished }) => {
+  async ({ kind, isQuick }) => {
     const place = await PackFolder.create("acme");
     const author = (...args: string[]) => place.kata(["--pack", "../acme", "author", ...args]);
-    const made = await author("new", "fresh", "--chapter", "basics", "--kind", kind);
+    const made = await author("new", "fresh", "--chapter", "novel", "--kind", kind);
     expect(made).toMatchObject({ code: 0, stderr: "" });
 
     const files = [...made.stdout.matchAll(/^Wrote (.+)$/gm)].map(([, file = ""]) => file);
@@ -26,10 +29,13 @@ test.each(SCAFFOLDS)(
     const check = [prettier, "--config", join(PACKAGE_ROOT, ".prettierrc.json"), "--check"];
     execFileSync(process.execPath, [...check, ...files], { cwd: place.workspace });
 
-    const { stdout } = await author("verify", "acme/fresh", "--json");
+    expect(await author("docs", "--check")).toMatchObject({ code: 0 });
+
+    const depth = isQuick ? ["--quick"] : [];
+    const { stdout } = await author("verify", "acme/fresh", "--json", ...depth);
     const [result] = (JSON.parse(stdout) as Verified).results;
-    expect(result?.findings.filter(({ checkId }) => !unfinished.includes(checkId))).toEqual([]);
-    expect(result?.budgets).toHaveProperty("reference");
+    expect(result?.findings).toEqual([]);
+    if (!isQuick) expect(result?.budgets).toHaveProperty("reference");
   },
   240_000,
 );

@@ -3,10 +3,10 @@ import { specFiles } from "../../content/catalog/families.ts";
 import { chapterPage } from "../../content/catalog/paths.ts";
 import type { FileCheck } from "../evidence.ts";
 
-/** The placeholder that `kata author new` leaves for the author. */
+/** What authors, and the scaffolds of older versions, leave where something is still unwritten. */
 const PLACEHOLDER = /\bTODO\b/;
 
-/** All of the scaffold's placeholders are filled in. */
+/** All placeholders are filled in. */
 export const placeholders: FileCheck = {
   id: "placeholders",
   find({ paths, chapter }, root) {
