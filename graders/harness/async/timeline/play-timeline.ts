@@ -9,6 +9,8 @@ import { differenceOf, formatStory } from "./story.ts";
 
 const MAX_FINISHED_CALLS = 2_000;
 
+class Stopped extends Error {}
+
 /** Plays steps on the subject, and on the model if there is one. A failure shows the timeline so far. */
 export async function playTimeline(
   steps: readonly Step[],
@@ -23,6 +25,7 @@ export async function playTimeline(
     subject.requests.lastError = undefined;
     // Together, so that both sides share each turn of the event loop.
     const [actual, expected] = await Promise.all([subject.take(group), model?.take(group)]);
+    if (subject.isStopped || model?.isStopped) throw new Stopped();
     if (actual !== undefined) turns.push(actual);
     if (subject.requests.violation !== undefined) throw subject.requests.violation;
     const difference = model && differenceOf([subject, actual], [model, expected]);
@@ -42,6 +45,7 @@ export async function playTimeline(
     }
     await finishAll(subject, take);
   } catch (error) {
+    if (error instanceof Stopped) return;
     if (error instanceof Violation)
       throw new Violation({ ...error.failure, ...formatStory(turns) });
     const what = "a timer, listener or getter, after the last step shown";

@@ -27,6 +27,8 @@ export interface Timeline {
   log(text: string): void;
   /** Return it from a method of your wrapper if the step does not apply. The timeline leaves it out. */
   readonly skip: symbol;
+  /** Ends the timeline without judging this step. For a model that meets a tie which the rules leave open. */
+  readonly stop: () => void;
 }
 
 /** What one step led to. */
@@ -48,6 +50,7 @@ export class Side {
   readonly #watches = new Map<string, () => unknown>();
   readonly #signals = new Map<string, WatchedSignal>();
   readonly #subject: object;
+  isStopped = false;
   #behindMs = 0;
   #defersNext = false;
 
@@ -67,6 +70,7 @@ export class Side {
       },
       log: (text) => this.#journal.note("log", text, ""),
       skip: SKIP,
+      stop: () => void (this.isStopped = true),
     });
   }
 

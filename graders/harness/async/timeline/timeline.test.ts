@@ -151,6 +151,15 @@ describe("check.timeline", () => {
     expect((await played(leaky, call("listen")))?.what).toMatch(/^listeners on signal "s"/);
   });
 
+  test("a model may stop at a tie, and the steps before it still count", async () => {
+    const judged = asyncSystem({ answer: 1 }, ({ answer }, _setup: object, t) => ({
+      ask: () => answer,
+      tie: () => (answer === 2 && t.stop(), answer),
+    })).against({ answer: 2 });
+    expect(await played(judged, call("tie"), call("ask"))).toBeUndefined();
+    expect(await played(judged, call("ask"), call("tie"))).toMatchObject({ what: "ask()" });
+  });
+
   test("ordered ports and watched values are compared", async () => {
     const pair = (keys: string[], count: number) =>
       asyncSystem({ it: { keys, count } }, ({ it }, _setup: object, t) => {
