@@ -6,7 +6,6 @@ import type * as Stub from "../../../katas/resilience/bulkhead/stub.ts";
 const limits = { maxConcurrent: 8, maxQueued: 1_000, maxWaitMs: 100_000 };
 
 export const bench = defineBench<typeof Stub>("bulkhead", {
-  workloads: [],
   counts: [
     {
       id: "drain-time",
@@ -36,16 +35,14 @@ export const bench = defineBench<typeof Stub>("bulkhead", {
       what: "per call that waited and has settled",
       elements: 20_000,
       maxBytes: 25,
-      fill: ({ Bulkhead }) => {
+      fill: async ({ Bulkhead }) => {
         const bulkhead = new Bulkhead({
           ...limits,
           scheduler: new VirtualScheduler(drainMicrotasks),
         });
-        void (async () => {
-          for (let round = 0; round < 200; round += 1) {
-            await Promise.all(Array.from({ length: 100 }, () => bulkhead.run(async () => round)));
-          }
-        })();
+        for (let round = 0; round < 200; round += 1) {
+          await Promise.all(Array.from({ length: 100 }, () => bulkhead.run(async () => round)));
+        }
         return bulkhead;
       },
     },

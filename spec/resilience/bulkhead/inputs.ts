@@ -1,96 +1,89 @@
-/** Generates scripts, leaving out the combinations whose order the rules do not fix. */
-import fc from "fast-check";
-import type { Script } from "kata/harness";
-import type { Call, End, Setup, Step } from "./script.ts";
+/** Timelines for `bulkhead`. Races come only where the rules fix their outcome. */
+import { arg, call, type Script, type Step } from "kata/harness";
+import { event, timelines } from "kata/harness/async";
+import type { BulkheadOptions } from "../../../katas/resilience/bulkhead/stub.ts";
 
-export type BulkheadScript = Script<Setup, Step>;
+export type Setup = Omit<BulkheadOptions, "scheduler">;
+export type TaskKind = (typeof TASK_KINDS)[number];
 
-interface Mix {
-  readonly tasks?: readonly Call["task"][];
-  readonly maxQueued?: readonly number[];
-  readonly maxWaitMs?: readonly number[];
-  /** Most calls in one synchronous burst. */
-  readonly burst?: number;
-  readonly hasSignals?: boolean;
-  readonly next?: readonly NonNullable<End["next"]>["after"][];
-}
+const TASK_KINDS = ["throws", "returns", "returns a thenable", "calls run"] as const;
+const signals = ["s", "t", "u"];
+const id = arg.newId();
 
-export function scripts(mix: Mix): fc.Arbitrary<BulkheadScript> {
-  const { tasks = ["promise"], maxQueued = [2, 0, 1, 4], maxWaitMs = [Infinity], burst = 1 } = mix;
-  const signals = fc.constantFrom("s", "t", "u", "v");
-  const call = fc.record({
-    task: fc.constantFrom(...tasks),
-    ...(mix.hasSignals && { signal: signals }),
-  });
-  const end = fc.record({
-    end: fc.nat(2),
-    by: fc.constantFrom("resolving", "rejecting"),
-    ...(mix.next && { next: fc.record({ after: fc.constantFrom(...mix.next) }) }),
-  });
-  const waits = maxWaitMs.some((ms) => ms < Infinity);
-  const step = fc.oneof(
-    {
-      weight: 6,
-      arbitrary: fc.record({ run: fc.array(call, { minLength: 1, maxLength: burst }) }),
-    },
-    { weight: 4, arbitrary: end },
-    { weight: waits ? 4 : 0, arbitrary: fc.record({ waitMs: fc.constantFrom(5, 1, 4, 9, 10) }) },
-    { weight: mix.hasSignals ? 1 : 0, arbitrary: fc.record({ abort: signals }) },
-  );
-  return fc.record({
-    setup: fc.record({
-      maxConcurrent: fc.integer({ min: 1, max: 3 }),
-      maxQueued: fc.constantFrom(...maxQueued),
-      maxWaitMs: fc.constantFrom(...maxWaitMs),
-    }),
-    steps: fc
-      .array(step, { maxLength: 20, size: "max" })
-      .map((drawn) => named(drawn.toReversed() as Step[])),
-  });
-}
+export const mixed = timelines<Setup>({
+  setup: {
+    maxConcurrent: arg.integer(1, 1e6, [1, 2, 3]),
+    maxQueued: arg.integer(0, 1e6, [2, 0, 1, 4]),
+    maxWaitMs: arg.oneOf([10, 5, 0, Infinity], [1e9]),
+  },
+  writes: { run: [7, id, arg.optional(signals)], runTaskThat: [2, TASK_KINDS, id] },
+  ports: { task: { results: arg.optional(arg.value([undefined])) } },
+  waitsMs: [10, 5, 1, 4, 9],
+  signals,
+  maxSteps: 20,
+});
 
-function named(steps: readonly Step[]): Step[] {
-  let count = 0;
-  return steps.map((step) => {
-    if ("run" in step) return { run: step.run.map((call) => ({ ...call, name: nameOf(count++) })) };
-    if (!("end" in step) || step.next === undefined) return step;
-    return { ...step, next: { ...step.next, name: nameOf(count++) } };
-  });
-}
+/** Plain tasks that wait as long as it takes. */
+const basic = mixed
+  .only("run")
+  .with({ setup: { maxWaitMs: [Infinity] }, writes: { run: [7, id] }, waitsMs: [1], signals: [] });
 
-function nameOf(index: number): string {
-  return String.fromCodePoint(65 + (index % 26)) + (index < 26 ? "" : Math.floor(index / 26));
-}
+const { resolve, wait, sameTick, onNextAnswer } = event;
+const run = (name: string, ...signal: string[]): Step => call("run", name, ...signal);
+const crowd = (size: number, step: Step): Step[] =>
+  Array.from({ length: 2 * size }, (_, i) => (i % 2 === 0 ? sameTick : step));
+const story = (more: Partial<Setup>, steps: Step[]): Script<Setup, Step> => ({
+  setup: { maxConcurrent: 1, maxQueued: 1e6, maxWaitMs: Infinity, ...more },
+  steps,
+});
 
-/** One open task, with `count` calls behind it. */
-export function crowd(count: number, task: Call["task"]): BulkheadScript {
-  const steps: Step[] = [
-    { run: [{ name: "", task: "promise" }] },
-    { run: Array.from({ length: count }, () => ({ name: "", task })) },
-    { end: 0, by: "resolving" },
-  ];
-  return { setup: { maxConcurrent: 1, maxQueued: 1e6, maxWaitMs: Infinity }, steps: named(steps) };
-}
+export const bursts = basic.with({
+  races: ["same tick"],
+  stories: [
+    story({ maxConcurrent: 1e6 }, crowd(300, run("A"))),
+    story({}, [call("fillAnotherBulkhead"), run("A"), run("B")]),
+    story({ maxQueued: 1 }, [call("runTaskThat", "calls run", "A"), run("B")]),
+    story({ maxQueued: 0 }, [call("runTaskThat", "calls run", "A")]),
+    story({ maxConcurrent: 2 }, [call("runTaskThat", "calls run", "A"), run("B")]),
+  ],
+});
 
-/** Calls that wait for days, in a bulkhead that has been idle for longer. */
-export const patient: BulkheadScript = {
-  setup: { maxConcurrent: 1, maxQueued: 1, maxWaitMs: 1e9 },
-  steps: named(
-    [2 ** 32, 1e9 - 1, 1, 1e9].flatMap((waitMs) => [
-      { run: [{ name: "", task: "promise" }] },
-      { waitMs },
+export const endings = basic.with({
+  writes: { runTaskThat: [7, TASK_KINDS, id] },
+  stories: [
+    // The caller calls again at the moment of its answer.
+    ...[resolve("task"), event.reject("task")].flatMap((end) => [
+      story({ maxQueued: 0 }, [run("A"), onNextAnswer, run("B"), end]),
+      story({ maxQueued: 1 }, [run("A"), run("B"), onNextAnswer, run("C"), end]),
     ]),
-  ),
-};
+    // Starting the next task from within the last one overflows the stack.
+    story({}, [run("A"), ...crowd(20_000, call("runTaskThat", "throws", "B"))]),
+  ],
+});
 
-/** One signal for a running call and two waiters, with an unrelated call between them. */
-export const sharedSignal: BulkheadScript = {
-  setup: { maxConcurrent: 1, maxQueued: 3, maxWaitMs: Infinity },
-  steps: named([
-    ...["s", "s", "t", "s"].map((signal): Step => ({
-      run: [{ name: "", task: "promise", signal }],
-    })),
-    { abort: "s" },
-    { end: 0, by: "resolving" },
-  ]),
-};
+/** With room in the queue, it does not matter whether a call comes before or after a release. */
+export const overtakers = basic.with({
+  setup: { maxQueued: [100] },
+  races: ["on answer", "microtasks"],
+  stories: [0, 1, 2, 3, 4, 5].map((count) =>
+    story({}, [run("A"), run("B"), resolve("task"), event.microtasksLater(count), run("C")]),
+  ),
+});
+
+export const timeouts = basic.with({
+  setup: { maxWaitMs: [10, 5, 0] },
+  waitsMs: [5, 1, 4, 9, 10],
+  stories: [
+    // Calls wait for days, in a bulkhead that has been busy for longer.
+    story({ maxWaitMs: 1e9 }, [run("A"), wait(2 ** 32), run("B"), wait(1e9 - 1), wait(1)]),
+  ],
+});
+
+export const aborts = basic.with({
+  writes: { run: [7, id, signals] },
+  signals,
+  stories: [
+    // One signal for a running call and two waiters, with an unrelated call between them.
+    story({}, [run("A", "s"), run("B", "s"), run("C", "t"), run("D", "s"), event.abort("s")]),
+  ],
+});

@@ -1,71 +1,47 @@
-/** A bulkhead without promises: two lists, changed step by step. */
-import type { Call, Seen, Setup, Step } from "./script.ts";
+/** A naive bulkhead: a count and an array, with a timer and a listener for each call that waits. */
+import type { BulkheadOptions } from "../../../katas/resilience/bulkhead/stub.ts";
 
-export class Model {
-  readonly #setup: Setup;
-  readonly #open: string[] = [];
-  readonly #aborted = new Set<string>();
-  #queue: (Call & { readonly sinceMs: number })[] = [];
-  #started: string[] = [];
-  #settled: string[] = [];
-  #nowMs = 0;
+const FULL = Object.assign(new Error(), { name: "BulkheadFullError" });
+const TIMEOUT = Object.assign(new Error(), { name: "QueueTimeoutError" });
 
-  constructor(setup: Setup) {
-    this.#setup = setup;
+export class NaiveBulkhead {
+  running = 0;
+  readonly #options: BulkheadOptions;
+  #queue: (() => void)[] = [];
+  /** Where the queue begins. `shift` is too slow for a crowd. */
+  #head = 0;
+
+  constructor(options: BulkheadOptions) {
+    this.#options = options;
   }
 
-  /** The tasks that have started and not ended, oldest first. */
-  get open(): readonly string[] {
-    return this.#open;
+  get queued(): number {
+    return this.#queue.length - this.#head;
   }
 
-  get waiting(): readonly string[] {
-    return this.#queue.map(({ name }) => name);
-  }
-
-  play(step: Step): Seen {
-    [this.#started, this.#settled] = [[], []];
-    if ("run" in step) for (const call of step.run) this.#arrive(call);
-    else if ("waitMs" in step) this.#nowMs += step.waitMs;
-    else if ("abort" in step) this.#aborted.add(step.abort);
-    else {
-      const [name] = this.#open.splice(step.end % this.#open.length, 1);
-      this.#settled.push(
-        `${name} ${step.by === "resolving" ? "gets its value" : "gets its error"}`,
-      );
-      while (this.#hasSlot() && this.#queue.length > 0) this.#start(this.#queue.shift()!);
-      if (step.next) this.#arrive({ name: step.next.name, task: "promise" });
+  async run(task: () => unknown, signal?: AbortSignal): Promise<unknown> {
+    signal?.throwIfAborted();
+    if (this.running < this.#options.maxConcurrent) this.running += 1;
+    else await this.#wait(signal);
+    try {
+      return await task();
+    } finally {
+      if (this.queued > 0) this.#queue[this.#head++]!();
+      else this.running -= 1;
     }
-    this.#queue = this.#queue.filter(({ name, signal = "", sinceMs }) => {
-      const dueMs = sinceMs + this.#setup.maxWaitMs;
-      if (this.#aborted.has(signal)) this.#settled.push(`${name} gets the reason of ${signal}`);
-      else if (dueMs <= this.#nowMs)
-        this.#settled.push(`${name} gets QueueTimeoutError at ${dueMs} ms`);
-      else return true;
-      return false;
+  }
+
+  #wait(signal: AbortSignal | undefined): Promise<void> {
+    const { scheduler, maxQueued, maxWaitMs } = this.#options;
+    if (this.queued === maxQueued) throw FULL;
+    return new Promise((admit, reject) => {
+      const leave = (error: unknown): void => {
+        this.#queue = this.#queue.filter((other, i) => i < this.#head || other !== admit);
+        reject(error);
+      };
+      this.#queue.push(admit);
+      if (maxWaitMs < Infinity) scheduler.after(maxWaitMs, () => leave(TIMEOUT));
+      signal?.addEventListener("abort", () => leave(signal.reason));
     });
-    const [running, queued] = [this.#open.length, this.#queue.length];
-    return { started: this.#started, settled: this.#settled.sort(), running, queued };
-  }
-
-  #hasSlot(): boolean {
-    return this.#open.length < this.#setup.maxConcurrent;
-  }
-
-  #arrive(call: Call): void {
-    const { name, signal = "" } = call;
-    if (this.#aborted.has(signal)) this.#settled.push(`${name} gets the reason of ${signal}`);
-    else if (this.#hasSlot()) this.#start(call);
-    else if (this.#queue.length < this.#setup.maxQueued)
-      this.#queue.push({ ...call, sinceMs: this.#nowMs });
-    else this.#settled.push(`${name} gets BulkheadFullError`);
-  }
-
-  #start({ name, task }: Call): void {
-    this.#started.push(name);
-    if (task === "returns") this.#settled.push(`${name} gets its value`);
-    else if (task === "throws") this.#settled.push(`${name} gets its error`);
-    else this.#open.push(name);
-    if (task === "nests") this.#arrive({ name: `${name}'`, task: "promise" });
   }
 }
