@@ -6,7 +6,6 @@ import type * as Stub from "../../../katas/messaging/event-bus/stub.ts";
 const options = { name: "mail", types: ["order"], concurrency: 4, retries: 3, backoffMs: 501 };
 
 export const bench = defineBench<typeof Stub>("event-bus", {
-  workloads: [],
   counts: [
     {
       id: "healthy-wait",
@@ -35,21 +34,14 @@ export const bench = defineBench<typeof Stub>("event-bus", {
       what: "per key whose events are done",
       elements: 10_000,
       maxBytes: 20,
-      fill: ({ EventBus }) => {
-        // The only timers are those of 0 ms that a design may use to start work.
-        const after = (_: number, callback: () => void): (() => void) => {
-          let isCanceled = false;
-          void Promise.resolve().then(() => isCanceled || callback());
-          return () => (isCanceled = true);
-        };
-        const bus = new EventBus({ now: () => 0, after });
+      fill: async ({ EventBus }) => {
+        const time = new VirtualScheduler(drainMicrotasks);
+        const bus = new EventBus(time);
         bus.on(options, () => {});
-        void (async () => {
-          for (let i = 0; i < 10_000; i += 1) {
-            bus.publish({ type: "order", key: `order-${i}`, data: i });
-            if (i % 10 === 9) await bus.idle();
-          }
-        })();
+        for (let i = 0; i < 10_000; i += 1) {
+          bus.publish({ type: "order", key: `order-${i}`, data: i });
+          if (i % 10 === 9) await Promise.all([bus.idle(), time.runUntilIdle()]);
+        }
         return bus;
       },
     },

@@ -1,102 +1,109 @@
-/** Computes a scenario's timeline, one handler at a time, by searching a list. */
-import { scriptOf, type Line, type Scenario, type ScriptedEvent } from "./scenario.ts";
+/** A naive bus: one array of jobs, searched from the front after every change. */
+import type * as Stub from "../../../katas/messaging/event-bus/stub.ts";
 
-export interface Job {
-  readonly event: ScriptedEvent;
-  state: "unpublished" | "ready" | "running" | "waiting";
-  /** When it leaves its state by itself. */
-  dueMs: number;
+type Handler = Stub.HandlerOptions & { readonly handle: Stub.Handle };
+
+interface Job {
+  readonly handler: Handler;
+  readonly event: Stub.BusEvent;
+  state: "ready" | "running" | "waiting";
   attempts: number;
+  /** When its timeout or backoff ends. */
+  dueMs?: number;
 }
 
-/**
- * `hasTie` if two things fall in one millisecond whose order the rules leave free.
- * @param stopMs the last millisecond to play; `unfinished` is each handler's work after it
- */
-export function predict(
-  { handlers, events, idleAtMs = [] }: Scenario,
-  stopMs = Infinity,
-): {
-  unfinished: Job[][];
-  lines: Line[];
-  hasTie: boolean;
-  quietMs: number;
-} {
-  const lines: Line[] = [];
-  const busy: { fromMs: number; untilMs: number }[] = [];
-  const unfinished: Job[][] = [];
-  let hasTie = false;
-  for (const {
-    name,
-    types,
-    concurrency,
-    retries,
-    backoffMs,
-    timeoutMs = Infinity,
-    fromMs = -1,
-    untilMs = Infinity,
-  } of handlers) {
-    let jobs = events
-      .filter(
-        ({ type, atMs }) =>
-          atMs > fromMs && atMs < untilMs && (types.includes(type) || types.includes("*")),
-      )
-      .map((event): Job => ({ event, state: "unpublished", dueMs: event.atMs, attempts: 0 }));
-    while (jobs.length > 0) {
-      const nowMs = Math.min(...jobs.map(({ dueMs }) => dueMs));
-      hasTie ||= nowMs === untilMs;
-      if (nowMs >= untilMs || nowMs > stopMs) break;
-      const due = jobs.filter(({ dueMs }) => dueMs === nowMs);
-      hasTie ||= due.length > 1 && due.some(({ state }) => state === "waiting");
-      for (const job of due) {
-        const { event, attempts } = job;
-        const hasRun = job.state === "running";
-        Object.assign(job, { state: "ready", dueMs: Infinity });
-        if (!hasRun) continue;
-        const { takesMs, fails } = scriptOf(event, attempts);
-        hasTie ||= takesMs === timeoutMs;
-        const error = takesMs > timeoutMs ? "timeout" : fails && `the error of attempt ${attempts}`;
-        if (error && attempts <= retries) {
-          Object.assign(job, { state: "waiting", dueMs: nowMs + backoffMs * 2 ** (attempts - 1) });
-          continue;
-        }
-        if (error)
-          lines.push({
-            atMs: nowMs,
-            text: `dead letter: ${name}, ${event.id}, ${error}, attempts ${attempts}`,
-          });
-        busy.push({ fromMs: event.atMs, untilMs: nowMs });
-        jobs = jobs.filter((other) => other !== job);
-      }
-      for (const job of jobs) {
-        if (job.state !== "ready" || jobs.find(({ event }) => event.key === job.event.key) !== job)
-          continue;
-        if (jobs.filter(({ state }) => state === "running").length === concurrency) break;
-        job.attempts += 1;
-        lines.push({
-          atMs: nowMs,
-          text: `${name} starts ${job.event.id}, attempt ${job.attempts}`,
-        });
-        Object.assign(job, {
-          state: "running",
-          dueMs: nowMs + Math.min(scriptOf(job.event, job.attempts).takesMs, timeoutMs),
-        });
-      }
+const TIMEOUT = new Error("timeout");
+
+export class NaiveBus {
+  /** Called when the rules leave open who gets a slot. */
+  onTie = (): void => {};
+  readonly #scheduler: Stub.Scheduler;
+  readonly #handlers = new Set<Handler>();
+  readonly #letters: Stub.DeadLetter[] = [];
+  readonly #idlers: (() => void)[] = [];
+  #jobs: Job[] = [];
+
+  constructor(scheduler: Stub.Scheduler) {
+    this.#scheduler = scheduler;
+  }
+
+  on(options: Stub.HandlerOptions, handle: Stub.Handle): () => void {
+    const handler = { ...options, types: [...options.types], handle };
+    this.#handlers.add(handler);
+    return () => {
+      this.#handlers.delete(handler);
+      this.#jobs = this.#jobs.filter((job) => job.handler !== handler);
+      this.#changed();
+    };
+  }
+
+  publish(event: Stub.BusEvent): void {
+    for (const handler of this.#handlers) {
+      if (!handler.types.includes(event.type) && !handler.types.includes("*")) continue;
+      this.#jobs.push({ handler, event, state: "ready", attempts: 0 });
     }
-    unfinished.push(jobs);
-    busy.push(...jobs.map(({ event }) => ({ fromMs: event.atMs, untilMs })));
+    this.#changed();
   }
-  busy.sort((a, b) => a.fromMs - b.fromMs);
-  for (const calledMs of idleAtMs) {
-    const atMs = busy.reduce(
-      (ms, span) => (span.fromMs <= ms ? Math.max(ms, span.untilMs) : ms),
-      calledMs,
+
+  async idle(): Promise<void> {
+    if (this.#jobs.length > 0) await new Promise<void>((resolve) => this.#idlers.push(resolve));
+  }
+
+  deadLetters(): Stub.DeadLetter[] {
+    return this.#letters.map((letter) => ({ ...letter }));
+  }
+
+  #changed(): void {
+    if (this.#jobs.length === 0) for (const resolve of this.#idlers.splice(0)) resolve();
+    void Promise.resolve().then(() => {
+      for (const handler of this.#handlers) {
+        const heads = this.#headsOf(handler);
+        const free = handler.concurrency - heads.filter(({ state }) => state === "running").length;
+        const ready = heads.filter(({ state }) => state === "ready");
+        for (const job of ready.slice(0, free)) this.#start(job);
+      }
+    });
+  }
+
+  /** The oldest job of each key. */
+  #headsOf(handler: Handler): Job[] {
+    const keys = new Set<string>();
+    return this.#jobs.filter(
+      (job) => job.handler === handler && !keys.has(job.event.key) && keys.add(job.event.key),
     );
-    hasTie ||= atMs > calledMs && events.some((event) => event.atMs === atMs);
-    lines.push({ atMs, text: `idle() from ${calledMs} ms resolves` });
   }
-  for (const { fromMs } of busy)
-    hasTie ||=
-      idleAtMs.length > 0 && busy.some((span) => span.fromMs < fromMs && span.untilMs === fromMs);
-  return { unfinished, lines, hasTie, quietMs: Math.max(0, ...busy.map(({ untilMs }) => untilMs)) };
+
+  #start(job: Job): void {
+    const { handler, event } = job;
+    const attempts = (job.attempts += 1);
+    job.state = "running";
+    const end = (failure?: { error: unknown }): void => {
+      if (!this.#jobs.includes(job) || job.state !== "running" || job.attempts > attempts) return;
+      if (failure && attempts <= handler.retries) {
+        job.state = "waiting";
+        this.#after(handler.backoffMs * 2 ** (attempts - 1), job, () => (job.state = "ready"));
+      } else {
+        if (failure) this.#letters.push({ handler: handler.name, event, attempts, ...failure });
+        this.#jobs = this.#jobs.filter((other) => other !== job);
+      }
+      this.#changed();
+    };
+    if (handler.timeoutMs) this.#after(handler.timeoutMs, job, () => end({ error: TIMEOUT }));
+    (async () => handler.handle(event, attempts))().then(
+      () => end(),
+      (error: unknown) => end({ error }),
+    );
+  }
+
+  #after(delayMs: number, job: Job, callback: () => void): void {
+    const dueMs = (job.dueMs = this.#scheduler.now() + delayMs);
+    this.#scheduler.after(delayMs, () => {
+      const heads = this.#headsOf(job.handler);
+      const due = heads.filter((other) => other.dueMs === dueMs);
+      const hasRivals = due.length > 1 && heads.length > job.handler.concurrency;
+      if (hasRivals && due.some(({ state }) => state === "waiting")) this.onTie();
+      callback();
+      this.#changed();
+    });
+  }
 }

@@ -1,0 +1,103 @@
+/** Timelines for `event-bus`: one with everything, and one for each rule with its stories. */
+import { arg, call, type Script, type Step } from "kata/harness";
+import { event, timelines } from "kata/harness/async";
+import type { HandlerOptions } from "../../../katas/messaging/event-bus/stub.ts";
+
+export type Setup = Omit<HandlerOptions, "name" | "types" | "timeoutMs"> & {
+  readonly timeoutMs?: number | undefined;
+  readonly caller?: "overwrites its options after passing them";
+};
+
+/** What a handler does synchronously, instead of waiting for a later step. */
+export type Reaction =
+  "returns" | "throws" | "publishes" | "unsubscribes and throws" | "rejects with undefined";
+
+const [id, key] = [arg.newId(), arg.key(["a", "b", "c"])];
+const name = ["mail", "stock", "__proto__"];
+const changes = arg.options({
+  types: arg.optional([["*"], ["login", "order", "order", "*"], ["Order", "login"]]),
+  concurrency: arg.optional([1, 3]),
+});
+
+export const mixed = timelines<Setup>({
+  setup: {
+    concurrency: arg.integer(1, 1_000, [1, 2, 3]),
+    retries: arg.oneOf([1, 0, 3], [20]),
+    backoffMs: arg.oneOf([10, 3], [1e9]),
+    timeoutMs: arg.oneOf([7, undefined], [1e9]),
+  },
+  writes: {
+    publish: [6, id, key],
+    publishOneThat: [2, ["throws", "returns"], id, key],
+    unsubscribe: [1, name],
+    on: [1, name, changes],
+    idle: [2],
+  },
+  ports: { handle: {} },
+  waitsMs: [10, 7, 3, 1, 9, 40],
+  maxSteps: 20,
+});
+
+const { wait, sameTick } = event;
+const [publish, idle] = [call("publish", "A", "a"), call("idle")];
+const [publishB, unsubscribe] = [call("publish", "B", "a"), call("unsubscribe", "mail")];
+const publishOneThat = (does: Reaction): Step => call("publishOneThat", does, "A", "a");
+const story = (more: Partial<Setup>, ...steps: Step[]): Script<Setup, Step> => ({
+  setup: { concurrency: 1, retries: 0, backoffMs: 10, ...more },
+  steps,
+});
+
+/** One handler. Without `idle`, the rules fix what calls in the same tick lead to. */
+const basic = mixed
+  .only("publish", "publishOneThat")
+  .with({ setup: { timeoutMs: [undefined] }, races: ["same tick"] });
+
+export const successes = basic.with({
+  writes: { publishOneThat: [2, ["returns"], id, key] },
+  ports: { handle: { rejects: false } },
+  waitsMs: [1],
+});
+
+export const neighbours = basic.with({
+  setup: { retries: [0], caller: ["overwrites its options after passing them"] },
+  writes: { on: [4, name, changes], publish: [8, id, key, ["order", "login"]] },
+  waitsMs: [1],
+});
+
+export const failures = basic.with({
+  ports: { handle: { weight: 6 } },
+  stories: [
+    story({ retries: 20, backoffMs: 1e9 }, publishOneThat("throws"), wait(1e9 * 2 ** 20)),
+    story({ retries: 1, backoffMs: 1 }, publish, publishB, event.reject("handle"), wait(1)),
+  ],
+});
+
+export const timeouts = basic.with({
+  setup: { timeoutMs: [7] },
+  stories: [1, 1e9].flatMap((timeoutMs) =>
+    // The first attempt ends, either way, while the second is running.
+    [event.resolve("handle"), event.reject("handle")].map((end) =>
+      story({ retries: 1, timeoutMs }, publish, publishB, wait(timeoutMs), wait(10), end),
+    ),
+  ),
+});
+
+export const lulls = mixed.only("publish", "publishOneThat", "on", "idle").with({
+  stories: [story({}, publish, sameTick, idle, publishB)],
+});
+
+export const REENTRANT = [
+  story({ concurrency: 2 }, publishOneThat("publishes"), sameTick, idle),
+  story({}, publishOneThat("unsubscribes and throws"), sameTick, publishB),
+  // The old function must not remove a new handler of the same name.
+  story({}, publish, sameTick, unsubscribe, call("on", "mail"), call("unsubscribeAgain"), publishB),
+  story({}, publishOneThat("rejects with undefined"), call("changeDeadLettersAndReadAgain")),
+  story(
+    {},
+    ...Array.from({ length: 320 }, (_, i) => [
+      call("publishOneThat", "throws", `A${i}`, "a"),
+      sameTick,
+    ]).flat(),
+    idle,
+  ),
+];
