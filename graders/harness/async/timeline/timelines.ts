@@ -34,7 +34,8 @@ export interface EventOptions {
   readonly signals?: readonly string[];
   /**
    * Calls with awkward timing: several in the `same tick`, one made `on answer` to another, or one some
-   * `microtasks` after a port has settled. List those whose outcome the rules determine.
+   * `microtasks` after a port has settled. List those whose outcome the rules determine. Against a
+   * model, do not list the last two together: which of their calls comes first depends on the design.
    */
   readonly races?: readonly ("same tick" | "on answer" | "microtasks")[];
 }
