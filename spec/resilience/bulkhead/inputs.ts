@@ -64,10 +64,13 @@ export const endings = basic.with({
 /** With room in the queue, it does not matter whether a call comes before or after a release. */
 export const overtakers = basic.with({
   setup: { maxQueued: [100] },
-  races: ["on answer", "microtasks"],
-  stories: [0, 1, 2, 3, 4, 5].map((count) =>
-    story({}, [run("A"), run("B"), resolve("task"), event.microtasksLater(count), run("C")]),
-  ),
+  races: ["microtasks"],
+  stories: [
+    story({}, [run("A"), run("B"), onNextAnswer, run("C")]),
+    ...[0, 1, 2, 3, 4, 5].map((count) =>
+      story({}, [run("A"), run("B"), resolve("task"), event.microtasksLater(count), run("C")]),
+    ),
+  ],
 });
 
 export const timeouts = basic.with({
