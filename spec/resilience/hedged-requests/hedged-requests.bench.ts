@@ -4,7 +4,6 @@ import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/hedged-requests/stub.ts";
 
 export const bench = defineBench<typeof Stub>("hedged-requests", {
-  workloads: [],
   counts: [
     {
       id: "tail-wait",

@@ -1,74 +1,68 @@
-/** Computes a scenario's timeline by arithmetic. */
-import { labelOf, type Line, type Scenario } from "./scenario.ts";
+/** A naive `hedge`, which never cancels a timer, and a budget that only adds up. */
+import type * as Stub from "../../../katas/resilience/hedged-requests/stub.ts";
 
-/** What the call waits for just before `atMs`, if it is open then. */
-export function waitBefore(scenario: Scenario, atMs: number): string | undefined {
-  let found: string | undefined;
-  predict(scenario, (fromMs, untilMs, text) => {
-    if (fromMs < atMs && atMs <= untilMs) found = text;
+export function naiveHedge(
+  [...replicas]: readonly string[],
+  attempt: Stub.Attempt<unknown>,
+  { scheduler, delayMs, budget, isFatal }: Stub.HedgeOptions,
+): Promise<Stub.Hedged<unknown>> {
+  const tries: { controller: AbortController; isRunning: boolean; error?: unknown }[] = [];
+  let [isSettled, turn] = [false, 0];
+  return new Promise((resolve, reject) => {
+    const settle = (how: () => void): void => {
+      if (isSettled) return;
+      isSettled = true;
+      for (const { controller, isRunning } of tries) if (isRunning) controller.abort();
+      how();
+    };
+    const isWaiting = (): boolean => tries.some(({ isRunning }) => isRunning);
+    const next = (): void => {
+      if (isSettled) return;
+      const thisTurn = (turn += 1);
+      const replica = replicas[tries.length];
+      if (replica !== undefined && (tries.length === 0 || (budget?.tryTake() ?? true))) {
+        void launch(replica);
+        scheduler.after(delayMs, () => turn === thisTurn && next());
+      } else if (!isWaiting()) {
+        settle(() => reject(new AggregateError(tries.map(({ error }) => error))));
+      }
+    };
+    const launch = async (replica: string): Promise<void> => {
+      const it: (typeof tries)[number] = { controller: new AbortController(), isRunning: true };
+      tries.push(it);
+      try {
+        const value = await (async () => attempt(replica, it.controller.signal))();
+        it.isRunning = false;
+        settle(() => resolve({ value, replica, launched: tries.length }));
+      } catch (error) {
+        Object.assign(it, { isRunning: false, error });
+        if (isFatal?.(error)) settle(() => reject(error));
+        else if (!isWaiting()) next();
+      }
+    };
+    budget?.onRequest();
+    next();
   });
-  return found;
 }
 
-/** `hasTie` if two things fall in one millisecond whose order the rules leave free. */
-export function predict(
-  { delayMs, replicas, grants }: Scenario,
-  onWait?: (fromMs: number, untilMs: number, text: string) => void,
-): {
-  lines: Line[];
-  hasTie: boolean;
-} {
-  const lines: Line[] = [];
-  const running: { index: number; endMs: number }[] = [];
-  let [nowMs, dueMs, launched, takes, hasTie] = [0, 0, 0, 0, false];
-  const tell = (text: string): number => lines.push([nowMs, text]);
-  const label = (index: number): string => labelOf(replicas, index);
-  const tellWait = (): string => {
-    const open = running.map(({ index }) => label(index));
-    const who = open.length > 5 ? `${open.length} attempts` : open.join(", ");
-    if (launched === replicas.length) return `hedge waits for ${who}, and no replica is left`;
-    const when = dueMs === Infinity ? "only when all have failed" : `at ${dueMs} ms`;
-    return `hedge waits for ${who}, and ${label(launched)} is due ${when}`;
-  };
-  const end = (text: string): ReturnType<typeof predict> => {
-    for (const { index } of running) tell(`${label(index)} is aborted`);
-    tell(`hedge ${text}`);
-    return { lines, hasTie };
-  };
+export class NaiveBudget {
+  readonly #options: Stub.RatioOptions;
+  #earnedPercent: number;
+  #spent = 0;
 
-  if (grants) tell("onRequest()");
-  for (;;) {
-    if (nowMs === dueMs && launched < replicas.length) {
-      dueMs = Infinity;
-      let isGranted = true;
-      if (grants && launched > 0) {
-        isGranted = grants[takes++ % grants.length]!;
-        tell(`tryTake() -> ${isGranted}`);
-      }
-      if (isGranted) {
-        tell(`${label(launched)} is called`);
-        running.push({ index: launched, endMs: nowMs + replicas[launched]!.takesMs });
-        launched += 1;
-        if (launched < replicas.length) dueMs = nowMs + delayMs;
-      }
-    }
-    const [first, second] = running.sort((a, b) => a.endMs - b.endMs);
-    if (first === undefined) {
-      const errors = replicas.slice(0, launched).map((_, i) => `the error of ${label(i)}`);
-      return end(`rejects with AggregateError [${errors.join(", ")}]`);
-    }
-    onWait?.(nowMs, Math.min(dueMs, first.endMs), tellWait());
-    nowMs = Math.min(dueMs, first.endMs);
-    if (dueMs < first.endMs) continue;
-    hasTie ||= dueMs === nowMs || second?.endMs === nowMs;
-    running.shift();
-    const { name, answer } = replicas[first.index]!;
-    tell(`${label(first.index)} ${answer}`);
-    if (answer === "fails fatally") return end(`rejects with the error of ${label(first.index)}`);
-    if (answer !== "fails") {
-      const value = answer === "succeeds" ? `the value of ${label(first.index)}` : "undefined";
-      return end(`resolves with ${value}, replica ${name}, launched ${launched}`);
-    }
-    if (running.length === 0) dueMs = nowMs;
+  constructor(options: Stub.RatioOptions) {
+    this.#options = options;
+    this.#earnedPercent = options.burst * 100;
+  }
+
+  onRequest(): void {
+    const { percent, burst } = this.#options;
+    this.#earnedPercent = Math.min(this.#earnedPercent + percent, (this.#spent + burst) * 100);
+  }
+
+  tryTake(): boolean {
+    const isGranted = this.#spent < Math.floor(this.#earnedPercent / 100);
+    if (isGranted) this.#spent += 1;
+    return isGranted;
   }
 }
