@@ -1,5 +1,5 @@
 /** Judges `bulkhead` by the rules in katas/resilience/bulkhead/README.md. */
-import { badOptions, defineSpec, equal } from "kata/harness";
+import { badOptions, defineSpec, equal, fail } from "kata/harness";
 import { asyncSystem, leavesNothing, type Referee } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/bulkhead/stub.ts";
@@ -21,6 +21,11 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
     mustReject: true,
   });
   const likeNaive = bulkhead.against({ Bulkhead: NaiveBulkhead });
+  // A model would double the time that the crowd takes.
+  const allThrow = bulkhead.refereedBy(() => ({ settled }) => {
+    const odd = settled.find(({ args, outcome }) => args[0] === "throws" && outcome !== "B failed");
+    if (odd) fail(odd.name, 'rejects with "B failed"', odd.status);
+  });
 
   check.timeline(
     "never-exceeds",
@@ -41,9 +46,11 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
       rule: [2, 3],
       points: 20,
       runs: 30,
+      // No rule says how fast the crowd must be served.
+      limitMs: 20_000,
     },
     inputs.endings,
-    likeNaive,
+    { play: (script) => (script === inputs.CROWD ? allThrow : likeNaive).play(script) },
   );
 
   check.timeline(

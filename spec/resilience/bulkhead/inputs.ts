@@ -31,7 +31,9 @@ const basic = mixed
 const { resolve, wait, sameTick, onNextAnswer } = event;
 const run = (name: string, ...signal: string[]): Step => call("run", name, ...signal);
 const crowd = (size: number, step: Step): Step[] =>
-  Array.from({ length: 2 * size }, (_, i) => (i % 2 === 0 ? sameTick : step));
+  Array<Step>(2 * size)
+    .fill(step)
+    .map((it, i) => (i % 2 === 0 ? sameTick : it));
 const story = (more: Partial<Setup>, steps: Step[]): Script<Setup, Step> => ({
   setup: { maxConcurrent: 1, maxQueued: 1e6, maxWaitMs: Infinity, ...more },
   steps,
@@ -48,6 +50,12 @@ export const bursts = basic.with({
   ],
 });
 
+/** Starting each task from within the one before overflows the stack. */
+export const CROWD = story(
+  {},
+  [run("A")].concat(crowd(20_000, call("runTaskThat", "throws", "B"))),
+);
+
 export const endings = basic.with({
   writes: { runTaskThat: [7, TASK_KINDS, id] },
   stories: [
@@ -56,8 +64,7 @@ export const endings = basic.with({
       story({ maxQueued: 0 }, [run("A"), onNextAnswer, run("B"), end]),
       story({ maxQueued: 1 }, [run("A"), run("B"), onNextAnswer, run("C"), end]),
     ]),
-    // Starting the next task from within the last one overflows the stack.
-    story({}, [run("A"), ...crowd(20_000, call("runTaskThat", "throws", "B"))]),
+    CROWD,
   ],
 });
 
