@@ -94,10 +94,9 @@ export const REENTRANT = [
   story({}, publishOneThat("rejects with undefined"), call("changeDeadLettersAndReadAgain")),
   story(
     {},
-    ...Array.from({ length: 320 }, (_, i) => [
-      call("publishOneThat", "throws", `A${i}`, "a"),
-      sameTick,
-    ]).flat(),
+    ...Array<Step[]>(320)
+      .fill([publishOneThat("throws"), sameTick])
+      .flat(),
     idle,
   ),
 ];
