@@ -16,10 +16,9 @@ const noTimersWhenIdle: Referee<inputs.Setup> = () => {
 };
 
 defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
-  const likeNaive = asyncSystem({ EventBus }, openBus).against(
-    { EventBus: NaiveBus },
-    noTimersWhenIdle,
-  );
+  const likeNaive = asyncSystem({ EventBus }, openBus, {
+    ignores: ["unsubscribe", "unsubscribeAgain"],
+  }).against({ EventBus: NaiveBus }, noTimersWhenIdle);
 
   check.timeline(
     "matches-model",

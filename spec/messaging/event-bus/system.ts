@@ -38,7 +38,7 @@ export function openBus({ EventBus }: typeof Stub, setup: Setup, t: Timeline): o
     if (!subscribed.has(name)) return t.skip;
     lastUnsubscribe = subscribed.get(name)!;
     subscribed.delete(name);
-    return void lastUnsubscribe();
+    return lastUnsubscribe();
   }
 
   function handlerOf(name: string): Stub.Handle {
@@ -77,9 +77,11 @@ export function openBus({ EventBus }: typeof Stub, setup: Setup, t: Timeline): o
 
   on("mail");
   return {
-    ...{ on, unsubscribe, publish },
+    on,
+    unsubscribe,
+    publish,
     publishOneThat: (does: Reaction, id: string, key: string) => publish(id, key, "order", does),
-    unsubscribeAgain: () => (lastUnsubscribe ? void lastUnsubscribe() : t.skip),
+    unsubscribeAgain: () => (lastUnsubscribe ? lastUnsubscribe() : t.skip),
     idle: () => bus.idle(),
     changeDeadLettersAndReadAgain: () => {
       Reflect.set(bus.deadLetters().pop() ?? {}, "attempts", 99);

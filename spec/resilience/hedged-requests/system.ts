@@ -51,7 +51,8 @@ export function openHedge(
     };
     const isFatal = (error: unknown): boolean => nameOf(error).includes('"fatal"');
     const options = {
-      ...{ scheduler, delayMs },
+      scheduler,
+      delayMs,
       ...(budget && { budget }),
       ...(replicas.includes("fatal") && { isFatal }),
     };
