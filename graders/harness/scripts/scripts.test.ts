@@ -244,7 +244,7 @@ describe("a system", () => {
           opened: (opened += 1),
           add: () => log("evicts"),
           fill: () => {
-            throw new it.FullError();
+            throw new (class extends it.FullError {})();
           },
           crash: () => JSON.parse("{") as unknown,
         });

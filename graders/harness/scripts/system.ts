@@ -113,12 +113,13 @@ export function callOrRead(receiver: object, { method, args }: Step): unknown {
   throw new TypeError(`${method} is not a function`);
 }
 
-/** The name of the exported class of an error, so that a class need not set `name`. */
+/** The name of the nearest exported class of an error, so that a class need not set `name`. */
 export function errorName(error: unknown, exports: object): string {
   if (!(error instanceof Error)) return typeof error;
-  const prototype: unknown = Object.getPrototypeOf(error);
-  const own = Object.entries(exports).find(
-    ([, value]) => typeof value === "function" && value.prototype === prototype,
-  );
-  return own?.[0] ?? error.name;
+  const classes = Object.entries(exports).filter(([, value]) => typeof value === "function");
+  for (let from = Reflect.getPrototypeOf(error); from; from = Reflect.getPrototypeOf(from)) {
+    const own = classes.find(([, value]) => (value as Function).prototype === from);
+    if (own !== undefined) return own[0];
+  }
+  return error.name;
 }
