@@ -45,6 +45,11 @@ export function newId(): Domain<string> {
   return { ...domainOf(["A"]), role: "id" };
 }
 
+/** A new number in each call: 1, 2, 3 and so on. As a value, it tells a referee which write a read saw. */
+export function newNumber(): Domain<number> {
+  return { ...domainOf([1]), role: "number" };
+}
+
 /** One of the first `count` IDs of `newId`. It may not have been used yet. */
 export function earlierId(count = 8): Domain<string> {
   const ids = Array.from({ length: count }, (_, i) => nthId(i));

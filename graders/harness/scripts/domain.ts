@@ -9,7 +9,7 @@ export interface Domain<T = unknown> {
   /** How many of the usual values the short sequences go through. */
   readonly enumerated: number;
   /** Set by the function of `arg` that has this name. */
-  readonly role?: "key" | "id" | "value" | "instant";
+  readonly role?: "key" | "id" | "number" | "value" | "instant";
   /** Set for an options object. */
   readonly fields?: Fields;
 }

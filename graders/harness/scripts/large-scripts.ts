@@ -65,8 +65,9 @@ export function hugeScripts(recipe: Recipe): Script[] {
   const keyAt = hasStringKeys(recipe) ? sortedKey : Number;
   const stepAt = (index: number): Step => {
     const args = domains?.map(({ role, usual }) => {
-      // Past the IDs that the largest calls will get.
+      // Past the IDs and numbers that the largest calls will get.
       if (role === "id") return nthId(26 + index);
+      if (role === "number") return 27 + index;
       return role === "key" ? keyAt(index) : role === "instant" ? 0 : usual[0];
     });
     return new LazyStep(method, args, gapsMs.length > 0 ? 0 : undefined);

@@ -142,7 +142,7 @@ export function firstKeys({ operations }: Recipe): readonly unknown[] {
   return domain?.usual.slice(0, 2) ?? [];
 }
 
-/** Gives the moves their times and their new IDs. */
+/** Gives the moves their times and their new IDs and numbers. */
 export function scriptOf(
   { gapsMs }: Recipe,
   setup: object,
@@ -150,7 +150,7 @@ export function scriptOf(
   startMs = 0,
 ): CallScript<object> {
   const steps: Step[] = [];
-  let [atMs, ids] = [startMs, 0];
+  let [atMs, ids, numbers] = [startMs, 0, 0];
   for (const move of moves) {
     if (typeof move === "number") {
       atMs = Math.max(0, atMs + move);
@@ -159,6 +159,7 @@ export function scriptOf(
     const { method, args: domains } = move.operation;
     const args = domains?.map(({ role }, i) => {
       if (role === "id") return nthId(ids++);
+      if (role === "number") return (numbers += 1);
       return role === "instant" ? Math.max(0, atMs + Number(move.args[i])) : move.args[i];
     });
     steps.push(new LazyStep(method, args, gapsMs.length > 0 ? atMs : undefined));

@@ -270,6 +270,17 @@ describe("a system", () => {
     expect(() => play(call("missing"))).toThrow("missing is not a function");
   });
 
+  test("a new number never repeats within a script", () => {
+    const numbered = scripts({ writes: { set: [1, arg.key(), arg.newNumber()] }, maxSize: 400 });
+    const drawn = fc.sample(numbered, { seed: 1, numRuns: 10 });
+    for (const { steps, crowd } of [...drawn, ...(sweepOf(numbered)!() as CallScript[])]) {
+      const before = Array.from({ length: crowd?.size ?? 0 }, (_, i) => crowd!.stepAt(i));
+      const numbers = [...before, ...steps].map(({ args }) => args[1]);
+      expect(new Set(numbers).size).toBe(numbers.length);
+    }
+    expect(drawn[0]!.steps[0]!.args[1]).toBe(1);
+  });
+
   test("variants keep to their calls and setups, and sweep only their stories", () => {
     const stories = [{ setup: {}, steps: [call("set", "a", 1)] }];
     const mixed = scripts({ ...options, where: ({ upper, trims }) => !(upper && trims) });
