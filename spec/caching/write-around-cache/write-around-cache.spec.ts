@@ -1,122 +1,118 @@
 /** Judges `write-around-cache` by the rules in katas/caching/write-around-cache/README.md. */
-import fc from "fast-check";
-import {
-  defineSpec,
-  equal,
-  longScripts,
-  notIntegersIn,
-  throws,
-  type RandomMeta,
-} from "kata/harness";
+import { defineSpec } from "kata/harness";
+import { timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/write-around-cache/stub.ts";
-import { large, player, playInTurn, scripts } from "./in-turn.ts";
+import { BAD_INPUTS, refusesBadInput } from "../store-backed/bad-input.ts";
+import type { Setup } from "../store-backed/cache.ts";
+import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
+import { NaiveCache } from "../store-backed/naive-cache.ts";
+import { racing } from "../store-backed/race.ts";
+import { races } from "../store-backed/races.ts";
+import { neverOlder, sharesReads } from "../store-backed/read-referees.ts";
 import {
-  coherent,
-  neverOlder,
-  sharesReads,
-  onlyGetsFill,
-  setsDoNotWait,
-  writesInOrder,
-} from "./judges.ts";
-import {
-  UNREAD_WRITES,
-  interleavings,
+  SETS,
   STALE_ANSWERS,
   STALE_FILLS,
   STAMPEDES,
   WRITE_ORDER,
-} from "./races.ts";
-import type { Story } from "./script.ts";
-import { playStory, type Judge } from "./timeline.ts";
+} from "../store-backed/stories.ts";
+import {
+  noStaleFill,
+  oneWritePerKey,
+  sizeIsRight,
+  waitsOnlyFor,
+  writesInOrder,
+} from "../store-backed/write-referees.ts";
+import { onlyReadsFill } from "./referees.ts";
 
-/** The stories come first, because they read best, and again with every seed. */
-function pinned(stories: Story[]): Pick<RandomMeta<Story>, "examples" | "once" | "runs"> {
-  return { examples: stories, once: stories.map((story) => fc.constant(story)), runs: 40 };
+class NaiveWriteAround extends NaiveCache {
+  async set(...entry: [string, unknown]): Promise<void> {
+    await this.store.write(...entry);
+    this.values.delete(entry[0]);
+  }
 }
 
-defineSpec<typeof Stub>("write-around-cache", ({ WriteAroundCache }, check) => {
-  const judgedBy =
-    (...judges: Judge[]) =>
-    async (story: Story): Promise<void> =>
-      playStory(WriteAroundCache, story, judges);
+const calls = timelines<Setup>({
+  setup: { capacity },
+  writes: { get: [6, key], set: [3, key, value] },
+  faults: { failNextRead: [1, key], failNextWrite: [1, key] },
+});
 
-  check.property(
+defineSpec<typeof Stub>("write-around-cache", ({ WriteAroundCache }, check) => {
+  const cache = inTurn(WriteAroundCache, { failureMayEvict: true });
+  const race = racing(WriteAroundCache);
+
+  check.timeline(
     "matches-model",
     {
       claim: "one call at a time, gets fill an LRU cache and a set removes its key",
       rule: [1, 3, 7],
       points: 15,
-      runs: 60,
-      once: [longScripts(scripts, 400), large],
+      runs: 40,
     },
-    scripts,
-    async (script) => playInTurn(WriteAroundCache, script),
+    calls,
+    cache.against({ Cache: NaiveWriteAround }),
   );
 
-  check.property(
+  check.timeline(
     "writes-do-not-fill",
-    {
-      claim: "only a read puts a value into the cache",
-      rule: 3,
-      points: 10,
-      ...pinned(UNREAD_WRITES),
-    },
-    interleavings,
-    judgedBy(onlyGetsFill),
+    { claim: "only a read puts a value into the cache", rule: 3, points: 10, runs: 20 },
+    races.with({ stories: SETS }),
+    race.refereedBy(onlyReadsFill),
   );
 
-  check.property(
+  check.timeline(
     "store-order",
     {
       claim: "each key's writes reach the store one at a time, in order, and wait for nothing else",
       rule: [3, 4],
       points: 15,
-      ...pinned(WRITE_ORDER),
+      runs: 25,
     },
-    interleavings,
-    judgedBy(writesInOrder, setsDoNotWait),
+    races.with({ stories: WRITE_ORDER }),
+    race.refereedBy(
+      oneWritePerKey,
+      writesInOrder,
+      waitsOnlyFor({ get: ["read", "write"], set: ["write"] }),
+    ),
   );
 
-  check.property(
+  check.timeline(
     "shared-reads",
     {
       claim: "gets that miss share one read, and its failure does not stick",
       rule: [1, 2],
       points: 10,
-      ...pinned(STAMPEDES),
+      runs: 25,
     },
-    interleavings,
-    judgedBy(sharesReads, neverOlder),
+    races.with({ stories: STAMPEDES }),
+    race.refereedBy(sharesReads(), neverOlder()),
   );
 
-  check.property(
+  check.timeline(
     "no-stale-fill",
     {
       claim: "once a set has resolved, no older value is ever cached",
       rule: [6, 7],
       points: 20,
-      ...pinned(STALE_FILLS),
-      examples: STALE_FILLS.slice(0, 1),
-      runs: 25,
+      runs: 30,
     },
-    interleavings,
-    judgedBy(coherent),
+    races.with({ stories: STALE_FILLS }),
+    race.refereedBy(noStaleFill, sizeIsRight),
   );
 
-  check.property(
+  check.timeline(
     "never-older",
     {
       claim: "a get never returns a value older than one that was already acknowledged or seen",
       rule: 5,
       points: 25,
-      ...pinned(STALE_ANSWERS),
-      runs: 60,
+      runs: 40,
     },
-    interleavings,
-    judgedBy(neverOlder),
+    races.with({ stories: STALE_ANSWERS }),
+    race.refereedBy(neverOlder()),
   );
 
-  // Not check.refuses: set may reject instead of throwing.
   check.vector(
     "bad-input",
     {
@@ -124,32 +120,14 @@ defineSpec<typeof Stub>("write-around-cache", ({ WriteAroundCache }, check) => {
       rule: 8,
       points: 3,
     },
-    [...notIntegersIn(1, Number.MAX_SAFE_INTEGER), 1].map((capacity) => ({ capacity })),
-    async ({ capacity }) => {
-      const written: unknown[] = [];
-      const store = {
-        read: async () => 1,
-        write: async (_: string, value: unknown) => void written.push(value),
-      };
-      const build = (): Stub.WriteAroundCache<unknown> => new WriteAroundCache({ store, capacity });
-      if (capacity !== 1) return throws(build, "RangeError", "the constructor");
-      const cache = build();
-      await cache.get("a");
-      const refusal = await (async () => cache.set("a", undefined))().catch(
-        (error: Error) => error.name,
-      );
-      equal(refusal, "TypeError", 'set("a", undefined)');
-      equal({ written, cached: cache.peek("a") }, { written: [], cached: 1 }, "afterward");
-    },
+    BAD_INPUTS,
+    refusesBadInput(WriteAroundCache),
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 15 },
-    scripts,
-    {
-      exports: { WriteAroundCache },
-      subject: (exports, setup) => player(exports.WriteAroundCache, setup),
-    },
+    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 10 },
+    calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
+    cache,
   );
 });

@@ -5,7 +5,6 @@ import type * as Stub from "../../../katas/caching/write-back-cache/stub.ts";
 const KEYS = 20_000;
 
 export const bench = defineBench<typeof Stub>("write-back-cache", {
-  workloads: [],
   counts: [
     {
       id: "hot-counters",
@@ -30,17 +29,14 @@ export const bench = defineBench<typeof Stub>("write-back-cache", {
       elements: KEYS,
       // A map entry that is kept for each key takes over 60 bytes.
       maxBytes: 20,
-      fill: ({ WriteBackCache }) => {
+      fill: async ({ WriteBackCache }) => {
         const store = { read: async () => 0, write: async () => {} };
         const cache = new WriteBackCache<number>({ store, capacity: 100 });
-        // Only promise callbacks are involved, so this is done before the cache is weighed.
-        void (async () => {
-          for (let i = 0; i < KEYS; i += 1) {
-            await cache.get(`key-${i}`);
-            await cache.set(`key-${i}`, 1);
-            if (i % 1_000 === 0) await cache.flush();
-          }
-        })();
+        for (let i = 0; i < KEYS; i += 1) {
+          await cache.get(`key-${i}`);
+          await cache.set(`key-${i}`, 1);
+          if (i % 1_000 === 0) await cache.flush();
+        }
         return cache;
       },
     },

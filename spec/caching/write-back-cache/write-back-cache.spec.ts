@@ -1,149 +1,135 @@
 /** Judges `write-back-cache` by the rules in katas/caching/write-back-cache/README.md. */
-import fc from "fast-check";
-import {
-  defineSpec,
-  equal,
-  longScripts,
-  notIntegersIn,
-  throws,
-  type RandomMeta,
-} from "kata/harness";
+import { defineSpec } from "kata/harness";
+import { asyncSystem, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/write-back-cache/stub.ts";
-import { cleanedLate, large, player, playInTurn, scripts } from "./in-turn.ts";
-import {
-  countsDirty,
-  flushKeepsPromise,
-  neverOlder,
-  nothingLost,
-  rejectsWithCause,
-  setsAreImmediate,
-  sharesReads,
-  writesForward,
-} from "./judges.ts";
-import {
-  FLUSHES,
-  interleavings,
-  LOST_WRITES,
-  OVERLAPPING_WRITES,
-  SETS_DURING_WRITES,
-  STALE_ANSWERS,
-  STAMPEDES,
-} from "./races.ts";
-import type { Story } from "./script.ts";
-import { playStory, type Judge } from "./timeline.ts";
+import { BAD_INPUTS, refusesBadInput } from "../store-backed/bad-input.ts";
+import type { Setup } from "../store-backed/cache.ts";
+import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
+import { races as plainRaces } from "../store-backed/races.ts";
+import { neverOlder, sharesReads } from "../store-backed/read-referees.ts";
+import { STAMPEDES } from "../store-backed/stories.ts";
+import { oneWritePerKey, sizeIsRight } from "../store-backed/write-referees.ts";
+import { NaiveWriteBack } from "./model.ts";
+import { WriteBackRace } from "./race.ts";
+import * as referees from "./referees.ts";
+import * as stories from "./stories.ts";
 
-/** The stories come first, because they read best, and again with every seed. */
-function pinned(stories: Story[]): Pick<RandomMeta<Story>, "examples" | "once" | "runs"> {
-  return { examples: stories, once: stories.map((story) => fc.constant(story)), runs: 25 };
-}
+const calls = timelines<Setup>({
+  setup: { capacity },
+  writes: { set: [6, key, value], get: [4, key], flush: [2] },
+  faults: { failNextRead: [1, key], failNextWrite: [1, key] },
+  stories: [stories.CLEANED_LATE],
+});
+const races = plainRaces.with({ writes: { flush: [2] } });
+/** No rule says whether a call that is made on the answer to a failed write may still share it. */
+const flushes = races.with({ races: ["same tick"], stories: stories.FLUSHES });
 
 defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
-  const judgedBy =
-    (...judges: Judge[]) =>
-    async (story: Story): Promise<void> =>
-      playStory(WriteBackCache, story, judges);
+  const cache = inTurn(WriteBackCache, { getters: ["size", "dirty"] });
+  const race = asyncSystem(
+    { WriteBackCache },
+    (it, setup: Setup, t) => new WriteBackRace(it.WriteBackCache, setup, t),
+  );
+  const neverOlderThanAccepted = neverOlder(referees.acceptedOf);
 
-  check.property(
+  check.timeline(
     "matches-model",
     {
       claim:
         "one call at a time, it evicts clean entries first and writes only to flush or make room",
       rule: [1, 2, 4, 5, 6, 7],
       points: 15,
-      runs: 60,
-      once: [longScripts(scripts, 400), large, cleanedLate],
+      runs: 40,
     },
-    scripts,
-    async (script) => playInTurn(WriteBackCache, script),
+    calls,
+    cache.against({ Cache: NaiveWriteBack }),
   );
 
-  check.property(
+  check.timeline(
     "immediate-sets",
     {
       claim: "a set that needs no write takes effect inside the call",
       rule: 1,
       points: 5,
-      ...pinned(SETS_DURING_WRITES),
+      runs: 20,
     },
-    interleavings,
-    judgedBy(setsAreImmediate),
+    races.with({ stories: stories.SETS_DURING_WRITES }),
+    race.refereedBy(referees.setsAreImmediate),
   );
 
-  check.property(
+  check.timeline(
     "set-during-flush",
     {
       claim: "an entry is dirty until a write of its latest value has resolved",
       rule: 4,
       points: 15,
-      ...pinned(SETS_DURING_WRITES),
+      runs: 20,
     },
-    interleavings,
-    judgedBy(countsDirty),
+    races.with({ stories: stories.SETS_DURING_WRITES }),
+    race.refereedBy(referees.countsDirty),
   );
 
-  check.property(
+  check.timeline(
     "store-never-regresses",
     {
       claim: "each key has one write at a time, and only of a value that the store still needs",
       rule: 5,
       points: 10,
-      ...pinned(OVERLAPPING_WRITES),
+      runs: 20,
     },
-    interleavings,
-    judgedBy(writesForward),
+    races.with({ stories: stories.OVERLAPPING_WRITES }),
+    race.refereedBy(oneWritePerKey, referees.writesOnlyWhatIsNeeded),
   );
 
-  check.property(
+  check.timeline(
     "flush-stores-all",
     {
       claim:
         "a flush settles only when every entry that was dirty at its call is stored or has failed",
       rule: 6,
       points: 15,
-      ...pinned(FLUSHES),
+      runs: 25,
     },
-    interleavings,
-    judgedBy(flushKeepsPromise, rejectsWithCause),
+    flushes,
+    race.refereedBy(referees.flushStoresAll, referees.rejectsOnlyForWrites),
   );
 
-  check.property(
+  check.timeline(
     "nothing-lost",
     {
       claim: "the latest value of a key is always in the cache or in the store",
       rule: [2, 3],
       points: 20,
-      ...pinned(LOST_WRITES),
-      runs: 50,
+      runs: 40,
     },
-    interleavings,
-    judgedBy(nothingLost),
+    races.with({ stories: stories.LOST_WRITES }),
+    race.refereedBy(referees.nothingLost, sizeIsRight),
   );
 
-  check.property(
+  check.timeline(
     "never-older",
     {
       claim: "a get never returns a value older than one that was already acknowledged or seen",
       rule: 8,
       points: 10,
-      ...pinned(STALE_ANSWERS),
+      runs: 20,
     },
-    interleavings,
-    judgedBy(neverOlder),
+    races.with({ stories: stories.STALE_ANSWERS }),
+    race.refereedBy(neverOlderThanAccepted),
   );
 
-  check.property(
+  check.timeline(
     "shared-reads",
     {
       claim: "gets that miss share one read, and its failure does not stick",
       rule: 7,
       points: 5,
-      ...pinned(STAMPEDES),
+      runs: 20,
     },
-    interleavings,
-    judgedBy(sharesReads, rejectsWithCause),
+    races.with({ stories: STAMPEDES }),
+    race.refereedBy(sharesReads(referees.hasRoom), neverOlderThanAccepted),
   );
 
-  // Not check.refuses: set may reject instead of throwing.
   check.vector(
     "bad-input",
     {
@@ -151,33 +137,14 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       rule: 9,
       points: 3,
     },
-    [...notIntegersIn(1, Number.MAX_SAFE_INTEGER), 1].map((capacity) => ({ capacity })),
-    async ({ capacity }) => {
-      const written: unknown[] = [];
-      const store = {
-        read: async () => 1,
-        write: async (_: string, value: unknown) => void written.push(value),
-      };
-      const build = (): Stub.WriteBackCache<unknown> => new WriteBackCache({ store, capacity });
-      if (capacity !== 1) return throws(build, "RangeError", "the constructor");
-      const cache = build();
-      await cache.get("a");
-      const refusal = await (async () => cache.set("a", undefined))().catch(
-        (error: Error) => error.name,
-      );
-      equal(refusal, "TypeError", 'set("a", undefined)');
-      await cache.flush();
-      equal({ written, cached: cache.peek("a") }, { written: [], cached: 1 }, "after a flush");
-    },
+    BAD_INPUTS,
+    refusesBadInput(WriteBackCache, (it) => it.flush()),
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 9, points: 2, runs: 15 },
-    scripts,
-    {
-      exports: { WriteBackCache },
-      subject: (exports, setup) => player(exports.WriteBackCache, setup),
-    },
+    { claim: "options are read once, and caches share nothing", rule: 9, points: 2, runs: 10 },
+    calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
+    cache,
   );
 });

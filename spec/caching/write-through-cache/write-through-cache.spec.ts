@@ -1,113 +1,123 @@
 /** Judges `write-through-cache` by the rules in katas/caching/write-through-cache/README.md. */
-import fc from "fast-check";
-import {
-  defineSpec,
-  equal,
-  longScripts,
-  notIntegersIn,
-  throws,
-  type RandomMeta,
-} from "kata/harness";
+import { defineSpec } from "kata/harness";
+import { timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/write-through-cache/stub.ts";
-import { large, player, playInTurn, scripts } from "./in-turn.ts";
-import { coherent, neverOlder, sharesReads, storeFirst, writesInOrder } from "./judges.ts";
+import { BAD_INPUTS, refusesBadInput } from "../store-backed/bad-input.ts";
+import type { Setup } from "../store-backed/cache.ts";
+import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
+import { NaiveCache } from "../store-backed/naive-cache.ts";
+import { racing } from "../store-backed/race.ts";
+import { races } from "../store-backed/races.ts";
+import { neverOlder, sharesReads } from "../store-backed/read-referees.ts";
 import {
-  FAILED_WRITES,
-  interleavings,
+  SETS,
   STALE_ANSWERS,
   STALE_FILLS,
   STAMPEDES,
   WRITE_ORDER,
-} from "./races.ts";
-import type { Story } from "./script.ts";
-import { playStory, type Judge } from "./timeline.ts";
+} from "../store-backed/stories.ts";
+import {
+  noStaleFill,
+  oneWritePerKey,
+  sizeIsRight,
+  waitsOnlyFor,
+  writesInOrder,
+} from "../store-backed/write-referees.ts";
+import { storeFirst } from "./referees.ts";
 
-/** The stories come first, because they read best, and again with every seed. */
-function pinned(stories: Story[]): Pick<RandomMeta<Story>, "examples" | "once" | "runs"> {
-  return { examples: stories, once: stories.map((story) => fc.constant(story)), runs: 40 };
+class NaiveWriteThrough extends NaiveCache {
+  async set(...entry: [string, unknown]): Promise<void> {
+    await this.store.write(...entry);
+    this.use(...entry);
+  }
 }
 
-defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) => {
-  const judgedBy =
-    (...judges: Judge[]) =>
-    async (story: Story): Promise<void> =>
-      playStory(WriteThroughCache, story, judges);
+const calls = timelines<Setup>({
+  setup: { capacity },
+  writes: { set: [4, key, value], get: [4, key] },
+  faults: { failNextRead: [1, key], failNextWrite: [1, key] },
+});
 
-  check.property(
+defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) => {
+  const cache = inTurn(WriteThroughCache);
+  const race = racing(WriteThroughCache);
+
+  check.timeline(
     "matches-model",
     {
       claim: "one call at a time, it is an LRU cache that writes every set to the store",
       rule: [1, 3, 7],
       points: 15,
-      runs: 60,
-      once: [longScripts(scripts, 400), large],
+      runs: 40,
     },
-    scripts,
-    async (script) => playInTurn(WriteThroughCache, script),
+    calls,
+    cache.against({ Cache: NaiveWriteThrough }),
   );
 
-  check.property(
+  check.timeline(
     "store-first",
     {
       claim: "a set changes the cache only once its write has succeeded",
       rule: 3,
       points: 10,
-      ...pinned(FAILED_WRITES),
+      runs: 20,
     },
-    interleavings,
-    judgedBy(storeFirst),
+    races.with({ stories: SETS }),
+    race.refereedBy(storeFirst),
   );
 
-  check.property(
+  check.timeline(
     "store-order",
     {
       claim: "each key's writes reach the store one at a time, in order, and hold up no other key",
       rule: [3, 4],
       points: 15,
-      ...pinned(WRITE_ORDER),
+      runs: 25,
     },
-    interleavings,
-    judgedBy(writesInOrder),
+    races.with({ stories: WRITE_ORDER }),
+    race.refereedBy(
+      oneWritePerKey,
+      writesInOrder,
+      waitsOnlyFor({ get: ["read", "write"], set: ["read", "write"] }),
+    ),
   );
 
-  check.property(
+  check.timeline(
     "shared-reads",
     {
       claim: "gets that miss share one read, and its failure does not stick",
       rule: [1, 2],
       points: 10,
-      ...pinned(STAMPEDES),
+      runs: 25,
     },
-    interleavings,
-    judgedBy(sharesReads, neverOlder),
+    races.with({ stories: STAMPEDES }),
+    race.refereedBy(sharesReads(), neverOlder()),
   );
 
-  check.property(
+  check.timeline(
     "no-stale-fill",
     {
       claim: "once a set has resolved, no older value is ever cached",
       rule: [6, 7],
       points: 20,
-      ...pinned(STALE_FILLS),
+      runs: 30,
     },
-    interleavings,
-    judgedBy(coherent),
+    races.with({ stories: STALE_FILLS }),
+    race.refereedBy(noStaleFill, sizeIsRight),
   );
 
-  check.property(
+  check.timeline(
     "never-older",
     {
       claim: "a get never returns a value older than one that was already acknowledged or seen",
       rule: 5,
       points: 25,
-      ...pinned(STALE_ANSWERS),
-      runs: 60,
+      runs: 40,
     },
-    interleavings,
-    judgedBy(neverOlder),
+    races.with({ stories: STALE_ANSWERS }),
+    race.refereedBy(neverOlder()),
   );
 
-  // Not check.refuses: set may reject instead of throwing.
   check.vector(
     "bad-input",
     {
@@ -115,33 +125,14 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       rule: 8,
       points: 3,
     },
-    [...notIntegersIn(1, Number.MAX_SAFE_INTEGER), 1].map((capacity) => ({ capacity })),
-    async ({ capacity }) => {
-      const written: unknown[] = [];
-      const store = {
-        read: async () => 1,
-        write: async (_: string, value: unknown) => void written.push(value),
-      };
-      const build = (): Stub.WriteThroughCache<unknown> =>
-        new WriteThroughCache({ store, capacity });
-      if (capacity !== 1) return throws(build, "RangeError", "the constructor");
-      const cache = build();
-      await cache.get("a");
-      const refusal = await (async () => cache.set("a", undefined))().catch(
-        (error: Error) => error.name,
-      );
-      equal(refusal, "TypeError", 'set("a", undefined)');
-      equal({ written, cached: cache.peek("a") }, { written: [], cached: 1 }, "afterward");
-    },
+    BAD_INPUTS,
+    refusesBadInput(WriteThroughCache),
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 15 },
-    scripts,
-    {
-      exports: { WriteThroughCache },
-      subject: (exports, setup) => player(exports.WriteThroughCache, setup),
-    },
+    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 10 },
+    calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
+    cache,
   );
 });
