@@ -30,11 +30,22 @@ export function longHistories(recipe: Recipe): Script[] {
   const look = [...recipe.finish, ...lookAt(recipe, firstKeys(recipe))];
   const count = LONG_STEPS / (LONG_PAUSES_MS.length + 1);
   return [firstSetup(recipe), largestSetup(recipe)].map((setup, i) => {
-    const moves = [0, ...LONG_PAUSES_MS].flatMap((ms) => [ms, ...draw.moves(count), ...look]);
+    const moves = [0, ...LONG_PAUSES_MS].flatMap((ms) => [
+      pause(recipe, ms),
+      ...draw.moves(count),
+      ...look,
+    ]);
     // The second history restarts only at its end, so that one instance grows old.
     const kept = moves.filter((it) => i === 0 || typeof it === "number" || !isReopen(it.operation));
     return scriptOf(recipe, setup, [...kept, ...afterRestart(recipe, look)]);
   });
+}
+
+/** In a timeline, time passes in a step of its own. */
+function pause({ events, maxPauseMs }: Recipe, ms: number): Move {
+  const operation = events.find(({ method }) => method === "pass time");
+  const pauseMs = Math.min(ms, maxPauseMs);
+  return operation === undefined ? pauseMs : { operation, args: [pauseMs] };
 }
 
 /** Entries added in ascending and in descending order, then the largest calls. */

@@ -25,6 +25,8 @@ export interface ScriptOptions<Setup> {
   readonly maxSteps?: number;
   /** The most entries that the statement allows. The default, 130,000, overflows `push(...all)`. */
   readonly maxSize?: number;
+  /** The longest pause in a long history. Default 50 days; lower it if a design may use a repeating timer. */
+  readonly maxPauseMs?: number;
   /** Enumerates sequences of writes up to this length. By default, as far as 500 sequences reach. */
   readonly depth?: number;
   /** Handwritten scripts, which run with every grade. */
@@ -58,6 +60,7 @@ export interface Recipe {
   readonly gapsMs: readonly number[];
   readonly maxSteps: number;
   readonly maxSize: number;
+  readonly maxPauseMs: number;
   readonly maxSequences: number;
   readonly depth: number | undefined;
 }
@@ -67,7 +70,7 @@ export function recipeOf<Setup>(
   { events = [], joins = [], finish = [], maxSequences = 500 }: Partial<Recipe> = {},
 ): Recipe {
   const { setup = {}, where = () => true, gapsMs = [], depth } = options;
-  const { maxSteps = 30, maxSize = 130_000 } = options;
+  const { maxSteps = 30, maxSize = 130_000, maxPauseMs = 2 ** 32 } = options;
   const writes = operationsOf(options.writes);
   const [reads, faults] = [operationsOf(options.reads), operationsOf(options.faults)];
   if (writes.length === 0) throw new RangeError("scripts need at least one call in writes");
@@ -84,6 +87,7 @@ export function recipeOf<Setup>(
     gapsMs,
     maxSteps,
     maxSize,
+    maxPauseMs,
     maxSequences,
     depth,
   };

@@ -68,9 +68,12 @@ export class Ports {
     return started;
   }
 
-  /** Plays an event on a port. Returns it in words, or undefined if there is nothing to show. */
+  /** Plays an event on a port. Returns it in words, or undefined if no call fits it. */
   move(verb: string, port: string, [pick, ...result]: readonly unknown[]): string | undefined {
-    if (verb === "throw") return void this.#throwNext.add(port);
+    if (verb === "throw") {
+      this.#throwNext.add(port);
+      return `the next call of ${port} will throw instead of returning a promise`;
+    }
     const candidates = this.running.filter((call) => call.port === port && allows(call, verb));
     const call = candidates.at(Number(pick) % candidates.length);
     if (call === undefined) return undefined;

@@ -115,10 +115,27 @@ describe("check.timeline", () => {
     expect(
       await played(flightOf(Throws, { mustReject: true }).against({ Flight }), ...steps),
     ).toMatchObject({
-      steps: ['get("a") -> load("a") throws; get("a") throws the error of load("a")'],
+      steps: [
+        "the next call of load will throw instead of returning a promise",
+        'get("a") -> load("a") throws; get("a") throws the error of load("a")',
+      ],
       expected: 'rejects with the error of load("a")',
       actual: 'throws the error of load("a")',
     });
+  });
+
+  test("finds a design that breaks after hours", async () => {
+    class Ages extends Flight {
+      override async get(key: string) {
+        return this.t.clock.now() > 7_200_000 ? "old" : await super.get(key);
+      }
+    }
+    const timed = timelines({ writes: { get: [4, arg.key()] }, ports: { load: {} }, waitsMs: [1] });
+    const judged = flightOf(Ages).against({ Flight });
+    const { failure } = await judge((check) =>
+      check.timeline("p", { ...meta, runs: 1 }, timed, judged),
+    );
+    expect(failure?.actual).toBe('resolves with "old"');
   });
 
   test("shows where an unexpected error came from", async () => {
