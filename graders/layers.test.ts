@@ -38,7 +38,8 @@ const MAY_IMPORT = {
   "graders/content/cards/*": `${CATALOG} yaml zod`,
   "graders/compat/*": `${CATALOG} type:graders/*`,
   "graders/grading/judge/*": `${MODEL} ${engine("kit")}`,
-  "graders/grading/run/spec-worker.ts": "graders/grading/run/work-clock.ts vitest fast-check",
+  "graders/grading/run/spec-worker.ts":
+    "graders/grading/run/work-clock.ts graders/harness/* vitest fast-check",
   "graders/grading/run/*": `${BELOW_RUN} type:vitest vitest/node vite tinybench rolldown rolldown/utils`,
   "graders/grading/local/*": `${BELOW_RUN} graders/grading/run/served-modules.ts vitest type:vitest/config`,
   "graders/grading/grade/*": `${BELOW_RUN} ${engine("grading/run")} zod`,

@@ -1,5 +1,4 @@
 /** `kata/harness`: the API for writing specs and benches. */
-export { defineSpec } from "./define-spec.ts";
 export {
   defineBench,
   type Bench,
@@ -97,3 +96,5 @@ export {
   type CrashPlan,
   type FaultPlan,
 } from "./disk/every-crash-point.ts";
+// Last: the time that a spec takes to import counts from the loading of this module.
+export { defineSpec } from "./define-spec.ts";

@@ -21,6 +21,7 @@ Object.assign(globalThis, real);
 
 await import(new URL("workers/forks.js", import.meta.resolve("vitest")).href);
 await import("vitest");
+await Promise.all([import("../../harness/check.ts"), import("../../harness/async/index.ts")]);
 
 /** Like setTimeout, on this process's clock. Returns the function that cancels it. */
 function startTimer(callback: () => void, delayMs: number): () => void {

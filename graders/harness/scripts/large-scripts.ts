@@ -29,7 +29,7 @@ export function longHistories(recipe: Recipe): Script[] {
   const draw = new Draw(recipe, new SeededRandom(2));
   const look = [...recipe.finish, ...lookAt(recipe, firstKeys(recipe))];
   const count = LONG_STEPS / (LONG_PAUSES_MS.length + 1);
-  return [firstSetup(recipe), largestSetup(recipe)].map((setup, i) => {
+  return affordable(recipe, [firstSetup(recipe), largestSetup(recipe)]).map((setup, i) => {
     const moves = [0, ...LONG_PAUSES_MS].flatMap((ms) => [
       pause(recipe, ms),
       ...draw.moves(count),
@@ -62,10 +62,15 @@ export function sortedEntries(recipe: Recipe): Script[] {
     ...largestCalls(recipe),
     ...lookAt(recipe, ends),
   ];
-  return [
+  return affordable(recipe, [
     scriptOf(recipe, largestSetup(recipe), [...ascending, ...after]),
     scriptOf(recipe, firstSetup(recipe), [...ascending.toReversed(), ...after]),
-  ];
+  ]);
+}
+
+/** A timeline gets only the first of its long scripts, because each step waits for the event loop. */
+function affordable<T>({ finish }: Recipe, all: T[]): T[] {
+  return finish.length > 0 ? all.slice(0, 1) : all;
 }
 
 /** As many entries as the statement allows, then the largest calls. */

@@ -2,7 +2,7 @@ import { StepThrew, Violation, stringify } from "../violation.ts";
 import type { Crowd, Step } from "./step.ts";
 
 /** The CPU time that a whole crowd may take. A slower design is left to the budgets. */
-const MAX_CPU_MS = 1_200;
+const MAX_CPU_MS = 700;
 const WARM_UP_MS = 100;
 
 const { cpuUsage } = process;

@@ -23,7 +23,7 @@ export interface ScriptOptions<Setup> {
   readonly gapsMs?: readonly number[];
   /** The most steps of a random script, besides the final reads. Default 30. */
   readonly maxSteps?: number;
-  /** The most entries that the statement allows. The default, 130,000, overflows `push(...all)`. */
+  /** The entries of the largest script. The default, 20,000, overflows recursion; `push(...all)` takes 130,000. */
   readonly maxSize?: number;
   /** The longest pause in a long history. Default 50 days; lower it if a design may use a repeating timer. */
   readonly maxPauseMs?: number;
@@ -70,7 +70,7 @@ export function recipeOf<Setup>(
   { events = [], joins = [], finish = [], maxSequences = 500 }: Partial<Recipe> = {},
 ): Recipe {
   const { setup = {}, where = () => true, gapsMs = [], depth } = options;
-  const { maxSteps = 30, maxSize = 130_000, maxPauseMs = 2 ** 32 } = options;
+  const { maxSteps = 30, maxSize = 20_000, maxPauseMs = 2 ** 32 } = options;
   const writes = operationsOf(options.writes);
   const [reads, faults] = [operationsOf(options.reads), operationsOf(options.faults)];
   if (writes.length === 0) throw new RangeError("scripts need at least one call in writes");

@@ -144,15 +144,16 @@ describe("the sweep finds", () => {
   test("a call that fails only on a very large structure", async () => {
     class Spreads extends Store {
       override keys() {
-        if (this.size > 4_000) throw new RangeError("Maximum call stack size exceeded");
-        return [];
+        const keys: string[] = [];
+        keys.push(...this.map.keys());
+        return keys;
       }
     }
-    const mixed = scripts({ ...options, reads: { keys: [1] }, maxSize: 5_000 });
+    const mixed = scripts({ ...options, reads: { keys: [1] }, maxSize: 130_000 });
     const store = storeOf(Spreads).refereedBy(() => () => undefined);
     const { failure } = await judge((check) => check.referee("p", meta, mixed, store));
     expect(failure?.steps).toEqual([
-      '5,000 calls, from set("k000000", 1) to set("k004999", 1)',
+      '130,000 calls, from set("k000000", 1) to set("k129999", 1)',
       "keys()",
     ]);
   });

@@ -53,10 +53,9 @@ export function formatCall(name: string, args: readonly unknown[]): string {
 
 /** Like `stringify`, but quick for the keys and numbers of which timelines format thousands. */
 export function formatValue(value: unknown): string {
-  const isShort = typeof value === "string" && value.length < 100;
-  return isShort || (Number.isInteger(value) && value !== 0)
-    ? JSON.stringify(value)
-    : stringify(value);
+  if (typeof value === "string" && value.length < 100) return JSON.stringify(value);
+  const isPlain = value === undefined || (typeof value === "number" && !Object.is(value, -0));
+  return isPlain ? String(value) : stringify(value);
 }
 
 function withoutAbsent(args: readonly unknown[]): unknown[] {

@@ -36,7 +36,7 @@ export const tires: StockMistake = {
 export const ages: StockMistake = {
   id: "ages",
   bug: "its clock stops after 2 hours; a node ignores requests after 10 s",
-  fix: "Let time pass: once: [hoursApart(scripts)], or afterPause(scenarios) in a cluster.",
+  fix: "Make a call, let hours pass, and call again. scripts() does so if it has gapsMs, and timelines() if it has waitsMs. Otherwise use once: [hoursApart(scripts)], or afterPause(scenarios) in a cluster.",
   needs: "the reference reads no clock",
   prelude: `const $since = new WeakMap();
     const $stopping = (clock) => clock && ({ now() {

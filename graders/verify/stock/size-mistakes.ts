@@ -53,7 +53,7 @@ const MAX_ELEMENTS = 10_000;
 export const overflows: StockMistake = {
   id: "overflows",
   bug: "a call that goes through more than 10,000 elements overflows the stack",
-  fix: "Read from a large structure: scripts({ setup, writes, reads }) fills one with 130,000 entries.",
+  fix: "Read from a large structure: scripts({ setup, writes, reads }) fills one with 20,000 entries.",
   needs: "no method returns a list of any length, or no growth budget goes past 10,000",
   needsSweep: true,
   prelude: `const $visit = (count) => {

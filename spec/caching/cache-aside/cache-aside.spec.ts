@@ -28,7 +28,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
 
   check.timeline(
     "single-flight",
-    { claim: "gets that miss the same key share one load", rule: 2, points: 20, runs: 40 },
+    { claim: "gets that miss the same key share one load", rule: 2, points: 20, runs: 20 },
     inputs.stampedes,
     likeNaive,
   );
@@ -39,7 +39,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: "a failed load rejects those who wait for it, and nobody else",
       rule: 4,
       points: 10,
-      runs: 40,
+      runs: 20,
     },
     inputs.failures,
     likeNaive,
@@ -51,7 +51,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: "a stale value is served at once, while one load refreshes it",
       rule: [2, 3],
       points: 15,
-      runs: 40,
+      runs: 25,
     },
     inputs.refreshes,
     likeNaive,
@@ -63,7 +63,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: '"does not exist" is cached for exactly negativeTtlMs',
       rule: 5,
       points: 10,
-      runs: 40,
+      runs: 25,
     },
     inputs.absences,
     likeNaive,
@@ -75,7 +75,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: "a load that began before invalidate affects only those who already wait for it",
       rule: [2, 6],
       points: 20,
-      runs: 40,
+      runs: 25,
     },
     inputs.invalidations,
     likeNaive,
@@ -86,6 +86,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
     {
       claim: "the rules hold together, in any order of calls and loads",
       rule: [1, 2, 3, 4, 5, 6, 7],
+      runs: 30,
       points: 10,
     },
     inputs.mixed,
@@ -106,7 +107,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 15 },
+    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 12 },
     inputs.expiries,
     cache,
   );

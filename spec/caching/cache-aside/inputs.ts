@@ -16,7 +16,6 @@ export const mixed = timelines<Setup>({
   reads: { peek: [1, key] },
   ports: { load: { results: finds(null, undefined), throws: true } },
   waitsMs: [100, 50, 99, 49, 1],
-  races: ["on answer"],
 });
 
 const [get, peek, invalidate] = [call("get", "a"), call("peek", "a"), call("invalidate", "a")];
@@ -38,9 +37,8 @@ const GRACE = { staleMs: 50 };
 const basic = mixed.only("get", "peek").with({
   setup: { staleMs: [0], negativeTtlMs: [0] },
   ports: { load: { results: finds(null), rejects: false } },
-  races: [],
 });
-const failing = { ports: { load: { throws: true } }, races: ["on answer"] } as const;
+const failing = { ports: { load: { throws: true } } };
 
 export const expiries = basic.with({ setup: { ttlMs: [100] }, waitsMs: [100] });
 
@@ -56,6 +54,7 @@ export const stampedes = basic.with({
 
 export const failures = basic.with({
   ...failing,
+  races: ["on answer"],
   stories: [story({}, get, onNextAnswer, get, failed)],
 });
 

@@ -16,6 +16,7 @@ const buy = (name: string, at: number, quantity: number): Step =>
 export const queues = scripts({
   writes: { limit: order(6) },
   reads: { open: [1, earlier] },
+  maxSize: 12_000,
   stories: [
     // An ID comes back once its order is filled, and gets a new place.
     ...["a", "__proto__"].map((name) =>

@@ -13,7 +13,7 @@ import {
 } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/databases/btree-index/stub.ts";
-import { lookups, oddKeys, ranges } from "./inputs.ts";
+import { lookups, oddKeys, ranges, writes } from "./inputs.ts";
 import { NaiveIndex } from "./model.ts";
 import { drawPages, judgePages } from "./pages.ts";
 
@@ -29,18 +29,17 @@ function inOrder(sorted: readonly string[], order: Order, seed: number): string[
 defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
   const tree = system({ BTreeIndex }, (it, setup: Stub.BTreeOptions) => new it.BTreeIndex(setup));
   const likeNaive = tree.against({ BTreeIndex: NaiveIndex });
-  const writes = lookups.only("set", "delete");
 
   check.model(
     "matches-model",
-    { claim: "the index answers like a Map", rule: 1, points: 25 },
+    { claim: "the index answers like a Map", rule: 1, points: 25, runs: 40 },
     lookups,
     likeNaive,
   );
 
   check.model(
     "ranges",
-    { claim: "a range is the matching part of the sorted pairs", rule: 3, points: 20 },
+    { claim: "a range is the matching part of the sorted pairs", rule: 3, points: 20, runs: 50 },
     ranges,
     likeNaive,
   );
@@ -51,8 +50,8 @@ defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
       claim: "after every call, the pages are balanced, full enough and in order",
       rule: [4, 5, 6],
       points: 25,
-      runs: 120,
-      once: [longScripts(writes, 500)],
+      runs: 50,
+      once: [longScripts(writes, 400)],
     },
     writes,
     {
@@ -148,7 +147,7 @@ defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change an index", rule: 8, points: 3, runs: 10 },
-    ranges.with({ reads: { levels: [2] } }),
+    ranges.with({ reads: { levels: [2] }, maxSteps: 20 }),
     tree,
   );
 

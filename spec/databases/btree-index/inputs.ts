@@ -1,5 +1,5 @@
 /** Scripts for `btree-index`, with enough keys and steps for a tree of several levels. */
-import { arg, scripts } from "kata/harness";
+import { arg, call, scripts } from "kata/harness";
 import type { BTreeOptions, RangeOptions } from "../../../katas/databases/btree-index/stub.ts";
 
 const key = arg.key(Array.from("abcdefghijklmnopqrstuvwxyz"));
@@ -21,6 +21,19 @@ export const lookups = scripts<BTreeOptions>({
   maxSize: 300,
 });
 export const ranges = scripts<BTreeOptions>({ ...tree, reads: { range: [3, range] } });
+
+/** The story grows a second level, and empties the root again. */
+export const writes = lookups.only("set", "delete").with({
+  stories: [
+    {
+      setup: { maxKeys: 3 },
+      steps: [
+        ...Array.from("abcde", (name) => call("set", name, 1)),
+        ...Array.from("abcde", (name) => call("delete", name)),
+      ],
+    },
+  ],
+});
 
 const odd = arg.key(["a", "B", "", "aa", "a\0", "10", "9", "é", "\uffff", "😀", "\ud800"]);
 export const oddKeys = ranges.with({ writes: { set: [6, odd, [1]], delete: [1, odd] } });

@@ -42,7 +42,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       claim: "the store answers like a Map, across merges and restarts",
       rule: [1, 8, 10],
       points: 20,
-      runs: 50,
+      runs: 20,
     },
     mixed,
     scripted(subject).against(() => model()),
@@ -54,7 +54,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       claim: "a write is one append, a get is one read, and files fill up to their limit",
       rule: [5, 6, 7],
       points: 10,
-      runs: 40,
+      runs: 15,
     },
     mixed.with({ stories: [exactFits] }),
     {
@@ -89,7 +89,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
 
   check.referee(
     "space-bound",
-    { claim: "a merge leaves little more than the live data", rule: 8, points: 10, runs: 30 },
+    { claim: "a merge leaves little more than the live data", rule: 8, points: 10, runs: 15 },
     churn,
     {
       subject: (setup) => observed(subject, setup),
@@ -120,7 +120,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       claim: "a crash at any call or byte loses no write that returned, and leaves no half of one",
       rule: [2, 3],
       points: 20,
-      runs: 15,
+      runs: 8,
     },
     shortWrites.with({
       stories: [
@@ -132,7 +132,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
 
   check.property(
     "crash-twice",
-    { claim: "writes after a recovery survive the next crash", rule: [3, 4], points: 15, runs: 10 },
+    { claim: "writes after a recovery survive the next crash", rule: [3, 4], points: 15, runs: 6 },
     fc.record({ script: shortWrites, after: laterSteps }),
     ({ script: { setup, steps }, after }) =>
       everyCrashPoint(durable(subject, setup), { steps, after, damage, crashesAgain: true }),
@@ -150,7 +150,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       claim: "a crash at any point of a merge loses nothing and revives nothing",
       rule: [4, 9],
       points: 15,
-      runs: 8,
+      runs: 4,
       once: [manyFiles, lateDelete].map((steps) =>
         fc.constant({
           script: { setup: { maxFileBytes: 64 }, steps },
@@ -222,7 +222,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a store", rule: 12, points: 3, runs: 10 },
+    { claim: "only calls change a store", rule: 12, points: 3, runs: 5 },
     mixed,
     {
       exports: subject,

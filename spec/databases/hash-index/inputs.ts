@@ -26,7 +26,7 @@ export const mixed = scripts<Setup>({
   },
   reads: { get: [10, key], keys: [1], size: 1 },
   maxSteps: 40,
-  maxSize: 300,
+  maxSize: 12_000,
 });
 
 /** Whatever the format, some pair of these records fills a file exactly. */

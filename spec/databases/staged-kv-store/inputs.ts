@@ -24,7 +24,7 @@ const key = arg.key(
   ],
 );
 const value = arg.value(["x", "y", ""], ["X", "x ", "__proto__", "constructor"]);
-const prefix = arg.oneOf(["", "a", "b"], key.edges);
+const prefix = arg.oneOf(["", "a", "b", ""], key.edges);
 const ttlMs = arg.integer(1, 1e12, [5, 1, 2, 3, 10]);
 const earlier = arg.instant([0, -1, -2, -3, -5, -10, -20]);
 
@@ -37,7 +37,7 @@ const many = (make: (i: number) => Step[]): Step[] =>
   Array.from({ length: 300 }, (_, i) => make(i)).flat();
 const timed = (...steps: Step[]): Script<Setup, Step> => ({ setup: { hasClock: true }, steps });
 
-export const queries = scripts<Setup>({ writes: WRITES, reads: READS });
+export const queries = scripts<Setup>({ writes: WRITES, reads: READS, maxSize: 12_000 });
 
 export const basics = queries.only("set", "delete", "get");
 

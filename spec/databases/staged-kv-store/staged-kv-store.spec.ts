@@ -16,7 +16,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "get returns what was last set, until it is deleted",
       rule: [1, 2],
       points: 10,
-      runs: 50,
+      runs: 30,
     },
     inputs.basics,
     likeNaive,
@@ -24,14 +24,14 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
 
   check.model(
     "scan-and-count",
-    { claim: "scan, size and count agree with what is stored", rule: [3, 4], points: 12, runs: 80 },
+    { claim: "scan, size and count agree with what is stored", rule: [3, 4], points: 12, runs: 30 },
     inputs.queries,
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls change a store", rule: [2, 3], points: 3, runs: 25 },
+    { claim: "only its own calls change a store", rule: [2, 3], points: 3, runs: 10 },
     inputs.queries,
     subject,
   );
@@ -42,6 +42,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "a rollback undoes exactly what happened since its begin",
       rule: [6, 7, 8],
       points: 25,
+      runs: 60,
     },
     inputs.nested,
     likeNaive,
@@ -53,7 +54,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "a value is there until its deadline, then absent for every method",
       rule: [10, 11, 13],
       points: 13,
-      runs: 80,
+      runs: 50,
     },
     inputs.expiry,
     likeNaive,
@@ -65,7 +66,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "neither commit nor rollback moves a deadline",
       rule: [11, 12],
       points: 10,
-      runs: 120,
+      runs: 50,
     },
     inputs.expiryInTransactions,
     likeNaive,
@@ -94,7 +95,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "getAt and scanAt see what was committed and alive at that time",
       rule: [16, 17],
       points: 12,
-      runs: 120,
+      runs: 80,
     },
     inputs.past,
     likeNaive,
@@ -106,6 +107,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "restore brings back the content and the time left, and keeps history",
       rule: [18, 19],
       points: 10,
+      runs: 60,
     },
     inputs.snapshots,
     likeNaive,

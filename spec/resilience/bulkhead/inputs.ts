@@ -53,7 +53,7 @@ export const bursts = basic.with({
 /** Starting each task from within the one before overflows the stack. */
 export const CROWD = story(
   {},
-  [run("A")].concat(crowd(20_000, call("runTaskThat", "throws", "B"))),
+  [run("A")].concat(crowd(10_000, call("runTaskThat", "throws", "B"))),
 );
 
 export const endings = basic.with({

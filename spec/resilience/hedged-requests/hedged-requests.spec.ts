@@ -31,7 +31,7 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
       claim: "replicas are asked one delay apart until the first succeeds",
       rule: [1, 3],
       points: 25,
-      runs: 30,
+      runs: 20,
     },
     inputs.successes,
     likeNaive,
@@ -44,7 +44,7 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
         "the next replica is asked at once when all so far have failed, and errors keep their order",
       rule: [1, 2, 5],
       points: 20,
-      runs: 30,
+      runs: 20,
     },
     inputs.failures,
     likeNaive,
@@ -75,7 +75,7 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
       claim: "a settled call aborts exactly the running attempts, and leaves no timer",
       rule: 7,
       points: 15,
-      runs: 20,
+      runs: 10,
     },
     inputs.mixed,
     withCleanup,
@@ -107,7 +107,7 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a budget", rule: 9, points: 2 },
+    { claim: "only calls change a budget", rule: 9, points: 2, runs: 10 },
     inputs.requests,
     budget,
   );

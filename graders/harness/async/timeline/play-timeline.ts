@@ -1,8 +1,7 @@
 import type { Failure } from "../../../content/model/outcome.ts";
-import type { Step } from "../../scripts/step.ts";
+import { LazyStep, type Step } from "../../scripts/step.ts";
 import { fail, StepThrew, Violation } from "../../violation.ts";
 import { watchRejections } from "../unhandled-rejections.ts";
-import { resolve } from "./event.ts";
 import type { Moment } from "./moment.ts";
 import type { Side, Turn } from "./side.ts";
 import { differenceOf, formatStory } from "./story.ts";
@@ -62,7 +61,7 @@ export async function finishAll(
   for (let finished = 0; running.length > 0; finished += 1) {
     const { port } = running[0]!;
     if (finished === MAX_FINISHED_CALLS) fail(`calls of ${port}`, "they end", "they keep coming");
-    await take([resolve(port)]);
+    await take([new LazyStep(`resolve ${port}`, [0])]);
   }
 }
 
