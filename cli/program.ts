@@ -9,6 +9,7 @@ import { COMMANDS } from "./commands/table.ts";
 import { collect, type CommandOption } from "./commands/usage.ts";
 import type { CliContext } from "./context.ts";
 import { usePlain } from "./ui/terminal/marks.ts";
+import { withPackHints } from "./ui/terminal/pack-hints.ts";
 
 const WELCOME = `kata grades your answers to system-design exercises, on your own machine.
 
@@ -102,7 +103,8 @@ function addCommand(
       if (command.processedArgs[index] !== undefined) args[key] = command.processedArgs[index];
     });
     const { run } = await load(args);
-    done(await run({ ...ctx, packs: resolvePacks(ctx, args.pack ?? []) }, args, COMMANDS));
+    const withPacks = { ...ctx, packs: resolvePacks(ctx, args.pack ?? []) };
+    done(await run(args["json"] === true ? withPacks : withPackHints(withPacks), args, COMMANDS));
   });
 }
 

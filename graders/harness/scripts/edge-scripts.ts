@@ -19,9 +19,9 @@ type Script = CallScript<object>;
 
 /** Every value in every position of every call, and then every pair of usual arguments. */
 export function edgeArguments(recipe: Recipe): Script[] {
-  const { operations, writes, events, finish, gapsMs } = recipe;
+  const { writes, reads, events, finish, gapsMs } = recipe;
   const setup = firstSetup(recipe);
-  const moves = operations.flatMap((operation): Move[] => {
+  const moves = [...writes, ...reads, ...events].flatMap((operation): Move[] => {
     const { args: domains = [] } = operation;
     const { args } = moveOf(operation);
     const alone = domains.flatMap((it, i) => valuesOf(it).map((value) => args.with(i, value)));

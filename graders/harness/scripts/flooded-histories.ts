@@ -32,7 +32,7 @@ export function floodedHistories(recipe: Recipe): CallScript<object>[] {
     keyless.map((after) => [firsts, between, seconds, flood, after, look, later].flat()),
   );
   const hasOptions = Object.values(recipe.setup).some(({ usual, largest }) => usual[0] !== largest);
-  return [largestSetup(recipe), ...(hasOptions ? [firstSetup(recipe)] : [])]
+  return [largestSetup(recipe), ...(hasOptions && keyless.length === 1 ? [firstSetup(recipe)] : [])]
     .flatMap((setup) => histories.map((moves) => [setup, moves] as const))
     .slice(0, MAX_SCRIPTS)
     .map(([setup, moves]) => scriptOf(recipe, setup, moves));

@@ -19,6 +19,7 @@ import { type CallScript, LazyStep, type Step } from "./step.ts";
 type Script = CallScript<object>;
 
 const LONG_STEPS = 1_000;
+const TIMELINE_CALLS = 400;
 /** More than a day, and past 31 and 32 bits of milliseconds. */
 const LONG_PAUSES_MS = [25 * 3_600_000, 2 ** 31, 2 ** 32];
 /** Past 256, and few enough for a naive model. */
@@ -28,7 +29,7 @@ const SORTED_ENTRIES = 300;
 export function longHistories(recipe: Recipe): Script[] {
   const draw = new Draw(recipe, new SeededRandom(2));
   const look = [...recipe.finish, ...lookAt(recipe, firstKeys(recipe))];
-  const count = LONG_STEPS / (LONG_PAUSES_MS.length + 1);
+  const count = longSteps(recipe) / (LONG_PAUSES_MS.length + 1);
   return affordable(recipe, [firstSetup(recipe), largestSetup(recipe)]).map((setup, i) => {
     const moves = [0, ...LONG_PAUSES_MS].flatMap((ms) => [
       pause(recipe, ms),
@@ -39,6 +40,17 @@ export function longHistories(recipe: Recipe): Script[] {
     const kept = moves.filter((it) => i === 0 || typeof it === "number" || !isReopen(it.operation));
     return scriptOf(recipe, setup, [...kept, ...afterRestart(recipe, look)]);
   });
+}
+
+/** A timeline takes only as many steps as it needs to make enough calls. */
+function longSteps({ finish, writes, reads, operations }: Recipe): number {
+  if (finish.length === 0) return LONG_STEPS;
+  const weightOf = (all: readonly Operation[]): number =>
+    all.reduce((sum, it) => sum + it.weight, 0);
+  return Math.min(
+    LONG_STEPS,
+    (TIMELINE_CALLS * weightOf(operations)) / weightOf([...writes, ...reads]),
+  );
 }
 
 /** In a timeline, time passes in a step of its own. */

@@ -1,5 +1,5 @@
 /** Calls that never overlap, because the store answers at once. Here the rules leave little choice. */
-import { arg, stringify, withSteps } from "kata/harness";
+import { arg, withSteps } from "kata/harness";
 import { asyncSystem, type AsyncSystem, type Timeline } from "kata/harness/async";
 import { initialValueOf, type CacheClass, type Setup, type Store } from "./cache.ts";
 
@@ -45,7 +45,7 @@ function instantStore(failing: Record<keyof Store, Set<string>>, t: Timeline): S
   const written = new Map<string, unknown>();
   const receive = (method: keyof Store, ...args: [string, unknown?]): void => {
     const fails = failing[method].delete(args[0]);
-    t.log(`${method}(${args.map(stringify).join(", ")})${fails ? " fails" : ""}`);
+    t.log(`${method}(${JSON.stringify(args).slice(1, -1)})${fails ? " fails" : ""}`);
     if (fails) throw new Error("the store is down");
   };
   return {

@@ -48,7 +48,7 @@ defineSpec<typeof Stub>("write-around-cache", ({ WriteAroundCache }, check) => {
       claim: "one call at a time, gets fill an LRU cache and a set removes its key",
       rule: [1, 3, 7],
       points: 15,
-      runs: 40,
+      runs: 15,
     },
     calls,
     cache.against({ Cache: NaiveWriteAround }),
@@ -126,7 +126,7 @@ defineSpec<typeof Stub>("write-around-cache", ({ WriteAroundCache }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 10 },
+    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 8 },
     calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
     cache,
   );

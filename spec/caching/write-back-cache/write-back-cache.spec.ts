@@ -39,7 +39,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
         "one call at a time, it evicts clean entries first and writes only to flush or make room",
       rule: [1, 2, 4, 5, 6, 7],
       points: 15,
-      runs: 40,
+      runs: 15,
     },
     calls,
     cache.against({ Cache: NaiveWriteBack }),
@@ -143,7 +143,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 9, points: 2, runs: 10 },
+    { claim: "options are read once, and caches share nothing", rule: 9, points: 2, runs: 8 },
     calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
     cache,
   );

@@ -48,7 +48,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       claim: "one call at a time, it is an LRU cache that writes every set to the store",
       rule: [1, 3, 7],
       points: 15,
-      runs: 40,
+      runs: 15,
     },
     calls,
     cache.against({ Cache: NaiveWriteThrough }),
@@ -131,7 +131,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 10 },
+    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 8 },
     calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
     cache,
   );

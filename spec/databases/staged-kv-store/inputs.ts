@@ -37,7 +37,19 @@ const many = (make: (i: number) => Step[]): Step[] =>
   Array.from({ length: 300 }, (_, i) => make(i)).flat();
 const timed = (...steps: Step[]): Script<Setup, Step> => ({ setup: { hasClock: true }, steps });
 
-export const queries = scripts<Setup>({ writes: WRITES, reads: READS, maxSize: 12_000 });
+export const expiryInTransactions = scripts<Setup>({
+  setup: { hasClock: [true] },
+  writes: { setFor: [5, key, value, ttlMs], ...WRITES, set: [2, key, value], ...NESTING },
+  reads: { ...READS, ttl: [1, key] },
+  gapsMs: [0, 0, 0, 1, 1, 2, 5],
+  maxSteps: 40,
+  maxSize: 12_000,
+});
+
+/** The first levels know no time. */
+export const queries = expiryInTransactions
+  .only(...Object.keys({ ...WRITES, ...READS }))
+  .with({ setup: { hasClock: [undefined] }, writes: WRITES, gapsMs: [], maxSteps: 30 });
 
 export const basics = queries.only("set", "delete", "get");
 
@@ -51,14 +63,6 @@ export const nested = queries.with({
   stories: [{ setup: {}, steps: deepNesting }],
 });
 
-export const expiryInTransactions = scripts<Setup>({
-  setup: { hasClock: [true] },
-  writes: { setFor: [5, key, value, ttlMs], ...WRITES, set: [2, key, value], ...NESTING },
-  reads: { ...READS, ttl: [1, key] },
-  gapsMs: [0, 0, 0, 1, 1, 2, 5],
-  maxSteps: 40,
-  maxSize: 300,
-});
 const untransacted = expiryInTransactions.with({
   writes: { begin: [0], commit: [0], rollback: [0] },
 });
@@ -84,6 +88,13 @@ export const past = expiryInTransactions.with({
   writes: { begin: [2], commit: [3], rollback: [1] },
   reads: { ...PAST, scan: [0], size: [0], count: [0] },
   stories: [
+    // A write counts from its commit.
+    timed(
+      callAt(0, "begin"),
+      callAt(0, "set", "a", "x"),
+      callAt(5, "commit"),
+      callAt(5, "getAt", "a", 4),
+    ),
     timed(
       ...many((i) => [callAt(i, "set", "a", `v${i}`), callAt(i, "set", `k${i}`, "x")]),
       ...[0, 1, 150, 299].map((atMs) => callAt(9e14, "getAt", "a", atMs)),

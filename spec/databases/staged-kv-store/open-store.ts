@@ -4,7 +4,7 @@ import type * as Stub from "../../../katas/databases/staged-kv-store/stub.ts";
 
 /** The first levels know no time. */
 export interface Setup {
-  readonly hasClock?: true;
+  readonly hasClock?: true | undefined;
 }
 
 /** Snapshots are named "#1", "#2", … in the order in which they were taken. */

@@ -16,7 +16,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "get returns what was last set, until it is deleted",
       rule: [1, 2],
       points: 10,
-      runs: 30,
+      runs: 60,
     },
     inputs.basics,
     likeNaive,
@@ -24,7 +24,12 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
 
   check.model(
     "scan-and-count",
-    { claim: "scan, size and count agree with what is stored", rule: [3, 4], points: 12, runs: 30 },
+    {
+      claim: "scan, size and count agree with what is stored",
+      rule: [3, 4],
+      points: 12,
+      runs: 120,
+    },
     inputs.queries,
     likeNaive,
   );

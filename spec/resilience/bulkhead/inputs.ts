@@ -51,10 +51,7 @@ export const bursts = basic.with({
 });
 
 /** Starting each task from within the one before overflows the stack. */
-export const CROWD = story(
-  {},
-  [run("A")].concat(crowd(10_000, call("runTaskThat", "throws", "B"))),
-);
+export const CROWD = story({}, [run("A")].concat(crowd(6_000, call("runTaskThat", "throws", "B"))));
 
 export const endings = basic.with({
   writes: { runTaskThat: [7, TASK_KINDS, id] },

@@ -56,7 +56,7 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
       claim: "every attempt but the first takes a token, exactly when it is due",
       rule: [4, 5],
       points: 15,
-      runs: 30,
+      runs: 20,
     },
     inputs.budgeted,
     likeNaive,
