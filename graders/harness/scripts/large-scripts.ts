@@ -29,7 +29,7 @@ const SORTED_ENTRIES = 300;
 export function longHistories(recipe: Recipe): Script[] {
   const draw = new Draw(recipe, new SeededRandom(2));
   const look = [...recipe.finish, ...lookAt(recipe, firstKeys(recipe))];
-  const count = longSteps(recipe) / (LONG_PAUSES_MS.length + 1);
+  const count = (recipe.historySteps ?? longSteps(recipe)) / (LONG_PAUSES_MS.length + 1);
   return affordable(recipe, [firstSetup(recipe), largestSetup(recipe)]).map((setup, i) => {
     const moves = [0, ...LONG_PAUSES_MS].flatMap((ms) => [
       pause(recipe, ms),

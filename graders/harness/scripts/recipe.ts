@@ -25,6 +25,8 @@ export interface ScriptOptions<Setup> {
   readonly maxSteps?: number;
   /** The entries of the largest script. The default, 20,000, overflows recursion; `push(...all)` takes 130,000. */
   readonly maxSize?: number;
+  /** The steps of a long history. Default 1,000; for a timeline, enough for 400 calls. */
+  readonly historySteps?: number;
   /** The longest pause in a long history. Default 50 days; lower it if a design may use a repeating timer. */
   readonly maxPauseMs?: number;
   /** Enumerates sequences of writes up to this length. By default, as far as 500 sequences reach. */
@@ -60,6 +62,7 @@ export interface Recipe {
   readonly gapsMs: readonly number[];
   readonly maxSteps: number;
   readonly maxSize: number;
+  readonly historySteps: number | undefined;
   readonly maxPauseMs: number;
   readonly maxSequences: number;
   readonly depth: number | undefined;
@@ -87,6 +90,7 @@ export function recipeOf<Setup>(
     gapsMs,
     maxSteps,
     maxSize,
+    historySteps: options.historySteps,
     maxPauseMs,
     maxSequences,
     depth,

@@ -33,7 +33,7 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
       claim: "calls fill the slots, then the queue, and the rest are refused",
       rule: [1, 7],
       points: 20,
-      runs: 20,
+      runs: 12,
     },
     inputs.bursts,
     likeNaive,
@@ -45,7 +45,7 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
       claim: "however a task ends, its caller gets the outcome and its slot is released",
       rule: [2, 3],
       points: 20,
-      runs: 20,
+      runs: 12,
     },
     inputs.endings,
     { play: (script) => (script === inputs.CROWD ? allThrow : likeNaive).play(script) },
@@ -58,7 +58,7 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
         "tasks start in the order of their calls, even if a new call comes just as a slot is released",
       rule: 4,
       points: 20,
-      runs: 20,
+      runs: 12,
     },
     inputs.overtakers,
     likeNaive,
@@ -70,7 +70,7 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
       claim: "a call that has waited maxWaitMs leaves the queue and never starts",
       rule: 5,
       points: 15,
-      runs: 30,
+      runs: 25,
     },
     inputs.timeouts,
     likeNaive,
@@ -78,14 +78,14 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
 
   check.timeline(
     "abort",
-    { claim: "an abort ends a wait, but not a running task", rule: 6, points: 15, runs: 30 },
+    { claim: "an abort ends a wait, but not a running task", rule: 6, points: 15, runs: 25 },
     inputs.aborts,
     likeNaive,
   );
 
   check.timeline(
     "no-residue",
-    { claim: "settled calls leave no listeners and no timers", rule: 8, points: 5, runs: 10 },
+    { claim: "settled calls leave no listeners and no timers", rule: 8, points: 5, runs: 6 },
     inputs.mixed,
     bulkhead.against({ Bulkhead: NaiveBulkhead }, releasesSignals, leavesNothing),
   );

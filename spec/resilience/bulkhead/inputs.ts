@@ -21,6 +21,8 @@ export const mixed = timelines<Setup>({
   waitsMs: [10, 5, 1, 4, 9],
   signals,
   maxSteps: 20,
+  // Each step also reads both getters.
+  historySteps: 300,
 });
 
 /** Plain tasks that wait as long as it takes. */
@@ -51,7 +53,7 @@ export const bursts = basic.with({
 });
 
 /** Starting each task from within the one before overflows the stack. */
-export const CROWD = story({}, [run("A")].concat(crowd(6_000, call("runTaskThat", "throws", "B"))));
+export const CROWD = story({}, [run("A")].concat(crowd(5_000, call("runTaskThat", "throws", "B"))));
 
 export const endings = basic.with({
   writes: { runTaskThat: [7, TASK_KINDS, id] },

@@ -30,7 +30,9 @@ export const mixed = timelines<Setup>({
   ports: { attempt: { weight: 3, results } },
   waitsMs: [10, 9, 1, 3, 25],
   maxSteps: 15,
+  // Calls share no state, so there is nothing to grow large or old.
   maxSize: 20,
+  historySteps: 40,
 });
 
 const { wait } = event;
