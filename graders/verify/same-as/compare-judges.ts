@@ -1,9 +1,15 @@
 import { spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { findKatas, loadKataAt } from "../../content/catalog/catalog.ts";
+import { specFiles } from "../../content/catalog/families.ts";
 import { codeHash, specHash } from "../../content/catalog/hash/spec-hash.ts";
 import { BUILT, PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { writeManifest } from "../../content/catalog/write-manifest.ts";
-import { namedBudgets, readMistakes } from "../../content/mistakes/read-mistakes.ts";
+import {
+  namedBudgets,
+  namedProperties,
+  readMistakes,
+} from "../../content/mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../../content/mistakes/with-wrong-answers.ts";
 import { KataError } from "../../content/model/kata-error.ts";
 import type { EqualSpec } from "../../content/model/kata-manifest.ts";
@@ -21,7 +27,7 @@ export interface JudgeRequest {
   readonly root: string;
   readonly slug: string;
   readonly seed: number;
-  /** Judged by all properties. */
+  /** Judged by the properties in `only`, or by all. */
   readonly subjects: readonly PlannedSubject[];
   /** Judged by the budgets in `only`, or by all. */
   readonly budgets: readonly { name: string; file: string; only?: readonly string[] }[];
@@ -75,9 +81,7 @@ async function compare(kata: KataWithWrongs, past: PastBuild): Promise<JudgeComp
   const request = {
     slug,
     seed: COMMON_SEED,
-    subjects: codeDiffers("spec")
-      ? allSubjects(kata).map(({ name, file }) => ({ name, file, briefly: true }))
-      : [],
+    subjects: codeDiffers("spec") ? subjectsToJudge(kata, before) : [],
     budgets: codeDiffers("bench") ? budgetsToMeasure(kata) : [],
   };
   const [then, now] = await Promise.all([
@@ -111,6 +115,24 @@ async function compare(kata: KataWithWrongs, past: PastBuild): Promise<JudgeComp
     });
   }
   return { ...base, equal };
+}
+
+/**
+ * If the kata's own files are the same, only the harness has changed, and every kata tests that again. A
+ * wrong answer then runs only the properties that it names: the others are where the time goes.
+ */
+function subjectsToJudge(kata: KataWithWrongs, before: Kata): PlannedSubject[] {
+  const textOf = ({ paths }: Kata): string =>
+    specFiles(paths)
+      .map((file) => readFileSync(file, "utf8"))
+      .join("\0");
+  const isSameSpec = textOf(kata) === textOf(before);
+  return allSubjects(kata)
+    .map(({ name, file }): PlannedSubject => {
+      const wrong = isSameSpec ? kata.wrongs.find((it) => it.name === name) : undefined;
+      return { name, file, briefly: true, ...(wrong && { only: namedProperties(wrong) }) };
+    })
+    .filter(({ only }) => only?.length !== 0);
 }
 
 /** Every budget for right answers, and only the named ones for wrong answers. */
