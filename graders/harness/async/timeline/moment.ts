@@ -58,7 +58,7 @@ export interface Moment<Subject = unknown> {
   readonly listeners: ReadonlyMap<string, number>;
 }
 
-/** Made anew for each script. It checks every moment with `equal`, `holds` or `fail`. */
+/** Created for each script. It checks every moment with `equal`, `holds` or `fail`. */
 export type Referee<Setup, Subject = unknown> = (setup: Setup) => (moment: Moment<Subject>) => void;
 
 export type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
