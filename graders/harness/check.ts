@@ -268,12 +268,13 @@ export class Check {
       throw new Error(`the property id "${id}" is used twice`);
     }
     const rules = typeof meta.rule === "number" ? [meta.rule] : [...meta.rule];
-    const { claim, points, replaces } = meta;
+    const { claim, points, polish, replaces } = meta;
     const random = judge.kind === "random";
     const sweeps = random && judge.sweep !== undefined;
     const limitMs = meta.limitMs ?? (sweeps ? LONG_LIMIT_MS : DEFAULT_LIMIT_MS);
     const optional = {
       ...(claim && { claim }),
+      ...(polish === true && { polish }),
       ...(replaces !== undefined && { replaces }),
       ...(sweeps && { sweeps }),
     };

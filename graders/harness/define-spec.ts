@@ -40,15 +40,15 @@ export function defineSpec<Stub extends object>(
   installAmbientGuard();
   if (plan.mutation !== undefined) return defineMutation(define, plan, plan.mutation);
   const changedIntrinsic = watchIntrinsics();
-  let allHeld = true;
+  let ideaHeld = true;
   for (const subject of plan.subjects) {
-    const { name, file, seed, only, afterSuccess = false } = subject;
+    const { name, file, seed, only, except, afterSuccess = false } = subject;
     describe(name, () => {
       let runners: ReadonlyMap<string, Runner> | undefined;
       const counter = new CallCounter();
       test("loads", { timeout: 0 }, async () => {
-        if (afterSuccess && !allHeld) return;
-        allHeld = true;
+        if (afterSuccess && !ideaHeld) return;
+        ideaHeld = true;
         emit({ t: "loading", subject: name });
         const loaded = await loadSubject<Stub>(name, file, plan.exports);
         const seen = plan.countsCalls === true ? watchSubject(loaded, counter) : loaded;
@@ -61,8 +61,9 @@ export function defineSpec<Stub extends object>(
         if (plan.tracesExample !== true || check.traceExample === undefined) return;
         emit({ t: "example", subject: name, ...withGuard(check.traceExample) });
       });
-      for (const { id, random } of plan.tracesExample === true ? [] : declared) {
+      for (const { id, random, polish = false } of plan.tracesExample === true ? [] : declared) {
         if ((seed !== undefined && !random) || only?.includes(id) === false) continue;
+        if (except?.includes(id) === true) continue;
         test(id, { timeout: 0 }, async (context) => {
           const runner = runners?.get(id);
           if (runner === undefined) return context.skip("the subject was not loaded");
@@ -76,7 +77,7 @@ export function defineSpec<Stub extends object>(
           const what = changedIntrinsic();
           if (what !== undefined) emit({ t: "tampered", subject: name, what });
           emit(record);
-          if (record.outcome !== "held") allHeld = false;
+          if (record.outcome !== "held" && !polish) ideaHeld = false;
           if (subject.untilFailure && !["held", "too-slow"].includes(record.outcome))
             runners = undefined;
           if (record.outcome === "held" || isChannelOpen()) return undefined;
@@ -126,7 +127,10 @@ function announce<Stub extends object>(
     const { runners } = collect(define, noSubjectYet<Stub>());
     const properties = runners.map((runner) => runner.declared);
     emit({ t: "declared", slug, properties, importMs: cpuMsSince(harnessReady) });
-    return properties.filter(({ id }) => plan.only === undefined || id === plan.only);
+    // Polish runs last, so that an attempt that hangs on a bad argument has been judged on the rest.
+    return properties
+      .filter(({ id }) => plan.only === undefined || id === plan.only)
+      .sort((a, b) => Number(a.polish ?? false) - Number(b.polish ?? false));
   } catch (error) {
     emit({ t: "spec-broken", message: String(error) });
     throw error;

@@ -8,6 +8,11 @@ export interface PropertyMeta {
   readonly rule: number | readonly number[];
   /** The points of a spec sum to 100. */
   readonly points: number;
+  /**
+   * Marks a property that is not about the kata's idea: argument validation, copying, hostile key
+   * names, a clock that steps back, formatting. It costs its points but blocks nothing.
+   */
+  readonly polish?: boolean;
   /** Random runs, default 100. */
   readonly runs?: number;
   /** Time after which the property counts as too slow, in ms; default 4,000, or 8,000 with a sweep. */

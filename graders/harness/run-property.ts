@@ -30,6 +30,8 @@ interface Trial {
   readonly shrinks: boolean;
   readonly briefly: boolean;
   readonly unaided: boolean;
+  /** A table goes on after a failure, to list every case that fails. */
+  readonly listsAll: boolean;
   readonly onRun: (path: string) => void;
   readonly onInput: (text: string) => void;
   readonly onShrinking: () => void;
@@ -67,6 +69,7 @@ export async function runProperty(
     shrinks: (plan.shrinks ?? true) && !briefly,
     briefly,
     unaided,
+    listsAll: declared.polish === true && !briefly,
     onRun: (path) => {
       forgetPrinted();
       if (plan.announces) emit({ t: "run", subject: name, seed, path });
@@ -202,7 +205,7 @@ async function judgeRandom(
 
 async function judgeTable(
   table: readonly TableRow[],
-  { limitMs, only, onRun, onInput }: Trial,
+  { limitMs, only, listsAll, onRun, onInput }: Trial,
 ): Promise<Judged> {
   const rows = table.filter((_, index) => only === undefined || only === `${index}`);
   const startedMs = now();
@@ -216,7 +219,11 @@ async function judgeTable(
     try {
       await withGuard(row.run);
     } catch (error) {
-      return { ...describe(error, input, printed()), runs: runs + 1, shrinks: 0, path };
+      const { outcome, failure } = describe(error, input, printed());
+      const rest = listsAll ? rows.slice(runs + 1) : [];
+      const otherCases = await failingCases(rest, (index) => onRun(`${runs + 1 + index}`));
+      const listed = { ...failure, ...(otherCases.length > 0 && { otherCases }) };
+      return { outcome, failure: listed, runs: runs + 1, shrinks: 0, path };
     }
     runs += 1;
     if (now() - startedMs > limitMs && runs < rows.length) {
@@ -225,6 +232,23 @@ async function judgeTable(
     }
   }
   return { outcome: "held", runs, shrinks: 0 };
+}
+
+async function failingCases(
+  rows: readonly TableRow[],
+  onRow: (index: number) => void,
+): Promise<NonNullable<Failure["otherCases"]>> {
+  const cases = [];
+  for (const [index, { input, run }] of rows.entries()) {
+    onRow(index);
+    try {
+      await withGuard(run);
+    } catch (error) {
+      const { what, expected, actual } = describe(error, input, "").failure;
+      cases.push({ what: error instanceof Violation ? what : input, expected, actual });
+    }
+  }
+  return cases;
 }
 
 /** Undefined for a scenario whose setup is not plain data. */

@@ -33,6 +33,8 @@ export const PropertyResult = z.strictObject({
   points: z.number(),
   /** What it adds to the score when it holds: its share of the 70 points for properties. */
   worth: z.number(),
+  /** It is not about the kata's idea: a failure costs its points and blocks nothing. */
+  polish: z.boolean().default(false),
   outcome: z.enum(PROPERTY_OUTCOMES),
   runs: z.int(),
   ms: z.number(),
@@ -147,6 +149,8 @@ export const GradeReport = z.strictObject({
     })
     .optional(),
   verdict: z.enum(VERDICTS),
+  /** A full grade found that the idea and the budgets hold. Polish may be left; `passed` needs that too. */
+  solved: z.boolean().default(false),
   reason: z.enum(REASONS).optional(),
   /** One sentence on the reason. */
   detail: z.string().optional(),

@@ -25,6 +25,8 @@ export const DeclaredProperty = z.strictObject({
   /** Rule numbers of the statement. */
   rules: z.array(z.int().min(1)),
   points: z.number().min(0),
+  /** It is not about the kata's idea, so its failure blocks nothing. */
+  polish: z.boolean().optional(),
   /** The number of runs needed to complete it; for a table, the number of cases. */
   runs: z.int().min(1),
   /** After this long, it is stopped between two runs. */
@@ -58,6 +60,14 @@ export const Failure = z.strictObject({
   scenario: z.string().optional(),
   /** What the subject printed during this input. */
   printed: z.string().optional(),
+  /** The later cases that fail too, if the property is polish and has a table of cases. */
+  otherCases: z
+    .array(
+      z
+        .strictObject({ what: z.string(), expected: z.string(), actual: z.string() })
+        .partial({ expected: true, actual: true }),
+    )
+    .optional(),
 });
 export type Failure = z.infer<typeof Failure>;
 
@@ -131,10 +141,12 @@ export interface PlannedSubject {
   readonly seed?: number;
   /** Runs sweeps despite `seed`, to see whether a whole grade with that seed would fail. */
   readonly repeatsSweeps?: boolean;
-  /** Judged only if the previous subject had no failure. */
+  /** Judged only if the previous subject had no failure, polish aside. */
   readonly afterSuccess?: boolean;
   /** Only these properties are judged. */
   readonly only?: readonly string[];
+  /** These properties are not judged. */
+  readonly except?: readonly string[];
   /** Skips shrinking, for when only pass or fail matters. */
   readonly briefly?: boolean;
   /** Stops at the first property that fails. */

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import type { GradeReport } from "../../content/model/grade-report.ts";
 import { KataError } from "../../content/model/kata-error.ts";
 import type { Kata } from "../../content/model/kata.ts";
+import { areWithin, ideaHolds } from "../judge/idea.ts";
 import { BUDGET_POINTS, score } from "../judge/score.ts";
 import { judgeVerdict } from "../judge/verdict.ts";
 import { judgeBudgets } from "./judge-budgets.ts";
@@ -15,14 +16,14 @@ export interface BudgetRequest {
 }
 
 /**
- * Turns a grade of all properties into a full grade. Budgets are measured only if every property holds.
+ * Turns a grade of all properties into a full grade. Budgets are measured only if the idea holds.
  * @throws KataError `interrupted`, `content-broken` or `attempt-unreadable`
  */
 export async function addBudgets(
   report: GradeReport,
   { kata, file, signal, hasSpareCore = false, onBudget }: BudgetRequest,
 ): Promise<GradeReport> {
-  if (report.verdict !== "passed") return forfeitBudgets(report);
+  if (!ideaHolds(report)) return forfeitBudgets(report);
   const { properties, times } = report;
   const started = performance.now();
   const budgets = existsSync(kata.paths.bench)
@@ -40,11 +41,12 @@ export async function addBudgets(
     budgets,
     score: score(properties, budgets),
     ...judgeVerdict(properties, budgets, undefined),
+    solved: areWithin(budgets),
     times: { ...times, budgetsMs, totalMs: times.totalMs + budgetsMs },
   };
 }
 
-/** The full grade of an attempt with a failing property: its budgets earn no points. */
+/** The full grade of an attempt whose idea does not hold: its budgets earn no points. */
 export function forfeitBudgets(report: GradeReport): GradeReport {
   const options = { ...report.options, budget: true };
   const judged = report.score.judged + BUDGET_POINTS;

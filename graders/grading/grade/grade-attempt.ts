@@ -12,6 +12,7 @@ import { KataError } from "../../content/model/kata-error.ts";
 import type { Kata } from "../../content/model/kata.ts";
 import type { SpecPlan } from "../../content/model/outcome.ts";
 import type { SubjectKind } from "../../content/model/subject.ts";
+import { ideaHolds } from "../judge/idea.ts";
 import { type StoppedAt, judgeProperties } from "../judge/judge-properties.ts";
 import { score } from "../judge/score.ts";
 import { judgeVerdict } from "../judge/verdict.ts";
@@ -72,7 +73,7 @@ export type GradeProgress =
   | { readonly kind: "spec-changed" };
 
 /**
- * Grades one attempt: type check and properties in parallel, then budgets if every property holds.
+ * Grades one attempt: type check and properties in parallel, then budgets if the idea holds.
  * A bad attempt is a verdict, not an error.
  * @throws KataError when there is nothing to grade, our content is broken, or it was aborted.
  */
@@ -147,6 +148,7 @@ async function gradeAgainst(
       stopped: stop !== undefined,
     }),
     ...judgment,
+    solved: false,
     output: run.process.output,
     times: {
       startedAt: startedAt.toISOString(),
@@ -157,7 +159,7 @@ async function gradeAgainst(
     },
   };
   if (!request.budget || partial || requirements.properties !== undefined) return report;
-  if (report.verdict === "passed") request.onProgress?.({ kind: "phase", phase: "budgets" });
+  if (ideaHolds(report)) request.onProgress?.({ kind: "phase", phase: "budgets" });
   return await addBudgets(report, {
     kata,
     file,

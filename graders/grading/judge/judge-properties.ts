@@ -25,7 +25,7 @@ export function judgeProperties(
   runsOf: (property: DeclaredProperty) => number = ({ runs }) => runs,
 ): PropertyResult[] {
   return declared.map((property) => {
-    const { id, claim, points } = property;
+    const { id, claim, points, polish = false } = property;
     const rulesText = property.rules.map((rule) => rules.get(rule)?.text ?? "");
     const base = {
       id,
@@ -34,6 +34,7 @@ export function judgeProperties(
       rulesText,
       points,
       worth: worthOf(property, declared),
+      polish,
     };
     if (stoppedAt?.property === id) {
       const { outcome, why, seed, path, details } = stoppedAt;

@@ -12,6 +12,7 @@ const property = (
   outcome,
   rules: [1],
   worth: 0,
+  polish: false,
   rulesText: [""],
   runs: 1,
   ms: 1,

@@ -1,4 +1,5 @@
 import type { BudgetResult, PropertyResult, Score } from "../../content/model/grade-report.ts";
+import { holdsIdea, type Judged } from "./idea.ts";
 
 /** Of 100 points, 70 are for properties and 30 for budgets. */
 export const PROPERTY_POINTS = 70;
@@ -14,15 +15,14 @@ export function worthOf({ points }: Weighted, all: readonly Weighted[]): number 
 
 /**
  * Scores a grade. Properties share 70 points by weight, and budgets share 30 equally. A kata
- * without budgets awards those 30 when every property holds. A budget counts only when all
- * properties hold.
+ * without budgets awards those 30 when the idea holds. A budget counts only when the idea holds.
  * @param budgets the judged budgets, or undefined if the grade skipped them
  * @param nothingCounts the attempt cannot be graded, or it changed built-ins
  * @param stopped the run ended early, so no budget was measured
  * @param only the properties that the grade covers
  */
 export function score(
-  properties: readonly Pick<PropertyResult, "id" | "points" | "outcome">[],
+  properties: readonly (Judged & Pick<PropertyResult, "id" | "points">)[],
   budgets: readonly Budget[] | undefined,
   {
     only,
@@ -34,8 +34,9 @@ export function score(
   const held = nothingCounts ? 0 : sum(properties.filter(({ outcome }) => outcome === "held"));
   const asked = sum(properties.filter(({ id }) => only?.includes(id) ?? true));
   const share = (points: number): number => scaled(points, all);
-  const allHold = all > 0 && held === all && !stopped;
-  const budgetPoints = budgets !== undefined && allHold ? BUDGET_POINTS * withinShare(budgets) : 0;
+  const budgetsCount = all > 0 && !nothingCounts && !stopped && holdsIdea(properties);
+  const budgetPoints =
+    budgets !== undefined && budgetsCount ? BUDGET_POINTS * withinShare(budgets) : 0;
   return {
     points: round(share(held) + budgetPoints),
     of: 100,

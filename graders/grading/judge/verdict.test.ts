@@ -8,6 +8,7 @@ const property = (outcome: PropertyResult["outcome"]): PropertyResult => ({
   outcome,
   rules: [1],
   worth: 0,
+  polish: false,
   rulesText: [""],
   runs: 1,
   ms: 1,

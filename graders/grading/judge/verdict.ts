@@ -5,6 +5,7 @@ import type {
   Verdict,
 } from "../../content/model/grade-report.ts";
 import { plural } from "../../content/model/plural.ts";
+import { holdsIdea, polishLeft } from "./idea.ts";
 
 /** Why the attempt's process ended early. */
 export interface Stop {
@@ -18,45 +19,67 @@ export interface Judgment {
   readonly detail?: string;
 }
 
-/** The verdict on a gradable attempt. An early stop takes precedence over everything else. */
+/**
+ * The verdict on a gradable attempt. An early stop takes precedence, then the idea, then the budgets,
+ * and polish comes last.
+ */
 export function judgeVerdict(
   properties: readonly PropertyResult[],
   budgets: readonly BudgetResult[],
   stop: Stop | undefined,
 ): Judgment {
   if (stop !== undefined) return { verdict: "failed", reason: stop.reason, detail: stop.detail };
-  const of = (...outcomes: readonly string[]): PropertyResult[] =>
-    properties.filter(({ outcome }) => outcomes.includes(outcome));
-  const broken = of("violated", "errored");
+  const left = polishLeft(properties);
+  const holds = left.length === 0 ? "Every property holds" : "The idea holds";
+  const failure =
+    judgeFailures(holdsIdea(properties) ? [] : properties) ??
+    judgeMissing(properties, left) ??
+    judgeBudgets(budgets, holds);
+  if (failure !== undefined) return failure;
+  if (left.length === 0) return { verdict: "passed" };
+  return {
+    verdict: "failed",
+    reason: "rejected",
+    detail: `${holds}; ${countOf(left)} left to polish.`,
+  };
+}
+
+function judgeFailures(properties: readonly PropertyResult[]): Judgment | undefined {
+  const broken = properties.filter(({ outcome }) => ["violated", "errored"].includes(outcome));
   if (broken.length > 0) {
     return { verdict: "failed", reason: "rejected", detail: `${countOf(broken)} failed.` };
   }
-  const slow = of("too-slow");
-  if (slow.length > 0) {
-    return { verdict: "failed", reason: "too-slow", detail: `${countOf(slow)} took too long.` };
-  }
-  const missing = properties.filter(({ outcome }) => outcome !== "held");
-  if (missing.length > 0 || properties.length === 0) {
-    const detail = `${countOf(missing)} ended without a result.`;
-    return { verdict: "failed", reason: "crashed", detail };
-  }
+  const slow = properties.filter(({ outcome }) => outcome === "too-slow");
+  if (slow.length === 0) return undefined;
+  return { verdict: "failed", reason: "too-slow", detail: `${countOf(slow)} took too long.` };
+}
+
+function judgeMissing(
+  properties: readonly PropertyResult[],
+  left: readonly PropertyResult[],
+): Judgment | undefined {
+  const missing = properties.filter((it) => it.outcome !== "held" && !left.includes(it));
+  if (missing.length === 0 && properties.length > 0) return undefined;
+  const detail = `${countOf(missing)} ended without a result.`;
+  return { verdict: "failed", reason: "crashed", detail };
+}
+
+function judgeBudgets(budgets: readonly BudgetResult[], holds: string): Judgment | undefined {
   const over = budgets.filter(({ outcome }) => outcome === "over");
   if (over.length > 0) {
-    const detail = `Every property holds, but ${over.map(({ id }) => id).join(", ")} is over its limit.`;
+    const detail = `${holds}, but ${over.map(({ id }) => id).join(", ")} is over its limit.`;
     return { verdict: "failed", reason: "over-budget", detail };
   }
   const stopped = budgets.find(({ outcome }) => outcome === "not-run");
   if (stopped !== undefined) {
-    const detail = `Every property holds, but ${stopped.id} could not be measured: ${stopped.why}.`;
+    const detail = `${holds}, but ${stopped.id} could not be measured: ${stopped.why}.`;
     return { verdict: "failed", reason: "crashed", detail };
   }
-  if (budgets.some(({ outcome }) => outcome === "inconclusive")) {
-    const detail =
-      "Every property holds; the machine was too busy for a verdict on the budgets. " +
-      "Close programs and grade again.";
-    return { verdict: "inconclusive", reason: "noisy", detail };
-  }
-  return { verdict: "passed" };
+  if (!budgets.some(({ outcome }) => outcome === "inconclusive")) return undefined;
+  const detail =
+    `${holds}; the machine was too busy for a verdict on the budgets. ` +
+    "Close programs and grade again.";
+  return { verdict: "inconclusive", reason: "noisy", detail };
 }
 
 function countOf(properties: readonly PropertyResult[]): string {

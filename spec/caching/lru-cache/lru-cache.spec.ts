@@ -113,7 +113,12 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
 
   check.refuses(
     "bad-capacity",
-    { claim: "a capacity that is not an integer >= 1 is a RangeError", rule: 6, points: 5 },
+    {
+      claim: "a capacity that is not an integer >= 1 is a RangeError",
+      rule: 6,
+      points: 5,
+      polish: true,
+    },
     {
       given: () => ({ LruCache }),
       RangeError: [-1, ...notIntegersIn(1, Number.MAX_SAFE_INTEGER)].map((capacity) =>
