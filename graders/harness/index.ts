@@ -45,7 +45,7 @@ export { withSteps } from "./scripts/with-steps.ts";
 export { withSweep } from "./sweep.ts";
 export { inBatches } from "./in-batches.ts";
 export { drainMicrotasks } from "./ambient-guard.ts";
-export { keys, keysOrEmpty } from "./arbitraries/keys.ts";
+export { keys, keysOrEmpty, plainKeys } from "./arbitraries/keys.ts";
 export { names } from "./arbitraries/names.ts";
 export { badOptions, notIntegersIn } from "./arbitraries/bad-numbers.ts";
 export { edgeSizes, longScripts, longTexts } from "./arbitraries/large.ts";

@@ -50,6 +50,8 @@ export interface Evidence {
   /** The reference, with enough injected overhead to exceed every limit. */
   readonly planted: readonly BudgetResult[];
   readonly stock: readonly StockResult[];
+  /** The properties of the idea, run on answers that lack only polish. */
+  readonly unpolished: ReadonlyMap<string, SubjectRun>;
   /** The CPU time of importing the spec. */
   readonly importMs: number;
   /** The kata at the base commit; undefined outside a repository or for a new kata. */

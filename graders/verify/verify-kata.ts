@@ -23,6 +23,7 @@ import { idsImmutable } from "./checks/ids-immutable.ts";
 import { levels } from "./checks/levels.ts";
 import { placeholders } from "./checks/placeholders.ts";
 import { points } from "./checks/points.ts";
+import { polish } from "./checks/polish.ts";
 import { requiredMistakes } from "./checks/required-mistakes.ts";
 import { rulesCovered } from "./checks/rules-covered.ts";
 import { specDuration } from "./checks/spec-duration.ts";
@@ -50,6 +51,7 @@ import { separateRemarks } from "./remarks.ts";
 import { runBudgets } from "./run-budgets.ts";
 import { runCommonSeed, runOtherSeeds } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
+import { runUnpolished } from "./run-unpolished.ts";
 import { tryStockMistakes } from "./stock/try-stock-mistakes.ts";
 import { applyWaivers, type Waived } from "./waivers.ts";
 
@@ -69,6 +71,7 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   stubFails,
   correctPass,
   points,
+  polish,
   claims,
   rulesCovered,
   wrongsKilled,
@@ -87,6 +90,7 @@ const QUICK_CHECKS: readonly EvidenceCheck[] = [
   stubFails,
   correctPass,
   points,
+  polish,
   claims,
   wrongsKilled,
   unusedProperties,
@@ -210,6 +214,7 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
     budgets: {},
     planted: [],
     stock: [],
+    unpolished: new Map(),
     base: baseVersion(kata, base),
   };
   if (!holdsAll(first.get(kata.reference.name))) {
@@ -218,17 +223,18 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
   }
   if (depth === "quick") return check(QUICK_CHECKS, quick);
 
-  const [measured, seeded, stock] = await Promise.all([
+  const [measured, seeded, stock, unpolished] = await Promise.all([
     runBudgets(trial),
     runOtherSeeds(trial, common),
     tryStockMistakes(trial),
+    runUnpolished(trial, declared),
   ]);
   const matrix = byWrong((name) => [
     ...seeded.matrix[name]!,
     ...budgetKills(measured.budgets[name]),
   ]);
   return {
-    ...check(EVIDENCE_CHECKS, { ...quick, ...seeded, ...measured, stock, matrix }),
+    ...check(EVIDENCE_CHECKS, { ...quick, ...seeded, ...measured, stock, unpolished, matrix }),
     isComplete: true,
   };
 }

@@ -1,8 +1,7 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
-import { availableParallelism, cpus } from "node:os";
+import { availableParallelism } from "node:os";
 import { fileHash, referenceHash, specHash } from "../../content/catalog/hash/spec-hash.ts";
-import { packageVersion } from "../../content/catalog/paths.ts";
 import { parseStatement } from "../../content/catalog/statement.ts";
 import { valueExports } from "../../content/catalog/stub-exports.ts";
 import { canonicalPath } from "../../content/files/canonical-path.ts";
@@ -25,7 +24,7 @@ import { typecheck, type TypeCheck } from "../run/typecheck.ts";
 import type { WarmSpec } from "../run/warm-spec.ts";
 import { addBudgets } from "./add-budgets.ts";
 import { checkProperty, checkReadable, checkReplayed, readToken } from "./check-request.ts";
-import { explainStop } from "./explain-stop.ts";
+import { environment } from "./environment.ts";
 import { explainMissing } from "./missing-exports.ts";
 import {
   FRESH_SEED_SUBJECT,
@@ -40,6 +39,7 @@ import {
 } from "./read-run.ts";
 import { encodeReplayToken, type ReplayToken } from "./replay-token.ts";
 import { type Requirements, withRequirements } from "./requirements.ts";
+import { runPastPolish } from "./run-past-polish.ts";
 import { tailorAdvice, tailorTypeProblems } from "./tailor-advice.ts";
 
 /** The default seed of a grade, so that all candidates get the same inputs. */
@@ -100,13 +100,17 @@ async function gradeAgainst(
   request.onProgress?.({ kind: "phase", phase: "properties" });
   const plan = specPlan(request, requirements, token);
   const denials = await findForbiddenUses(request);
-  const { types, typesMs, run } = await judgeCorrectness(request, requirements, plan, denials);
+  const {
+    types,
+    typesMs,
+    run: firstRun,
+  } = await judgeCorrectness(request, requirements, plan, denials);
   throwIfInterrupted(request);
   const propertiesMs = performance.now() - started;
-  checkReplayed(plan, run);
-  const stopped = await explainStop(kata, plan, run, signal);
+  checkReplayed(plan, firstRun);
+  const { run, stops } = await runPastPolish(kata, plan, firstRun, signal);
   throwIfInterrupted(request);
-  const all = propertyResults(kata, run, plan, hash, stopped);
+  const all = propertyResults(kata, run, plan, hash, stops);
   const properties = all.filter(({ id }) => requirements.properties?.includes(id) ?? true);
   checkProperty(plan.only, properties, kata.slug);
 
@@ -261,11 +265,11 @@ function propertyResults(
   run: SpecRun,
   plan: SpecPlan,
   hash: string,
-  stopped: StoppedAt | undefined,
+  stops: readonly StoppedAt[],
 ): PropertyResult[] {
   const { rules } = parseStatement(readFileSync(kata.paths.statement, "utf8"));
   const records = attemptRuns(run).flatMap((seedRun) => seedRun.records);
-  const results = judgeProperties(run.declared, records, rules, stopped, ({ runs }) =>
+  const results = judgeProperties(run.declared, records, rules, stops, ({ runs }) =>
     plan.replay?.path ? 1 : Math.min(runs, plan.runs ?? runs),
   );
   return results.map((result) => {
@@ -285,16 +289,4 @@ function propertyResults(
 
 function throwIfInterrupted({ signal, kata }: GradeRequest): void {
   if (signal?.aborted === true) throw new KataError("interrupted", { slug: kata.slug });
-}
-
-function environment(): GradeReport["environment"] {
-  const processors = cpus();
-  return {
-    kata: packageVersion(),
-    node: process.version,
-    platform: process.platform,
-    arch: process.arch,
-    cpu: processors[0]?.model ?? "unknown",
-    cores: processors.length,
-  };
 }

@@ -23,8 +23,9 @@ export function freshSeedOf({ subjects }: SpecPlan): { freshSeed?: number } {
 
 /** Adds a note if only the fresh seed found a failure: the next grade may pass despite the bug. */
 export function withFreshSeedNote(judgment: Judgment, { subjects }: SpecRun): Judgment {
-  const hasFailed =
-    subjects.get(FRESH_SEED_SUBJECT)?.records.some(({ outcome }) => outcome !== "held") ?? false;
+  const failed = (name: string): string[] =>
+    subjects.get(name)?.records.flatMap(({ id, outcome }) => (outcome === "held" ? [] : id)) ?? [];
+  const hasFailed = failed(FRESH_SEED_SUBJECT).some((id) => !failed("attempt").includes(id));
   if (!hasFailed || judgment.reason !== "rejected") return judgment;
   const note = "Only a second run with a fresh seed found this. Use the replay to see it again.";
   return { ...judgment, detail: `${judgment.detail} ${note}` };

@@ -14,14 +14,14 @@ export interface StoppedAt {
 }
 
 /**
- * One result for every declared property. A property without a record ended the run (`stoppedAt`), or
+ * One result for every declared property. A property without a record ended the run (`stops`), or
  * did not run.
  */
 export function judgeProperties(
   declared: readonly DeclaredProperty[],
   records: readonly PropertyRecord[],
   rules: ReadonlyMap<number, { readonly text: string }>,
-  stoppedAt: StoppedAt | undefined,
+  stops: readonly StoppedAt[],
   runsOf: (property: DeclaredProperty) => number = ({ runs }) => runs,
 ): PropertyResult[] {
   return declared.map((property) => {
@@ -36,7 +36,8 @@ export function judgeProperties(
       worth: worthOf(property, declared),
       polish,
     };
-    if (stoppedAt?.property === id) {
+    const stoppedAt = stops.find((stop) => stop.property === id);
+    if (stoppedAt !== undefined) {
       const { outcome, why, seed, path, details } = stoppedAt;
       return { ...base, outcome, runs: 0, ms: 0, seed, path, failure: { ...details, what: why } };
     }

@@ -4,6 +4,8 @@ import { holdsIdea, type Judged } from "./idea.ts";
 /** Of 100 points, 70 are for properties and 30 for budgets. */
 export const PROPERTY_POINTS = 70;
 export const BUDGET_POINTS = 30;
+/** Of the points for properties, at most this many are for polish. */
+export const MAX_POLISH_POINTS = 10;
 
 type Weighted = Pick<PropertyResult, "points">;
 type Budget = Pick<BudgetResult, "outcome">;

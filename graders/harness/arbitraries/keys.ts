@@ -51,6 +51,21 @@ export function keys(): fc.Arbitrary<string> {
   );
 }
 
+/**
+ * Non-empty strings that real callers use: short and long, in either case, some not ASCII. Use them for
+ * a kata's idea, and leave the hostile names of `keys` to a polish property.
+ */
+export function plainKeys(): fc.Arbitrary<string> {
+  return fc.oneof(
+    { withCrossShrink: true },
+    { arbitrary: fc.constantFrom("a", "b", "c"), weight: 1 },
+    { arbitrary: fc.nat().map((n) => n.toString(36)), weight: 4 },
+    { arbitrary: fc.constantFrom("A", "B", "0", "10", "9", "ab", "é", "😀"), weight: 2 },
+    { arbitrary: fc.integer({ min: 0, max: 99 }).map((n) => `key-${n}`), weight: 2 },
+    { arbitrary: fc.integer({ min: 1, max: 300 }).map((n) => "x".repeat(n)), weight: 1 },
+  );
+}
+
 /** Like `keys`, plus the empty string. */
 export function keysOrEmpty(): fc.Arbitrary<string> {
   return fc.oneof({ arbitrary: keys(), weight: 19 }, { arbitrary: fc.constant(""), weight: 1 });

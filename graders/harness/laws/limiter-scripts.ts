@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { keysOrEmpty } from "../arbitraries/keys.ts";
+import { keysOrEmpty, plainKeys } from "../arbitraries/keys.ts";
 import type { Script } from "../script.ts";
 
 /** One request to a rate limiter. */
@@ -21,11 +21,11 @@ export interface LimiterMoves<Setup> {
 /**
  * Scripts of limiter calls for one to three keys, starting at clock 0 or 1.7 * 10^12. Each call
  * comes at the same time as the previous one, slightly later, at a time from `jumps`, or (with
- * `stepsBack`) earlier.
+ * `stepsBack`) earlier. For a kata's idea, turn off `stepsBack` and `hostileKeys`.
  */
 export function limiterScripts<Setup>(
   { setups, jumps, costs }: LimiterMoves<Setup>,
-  { stepsBack = true, longest = 25 } = {},
+  { stepsBack = true, hostileKeys = true, longest = 25 } = {},
 ): fc.Arbitrary<Script<Setup, LimiterCall>> {
   const stay = fc.constant((now: number) => now);
   const later = fc.integer({ min: 1, max: 30 }).map((ms) => (now: number) => now + ms);
@@ -42,7 +42,10 @@ export function limiterScripts<Setup>(
   );
   const move = fc.record({ next, who: fc.nat(2), cost: costs ?? fc.constant(() => undefined) });
   const plain: fc.Arbitrary<string[]> = fc.constantFrom(["a"], ["a", "b"], ["a", "b", "c"]);
-  const odd = fc.uniqueArray(keysOrEmpty(), { minLength: 1, maxLength: 3 });
+  const odd = fc.uniqueArray(hostileKeys ? keysOrEmpty() : plainKeys(), {
+    minLength: 1,
+    maxLength: 3,
+  });
   return fc
     .record({
       startMs: fc.constantFrom(0, 1_700_000_000_000),

@@ -11,15 +11,15 @@ import {
 import { coverPairs } from "./pairs.ts";
 
 const LETTERS = ["a", "b", "c", "d"];
-/** "B" sorts before "a", and "10" before "9". The last three sort differently as UTF-8. */
-const ODD_KEYS = ["B", "", "A", "10", "9", "a:b", "__proto__", "é", "\uffff", "😀", "\ud800"];
+/** "B" sorts before "a", and "10" before "9". */
+const ODD_KEYS = ["B", "", "A", "10", "9", "é", "😀"];
 const FALSY = [0, "", false, null, undefined];
 const WORD_LIMITS = [2 ** 31, 2 ** 32 + 1];
 
 /**
  * Names an entry. Short sequences use the first two, and large scripts make up sorted strings.
  * @param usual default "a" to "d"
- * @param edges default "", `"__proto__"`, and strings that differ in case or sort unexpectedly
+ * @param edges default "", and strings that differ in case, sort unexpectedly or are not ASCII
  */
 export function key<T = string>(
   usual: readonly T[] = LETTERS as T[],

@@ -10,7 +10,7 @@ const MAX_SETUP_DRAWS = 1_000;
 
 /** One random script. Every fourth mixes edge values with the usual ones. */
 export function drawScript(recipe: Recipe, random: Random): CallScript<object> {
-  const draw = new Draw(recipe, random, random.next() < 0.25);
+  const draw = new Draw(recipe, random, random.next() < 0.25 || recipe.hostileKeys);
   const moves = draw.moves(1 + Math.floor(random.next() * recipe.maxSteps));
   // Only at the end, because looking may clean up and hide a bug.
   const look = [...recipe.finish, ...lookAt(recipe, keysIn(moves).slice(0, MAX_FINAL_KEYS))];
@@ -32,7 +32,7 @@ export class Draw {
   readonly #random: Random;
   readonly #hasEdges: boolean;
   /** A script keeps to a few edges of each domain, so that it meets an odd key again. */
-  readonly #edges = new Map<Domain, unknown[]>();
+  readonly #edges = new Map<Domain["edges"], unknown[]>();
 
   constructor(recipe: Recipe, random: Random, hasEdges = false) {
     this.#recipe = recipe;
@@ -80,8 +80,8 @@ export class Draw {
     if (!this.#hasEdges || edges.length === 0 || this.#random.next() < 0.5) {
       return this.oneOf(usual);
     }
-    const few = this.#edges.get(domain) ?? [0, 1, 2].map(() => this.oneOf(edges));
-    this.#edges.set(domain, few);
+    const few = this.#edges.get(edges) ?? [0, 1, 2].map(() => this.oneOf(edges));
+    this.#edges.set(edges, few);
     return this.oneOf(few);
   }
 }

@@ -1,5 +1,6 @@
 import type { Script } from "../script.ts";
 import { type Choices, type Domain, domainOf, type Fields, fieldsOf, nthId } from "./domain.ts";
+import { withHostileKeys } from "./hostile-keys.ts";
 import { type CallScript, LazyStep, type Step } from "./step.ts";
 
 /** Calls by method name: `set: [7, key, value]` is a weight and the arguments, `size: 1` a getter. */
@@ -21,6 +22,8 @@ export interface ScriptOptions<Setup> {
   readonly faults?: CallTable;
   /** The time between two calls. A negative gap steps the clock back. If absent, calls are not timed. */
   readonly gapsMs?: readonly number[];
+  /** Draws keys such as "__proto__", "a:b" and lone surrogates. Set it in a variant for a polish property. */
+  readonly hostileKeys?: boolean;
   /** The most steps of a random script, besides the final reads. Default 30. */
   readonly maxSteps?: number;
   /** The entries of the largest script. The default, 20,000, overflows recursion; `push(...all)` takes 130,000. */
@@ -60,6 +63,7 @@ export interface Recipe {
   /** Lets a call come to its end. Empty if calls are synchronous. */
   readonly finish: readonly Move[];
   readonly gapsMs: readonly number[];
+  readonly hostileKeys: boolean;
   readonly maxSteps: number;
   readonly maxSize: number;
   readonly historySteps: number | undefined;
@@ -72,10 +76,11 @@ export function recipeOf<Setup>(
   options: ScriptOptions<Setup>,
   { events = [], joins = [], finish = [], maxSequences = 500 }: Partial<Recipe> = {},
 ): Recipe {
-  const { setup = {}, where = () => true, gapsMs = [], depth } = options;
+  const { setup = {}, where = () => true, gapsMs = [], hostileKeys = false, depth } = options;
   const { maxSteps = 30, maxSize = 20_000, maxPauseMs = 2 ** 32 } = options;
-  const writes = operationsOf(options.writes);
-  const [reads, faults] = [operationsOf(options.reads), operationsOf(options.faults)];
+  const [writes = [], reads = [], faults = []] = [options.writes, options.reads, options.faults]
+    .map(operationsOf)
+    .map((operations) => (hostileKeys ? operations.map(withHostileArguments) : operations));
   if (writes.length === 0) throw new RangeError("scripts need at least one call in writes");
   return {
     setup: fieldsOf(setup),
@@ -88,6 +93,7 @@ export function recipeOf<Setup>(
     joins,
     finish,
     gapsMs,
+    hostileKeys,
     maxSteps,
     maxSize,
     historySteps: options.historySteps,
@@ -106,6 +112,10 @@ export function operationsOf(table: CallTable = {}): Operation[] {
       return { method, weight, args: args.map(domainOf) };
     })
     .filter(({ weight }) => weight > 0);
+}
+
+function withHostileArguments(operation: Operation): Operation {
+  return { ...operation, args: operation.args?.map(withHostileKeys) };
 }
 
 /** A call with the first usual value of each argument, unless `choose` has another idea. */

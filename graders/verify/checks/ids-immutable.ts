@@ -5,7 +5,8 @@ import type { EvidenceCheck } from "../evidence.ts";
 
 /**
  * A property of a stable kata is never removed, and its points and rules never change, unless a new
- * ID `replaces` it. This keeps old scores meaningful.
+ * ID `replaces` it. This keeps old scores meaningful. The change that first marks polish may move
+ * points and rules between properties, because that is what it is for.
  */
 export const idsImmutable: EvidenceCheck = {
   id: "ids-immutable",
@@ -14,6 +15,8 @@ export const idsImmutable: EvidenceCheck = {
     const { spec: file } = kata.paths;
     const source = readFileSync(file, "utf8");
     const replaced = new Set(declared.map(({ replaces }) => replaces));
+    const gainsPolish =
+      declared.some(({ polish }) => polish === true) && !/\bpolish:/.test(base.spec);
     const findings: Finding[] = [];
     const add = (id: string, message: string, fix: string): void => {
       const line = lineOf(source, `"${id}"`);
@@ -27,6 +30,7 @@ export const idsImmutable: EvidenceCheck = {
         add(before.id, `the stable property ${before.id} is gone`, fix);
         continue;
       }
+      if (gainsPolish) continue;
       const fix = `Give it a new id with replaces: "${before.id}", or change it back.`;
       if (now.points !== before.points) {
         const message = `${before.id} gave ${before.points} points and now gives ${now.points}`;

@@ -1,13 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { parseStatement } from "../../content/catalog/statement.ts";
-import type { Mistake } from "../../content/mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../../content/mistakes/with-wrong-answers.ts";
 import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
 import type { SubjectRun } from "../../grading/run/run-spec.ts";
 import { parseModule } from "../../grading/run/static/syntax.ts";
 import type { StockResult, Trial } from "../evidence.ts";
 import { runSubjects } from "../run-subjects.ts";
-import { insert } from "./reference-source.ts";
+import { plantedMistake } from "./planted-mistake.ts";
 import { STOCK_MISTAKES } from "./stock-mistakes.ts";
 
 /** Injects each stock mistake into the reference and runs the spec on it with the common seed. */
@@ -28,15 +27,9 @@ export async function tryStockMistakes({
   const planted = STOCK_MISTAKES.flatMap(({ id, bug, prelude, plant }) =>
     plant(program, { stub, statement })
       .filter((insertions) => insertions.length > 0)
-      .map((insertions, index): Mistake => ({
-        id: `${id}.${index}`,
-        name: `${id}.${index}`,
-        bug,
-        killedBy: [],
-        edit: { base: "solution.ts", hunks: [] },
-        place: { file, line: 1 },
-        source: `${prelude}\n${insert(reference, insertions)}`,
-      })),
+      .map((insertions, index) =>
+        plantedMistake({ id: `${id}.${index}`, bug, prelude, insertions }, file, reference),
+      ),
   );
   const { subjects } = await withWrongAnswers(kata, planted, (wrongs) =>
     job(() => {
