@@ -1,100 +1,83 @@
 /** Judges `lru-cache` by the rules in katas/caching/lru-cache/README.md. */
-import fc from "fast-check";
 import {
   construct,
   defineSpec,
   edgeSizes,
-  keys,
-  longScripts,
+  equal,
   notIntegersIn,
-  type Call,
-  type Player,
+  stringify,
+  system,
+  within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/caching/lru-cache/stub.ts";
-import {
-  busyHooks,
-  hugeCaches,
-  KNOWN_CASES,
-  MISS,
-  MIXED_KEYS,
-  overflowing,
-  replacements,
-  scripts,
-  type Setup,
-} from "./inputs.ts";
+import { busyHooks, lookalikes, mixed, roomy, type Setup } from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
-import { observe, play, prefill, withBusyHook } from "./players.ts";
+
+class HookError extends Error {
+  override readonly name = "HookError";
+}
 
 defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
-  const likeNaive = {
-    subject: (setup: Setup) => observe(LruCache, setup),
-    model: (setup: Setup) => observe(NaiveCache, setup),
-  };
-
-  const anyCalls = scripts(
-    { set: 8, get: 6, delete: 4, peek: 2, has: 2, clear: 1, popKeys: 1, growOptions: 1 },
-    { maxCapacity: 8, pool: fc.constant(MIXED_KEYS) },
+  const cache = system(
+    { LruCache },
+    (it, { capacity, onEvict: hook }: Setup, { log }) => {
+      const onEvict = (key: unknown, value: unknown): void => {
+        const when = made.has(key) ? ", which is still there" : "";
+        log(`onEvict(${stringify(key)}, ${stringify(value)})${when}`);
+        if (hook === "throws") throw new HookError();
+      };
+      const made = new it.LruCache<unknown, unknown>({ capacity, ...(hook && { onEvict }) });
+      return made;
+    },
+    { ignores: ["set", "clear"], throws: ["HookError"] },
   );
+  const likeNaive = cache.against({ LruCache: NaiveCache });
+
   check.model(
     "matches-model",
     {
       claim: "the cache behaves like a plain list of entries in order of use",
-      rule: [1, 2, 3, 5, 6, 7, 8],
+      rule: [1, 2, 3, 7, 8],
       points: 35,
-      examples: KNOWN_CASES,
-      once: [longScripts(anyCalls), ...edgeSizes(257).map(overflowing)],
+      runs: 60,
     },
-    anyCalls,
+    mixed,
     likeNaive,
   );
 
   check.model(
-    "never-over-capacity",
-    {
-      claim: "even if onEvict uses the cache, it never overfills, loses a key or reports one twice",
-      rule: [1, 4],
-      points: 10,
-    },
-    busyHooks,
-    {
-      subject: (setup) => withBusyHook(LruCache, setup),
-      model: () => () => ({
-        sizesOverCapacity: [],
-        neitherHeldNorReported: [],
-        reportedTwiceOrStillHeld: [],
-      }),
-    },
-  );
-
-  const onlyLooks = (step: Call): boolean =>
-    step === MISS || ["peek", "has", "keys", "size"].includes(step.method);
-  const evictions = (setup: Setup, skip?: (step: Call) => boolean): Player<Call> => {
-    const player = observe(LruCache, setup);
-    return (step) => ({ evicted: skip?.(step) ? [] : player(step).evicted });
-  };
-  check.model(
     "reads-that-do-not-count",
     {
-      claim: "peek, has, keys, size and a get that misses never affect what is evicted",
+      claim: "peek, has, keys and size never affect what is evicted",
       rule: [2, 8],
-      points: 15,
+      points: 10,
+      runs: 40,
     },
-    scripts({ set: 4, get: 1, delete: 1, peek: 1, has: 1, keys: 1, size: 1, miss: 1 }),
-    { subject: (setup) => evictions(setup), model: (setup) => evictions(setup, onlyLooks) },
+    mixed.only("set", "peek", "has", "keys", "size").with({ setup: { capacity: [2, 3] } }),
+    likeNaive,
   );
 
   check.model(
     "update-is-use",
-    { claim: "replacing a value makes its key the newest and evicts nothing", rule: 3, points: 10 },
-    replacements,
+    {
+      claim: "replacing a value makes its key the newest and evicts nothing",
+      rule: 3,
+      points: 10,
+      runs: 40,
+    },
+    mixed.only("set", "keys").with({ setup: { capacity: [2, 3], onEvict: ["returns"] } }),
     likeNaive,
   );
 
-  const pool = fc.uniqueArray(keys(), { minLength: 3, maxLength: 3 });
   check.model(
     "capacity-one",
-    { claim: "a cache of capacity 1 holds at most the key that was set last", rule: 1, points: 5 },
-    scripts({ set: 4, get: 2, peek: 2, delete: 2, clear: 1 }, { maxCapacity: 1, pool }),
+    {
+      claim: "a cache of capacity 1 holds at most the key that was set last",
+      rule: 1,
+      points: 5,
+      runs: 30,
+    },
+    mixed.with({ setup: { capacity: [1] } }),
     likeNaive,
   );
 
@@ -104,10 +87,77 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
       claim: "onEvict runs after each eviction and only then; if it throws, the new entry stays",
       rule: 4,
       points: 10,
+      runs: 40,
     },
-    fc
-      .tuple(scripts({ set: 6, delete: 2, clear: 1 }), fc.boolean())
-      .map(([{ setup, steps }, onEvictThrows]) => ({ setup: { ...setup, onEvictThrows }, steps })),
+    mixed.with({ setup: { capacity: [1, 2, 3], onEvict: ["returns", "throws"] } }),
+    likeNaive,
+  );
+
+  check.property(
+    "never-over-capacity",
+    {
+      claim: "even if onEvict uses the cache, it never overfills, loses a key or reports one twice",
+      rule: [1, 4],
+      points: 5,
+    },
+    busyHooks,
+    ({ capacity, onEvict: actions, sets }) => {
+      const [added, gone, todo]: [string[], string[], string[]] = [[], [], [...actions]];
+      const set = (key: string): void => {
+        added.push(key);
+        busy.set(key, 1);
+        within(busy.size, 0, capacity, `size after set("${key}", 1)`);
+      };
+      const onEvict = (key: string): void => {
+        gone.push(key);
+        within(busy.size, 0, capacity, `size in onEvict("${key}", 1)`);
+        const [action, held] = [todo.shift(), [...busy.keys()]];
+        if (action === "set") set(`hook${todo.length}`);
+        if (action === "get the oldest") busy.get(held[0]!);
+        if (action === "delete the oldest" && busy.delete(held[0]!)) gone.push(held[0]!);
+        if (action === "clear") gone.push(...held);
+        if (action === "clear") busy.clear();
+      };
+      const busy = new LruCache<string, number>({ capacity, onEvict });
+      for (const key of sets) set(key);
+      equal(
+        [...busy.keys(), ...gone].sort(),
+        added.sort(),
+        "the keys that are held or were removed",
+      );
+    },
+  );
+
+  check.model(
+    "large-caches",
+    {
+      claim: "a use moves a key from anywhere in the order to its end",
+      rule: [1, 2],
+      points: 10,
+      runs: 20,
+      replaces: "inclusion",
+    },
+    roomy,
+    likeNaive,
+  );
+
+  check.vector(
+    "any-capacity",
+    { claim: "a full cache of any size evicts its oldest entries", rule: 1, points: 5 },
+    edgeSizes(65_536).map((capacity) => ({ capacity })),
+    ({ capacity }) => {
+      const full = new LruCache<number, number>({ capacity });
+      for (let i = 0; i < capacity + 2; i += 1) full.set(i, i);
+      const keys = full.keys();
+      const what = `[count, first, last] of keys() after set(i, i) for i from 0 to ${capacity + 1}`;
+      equal([keys.length, keys[0], keys.at(-1)], [capacity, 2, capacity + 1], what);
+    },
+  );
+
+  check.model(
+    "odd-keys",
+    { claim: "keys compare as in a Map", rule: 5, points: 4, polish: true },
+    lookalikes,
     likeNaive,
   );
 
@@ -116,7 +166,7 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
     {
       claim: "a capacity that is not an integer >= 1 is a RangeError",
       rule: 6,
-      points: 5,
+      points: 3,
       polish: true,
     },
     {
@@ -127,28 +177,10 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
     },
   );
 
-  // Mattson's stack property, which FIFO lacks. It needs no model, so it can afford large caches.
-  check.model(
-    "inclusion",
-    {
-      claim: "after the same calls, a larger cache holds everything that a smaller one holds",
-      rule: [1, 2, 3, 4],
-      points: 10,
-      once: hugeCaches,
-    },
-    scripts({ set: 2, get: 1 }),
-    {
-      subject: (setup) => {
-        const small = prefill(new LruCache({ capacity: setup.capacity }), setup);
-        const large = prefill(new LruCache({ capacity: setup.capacity + 1 }), setup);
-        return (step) => {
-          play(small, step);
-          play(large, step);
-          const inLarge = new Set(large.keys());
-          return { missingFromLargerCache: small.keys().filter((key) => !inLarge.has(key)) };
-        };
-      },
-      model: () => () => ({ missingFromLargerCache: [] }),
-    },
+  check.rudeCaller(
+    "rude-caller",
+    { claim: "only calls change a cache", rule: 6, points: 3, runs: 15, polish: true },
+    mixed.with({ setup: { capacity: [2, 1, 3] } }),
+    cache,
   );
 });
