@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { BudgetResult, PropertyResult } from "../../content/model/grade-report.ts";
+import { ideaHolds } from "./idea.ts";
 import { judgeVerdict, type Stop } from "./verdict.ts";
 
 const property = (outcome: PropertyResult["outcome"]): PropertyResult => ({
@@ -39,4 +40,17 @@ test.each<[PropertyResult["outcome"][], BudgetResult["outcome"][], Stop | undefi
 ])("%j with budgets %j and stop %j: %s", (outcomes, budgets, stopped, expected) => {
   const { verdict, reason } = judgeVerdict(outcomes.map(property), budgets.map(budget), stopped);
   expect([verdict, reason].filter(Boolean).join(" ")).toBe(expected);
+});
+
+test.each<[PropertyResult["outcome"], BudgetResult["outcome"][], string, boolean]>([
+  ["held", [], "rejected: The idea holds; 1 property left to polish.", true],
+  ["held", ["over"], "over-budget: The idea holds, but over is over its limit.", true],
+  ["violated", [], "rejected: 1 property failed.", false],
+  ["not-run", [], "crashed: 1 property ended without a result.", false],
+])("polish that hangs, with the idea %s and budgets %j", (idea, outcomes, expected, holds) => {
+  const properties = [property(idea), { ...property("timed-out"), polish: true }];
+  const budgets = outcomes.map(budget);
+  const judgment = judgeVerdict(properties, budgets, undefined);
+  expect(`${judgment.reason}: ${judgment.detail}`).toBe(expected);
+  expect(ideaHolds({ ...judgment, properties, budgets })).toBe(holds);
 });

@@ -11,6 +11,7 @@ import {
   moveOn,
   type Recipe,
   scriptOf,
+  takesKey,
 } from "./recipe.ts";
 import { firstSetup, pairedSetups } from "./setups.ts";
 import type { CallScript } from "./step.ts";
@@ -39,6 +40,22 @@ export function edgeArguments(recipe: Recipe): Script[] {
     const again = [moveOn(writes[0]!, keys[0]), ...finish, move, ...look];
     const restarted = afterRestart(recipe, look);
     return scriptOf(recipe, setup, [...before, move, ...look, ...later, ...again, ...restarted]);
+  });
+}
+
+/** Stores each edge value, adds another key, and then makes each other write to the first. */
+export function edgeValues(recipe: Recipe): Script[] {
+  const { writes, finish } = recipe;
+  const [add, ...others] = writes.filter(takesKey);
+  const keys = firstKeys(recipe);
+  const edges = add?.args?.find(({ role }) => role === "value")?.edges ?? [];
+  return edges.flatMap((edge) => {
+    const stored = moveOf(add!, ({ role, usual }) => (role === "value" ? edge : usual[0]));
+    return others.map((write) => {
+      const moves = [stored, moveOn(add!, keys.at(-1)), moveOn(write, keys[0])];
+      const finished = moves.flatMap((move) => [move, ...finish]);
+      return scriptOf(recipe, firstSetup(recipe), [...finished, ...lookAt(recipe, keys)]);
+    });
   });
 }
 

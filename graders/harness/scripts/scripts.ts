@@ -3,7 +3,7 @@ import { SeededRandom } from "../../kit/seeded-random.ts";
 import { withSweep } from "../sweep.ts";
 import type { Choices } from "./domain.ts";
 import { drawScript } from "./draw-script.ts";
-import { edgeArguments, lifeAfterFaults, optionPairs } from "./edge-scripts.ts";
+import { edgeArguments, edgeValues, lifeAfterFaults, optionPairs } from "./edge-scripts.ts";
 import { floodedHistories } from "./flooded-histories.ts";
 import { hugeScripts, longHistories, sortedEntries } from "./large-scripts.ts";
 import { type CallTable, type Recipe, recipeOf, type ScriptOptions } from "./recipe.ts";
@@ -17,6 +17,7 @@ const SWEEP = [
   shortSequences,
   restartSequences,
   edgeArguments,
+  edgeValues,
   lifeAfterFaults,
   optionPairs,
   sortedEntries,
