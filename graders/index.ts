@@ -32,7 +32,7 @@ export {
 export { LEVEL_ORDER, findKata, readIndex, type KataOnDisk } from "./content/catalog/read-index.ts";
 export { refuseOversized } from "./content/catalog/refuse-oversized.ts";
 export { render } from "./content/catalog/render-template.ts";
-export { overviewOf, rulesOf, fullStatement } from "./content/catalog/statement-text.ts";
+export { taskOf, rulesOf, fullStatement } from "./content/catalog/statement-text.ts";
 export { declarationsOf, parseStatement } from "./content/catalog/statement.ts";
 export { suggest } from "./content/catalog/suggest.ts";
 export { appendLine } from "./content/files/append-line.ts";

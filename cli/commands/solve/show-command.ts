@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import {
-  overviewOf,
+  taskOf,
   rulesOf,
   fullStatement,
   withoutControls,
@@ -18,7 +18,7 @@ import { renderMarkdown } from "../../ui/terminal/markdown.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { SHOW } from "./usage.ts";
 
-/** Prints the overview of a kata, its rules, or a chapter's page. The hints are left to `kata hint`. */
+/** Prints a kata's task, its rules alone, or a chapter's page. The hints are left to `kata hint`. */
 export async function run(
   ctx: CliContext,
   { slug: wanted, raw, rules, allLevels }: ArgsOf<typeof SHOW>,
@@ -43,9 +43,7 @@ export async function run(
   }
   const statement = fullStatement(markdown, slug);
   const part =
-    rules === true
-      ? rulesOf(statement)
-      : `${overviewOf(statement)}The rules and budgets you are graded on: \`kata show ${slug} --rules\`\n`;
+    rules === true ? rulesOf(statement) : `${taskOf(statement)}Stuck? \`kata hint ${slug}\`\n`;
   ctx.stdout.write(raw === true ? withoutControls(markdown) : renderMarkdown(part, ctx));
   return EXIT.ok;
 }

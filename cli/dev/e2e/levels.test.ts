@@ -48,6 +48,7 @@ test("an attempt sees and is asked one level; passing it opens the next beside t
   expect(first).toContain("Level 2 is open");
   expect(user.read(FILE)).toBe(ROOT_ONLY);
   expect(await seen()).toContain("verifyInclusion");
+  expect(await user.kata("show", "merkle-tree")).toMatch(/Level 2 of 4[^]*Level 1 of 4/);
   expect(await seen()).not.toMatch(/MerkleMap|differingBuckets/);
   expect(await user.json("status")).toMatchObject({ passed: 0 });
   expect(await user.kata("history", "merkle-tree")).toContain("level 1 in 8 min");

@@ -23,10 +23,12 @@ function writeHistory(...lines: string[]): void {
 }
 
 describe("kata show", () => {
-  test("prints opening and interface, and says how to get the rest", async () => {
+  test("prints all that the task needs, without hints, follow-ups or sources", async () => {
     const { stdout } = await kata("show", SLUG);
-    expect(stdout).toMatch(/export class BloomFilter[^]*kata show bloom-filter --rules/);
-    expect(stdout).not.toMatch(/^(Contract|Follow-ups)$/m);
+    expect(stdout).toMatch(
+      /export class BloomFilter[^]*^Contract$[^]*^Shared rules$[^]*^Budgets$/m,
+    );
+    expect(stdout).not.toMatch(/^(Hints|Follow-ups|Sources)$|two good hashes, h1/m);
   });
 
   test("--rules prints the rest without the hints, and says how to get them", async () => {

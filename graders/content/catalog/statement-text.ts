@@ -23,13 +23,14 @@ export function markedStatement(markdown: string, slug: string): string {
     .join("");
 }
 
-/** Opening, interface and examples. */
-export function overviewOf(statement: string): string {
-  const [opening = "", ...sections] = sectionsOf(statement);
-  return opening + sections.filter((section) => OVERVIEW.test(section)).join("");
+/** Everything that is needed to solve the task. */
+export function taskOf(statement: string): string {
+  return sectionsOf(statement)
+    .filter((section) => !/^## (Hints|Follow-ups|Sources)\s/.test(section))
+    .join("");
 }
 
-/** The title, and everything that the overview leaves out. */
+/** The title, and everything but the opening, interface and examples. */
 export function rulesOf(statement: string): string {
   const [opening = "", ...sections] = sectionsOf(statement);
   const [title = ""] = opening.split("\n", 1);

@@ -11,12 +11,12 @@ type Kata = Pick<KataOnDisk, "slug" | "paths">;
 /** Hides a paragraph or list item in "Examples" or "Left to you" until a level opens. */
 const MARK = /\s*<!-- level (\d) -->/;
 
-/** The title and the parts for levels 1 through `level`. */
+/** The title and the parts for levels 1 through `level`, the newest first. */
 export function statementUpTo(kata: Kata, levels: readonly KataLevel[], level: number): string {
   const { title } = parseStatement(readFileSync(kata.paths.statement, "utf8"));
   const opening = `This kata has ${levels.length} levels. Each opens when the one before it passes, and earlier rules keep applying.`;
   const parts = levels.slice(0, level).map((_, at) => levelPart(kata, levels, at + 1));
-  return [`# ${title}\n\n${opening}\n`, ...parts].join("\n");
+  return [`# ${title}\n\n${opening}\n`, ...parts.reverse()].join("\n");
 }
 
 /** What one level adds to the statement. */

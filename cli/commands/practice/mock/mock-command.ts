@@ -115,7 +115,7 @@ function briefing(ctx: CliContext, { format, task, startedAt, plannedMinutes }: 
   const workspace = findWorkspace(ctx.cwd);
   const repair = format === "repair" ? readRepair(workspace, task) : undefined;
   const coding = [
-    `Read:    kata show ${task}${format === "coding" ? ", then again with --rules" : ""}`,
+    `Read:    kata show ${task}`,
     `Edit:    ${pathFrom(ctx.cwd, join(workspace, ATTEMPTS, task, `${nameOf(task)}.ts`))}`,
     `Test:    kata test ${task}`,
     `Grade:   kata watch ${task}\n`,

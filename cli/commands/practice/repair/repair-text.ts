@@ -35,7 +35,7 @@ export function taskText(
         `Check:   kata practice repair ${slug}`,
         ...(isMock ? [] : [`Stop:    kata practice repair ${slug} --done`]),
       ];
-  return `${[wrap(task, ctx.columns), "", `Read:    kata show ${slug} --rules --all-levels`, `Edit:    ${pathFrom(ctx.cwd, file)}`, ...steps].join("\n")}\n`;
+  return `${[wrap(task, ctx.columns), "", `Read:    kata show ${slug} --all-levels`, `Edit:    ${pathFrom(ctx.cwd, file)}`, ...steps].join("\n")}\n`;
 }
 
 /** The properties that still fail, and the first of them in full. */
