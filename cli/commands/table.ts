@@ -34,8 +34,10 @@ const solve = [
   { ...WATCH, load: () => import("./solve/watch-command.ts") },
   {
     ...GRADE,
-    load: ({ outdated, all }) =>
-      outdated || all ? import("./solve/regrade-command.ts") : import("./solve/grade-command.ts"),
+    load: ({ outdated, all, slug }) =>
+      outdated || (all && slug === undefined)
+        ? import("./solve/regrade-command.ts")
+        : import("./solve/grade-command.ts"),
   },
   {
     ...DEBUG,

@@ -5,6 +5,7 @@ import {
   EXIT,
   type ExitCode,
 } from "../../../graders/index.ts";
+import { budgetedRules } from "../../../graders/practice/levels/budgeted-rules.ts";
 import { gradeInLevels } from "../../../graders/practice/levels/grade-in-levels.ts";
 import { appendReport } from "../../../graders/practice/record/history-file.ts";
 import { refuseInRepair } from "../../../graders/practice/repair/repair-folder.ts";
@@ -63,8 +64,12 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof GRADE>): Promise<
     report.verdict === "ungradable"
       ? levelOpening(report, kata.manifest.levels ?? [], ctx.columns)
       : undefined;
-  ctx.stdout.write(
-    json === true ? `${JSON.stringify(report, null, 2)}\n` : (opening ?? gradeText(report, ctx)),
-  );
+  const text = (): string =>
+    opening ??
+    gradeText(report, ctx, {
+      all: args.all,
+      budgetedRules: report.levels ? budgetedRules(kata.paths, report.levels.judged) : [],
+    });
+  ctx.stdout.write(json === true ? `${JSON.stringify(report, null, 2)}\n` : text());
   return EXIT_OF[report.verdict];
 }

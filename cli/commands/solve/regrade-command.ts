@@ -7,17 +7,28 @@ import { BatchProgress } from "../../ui/terminal/batch-progress.ts";
 import { untilInterrupted } from "../../ui/terminal/interrupt.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { regradeLine, regradeSummary } from "./regrade-text.ts";
-import type { GRADE, REGRADE } from "./usage.ts";
+import { type GRADE, ONE_ATTEMPT, type REGRADE } from "./usage.ts";
 
 /** Regrades attempts after an upgrade. Exits 1 if the same code scores worse than before. */
 export async function run(
   ctx: CliContext,
-  args: ArgsOf<typeof REGRADE> & Pick<ArgsOf<typeof GRADE>, "slug">,
+  args: ArgsOf<typeof REGRADE> & ArgsOf<typeof GRADE>,
 ): Promise<ExitCode> {
   if (args.slug !== undefined) {
-    const option = args.all === true ? "--all" : "--outdated";
     const why = `it takes no slug; for one attempt, use kata grade ${args.slug}`;
-    throw new KataError("bad-option", { option, value: args.slug, why, command: "grade" });
+    throw new KataError("bad-option", {
+      option: "--outdated",
+      value: args.slug,
+      why,
+      command: "grade",
+    });
+  }
+  // `budget` and `pins` are true unless they are turned off.
+  const single = ONE_ATTEMPT.find((name) => args[name] !== undefined && args[name] !== true);
+  if (single !== undefined) {
+    const value = `with --${args[single] === false ? "no-" : ""}${single}`;
+    const why = "without a slug it regrades every attempt; for one, use kata grade <slug> --all";
+    throw new KataError("bad-option", { option: "--all", value, why, command: "grade" });
   }
   const isText = args.json !== true;
   const attempts = await attemptsToRegrade(ctx, args);

@@ -2,7 +2,16 @@ import { integerFrom } from "../integer-from.ts";
 import { JSON_OPTION, type Usage } from "../usage.ts";
 
 /** Options of `kata grade` that make sense only for a single attempt. */
-const ONE_ATTEMPT = ["file", "only", "seed", "runs", "replay", "budget", "pins", "html"] as const;
+export const ONE_ATTEMPT = [
+  "file",
+  "only",
+  "seed",
+  "runs",
+  "replay",
+  "budget",
+  "pins",
+  "html",
+] as const;
 
 const AS_TRACE = { trace: true } as const;
 const TRACE_OPTIONS = [
@@ -44,7 +53,7 @@ export const SHOW = {
   summary: "read a problem statement or chapter overview",
   options: [
     { flags: "--all-levels", help: "for a kata with levels: also those that are not open yet" },
-    { flags: "--rules", help: "print the rules and budgets instead of the overview" },
+    { flags: "--rules", help: "print the rules and budgets without the task and its interface" },
     { flags: "--raw", help: "print the raw Markdown, including hints" },
   ],
   examples: [
@@ -105,7 +114,7 @@ export const GRADE = {
       help: "regrade the attempts whose spec changed in an upgrade",
       conflicts: ONE_ATTEMPT,
     },
-    { flags: "--all", help: "regrade every attempt", conflicts: ONE_ATTEMPT },
+    { flags: "--all", help: "print every failure in full; without a slug, regrade every attempt" },
     { flags: "--html <file>", help: "also write an HTML report with diagrams" },
     JSON_OPTION,
   ],
@@ -113,6 +122,7 @@ export const GRADE = {
     "kata grade bloom-filter",
     "kata grade            in attempts/bloom-filter",
     "kata grade bloom-filter --only no-false-negatives",
+    "kata grade bloom-filter --all",
     "kata grade --outdated",
   ],
 } as const satisfies Usage;
@@ -122,7 +132,7 @@ export const DEBUG = {
   positional: "[slug]",
   summary: "step through a failure, or trace a cluster's events",
   options: [
-    { flags: "--replay <token>", help: "this failure from a report (default: the first)" },
+    { flags: "--replay <token>", help: "this failure from a report (default: the most telling)" },
     { flags: "--test <name>", help: "the test whose name contains this text" },
     { flags: "--file <path>", help: "debug this file instead of the one in attempts/" },
     { flags: "--no-step", help: "in a cluster, do not pause before each event" },

@@ -98,7 +98,7 @@ describe("a pack for students", () => {
   test("tells a slow attempt from a sound one, and calls that an estimate", async () => {
     write(ATTEMPT, SOUND);
     const sound = await student("grade", SLUG);
-    expect(sound.stdout).toMatch(/budgets are estimates[^]*Score 100\/100/);
+    expect(sound.stdout).toMatch(/budgets are estimates[^]*Solved, 100\/100/);
     expect(sound.stdout).not.toContain("kata review");
     write(ATTEMPT, SLOW);
     const slow = GradeReport.parse(JSON.parse((await student("grade", SLUG, "--json")).stdout));

@@ -59,7 +59,8 @@ test.each([
 });
 
 test.each([
-  ["grade lru-cache --all", "for one attempt, use kata grade lru-cache"],
+  ["grade lru-cache --outdated", "for one attempt, use kata grade lru-cache"],
+  ["grade --all --no-budget", "without a slug it regrades every attempt"],
   ["grade --outdated --only sizing", "cannot be used with"],
   ["debug whisper --trace --test one", "cannot be used with"],
   ["mock --format coding --level staff", "--level is only for a design round"],

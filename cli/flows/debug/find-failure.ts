@@ -10,6 +10,7 @@ import { openLevel } from "../../../graders/practice/levels/open-level.ts";
 import { readLastReport } from "../../../graders/practice/record/last-report.ts";
 import type { Attempt } from "../../../graders/practice/workspace/locate-attempt.ts";
 import type { CliContext } from "../../context.ts";
+import { rankFailures } from "../../ui/grade/rank-failures.ts";
 import { LiveLine } from "../../ui/terminal/live-line.ts";
 import { requireProof } from "../packs/require-proof.ts";
 
@@ -46,5 +47,5 @@ export async function findFailure(
 }
 
 function failuresOf({ properties }: GradeReport): PropertyResult[] {
-  return properties.filter(({ replay }) => replay !== undefined);
+  return rankFailures(properties).filter(({ replay }) => replay !== undefined);
 }

@@ -1,8 +1,35 @@
-import type { BudgetResult } from "../../../graders/index.ts";
+import type { BudgetResult, GradeReport } from "../../../graders/index.ts";
 import { padEnd } from "../terminal/fit.ts";
 import { isPlain, MARKS } from "../terminal/marks.ts";
-import type { Style } from "../terminal/style.ts";
+import { textWidth, type Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
+import { ADVISORY } from "./grade-facts.ts";
+
+/** A chart for each budget, one for the first that is over, or that and only a count of those that hold. */
+export type BudgetLayout = "all-charts" | "one-chart" | "only-open";
+
+/** The budgets that a grade measured. */
+export function budgetBlock(
+  { budgets, advisory }: GradeReport,
+  layout: BudgetLayout,
+  style: Style,
+  width: number,
+): string {
+  if (budgets.length === 0) return "";
+  const shown = budgets.filter(({ outcome }) => layout !== "only-open" || outcome !== "within");
+  const hidden = budgets.length - shown.length;
+  const idWidth = Math.max(...shown.map(({ id }) => textWidth(id)));
+  const charted = budgets.find(({ outcome, points }) => outcome === "over" && points !== undefined);
+  return [
+    style.bold("Budgets"),
+    ...(hidden > 0 ? [`  ${markOf("within", style)} ${hidden} within the limit`] : []),
+    ...shown.map((budget) => {
+      const hasChart = layout === "all-charts" || budget === charted;
+      return budgetText(hasChart ? budget : { ...budget, points: [] }, idWidth, style, width);
+    }),
+    ...(advisory === true ? [wrap(ADVISORY, width, "  ")] : []),
+  ].join("\n");
+}
 
 /** Formats a budget's measurements and limit, with a small chart for a growth budget. */
 export function budgetText(

@@ -42,12 +42,13 @@ export function replayLines(report: GradeReport, { replay }: PropertyResult): st
 /** One broken property: what it claims, its rules, the counterexample, and what it printed. */
 export function failureBlock(
   report: GradeReport,
-  { id, claim, rules, rulesText, outcome, failure }: PropertyResult,
+  { id, claim, rules, rulesText, outcome, polish, failure }: PropertyResult,
   style: Style,
   width: number,
   limits: FailureLimits = DEFAULT_LIMITS,
 ): string {
-  const lines = [`${style.red(MARKS.bad)} ${style.bold(id)}  ${outcome}`];
+  const mark = polish ? style.yellow(MARKS.warning) : style.red(MARKS.bad);
+  const lines = [`${mark} ${style.bold(id)}  ${outcome}${polish ? " (polish)" : ""}`];
   lines.push(field("Claim", claim, width));
   // A trace leaves room only for the rules' names.
   lines.push(...ruleLines(rules, rulesText, failure?.story ? 0 : limits.rulesInFull, width));

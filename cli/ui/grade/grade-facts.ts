@@ -11,15 +11,19 @@ import {
 export const ADVISORY =
   "These budgets are estimates, against figures from your teacher's machine. Your teacher's run counts.";
 
+/** A command for the attempt that was graded. */
+export function attemptCommand({ kata, subject }: GradeReport, command: "grade" | "debug"): string {
+  const isUsual = subject.file.endsWith(join("/", kata, `${nameOf(kata)}.ts`));
+  return `kata ${command} ${kata}${isUsual ? "" : ` --file ${shellWord(subject.file)}`}`;
+}
+
 /** The command that reproduces one failure. */
 export function replayCommand(
-  { kata, subject }: GradeReport,
+  report: GradeReport,
   token: string,
   command: "grade" | "debug" = "grade",
 ): string {
-  const isUsual = subject.file.endsWith(join("/", kata, `${nameOf(kata)}.ts`));
-  const file = isUsual ? "" : ` --file ${shellWord(subject.file)}`;
-  return `kata ${command} ${kata}${file} --replay ${token}`;
+  return `${attemptCommand(report, command)} --replay ${token}`;
 }
 
 /** Where in the attempt an exception came from. */

@@ -1,3 +1,4 @@
+import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
 import {
   pathFrom,
   withoutControls,
@@ -15,7 +16,10 @@ import { aroundDifference } from "./around-difference.ts";
 import { measurementText } from "./budget-text.ts";
 import { ADVISORY, formatPoints, frameIn, replayCommand, stripMarkdown } from "./grade-facts.ts";
 import { duration, growthChart } from "./growth-chart.ts";
+import { missedCases } from "./missed-cases.ts";
 import { multiplesChart } from "./multiples-chart.ts";
+import { rankFailures } from "./rank-failures.ts";
+import { headline, isAccepted, isSolved } from "./standing.ts";
 
 const MAX_VALUE_LENGTH = 4_000;
 const MAX_OUTPUT_LENGTH = 20_000;
@@ -26,8 +30,12 @@ const MARK_OF = { held: "✓", within: "✓", "not-run": "–", inconclusive: "~
 
 /** Renders the full report as a self-contained page, with `notes` at the top. */
 export function gradeHtml(report: GradeReport, cwd: string, notes: readonly string[] = []): string {
-  const { kata, verdict, reason, detail, score, properties, budgets, protections, times } = report;
-  const head = `${verdict}${reason === undefined ? "" : `: ${reason}`}`;
+  const { kata, verdict, detail, score, properties, budgets, protections, times } = report;
+  const head = isSolved(report) ? `solved, ${formatPoints(score.points)}/100` : headline(report);
+  const failed = rankFailures(properties);
+  const failures = failed.flatMap((property) => failureOf(report, property));
+  // Only the most telling failure starts open. Polish has its own list.
+  const isFirstOpen = failed[0]?.polish === false || !ideaHolds(report);
   return renderPage("grade/report.html.hbs", {
     mark: PAGE_MARK,
     css: TRACE_CSS + PAGE_CSS,
@@ -35,7 +43,7 @@ export function gradeHtml(report: GradeReport, cwd: string, notes: readonly stri
     head,
     notes: report.advisory === true && budgets.length > 0 ? [...notes, ADVISORY] : notes,
     detail,
-    isPassed: verdict === "passed",
+    isPassed: isAccepted(report),
     isJudged: verdict !== "ungradable",
     score: {
       points: formatPoints(score.points),
@@ -49,14 +57,20 @@ export function gradeHtml(report: GradeReport, cwd: string, notes: readonly stri
     typeProblems: report.typeProblems.map((one) => ({ ...one, file: pathFrom(cwd, one.file) })),
     properties: properties.map((property) => ({
       ...property,
-      mark: markOf(property.outcome),
-      kind: kindOf(property.outcome),
+      ...(property.polish && failed.includes(property)
+        ? { mark: "!", kind: "doubt", outcome: "to polish" }
+        : { mark: markOf(property.outcome), kind: kindOf(property.outcome) }),
       got: property.outcome === "held" ? formatPoints(property.worth) : "0",
       worth: formatPoints(property.worth),
       runs: property.runs.toLocaleString("en"),
       time: duration(Math.max(0.001, property.ms)),
     })),
-    failures: properties.flatMap((property) => failureOf(report, property)),
+    failures: failures.map((failure, at) => ({ ...failure, isOpen: at === 0 && isFirstOpen })),
+    polish: failed
+      .filter(({ polish }) => polish)
+      .map(({ id, claim, worth, failure }) => {
+        return { id, claim, worth: formatPoints(worth), groups: missedCases(failure) };
+      }),
     multiples: multiplesChart(budgets),
     budgets: budgets.map((budget) => {
       const { id, outcome, what } = budget;
@@ -118,7 +132,8 @@ function failureOf(report: GradeReport, property: PropertyResult): object[] {
   return [
     {
       id,
-      outcome,
+      mark: property.polish ? "!" : "✗",
+      outcome: property.polish ? "to polish" : outcome,
       facts,
       steps: steps?.slice(-MAX_STEPS).map((step) => clip(step, MAX_VALUE_LENGTH)),
       firstStep: omitted + 1,

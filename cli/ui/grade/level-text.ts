@@ -1,30 +1,48 @@
-import type { GradeReport, KataLevel } from "../../../graders/index.ts";
+import { withoutControls, type GradeReport, type KataLevel } from "../../../graders/index.ts";
+import type { BudgetedRule } from "../../../graders/practice/levels/budgeted-rules.ts";
+import { MARKS } from "../terminal/marks.ts";
+import type { Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
+import { stripMarkdown } from "./grade-facts.ts";
+import { isAccepted } from "./standing.ts";
 
 /** "level 1 in 8 min, level 2 in 14 min". */
 export function levelMinutesText(minutes: readonly (number | null)[]): string[] {
   return minutes.map((it, at) => `level ${at + 1} ${it === null ? "passed" : `in ${it} min`}`);
 }
 
-/** The current level and those passed, or undefined if the attempt has no levels. */
-export function levelsText({ levels }: GradeReport): string | undefined {
-  if (levels === undefined) return undefined;
-  const passed =
-    levels.minutes.length === 0 ? "" : ` Passed: ${levelMinutesText(levels.minutes).join(", ")}.`;
-  return `Level ${levels.judged} of ${levels.of}.${passed}`;
+/** The current level, and those passed unless this grade fails. Undefined if the attempt has no levels. */
+export function levelsText(report: GradeReport): string | undefined {
+  if (report.levels === undefined) return undefined;
+  const { judged, of, minutes } = report.levels;
+  const hasPassed = minutes.length > 0 && isAccepted(report);
+  const passed = hasPassed ? ` Passed: ${levelMinutesText(minutes).join(", ")}.` : "";
+  return `Level ${judged} of ${of}.${passed}`;
+}
+
+/** Warns that a level's pass says nothing yet about the costs that its rules state. */
+export function laterBudgetsBlock(
+  { levels }: GradeReport,
+  rules: readonly BudgetedRule[],
+  style: Style,
+  width: number,
+): string {
+  if (levels === undefined || rules.length === 0) return "";
+  const title = `${style.bold("Not measured yet.")} At level ${levels.of}, budgets will check:`;
+  return [
+    wrap(title, width, `${style.yellow(MARKS.warning)} `, "  "),
+    ...rules.map(({ rule, text }) =>
+      wrap(`Rule ${rule}: ${withoutControls(stripMarkdown(text))}`, width, "  ", "    "),
+    ),
+  ].join("\n");
 }
 
 /** What to do when a level has just opened, or its methods are still missing. */
-export function levelStep({
-  kata,
-  levels,
-  verdict,
-  typeProblems,
-  reason,
-}: GradeReport): string | undefined {
+export function levelStep(report: GradeReport): string | undefined {
+  const { kata, levels, typeProblems, reason } = report;
   if (levels === undefined) return undefined;
   const { judged, of, minutes } = levels;
-  if (verdict === "passed" && judged < of) {
+  if (isAccepted(report) && judged < of) {
     return minutes.length < judged
       ? `To open the next level: kata grade ${kata}`
       : `Level ${judged + 1} is open: kata show ${kata}`;
@@ -39,18 +57,18 @@ export function levelStep({
 
 /** Announces a new level until its methods exist: that they are missing is not the candidate's mistake. */
 export function levelOpening(
-  { levels, verdict, reason, typeProblems }: GradeReport,
+  report: GradeReport,
   all: readonly KataLevel[],
   columns: number,
 ): string | undefined {
+  const { levels, reason, typeProblems } = report;
   const passed = levels?.minutes.length ?? 0;
   const next = all[passed];
   const isUnwritten =
     reason === "missing-export" ||
     (typeProblems.length > 0 &&
       typeProblems.every(({ message }) => message.includes("is missing")));
-  if (next === undefined || passed === 0 || !(isUnwritten || verdict === "passed"))
-    return undefined;
+  if (next === undefined || passed === 0 || !(isUnwritten || isAccepted(report))) return undefined;
   const { title, task, methods } = next;
   const paragraphs = [
     `Passed: ${levelMinutesText(levels?.minutes ?? []).join(", ")}.`,

@@ -5,7 +5,7 @@ export const PAGE_CSS: string = `
 h2 { border-top: 1px solid var(--line); padding-top: 1rem; } h3 { font-size: 1rem; margin: 1.5rem 0 .25rem; }
 .verdict { font-size: 1.1rem; } .score { font-size: 2.25rem; font-weight: 700; line-height: 1.1; margin: .5rem 0; }
 .score small { font-size: 1rem; font-weight: 400; color: var(--soft); } figure { margin: 0; }
-.doubt { color: var(--warn); }
+.doubt { color: var(--warn); } .failure { margin: 1rem 0; } .failure > summary { cursor: pointer; } .failure > summary h3 { display: inline; }
 table { border-collapse: collapse; margin: .5rem 0; } caption { text-align: left; color: var(--soft); }
 th, td { border-bottom: 1px solid var(--line); padding: .25rem .75rem .25rem 0; text-align: left; vertical-align: top; }
 td.number, th.number { text-align: right; font-variant-numeric: tabular-nums; }

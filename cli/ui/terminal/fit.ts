@@ -24,6 +24,12 @@ export function truncate(text: string, width: number): string {
   return textWidth(start) <= width ? start : "";
 }
 
+/** Unstyled text on one line of at most `width` columns, with an ellipsis if it was cut. */
+export function ellipsize(text: string, width: number): string {
+  const line = text.replaceAll(/\s*\n\s*/g, " ");
+  return textWidth(line) <= width ? line : `${truncate(line, Math.max(1, width - 1))}…`;
+}
+
 /** The end of one unstyled line, at most `width` columns wide. Never splits a character. */
 export function truncateStart(text: string, width: number): string {
   if (isNarrow(text)) return text.slice(Math.max(0, text.length - width));

@@ -19,7 +19,8 @@ export function classroomResult(student: StudentMarks, cwd: string): object {
     status: statusOf(marks),
     max_score: totalPoints(marks).maximum,
     tests: marks.map((mark) => {
-      const report = mark.report && gradeText(mark.report, { cwd, columns: 100, color: false });
+      const report =
+        mark.report && gradeText(mark.report, { cwd, columns: 100, color: false }, { all: true });
       const message = withoutControls([...notesFor(student, mark), report ?? ""].join("\n"))
         // The reporter prints the message, and `::` or `##[` in a workflow log starts a command.
         .replace(/:(?=:)|#(?=#\[)/g, "$& ")

@@ -38,7 +38,7 @@ function testsOf({ kata, report, maximum, notes }: Mark, cwd: string): object[] 
   };
   if (report === undefined) return [test(kata, false, maximum, notes.join(" "))];
   if (report.score.points === 0)
-    return [test(kata, false, maximum, gradeText(report, plainContext(cwd)))];
+    return [test(kata, false, maximum, gradeText(report, plainContext(cwd), { all: true }))];
   const properties = report.properties.map((property) => {
     const { id, outcome, worth, claim = "" } = property;
     const output =

@@ -59,7 +59,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REPAIR>): Promise
   if (report.verdict === "inconclusive") throw new KataError("too-busy");
   // A typo must not end a repair, not even a blind one.
   if (report.verdict === "ungradable") {
-    print({ state: "open", report }, gradeText(report, ctx, "practice repair"));
+    print({ state: "open", report }, gradeText(report, ctx, { retryCommand: "practice repair" }));
     return EXIT.ungradable;
   }
   if (report.verdict !== "passed" && args.done !== true) {

@@ -1,0 +1,27 @@
+import type { Failure } from "../../../graders/content/model/outcome.ts";
+import { withoutControls } from "../../../graders/index.ts";
+
+/** Cases that fail in the same way. */
+export interface MissedCases {
+  /** What they have in common: `Expected a RangeError`. */
+  readonly label: string;
+  readonly cases: readonly string[];
+}
+
+/** Every failing case of a property, grouped by what was expected. */
+export function missedCases(failure: Failure | undefined): MissedCases[] {
+  if (failure === undefined) return [];
+  const all = [failure, ...(failure.otherCases ?? [])];
+  return [...new Set(all.map(({ expected }) => expected))].map((expected) => {
+    const cases = all.filter((it) => it.expected === expected);
+    const [got, ...others] = new Set(cases.map(({ actual }) => actual));
+    const isShared = others.length === 0 && got !== undefined;
+    const label = expected === undefined ? "Missed" : `Expected ${expected}`;
+    return {
+      label: withoutControls(isShared ? `${label}, got ${got}` : label),
+      cases: cases.map(({ what, actual }) =>
+        withoutControls(isShared || actual === undefined ? what : `${what}: ${actual}`),
+      ),
+    };
+  });
+}

@@ -1,0 +1,92 @@
+import { withoutControls, type GradeReport, type PropertyResult } from "../../../graders/index.ts";
+import { ellipsize, padEnd } from "../terminal/fit.ts";
+import { MARKS } from "../terminal/marks.ts";
+import { textWidth, type Style } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+import { formatPoints, frameIn } from "./grade-facts.ts";
+
+/** The columns that a property's line needs besides its ID and mark: points and the longest outcome. */
+const RESULT_WIDTH = 28;
+
+/** Every property with its points. */
+export function propertyTable(
+  { properties, options, verdict }: GradeReport,
+  style: Style,
+  width: number,
+): string {
+  const shown = properties.filter(({ id }) => options.only === undefined || options.only === id);
+  if (shown.length === 0 || verdict === "ungradable" || options.replay !== undefined) return "";
+  const idWidth = Math.max(...shown.map(({ id }) => textWidth(id)));
+  const isNarrow = idWidth + RESULT_WIDTH + MARKS.none.length > width;
+  const lines = shown.map((property) => {
+    const { id, outcome } = property;
+    const worth = formatPoints(property.worth);
+    const got = outcome === "held" ? worth : "0";
+    const note = outcome === "held" ? "" : `  ${isPolishLeft(property) ? "to polish" : outcome}`;
+    const value = `${got.padStart(4)} of ${worth.padStart(4)}${note}`;
+    const name = isNarrow ? `${id}\n    ` : `${padEnd(id, idWidth)}  `;
+    return `  ${markOf(property, style)} ${name}${value}`;
+  });
+  return [style.bold("Properties"), ...lines].join("\n");
+}
+
+/** The failures that are not shown whole: a line each with the claim that fails, or only their IDs. */
+export function otherFailures(
+  failed: readonly PropertyResult[],
+  layout: "lines" | "ids",
+  style: Style,
+  width: number,
+): string {
+  if (failed.length === 0) return "";
+  const title = `${style.bold("Also failing")}, perhaps for the same reason`;
+  if (layout === "ids")
+    return wrap(`${title}: ${failed.map(({ id }) => id).join(", ")}`, width, "", "  ");
+  const idWidth = Math.max(...failed.map(({ id }) => textWidth(id)));
+  const lines = failed.map(({ id, outcome, claim, failure }) => {
+    const isAnswer = outcome === "violated" || outcome === "errored";
+    const text = withoutControls((isAnswer ? (claim ?? failure?.what) : undefined) ?? outcome);
+    const room = width - MARKS.bad.length - 3;
+    return `  ${style.red(MARKS.bad)} ${ellipsize(`${padEnd(id, idWidth)}  ${text}`, room)}`;
+  });
+  return [wrap(title, width), ...lines].join("\n");
+}
+
+const UNWRITTEN = /^(?:threw|rejects with|rejected with) Error: unimplemented: (.+)$/;
+
+export function isUnwritten({ failure }: PropertyResult): boolean {
+  return UNWRITTEN.test(failure?.actual ?? "");
+}
+
+/** Groups the properties that only hit the stub's `unimplemented` error, by method. */
+export function unwrittenBlock(
+  { subject }: GradeReport,
+  properties: readonly PropertyResult[],
+  style: Style,
+  width: number,
+): string {
+  const byMethod = new Map<string, { line: string; ids: string[] }>();
+  for (const { id, failure } of properties) {
+    const name = UNWRITTEN.exec(failure?.actual ?? "")?.[1] ?? "";
+    const line = /:(\d+):\d+\)?$/.exec(frameIn(subject.file, failure?.stack) ?? "")?.[1];
+    const known = byMethod.get(name) ?? { line: "", ids: [] };
+    byMethod.set(name, { line: line ?? known.line, ids: [...known.ids, id] });
+  }
+  return [...byMethod]
+    .map(([name, { line, ids }]) => {
+      const place = line === "" ? name : `${name}, line ${line}`;
+      const headline = style.bold(`Not written yet: ${place}`);
+      const text = wrap(`Needed by ${ids.join(", ")}.`, width, "  ");
+      return `${style.yellow(MARKS.warning)} ${headline}\n${text}`;
+    })
+    .join("\n");
+}
+
+function isPolishLeft({ polish, outcome }: PropertyResult): boolean {
+  return polish && outcome !== "not-run";
+}
+
+function markOf(property: PropertyResult, style: Style): string {
+  if (property.outcome === "held") return style.green(MARKS.good);
+  if (isPolishLeft(property)) return style.yellow(MARKS.warning);
+  return property.outcome === "not-run" ? style.dim(MARKS.part) : style.red(MARKS.bad);
+}

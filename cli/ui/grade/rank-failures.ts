@@ -1,0 +1,36 @@
+import type { Failure } from "../../../graders/content/model/outcome.ts";
+import type { PropertyResult } from "../../../graders/index.ts";
+
+/** An input of this many characters takes about as long to read as one step. */
+const CHARACTERS_PER_STEP = 80;
+
+/**
+ * The properties that fail, the most telling first: the idea before polish, a wrong answer or an
+ * exception before a timeout, then the shortest counterexample, then the fewest rules. Ties keep
+ * the spec's order, which goes from basic to subtle.
+ */
+export function rankFailures(properties: readonly PropertyResult[]): PropertyResult[] {
+  return properties
+    .filter(({ outcome }) => outcome !== "held" && outcome !== "not-run")
+    .sort(
+      (a, b) =>
+        Number(a.polish) - Number(b.polish) ||
+        Number(isTimeout(a)) - Number(isTimeout(b)) ||
+        lengthOf(a.failure) - lengthOf(b.failure) ||
+        a.rules.length - b.rules.length,
+    );
+}
+
+function isTimeout({ outcome }: PropertyResult): boolean {
+  return outcome === "timed-out" || outcome === "too-slow";
+}
+
+/** How much there is to read, in steps. */
+function lengthOf(failure: Failure | undefined): number {
+  if (failure === undefined) return Number.MAX_SAFE_INTEGER;
+  const { story, steps, earlierSteps = 0, input = "", expected = "", actual = "" } = failure;
+  const given =
+    story?.rows.length ??
+    (steps === undefined ? input.length / CHARACTERS_PER_STEP : earlierSteps + steps.length);
+  return Math.ceil(given + (expected.length + actual.length) / CHARACTERS_PER_STEP);
+}

@@ -1,0 +1,106 @@
+import { ideaHolds, polishLeft } from "../../../graders/grading/judge/idea.ts";
+import {
+  withoutControls,
+  type GradeReport,
+  BUDGET_POINTS,
+  PROPERTY_POINTS,
+} from "../../../graders/index.ts";
+import { scopeOf } from "../../../graders/practice/record/grade.ts";
+import { MARKS } from "../terminal/marks.ts";
+import type { Style } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+import { formatPoints } from "./grade-facts.ts";
+import { levelStep, levelsText } from "./level-text.ts";
+import { headline, isAccepted, isSolved } from "./standing.ts";
+
+const OVER_BUDGET = {
+  time: "Look for work that every call repeats.",
+  growth: "Look for a scan or copy that gets longer as the data grows.",
+  count: "Look for calls or messages that you could skip or combine.",
+  memory: "Look for data that you keep longer, or in a larger form, than you need.",
+};
+
+/** The end of a grade: verdict, score and what to do next. */
+export function summaryBlock(
+  report: GradeReport,
+  style: Style,
+  width: number,
+  retryCommand: string,
+): string {
+  const { verdict, score, options, times } = report;
+  const isReplay = options.replay !== undefined;
+  if (isReplay && verdict === "passed") {
+    const passes = style.green(style.bold(`${MARKS.good} This input passes now.`));
+    return `${passes}\n  For a score: kata grade ${report.kata}`;
+  }
+  const total = `${formatPoints(score.points)}/100`;
+  const parts = `(properties ${formatPoints(score.properties)}/${PROPERTY_POINTS}, budgets ${formatPoints(score.budgets)}/${BUDGET_POINTS})`;
+  const hasScore = verdict !== "ungradable" && !isReplay;
+  const solved = isSolved(report);
+  const title = paintTitle(
+    report,
+    solved ? `${headline(report)}, ${total}` : headline(report),
+    style,
+  );
+  const sentences = [
+    isAccepted(report) ? polishNote(report) : report.detail,
+    levelsText(report),
+    hasScore && !solved ? `Score ${total}  ${parts}` : undefined,
+    hasScore && score.judged < 100
+      ? `This run covered ${formatPoints(score.judged)} of the 100 points.`
+      : undefined,
+    scopeNote(report),
+  ].flatMap((text) => (text === undefined ? [] : wrap(withoutControls(text), width, "  ")));
+  const run = `${(times.totalMs / 1000).toFixed(1)} s, seed ${report.seed}, spec ${report.specHash}`;
+  const next = isReplay ? "" : (levelStep(report) ?? nextStep(report, retryCommand));
+  return [
+    solved ? wrap(`${title} ${parts}`, width, "", "  ") : title,
+    ...sentences.map((line) => line.replace(`Score ${total}`, `Score ${style.bold(total)}`)),
+    style.dim(wrap(run, width, "  ")),
+    ...(next === "" ? [] : [wrap(next, width, "  ")]),
+  ].join("\n");
+}
+
+function paintTitle(report: GradeReport, title: string, style: Style): string {
+  if (isAccepted(report)) return style.green(style.bold(`${MARKS.good} ${title}`));
+  if (report.verdict === "failed") return style.red(style.bold(`${MARKS.bad} ${title}`));
+  const mark = report.verdict === "inconclusive" ? MARKS.part : MARKS.warning;
+  return style.yellow(style.bold(`${mark} ${title}`));
+}
+
+function polishNote({ properties, detail }: GradeReport): string | undefined {
+  const left = polishLeft(properties).map(({ id }) => id);
+  return left.length === 0 ? detail : `Left to polish, which blocks nothing: ${left.join(", ")}.`;
+}
+
+/** Why this grade cannot be a pass, or has no budgets. */
+function scopeNote(report: GradeReport): string | undefined {
+  const { options, verdict } = report;
+  if (options.runs !== undefined)
+    return `With --runs ${options.runs} this grade is a trial: it does not count as a pass.`;
+  if (options.pins === false)
+    return "With --no-pins this grade is a trial: it does not count as a pass.";
+  if (isAccepted(report) && !options.budget && scopeOf(report) === "properties")
+    return "Without budgets, it does not count as a pass.";
+  const awaitsBudgets = verdict === "failed" && scopeOf(report) === "whole" && !ideaHolds(report);
+  return awaitsBudgets ? "Budgets are measured once the idea holds." : undefined;
+}
+
+function nextStep(report: GradeReport, retryCommand: string): string {
+  const { kata, verdict, reason, score } = report;
+  if (isSolved(report))
+    return report.advisory === true ? "" : `Compare with ours: kata review ${kata}`;
+  if (isAccepted(report)) return `For a full grade: kata grade ${kata}`;
+  if (reason === "over-budget") {
+    const kinds = report.budgets
+      .filter(({ outcome }) => outcome === "over")
+      .map(({ kind }) => kind);
+    // Work that grows also explains a slow time.
+    const kind = kinds.includes("growth") ? "growth" : (kinds[0] ?? "time");
+    return `${OVER_BUDGET[kind]} Stuck? kata hint ${kata}`;
+  }
+  if (verdict === "ungradable") return `Fix it and grade again: kata ${retryCommand} ${kata}`;
+  if (reason === "rejected" && score.properties === 0) return `Read the rules: kata show ${kata}`;
+  if (reason === "rejected") return `Stuck? kata hint ${kata}`;
+  return "";
+}
