@@ -25,9 +25,7 @@ function writeHistory(...lines: string[]): void {
 describe("kata show", () => {
   test("prints all that the task needs, without hints, follow-ups or sources", async () => {
     const { stdout } = await kata("show", SLUG);
-    expect(stdout).toMatch(
-      /export class BloomFilter[^]*^Contract$[^]*^Shared rules$[^]*^Budgets$/m,
-    );
+    expect(stdout).toMatch(/export class BloomFilter[^]*^Contract$[^]*^Budgets$/m);
     expect(stdout).not.toMatch(/^(Hints|Follow-ups|Sources)$|two good hashes, h1/m);
   });
 

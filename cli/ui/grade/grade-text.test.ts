@@ -137,6 +137,7 @@ describe("a solved kata with polish left", () => {
     expect(text).toContain("✓ Solved, 93/100");
     expect(text.match(/open\(-\d+\)/g)).toHaveLength(30);
     expect(text.match(/RangeError/g)).toHaveLength(1);
+    expect(text).toContain("Should throw RangeError:");
     expect(text).toMatch(/kata review lru-cache$/);
     expect(text).not.toMatch(/failed|✗/);
   });

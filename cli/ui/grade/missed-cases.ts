@@ -3,7 +3,7 @@ import { withoutControls } from "../../../graders/index.ts";
 
 /** Cases that fail in the same way. */
 export interface MissedCases {
-  /** What they have in common: `Expected a RangeError`. */
+  /** What they have in common: `Should throw RangeError`. */
   readonly label: string;
   readonly cases: readonly string[];
 }
@@ -14,6 +14,14 @@ export function missedCases(failure: Failure | undefined): MissedCases[] {
   const all = [failure, ...(failure.otherCases ?? [])];
   return [...new Set(all.map(({ expected }) => expected))].map((expected) => {
     const cases = all.filter((it) => it.expected === expected);
+    const error = /^throws (.+)/.exec(expected ?? "")?.[1];
+    if (error !== undefined) {
+      // What a call returned instead does not matter. Another error does.
+      const texts = cases.map(({ what, actual = "" }) =>
+        /^(returned|$)/.test(actual) ? what : `${what}: ${actual}`,
+      );
+      return { label: withoutControls(`Should throw ${error}`), cases: texts.map(withoutControls) };
+    }
     const [got, ...others] = new Set(cases.map(({ actual }) => actual));
     const isShared = others.length === 0 && got !== undefined;
     const label = expected === undefined ? "Missed" : `Expected ${expected}`;
