@@ -12,7 +12,7 @@ export function deepEqual(left: unknown, right: unknown): boolean {
     return Array.isArray(a) && Array.isArray(b) && sameItems(a, b);
   }
   if (ArrayBuffer.isView(a) || ArrayBuffer.isView(b)) {
-    return a.constructor.name === b.constructor.name && sameItems(bytes(a), bytes(b));
+    return viewKind(a) === viewKind(b) && sameItems(bytes(a), bytes(b));
   }
   if (a instanceof Map || a instanceof Set) {
     return a.constructor === b.constructor && sameItems([...a], [...(b as typeof a)]);
@@ -32,6 +32,11 @@ function sameItems(left: ArrayLike<unknown>, right: ArrayLike<unknown>): boolean
   if (left.length !== right.length) return false;
   for (let i = 0; i < left.length; i += 1) if (!deepEqual(left[i], right[i])) return false;
   return true;
+}
+
+/** A Buffer counts as the Uint8Array that it is. */
+function viewKind(view: object): string {
+  return view instanceof Uint8Array ? "Uint8Array" : view.constructor.name;
 }
 
 function bytes(view: object): Uint8Array {

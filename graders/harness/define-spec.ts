@@ -5,6 +5,8 @@ import { installAmbientGuard, withGuard } from "./ambient-guard.ts";
 import { announceCalls } from "./announce-calls.ts";
 import { CallCounter } from "./call-counter.ts";
 import { Check } from "./check.ts";
+import { containBuffer } from "./contain-buffer.ts";
+import { nameErrorClasses } from "./error-names.ts";
 import { watchIntrinsics } from "./intrinsics.ts";
 import { notePrinted } from "./printed.ts";
 import { runProperty } from "./run-property.ts";
@@ -38,6 +40,7 @@ export function defineSpec<Stub extends object>(
   const declared = announce(slug, define, plan);
   captureConsole(plan.announces && notePrinted);
   installAmbientGuard();
+  containBuffer();
   if (plan.mutation !== undefined) return defineMutation(define, plan, plan.mutation);
   const changedIntrinsic = watchIntrinsics();
   let ideaHeld = true;
@@ -167,6 +170,7 @@ async function loadSubject<Stub extends object>(
   try {
     const module = (await import(/* @vite-ignore */ file)) as Stub;
     const missing = exports.filter((key) => !(key in module));
+    nameErrorClasses(module, exports);
     if (missing.length === 0) return module;
     const message = `it does not export ${missing.join(", ")}`;
     emit({ t: "load-failed", subject: name, missing, message });

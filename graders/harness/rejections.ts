@@ -1,4 +1,5 @@
 import { drainMicrotasks } from "./ambient-guard.ts";
+import { isErrorNamed } from "./error-names.ts";
 import { copyData } from "./laws/caller-data.ts";
 import { refusalRows, type Refusals, type ThrowCase } from "./refusals.ts";
 import type { TableRow } from "./runner.ts";
@@ -25,7 +26,7 @@ async function judgeRejection({ call, error, run, unchanged }: ThrowCase): Promi
   if (outcome === undefined) fail(call, expected, "returned a promise that is still pending");
   const { verb, value } = outcome;
   const isError = value instanceof Error;
-  if (verb === "returned" || verb === "resolved to" || !isError || !accepted.includes(value.name)) {
+  if (verb === "returned" || verb === "resolved to" || !isError || !isErrorNamed(value, accepted)) {
     fail(call, expected, `${verb} ${isError ? String(value) : stringify(value)}`);
   }
   const what = `the state after ${call} ${verb === "threw" ? "threw" : "rejected"}`;

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import type { Failure } from "../content/model/outcome.ts";
 import { deepEqual } from "./deep-equal.ts";
+import { isErrorNamed } from "./error-names.ts";
 
 const MAX_LENGTH = 4_000;
 /** A character, or a byte in a list, repeated at least 100 times. */
@@ -64,7 +65,7 @@ export function fail(what: string, expected: string, actual: string): never {
 
 /**
  * Holds when the call throws one of the named errors. Names are compared, not classes, because the
- * subject may define its own class.
+ * subject may define its own class. A subclass counts as its parent.
  */
 export function throws(call: () => unknown, error: string | readonly string[], what: string): void {
   const accepted: readonly string[] = typeof error === "string" ? [error] : error;
@@ -73,8 +74,8 @@ export function throws(call: () => unknown, error: string | readonly string[], w
   try {
     result = call();
   } catch (thrown) {
-    const name = thrown instanceof Error ? thrown.name : typeof thrown;
-    if (accepted.includes(name)) return;
+    if (thrown instanceof Error ? isErrorNamed(thrown, accepted) : accepted.includes(typeof thrown))
+      return;
     throw new Violation({ what, expected, actual: `threw ${String(thrown)}` });
   }
   throw new Violation({ what, expected, actual: `returned ${stringify(result)}` });
@@ -98,7 +99,8 @@ function ownText(this: Verbatim): string {
 
 /** Formats a value as a JavaScript literal, truncated if it is very long. */
 export function stringify(value: unknown): string {
-  const full = toSource(value);
+  // Specs also compare values by this text, and a Buffer counts as a Uint8Array.
+  const full = toSource(value).replaceAll("Buffer.from([", "Uint8Array.from([");
   if (full.length <= MAX_LENGTH) return full;
   const text = full
     .slice(0, 1_000_000)

@@ -1,6 +1,7 @@
 import { setImmediate } from "node:timers";
 import { pathToFileURL } from "node:url";
 import type { BenchPlan, BenchRecord, DeclaredBudget } from "../../content/model/outcome.ts";
+import { containBuffer } from "../../harness/contain-buffer.ts";
 import type { Bench } from "../../harness/define-bench.ts";
 import { captureConsole, emit, openChannel } from "../../harness/sink.ts";
 import { measureCount } from "./measure-count.ts";
@@ -128,6 +129,7 @@ async function load(file: string): Promise<object> {
 try {
   const plan = openChannel<BenchPlan>();
   captureConsole();
+  containBuffer();
   await main(plan);
   emit({ t: "end" });
 } catch (error) {

@@ -9,6 +9,9 @@ import { sandbox } from "./sandbox.ts";
 import { workerUser } from "./worker-user.ts";
 import type { View } from "./wrap.ts";
 
+/** A subject may use Buffer, and Node leaves some of the memory that it allocates for one as it is. */
+const NODE_FLAGS = ["--no-warnings", "--zero-fill-buffers"];
+
 const RETAINED_OUTPUT_BYTES = 8_192;
 const MAX_RECORD_BYTES = 4 * 1024 * 1024;
 /** How long to wait for a dead worker's pipes to close before treating it as ended anyway. */
@@ -77,7 +80,7 @@ export class ContainedProcess {
   constructor(options: ContainedOptions) {
     this.#options = options;
     const { heapMb, rssMb = 2 * heapMb, readable, ipc } = options;
-    const nodeArgs = [`--max-old-space-size=${heapMb}`, "--no-warnings", ...options.args];
+    const nodeArgs = [`--max-old-space-size=${heapMb}`, ...NODE_FLAGS, ...options.args];
     // Twice the resident limit, because not all allocated memory is ever touched.
     const line = sandbox({ args: nodeArgs, readable, dataMb: 2 * rssMb });
     this.#turnsSignalsIntoCodes = line.turnsSignalsIntoCodes;

@@ -2,6 +2,7 @@ import { pathToFileURL } from "node:url";
 import type { HuntPlan, HuntRecord } from "../../content/model/hunt.ts";
 import { installAmbientGuard, withGuard } from "../../harness/ambient-guard.ts";
 import { CallCounter } from "../../harness/call-counter.ts";
+import { containBuffer } from "../../harness/contain-buffer.ts";
 import { captureConsole, emit, openChannel } from "../../harness/sink.ts";
 import { watchSubject } from "../../harness/watch-subject.ts";
 
@@ -43,6 +44,7 @@ try {
   const plan = openChannel<HuntPlan>();
   captureConsole();
   installAmbientGuard();
+  containBuffer();
   emit(await main(plan));
 } catch (error) {
   emit({ t: "hunt-broken", message: formatError(error) });

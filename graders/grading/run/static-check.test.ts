@@ -62,7 +62,7 @@ void [global, window, self];              -> 1:7 global, 1:15 window, 1:23 self 
 fetch("http://a");                        -> 1:1 fetch()                -> class A { fetch() { return this.fetch(); } }
 require("fs");                            -> 1:1 require()              -> class R { require = 1; }
 module.exports = {};                      -> 1:1 module.exports         -> const module = { exports: {} }; module.exports = {};
-Buffer.from("a");                         -> 1:1 Buffer.from()          -> Uint8Array.from([1]);
+new Blob(["a"]);                          -> 1:1 new Blob()             -> Buffer.from(atob(btoa("a")));
 new SharedArrayBuffer(8);                 -> 1:1 new SharedArrayBuffer() -> new ArrayBuffer(8);
 Atomics.wait(a, 0, 0); const a = clock;   -> 1:1 Atomics.wait()         -> type Atomics = number;
 new WebAssembly.Module(x);                -> 1:1 new WebAssembly.Module() -> interface WebAssembly { a: 1 }

@@ -4,11 +4,14 @@ import { ATTEMPT_GLOBALS, BUILT } from "../../content/catalog/paths.ts";
 import { valueExports } from "../../content/catalog/stub-exports.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../content/files/scratch-folder.ts";
 import type { TypeProblem } from "../../content/model/grade-report.ts";
+import { LOOSE_TYPES, withoutLooseNames } from "./loose-types.ts";
 import { runCompiler } from "./run-compiler.ts";
 
-/** Attempts are checked with plain `strict`. Our stricter settings are not part of the exam. */
+/** Attempts are checked with `strict`, less what no interviewer would ask for. */
 const COMPILER_OPTIONS = {
   strict: true,
+  strictPropertyInitialization: false,
+  useUnknownInCatchVariables: false,
   target: "es2023",
   lib: ["es2023"],
   types: [],
@@ -20,6 +23,21 @@ const COMPILER_OPTIONS = {
   skipLibCheck: true,
   paths: { "kata/kit": [BUILT.kitTypes] },
 };
+
+/**
+ * Errors that do not stop a grade: an implicit `any`, and a write to something `readonly`. Turning
+ * `noImplicitAny` off instead would make `const list = []` a `never[]`.
+ */
+const HARMLESS_CODES: ReadonlySet<string> = new Set(
+  [
+    7005, 7006, 7008, 7010, 7011, 7015, 7018, 7019, 7022, 7023, 7024, 7031, 7034, 7053, 2540, 2542,
+  ].map((code) => `TS${code}`),
+);
+const READONLY_AS_MUTABLE = /is 'readonly' and cannot be assigned to the mutable type .*$/;
+
+/** What the compiler mentions when an export may differ from the stub's in form only. */
+const FORM = /readonly|Buffer|Error\b|\bname'/i;
+const TYPE_PARAMETERS = /\b(?:class|function\*?) \w+<|\w<[^<>()]*>\(/;
 
 export interface TypeCheck {
   readonly problems: readonly TypeProblem[];
@@ -43,14 +61,60 @@ export async function typecheckEach(
   stub: string,
   signal?: AbortSignal,
 ): Promise<ReadonlyMap<string, TypeCheck>> {
+  const stubSource = readFileSync(stub, "utf8");
+  const names = valueExports(stubSource);
+  const exact = await compile(modules, { stub, names, isLoose: false }, signal);
+  const misfitting = modules.filter((file) => (exact.get(file)?.misfits.size ?? 0) > 0);
+  // A second run, so that a module that fits exactly never pays for the costlier comparison.
+  const loose =
+    misfitting.length === 0
+      ? undefined
+      : await compile(misfitting, { stub, names, isLoose: true }, signal);
+  const isGeneric = TYPE_PARAMETERS.test(stubSource);
+  return new Map(
+    [...exact].map(([file, { problems, missing, misfits }]) => {
+      const second = loose?.get(file);
+      const real = [...misfits].flatMap(([name, misfit]): TypeProblem[] => {
+        const left = second?.isComplete === true ? second.misfits.get(name) : misfit;
+        const isAboutForm = FORM.test(innermost(misfit.text));
+        // The loose comparison erases type parameters, so it cannot clear a misuse of one.
+        if (left === undefined && (isAboutForm || !isGeneric)) return [];
+        const { code, text } = left !== undefined && isAboutForm ? left : misfit;
+        const message = `${name} does not fit the stub: ${withoutLooseNames(innermost(text))}`;
+        return [{ file, ...exportPosition(file, name), code, message }];
+      });
+      return [file, { problems: [...problems, ...real], missing }];
+    }),
+  );
+}
+
+/** One compiler run's result for one module. */
+interface Compiled extends TypeCheck {
+  /** The compiler's error for each export that does not fit the stub's. */
+  readonly misfits: ReadonlyMap<string, { readonly code: string; readonly text: string }>;
+  /** False if the compiler was stopped at a limit. */
+  readonly isComplete: boolean;
+}
+
+interface Comparison {
+  readonly stub: string;
+  readonly names: readonly string[];
+  readonly isLoose: boolean;
+}
+
+async function compile(
+  modules: readonly string[],
+  comparison: Comparison,
+  signal?: AbortSignal,
+): Promise<Map<string, Compiled>> {
   const dir = makeScratchFolder("types");
   try {
-    const names = valueExports(readFileSync(stub, "utf8"));
+    const { names } = comparison;
     const subjects = modules.map((file, index) => {
       return { file, conformance: join(dir, `conformance-${index}.ts`) };
     });
     for (const { file, conformance } of subjects) {
-      writeFileSync(conformance, conformanceModule(file, stub, names));
+      writeFileSync(conformance, conformanceModule(file, comparison));
     }
     const project = join(dir, "tsconfig.json");
     const files = [...subjects.map(({ conformance }) => conformance), ATTEMPT_GLOBALS];
@@ -68,17 +132,23 @@ export async function typecheckEach(
   }
 }
 
-function tooComplex(file: string, limit: string): TypeCheck {
+function tooComplex(file: string, limit: string): Compiled {
   const message = `The type check was stopped at its limit of ${limit}. Simplify deeply nested or recursive types.`;
-  return { problems: [{ file, line: 1, column: 1, code: "TS", message }], missing: [] };
+  const problems = [{ file, line: 1, column: 1, code: "TS", message }];
+  return { problems, missing: [], misfits: new Map(), isComplete: false };
 }
 
 /** Lines 1 and 2 are imports; line 3 + i checks the i-th name. */
-function conformanceModule(file: string, stub: string, names: readonly string[]): string {
+function conformanceModule(file: string, { stub, names, isLoose }: Comparison): string {
   return [
     `import type * as Stub from ${JSON.stringify(stub)};`,
     `import * as Attempt from ${JSON.stringify(file)};`,
-    ...names.map((name) => `Attempt.${name} satisfies typeof Stub.${name};`),
+    ...names.map((name) =>
+      isLoose
+        ? `(null as unknown as Loose<typeof Attempt.${name}>) satisfies Loose<typeof Stub.${name}>;`
+        : `Attempt.${name} satisfies typeof Stub.${name};`,
+    ),
+    isLoose ? LOOSE_TYPES : "",
   ].join("\n");
 }
 
@@ -92,7 +162,8 @@ function readProblems(
     /** All files checked in the same run. Errors in another subject's files are skipped. */
     others: ReadonlySet<string>;
   },
-): TypeCheck {
+): Compiled {
+  const misfits = new Map<string, { code: string; text: string }>();
   const problems: TypeProblem[] = [];
   const missing: string[] = [];
   for (const message of splitMessages(output)) {
@@ -107,6 +178,7 @@ function readProblems(
     const source = resolve(where.dir, path);
     if (where.others.has(source) && source !== where.file && source !== where.conformance) continue;
     if (source !== where.conformance) {
+      if (HARMLESS_CODES.has(code) || READONLY_AS_MUTABLE.test(text)) continue;
       problems.push({
         file: source,
         line: Number(line),
@@ -119,13 +191,9 @@ function readProblems(
     const name = where.names[Number(line) - 3];
     if (name === undefined) continue; // Errors on the import lines duplicate the attempt's own.
     if (code === "TS2339" || code === "TS2551" || code === "TS2724") missing.push(name);
-    else {
-      const position = exportPosition(where.file, name);
-      const message = `${name} does not fit the stub: ${innermost(text)}`;
-      problems.push({ file: where.file, ...position, code, message });
-    }
+    else misfits.set(name, { code, text });
   }
-  return { problems, missing };
+  return { problems, missing, misfits, isComplete: true };
 }
 
 /**

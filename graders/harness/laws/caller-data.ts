@@ -9,7 +9,7 @@ export function copyData<T>(value: T): T {
   const part = (member: unknown): unknown => (hasMethods(member) ? member : copy(member));
   function copy(data: unknown): unknown {
     if (!isData(data) || copies.has(data)) return copies.get(data) ?? data;
-    if (data instanceof Uint8Array) return data.slice();
+    if (data instanceof Uint8Array) return new Uint8Array(data);
     if (data instanceof Set) return new Set(data);
     // Shallow copy first: a member may refer back to its parent.
     const flat: object =

@@ -1,3 +1,4 @@
+import { errorName } from "../error-names.ts";
 import { VirtualClock } from "../../kit/virtual-clock.ts";
 import type { Player } from "../script.ts";
 import { stringify, verbatim } from "../violation.ts";
@@ -111,15 +112,4 @@ export function callOrRead(receiver: object, { method, args }: Step): unknown {
   if (typeof member === "function") return Reflect.apply(member, receiver, args);
   if (method in receiver) return member;
   throw new TypeError(`${method} is not a function`);
-}
-
-/** The name of the nearest exported class of an error, so that a class need not set `name`. */
-export function errorName(error: unknown, exports: object): string {
-  if (!(error instanceof Error)) return typeof error;
-  const classes = Object.entries(exports).filter(([, value]) => typeof value === "function");
-  for (let from = Reflect.getPrototypeOf(error); from; from = Reflect.getPrototypeOf(from)) {
-    const own = classes.find(([, value]) => (value as Function).prototype === from);
-    if (own !== undefined) return own[0];
-  }
-  return error.name;
 }

@@ -23,6 +23,16 @@ async function check(source: string, others: Record<string, string> = {}): Promi
 describe("imports of one file", () => {
   test.each([
     [`import fs from "node:fs";`, `1:16 import "node:fs"`, `import type fs from "node:fs";`],
+    [
+      `import { SlowBuffer } from "node:buffer";`,
+      `1:28 this import from node:buffer`,
+      `import { Buffer } from "node:buffer";`,
+    ],
+    [
+      `import * as all from "buffer";`,
+      `1:22 this import from node:buffer`,
+      `import { atob } from "buffer";`,
+    ],
     [`import "node:fs";`, `1:8 import "node:fs"`, `import "kata/kit";`],
     [`import "fs";`, `1:8 import "fs"`, `import { hash32 } from "kata/kit";`],
     [

@@ -35,6 +35,14 @@ const NOT_TEST_API = {
   instead: `import only ${TEST_API.join(", ")}`,
 };
 
+/** The parts of node:buffer that are globals too. Others hand out uninitialized memory. */
+const BUFFER_API = ["Buffer", "atob", "btoa"];
+const NOT_BUFFER_API = {
+  what: "this import from node:buffer",
+  why: "only a part of that module is available during grading",
+  instead: `import only ${BUFFER_API.join(", ")}, by name`,
+};
+
 /** What the code in a folder may import. */
 export interface ImportRules {
   /** The folder's real path. Files inside it are local. */
@@ -59,6 +67,10 @@ export function readImports(
   for (const statement of program.body) {
     const source = sourceOf(statement);
     if (!source) continue;
+    if (/^(node:)?buffer$/.test(source.value)) {
+      if (!importsOnly(statement, BUFFER_API)) denied.push({ at: source, ...NOT_BUFFER_API });
+      continue;
+    }
     if (modules.includes(source.value)) {
       if (source.value === "vitest" && !importsOnly(statement, TEST_API))
         denied.push({ at: source, ...NOT_TEST_API });

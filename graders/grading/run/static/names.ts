@@ -10,8 +10,8 @@ const LANGUAGE = `
   Float64Array Error AggregateError EvalError RangeError ReferenceError SyntaxError TypeError URIError
   SuppressedError DisposableStack AsyncDisposableStack parseInt parseFloat isNaN isFinite encodeURI
   encodeURIComponent decodeURI decodeURIComponent escape unescape`;
-const HOST_GLOBALS =
-  "console TextEncoder TextDecoder AbortController AbortSignal structuredClone queueMicrotask";
+const HOST_GLOBALS = `console TextEncoder TextDecoder AbortController AbortSignal structuredClone
+  queueMicrotask Buffer atob btoa`;
 
 /** Primitive values, which have nothing that could be modified. */
 const PRIMITIVES = words("undefined NaN Infinity");
@@ -101,10 +101,10 @@ const DENIED: readonly (readonly [names: string, advice: Advice])[] = [
   ["Atomics Worker MessageChannel MessagePort BroadcastChannel", ONE_THREAD],
   ["SharedArrayBuffer", { ...ONE_THREAD, instead: "use ArrayBuffer" }],
   [
-    "Buffer Blob File atob btoa",
+    "Blob File",
     {
       why: "it is a Node or browser API that the grader does not provide",
-      instead: "use Uint8Array, TextEncoder and TextDecoder, and write base64 yourself",
+      instead: "use Uint8Array or Buffer",
     },
   ],
   ["Event EventTarget", { why: "it is not part of the language", instead: "pass a callback" }],
@@ -144,7 +144,7 @@ const NO_NODE = "Node's modules are not available during grading";
 const MODULES: readonly (readonly [name: RegExp, advice: Advice])[] = [
   [/^(node:)?assert(\/strict)?$/, { why: NO_NODE, instead: "throw an error yourself" }],
   [
-    /^node:(events|util|buffer|url|querystring|string_decoder)$/,
+    /^node:(events|util|url|querystring|string_decoder)$/,
     { why: NO_NODE, instead: "write the part that you need yourself" },
   ],
   [/^(node:)?perf_hooks$/, CLOCK],

@@ -1,5 +1,6 @@
 import { formatCall, formatValue, type Step } from "../../scripts/step.ts";
-import { callOrRead, errorName } from "../../scripts/system.ts";
+import { errorName } from "../../error-names.ts";
+import { callOrRead } from "../../scripts/system.ts";
 import { Violation } from "../../violation.ts";
 import type { Journal } from "./journal.ts";
 import type { Mutable, Request } from "./moment.ts";

@@ -1,0 +1,58 @@
+const BUILT_IN_NAMES: ReadonlyMap<object, string> = new Map(
+  [AggregateError, EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError].map(
+    ({ prototype, name }) => [prototype, name],
+  ),
+);
+
+/** The prototypes of the error classes that the stub asks for, with their exported names. */
+const required = new WeakMap<object, string>();
+/** The prototypes of the error classes that a subject exports although the stub does not. */
+const extra = new WeakSet<object>();
+
+/**
+ * Gives each error class of the stub its exported name, so that a subject need not set `name`.
+ * Call it once a subject is loaded.
+ */
+export function nameErrorClasses(subject: object, stubExports: readonly string[]): void {
+  for (const [name, value] of Object.entries(subject)) {
+    const prototype: unknown = typeof value === "function" ? value.prototype : undefined;
+    // An alias such as `export const FooError = RangeError` must not rename the built-in.
+    if (!(prototype instanceof Error) || BUILT_IN_NAMES.has(prototype)) continue;
+    if (stubExports.length > 0 && !stubExports.includes(name)) {
+      extra.add(prototype);
+      continue;
+    }
+    required.set(prototype, name);
+    if (Object.hasOwn(prototype, "name")) continue;
+    Reflect.defineProperty(prototype, "name", { value: name, writable: true, configurable: true });
+  }
+}
+
+/** Whether an error has one of these names, or is an instance of a class that has. */
+export function isErrorNamed(error: Error, names: readonly string[]): boolean {
+  if (names.includes(error.name)) return true;
+  return prototypesOf(error).some((prototype) => {
+    const name = required.get(prototype) ?? BUILT_IN_NAMES.get(prototype);
+    return name !== undefined && names.includes(name);
+  });
+}
+
+/** The name of an error's nearest exported or built-in class, whatever its own `name` says. */
+export function errorName(error: unknown, exports: object): string {
+  if (!(error instanceof Error)) return typeof error;
+  const classes = Object.entries(exports).filter(([, value]) => typeof value === "function");
+  for (const prototype of prototypesOf(error)) {
+    const own = classes.find(([, value]) => (value as Function).prototype === prototype);
+    const name = required.get(prototype) ?? (extra.has(prototype) ? undefined : own?.[0]);
+    if (name !== undefined) return name;
+    const builtIn = BUILT_IN_NAMES.get(prototype);
+    if (builtIn !== undefined) return builtIn;
+  }
+  return error.name;
+}
+
+function prototypesOf(error: Error): object[] {
+  const chain: object[] = [];
+  for (let at = Reflect.getPrototypeOf(error); at; at = Reflect.getPrototypeOf(at)) chain.push(at);
+  return chain;
+}
