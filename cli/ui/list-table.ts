@@ -31,7 +31,7 @@ export function listTable(
       lines.push(style.dim(wrap(origin(row.pack), columns, "  ")));
     }
     previous = row;
-    const facts = `${row.level.padEnd(12)}  ${String(row.minutes).padStart(3)} min  ${status(row, style)}`;
+    const facts = `${row.level.padEnd(12)}  ${`~${row.minutes}`.padStart(4)} min  ${status(row, style)}`;
     const title = showsTitles ? `  ${padEnd(row.title, titleWidth)}` : "";
     if (isNarrow) lines.push(`  ${row.slug}`, `    ${facts}`.trimEnd());
     else lines.push(`  ${row.slug.padEnd(slugWidth)}${title}  ${facts}`.trimEnd());
@@ -56,7 +56,7 @@ function origin({ version, license, author }: Pack): string {
 }
 
 /** Level, minutes and the widest status, with the gaps between them. */
-const FACTS_WIDTH = 2 + 12 + 2 + 7 + 2 + 13;
+const FACTS_WIDTH = 2 + 12 + 2 + 8 + 2 + 13;
 
 /** Follows the points of a grade that used an older spec. */
 const OUTDATED_MARK = "*";

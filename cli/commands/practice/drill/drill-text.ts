@@ -22,7 +22,7 @@ export function drillText(
       : `Nothing is due until ${first?.due}: ${first?.slug}.`;
   const rows = drills.map(({ slug, due: date, inDays, last, minutes, rounds }) => {
     const when = inDays < 0 ? `${-inDays} d overdue` : inDays === 0 ? "today" : `in ${inDays} d`;
-    return [slug, date, when, last, `${rounds}`, `${minutes}`];
+    return [slug, date, when, last, `${rounds}`, `~${minutes}`];
   });
   const head = ["kata", "due", "", "rating", "attempts", "min"];
   const align = ["left", "left", "right", "left", "right", "right"] as const;

@@ -31,7 +31,7 @@ function eventLines({ date, work, items }: PlannedDate, stamp: string, sequence:
     ...(work?.day.reading === undefined ? [] : [`Read: ${work.day.reading.command}`]),
     ...items.map(({ command, minutes, state, of, extra }) => {
       const note = state === "done" ? ", done" : state === "moved" ? `, from day ${of}` : "";
-      return `${command} (${minutes} min${note}${extra === true ? ", extra" : ""})`;
+      return `${command} (about ${minutes} min${note}${extra === true ? ", extra" : ""})`;
     }),
   ];
   return [

@@ -107,7 +107,7 @@ function itemLines(
         ? style.yellow(MARKS.part)
         : MARKS.none;
   const note = state === "done" ? ", done" : state === "moved" ? `, from day ${of}` : "";
-  const facts = `${command} (${minutes} min${note})`;
+  const facts = `${command} (about ${minutes} min${note})`;
   return [wrap(facts, width, `  ${mark} `, "      "), style.dim(wrap(title, width, "      "))];
 }
 

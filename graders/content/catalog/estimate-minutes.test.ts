@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { estimateMinutes } from "./estimate-minutes.ts";
+
+const sourceOf = (tokens: number, first = "name"): string => `${first} ${"x ".repeat(tokens - 1)}`;
+
+test.each([
+  ["lru-cache", sourceOf(567), 9, 30],
+  ["hedged-requests", sourceOf(500, "async"), 10, 60],
+  ["staged-kv-store", sourceOf(1_355), 21, 125],
+  ["quorum-store", sourceOf(1_558, "NodeContext"), 12, 165],
+])("a kata of the size of %s", (_, source, rules, minutes) => {
+  expect(estimateMinutes(source, rules)).toBe(minutes);
+});
+
+test("comments add nothing", () => {
+  expect(estimateMinutes(`/** ${sourceOf(900, "async")} */ ${sourceOf(567)}`, 9)).toBe(30);
+});
+
+test("an estimate is between 10 and 240 minutes", () => {
+  expect(estimateMinutes("", 1)).toBe(10);
+  expect(estimateMinutes(sourceOf(5_000), 30)).toBe(240);
+});

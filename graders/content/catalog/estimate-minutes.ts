@@ -1,0 +1,23 @@
+import { tokensOf } from "./tokens.ts";
+
+/** Time grows with the square of the size, because each part must agree with the others. */
+const MINUTES_PER_THOUSAND_TOKENS_SQUARED = 44;
+/** A rule takes longer to meet when it must hold in every order of events. */
+const MINUTES_PER_RULE = { sequential: 2, concurrent: 5 };
+const CONCURRENT = /\bPromise[<.(]|\basync [\w#*(]|\bNodeContext\b/;
+const STEP_MINUTES = 5;
+const MIN_MINUTES = 10;
+const MAX_MINUTES = 240;
+
+/**
+ * How long a person is likely to need for a kata, from the size of its reference and the number of
+ * its rules. The constants are fitted to estimates for five katas, not to measurements.
+ */
+export function estimateMinutes(referenceSource: string, ruleCount: number): number {
+  const code = referenceSource.replaceAll(/\/\*[^]*?\*\/|\/\/.*/g, "");
+  const perRule = MINUTES_PER_RULE[CONCURRENT.test(code) ? "concurrent" : "sequential"];
+  const thousands = tokensOf(referenceSource).length / 1_000;
+  const minutes = thousands ** 2 * MINUTES_PER_THOUSAND_TOKENS_SQUARED + ruleCount * perRule;
+  const rounded = Math.round(minutes / STEP_MINUTES) * STEP_MINUTES;
+  return Math.min(MAX_MINUTES, Math.max(MIN_MINUTES, rounded));
+}
