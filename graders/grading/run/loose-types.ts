@@ -29,8 +29,16 @@ type LooseMember<T> = unknown extends T ? T : T extends (...args: infer A) => in
 type LooseClass<A extends unknown[], I> = { prototype: Loose<I>; "new"(...args: LooseItems<A>): void };
 `;
 
-/** Removes the names of the types above from a compiler message. */
+/** A compiler message without the names and the members that the types above add. */
 export function withoutLooseNames(message: string): string {
-  const unwrapped = message.replaceAll(/\bLoose\w*<((?:[^<>]|<[^<>]*>)*)>/g, "$1");
-  return unwrapped === message ? message : withoutLooseNames(unwrapped);
+  const lines = message.split("\n");
+  const reasons = lines.filter((line) => !/LooseClass<|property 'prototype'/.test(line));
+  return unwrap((reasons.length > 0 ? reasons : lines).join("\n"))
+    .replaceAll("'prototype.", "'")
+    .replaceAll(/property '"?new"?'/g, "the constructor");
+}
+
+function unwrap(text: string): string {
+  const unwrapped = text.replaceAll(/\bLoose\w*<((?:[^<>]|<[^<>]*>)*)>/g, "$1");
+  return unwrapped === text ? text : unwrap(unwrapped);
 }

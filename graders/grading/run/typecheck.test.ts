@@ -77,7 +77,7 @@ test("a real mismatch is named, also behind a difference of form", async () => {
       body: `${MUTABLE} const n: number = "1";`,
     }),
   ).toEqual({
-    method: expect.stringMatching(/^Ring does not fit the stub: .*'owners' is missing/),
+    method: expect.stringMatching(/^Ring does not fit the stub: Property 'owners' is missing/),
     item: expect.stringMatching(/^Ring .*'number' is not assignable to type 'string'/),
     option: expect.stringMatching(/^Ring .*'string' is not assignable to type 'number'/),
     argument: expect.stringMatching(/^encode .*'number' is not assignable to type 'string'/),

@@ -80,7 +80,7 @@ export async function typecheckEach(
         // The loose comparison erases type parameters, so it cannot clear a misuse of one.
         if (left === undefined && (isAboutForm || !isGeneric)) return [];
         const { code, text } = left !== undefined && isAboutForm ? left : misfit;
-        const message = `${name} does not fit the stub: ${withoutLooseNames(innermost(text))}`;
+        const message = `${name} does not fit the stub: ${innermost(withoutLooseNames(text))}`;
         return [{ file, ...exportPosition(file, name), code, message }];
       });
       return [file, { problems: [...problems, ...real], missing }];
