@@ -77,9 +77,9 @@ test("what was passed is due again, and is drilled from a blank stub", async () 
   // A hint in a drill makes the pass a hard one, although all hints were there to see before.
   await user.kata("hint", "lru-cache");
   user.passes("lru-cache", 20);
-  expect(await user.kata("drill", "--list")).toMatch(/hard +2 +25$/m);
+  expect(await user.kata("drill", "--list")).toMatch(/hard +2 +~25$/m);
   expect(await user.kata("status")).not.toContain("Due again");
   await user.kata("drill", "lru-cache");
   await user.kata("solution", "lru-cache");
-  expect(await user.kata("drill", "--list")).toMatch(/again +3 +25$/m);
+  expect(await user.kata("drill", "--list")).toMatch(/again +3 +~25$/m);
 });
