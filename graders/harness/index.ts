@@ -26,6 +26,7 @@ export {
   within,
   type Verbatim,
 } from "./violation.ts";
+export { errorName, isErrorNamed } from "./error-names.ts";
 export { CallCounter } from "./call-counter.ts";
 export { call, callAt, construct, perform, type Call, type TimedCall } from "./calls.ts";
 /** The values that an argument or option of `scripts` or `timelines` can take. */
