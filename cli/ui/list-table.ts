@@ -66,18 +66,18 @@ function isOutdated({ record, ...entry }: ListRow): boolean {
 }
 
 function status(row: ListRow, style: Style): string {
-  const { state, best } = row.record;
+  const { state, isSolved, best } = row.record;
   const points = best === undefined ? "" : ` ${best.points}${isOutdated(row) ? OUTDATED_MARK : ""}`;
-  if (state === "passed") return style.green(`${MARKS.good} passed${points}`);
+  if (isSolved) return style.green(`${MARKS.good} solved${points}`);
   if (state === "tried") return style.yellow(`${MARKS.part} started${points}`);
   if (state === "gave-up") return style.dim(`${MARKS.bad} gave up${points}`);
   return `${MARKS.none} new`;
 }
 
 function summary(rows: readonly ListRow[], next: NextKata | undefined): string {
-  const passed = rows.filter((row) => row.record.state === "passed").length;
+  const solved = rows.filter((row) => row.record.isSolved).length;
   const count = `${rows.length} ${plural(rows.length, "kata")}`;
   if (rows.length === 0) return "No kata matches. See them all: kata list";
-  if (next === undefined) return `${count}, ${passed} passed.`;
-  return `${count}, ${passed} passed. Next: ${nextCommand(next)}`;
+  if (next === undefined) return `${count}, ${solved} solved.`;
+  return `${count}, ${solved} solved. Next: ${nextCommand(next)}`;
 }

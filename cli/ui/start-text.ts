@@ -41,6 +41,7 @@ export function firstStepsText(
     `Edit:    ${pathFrom(ctx.cwd, file)}`,
     ...(existsSync(paths.examples) ? [`Test:    ${command("test")}`] : []),
     `Grade:   ${command("grade")}`,
+    `Watch:   ${command("watch")}  (grades on every save)`,
     `Stuck:   kata hint ${slug}`,
     "",
   ].join("\n");

@@ -3,6 +3,7 @@ import { describeFileError } from "../content/files/describe-file-error.ts";
 import type { GradeReport } from "../content/model/grade-report.ts";
 import { KataError } from "../content/model/kata-error.ts";
 import { gradeBatch, type Batch } from "../grading/batch/grade-batch.ts";
+import { ideaHolds } from "../grading/judge/idea.ts";
 import type { Task } from "./plan-class.ts";
 import { finalReport, type Outcome, type ResultsFolder, type Stage } from "./results-folder.ts";
 
@@ -18,7 +19,7 @@ export interface ClassWork {
 
 /**
  * Grades every task that has no grade yet: all properties first, then the budgets of the attempts
- * that passed.
+ * whose idea holds.
  * @throws KataError `class-interrupted` or `results-unwritable`
  */
 export async function gradeTasks(tasks: readonly Task[], work: ClassWork): Promise<void> {
@@ -31,10 +32,10 @@ export async function gradeTasks(tasks: readonly Task[], work: ClassWork): Promi
     worker.gradeProperties(task, freshSeed),
   );
   if (!work.hasBudgets) return;
-  const accepted = tasks.filter(
-    (task) =>
-      stored(task, "properties")?.verdict === "passed" && stored(task, "full") === undefined,
-  );
+  const accepted = tasks.filter((task) => {
+    const report = stored(task, "properties");
+    return report !== undefined && ideaHolds(report) && stored(task, "full") === undefined;
+  });
   await runStage("full", accepted, work, async (task, worker) => {
     const report = stored(task, "properties");
     if (report === undefined) throw new Error("its grade was deleted from the results");

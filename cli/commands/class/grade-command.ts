@@ -16,6 +16,7 @@ import {
 } from "../../../graders/class/plan-class.ts";
 import { finalReport, ResultsFolder } from "../../../graders/class/results-folder.ts";
 import {
+  ideaHolds,
   pathFrom,
   shellWord,
   withoutControls,
@@ -152,7 +153,7 @@ function endShard(
 ): ExitCode {
   const open = tasks.filter(({ key }) => {
     const report = finalReport(results.readOutcome(key, "properties"));
-    const needsBudgets = args.budget !== false && report?.verdict === "passed";
+    const needsBudgets = args.budget !== false && report !== undefined && ideaHolds(report);
     return (needsBudgets ? finalReport(results.readOutcome(key, "full")) : report) === undefined;
   }).length;
   const facts = { shard: args.shard, folder: results.path, graded: tasks.length - open, open };

@@ -1,5 +1,7 @@
+import { worthOf } from "../../../graders/index.ts";
 import type { Comparison } from "../../../graders/practice/group/compare-shares.ts";
 import type { Regrade } from "../../../graders/practice/group/regrade-shares.ts";
+import { minutesOf } from "../../../graders/practice/group/shared-score.ts";
 import { budgetRatio } from "../../../graders/practice/record/time-ratio.ts";
 import { renderPage } from "../../ui/page/render-page.ts";
 import type { MockComparison } from "./compare-mocks.ts";
@@ -15,11 +17,11 @@ export function boardHtml(
     cells: katas.map(({ kata, standings }) => {
       const standing = standings.find((one) => one.member === member);
       if (standing === undefined) return { text: "", kind: "none" };
-      const { place, grade, doubt } = standing;
+      const { place, grade, solved, doubt } = standing;
       const regrade = regraded?.find((one) => one.member === member && one.kata === kata);
-      const kind = place === undefined ? "other" : place === 1 ? "first" : "ranked";
+      const kind = place === undefined ? "other" : solved ? "solved" : "ranked";
       return {
-        text: `${grade.points}`,
+        text: `${solved ? "solved " : ""}${grade.points}`,
         place: place === undefined ? "another spec" : `place ${place}`,
         kind,
         doubt: regrade?.differs ?? doubt,
@@ -34,15 +36,15 @@ export function boardHtml(
       specHash,
       bars: same.map(({ member, grade }) => {
         const ratio = budgetRatio(grade.budgets);
-        const minutes = grade.minutes === undefined ? "" : `, ${grade.minutes} min`;
+        const minutes = minutesOf(grade) === undefined ? "" : `, ${minutesOf(grade)} min`;
         const times = Number.isFinite(ratio) ? `, ${ratio.toFixed(2)}x` : "";
         const facts = `${grade.points} points${times}, hints ${grade.hints}${minutes}`;
         return { member, points: grade.points, facts };
       }),
       members: same.map(({ member }) => member),
-      properties: (first?.grade.properties ?? []).map(({ id, points }) => ({
+      properties: (first?.grade.properties ?? []).map(({ id, points }, _, all) => ({
         id,
-        points,
+        points: worthOf({ points }, all).toFixed(1),
         held: same.map(({ grade }) => grade.properties.find((one) => one.id === id)?.held === true),
       })),
     };

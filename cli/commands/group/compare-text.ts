@@ -1,10 +1,11 @@
-import { withoutControls, plural } from "../../../graders/index.ts";
+import { withoutControls, plural, worthOf } from "../../../graders/index.ts";
 import type {
   Comparison,
   KataComparison,
   Standing,
 } from "../../../graders/practice/group/compare-shares.ts";
 import type { Regrade } from "../../../graders/practice/group/regrade-shares.ts";
+import { minutesOf } from "../../../graders/practice/group/shared-score.ts";
 import { budgetRatio } from "../../../graders/practice/record/time-ratio.ts";
 import type { CliContext } from "../../context.ts";
 import { csvText, BYTE_ORDER_MARK } from "../../ui/page/csv-text.ts";
@@ -59,13 +60,13 @@ const MAX_NAMES = 3;
 const HEAD = ["", "member", "points", "ratio", "hints", "min", "graded"];
 
 function standingsTable({ standings }: KataComparison, ctx: Screen): string {
-  const rows = standings.map(({ member, grade, place, doubt }) => [
+  const rows = standings.map(({ member, grade, place, solved, doubt }) => [
     place === undefined ? "-" : `${place}`,
     `${sanitize(member)}${doubt === undefined ? "" : ` ${MARKS.warning}`}`,
-    `${grade.points}${grade.gaveUp ? " gave up" : ""}`,
+    `${grade.gaveUp ? "gave up " : solved ? "solved " : ""}${grade.points}`,
     ratioText(grade),
     `${grade.hints}`,
-    grade.minutes === undefined ? "?" : `${grade.minutes}${timedNote(grade)}`,
+    minutesOf(grade) === undefined ? "?" : `${minutesOf(grade)}${timedNote(grade)}`,
     sanitize(grade.gradedAt.slice(0, 10)),
   ]);
   const align = ["right", "left", "right", "right", "right", "right", "left"] as const;
@@ -75,14 +76,14 @@ function standingsTable({ standings }: KataComparison, ctx: Screen): string {
 /** Which properties hold for each member who was graded by the compared spec. */
 function propertyTable({ standings, specHash }: KataComparison, ctx: Screen): string {
   const same = standings.filter(({ grade }) => grade.specHash === specHash);
-  const ids = same[0]?.grade.properties.map(({ id, points }) => ({ id, points })) ?? [];
+  const ids = same[0]?.grade.properties ?? [];
   const namesWidth = same.reduce((sum, { member }) => sum + member.length + 2, 0);
   if (Math.max(8, ...ids.map(({ id }) => id.length)) + 8 + namesWidth > ctx.columns) {
     return ids.map(({ id }) => wrap(propertySummary(id, same), ctx.columns, "", "  ")).join("\n");
   }
   const rows = ids.map(({ id, points }) => [
     sanitize(id),
-    `${points}`,
+    worthOf({ points }, ids).toFixed(1),
     ...same.map(({ grade }) => {
       const held = grade.properties.find((property) => property.id === id)?.held;
       return held === undefined ? "?" : held ? MARKS.good : MARKS.bad;
@@ -106,9 +107,10 @@ function propertySummary(id: string, standings: readonly Standing[]): string {
 
 /** One CSV row per standing. */
 export function compareCsv({ katas }: Comparison): string {
-  const head = "kata,specHash,compared,place,member,points,ratio,hints,minutes,timedMinutes,gaveUp";
+  const head =
+    "kata,specHash,compared,place,member,points,ratio,hints,minutes,timedMinutes,gaveUp,solved,minutesToSolve";
   const rows = katas.flatMap(({ kata, standings }) =>
-    standings.map(({ member, grade, place }: Standing) => {
+    standings.map(({ member, grade, place, solved }: Standing) => {
       const ratio = budgetRatio(grade.budgets);
       return [
         kata,
@@ -122,6 +124,8 @@ export function compareCsv({ katas }: Comparison): string {
         grade.minutes ?? "",
         grade.timedMinutes ?? "",
         grade.gaveUp ? "yes" : "no",
+        solved ? "yes" : "no",
+        minutesOf(grade) ?? "",
       ];
     }),
   );

@@ -2,7 +2,7 @@ import { FORMATS } from "../../../graders/practice/record/rounds.ts";
 import { integerFrom } from "../integer-from.ts";
 import { JSON_OPTION, SET_OPTION, type Usage } from "../usage.ts";
 
-const GIVE_UP = { flags: "--give-up", help: "open it without a pass; this is recorded" } as const;
+const GIVE_UP = { flags: "--give-up", help: "open it unsolved; this is recorded" } as const;
 
 const AS_DESIGN = { format: "design" } as const;
 const DESIGN_OPTIONS = [

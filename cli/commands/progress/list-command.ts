@@ -24,6 +24,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
       ...entry,
       pack: pack ?? null,
       state: record.state,
+      solved: record.isSolved,
       best: record.best?.points ?? null,
       isByOlderSpec: isByOlderSpec(record, entry),
     }));

@@ -6,7 +6,7 @@ import type { CliContext } from "../../context.ts";
 export async function run(ctx: CliContext): Promise<ExitCode> {
   const next = await nextKata(ctx);
   if (next === undefined) {
-    ctx.stdout.write("You have passed every kata. Write one: kata author new <slug>\n");
+    ctx.stdout.write("You have solved every kata. Write one: kata author new <slug>\n");
     return EXIT.ok;
   }
   const { title, chapter } = await findKata(ctx, next.slug);

@@ -16,17 +16,24 @@ export function regradeLine(
   const now =
     after === undefined
       ? `not graded: ${withoutControls(problem ?? "")}`
-      : `${after.reason ?? after.verdict}, ${after.points} points`;
-  const isSame = before?.points === after?.points && before?.verdict === after?.verdict;
+      : `${wordFor(after)}, ${after.points} points`;
+  const isSame =
+    before?.points === after?.points &&
+    before?.verdict === after?.verdict &&
+    before?.solved === after?.solved;
   const previous =
     before === undefined
       ? "no earlier full grade"
       : isSame
         ? "as before"
-        : `before ${before.reason ?? before.verdict}, ${before.points} points`;
+        : `before ${wordFor(before)}, ${before.points} points`;
   const spec = isByNewerSpec ? ", a newer spec" : "";
   const backup = isBackup(file) ? `, from ${pathFrom(cwd, file)}` : "";
   return `${wrap(`${kata}: ${now} (${previous}${spec})${backup}`, columns, `${mark} `, "  ")}\n`;
+}
+
+function wordFor({ solved, reason, verdict }: NonNullable<Regraded["after"]>): string {
+  return solved ? "solved" : (reason ?? verdict);
 }
 
 /** How many attempts were regraded, and which got worse. */

@@ -161,9 +161,9 @@ export const HINT = {
 export const REVIEW = {
   name: "review",
   positional: "[slug]",
-  summary: "after a pass: our solution, notes and follow-ups",
+  summary: "once solved: our solution, notes and follow-ups",
   options: [
-    { flags: "--give-up", help: "review it without a pass; this is recorded" },
+    { flags: "--give-up", help: "review it unsolved; this is recorded" },
     { flags: "--mistakes", help: "show every known mistake as a change to working code" },
     { flags: "--solution", help: "print our solution and its notes", conflicts: ["mistakes"] },
     JSON_OPTION,
@@ -194,7 +194,7 @@ export const TRACE = {
 export const SOLUTION = {
   name: "solution",
   positional: "[slug]",
-  summary: "show a solution and its notes, after you pass",
+  summary: "show a solution and its notes, once you solve it",
   options: [{ flags: "--give-up", help: "show it now; this is recorded" }],
   examples: [],
 } as const satisfies Usage;

@@ -99,7 +99,7 @@ describe("after an upgrade", () => {
 
   test("a grade by an older spec is marked in list and history until it is made again", async () => {
     const before = await folder.kata(["list"]);
-    expect(before.stdout).toMatch(/tally .*✓ passed 100\*/);
+    expect(before.stdout).toMatch(/tally .*✓ solved 100\*/);
     expect(before.stdout).toContain(
       "* graded by an older spec. Grade again: kata grade --outdated",
     );
@@ -110,7 +110,7 @@ describe("after an upgrade", () => {
 
     const run = await folder.kata(["regrade"]);
     expect(run).toMatchObject({ code: 0, stderr: "" });
-    expect(run.stdout).toContain("✓ tally: passed, 100 points (as before, a newer spec)");
+    expect(run.stdout).toContain("✓ tally: solved, 100 points (as before, a newer spec)");
     expect((await folder.kata(["list"])).stdout).not.toContain("older spec");
     const [tally] = await histories();
     expect(
@@ -132,10 +132,10 @@ describe("after an upgrade", () => {
     folder.attempt(WRONG);
     const run = await folder.kata(["regrade", "tally"]);
     expect(run.code).toBe(1);
-    expect(run.stdout).toMatch(/✗ tally: rejected, [\d.]+ points \(before passed, 100 points/);
+    expect(run.stdout).toMatch(/✗ tally: rejected, [\d.]+ points \(before solved, 100 points/);
     expect(run.stdout).toContain("Worse: tally. See why: kata grade tally");
     const list = await folder.kata(["list"]);
-    expect(list.stdout).toMatch(/tally .*✓ passed 100\*/);
+    expect(list.stdout).toMatch(/tally .*✓ solved 100\*/);
   });
 
   test("after starting over, the backup is regraded and shared, and the new attempt stays open", async () => {
@@ -183,7 +183,7 @@ describe("kata review", () => {
     await folder.kata(["start", "tally"]);
     const locked = await folder.kata(["review", "tally"]);
     expect(locked).toMatchObject({ code: 2, stdout: "" });
-    expect(locked.stderr).toContain("unlocks after you pass");
+    expect(locked.stderr).toContain("unlocks when you solve it");
     expect(await folder.kata(["review", "tally", "--mistakes"])).toMatchObject({ code: 2 });
     folder.attempt(SOUND.replace(/.*RangeError.*/, ""));
     await folder.kata(["grade", "tally"]);

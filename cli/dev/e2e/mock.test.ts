@@ -60,7 +60,7 @@ test("a task is new to the candidate and fits the format; a round goes on until 
 });
 
 test("a repair round draws only from unlocked katas", async () => {
-  expect(await user.kata("mock", "--format", "repair")).toContain("have not passed or given up");
+  expect(await user.kata("mock", "--format", "repair")).toContain("have not solved or given up");
   user.passes("round-robin", 0);
   expect(await user.json("mock", "--format", "repair")).toMatchObject({ task: "round-robin" });
   expect(await user.json("mock", "--done")).toMatchObject({ points: 0, seed: 1 });
@@ -73,7 +73,7 @@ test("a round ends with follow-ups whose answers stay locked, and is offered aga
   await user.kata("mock", "--task", "lru-cache");
   const text = await user.kata("mock", "--done");
   expect(text).toContain("Several threads share the cache");
-  expect(text).toContain("Our answers open when you pass");
+  expect(text).toContain("Our answers open when you solve it");
   user.today = "2026-12-04";
   expect(await user.kata("status")).not.toContain("kata mock");
   user.today = "2026-12-05";

@@ -26,7 +26,7 @@ test("a grade without budgets is a pass for no command; one of the first release
   expect(await ask("history")).toMatchObject({ katas: [{ attempts: [{ best: 70 }] }] });
   expect((await folder.kata(["share", "--as", "ada"])).stderr).toContain("no full grade");
   for (const command of ["solution", "review"]) {
-    expect((await folder.kata([command, "tally"])).stderr).toContain("unlocks after you pass");
+    expect((await folder.kata([command, "tally"])).stderr).toContain("unlocks when you solve it");
   }
 
   writeFileSync(join(folder.dir, ".kata/history.ndjson"), `${JSON.stringify(report)}\n`);

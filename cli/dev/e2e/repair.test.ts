@@ -16,7 +16,7 @@ test("a repair is locked with the solution, and one that cannot be made gives no
   expect(await user.kata("repair", "tally")).toContain("kata practice repair tally --give-up");
   expect(await user.kata("repair", "tally", "--give-up", "--bugs", "8")).toContain("8 mistakes");
   expect(existsSync(join(user.dir, FILE))).toBe(false);
-  expect(await user.kata("solution", "tally")).toContain("unlocks after you pass");
+  expect(await user.kata("solution", "tally")).toContain("unlocks when you solve it");
 });
 
 test("one seed plants the same mistakes for everyone; any fix counts, but never as a pass", async () => {

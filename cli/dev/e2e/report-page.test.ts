@@ -81,7 +81,7 @@ const NAMES = [
 
 test("the status page has plan, streak, scores and worksheets", () => {
   expect(readFileSync(pages.get("status")!, "utf8")).toMatch(
-    /Day 1 of 35[^]*1 day in a row[^]*tally.*passed.*100[^]*twitter\.md.*0 of \d+ sections/,
+    /Day 1 of 35[^]*1 day in a row[^]*tally.*solved.*100[^]*twitter\.md.*0 of \d+ sections/,
   );
 });
 
@@ -130,7 +130,7 @@ test("the history page has every grade and its plots", () => {
   const text = html("history");
   expect(text).toMatch(/<title[^>]*>tally: points of full grades over time<\/title>/);
   expect(text).toMatch(/<title[^>]*>tally: time against the reference, over time<\/title>/);
-  expect(text).toMatch(/<title[^>]*>Minutes from start to first pass<\/title>/);
+  expect(text).toMatch(/<title[^>]*>Minutes from start to solved<\/title>/);
   expect(text.match(/<td>\d{4}-\d\d-\d\d \d\d:\d\d<\/td>/g)).toHaveLength(6);
 });
 

@@ -10,10 +10,13 @@ const DETAIL_LIMITS: readonly FailureLimits[] = [
   { valueLength: 120, rulesInFull: 0, steps: 4, printedLines: 3 },
 ];
 
-/** The failure to fix first: a spec lists its basic properties before the subtle ones. */
+/** The failure to fix first: a spec lists its basic properties before the subtle ones. Polish comes last. */
 export function firstFailure(report: GradeReport | undefined): PropertyResult | undefined {
   if (report?.verdict === "ungradable") return undefined;
-  return report?.properties.find(({ outcome }) => outcome !== "held" && outcome !== "not-run");
+  const failed = report?.properties.filter(
+    ({ outcome }) => outcome !== "held" && outcome !== "not-run",
+  );
+  return failed?.find(({ polish }) => !polish) ?? failed?.[0];
 }
 
 /** Formats a failure to fit in `rows`. As a last resort, its middle is cut out. */

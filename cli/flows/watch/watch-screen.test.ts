@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleReport } from "../../../graders/fixtures/sample-report.ts";
+import type { GradeReport, PropertyResult } from "../../../graders/index.ts";
 import { watchScreen } from "./watch-screen.ts";
 
 const SCENE = {
@@ -13,7 +14,7 @@ const SCREEN = { cwd: "/here", columns: 100, color: false };
 
 test.each([
   ["grading", "Checking…"],
-  ["timing", "All properties hold. Timing…"],
+  ["timing", "The idea holds. Timing…"],
   ["done", "Watching lru-cache.ts"],
   ["gone", "lru-cache.ts is gone. Waiting for it to come back."],
   ["broken", "Grading failed. Press r to try again, or save the file."],
@@ -64,4 +65,28 @@ test.each([40, 24, 14])("only the first failure is shown, and it fits %d rows", 
   expect(screen).not.toContain("subtle");
   expect(screen).toMatch(rows === 14 ? /p shows all/ : /set\(59\)\n {2}Expected/);
   expect(screen.split("\n").length).toBeLessThanOrEqual(rows);
+});
+
+function failing(id: string, polish: boolean): PropertyResult {
+  const counts = { points: 10, worth: 7, runs: 1, ms: 1 };
+  const failure = { what: "it throws" };
+  return { id, polish, outcome: "violated", failure, rules: [], rulesText: [], ...counts };
+}
+
+function screenOf(changes: Partial<GradeReport>): string {
+  const report = sampleReport({ reason: "rejected", ...changes });
+  const view = { state: "done" as const, report, focus: undefined, note: undefined, grades: 1 };
+  return watchScreen(view, SCENE, SCREEN);
+}
+
+test("the idea is fixed before polish", () => {
+  const properties = [failing("validates", true), failing("evicts", false)];
+  expect(screenOf({ properties })).toMatch(/Fix this first:\n✗ evicts/);
+});
+
+test("a solved kata shows its score and what is left to polish", () => {
+  const score = { points: 93, of: 100, judged: 100, properties: 63, budgets: 30 } as const;
+  const screen = screenOf({ solved: true, score, properties: [failing("validates", true)] });
+  expect(screen).toMatch(/Solved, 93\/100\..*\nLeft to polish: validates\n/);
+  expect(screen).not.toContain("Fix this first");
 });

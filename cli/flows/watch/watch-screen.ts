@@ -1,9 +1,15 @@
-import { pathFrom, type KataLevel } from "../../../graders/index.ts";
+import {
+  type GradeReport,
+  ideaHolds,
+  pathFrom,
+  polishLeft,
+  type KataLevel,
+} from "../../../graders/index.ts";
 import type { CliContext } from "../../context.ts";
 import { gradeText } from "../../ui/grade/grade-text.ts";
 import { levelOpening } from "../../ui/grade/level-text.ts";
-import { isPlain } from "../../ui/terminal/marks.ts";
-import { createStyle, textWidth } from "../../ui/terminal/style.ts";
+import { isPlain, MARKS } from "../../ui/terminal/marks.ts";
+import { createStyle, type Style, textWidth } from "../../ui/terminal/style.ts";
 import { wrap } from "../../ui/terminal/wrap.ts";
 import { firstFailure, fitFailure } from "./first-failure.ts";
 import { MAIN_KEYS } from "./keys.ts";
@@ -32,7 +38,7 @@ export function watchScreen(
   const { state, report, focus, note } = view;
   const status = {
     grading: "Checking…",
-    timing: "All properties hold. Timing…",
+    timing: "The idea holds. Timing…",
     done: `Watching ${pathFrom(ctx.cwd, file)}`,
     gone: `${pathFrom(ctx.cwd, file)} is gone. Waiting for it to come back.`,
     broken: "Grading failed. Press r to try again, or save the file.",
@@ -62,13 +68,23 @@ export function watchScreen(
       : []),
   ];
   const isOld = state === "grading" || state === "timing";
-  const failed = hasKeys && report?.reason !== "tampered" ? firstFailure(report) : undefined;
+  // A level that has opened, or a budget that is over, matters more than polish.
+  const isMoreUrgent =
+    report !== undefined && (report.reason === "tampered" || (ideaHolds(report) && !report.solved));
+  const failed = hasKeys && !isMoreUrgent ? firstFailure(report) : undefined;
   if (report !== undefined && failed !== undefined) {
     const held = report.properties.filter(({ outcome }) => outcome === "held").length;
     if (focus === undefined) head.push(`${held} of ${report.properties.length} properties hold`);
-    const top = style.dim([...head, isOld ? "(previous result)" : "Fix this first:"].join("  "));
+    const label = isOld ? ["(previous result)"] : report.solved ? [] : ["Fix this first:"];
+    const top = [
+      style.dim([...head, ...label].join("  ")),
+      ...(report.solved ? solvedLines(report, style, ctx.columns) : []),
+    ].join("\n");
     const bottom = `\n${footer.join("\n")}\n`;
-    const left = rows - Math.ceil(textWidth(top) / ctx.columns) - bottom.split("\n").length;
+    const topRows = top
+      .split("\n")
+      .reduce((sum, line) => sum + Math.ceil(textWidth(line) / ctx.columns), 0);
+    const left = rows - topRows - bottom.split("\n").length;
     return [
       top,
       fitFailure(report, failed, style, { columns: ctx.columns, rows: left }),
@@ -83,6 +99,18 @@ export function watchScreen(
   return `${[style.dim(head.join("  ")), shown, body, footer.join("\n")]
     .filter((part) => part !== "")
     .join("\n\n")}\n`;
+}
+
+function solvedLines(
+  { kata, score, properties }: GradeReport,
+  style: Style,
+  columns: number,
+): string[] {
+  const left = polishLeft(properties).map(({ id }) => id);
+  const solved = style.green(`${MARKS.good} Solved, ${score.points}/${score.of}.`);
+  return [`${solved} Next: kata review ${kata}`, `Left to polish: ${left.join(", ")}`].map((line) =>
+    wrap(line, columns),
+  );
 }
 
 /** The elapsed time against the limit: `12:30 of 45:00`. */

@@ -10,12 +10,18 @@ interface GradeCall {
 }
 
 function report(outcomes: Readonly<Record<string, string>>): GradeReport {
-  const properties = Object.entries(outcomes).map(([id, outcome]) => ({ id, outcome }));
+  const properties = Object.entries(outcomes).map(([id, outcome]) => ({
+    id,
+    outcome,
+    polish: id === "polish",
+  }));
   const held = properties.filter(({ outcome }) => outcome === "held").length;
   const verdict = held === properties.length ? "passed" : "failed";
   return {
     properties,
     verdict,
+    reason: verdict === "failed" ? "rejected" : undefined,
+    budgets: [],
     score: { properties: held, points: held },
   } as unknown as GradeReport;
 }
@@ -47,7 +53,7 @@ const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolv
 const GOOD = report({ a: "held", b: "held" });
 const BAD = report({ a: "held", b: "violated" });
 
-test("budgets run only after all properties hold", async () => {
+test("budgets run only after the idea holds", async () => {
   const { session, calls, views } = watched();
   session.run();
   await settle();
@@ -137,4 +143,14 @@ test("records full grades and grades that change the score", async () => {
   calls.at(-1)?.answer(GOOD);
   await session.idle;
   expect(recorded).toHaveLength(3);
+});
+
+test("polish does not hold the budgets back", async () => {
+  const { session, calls } = watched();
+  session.run();
+  await settle();
+  calls[0]?.answer(report({ a: "held", polish: "violated" }));
+  await settle();
+  expect(calls.map(({ options }) => options.budget)).toEqual([false, true]);
+  await session.stop();
 });

@@ -1,4 +1,4 @@
-import type { GradeReport } from "../../../graders/index.ts";
+import { type GradeReport, ideaHolds } from "../../../graders/index.ts";
 import { firstFailure } from "./first-failure.ts";
 
 export interface GradeOptions {
@@ -28,7 +28,7 @@ export interface WatchView {
 
 /**
  * The state of one watched attempt. A save starts a grade or restarts the running one, and budgets
- * are measured once all properties hold. It knows nothing about files, keys or screens.
+ * are measured once the idea holds. It knows nothing about files, keys or screens.
  */
 export class WatchSession {
   readonly #ports: WatchPorts;
@@ -55,7 +55,7 @@ export class WatchSession {
     return firstFailure(this.#report)?.replay;
   }
 
-  /** Grades properties, and budgets when all of them hold. */
+  /** Grades properties, and budgets when the idea holds. */
   run(note?: string): void {
     this.#note = note;
     this.#begin((signal) => this.#gradeThenTime(signal));
@@ -125,8 +125,9 @@ export class WatchSession {
       signal,
     );
     const report = this.#report;
-    if (signal.aborted || report?.verdict !== "passed") return;
+    if (signal.aborted || report === undefined || !ideaHolds(report)) return;
     if (focus !== undefined) {
+      if (report.verdict !== "passed") return;
       this.#note = `${focus} holds now.`;
       this.#focus = undefined;
       return this.#gradeThenTime(signal);
@@ -141,7 +142,7 @@ export class WatchSession {
     this.#show();
     const report = await this.#ports.grade(options, signal);
     // Opening a level writes files, which starts the next grade before this one has returned.
-    if (signal.aborted && report.levels !== undefined && report.verdict === "passed")
+    if (signal.aborted && report.levels !== undefined && ideaHolds(report))
       this.#record(report, options);
     if (signal.aborted) return;
     this.#grades += 1;

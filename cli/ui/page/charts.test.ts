@@ -94,6 +94,7 @@ const past: PastGrade = {
   at: "2026-11-21T10:00:00.000Z",
   verdict: "passed",
   reason: undefined,
+  solved: true,
   points: 100,
   scope: "whole",
   isWhole: true,
@@ -104,10 +105,17 @@ const past: PastGrade = {
 };
 const history: KataHistory = { kata: "lru-cache", specHash: "0", attempts: [] };
 
-test("points over time: passes are filled, others are hollow, and older specs get a separate line", () => {
+test("points over time: solving grades are filled, others are hollow, and older specs get a separate line", () => {
   const svg = scoreChart(history, [
-    { ...past, at: "2026-11-20T10:00:00.000Z", isByOlderSpec: true, points: 50, verdict: "failed" },
-    { ...past, at: "2026-11-21T09:00:00.000Z", points: 0, verdict: "failed" },
+    {
+      ...past,
+      at: "2026-11-20T10:00:00.000Z",
+      isByOlderSpec: true,
+      points: 50,
+      verdict: "failed",
+      solved: false,
+    },
+    { ...past, at: "2026-11-21T09:00:00.000Z", points: 0, verdict: "failed", solved: false },
     past,
   ]);
   expect(svg?.match(/class="mark mine hollow"/g)).toHaveLength(1);

@@ -1,5 +1,6 @@
 import type { GradeReport } from "../../content/model/grade-report.ts";
 import { forfeitBudgets } from "../../grading/grade/add-budgets.ts";
+import { ideaHolds } from "../../grading/judge/idea.ts";
 import { PROPERTY_POINTS } from "../../grading/judge/score.ts";
 import type { ClassState, RosterLine } from "../class-state.ts";
 import { distinctNames } from "../distinct-names.ts";
@@ -14,6 +15,8 @@ export interface Mark {
   readonly kata: string;
   readonly specHash: string;
   readonly status: Status;
+  /** The idea and the budgets hold. With polish left, the status is still `failed`. */
+  readonly solved: boolean;
   /** Undefined until there is a verdict: a teacher notices a blank cell, but not a zero. */
   readonly points: number | undefined;
   readonly pointsAfterLateRules: number | undefined;
@@ -71,13 +74,15 @@ export function gradebookOf(state: ClassState, results: ResultsFolder): StudentM
       notes: [student.note, rosterNote].filter((note) => note !== undefined),
       marks: state.katas.map(({ slug, specHash }) => {
         const { note, ...result } = resultOf(student.attempts[slug], state.hasBudgets, results);
-        const { points } = result;
+        const { points, status, report } = result;
         return {
           kata: slug,
           specHash,
           ...result,
+          // A pass that an earlier release stored has no `solved`.
+          solved: state.hasBudgets && (status === "passed" || report?.solved === true),
           pointsAfterLateRules: points && afterLateRules(points, days, latePenalty),
-          pointsSoFar: afterLateRules(result.report?.score.points ?? 0, days, latePenalty),
+          pointsSoFar: afterLateRules(report?.score.points ?? 0, days, latePenalty),
           maximum: state.hasBudgets ? 100 : PROPERTY_POINTS,
           notes: note === undefined ? [] : [note],
         };
@@ -110,10 +115,9 @@ function resultOf(
   let outcome = results.readOutcome(key, "properties");
   if (hasBudgets && outcome !== undefined && "report" in outcome) {
     const { report } = outcome;
-    outcome =
-      report.verdict === "passed"
-        ? results.readOutcome(key, "full")
-        : { report: forfeitBudgets(report) };
+    outcome = ideaHolds(report)
+      ? results.readOutcome(key, "full")
+      : { report: forfeitBudgets(report) };
   }
   const pending = { points: undefined, file, report: undefined };
   if (outcome === undefined) return { ...pending, status: "pending", note: "Not graded yet." };

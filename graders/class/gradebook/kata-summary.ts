@@ -3,6 +3,8 @@ import { isOpen, type Mark, type StudentMarks } from "./gradebook.ts";
 /** How the class did on one kata, before the late rules. */
 export interface KataSummary {
   readonly kata: string;
+  /** Those that passed, and those that failed on polish alone. It is 0 if budgets were not graded. */
+  readonly solved: number;
   readonly passed: number;
   /** Includes attempts that do not compile. */
   readonly failed: number;
@@ -23,6 +25,7 @@ export function summarize(students: readonly StudentMarks[], kata: string): Kata
   const middle = points.slice((points.length - 1) >> 1, (points.length >> 1) + 1);
   return {
     kata,
+    solved: marks.filter(({ solved }) => solved).length,
     passed: count("passed"),
     failed: count("failed", "ungradable"),
     missing: count("missing", "refused"),

@@ -126,7 +126,7 @@ export const ERRORS = {
   },
   "solution-locked": {
     exit: EXIT.usage,
-    title: "The solution to {slug} unlocks after you pass.",
+    title: "The solution to {slug} unlocks when you solve it.",
     hint: "Grade your attempt, budgets included: kata grade {slug}. To see it now, recorded as given up: kata {command} {slug} --give-up",
   },
   "unknown-system": {
@@ -262,7 +262,7 @@ export const ERRORS = {
   "plan-damaged": {
     exit: EXIT.usage,
     title: "Your saved plan cannot be read: {file}",
-    hint: "Start it again; your passes still count: kata plan --start <date>",
+    hint: "Start it again; solved katas still count: kata plan --start <date>",
   },
   "hunt-unusable": {
     exit: EXIT.ungradable,

@@ -1,5 +1,5 @@
 import { minutesBetween } from "../record/attempts.ts";
-import { type Grade, isFullGrade, isPass } from "../record/grade.ts";
+import { type Grade, isFullGrade, isPass, isSolving } from "../record/grade.ts";
 import { type InstalledSpecs, byOldestSpec } from "../record/installed-specs.ts";
 import type { KataRecord } from "../record/kata-record.ts";
 import { timeRatio } from "../record/time-ratio.ts";
@@ -15,7 +15,7 @@ export function bestGrades(records: readonly KataRecord[], specs: InstalledSpecs
         .map((grade) => byOldestSpec(grade, specs));
       return [...new Set(fullGrades.map(({ specHash }) => specHash))].map((hash) => {
         const grades = fullGrades.filter(({ specHash }) => specHash === hash);
-        return sharedGrade(grades.reduce(better), grades.find(isPass)?.at, record);
+        return sharedGrade(grades, record);
       });
     });
 }
@@ -28,21 +28,22 @@ function better(older: Grade, newer: Grade): Grade {
 }
 
 /** Minutes and hints count from the very first start: starting over does not reset them. */
-function sharedGrade(
-  grade: Grade,
-  passedAt: string | undefined,
-  { attempts, hintLevel }: KataRecord,
-): MemberGrade {
+function sharedGrade(grades: readonly Grade[], { attempts, hintLevel }: KataRecord): MemberGrade {
+  const grade = grades.reduce(better);
   const { seed, versions } = grade;
-  const minutes = minutesBetween(attempts.find((it) => it.startedAt)?.startedAt, passedAt);
+  const startedAt = attempts.find((it) => it.startedAt)?.startedAt;
+  const solvedAt = grades.find(isSolving)?.at;
+  const minutes = minutesBetween(startedAt, grades.find(isPass)?.at);
+  const minutesToSolve = minutesBetween(startedAt, solvedAt);
   const timedMinutes = attempts.find((it) => it.timedMinutes)?.timedMinutes;
   return {
     ...resultOf(grade),
     hints: hintLevel,
     ...(minutes === undefined ? {} : { minutes }),
+    ...(minutesToSolve === undefined ? {} : { minutesToSolve }),
     ...(timedMinutes === undefined ? {} : { timedMinutes }),
     gaveUp: attempts.some(
-      ({ end }) => end?.outcome === "gave-up" && (passedAt === undefined || end.at < passedAt),
+      ({ end }) => end?.outcome === "gave-up" && (solvedAt === undefined || end.at < solvedAt),
     ),
     gradedAt: grade.at,
     seed,

@@ -120,3 +120,25 @@ test("identical code shares a place, and a suspicious claim comes last", () => {
     ]),
   ).toEqual(["ada 1", "cy 1", "bob 3", "fay 4", "eve 5"]);
 });
+
+test.each([
+  [10, 93, "within", true, false],
+  [10, 63, "over", false, false],
+  [10, 93, "over", false, true],
+  [50, 65, "within", false, true],
+] as const)(
+  "failures of weight %d, %d points, a budget %s: solved %s, in doubt %s",
+  (weight, points, outcome, solved, isInDoubt) => {
+    const claim = grade({
+      verdict: "failed",
+      points,
+      properties: [
+        { id: "evicts", points: 100 - weight, held: true },
+        { id: "validates", points: weight, held: false },
+      ],
+      budgets: [{ id: "get", kind: "time", outcome }],
+    });
+    const standing = compareShares([share("ada", claim)], new Map()).katas[0]?.standings[0];
+    expect([standing?.solved, standing?.doubt !== undefined]).toEqual([solved, isInDoubt]);
+  },
+);

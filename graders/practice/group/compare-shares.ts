@@ -1,8 +1,8 @@
-import { score } from "../../grading/judge/score.ts";
 import { isGradedSource } from "../record/graded-file.ts";
 import { byOldestSpec, type InstalledSpecs } from "../record/installed-specs.ts";
 import { budgetRatio } from "../record/time-ratio.ts";
 import type { MemberGrade, Share } from "./read-shares.ts";
+import { claimsSolved, minutesOf, possiblePoints, ROUNDING_POINTS } from "./shared-score.ts";
 
 /** One member's grade and rank for one kata. */
 export interface Standing {
@@ -10,6 +10,8 @@ export interface Standing {
   readonly grade: MemberGrade;
   /** Starts at 1; ties share a place. Undefined for a grade from another spec. */
   readonly place: number | undefined;
+  /** False if the numbers are in doubt. */
+  readonly solved: boolean;
   /** Why the numbers cannot have come from a real grade. */
   readonly doubt: string | undefined;
 }
@@ -90,16 +92,20 @@ function standingsOf(
     .toSorted((a, b) => compare(a.like, b.like) || (a.member < b.member ? -1 : 1))
     .map(({ member, grade, like }, _, all): Standing => {
       const place = 1 + all.findIndex((other) => compare(other.like, like) === 0);
-      return { member, grade, place, doubt: doubtOf(grade) };
+      return standingOf({ member, grade }, place);
     });
   const compared = new Set(same.map(({ member }) => member));
   for (const member of members.filter((name) => !compared.has(name))) {
     const other = entries.find((entry) => entry.member === member);
     if (other === undefined) continue;
-    const { grade } = other;
-    standings.push({ member, grade, place: undefined, doubt: doubtOf(grade) });
+    standings.push(standingOf(other, undefined));
   }
   return standings;
+}
+
+function standingOf({ member, grade }: Entry, place: number | undefined): Standing {
+  const doubt = doubtOf(grade);
+  return { member, grade, place, solved: doubt === undefined && claimsSolved(grade), doubt };
 }
 
 /**
@@ -113,7 +119,7 @@ export function compareGrades(a: MemberGrade, b: MemberGrade, ranksRatios = true
     b.points - a.points ||
     (ranksRatios ? order(ratio(a), ratio(b)) : 0) ||
     a.hints - b.hints ||
-    order(a.minutes ?? Infinity, b.minutes ?? Infinity)
+    order(minutesOf(a) ?? Infinity, minutesOf(b) ?? Infinity)
   );
 }
 
@@ -130,19 +136,10 @@ function tenths(ratio: number): number {
 }
 
 /** A member's file cannot be trusted, so this reports numbers that contradict each other. */
-function doubtOf({
-  points,
-  properties,
-  budgets,
-  verdict,
-  source,
-  attemptHash,
-}: MemberGrade): string | undefined {
-  const results = properties.map(
-    (it) => ({ ...it, outcome: it.held ? "held" : "violated" }) as const,
-  );
-  const expected = score(results, budgets).points;
-  if (points > expected + 0.1) {
+function doubtOf(grade: MemberGrade): string | undefined {
+  const { points, verdict, source, attemptHash } = grade;
+  const expected = possiblePoints(grade);
+  if (points > expected + ROUNDING_POINTS) {
     return `claims ${points} points, but its properties and budgets add up to ${expected}`;
   }
   if (source !== undefined && !isGradedSource(source, attemptHash))

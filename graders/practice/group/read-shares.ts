@@ -10,8 +10,13 @@ import { ShareFile, type SharedGrade } from "./share-file.ts";
 /** The suffix of members' files in a group folder. */
 export const SHARE_SUFFIX = ".kata.json";
 
-/** A shared grade, and the reference that its times were measured against, if known. */
-export type MemberGrade = SharedGrade & { readonly referenceHash?: string | undefined };
+/** A shared grade, with its details if they are known. */
+export type MemberGrade = SharedGrade & {
+  /** The reference that its times were measured against. */
+  readonly referenceHash?: string | undefined;
+  /** From `kata start` to the first solving grade. */
+  readonly minutesToSolve?: number | undefined;
+};
 
 export interface Share extends Omit<ShareFile, "grades"> {
   readonly file: string;
@@ -48,13 +53,13 @@ export function readShares(
       const details = readDetails(file);
       if (typeof details === "string") unreadable.push({ file: detailsFile(file), why: details });
       const { grades = [], mocks = [] } = typeof details === "object" ? details : {};
-      shares.push({ ...read, file, mocks, grades: withReferences(read.grades, grades) });
+      shares.push({ ...read, file, mocks, grades: withDetails(read.grades, grades) });
     }
   }
   return { shares, unreadable };
 }
 
-function withReferences(
+function withDetails(
   grades: readonly SharedGrade[],
   details: ShareDetails["grades"],
 ): MemberGrade[] {
@@ -62,7 +67,7 @@ function withReferences(
     const known = details.find(
       ({ kata, specHash }) => kata === grade.kata && specHash === grade.specHash,
     );
-    return { ...grade, referenceHash: known?.referenceHash };
+    return { ...grade, referenceHash: known?.referenceHash, minutesToSolve: known?.minutesToSolve };
   });
 }
 

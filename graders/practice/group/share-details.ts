@@ -26,7 +26,14 @@ const hash = z.string().regex(/^[0-9a-f]{8,64}$/);
 const ShareDetails = z.object({
   schemaVersion: z.literal(1),
   grades: z
-    .array(z.object({ kata: z.string(), specHash: hash, referenceHash: hash.optional() }))
+    .array(
+      z.object({
+        kata: z.string(),
+        specHash: hash,
+        referenceHash: hash.optional(),
+        minutesToSolve: count.optional(),
+      }),
+    )
     .max(2_000),
   /** Oldest first. */
   mocks: z.array(SharedMock).max(2_000).default([]),

@@ -38,7 +38,7 @@ export const SharedGrade = z.strictObject({
   minutes: z.number().min(0).max(1e6).optional(),
   /** The time limit, if the attempt was timed. */
   timedMinutes: z.number().min(1).max(1e4).optional(),
-  /** Whether the solution was opened before the pass. */
+  /** Whether the solution was opened before the kata was solved. */
   gaveUp: z.boolean(),
   gradedAt: z.string().max(40),
   seed: z.int(),

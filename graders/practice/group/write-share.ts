@@ -40,9 +40,14 @@ export function writeShare(
   const share: ShareFile = { schemaVersion: 1, as, sharedAt: ctx.now().toISOString(), grades: [] };
   const mocks = mocksOf(records).flatMap((mock) => SharedMock.safeParse(mock).data ?? []);
   const details: ShareDetails = { schemaVersion: 1, grades: [], mocks };
-  for (const { referenceHash, ...grade } of grades) {
+  for (const { referenceHash, minutesToSolve, ...grade } of grades) {
     share.grades.push(grade);
-    details.grades.push({ kata: grade.kata, specHash: grade.specHash, referenceHash });
+    details.grades.push({
+      kata: grade.kata,
+      specHash: grade.specHash,
+      referenceHash,
+      minutesToSolve,
+    });
   }
   const dir = resolve(ctx.cwd, options.to ?? ".");
   const file = join(dir, `${name}${SHARE_SUFFIX}`);

@@ -1,6 +1,7 @@
 import type { Context } from "../../content/model/context.ts";
 import type { GradeReport } from "../../content/model/grade-report.ts";
 import { type GradeRequest, gradeAttempt } from "../../grading/grade/grade-attempt.ts";
+import { ideaHolds } from "../../grading/judge/idea.ts";
 import { levelMinutes } from "../record/attempts.ts";
 import { scopeOf } from "../record/grade.ts";
 import { appendEvent } from "../record/history-file.ts";
@@ -8,8 +9,8 @@ import { hasEmptyFile, writeLevel } from "./level-files.ts";
 import { openLevel } from "./open-level.ts";
 
 /**
- * Grades an attempt's open levels, or the whole kata if it has none. When they pass, the next level
- * opens. Grading continues if the code already has that level's methods, so a finished solution
+ * Grades an attempt's open levels, or the whole kata if it has none. When their idea holds, the next
+ * level opens. Grading continues if the code already has that level's methods, so a finished solution
  * passes in one run.
  */
 export async function gradeInLevels(
@@ -27,7 +28,7 @@ export async function gradeInLevels(
   const passedAt = [...(open.attempt.levelsPassedAt ?? [])];
   let judged = open.level;
   let report = await gradeAttempt({ ...request, level: judged });
-  while (passedAt.length < judged && passesAllProperties(report)) {
+  while (passedAt.length < judged && opensNextLevel(report)) {
     if (judged < levels.length) writeLevel(kata, levels, judged + 1, file);
     const at = ctx.now().toISOString();
     appendEvent(ctx, workspace, { event: "level", kata: kata.slug, at, passed: passedAt.push(at) });
@@ -44,8 +45,9 @@ export async function gradeInLevels(
   return { ...report, levels: { judged, of: levels.length, minutes } };
 }
 
-function passesAllProperties(report: GradeReport): boolean {
+function opensNextLevel(report: GradeReport): boolean {
   const { properties, verdict, reason } = report;
   const isValid = scopeOf(report) !== "trial" && verdict !== "ungradable" && reason !== "tampered";
-  return isValid && properties.length > 0 && properties.every(({ outcome }) => outcome === "held");
+  const holds = ideaHolds(report) || properties.every(({ outcome }) => outcome === "held");
+  return isValid && properties.length > 0 && holds;
 }

@@ -21,12 +21,12 @@ export interface Candidate {
 const FOLLOW_UP_MINUTES = 5;
 const MIN_DIFFICULTY = 2;
 
-/** The mean difficulty of the three hardest katas passed, plus 0.5. */
+/** The mean difficulty of the three hardest katas solved, plus 0.5. */
 export function difficultyFor(katas: readonly Task[], { records }: Candidate): number {
-  const passed = katas
-    .filter(({ slug }) => records.of(slug).state === "passed")
+  const solved = katas
+    .filter(({ slug }) => records.of(slug).isSolved)
     .map(({ difficulty }) => difficulty);
-  const hardest = passed.toSorted((a, b) => b - a).slice(0, 3);
+  const hardest = solved.toSorted((a, b) => b - a).slice(0, 3);
   return hardest.length === 0
     ? MIN_DIFFICULTY
     : Math.max(MIN_DIFFICULTY, hardest.reduce((a, b) => a + b) / hardest.length + 0.5);
@@ -34,7 +34,7 @@ export function difficultyFor(katas: readonly Task[], { records }: Candidate): n
 
 /**
  * Picks a kata that is new or due, near the candidate's level, and about as long as the round. A
- * repair reveals a solution, so it needs a kata that was passed or given up. Never picks one that
+ * repair reveals a solution, so it needs a kata that was solved or given up. Never picks one that
  * is in progress.
  * @throws KataError `no-task`
  */
@@ -73,8 +73,8 @@ export function chooseKata(
 }
 
 const NO_REPAIR = {
-  why: "a repair shows a right answer, and you have not passed or given up a kata that is free",
-  next: "Pass one first: kata status. Or record one as given up: kata mock --format repair --task <slug> --give-up",
+  why: "a repair shows a right answer, and you have not solved or given up a kata that is free",
+  next: "Solve one first: kata status. Or record one as given up: kata mock --format repair --task <slug> --give-up",
 };
 const NO_KATA = {
   why: "every kata that fits is in progress, or done and not due yet",

@@ -7,7 +7,7 @@ import { findWorkspace } from "../workspace/workspace.ts";
 import { type PlanItem, hasWorksheet } from "./plan-work.ts";
 
 /**
- * A kata is done once passed, a worksheet once started, cards once all are rated, and a mock once
+ * A kata is done once solved, a worksheet once started, cards once all are rated, and a mock once
  * finished.
  */
 export async function loadIsDone(
@@ -19,7 +19,7 @@ export async function loadIsDone(
   // Reading every card takes longer than the rest of the plan.
   const cards = rated.size === 0 ? [] : await readCards(ctx);
   return ({ kind, slug }) => {
-    if (kind === "kata") return records.of(slug).state === "passed";
+    if (kind === "kata") return records.of(slug).isSolved;
     if (kind === "worksheet") return hasWorksheet(workspace, slug);
     if (kind === "mock") return mocksOf(records).some(({ format }) => format === slug);
     const topicCards = cards.filter((card) => topicOf(card) === slug);

@@ -1,5 +1,5 @@
 import { instantOf } from "../../content/model/instant.ts";
-import { type Grade, isPass } from "./grade.ts";
+import { failingIn, type Grade, isSolving } from "./grade.ts";
 import { isBackup } from "./graded-file.ts";
 import type { HistoryLine } from "./history-line.ts";
 
@@ -13,20 +13,22 @@ export interface AttemptRecord {
   /** When each level was passed, in order; undefined if the attempt covers the whole kata. */
   readonly levelsPassedAt: readonly string[] | undefined;
   readonly grades: readonly Grade[];
-  /** Its first pass, or viewing the solution if that came first. */
+  /** Its first solving grade, or viewing the solution if that came first. */
   readonly end: AttemptEnd | undefined;
 }
 
 export interface AttemptEnd {
-  readonly outcome: "passed" | "gave-up";
+  readonly outcome: "solved" | "gave-up";
   readonly at: string;
   /**
-   * Since the start; undefined if there was no start, or if the pass came from `kata grade
+   * Since the start; undefined if there was no start, or if the grade came from `kata grade
    * --outdated`.
    */
   readonly minutes: number | undefined;
   /** Hints used up to that point. */
   readonly hints: number;
+  /** How many versions of the code failed on the idea or a budget up to that point. */
+  readonly misses: number;
 }
 
 /**
@@ -46,7 +48,7 @@ export function attemptsOf(
   }
   return parts.map((part) => {
     const start = part[0]?.event === "started" ? part[0] : undefined;
-    const last = part.find((line) => (line.event ? line.event === "gave-up" : isPass(line)));
+    const last = part.find((line) => (line.event ? line.event === "gave-up" : isSolving(line)));
     return {
       startedAt: start?.at,
       timedMinutes: start?.timedMinutes,
@@ -54,11 +56,12 @@ export function attemptsOf(
       levelsPassedAt: start?.inLevels && levelsIn(part),
       grades: part.filter((line) => line.event === undefined),
       end: last && {
-        outcome: last.event === "gave-up" ? "gave-up" : "passed",
+        outcome: last.event === "gave-up" ? "gave-up" : "solved",
         at: last.at,
         minutes:
           !last.event && regraded.has(last.id) ? undefined : minutesBetween(start?.at, last.at),
         hints: hintsIn(part.slice(0, part.indexOf(last))),
+        misses: missesIn(part.slice(0, part.indexOf(last))),
       },
     };
   });
@@ -102,6 +105,18 @@ function levelsIn(lines: readonly HistoryLine[]): string[] {
     (all, line) => (line.event === "level" && line.passed > all.length ? [...all, line.at] : all),
     [],
   );
+}
+
+function missesIn(lines: readonly HistoryLine[]): number {
+  const grades = lines.filter((line) => line.event === undefined);
+  return new Set(grades.filter(isMiss).map(({ attemptHash }) => attemptHash)).size;
+}
+
+/** A grade without points is the stub or a typo. A skimmed line has no properties to look at. */
+function isMiss(grade: Grade): boolean {
+  const { scope, verdict, reason, points } = grade;
+  if (scope === "trial" || verdict !== "failed" || points === 0) return false;
+  return reason === "over-budget" || ("properties" in grade && failingIn(grade).idea.length > 0);
 }
 
 function hintsIn(lines: readonly HistoryLine[]): number {

@@ -23,6 +23,8 @@ export interface Grade {
   readonly verdict: GradeReport["verdict"];
   readonly reason: GradeReport["reason"];
   readonly points: number;
+  /** Read it with `isSolving`: a pass from an earlier release does not have it. */
+  readonly solved?: true;
   readonly specHash: string;
   readonly referenceHash: string | undefined;
   readonly attemptHash: string;
@@ -30,6 +32,8 @@ export interface Grade {
   readonly file: string;
   readonly seed: number;
   readonly versions: { readonly kata: string; readonly node: string };
+  /** The IDs of the polish properties, if there are any. */
+  readonly polish?: readonly string[];
   readonly properties: readonly [id: string, outcome: PropertyResult["outcome"], points: number][];
   readonly budgets: readonly [
     id: string,
@@ -55,6 +59,31 @@ export function isPass(grade: Grade): boolean {
   return isFullGrade(grade) && grade.verdict === "passed";
 }
 
+/** Whether the idea and the budgets hold. A pass is a solving grade with no polish left. */
+export function isSolving(grade: Grade): boolean {
+  return isPass(grade) || (isFullGrade(grade) && grade.solved === true);
+}
+
+/** The grade that stands for a kata: the last pass, else the best that solves it, else the best. */
+export function standingGrade(grades: readonly Grade[]): Grade | undefined {
+  const solving = grades.filter(isSolving);
+  // Otherwise a higher score by an older spec would keep the kata outdated after a regrade.
+  const comparable = solving.filter(({ specHash }) => specHash === solving.at(-1)?.specHash);
+  return grades.findLast(isPass) ?? bestOf(comparable) ?? bestOf(grades);
+}
+
+/** The IDs of the properties that do not hold. */
+export function failingIn({ properties, polish = [] }: Grade): {
+  idea: string[];
+  polish: string[];
+} {
+  const ids = properties.filter(([, outcome]) => outcome !== "held").map(([id]) => id);
+  return {
+    idea: ids.filter((id) => !polish.includes(id)),
+    polish: ids.filter((id) => polish.includes(id)),
+  };
+}
+
 /** The highest-scoring grade that is not a trial. Ties go to the last one. */
 export function bestOf<Scored extends Pick<Grade, "scope" | "points">>(
   grades: readonly Scored[],
@@ -66,6 +95,7 @@ export function bestOf<Scored extends Pick<Grade, "scope" | "points">>(
 }
 
 export function gradeOf(report: GradeReport): Grade {
+  const polish = report.properties.filter((it) => it.polish).map(({ id }) => id);
   return {
     schemaVersion: 2,
     id: report.id,
@@ -75,12 +105,15 @@ export function gradeOf(report: GradeReport): Grade {
     verdict: report.verdict,
     reason: report.reason,
     points: report.score.points,
+    // `skimLine` reads nothing after `specHash`.
+    ...(report.solved && { solved: true }),
     specHash: report.specHash,
     referenceHash: report.referenceHash,
     attemptHash: report.subject.hash,
     file: report.subject.file,
     seed: report.seed,
     versions: { kata: report.environment.kata, node: report.environment.node },
+    ...(polish.length > 0 && { polish }),
     properties: report.properties.map(({ id, outcome, points }) => [id, outcome, points]),
     budgets: report.budgets.map(({ id, outcome, kind, ratio }) =>
       ratio === undefined ? [id, outcome, kind] : [id, outcome, kind, ratio],

@@ -9,7 +9,7 @@ export type HistoryEvent = { readonly kata: string; readonly at: string } &
   /** `timedMinutes` is the time limit, if the attempt is timed. */
   (
     | { readonly event: "started"; readonly timedMinutes?: number; readonly inLevels?: true }
-    /** Every property up to this level held. */
+    /** The idea held up to this level. */
     | { readonly event: "level"; readonly passed: number }
     | { readonly event: "hint"; readonly level: number }
     | { readonly event: "gave-up" }
@@ -80,6 +80,7 @@ function isGrade(grade: Grade): boolean {
   return (
     hasHead(grade) &&
     [grade.attemptHash, grade.file, grade.versions.kata].every(isText) &&
+    Array.isArray(grade.polish ?? []) &&
     grade.properties.every(Array.isArray) &&
     grade.budgets.every(Array.isArray)
   );

@@ -1,7 +1,7 @@
 import type { GradeReport } from "../../content/model/grade-report.ts";
 import type { SpecVersion } from "../../content/model/spec-version.ts";
 import { levelMinutes, minutesBetween, type AttemptRecord } from "./attempts.ts";
-import { type Grade, type Scope, bestOf, isFullGrade, isPass } from "./grade.ts";
+import { type Grade, type Scope, bestOf, isFullGrade, isPass, isSolving } from "./grade.ts";
 import type { InstalledSpecs } from "./installed-specs.ts";
 import type { KataRecord } from "./kata-record.ts";
 import { timeRatio } from "./time-ratio.ts";
@@ -12,6 +12,7 @@ export interface PastGrade {
   readonly at: string;
   readonly verdict: GradeReport["verdict"];
   readonly reason: GradeReport["reason"];
+  readonly solved: boolean;
   readonly points: number;
   readonly scope: Scope;
   readonly isWhole: boolean;
@@ -38,6 +39,8 @@ export interface PastAttempt {
   readonly ratio: number | undefined;
   /** From its start to its first pass, in whole minutes. */
   readonly minutesToPass: number | undefined;
+  /** The same, to the first grade that solved it. */
+  readonly minutesToSolve: number | undefined;
   /** The minutes that each passed level took; undefined if the attempt covers the whole kata. */
   readonly levelMinutes: readonly (number | null)[] | undefined;
   /** Oldest first. */
@@ -72,7 +75,7 @@ function pastAttempt(
   regraded: ReadonlySet<string>,
   validSpecs: readonly SpecVersion[] | undefined,
 ): PastAttempt {
-  const pass = grades.find((grade) => isPass(grade) && !regraded.has(grade.id));
+  const own = grades.filter(({ id }) => !regraded.has(id));
   const past = grades.map((grade) => pastGrade(grade, regraded.has(grade.id), validSpecs));
   return {
     startedAt,
@@ -81,7 +84,8 @@ function pastAttempt(
     gaveUp: end?.outcome === "gave-up",
     best: bestOf(grades)?.points,
     ratio: past.findLast((grade) => grade.isWhole && grade.ratio !== undefined)?.ratio,
-    minutesToPass: minutesBetween(startedAt, pass?.at),
+    minutesToPass: minutesBetween(startedAt, own.find(isPass)?.at),
+    minutesToSolve: minutesBetween(startedAt, own.find(isSolving)?.at),
     levelMinutes: levelsPassedAt && levelMinutes({ startedAt, levelsPassedAt }),
     grades: past,
   };
@@ -98,6 +102,7 @@ function pastGrade(
     at,
     verdict,
     reason,
+    solved: isSolving(grade),
     points,
     scope,
     isWhole: isFullGrade(grade),

@@ -1,7 +1,7 @@
 import { isV1Pass } from "../../compat/history-v1.ts";
 import type { CatalogEntry } from "../../content/model/kata.ts";
 import { type AttemptRecord, attemptsOf } from "./attempts.ts";
-import { bestOf, type Grade, isPass } from "./grade.ts";
+import { type Grade, isPass, isSolving, standingGrade } from "./grade.ts";
 import type { HistoryLine } from "./history-line.ts";
 import { type Hunt, huntsOf } from "./hunts.ts";
 import type { Dated, MockEnd, RepairEnd } from "./rounds.ts";
@@ -9,8 +9,13 @@ import type { Dated, MockEnd, RepairEnd } from "./rounds.ts";
 /** Everything in the history about one kata. Lists are oldest first. */
 export interface KataRecord {
   readonly kata: string;
-  /** `tried` is the released name for started but never passed. A pass is permanent. */
+  /**
+   * As `kata list --json` prints it: `tried` is started but never passed, which includes solved with
+   * polish left. A pass is permanent.
+   */
   readonly state: "new" | "tried" | "passed" | "gave-up";
+  /** Whether the idea and the budgets ever held. This is what counts as done. */
+  readonly isSolved: boolean;
   /** Whether its last attempt was started or graded, and has not ended. */
   readonly isBegun: boolean;
   /** Whether our solution may be shown. */
@@ -28,7 +33,7 @@ export interface KataRecord {
 }
 
 /** The part of a record that summarizes the user's progress. */
-export interface KataStanding extends Pick<KataRecord, "kata" | "state" | "isBegun"> {
+export interface KataStanding extends Pick<KataRecord, "kata" | "state" | "isSolved" | "isBegun"> {
   readonly best: Pick<Grade, "points" | "specHash"> | undefined;
 }
 
@@ -40,13 +45,14 @@ export function kataRecord(kata: string, lines: readonly HistoryLine[]): KataRec
   const attempts = attemptsOf(lines, regraded);
   const last = attempts.at(-1);
   const isBegun = last?.end === undefined && (last?.startedAt !== undefined || grades.length > 0);
-  const pass = grades.findLast(isPass);
+  const unpassed = isBegun || last?.end?.outcome === "solved" ? "tried" : last?.end?.outcome;
   return {
     kata,
-    state: pass ? "passed" : isBegun ? "tried" : (last?.end?.outcome ?? "new"),
+    state: grades.some(isPass) ? "passed" : (unpassed ?? "new"),
+    isSolved: grades.some(isSolving),
     isBegun,
     isUnlocked: attempts.some(({ end }) => end !== undefined) || grades.some(isV1Pass),
-    best: pass ?? bestOf(grades),
+    best: standingGrade(grades),
     hintLevel: Math.max(0, ...events.flatMap((it) => (it.event === "hint" ? it.level : []))),
     attempts,
     grades,

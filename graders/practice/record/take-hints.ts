@@ -15,13 +15,13 @@ export interface TakenHints {
   readonly remaining: number | undefined;
 }
 
-/** Records and returns the next hint, or all of them after the last hint or a pass. @throws KataError `content-broken` */
+/** Records and returns the next hint, or all of them after the last hint or once solved. @throws KataError `content-broken` */
 export function takeHints(ctx: Context, { slug, paths }: KataOnDisk): TakenHints {
   const texts = parseStatement(readFileSync(paths.statement, "utf8")).hints;
   const total = texts.length;
   if (total === 0) throw new KataError("content-broken", { slug, why: "it has no hints" });
   const hints = texts.map((text, index) => ({ number: index + 1, text }));
-  const { hintLevel, state, grades, isBegun, isUnlocked } = readRecords(ctx).of(slug);
+  const { hintLevel, isSolved, grades, isBegun, isUnlocked } = readRecords(ctx).of(slug);
   const record = (level: number): void =>
     void appendEvent(ctx, findWorkspace(ctx.cwd), {
       event: "hint",
@@ -29,7 +29,7 @@ export function takeHints(ctx: Context, { slug, paths }: KataOnDisk): TakenHints
       level,
       at: ctx.now().toISOString(),
     });
-  if (state === "passed" || grades.some(isV1Pass) || hintLevel >= total) {
+  if (isSolved || grades.some(isV1Pass) || hintLevel >= total) {
     // They are not new, but this attempt still used them.
     if (isBegun && isUnlocked) record(hintLevel);
     return { hints, total, remaining: undefined };

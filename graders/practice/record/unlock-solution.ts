@@ -6,7 +6,7 @@ import { appendEvent } from "./history-file.ts";
 import type { KataRecord } from "./kata-record.ts";
 
 /**
- * Unlocks the solution after a pass, or records that the user gives up. Viewing it during a later
+ * Unlocks the solution of a solved kata, or records that the user gives up. Viewing it during a later
  * attempt gives up that attempt.
  * @param command the command that the error suggests with `--give-up`
  * @throws KataError `solution-locked`

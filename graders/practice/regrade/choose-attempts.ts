@@ -1,7 +1,7 @@
 import { findKata, readIndex } from "../../content/catalog/read-index.ts";
 import type { Context } from "../../content/model/context.ts";
 import { KataError } from "../../content/model/kata-error.ts";
-import { type Grade, isPass, isFullGrade } from "../record/grade.ts";
+import { type Grade, isPass, isFullGrade, isSolving } from "../record/grade.ts";
 import { findGradedFile } from "../record/graded-file.ts";
 import { type KataRecord, isByOlderSpec } from "../record/kata-record.ts";
 import { readRecords } from "../record/records.ts";
@@ -52,7 +52,8 @@ export async function attemptsToRegrade(
 }
 
 /**
- * The code of the latest pass that still exists, or else of the best grade or the last full grade.
+ * The code of the latest pass or solving grade that still exists, or else of the best grade or the
+ * last full grade.
  */
 function gradedAttempt(
   { cwd }: Context,
@@ -60,7 +61,13 @@ function gradedAttempt(
   current?: string,
 ): AttemptToRegrade | undefined {
   const workspace = findWorkspace(cwd);
-  for (const grade of [...grades.filter(isPass).toReversed(), best, grades.findLast(isFullGrade)]) {
+  const latest = grades.toReversed();
+  for (const grade of [
+    ...latest.filter(isPass),
+    ...latest.filter(isSolving),
+    best,
+    grades.findLast(isFullGrade),
+  ]) {
     const found = grade && findGradedFile(workspace, grade, current);
     if (found !== undefined) return { slug, file: found.file, workspace, grade };
   }

@@ -7,7 +7,7 @@ import type { Kata } from "../../content/model/kata.ts";
 import { gradeBatch, type BatchOutcome } from "../../grading/batch/grade-batch.ts";
 import { gradeAttempt } from "../../grading/grade/grade-attempt.ts";
 import { openLevel } from "../levels/open-level.ts";
-import { type Grade, gradeOf, isFullGrade } from "../record/grade.ts";
+import { type Grade, gradeOf, isFullGrade, isSolving } from "../record/grade.ts";
 import { appendEvent, appendReport } from "../record/history-file.ts";
 import { byOldestSpec, installedSpecs, type InstalledSpecs } from "../record/installed-specs.ts";
 import type { KataRecord } from "../record/kata-record.ts";
@@ -27,11 +27,13 @@ export interface Regraded {
   readonly problem: string | undefined;
   /** Whether the two grades are from specs whose scores are not comparable. */
   readonly isByNewerSpec: boolean;
-  /** Whether the same code now has fewer points, or no longer passes. */
+  /** Whether the same code now has fewer points, or no longer passes or solves the kata. */
   readonly isWorse: boolean;
 }
 
-type PastResult = Pick<Grade, "verdict" | "reason" | "specHash" | "points">;
+type PastResult = Pick<Grade, "verdict" | "reason" | "specHash" | "points"> & {
+  readonly solved: boolean;
+};
 
 interface RegradeOptions {
   readonly signal: AbortSignal;
@@ -137,14 +139,17 @@ function levelOf({ paths }: Kata, grade: Grade, { attempts }: KataRecord): numbe
   return passed + 1;
 }
 
-function resultOf({ verdict, reason, specHash, points }: Grade): PastResult {
-  return { verdict, reason, specHash, points };
+function resultOf(grade: Grade): PastResult {
+  const { verdict, reason, specHash, points } = grade;
+  return { verdict, reason, specHash, points, solved: isSolving(grade) };
 }
 
 /** An inconclusive grade never counts as worse. */
 function isWorse(before: PastResult | undefined, after: PastResult): boolean {
   if (before === undefined || after.verdict === "inconclusive") return false;
   return (
-    after.points < before.points || (before.verdict === "passed" && after.verdict !== "passed")
+    after.points < before.points ||
+    (before.solved && !after.solved) ||
+    (before.verdict === "passed" && after.verdict !== "passed")
   );
 }

@@ -6,10 +6,15 @@ const MISTAKES = [["a", "b"], ["a"], ["a"], ["a"], ["c"], ["budget:fast"]].map((
 });
 
 function nearest(...grades: string[][]): number[] {
+  return nearestWith([], grades);
+}
+
+function nearestWith(polish: string[], grades: string[][]): number[] {
   const reports = grades.map((failed) => ({
     properties: ["a", "b", "c"].map(
       (id) => [id, failed.includes(id) ? "violated" : "held"] as const,
     ),
+    polish,
     budgets: [["fast", failed.includes("fast") ? "over" : "not-run"] as const],
   }));
   return nearestMistakes(MISTAKES, reports).map(({ id }) => id);
@@ -26,4 +31,8 @@ test("each failure gets one mistake before any gets a second", () => {
 
 test("neither a pass nor the untouched stub matches any mistake", () => {
   expect(nearest(["a", "b", "c"], [])).toEqual([]);
+});
+
+test("mistakes about the idea come before polish, however often that failed", () => {
+  expect(nearestWith(["a"], [["a"], ["a"], ["a"], ["c"]])).toEqual([4, 0, 1]);
 });

@@ -3,12 +3,16 @@ import { BUDGET, type Mistake } from "../../content/mistakes/read-mistakes.ts";
 const MAX_SHOWN = 3;
 
 type Outcomes = readonly (readonly [id: string, outcome: string, ...unknown[]])[];
-type Grade = { readonly properties: Outcomes; readonly budgets: Outcomes };
+type Grade = {
+  readonly properties: Outcomes;
+  readonly budgets: Outcomes;
+  readonly polish?: readonly string[];
+};
 
 /**
  * The few mistakes whose failing checks best match a candidate's grades. A grade that failed one
  * property is stronger evidence than one that failed five, and a grade that failed all of them is
- * ignored.
+ * ignored. Mistakes about the idea come before those about polish.
  */
 export function nearestMistakes<Known extends Pick<Mistake, "killedBy" | "edit">>(
   mistakes: readonly Known[],
@@ -17,6 +21,8 @@ export function nearestMistakes<Known extends Pick<Mistake, "killedBy" | "edit">
   const failures = grades
     .filter(({ properties }) => properties.some(([, outcome]) => outcome === "held"))
     .map(failedIn);
+  const polish = new Set(grades.flatMap((grade) => grade.polish ?? []));
+  const isPolish = ({ killedBy }: Known): boolean => killedBy.every((id) => polish.has(id));
   const ranked = mistakes
     .map((mistake) => ({
       mistake,
@@ -28,7 +34,9 @@ export function nearestMistakes<Known extends Pick<Mistake, "killedBy" | "edit">
     .map(({ mistake }) => mistake);
   // Show one mistake for each failure before a second for any.
   const best = failures.flat().map((id) => ranked.find(({ killedBy }) => killedBy.includes(id)));
-  return [...new Set([...ranked.filter((it) => best.includes(it)), ...ranked])].slice(0, MAX_SHOWN);
+  return [...new Set([...ranked.filter((it) => best.includes(it)), ...ranked])]
+    .sort((a, b) => Number(isPolish(a)) - Number(isPolish(b)))
+    .slice(0, MAX_SHOWN);
 }
 
 function failedIn({ properties, budgets }: Grade): string[] {

@@ -33,15 +33,16 @@ const graded = (minute: number, verdict = "passed", kata = "lru-cache"): object 
   at: at(minute),
 });
 
-test("the rating comes from give-ups, hints and minutes", () => {
-  const end = { outcome: "passed", at: "", minutes: 20, hints: 0 } as const;
+test("the rating comes from give-ups, hints, minutes and misses", () => {
+  const end = { outcome: "solved", at: "", minutes: 20, hints: 0, misses: 0 } as const;
   expect(rateAttempt({ ...end, outcome: "gave-up" }, 20)).toBe("again");
   expect(rateAttempt({ ...end, hints: 1, minutes: 1 }, 20)).toBe("hard");
   expect(rateAttempt({ ...end, minutes: 41 }, 20)).toBe("hard");
   expect(rateAttempt({ ...end, minutes: 40 }, 20)).toBe("good");
   expect(rateAttempt({ ...end, minutes: undefined }, 20)).toBe("good");
   expect(rateAttempt({ ...end, minutes: 11 }, 20)).toBe("good");
-  expect(rateAttempt({ ...end, minutes: 10 }, 20)).toBe("easy");
+  expect(rateAttempt({ ...end, minutes: 10, misses: 1 }, 20)).toBe("easy");
+  expect(rateAttempt({ ...end, minutes: 10, misses: 2 }, 20)).toBe("good");
 });
 
 const INDEX = ["lru-cache", "bloom-filter"].map(

@@ -5,7 +5,7 @@ import { dateOf, daysBetween, type CalendarDate } from "./calendar-date.ts";
 import { rateAttempt, type Rating } from "./rate-attempt.ts";
 import { openScheduler } from "./scheduler.ts";
 
-/** A kata that was passed or given up, and when to do it again from a blank stub. */
+/** A kata that was solved or given up, and when to do it again from a blank stub. */
 export interface Drill {
   readonly slug: string;
   readonly title: string;
@@ -20,7 +20,7 @@ export interface Drill {
   readonly isOpen: boolean;
 }
 
-/** Every kata that was passed or given up, sorted by due date. */
+/** Every kata that was solved or given up, sorted by due date. */
 export async function planDrills(
   records: Records,
   index: readonly LibraryEntry[],

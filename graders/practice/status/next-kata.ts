@@ -11,14 +11,14 @@ export interface NextKata {
   readonly verb: "start" | "grade";
 }
 
-/** The kata to work on next, other than `except`; undefined if all are passed or given up. */
+/** The kata to work on next, other than `except`; undefined if all are solved or given up. */
 export async function nextKata(ctx: Context, except?: string): Promise<NextKata | undefined> {
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
   return chooseNext(index, skimRecords(ctx), except);
 }
 
 /**
- * Prefers the most recently started kata, then the easiest whose prerequisites are passed, then the
+ * Prefers the most recently started kata, then the easiest whose prerequisites are solved, then the
  * easiest overall.
  */
 export function chooseNext(
@@ -31,7 +31,7 @@ export function chooseNext(
   if (begun !== undefined) return { slug: begun.kata, verb: "grade" };
   const known = new Set(entries.map(({ slug }) => slug));
   const isReady = ({ prerequisites }: LibraryEntry): boolean =>
-    prerequisites.every((slug) => !known.has(slug) || records.of(slug).state === "passed");
+    prerequisites.every((slug) => !known.has(slug) || records.of(slug).isSolved);
   const [easiest] = others
     .filter(({ slug }) => records.of(slug).state === "new")
     .toSorted(

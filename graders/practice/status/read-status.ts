@@ -10,6 +10,8 @@ import { katasInProgress, chooseNext, type NextKata } from "./next-kata.ts";
 
 export interface Status {
   readonly katas: number;
+  readonly solved: number;
+  /** Solved with no polish left. */
   readonly passed: number;
   readonly begun: readonly { readonly slug: string; readonly best: number }[];
   /** Katas to do again from a blank stub. */
@@ -32,6 +34,7 @@ export async function readStatus(
     slug: kata,
     best: best?.points ?? 0,
   }));
+  const solved = index.filter(({ slug }) => records.of(slug).isSolved).length;
   const passed = index.filter(({ slug }) => records.of(slug).state === "passed").length;
   const drills = await planDrills(records, index, ctx.now());
   const due = drills.filter(({ inDays }) => inDays <= 0).map(({ slug }) => slug);
@@ -39,6 +42,15 @@ export async function readStatus(
   const outdated = index
     .filter((entry) => isByOlderSpec(records.of(entry.slug), entry))
     .map(({ slug }) => slug);
-  const status = { katas: index.length, passed, begun, due, outdated, mock, next: next ?? null };
+  const status = {
+    katas: index.length,
+    solved,
+    passed,
+    begun,
+    due,
+    outdated,
+    mock,
+    next: next ?? null,
+  };
   return { status, index, records };
 }

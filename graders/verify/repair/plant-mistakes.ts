@@ -2,17 +2,13 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { codeBesideStub } from "../../content/mistakes/convert-mistake.ts";
 import { applyHunks, linesOf } from "../../content/mistakes/edit.ts";
-import {
-  type Mistake,
-  basesOf,
-  namedProperties,
-  readMistakes,
-} from "../../content/mistakes/read-mistakes.ts";
+import { type Mistake, basesOf, readMistakes } from "../../content/mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../../content/mistakes/with-wrong-answers.ts";
 import type { Kata } from "../../content/model/kata.ts";
 import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
 import type { SubjectRun } from "../../grading/run/run-spec.ts";
 import { typecheck } from "../../grading/run/typecheck.ts";
+import { ideaMistakes } from "../idea-mistakes.ts";
 import { runSubjects } from "../run-subjects.ts";
 
 /** A right answer with mistakes in it. Each text imports `./stub.ts`. */
@@ -48,7 +44,7 @@ export async function plantMistakes(
   seed: number,
   signal: AbortSignal,
 ): Promise<Planted | undefined> {
-  const bases = basesWith(kata, count);
+  const bases = basesWith(kata, await ideaMistakes(kata, readMistakes(kata), signal), count);
   const first = (seed + bases.length - 1) % Math.max(1, bases.length);
   for (const base of [...bases.slice(first), ...bases.slice(0, first)]) {
     for (let attempt = 0; attempt < TRIES_PER_BASE && !signal.aborted; attempt += 1) {
@@ -61,10 +57,10 @@ export async function plantMistakes(
   return undefined;
 }
 
-function basesWith(kata: Kata, count: number): Base[] {
-  const usable = readMistakes(kata).filter((mistake) => {
+function basesWith(kata: Kata, known: readonly Mistake[], count: number): Base[] {
+  const usable = known.filter((mistake) => {
     const changed = mistake.edit?.hunks.flat().filter((line) => !line.startsWith(" ")) ?? [];
-    return namedProperties(mistake).length > 0 && changed.length <= MAX_CHANGED_LINES;
+    return changed.length <= MAX_CHANGED_LINES;
   });
   return [...basesOf(kata)]
     .map(([name, file]) => ({

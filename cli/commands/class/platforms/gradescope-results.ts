@@ -13,8 +13,8 @@ const COLUMNS = 100;
 export function gradescopeResults(student: StudentMarks, cwd: string): object {
   const { marks } = student;
   const lines = marks.map((mark) => {
-    const { kata, status, maximum, report } = mark;
-    const head = `${kata}: ${status}, ${report?.score.points ?? 0} of ${maximum} points.`;
+    const { kata, status, solved, maximum, report } = mark;
+    const head = `${kata}: ${solved && status === "failed" ? "solved" : status}, ${report?.score.points ?? 0} of ${maximum} points.`;
     const again = mark.points === undefined ? "This is not a final grade: submit again." : [];
     return [head, report?.detail ?? [], notesFor(student, mark), again].flat().join(" ");
   });
@@ -59,8 +59,8 @@ function testsOf({ kata, report, maximum, notes }: Mark, cwd: string): object[] 
 function budgetsOf(report: GradeReport): { id: string; isWithin: boolean; output: string }[] {
   if (!report.options.budget) return [];
   if (report.budgets.length === 0) {
-    const output = "Budgets count once every property holds.";
-    return [{ id: "budgets", isWithin: report.verdict === "passed", output }];
+    const output = "Budgets count once the idea holds.";
+    return [{ id: "budgets", isWithin: report.score.budgets > 0, output }];
   }
   return report.budgets.map((budget) => {
     const { id, outcome, what } = budget;

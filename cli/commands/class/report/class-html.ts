@@ -5,7 +5,7 @@ import {
   type Mark,
   type StudentMarks,
 } from "../../../../graders/class/gradebook/gradebook.ts";
-import { summarize } from "../../../../graders/class/gradebook/kata-summary.ts";
+import { type KataSummary, summarize } from "../../../../graders/class/gradebook/kata-summary.ts";
 import { plural } from "../../../../graders/index.ts";
 import { PAGE_CSS } from "../../../ui/page/page-css.ts";
 import { renderPage } from "../../../ui/page/render-page.ts";
@@ -32,6 +32,7 @@ export function classHtml(
     katas: katas.map((kata) => ({
       ...kata,
       ...summarize(students, kata.slug),
+      polishNote: polishNote(summarize(students, kata.slug)),
       items: items
         .filter((item) => item.kata === kata.slug)
         .toSorted((a, b) => (b.percent ?? 0) - (a.percent ?? 0)),
@@ -50,14 +51,30 @@ export function classHtml(
         ...mark,
         text: mark.pointsAfterLateRules ?? "–",
         before: mark.points === mark.pointsAfterLateRules ? undefined : mark.points,
-        word: mark.report?.reason?.replace("rejected", "failed") ?? mark.status,
-        kind: mark.status === "passed" ? "held" : mark.status === "failed" ? "" : "doubt",
+        word: wordFor(mark),
+        kind:
+          mark.solved || mark.status === "passed"
+            ? "held"
+            : mark.status === "failed"
+              ? ""
+              : "doubt",
         link: `feedback/${encodeURIComponent(folder)}/${mark.kata}.html`,
       })),
     })),
     similar: similar.slice(0, MAX_PAIRS),
     morePairs: Math.max(0, similar.length - MAX_PAIRS),
   });
+}
+
+/** Explains the `failed` column when some of it is only polish. */
+export function polishNote({ kata, solved, passed, failed }: KataSummary): string | undefined {
+  if (solved <= passed) return undefined;
+  return `${kata}: ${solved - passed} of the ${failed} that failed solved it, with only polish left.`;
+}
+
+function wordFor({ solved, status, report }: Mark): string {
+  if (solved && status === "failed") return "solved";
+  return report?.reason?.replace("rejected", "failed") ?? status;
 }
 
 /** Whether the teacher may have to act. A missing file is already visible in the table. */

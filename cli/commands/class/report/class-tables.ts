@@ -22,6 +22,7 @@ export function gradesCsv(students: readonly StudentMarks[], items: readonly Ite
     "id",
     "file",
     "note",
+    "solved",
   ];
   const rows = students.flatMap((it) =>
     it.marks.map((mark) => [
@@ -40,6 +41,11 @@ export function gradesCsv(students: readonly StudentMarks[], items: readonly Ite
       it.id,
       mark.file,
       [...mark.notes, mark.report?.detail ?? [], ...it.notes].flat().join(" "),
+      mark.points === undefined || mark.report?.options.budget === false
+        ? ""
+        : mark.solved
+          ? "yes"
+          : "no",
     ]),
   );
   return table(head, rows);

@@ -17,7 +17,7 @@ import { formatTable } from "../../../ui/terminal/format-table.ts";
 import { createStyle } from "../../../ui/terminal/style.ts";
 import { wrap } from "../../../ui/terminal/wrap.ts";
 import { platformFiles } from "../platforms/platform-files.ts";
-import { classHtml } from "./class-html.ts";
+import { classHtml, polishNote } from "./class-html.ts";
 import { gradesCsv, itemsCsv, similarCsv } from "./class-tables.ts";
 import { classWarnings } from "./class-warnings.ts";
 import { feedbackHtml } from "./feedback.ts";
@@ -72,6 +72,7 @@ export function writeResults(
     const names = [...new Set([...written].map((name) => name.replace(/\/.*/s, "/")))];
     const folder = pathFrom(ctx.cwd, results.path);
     const lines = [
+      ...katas.flatMap((kata) => polishNote(kata) ?? []).map((note) => wrap(note, ctx.columns)),
       ...warnings.map((warning) => wrap(withoutControls(warning), ctx.columns, "", "  ")),
       wrap(`Wrote to ${folder}: ${names.join(", ")}`, ctx.columns, "", "  "),
       `Open:    ${join(folder, "index.html")}`,

@@ -114,7 +114,7 @@ function upcomingText({ cards, today }: CardPlan): string {
 function lockedText(locked: readonly Card[], { columns }: CliContext): string {
   const [first] = locked;
   if (first === undefined) return "";
-  const text = `${countOf(locked)} would give a solution away. Each opens when you pass its kata, or give it up:`;
+  const text = `${countOf(locked)} would give a solution away. Each opens when you solve its kata, or give it up:`;
   return `${wrap(text, columns)}\n  kata practice cards ${first.kata} --give-up\n`;
 }
 

@@ -11,7 +11,7 @@ export function drillText(
 ): string {
   const width = Math.min(ctx.columns, 100);
   if (drills.length === 0) {
-    const text = "Nothing to drill yet. Katas show up here after you pass or give up.";
+    const text = "Nothing to drill yet. Katas show up here after you solve them or give up.";
     return `${wrap(text, width)}\nSee what is next: kata status\n`;
   }
   const due = drills.filter(({ inDays }) => inDays <= 0).length;
@@ -24,7 +24,7 @@ export function drillText(
     const when = inDays < 0 ? `${-inDays} d overdue` : inDays === 0 ? "today" : `in ${inDays} d`;
     return [slug, date, when, last, `${rounds}`, `~${minutes}`];
   });
-  const head = ["kata", "due", "", "rating", "attempts", "min"];
+  const head = ["kata", "due", "", "rating", "times", "min"];
   const align = ["left", "left", "right", "left", "right", "right"] as const;
   const table = formatTable([head, ...rows], align, width, createStyle(ctx.color));
   return `${wrap(headline, width)}\n\n${table}\n`;

@@ -3,6 +3,7 @@ import {
   requireSolutions,
   pathFrom,
   huntableWrongs,
+  ideaMistakes,
   type HuntableWrong,
   loadKata,
   shortestKill,
@@ -61,11 +62,15 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof HUNT>): Promise<E
 }
 
 async function begin(
-  { ctx, slug, workspace, wrongs, json }: HuntContext,
+  { ctx, slug, workspace, wrongs: all, json }: HuntContext,
   hunts: readonly Hunt[],
   current: Hunt | undefined,
   givenSeed: number | undefined,
 ): Promise<ExitCode> {
+  const aboutIdea = await untilInterrupted((signal) =>
+    ideaMistakes(loadKata(ctx, slug), all, signal),
+  );
+  const wrongs = aboutIdea.length === 0 ? all : aboutIdea;
   const found = new Set(hunts.filter(({ state }) => state === "found").map(({ drawn }) => drawn));
   if (current === undefined) {
     const seed = givenSeed ?? seedFrom(ctx.now(), slug);
@@ -74,7 +79,12 @@ async function begin(
     record({ ctx, slug, workspace }, { step: "drawn", seed, drawn: disguise(slug, wrong.name) });
   }
   const file = await scaffoldHunt(ctx, await findKata(ctx, slug), workspace);
-  const facts = { slug, file: pathFrom(ctx.cwd, file), wrongs: wrongs.length, found: found.size };
+  const facts = {
+    slug,
+    file: pathFrom(ctx.cwd, file),
+    wrongs: wrongs.length,
+    found: wrongs.filter(({ name }) => found.has(disguise(slug, name))).length,
+  };
   ctx.stdout.write(json ? jsonOf({ kata: slug, begun: true, file }) : instructionsText(facts, ctx));
   return EXIT.ok;
 }

@@ -13,7 +13,7 @@ export function mockReport(
   const over = minutes > plannedMinutes ? `, ${minutes - plannedMinutes} over` : "";
   const answers = isUnlocked
     ? `Our answers: \`kata review ${task} --solution\`. To memorize them: \`kata practice cards ${task}\`.`
-    : `Our answers open when you pass, or when you give up with \`kata review ${task} --solution --give-up\`.`;
+    : `Our answers open when you solve it, or when you give up with \`kata review ${task} --solution --give-up\`.`;
   const asked = followUps.map(
     ({ question, answer }) => `- ${question}${answer === "" ? "" : ` You: ${answer}`}`,
   );

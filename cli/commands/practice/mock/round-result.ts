@@ -3,7 +3,7 @@ import { KataError, isMissingOrEmpty, loadKata } from "../../../../graders/index
 import { gradeInLevels } from "../../../../graders/practice/levels/grade-in-levels.ts";
 import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
 import { levelMinutes, minutesBetween } from "../../../../graders/practice/record/attempts.ts";
-import { bestOf, isPass } from "../../../../graders/practice/record/grade.ts";
+import { bestOf, failingIn, isPass, isSolving } from "../../../../graders/practice/record/grade.ts";
 import { appendReport } from "../../../../graders/practice/record/history-file.ts";
 import { readRecords } from "../../../../graders/practice/record/records.ts";
 import type { MockEnd } from "../../../../graders/practice/record/rounds.ts";
@@ -42,7 +42,10 @@ async function codingResult(
 ): Promise<RoundResult> {
   const endedAt = ctx.now().toISOString();
   const attemptNow = () => readRecords(ctx).of(task).attempts.at(-1);
-  if (attemptNow()?.end === undefined) {
+  const before = attemptNow();
+  const isSolved = before?.end?.outcome === "solved";
+  // Polish that was added after the solving grade still earns its points.
+  if (before?.end === undefined || (isSolved && !before.grades.some(isPass))) {
     const { file, workspace } = await locateAttempt({ ...ctx, cwd: findWorkspace(ctx.cwd) }, task);
     const request = { kata: loadKata(ctx, task), file, budget: true };
     const report = await untilInterrupted((signal) =>
@@ -51,32 +54,33 @@ async function codingResult(
     // Grading time does not count against the candidate.
     appendReport(ctx, workspace, { ...report, times: { ...report.times, startedAt: endedAt } });
     // Keep the round open instead of recording a score that a busy machine lowered.
-    if (report.verdict === "inconclusive") throw new KataError("too-busy");
+    if (report.verdict === "inconclusive" && !isSolved) throw new KataError("too-busy");
   }
   const attempt = attemptNow();
   const { end, hints = 0 } = attempt ?? {};
   const grades = (attempt?.grades ?? []).filter(
     ({ at }) => end?.outcome !== "gave-up" || at < end.at,
   );
-  const best = grades.find(isPass) ?? bestOf(grades);
-  const minutes = minutesBetween(startedAt, end?.at ?? endedAt) ?? 0;
+  // The clock stops at the first of the best solving grades.
+  const solving = bestOf(grades.filter(isSolving).toReversed());
+  const best = solving ?? bestOf(grades);
+  const minutes = minutesBetween(startedAt, solving?.at ?? end?.at ?? endedAt) ?? 0;
   const inTime = bestOf(
     grades.filter(({ at }) => (minutesBetween(startedAt, at) ?? 0) <= plannedMinutes),
   );
-  const failing = (best?.properties ?? [])
-    .filter(([, outcome]) => outcome !== "held")
-    .map(([id]) => id);
+  const { idea = [], polish = [] } = best === undefined ? {} : failingIn(best);
   const over = (best?.budgets ?? [])
     .filter(([, outcome]) => outcome !== "within")
     .map(([id]) => id);
   const levels =
     attempt?.levelsPassedAt === undefined ? undefined : levelMinutesText(levelMinutes(attempt));
   const facts = [
-    end?.outcome === "passed" && "Passed: every property and budget holds.",
+    end?.outcome === "solved" && "Solved: the idea and the budgets hold.",
     end?.outcome === "gave-up" && "You opened the solution; only the grades before that count.",
     levels !== undefined && `Levels passed: ${levels.join(", ") || "none"}.`,
     best?.verdict === "ungradable" && `Your code could not be graded: ${best.reason}.`,
-    best?.verdict === "failed" && failing.length > 0 && `Failing: ${failing.join(", ")}.`,
+    best?.verdict === "failed" && idea.length > 0 && `Failing: ${idea.join(", ")}.`,
+    best?.verdict === "failed" && polish.length > 0 && `Left to polish: ${polish.join(", ")}.`,
     over.length > 0 && `Not within budget: ${over.join(", ")}.`,
     minutes > plannedMinutes && `When time was up, you had ${inTime?.points ?? 0} points.`,
   ];

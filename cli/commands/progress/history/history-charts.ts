@@ -27,7 +27,7 @@ export function scoreChart(
   return lineChart({
     id: `score-${kata}`,
     title: `${kata}: points of full grades over time`,
-    description: `Filled dots are passes. ${summaries.join("; ")}.`,
+    description: `Filled dots are solved. ${summaries.join("; ")}.`,
     x: timeAxis(times, [PLOT.left, PLOT.right]),
     y: { label: "points of 100", ticks, scale },
     series: [
@@ -78,7 +78,7 @@ function bySpec(grades: readonly PastGrade[], valueOf: (grade: PastGrade) => num
   const pointOf = (grade: PastGrade): ChartPoint => ({
     x: instant(grade.at),
     y: valueOf(grade),
-    fill: grade.isWhole && grade.verdict === "passed" ? "full" : "hollow",
+    fill: grade.solved ? "full" : "hollow",
     title: `${localTime(grade.at)}: ${describeGrade(grade)}`,
   });
   const older = grades.filter(({ isByOlderSpec }) => isByOlderSpec).map(pointOf);
@@ -90,8 +90,8 @@ function bySpec(grades: readonly PastGrade[], valueOf: (grade: PastGrade) => num
   return series.filter(({ points }) => points.length > 0);
 }
 
-function describeGrade({ verdict, points, isWhole, isByOlderSpec }: PastGrade): string {
-  return `${verdict} ${points}${isWhole ? "" : " without budgets"}${isByOlderSpec ? " by an older spec" : ""}`;
+function describeGrade({ solved, verdict, points, isWhole, isByOlderSpec }: PastGrade): string {
+  return `${solved ? "solved" : verdict} ${points}${isWhole ? "" : " without budgets"}${isByOlderSpec ? " by an older spec" : ""}`;
 }
 
 /** The history file may have been edited by hand. */

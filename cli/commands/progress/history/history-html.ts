@@ -6,7 +6,7 @@ import { TRACE_CSS } from "../../../ui/page/trace-css.ts";
 import { PAGE_MARK } from "../../../ui/page/write-page.ts";
 import { barChart } from "./bar-chart.ts";
 import { ratioChart, scoreChart } from "./history-charts.ts";
-import { factsOf, noteOf, summaryOf, scoredGrades } from "./history-text.ts";
+import { factsOf, noteOf, summaryOf, scoredGrades, verdictOf } from "./history-text.ts";
 import { localTime } from "./local-time.ts";
 
 /** How much of a kata is shown; more would make the page too large to open. */
@@ -25,9 +25,9 @@ const MAX_BARS = 100;
 /** Attempts over time, as a self-contained page. */
 export function historyHtml(katas: readonly KataHistory[]): string {
   const bars = katas.flatMap(({ kata, attempts }) =>
-    attempts.flatMap(({ minutesToPass }, index) => {
+    attempts.flatMap(({ minutesToSolve }, index) => {
       const name = attempts.length > 1 ? `${kata} ${index + 1}` : kata;
-      return minutesToPass === undefined ? [] : [{ name, value: minutesToPass }];
+      return minutesToSolve === undefined ? [] : [{ name, value: minutesToSolve }];
     }),
   );
   const limits = katas.length === 1 ? SINGLE_KATA_LIMITS : MULTI_KATA_LIMITS;
@@ -43,8 +43,8 @@ export function historyHtml(katas: readonly KataHistory[]): string {
         ? undefined
         : barChart({
             id: "minutes",
-            title: "Minutes from start to first pass",
-            label: "minutes from start to first pass",
+            title: "Minutes from start to solved",
+            label: "minutes from start to solved",
             unit: "min",
             bars: bars.slice(-MAX_BARS),
           }),
@@ -82,9 +82,8 @@ function attemptOf(attempt: PastAttempt, number: number, limits: Limits): object
     earlier: grades.length > shown.length ? grades.length - shown.length : undefined,
     grades: shown.map((grade) => ({
       at: localTime(grade.at),
-      verdict: grade.verdict,
-      reason: grade.reason,
-      kind: grade.verdict === "passed" ? "held" : "broken",
+      verdict: verdictOf(grade),
+      kind: grade.solved || grade.verdict === "passed" ? "held" : "broken",
       points: String(grade.points),
       ratio: ratioText(grade.ratio),
       spec: grade.isByOlderSpec ? `older spec ${grade.specHash}` : "",

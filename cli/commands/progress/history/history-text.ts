@@ -24,11 +24,11 @@ type Screen = Pick<CliContext, "columns" | "color">;
 /** One row per kata: attempts, points over time, and its best results. */
 export function historyText(katas: readonly KataHistory[], ctx: Screen): string {
   const style = createStyle(ctx.color);
-  const head = ["kata", "tries", "points", "best", "ratio", "to pass", "hints"];
+  const head = ["kata", "tries", "points", "best", "ratio", "to solve", "hints"];
   const rows = katas.map((history) => {
-    const { kata, tries, best, ratio, toPass, hints } = summaryOf(history);
+    const { kata, tries, best, ratio, toSolve, hints } = summaryOf(history);
     const bars = sparkline(points(scoredGrades(history.attempts)), 100, SPARK_WIDTH);
-    return [withoutControls(kata), tries, bars, best, ratio, toPass, hints];
+    return [withoutControls(kata), tries, bars, best, ratio, toSolve, hints];
   });
   const align = ["left", "right", "left", "right", "right", "right", "right"] as const;
   const next =
@@ -42,18 +42,18 @@ export function historyText(katas: readonly KataHistory[], ctx: Screen): string 
 export function summaryOf({ kata, attempts }: KataHistory): Record<Column, string> {
   const grades = scoredGrades(attempts);
   const best = bestOf(grades);
-  const fastest = smallest(attempts.map(({ minutesToPass }) => minutesToPass));
+  const fastest = smallest(attempts.map(({ minutesToSolve }) => minutesToSolve));
   return {
     kata,
     tries: String(attempts.length),
     best: best === undefined ? "-" : `${best.points}${best.isByOlderSpec ? OLDER_SPEC_MARK : ""}`,
     ratio: ratioText(smallest(grades.map(({ ratio }) => ratio))),
-    toPass: fastest === undefined ? "-" : `${fastest} min`,
+    toSolve: fastest === undefined ? "-" : `${fastest} min`,
     hints: String(attempts.reduce((sum, { hints }) => sum + hints, 0)),
   };
 }
 
-type Column = "kata" | "tries" | "best" | "ratio" | "toPass" | "hints";
+type Column = "kata" | "tries" | "best" | "ratio" | "toSolve" | "hints";
 
 /** Every attempt at one kata, with its grades. */
 export function kataHistoryText(history: KataHistory, ctx: Screen): string {
@@ -80,7 +80,7 @@ function attemptBlock(attempt: PastAttempt, number: number, style: Style, column
   if (earlier > 0) lines.push(`  … ${earlier} earlier grades`);
   const cells = shown.map((grade) => [
     localTime(grade.at),
-    grade.reason === undefined ? grade.verdict : `${grade.verdict}: ${grade.reason}`,
+    verdictOf(grade),
     `${grade.points}${grade.isByOlderSpec ? OLDER_SPEC_MARK : ""}`,
     ratioText(grade.ratio),
     noteOf(grade),
@@ -98,13 +98,13 @@ function attemptBlock(attempt: PastAttempt, number: number, style: Style, column
 
 /** Summarizes an attempt in short phrases. */
 export function factsOf(attempt: PastAttempt): string[] {
-  const { best, minutesToPass, timedMinutes, hints, gaveUp, ratio } = attempt;
-  const over = timedMinutes === undefined ? 0 : (minutesToPass ?? 0) - timedMinutes;
-  const neverPassed = minutesToPass === undefined;
+  const { best, minutesToSolve, timedMinutes, hints, gaveUp, ratio } = attempt;
+  const over = timedMinutes === undefined ? 0 : (minutesToSolve ?? 0) - timedMinutes;
+  const isUnsolved = minutesToSolve === undefined;
   return [
     best === undefined ? "no points yet" : `best ${best}`,
     ...levelMinutesText(attempt.levelMinutes ?? []),
-    ...(neverPassed ? [] : [`first pass after ${minutesToPass} min`]),
+    ...(isUnsolved ? [] : [`solved after ${minutesToSolve} min`]),
     ...(timedMinutes === undefined ? [] : [`clock of ${timedMinutes} min`]),
     ...(over > 0 ? [`${over} min over`] : []),
     ...(ratio === undefined ? [] : [`${ratioText(ratio)} the reference`]),
@@ -113,9 +113,16 @@ export function factsOf(attempt: PastAttempt): string[] {
   ];
 }
 
+/** The verdict column of a grade. */
+export function verdictOf({ solved, verdict, reason }: PastGrade): string {
+  if (solved) return "solved";
+  return reason === undefined ? verdict : `${verdict}: ${reason}`;
+}
+
 /** The remark column of a grade. */
-export function noteOf({ scope, isRegrade }: PastGrade): string {
+export function noteOf({ scope, isRegrade, solved, verdict }: PastGrade): string {
   if (isRegrade) return "graded again";
+  if (solved && verdict !== "passed") return "polish left";
   return { whole: "", properties: "no budgets", trial: "in part" }[scope];
 }
 

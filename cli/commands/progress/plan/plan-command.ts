@@ -17,7 +17,7 @@ import {
   readSavedPlan,
   type SavedPlan,
 } from "../../../../graders/practice/plan/saved-plan.ts";
-import { isPass } from "../../../../graders/practice/record/grade.ts";
+import { isSolving } from "../../../../graders/practice/record/grade.ts";
 import { type Records, readRecords } from "../../../../graders/practice/record/records.ts";
 import {
   type CalendarDate,
@@ -129,13 +129,13 @@ function requireTrack(value: string | undefined): SavedPlan["track"] {
   });
 }
 
-/** The planned minutes of the katas that were first passed today. */
+/** The planned minutes of the katas that were first solved today. */
 function minutesSpent(records: Records, items: readonly PlanItem[], today: CalendarDate): number {
   return items
     .filter(({ kind, slug }) => {
       if (kind !== "kata") return false;
-      const passedAt = instantOf(records.of(slug).grades.find(isPass)?.at);
-      return passedAt !== undefined && dateOf(passedAt) === today;
+      const solvedAt = instantOf(records.of(slug).grades.find(isSolving)?.at);
+      return solvedAt !== undefined && dateOf(solvedAt) === today;
     })
     .reduce((sum, { minutes }) => sum + minutes, 0);
 }

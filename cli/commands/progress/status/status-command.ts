@@ -7,7 +7,7 @@ import type { ArgsOf } from "../../args-of.ts";
 import type { STATUS } from "../usage.ts";
 import { statusText } from "./status-text.ts";
 
-/** Shows the user's progress: katas passed, katas in progress, and what is next. */
+/** Shows the user's progress: katas solved, katas in progress, and what is next. */
 export async function run(
   ctx: CliContext,
   { json, html }: ArgsOf<typeof STATUS>,

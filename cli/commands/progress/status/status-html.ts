@@ -26,7 +26,7 @@ import { PAGE_MARK } from "../../../ui/page/write-page.ts";
 const STATES = {
   new: "not started",
   tried: "in progress",
-  passed: "✓ passed",
+  solved: "✓ solved",
   "gave-up": "gave up",
 };
 
@@ -59,7 +59,8 @@ export function statusHtml(
       .filter(({ chapter }) => chapter === name)
       .map((entry) => {
         const record = records.of(entry.slug);
-        const { state, best } = record;
+        const { best } = record;
+        const state = record.isSolved || record.state === "passed" ? "solved" : record.state;
         return {
           slug: entry.slug,
           state,

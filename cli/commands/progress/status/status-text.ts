@@ -9,11 +9,11 @@ const BAR_WIDTH = 20;
 
 /** The user's progress, in a few lines. */
 export function statusText(
-  { katas, passed, begun, due, outdated, mock, next }: Status,
+  { katas, solved, begun, due, outdated, mock, next }: Status,
   ctx: Pick<CliContext, "columns" | "color">,
 ): string {
   const style = createStyle(ctx.color);
-  const lines = [progressLine({ katas, passed })];
+  const lines = [progressLine({ katas, solved })];
   if (begun.length > 0) {
     const list = begun
       .map(({ slug, best }) => (best === 0 ? slug : `${slug} (${best} points)`))
@@ -29,7 +29,7 @@ export function statusText(
   }
   lines.push(
     next === null
-      ? "You have passed every kata. Write one: kata author new <slug>"
+      ? "You have solved every kata. Write one: kata author new <slug>"
       : `Next: ${style.bold(nextCommand(next))}`,
     mock === null
       ? "Ten minutes of questions: kata practice cards"
@@ -38,8 +38,8 @@ export function statusText(
   return `${lines.join("\n")}\n`;
 }
 
-export function progressLine({ katas, passed }: Pick<Status, "katas" | "passed">): string {
-  const filled = katas === 0 ? 0 : Math.round((BAR_WIDTH * passed) / katas);
+export function progressLine({ katas, solved }: Pick<Status, "katas" | "solved">): string {
+  const filled = katas === 0 ? 0 : Math.round((BAR_WIDTH * solved) / katas);
   const bar = `[${"#".repeat(filled)}${".".repeat(BAR_WIDTH - filled)}]`;
-  return `${isPlain() ? "" : `${bar} `}${passed} of ${katas} katas passed`;
+  return `${isPlain() ? "" : `${bar} `}${solved} of ${katas} katas solved`;
 }

@@ -19,7 +19,7 @@ import type { REVIEW } from "../usage.ts";
 
 const COMMAND = "review --solution";
 
-/** Prints the reference and its notes, once the user has passed or given up. */
+/** Prints the reference and its notes, once the user has solved it or given up. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
   const { slug, paths, pack } = await findKata(ctx, await requireSlug(ctx, args.slug, COMMAND));
   requireSolutions({ slug, pack });

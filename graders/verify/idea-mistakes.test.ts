@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { loadKata } from "../content/catalog/catalog.ts";
+import { PACKAGE_ROOT } from "../content/catalog/paths.ts";
+import { readMistakes } from "../content/mistakes/read-mistakes.ts";
+import { ideaMistakes } from "./idea-mistakes.ts";
+
+test("a mistake that only polish or a budget catches is left out", async () => {
+  const kata = loadKata({ root: PACKAGE_ROOT, packs: [] }, "lru-cache");
+  const killers = [["bad-capacity"], ["budget:hit-heavy"], ["bad-capacity", "matches-model"]];
+  const mistakes = readMistakes(kata)
+    .slice(0, killers.length)
+    .map((mistake, at) => ({ ...mistake, killedBy: killers[at] ?? [] }));
+  expect(await ideaMistakes(kata, mistakes, new AbortController().signal)).toEqual([mistakes[2]]);
+});
