@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
 import { MOODLE_ROSTER, sampleGradebook } from "../../fixtures/sample-gradebook.ts";
+import { sampleReport } from "../../fixtures/sample-report.ts";
+import type { ClassState } from "../class-state.ts";
+import type { ResultsFolder, Stage } from "../results-folder.ts";
+import { gradebookOf } from "./gradebook.ts";
 
 test("Moodle's worksheet is matched by ID", () => {
   const students = sampleGradebook(
@@ -38,4 +42,25 @@ test("a name cannot escape the results folder or collide with another student's 
   const names = ["..", "../a", "a:b", "A?B", "nul"].map((student) => ({ student }));
   const folders = sampleGradebook(names).map(({ folder }) => folder);
   expect(folders).toEqual(["__", "_._a", "a_b", "A_B (2)", "_nul"]);
+});
+
+test("an attempt with only polish left gets its budgets' points, and keeps the status failed", () => {
+  const counts = { points: 10, worth: 7, runs: 1, ms: 1, rules: [], rulesText: [] };
+  const properties = sampleReport({
+    reason: "rejected",
+    properties: [{ id: "validates", polish: true, outcome: "violated", ...counts }],
+  });
+  const full = { ...properties, solved: true, score: { ...properties.score, points: 93 } };
+  const readOutcome = (_: string, stage: Stage) => ({ report: { properties, full }[stage] });
+  const state: ClassState = {
+    formatVersion: 1,
+    freshSeed: 1,
+    hasBudgets: true,
+    katas: [{ slug: "lru-cache", specHash: "0", isAdvisory: false }],
+    students: [{ student: "ann", attempts: { "lru-cache": { key: "0", file: "lru-cache.ts" } } }],
+    similar: [],
+    rules: {},
+  };
+  const [ann] = gradebookOf(state, { readOutcome } as unknown as ResultsFolder);
+  expect(ann?.marks).toMatchObject([{ status: "failed", solved: true, points: 93 }]);
 });

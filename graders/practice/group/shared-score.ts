@@ -1,8 +1,11 @@
-import { BUDGET_POINTS, PROPERTY_POINTS, score } from "../../grading/judge/score.ts";
+import {
+  BUDGET_POINTS,
+  MAX_POLISH_POINTS,
+  PROPERTY_POINTS,
+  score,
+} from "../../grading/judge/score.ts";
 import type { MemberGrade } from "./read-shares.ts";
 
-/** The most that a kata's polish may be worth, of 100 points. */
-const MAX_POLISH_POINTS = 10;
 /** Scores are rounded to one decimal. */
 export const ROUNDING_POINTS = 0.1;
 
