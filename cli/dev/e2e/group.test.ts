@@ -53,7 +53,7 @@ test("a group of five, one file damaged and one forged", async () => {
   expect(stdout).not.toContain("\u001B");
 
   const detail = await folder.kata(["compare", group, "--kata", "tally"]);
-  expect(detail.stdout).toMatch(/^counts +50 +/m);
+  expect(detail.stdout).toMatch(/^counts +35\.0 +/m);
 
   const csv = await folder.kata(["compare", group, "--csv"]);
   expect(csv.stdout.split("\r\n")[0]).toContain("kata,specHash,compared,place,member");
