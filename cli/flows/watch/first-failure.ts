@@ -1,5 +1,6 @@
 import type { GradeReport, PropertyResult } from "../../../graders/index.ts";
 import { DEFAULT_LIMITS, failureBlock, type FailureLimits } from "../../ui/grade/failure-text.ts";
+import { rankFailures } from "../../ui/grade/rank-failures.ts";
 import { textWidth, type Style } from "../../ui/terminal/style.ts";
 
 /** Tried in this order until the failure fits. */
@@ -10,13 +11,10 @@ const DETAIL_LIMITS: readonly FailureLimits[] = [
   { valueLength: 120, rulesInFull: 0, steps: 4, printedLines: 3 },
 ];
 
-/** The failure to fix first: a spec lists its basic properties before the subtle ones. Polish comes last. */
+/** The failure to fix first, which is the one that a grade shows whole. */
 export function firstFailure(report: GradeReport | undefined): PropertyResult | undefined {
   if (report?.verdict === "ungradable") return undefined;
-  const failed = report?.properties.filter(
-    ({ outcome }) => outcome !== "held" && outcome !== "not-run",
-  );
-  return failed?.find(({ polish }) => !polish) ?? failed?.[0];
+  return rankFailures(report?.properties ?? [])[0];
 }
 
 /** Formats a failure to fit in `rows`. As a last resort, its middle is cut out. */

@@ -24,7 +24,7 @@ export async function addBudgets(
   { kata, file, signal, hasSpareCore = false, onBudget }: BudgetRequest,
 ): Promise<GradeReport> {
   if (!ideaHolds(report)) return forfeitBudgets(report);
-  const { properties, times } = report;
+  const { properties, options, times } = report;
   const started = performance.now();
   const budgets = existsSync(kata.paths.bench)
     ? await judgeBudgets(kata, file, {
@@ -37,11 +37,11 @@ export async function addBudgets(
   const budgetsMs = performance.now() - started;
   return {
     ...report,
-    options: { ...report.options, budget: true },
+    options: { ...options, budget: true },
     budgets,
     score: score(properties, budgets),
     ...judgeVerdict(properties, budgets, undefined),
-    solved: areWithin(budgets),
+    solved: areWithin(budgets) && options.runs === undefined && options.pins !== false,
     times: { ...times, budgetsMs, totalMs: times.totalMs + budgetsMs },
   };
 }

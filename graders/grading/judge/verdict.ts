@@ -31,8 +31,10 @@ export function judgeVerdict(
   if (stop !== undefined) return { verdict: "failed", reason: stop.reason, detail: stop.detail };
   const left = polishLeft(properties);
   const holds = left.length === 0 ? "Every property holds" : "The idea holds";
+  // A grade of one polish property says nothing about the idea.
+  const isIdeaRight = holdsIdea(properties) && properties.some(({ polish }) => !polish);
   const failure =
-    judgeFailures(holdsIdea(properties) ? [] : properties) ??
+    judgeFailures(isIdeaRight ? [] : properties) ??
     judgeMissing(properties, left) ??
     judgeBudgets(budgets, holds);
   if (failure !== undefined) return failure;
@@ -67,7 +69,8 @@ function judgeMissing(
 function judgeBudgets(budgets: readonly BudgetResult[], holds: string): Judgment | undefined {
   const over = budgets.filter(({ outcome }) => outcome === "over");
   if (over.length > 0) {
-    const detail = `${holds}, but ${over.map(({ id }) => id).join(", ")} is over its limit.`;
+    const isOver = plural(over.length, "is over its limit", "are over their limits");
+    const detail = `${holds}, but ${over.map(({ id }) => id).join(", ")} ${isOver}.`;
     return { verdict: "failed", reason: "over-budget", detail };
   }
   const stopped = budgets.find(({ outcome }) => outcome === "not-run");
