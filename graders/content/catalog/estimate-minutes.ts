@@ -2,6 +2,8 @@ import { tokensOf } from "./tokens.ts";
 
 /** Time grows with the square of the size, because each part must agree with the others. */
 const MINUTES_PER_THOUSAND_TOKENS_SQUARED = 44;
+/** The largest size that the constants were fitted to. Beyond it, time grows in proportion. */
+const MAX_FITTED_THOUSANDS = 1.5;
 /** A rule takes longer to meet when it must hold in every order of events. */
 const MINUTES_PER_RULE = { sequential: 2, concurrent: 5 };
 const CONCURRENT = /\bPromise[<.(]|\basync [\w#*(]|\bNodeContext\b/;
@@ -17,7 +19,9 @@ export function estimateMinutes(referenceSource: string, ruleCount: number): num
   const code = referenceSource.replaceAll(/\/\*[^]*?\*\/|\/\/.*/g, "");
   const perRule = MINUTES_PER_RULE[CONCURRENT.test(code) ? "concurrent" : "sequential"];
   const thousands = tokensOf(referenceSource).length / 1_000;
-  const minutes = thousands ** 2 * MINUTES_PER_THOUSAND_TOKENS_SQUARED + ruleCount * perRule;
+  const minutes =
+    thousands * Math.min(thousands, MAX_FITTED_THOUSANDS) * MINUTES_PER_THOUSAND_TOKENS_SQUARED +
+    ruleCount * perRule;
   const rounded = Math.round(minutes / STEP_MINUTES) * STEP_MINUTES;
   return Math.min(MAX_MINUTES, Math.max(MIN_MINUTES, rounded));
 }
