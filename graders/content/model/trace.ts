@@ -10,9 +10,17 @@ const TraceRow = z.strictObject({
   text: z.string(),
   from: z.string().optional(),
   sentAt: z.number().optional(),
+  /** What a write changes in the node's storage. A delete has no value. */
+  stored: z.strictObject({ name: z.string(), value: z.string().optional() }).optional(),
+  /** The clients' keys that it concerns. */
+  keys: z.array(z.string()).optional(),
+  /** A fault caused it: a crash, a pause, a clock jump, or a lost, late or doubled message. */
+  fault: z.boolean().optional(),
+  /** No chain of messages leads from it to the run's outcome. It may still matter to a check. */
+  offPath: z.boolean().optional(),
 });
 
-/** A readable account of a simulated cluster's run: the events that led to its outcome. */
+/** A readable account of a simulated cluster's run, event by event. */
 export const Trace = z.strictObject({
   setting: z.string(),
   /** Human-readable descriptions. */

@@ -1,43 +1,31 @@
 import type { Run } from "../run.ts";
 import type { Scenario } from "../scenario.ts";
-import type { EventKind, TraceEvent } from "../trace-event.ts";
+import type { EventKind } from "../trace-event.ts";
 import { causalCone } from "./causal-cone.ts";
-import { label } from "./label.ts";
 import { formatFault } from "./format-fault.ts";
+import { keysOfEvents } from "./keys-of-events.ts";
+import { createRowWriter, type TraceRow } from "./trace-rows.ts";
 
-/** How a trace row is drawn. */
-export type RowKind =
-  "message" | "lost" | "timer" | "boot" | "crash" | "write" | "output" | "client" | "note";
-
-/** One row of a trace. It is drawn as an arrow if it has a sender. */
-export interface TraceRow {
-  /** True time, in ms. For a message, its arrival time. */
-  readonly at: number;
-  /** The node or client that it happens to. */
-  readonly lane: string;
-  readonly kind: RowKind;
-  readonly text: string;
-  readonly from?: string;
-  readonly sentAt?: number;
-}
-
-/** A readable summary of a run: the events that led to its outcome, and a count of the rest. */
+/** A readable account of a run, event by event. */
 export interface Trace {
   /** `3 nodes, 5 ms a message, seed 7`. */
   readonly setting: string;
   readonly faults: string[];
   readonly lanes: string[];
   readonly rows: TraceRow[];
+  /** How many rows did not fit. Only a flood of messages has any. */
   readonly hidden: number;
 }
 
-const MAX_ROWS = 60;
-/** When a long trace has no `end` event, this many rows come from its beginning. */
-const FIRST_ROWS = 40;
+/** A trace must fit in one record to the grader. */
+const MAX_JSON_LENGTH = 2_000_000;
+/** The rows before the end, which are kept whatever their kind. */
+const LAST_ROWS = 100;
 
 /**
- * Builds the trace of a recorded run. With `end`, an event number, it includes only what led to
- * that event. Otherwise it includes what led to outputs, replies, timeouts and faults.
+ * Builds the whole trace of a recorded run, up to the event number `end` if there is one. Rows that
+ * did not lead to that event are marked `offPath`. Without `end`, the outcome is taken to be the
+ * outputs, replies, timeouts and faults.
  */
 export function buildTrace(scenario: Scenario<unknown, unknown>, run: Run, end?: number): Trace {
   const { trace } = run;
@@ -46,10 +34,17 @@ export function buildTrace(scenario: Scenario<unknown, unknown>, run: Run, end?:
     end === undefined
       ? past.filter(({ kind }) => NOTABLE_KINDS.includes(kind)).map(({ index }) => index)
       : [end];
-  const cone = causalCone(past, roots);
-  const byIndex = new Map(trace.map((event) => [event.index, event]));
-  const coneRows = cone.flatMap((event) => rowOf(event, byIndex) ?? []);
-  const rows = fold(coneRows, end === undefined ? FIRST_ROWS : 0);
+  const cone = new Set(causalCone(past, roots));
+  const keysByEvent = keysOfEvents(past);
+  const rowOf = createRowWriter(past, scenario.profile.base + scenario.profile.jitter);
+  const all = past.flatMap((event) => {
+    const row = rowOf(event);
+    if (row === undefined) return [];
+    const keys = keysByEvent.get(event.index);
+    return { ...row, ...(keys && { keys: [...keys] }), ...(!cone.has(event) && { offPath: true }) };
+  });
+  const rows = fitRecord(all);
+  const hidden = all.length - rows.length;
   if (end === undefined) rows.push({ at: run.endedAt, lane: "", kind: "note", text: endOf(run) });
   const lanes = new Set(rows.flatMap(({ lane, from = lane }) => [lane, from]));
   lanes.delete("");
@@ -58,7 +53,7 @@ export function buildTrace(scenario: Scenario<unknown, unknown>, run: Run, end?:
     faults: scenario.faults.map(formatFault),
     lanes: [...lanes].toSorted(byLane),
     rows,
-    hidden: past.filter((event) => rowOf(event, byIndex) !== undefined).length - coneRows.length,
+    hidden,
   };
 }
 
@@ -68,12 +63,24 @@ function endOf({ outcome, endedAt }: Run): string {
     : `the run ends at ${endedAt} ms`;
 }
 
-/** Keeps the first and last rows, with a note on how many are omitted between them. */
-function fold(rows: readonly TraceRow[], first: number): TraceRow[] {
-  if (rows.length <= MAX_ROWS) return [...rows];
-  const last = rows.slice(first - MAX_ROWS);
-  const text = `… ${rows.length - MAX_ROWS} rows are left out here`;
-  return [...rows.slice(0, first), { at: last[0]?.at ?? 0, lane: "", kind: "note", text }, ...last];
+/** Drops the oldest messages and timers until the rest fits, and then the oldest of any kind. */
+function fitRecord(rows: readonly TraceRow[]): TraceRow[] {
+  const isChatter = ({ kind }: TraceRow): boolean => ["message", "lost", "timer"].includes(kind);
+  const last = rows.slice(-LAST_ROWS);
+  const earlier = rows.slice(0, -LAST_ROWS);
+  const byValue = [
+    ...earlier.filter(isChatter),
+    ...earlier.filter((row) => !isChatter(row)),
+    ...last,
+  ];
+  const kept = new Set<TraceRow>();
+  let length = 0;
+  for (const row of byValue.toReversed()) {
+    length += JSON.stringify(row).length;
+    if (length > MAX_JSON_LENGTH) break;
+    kept.add(row);
+  }
+  return rows.filter((row) => kept.has(row));
 }
 
 /** The events worth showing when no single event ended the run. */
@@ -88,61 +95,6 @@ const NOTABLE_KINDS: readonly EventKind[] = [
   "pause",
   "skew",
 ];
-
-const EFFECTS: Readonly<Record<string, string>> = { commit: "write", recv: "message" };
-
-function rowOf(event: TraceEvent, byIndex: ReadonlyMap<number, TraceEvent>): TraceRow | undefined {
-  const { at, node: lane, kind, data, note, peer } = event;
-  const row = (as: RowKind, text: string): TraceRow => ({ at, lane, kind: as, text });
-  const arrow = (as: RowKind, text: string): TraceRow => {
-    const sentAt = byIndex.get(event.cause)?.at ?? at;
-    return { ...row(as, text), ...(peer === undefined ? {} : { from: peer, sentAt }) };
-  };
-  switch (kind) {
-    case "deliver":
-      return arrow("message", label(data));
-    case "lost":
-      return arrow("lost", `${label(data)} is ${note === "cut" ? "cut off" : "lost"}`);
-    case "dead":
-      return arrow("lost", `${label(data)} finds nobody`);
-    case "request":
-      return arrow("client", `asks ${label(data)}`);
-    case "return":
-      return arrow("client", `answers ${label(data)}`);
-    case "boot":
-      return data === 1 ? undefined : row("boot", `restarts (boot ${label(data)})`);
-    case "crash":
-      return row(
-        "crash",
-        note === undefined ? "crashes" : `crashes right after this ${EFFECTS[note] ?? note}`,
-      );
-    case "skipped":
-      return undefined;
-    case "pause":
-      return row("note", "pauses");
-    case "resume":
-      return row("note", "resumes");
-    case "skew":
-      return row("note", `its clock jumps by ${label(data)} ms`);
-    case "timer":
-      return row("timer", `timer ${note ?? ""}`);
-    case "write":
-      return row("write", `stores ${note ?? ""} = ${label(data, 40)}`);
-    case "delete":
-      return row("write", `deletes ${note ?? ""}`);
-    case "emit":
-      return row("output", `outputs ${label(data)}`);
-    case "give-up":
-      return row("client", `stops waiting for ${peer ?? ""}`);
-    case "unreachable":
-      return row("client", `finds ${peer ?? ""} down`);
-    // These are shown at the receiving end.
-    case "send":
-    case "invoke":
-    case "reply":
-      return undefined;
-  }
-}
 
 function settingOf({ nodes, profile, seed }: Scenario<unknown, unknown>): string {
   const { base, jitter, drop, dup, crash } = profile;

@@ -1,12 +1,14 @@
 import type { Json } from "../node.ts";
 
-const MAX_LENGTH = 60;
+const MAX_LENGTH = 300;
 
 /** Formats a message compactly: `vote(term 2, granted true)`. */
-export function label(data: Json | undefined, maxLength: number = MAX_LENGTH): string {
-  if (data === undefined) return "";
-  const text = formatMessage(data);
-  return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
+export function label(data: Json | undefined): string {
+  return data === undefined ? "" : clip(formatMessage(data));
+}
+
+export function clip(text: string): string {
+  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text;
 }
 
 function formatMessage(data: Json): string {
