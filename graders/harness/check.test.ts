@@ -34,13 +34,29 @@ describe("check.property", () => {
     });
   });
 
-  test("reports that shrinking ran out of time", async () => {
-    const slow = (n: number): void => {
-      for (const until = performance.now() + 300; performance.now() < until;);
-      equal(n < 100, true, "n");
-    };
-    const record = await judge((check) => check.property("p", meta, fc.nat(2 ** 30), slow));
-    expect(record).toMatchObject({ outcome: "violated", cutShort: true });
+  test("shrinks for a counted number of runs, however long they take", async () => {
+    const endless = new (class extends fc.Arbitrary<number> {
+      generate = () => new fc.Value(0, undefined);
+      canShrinkWithoutContext = (n: unknown): n is number => typeof n === "number";
+      shrink = (n: number) => fc.Stream.of(new fc.Value(n + 1, undefined));
+    })();
+    const fail = (n: number): void => equal(n, -1, "n");
+    const record = await judge((check) => check.property("p", meta, endless, fail));
+    expect(record).toMatchObject({ outcome: "violated", shrinks: 999, failure: { input: "999" } });
+    expect(record.cutShort).toBeUndefined();
+  });
+
+  test("shows the async input that was still running when time ran out", async () => {
+    let release = (): void => {};
+    const stuck = new Promise<void>((resolve) => (release = resolve));
+    const examples = ["quick", "stuck"];
+    const record = await judge((check) =>
+      check.property("p", { ...meta, limitMs: 200, examples }, fc.string(), async (input) => {
+        if (input === "stuck") await stuck;
+      }),
+    );
+    release();
+    expect(record).toMatchObject({ outcome: "too-slow", failure: { input: '"stuck"' } });
   });
 
   test("tries its examples first", async () => {

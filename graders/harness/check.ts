@@ -178,7 +178,7 @@ export class Check {
         });
       },
       {
-        explain: (input, isOver) => explainFailure(input as Scenario<Req, Setup>, spec, isOver),
+        explain: (input, isLate) => explainFailure(input as Scenario<Req, Setup>, spec, isLate),
         runOnce: (input) => judgeScenario(input as Scenario<Req, Setup>, spec),
       },
     );

@@ -11,7 +11,9 @@ import { withGuard } from "./ambient-guard.ts";
 import { inputSize } from "./input-size.ts";
 import { forgetPrinted, printed } from "./printed.ts";
 import type { Guard, Judge, Runner, TableRow } from "./runner.ts";
+import { explainBackstop, limitByEvents, limitBySize, SHRINK_BACKSTOP_MS } from "./shrink-limit.ts";
 import { emit } from "./sink.ts";
+import { timeRuns } from "./time-runs.ts";
 import { StepThrew, Violation, stringify } from "./violation.ts";
 import { inputAt, reportingPaths } from "./walk.ts";
 
@@ -43,10 +45,8 @@ interface Trial {
 const NO_SUCH_RUN: Judged = { outcome: "held", runs: 0, shrinks: 0 };
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
-const SHRINK_MS = 2_000;
-const EXPLAIN_MS = 1_500;
 
-const { check } = fc;
+const { check, PreconditionFailure } = fc;
 const now = performance.now.bind(performance);
 /** fast-check reads a seed as a signed 32-bit integer. */
 const signed = (seed: number): number => seed | 0;
@@ -126,18 +126,7 @@ async function judgeRandom(
   // The input that fails last is the smallest.
   let output = "";
   const onFail = (): void => void (output = printed());
-  const slowest = { ms: -1, input: undefined as unknown };
-  const timed: Guard = (body, input) => {
-    const startedMs = now();
-    const done = (): void => {
-      const ms = now() - startedMs;
-      if (ms > slowest.ms) Object.assign(slowest, { ms, input });
-    };
-    const result = withGuard(body);
-    if (result instanceof Promise) return result.finally(done) as typeof result;
-    done();
-    return result;
-  };
+  const { guard: timed, slowest } = timeRuns(now);
   const base = {
     seed,
     numRuns: numRuns + examples.length,
@@ -159,35 +148,36 @@ async function judgeRandom(
   const { counterexample, counterexamplePath: path } = search;
   if (counterexample === null || path === null) {
     const place = `in run ${search.numRuns + 1} of ${numRuns}`;
-    const size = inputSize(slowest.input);
-    const ms = Math.round(slowest.ms);
-    const took = `the input shown took longest: ${ms} ms${size === undefined ? "" : `, ${size}`}`;
-    const what = `still running after ${limitMs} ms, ${place}; ${took}`;
-    const failure = { what, input: stringify(slowest.input) };
+    const { ms, input } = slowest();
+    const size = inputSize(input);
+    const took = `${Math.round(ms)} ms${size === undefined ? "" : `, ${size}`}`;
+    const what = `still running after ${limitMs} ms, ${place}; the input shown took longest: ${took}`;
+    const failure = { what, input: stringify(input) };
     return { outcome: "too-slow", runs: search.numRuns, shrinks: 0, failure };
   }
   onShrinking();
-  // Shrinking has a separate time limit, so a failure that is found late is still minimized.
+  const mayRun = judge.explain ? limitByEvents() : limitBySize(counterexample[0], numRuns);
+  const reported = reportingPaths(withGuard, path, onRun, onFail);
+  let isSpent = false;
+  const limited: Guard = (body, input) => {
+    isSpent = !mayRun(input);
+    if (isSpent) throw new PreconditionFailure(true);
+    return reported(body, input);
+  };
   const shrunk =
     shrinks && only === undefined
-      ? await check(judge.property(reportingPaths(withGuard, path, onRun, onFail)), {
+      ? await check(judge.property(limited), {
           ...base,
           path,
-          interruptAfterTimeLimit: SHRINK_MS,
+          interruptAfterTimeLimit: SHRINK_BACKSTOP_MS,
         })
       : search;
   const smallest = shrunk.counterexample === null ? search : shrunk;
   const [input] = smallest.counterexample ?? counterexample;
-  let cutShort = shrunk.interrupted;
-  const explainUntil = now() + EXPLAIN_MS;
-  const isOver = (graceMs = 0): boolean => {
-    const isLate = now() > explainUntil + graceMs;
-    cutShort ||= isLate;
-    return isLate;
-  };
-  const explained = briefly
-    ? undefined
-    : judge.explain && withGuard(() => judge.explain?.(input, isOver));
+  const explain = briefly ? undefined : judge.explain;
+  const isLate = explainBackstop(now, onShrinking);
+  const explained = explain && withGuard(() => explain(input, isLate));
+  const cutShort = (shrunk.interrupted && !isSpent) || (explain !== undefined && isLate());
   const { error = smallest.errorInstance, input: small = input } = explained ?? {};
   const { outcome, failure } = describe(error, stringify(small), explained ? printed() : output);
   return {

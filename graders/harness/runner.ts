@@ -15,10 +15,7 @@ export type Judge =
       /** The fixed inputs that `property` takes after its declared runs. */
       readonly sweep?: (() => readonly unknown[]) | undefined;
       /** Shrinks a failing input with a custom strategy and traces its run. */
-      readonly explain?: (
-        input: unknown,
-        isOver: (graceMs?: number) => boolean,
-      ) => Explained | undefined;
+      readonly explain?: (input: unknown, isLate: () => boolean) => Explained | undefined;
       /** Judges an input that `explain` returned, in a single run. */
       readonly runOnce?: (input: unknown) => void;
     }

@@ -82,7 +82,7 @@ export const PropertyRecord = z.strictObject({
   seed: z.int(),
   /** fast-check's path to the counterexample, or the row of a table; replays it together with the seed. */
   path: z.string().optional(),
-  /** Shrinking or explaining ran out of time, so the size of the failure depends on the machine. */
+  /** The subject was too slow to finish shrinking, so the failure's size depends on the machine. */
   cutShort: z.boolean().optional(),
   failure: Failure.optional(),
 });
@@ -107,7 +107,7 @@ export const SpecRecord = z.discriminatedUnion("t", [
     stack: z.string().optional(),
   }),
   z.strictObject({ t: z.literal("started"), subject: z.string(), id: z.string() }),
-  /** A counterexample was found. Shrinking it has a separate time limit. */
+  /** A counterexample was found. Shrinking has its own deadline, which each such record renews. */
   z.strictObject({ t: z.literal("shrinking"), subject: z.string(), id: z.string() }),
   PropertyRecord,
   /** A shared built-in was changed. */

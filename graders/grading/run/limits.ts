@@ -6,8 +6,8 @@ export const LIMITS = {
   loadMs: 4_000,
   /** Added to a property's own limit, which is checked only between runs. */
   graceMs: 1_500,
-  /** Time to shrink and explain a counterexample. */
-  shrinkMs: 4_500,
+  /** How long shrinking may stay silent. Longer than the harness's own backstop. */
+  shrinkMs: 6_500,
   /** Time for the test runner to shut down after the last property. */
   teardownMs: 5_000,
   heapMb: 256,

@@ -4,10 +4,13 @@ import type { Scenario } from "../../kit/sim/scenario.ts";
 import { simulate } from "../../kit/sim/simulate.ts";
 import { buildTrace, type Trace } from "../../kit/sim/trace/build-trace.ts";
 import { forgetPrinted } from "../printed.ts";
+import { limitByEvents } from "../shrink-limit.ts";
 import { judgeRun, runOptions, type SimulationSpec } from "./judge-run.ts";
 import { variantsOf } from "./stories.ts";
 
-const TRIM_MS = 500;
+/** In simulated events. */
+const MAX_SHRINK_WORK = 350_000;
+const MAX_TRIM_WORK = 150_000;
 
 /** A simulation failure, shrunk and traced. */
 export interface Explained {
@@ -18,12 +21,13 @@ export interface Explained {
 
 /**
  * Shrinks a failing scenario and traces its run. Undefined if a single run passes, which means that
- * only the repeatability check failed.
+ * only the repeatability check failed. The result depends on the scenario alone, unless `isLate`
+ * stops it.
  */
 export function explainFailure<Req, Setup, Options>(
   failed: Scenario<Req, Setup>,
   spec: SimulationSpec<Req, Setup, Options>,
-  isOver: (graceMs?: number) => boolean,
+  isLate: () => boolean,
 ): Explained | undefined {
   const first = firstFailure(failed, spec);
   if (first === undefined) return undefined;
@@ -33,8 +37,10 @@ export function explainFailure<Req, Setup, Options>(
     const { run, error } = attempt(candidate, spec, "off");
     return nameOf(error) === kind ? run.injected : undefined;
   };
-  const shrunk = shrinkScenario(scenario, fails, { isOver });
-  const input = isOver() ? trimScenario(shrunk, fails, () => isOver(TRIM_MS)) : shrunk;
+  const mayShrink = limitByEvents(MAX_SHRINK_WORK);
+  const shrunk = shrinkScenario(scenario, fails, { isOver: () => !mayShrink() || isLate() });
+  const mayTrim = limitByEvents(MAX_TRIM_WORK);
+  const input = mayShrink() ? shrunk : trimScenario(shrunk, fails, () => !mayTrim() || isLate());
   const { run, error = first.error } = attempt(input, spec, "full");
   const last = run.outcome === "threw" ? run.trace.at(-1)?.index : run.violation?.event;
   return { error, input, story: buildTrace(input, run, last) };

@@ -18,7 +18,7 @@ const NOISE_TRIED = 400;
 export interface ShrinkLimits {
   /** The maximum number of scenarios to try; default 4,000. */
   readonly runs?: number;
-  /** Returns true when time is up; default: never. */
+  /** Returns true when no more may be tried; default: never. */
   readonly isOver?: () => boolean;
 }
 
@@ -57,7 +57,7 @@ export function shrinkScenario<Req, Setup>(
 }
 
 /**
- * A quick fallback for when time has run out. It sticks to this one run and removes progressively
+ * A quick fallback for when shrinking has reached its limit. It sticks to this one run and removes progressively
  * smaller groups of operations and faults, starting from the end. It keeps its progress when
  * stopped.
  */
