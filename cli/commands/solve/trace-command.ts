@@ -16,6 +16,7 @@ import { untilInterrupted } from "../../ui/terminal/interrupt.ts";
 import { LiveLine } from "../../ui/terminal/live-line.ts";
 import { createStyle } from "../../ui/terminal/style.ts";
 import { wrap } from "../../ui/terminal/wrap.ts";
+import { foldIdleTimers } from "../../ui/trace/fold-idle-timers.ts";
 import { traceMermaid } from "../../ui/trace/trace-mermaid.ts";
 import { traceText } from "../../ui/trace/trace-text.ts";
 import type { ArgsOf } from "../args-of.ts";
@@ -41,10 +42,10 @@ export async function run(ctx: CliContext, given: ArgsOf<typeof DEBUG>): Promise
   } finally {
     line.clear();
   }
-  const { title, story } = traced;
+  const { title, story, remark } = traced;
   if (args.html !== undefined && story !== undefined) {
     const { traceHtml } = await import("../../ui/trace/trace-html.ts");
-    const page = writePage(ctx.cwd, args.html, traceHtml(title, story));
+    const page = writePage(ctx.cwd, args.html, traceHtml(title, story, remark));
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }
   ctx.stdout.write(
@@ -54,7 +55,7 @@ export async function run(ctx: CliContext, given: ArgsOf<typeof DEBUG>): Promise
 }
 
 function formatJson({ story, remark }: TracedRun, kata: string): string {
-  const mermaid = story === undefined ? undefined : traceMermaid(story);
+  const mermaid = story === undefined ? undefined : traceMermaid(foldIdleTimers(story));
   return `${JSON.stringify({ schemaVersion: 1, kata, remark, story, mermaid }, null, 2)}\n`;
 }
 
@@ -63,12 +64,12 @@ function formatText(
   { mermaid }: Args,
   { title, story, remark }: TracedRun,
 ): string {
-  if (mermaid === true && story !== undefined) return `${traceMermaid(story)}\n`;
+  if (mermaid === true && story !== undefined) return `${traceMermaid(foldIdleTimers(story))}\n`;
   const style = createStyle(ctx.color);
   const width = Math.min(ctx.columns, 100);
   const blocks = [
     style.bold(wrap(title, width)),
-    story === undefined ? "" : traceText(story, style, width),
+    story === undefined ? "" : traceText(foldIdleTimers(story), style, width),
     remark === undefined ? "" : wrap(remark, width, "  "),
   ];
   return `${blocks.filter((block) => block !== "").join("\n")}\n`;

@@ -23,7 +23,7 @@ const TRACE_OPTIONS = [
   },
   {
     flags: "--html <file>",
-    help: "also write the trace as a page with a diagram",
+    help: "also write the trace as a page to step through",
     implies: AS_TRACE,
   },
   { flags: "--json", help: "print the trace as JSON", implies: AS_TRACE },

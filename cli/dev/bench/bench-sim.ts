@@ -11,7 +11,7 @@ import {
 } from "../../../graders/kit/sim/protocols/raft.ts";
 import { simulate } from "../../../graders/kit/sim/simulate.ts";
 import type { EventKind, Invariant } from "../../../graders/kit/sim/trace-event.ts";
-import { traceSvg } from "../../ui/trace/trace-svg.ts";
+import { traceDiagram } from "../../ui/trace/trace-diagram.ts";
 import { benchCheckers } from "./bench-checkers.ts";
 import { killRates } from "./kill-rates.ts";
 import { specTimes } from "./spec-times.ts";
@@ -108,11 +108,8 @@ function explainOne(): void {
   );
   const { counterexample } = fc.check(property, { numRuns: 2_000, seed: 20_260_101 });
   if (counterexample === null) throw new Error("the planted bug survived");
-  const until = performance.now() + 1_500;
-  const explained = explainFailure(counterexample[0], raft("forgets-vote"), () => {
-    return performance.now() > until;
-  });
-  if (explained === undefined || traceSvg(explained.story).length === 0)
+  const explained = explainFailure(counterexample[0], raft("forgets-vote"), () => false);
+  if (explained === undefined || traceDiagram(explained.story).length === 0)
     throw new Error("no diagram");
 }
 

@@ -21,7 +21,7 @@ test("a failure of a cluster is a story, a page and a token that tells it again"
   expect(story?.faults).toHaveLength(1);
   expect(story?.rows.at(-1)?.text).toBe("outputs heard(word a)");
   const page = readFileSync(join(cwd, "r.html"), "utf8");
-  expect(page).toContain("<svg");
+  expect(page).toContain('<div class="story"');
   expect(page).toContain("sequenceDiagram");
 
   const trace = ["trace", "whisper", "--file", file, "--replay", failed?.replay ?? ""];

@@ -138,7 +138,10 @@ function failureOf(report: GradeReport, property: PropertyResult): object[] {
       steps: steps?.slice(-MAX_STEPS).map((step) => clip(step, MAX_VALUE_LENGTH)),
       firstStep: omitted + 1,
       more: omitted > 0 ? omitted : undefined,
-      story: story === undefined ? undefined : traceSection(story),
+      story:
+        story === undefined
+          ? undefined
+          : traceSection(story, `${failure.what} ${failure.actual ?? ""}`),
       replay: replay === undefined ? undefined : replayCommand(report, replay),
       debug: replay === undefined ? undefined : replayCommand(report, replay, "debug"),
       printed: withoutControls(failure.printed ?? ""),

@@ -25,7 +25,7 @@ svg.chart .bar { fill: var(--mine); } svg.chart .mark.mine.hollow, svg.chart .ma
   :root { color-scheme: light; --ink: #000; --soft: #333; --line: #999; --bad: #8f1d16; --good: #0d4a1f; --paper: #fff;
     --mine: #14457d; --warn: #6b3600; }
   body { margin: 0; max-width: none; font-size: 11pt; } section, figure, tr, svg { break-inside: avoid; }
-  h2, h3 { break-after: avoid; } .scroll { overflow: visible; } svg.story { max-width: 100%; height: auto; }
+  h2, h3 { break-after: avoid; } .scroll { overflow: visible; }
   details::details-content { content-visibility: visible; block-size: auto; } summary { list-style: none; }
 }
 `;

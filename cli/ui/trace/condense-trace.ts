@@ -1,51 +1,128 @@
-import type { Trace } from "../../../graders/index.ts";
+import { plural, type Trace } from "../../../graders/index.ts";
+import { failureTerms, wordsIn, type FailureTerms } from "./failure-terms.ts";
 
 type Row = Trace["rows"][number];
 
-const MAX_ROWS = 24;
-const MAX_FAULTS = 4;
+const TARGET_ROWS = 20;
+/** Essential rows may exceed the target, up to this many. */
+const MAX_ROWS = 30;
+const MAX_FAULTS = 8;
+/** What is left of an 80-column line after a row's time and route. */
+const TEXT_LENGTH = 56;
+const ESSENTIAL = 100;
 /** What clients and the spec see matters most, then what went wrong on the way. */
 const WEIGHT: Readonly<Record<Row["kind"], number>> = {
-  client: 3,
-  output: 3,
-  crash: 3,
-  boot: 2,
-  note: 2,
+  crash: 7,
+  boot: 12,
+  output: 4,
+  client: 4,
+  note: 3,
+  write: 3,
   lost: 1,
-  write: 1,
-  message: 0,
-  timer: 0,
+  message: 1,
+  timer: -2,
 };
 
 /**
- * Shortens a trace to fit a screen, or returns it unchanged if it fits. Keeps the last rows, and
- * ranks the others by kind, by whether they mention a value in the failure, and by how late they are.
+ * Shortens a trace to fit a screen, or returns it unchanged if it fits. It keeps the last row, the
+ * faults, and every write or delete of the failing key, and fills up with the rows that are closest
+ * to the failure. If even the essential rows do not fit, it says how many are missing.
  */
-export function condenseTrace(trace: Trace, failure: string): Trace {
-  const { rows, faults } = trace;
-  if (rows.length <= MAX_ROWS && faults.length <= MAX_FAULTS) return trace;
-  const named = new Set(valuesIn(failure).filter((value) => !trace.lanes.includes(value)));
-  const weigh = ({ kind, lane, text }: Row, index: number): number => {
-    if (index >= rows.length - 3) return Infinity;
-    // A note on how many rows are left out would no longer be true.
-    if (lane === "") return -1;
-    const isNamed = valuesIn(text).some((value) => named.has(value));
-    return WEIGHT[kind] + (isNamed ? 2 : 0) + (3 * index) / rows.length;
-  };
-  const weights = rows.map(weigh);
-  const heaviest = [...rows.keys()]
-    .sort((a, b) => Number(weights[b]) - Number(weights[a]))
-    .slice(0, MAX_ROWS);
-  const more = `… and ${faults.length - MAX_FAULTS + 1} more`;
-  return {
-    ...trace,
-    rows: rows.filter((_, index) => heaviest.includes(index)),
-    faults: faults.length <= MAX_FAULTS ? faults : [...faults.slice(0, MAX_FAULTS - 1), more],
-    hidden: 0,
-  };
+export function condenseTrace(trace: Trace, failure: string, maxRows: number = MAX_ROWS): Trace {
+  const { faults } = trace;
+  const targetRows = Math.min(TARGET_ROWS, maxRows);
+  if (trace.rows.length <= targetRows && faults.length <= MAX_FAULTS) return trace;
+  const rows = mergeCopies(trace.rows);
+  const terms = failureTerms(trace, failure);
+  const weights = weighRows(rows, terms);
+  const essentialCount = weights.filter((weight) => weight >= ESSENTIAL).length;
+  const heaviest = new Set(
+    [...rows.keys()]
+      .sort((a, b) => Number(weights[b]) - Number(weights[a]))
+      .slice(0, Math.min(Math.max(essentialCount, targetRows), maxRows)),
+  );
+  const kept = rows
+    .filter((_, index) => heaviest.has(index))
+    .map((row) => ({ ...row, text: aroundValue(row.text, terms.values) }));
+  const missing = essentialCount - maxRows;
+  if (missing > 0) {
+    const text = `… ${missing} more ${plural(missing, "row")} about faults and writes did not fit`;
+    kept.unshift({ at: 0, lane: "", kind: "note", text });
+  }
+  return { ...trace, rows: kept, faults: condenseFaults(faults), hidden: 0 };
 }
 
-/** Words with a digit: `v15`, `t2`, `7`. */
-function valuesIn(text: string): string[] {
-  return text.split(/\W+/).filter((word) => /\d/.test(word));
+/** Replicas that store the same thing at the same time share a row. */
+function mergeCopies(rows: readonly Row[]): Row[] {
+  const copies = new Map<Row, string[]>();
+  const firsts = new Map<string, Row>();
+  for (const row of rows) {
+    const what = `${row.at} ${row.text}`;
+    const first = row.stored?.value === undefined ? undefined : firsts.get(what);
+    if (first !== undefined && first.lane !== row.lane) copies.get(first)?.push(row.lane);
+    else {
+      firsts.set(what, row);
+      copies.set(row, []);
+    }
+  }
+  return [...copies].map(([row, lanes]) => {
+    if (lanes.length === 0) return row;
+    return { ...row, text: `${row.text}, also ${[...new Set(lanes)].join("+")}` };
+  });
+}
+
+function weighRows(rows: readonly Row[], { keys, values }: FailureTerms): number[] {
+  const seen = new Set<string>();
+  const isFirst = (what: string): boolean => !seen.has(what) && seen.add(what).has(what);
+  const lastAtLane = new Map<string, number>();
+  const weights: number[] = [];
+  for (const [index, row] of rows.entries()) {
+    const { kind, lane, from, text } = row;
+    const hasValue = wordsIn(text).some((word) => values.has(word));
+    // Without keys, as in an election, the failure's values stand in for one.
+    const isOnTopic =
+      keys.length > 0 ? keys.some((key) => row.keys?.includes(key)) : hasValue || values.size === 0;
+    const isNew = isFirst(`${from} ${lane} ${text}`);
+    // A cut or a held link hits many messages, and the first shows it.
+    const isFault =
+      row.fault === true &&
+      (from === undefined || isFirst(`${from} ${lane} ${kind}`) || (isOnTopic && isNew));
+    const isSeenOutside = kind === "output" || (kind === "client" && hasValue);
+    const isEssential = isFault || (isOnTopic && (kind === "write" || isSeenOutside));
+    const relevance = (isOnTopic ? 3 : 0) + (hasValue ? 3 : 0) + (row.offPath === true ? 0 : 1);
+    const rank = WEIGHT[kind] + relevance - (isNew ? 0 : 3) + (3 * index) / rows.length;
+    weights.push(Math.max(0, rank) + (isEssential ? ESSENTIAL : 0));
+    if (kind !== "write") {
+      if (kind !== "lost") lastAtLane.set(lane, index);
+      continue;
+    }
+    // A delete says nothing of why it happened; the event that it follows does.
+    const cause = lastAtLane.get(lane);
+    if (!isOnTopic || cause === undefined || !text.startsWith("deletes")) continue;
+    weights[cause] = ESSENTIAL + rank;
+  }
+  return weights.map((weight, index) => (index === rows.length - 1 ? Infinity : weight));
+}
+
+/** Shortens a long text so that a value stays in sight: one of the failure, or else any like `v4`. */
+function aroundValue(text: string, values: ReadonlySet<string>): string {
+  if (text.length <= TEXT_LENGTH) return text;
+  const pairs = [...text.matchAll(/\w+ (\w+)(?=[,)}\]])/g)];
+  const pair =
+    pairs.findLast(([, value = ""]) => values.has(value)) ??
+    pairs.findLast(([, value = ""]) => /^(?![nc]\d)[a-z]+\d+$/.test(value));
+  if (pair === undefined) return text;
+  const [fate = ""] = /[^)}\]]*$/.exec(text) ?? [];
+  const end = `… ${pair[0]}${fate}`;
+  const headLength = TEXT_LENGTH - end.length;
+  return pair.index <= headLength || headLength < 16 ? text : text.slice(0, headLength) + end;
+}
+
+/** Faults of single messages are the first to go: there can be hundreds. */
+function condenseFaults(faults: string[]): string[] {
+  const ofOneMessage = faults.filter((fault) => /^\d/.test(fault));
+  const others = faults.filter((fault) => !/^\d/.test(fault));
+  if (faults.length <= MAX_FAULTS) return faults;
+  const shown = [...others, ...ofOneMessage].slice(0, MAX_FAULTS - 1);
+  return [...shown, `… and ${faults.length - shown.length} more`];
 }

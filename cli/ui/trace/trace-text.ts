@@ -27,13 +27,13 @@ export function traceText(
     const maxWidth = Math.max(40, width - textWidth(first));
     const shown =
       truncatesRows && textWidth(full) > maxWidth
-        ? `${truncate(full, maxWidth - 13)}…${truncateStart(full, 12)}`
+        ? `${truncate(full, maxWidth - 17)}…${truncateStart(full, 16)}`
         : full;
     const text = wrap(shown, width, first, " ".repeat(textWidth(first)));
-    lines.push(paint(row.kind, text, style));
+    lines.push(paint(row, text, style));
   }
   if (hidden > 0) {
-    const count = hidden === 1 ? "1 unrelated event is" : `${hidden} unrelated events are`;
+    const count = hidden === 1 ? "1 event is" : `${hidden} events are`;
     lines.push(style.dim(wrap(`(${count} left out)`, width, "  ")));
   }
   return lines.join("\n");
@@ -52,8 +52,8 @@ function field(name: string, value: string, width: number): string {
   );
 }
 
-function paint(kind: Trace["rows"][number]["kind"], text: string, style: Style): string {
-  if (kind === "crash" || kind === "lost") return style.red(text);
+function paint({ kind, fault }: Trace["rows"][number], text: string, style: Style): string {
+  if (fault === true || kind === "crash" || kind === "lost") return style.red(text);
   if (kind === "output") return style.bold(text);
   return kind === "timer" || kind === "note" ? style.dim(text) : text;
 }

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import type { Trace } from "../../../graders/index.ts";
 import { createStyle } from "../terminal/style.ts";
-import { condenseTrace } from "./condense-trace.ts";
+import { foldIdleTimers } from "./fold-idle-timers.ts";
+import { traceDiagram } from "./trace-diagram.ts";
 import { traceHtml } from "./trace-html.ts";
 import { traceMermaid } from "./trace-mermaid.ts";
-import { traceSvg } from "./trace-svg.ts";
 import { traceText } from "./trace-text.ts";
 
 const trace: Trace = {
@@ -35,7 +35,7 @@ test("as text: setting, faults, one event per line", () => {
       "          10  n1 -> n0  ack is lost",
       "                        … 7 rows are left out here",
       "          12  n1        outputs stored(key a)",
-      "  (3 unrelated events are left out)",
+      "  (3 events are left out)",
     ].join("\n"),
   );
 });
@@ -69,34 +69,38 @@ test("as Mermaid: at most 60 lines, the oldest folded", () => {
   expect(lines.at(-1)).toBe("  Note over n0: 199 ms timer tick");
 });
 
-test("as a diagram: a line for each lane, an arrow for each message, no external resources", () => {
-  const svg = traceSvg(trace);
-  expect(svg.match(/class="lane"/g)).toHaveLength(3);
-  expect(svg.match(/class="arrow"/g)).toHaveLength(2);
-  expect(svg.match(/class="lost"/g)).toHaveLength(1);
-  expect(svg.replace('xmlns="http://www.w3.org/2000/svg"', "")).not.toMatch(/https?:|<script|href/);
+test("as a diagram: an arrow in its own row for each message, from sender to receiver", () => {
+  const rows = traceDiagram(trace).split("\n").slice(3, -1);
+  expect(rows.map((row) => /<i class="(.*?)"/.exec(row)?.[1])).toEqual([
+    "arrow right",
+    "spot",
+    "arrow right",
+    "arrow left",
+    undefined,
+    "spot",
+  ]);
+  expect(rows[3]).toContain("--left:50.00%;--span:33.33%");
 });
 
 test("as a page: an attempt's text cannot become markup", () => {
-  const rows = [{ at: 1, lane: "n0", kind: "note", text: "<img src=x onerror=alert(1)>" } as const];
-  const page = traceHtml("<b>kata</b>", { ...trace, rows });
+  const text = '"><img src=x onerror=alert(1)>';
+  const stored = { name: text, value: text };
+  const rows = [{ at: 1, lane: "n0", kind: "write" as const, text, stored, keys: [text] }];
+  const page = traceHtml("<b>kata</b>", { ...trace, rows }, text);
   expect(page).not.toContain("<img");
   expect(page).not.toContain("<b>kata");
   expect(page).toContain("&lt;img src=x onerror=alert(1)&gt;");
 });
 
-test("a long trace fits a screen, and keeps its end and the value that the failure names", () => {
-  const rows = Array.from({ length: 60 }, (_, at) => {
-    return { at, lane: "n0", kind: "write" as const, text: `v${at} ${"long ".repeat(30)}` };
+test("timers that do nothing are counted, and one that sends is kept", () => {
+  const timers = [1, 2, 3, 4, 5].map((at) => {
+    return { at, lane: "n0", kind: "timer", text: "timer retry" } as const;
   });
-  const brief = condenseTrace({ ...trace, rows, faults: Array(90).fill("lost") }, "x is v3");
-  expect([brief.rows[0]?.at, brief.rows.at(-1)?.at, brief.faults.at(-1)]).toEqual([
-    3,
-    59,
-    "… and 87 more",
+  const sent = { at: 10, lane: "n1", kind: "message", text: "put", from: "n0", sentAt: 5 } as const;
+  const { rows } = foldIdleTimers({ ...trace, rows: [...timers, sent] });
+  expect(rows.map(({ text }) => text)).toEqual([
+    "4 timers send and store nothing, 1 to 4 ms",
+    "timer retry",
+    "put",
   ]);
-  expect(
-    traceText(brief, createStyle(false), 80, { truncatesRows: true }).split("\n"),
-  ).toHaveLength(30);
-  expect(condenseTrace(trace, "")).toBe(trace);
 });
