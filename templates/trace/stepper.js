@@ -6,13 +6,12 @@ const panel = stepper.querySelector("aside");
 const [back, forward, filter, position] = ["back", "forward", "key", "position"].map((id) =>
   document.getElementById(id),
 );
-const allKeys = [...new Set(steps.flatMap(({ keys = [] }) => keys))].sort();
 /** These have no key, but can explain the history of any. */
 const ALWAYS_SHOWN = new Set(["crash", "boot", "note", "output"]);
 let current = 0;
 
 function matches({ keys = [] }) {
-  return filter.selectedIndex === 0 || keys.includes(allKeys[filter.selectedIndex - 1]);
+  return filter.selectedIndex === 0 || keys.includes(filter.value);
 }
 
 function shownSteps() {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import axe from "axe-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { traceHtml } from "../../ui/trace/trace-html.ts";
 import { Browser, findBrowser } from "./browser.ts";
 import { runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
@@ -122,7 +123,7 @@ test("a page of what was not run says why", () => {
   expect(html("denied")).toMatch(/<h2>Not allowed<\/h2>[\s\S]*tally\.ts:1:8/);
 });
 
-test("a page of a cluster has the space-time diagram", () => {
+test("a page of a cluster has the diagram", () => {
   expect(html("cluster")).toContain('class="story"');
 });
 
@@ -180,6 +181,35 @@ describe.skipIf(command === undefined)("in a browser", () => {
     const height = "document.querySelector('details pre').getBoundingClientRect().height";
     expect(await browser.evaluate(height)).toBeGreaterThan(20);
     await browser.send("Emulation.setEmulatedMedia", { media: "", features: [] });
+  });
+
+  test("the trace page steps through storage, and filters by key", async () => {
+    const rows = [
+      { name: "hint", value: "v1", key: "x" },
+      { name: "other", value: "v2", key: "y" },
+      { name: "hint", key: "x" },
+    ].map(({ key, ...stored }, at) => {
+      return { at, lane: "n0", kind: "write" as const, text: "writes", stored, keys: [key] };
+    });
+    const file = join(downloads, "trace.html");
+    const trace = { setting: "1 node", faults: [], lanes: ["n0"], rows, hidden: 0 };
+    writeFileSync(file, traceHtml("trace", trace));
+    await browser.visit(pathToFileURL(file).href);
+    const storageAfter = (action: string): Promise<unknown> =>
+      browser.evaluate(`${action};
+        [...document.querySelectorAll(".storage li")].map((li) => [li.textContent, li.className])`);
+    const next = "document.getElementById('forward').click()";
+    expect(await storageAfter(next)).toEqual([
+      ["hint = v1", ""],
+      ["other = v2", "changed"],
+    ]);
+    const onlyX =
+      "Object.assign(document.getElementById('key'), { value: 'x' }).dispatchEvent(new Event('change'))";
+    expect(await storageAfter(`${onlyX}; ${next}`)).toEqual([["hint = v1", "changed deleted"]]);
+    expect(await seriousFaults(browser, axe.source)).toEqual([]);
+    const left =
+      "document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }))";
+    expect(await storageAfter(left)).toEqual([["hint = v1", "changed"]]);
   });
 
   test("no page is wider than a narrow window", async () => {
