@@ -12,12 +12,12 @@ test("a plan is begun, followed and caught up with", async () => {
   expect(await user.kata("plan")).toContain(", if you start today:");
   user.today = "2026-11-22";
   expect(await user.kata("plan", "--start", "2026-11-21")).toContain("day 2 of 35, Scaling");
-  expect(await user.kata("plan")).toMatch(/^ {4}kata start token-bucket \(about 25 min\)$/m);
+  expect(await user.kata("plan")).toMatch(/^ {4}kata start token-bucket \(about 30 min\)$/m);
 
   user.today = "2026-11-25";
   const missed = await user.kata("plan", "--minutes", "600");
-  expect(missed).toMatch(/^ {2}~ kata start token-bucket \(about 25 min, from day 1\.2\)$/m);
-  expect(missed).toMatch(/^ {2}~ kata start lru-cache \(about 25 min, from day 1\.4\)$/m);
+  expect(missed).toMatch(/^ {2}~ kata start token-bucket \(about 30 min, from day 1\.2\)$/m);
+  expect(missed).toMatch(/^ {2}~ kata start lru-cache \(about 30 min, from day 1\.4\)$/m);
   const moved = missed.match(/^ {2}~ kata start/gm) ?? [];
   expect(missed).toContain(`${moved.length} carried over from earlier days.`);
   const spread = await user.kata("plan", "--minutes", "30", "--all");
@@ -77,9 +77,9 @@ test("what was passed is due again, and is drilled from a blank stub", async () 
   // A hint in a drill makes the pass a hard one, although all hints were there to see before.
   await user.kata("hint", "lru-cache");
   user.passes("lru-cache", 20);
-  expect(await user.kata("drill", "--list")).toMatch(/hard +2 +~25$/m);
+  expect(await user.kata("drill", "--list")).toMatch(/hard +2 +~30$/m);
   expect(await user.kata("status")).not.toContain("Due again");
   await user.kata("drill", "lru-cache");
   await user.kata("solution", "lru-cache");
-  expect(await user.kata("drill", "--list")).toMatch(/again +3 +~25$/m);
+  expect(await user.kata("drill", "--list")).toMatch(/again +3 +~30$/m);
 });

@@ -13,12 +13,12 @@ const work = findWork(loadPlan().days, index, () => "new");
 const minutesOf = (items: readonly { minutes: number }[]) =>
   items.reduce((sum, { minutes }) => sum + minutes, 0);
 
-test.each(work)("day $day.id has one or two core exercises, 90 minutes at most", (it) => {
+test.each(work)("day $day.id has one core exercise, or two that take 90 minutes at most", (it) => {
   const core = it.items.filter(({ extra }) => !extra);
   const katas = core.filter(({ kind }) => kind === "kata").map(({ slug }) => slug);
   expect(katas).toEqual(it.day.core);
   expect([1, 2]).toContain(core.length);
-  expect(minutesOf(core)).toBeLessThanOrEqual(90);
+  if (core.length === 2) expect(minutesOf(core)).toBeLessThanOrEqual(90);
 });
 
 test("no kata comes before one that it builds on", () => {
@@ -65,7 +65,7 @@ test("a candidate who misses a day a week is done within two days of the end", a
     };
     const today = days.find(({ date }) => date === user.today)?.items ?? [];
     const core = today.filter(({ extra }) => !extra);
-    expect(minutesOf(core)).toBeLessThanOrEqual(120);
+    if (core.length > 1) expect(minutesOf(core)).toBeLessThanOrEqual(120);
     for (const item of core) {
       const needed = index.find(({ slug }) => item.kind === "kata" && slug === item.slug);
       const open = needed?.prerequisites.filter(

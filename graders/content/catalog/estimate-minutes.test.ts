@@ -1,5 +1,9 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { findKatas, loadKataAt } from "./catalog.ts";
 import { estimateMinutes } from "./estimate-minutes.ts";
+import { PACKAGE_ROOT } from "./paths.ts";
+import { parseStatement } from "./statement.ts";
 
 const sourceOf = (tokens: number, first = "name"): string => `${first} ${"x ".repeat(tokens - 1)}`;
 
@@ -19,4 +23,14 @@ test("comments add nothing", () => {
 test("an estimate is between 10 and 240 minutes", () => {
   expect(estimateMinutes("", 1)).toBe(10);
   expect(estimateMinutes(sourceOf(5_000), 30)).toBe(240);
+});
+
+test("every built-in kata states its estimate", () => {
+  const stale = findKatas(PACKAGE_ROOT).flatMap((place) => {
+    const { slug, paths, manifest } = loadKataAt(PACKAGE_ROOT, place);
+    const { rules } = parseStatement(readFileSync(paths.statement, "utf8"));
+    const minutes = estimateMinutes(readFileSync(paths.reference, "utf8"), rules.size);
+    return manifest.minutes === minutes ? [] : `${slug}: set "minutes" to ${minutes}`;
+  });
+  expect(stale).toEqual([]);
 });
