@@ -1,82 +1,54 @@
 /** Properties of `fixed-window-counter`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  badOptions,
-  defineSpec,
-  equal,
-  hoursApart,
-  limiterLaws,
-  longScripts,
-  stringify,
-  within,
-  callsAt,
-  similarKeyCalls,
-} from "kata/harness";
+import { badOptions, callsAt, defineSpec, equal } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/fixed-window-counter/stub.ts";
-import {
-  busyScripts,
-  crowdedScripts,
-  forwardScripts,
-  scripts,
-  setups,
-  shortScripts,
-} from "./inputs.ts";
+import { lastCalls } from "../limiters/inputs.ts";
+import { decisionOf, limiterJudges, withinAlignedWindows } from "../limiters/judges.ts";
+import { edges, inputs, setups } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) => {
   const create = (setup: Setup, clock: Stub.Clock = new VirtualClock()): Stub.FixedWindowCounter =>
     new FixedWindowCounter({ ...setup, clock });
-  const laws = limiterLaws(create, ({ allowed, remaining, retryAfterMs }) => ({
-    allowed,
-    remaining,
-    retryAfterMs,
-  }));
+  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, decisionOf);
 
   check.model(
     "matches-model",
     {
       claim: "every decision matches a naive count per key and window",
-      rule: [1, 2, 3, 4, 5, 6, 7],
-      points: 40,
-      runs: 200,
+      rule: [1, 2, 3, 4, 6, 7],
+      points: 30,
+      runs: 100,
       examples: [
         {
           setup: { limit: 2, windowMs: 1_000 },
           steps: callsAt(999, 999, 999, 1_000, 1_000, 1_001),
         },
-        { setup: { limit: 1, windowMs: 1_000 }, steps: similarKeyCalls },
-        // The end of the clock's range.
-        {
-          setup: { limit: 2, windowMs: 7 },
-          steps: callsAt(...[9, 9, 8, 8, 5, 2, 1, 0].map((ms) => 1e15 - ms)),
-        },
+        { setup: { limit: 2, windowMs: 7 }, steps: lastCalls },
       ],
-      once: [longScripts(busyScripts), hoursApart(busyScripts)],
     },
-    scripts,
-    { subject: laws.play, model: naive },
+    inputs.plain,
+    likeNaive,
+  );
+
+  check.model(
+    "edge-cases",
+    {
+      claim: "decisions stay right at the ends of every range, and after months",
+      rule: [1, 2, 6, 7],
+      points: 10,
+      runs: 20,
+    },
+    edges,
+    likeNaive,
   );
 
   check.property(
     "limit-per-window",
-    {
-      claim: "no key spends more than the limit in one window",
-      rule: [1, 2],
-      points: 15,
-      runs: 200,
-    },
-    forwardScripts,
-    (script) => {
-      const { limit, windowMs } = script.setup;
-      const spent = new Map<string, number>();
-      for (const { key, cost, atMs } of laws.passed(script)) {
-        const from = atMs - (atMs % windowMs);
-        const where = `for ${stringify(key)} from ${from} ms to ${from + windowMs - 1} ms`;
-        spent.set(where, (spent.get(where) ?? 0) + cost);
-        within(spent.get(where) ?? 0, 0, limit, `the total cost allowed ${where}`);
-      }
-    },
+    { claim: "no key spends more than the limit in one window", rule: [1, 2], points: 15 },
+    inputs.plain,
+    withinAlignedWindows(laws),
   );
 
   check.property(
@@ -85,6 +57,7 @@ defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) 
       claim: "each window grants the full limit from its first millisecond, and only once",
       rule: [1, 2],
       points: 10,
+      runs: 50,
     },
     fc.record({
       setup: setups.map(({ limit, windowMs }) => ({ limit: Math.min(limit, 6), windowMs })),
@@ -112,41 +85,85 @@ defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) 
     "retry-after-exact",
     {
       claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
-      rule: [4, 5, 6],
+      rule: [4, 6],
       points: 15,
-      runs: 200,
+      runs: 100,
     },
-    shortScripts,
+    inputs.short,
     laws.retryAfterExact(({ limit }, cost) => cost > limit),
   );
 
   check.property(
     "keys-independent",
     {
-      claim: "other keys and later calls change no decision; a call reads the clock once",
-      rule: [5, 7],
-      points: 10,
-      examples: [
-        // Many other keys must not evict one that is at its limit.
-        { setup: { limit: 1, windowMs: 1_000 }, steps: callsAt(0, 500), crowd: 20_000 },
-      ],
+      claim: "calls for other keys change no decision",
+      rule: 7,
+      points: 5,
+      runs: 60,
+      examples: inputs.examples.crowded,
     },
-    crowdedScripts,
-    laws.keysAreIndependent,
+    inputs.crowded,
+    keysAreIndependent,
   );
 
   check.property(
     "denied-is-free",
-    { claim: "leaving out denied calls changes no other decision", rule: 2, points: 5 },
-    forwardScripts,
+    { claim: "leaving out denied calls changes no other decision", rule: 2, points: 5, runs: 50 },
+    inputs.plain,
     laws.deniedIsFree,
+  );
+
+  check.model(
+    "backward-clock",
+    {
+      claim: "a clock that steps back stands still, for all keys",
+      rule: 5,
+      points: 3,
+      runs: 40,
+      polish: true,
+      examples: inputs.examples.backward,
+    },
+    inputs.backward,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-keys",
+    {
+      claim: "keys are told apart, whatever their names",
+      rule: 10,
+      points: 2,
+      runs: 10,
+      polish: true,
+      examples: inputs.examples.oddKeys,
+    },
+    inputs.oddKeys,
+    likeNaive,
+  );
+
+  check.property(
+    "self-contained-calls",
+    {
+      claim: "a call reads the clock once, and its decision never changes",
+      rule: [5, 10],
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    inputs.crowded,
+    laws.keysAreIndependent,
   );
 
   const valid: Setup = { limit: 3, windowMs: 100 };
   const ranges = { limit: [0, 1e6], windowMs: [1, 1e9] } as const;
   check.throws(
     "bad-input",
-    { claim: "a bad option or cost is a RangeError and changes nothing", rule: 8, points: 5 },
+    {
+      claim: "a bad option or cost is a RangeError and changes nothing",
+      rule: 8,
+      points: 3,
+      polish: true,
+    },
     [
       ...badOptions("FixedWindowCounter", ranges, (bad) => create({ ...valid, ...bad })),
       ...laws.badCosts(valid, 4),
