@@ -1,9 +1,9 @@
 /** Generators of options and calls for `sliding-window-log`. */
 import fc from "fast-check";
-import { type LimiterMoves, limiterScripts, callsAt } from "kata/harness";
+import { arg, callsAt, type LimiterMoves } from "kata/harness";
+import { edgeScripts, limiterInputs, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
-const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
 const setupOf = (
   limit: fc.Arbitrary<number>,
   windowMs: fc.Arbitrary<number>,
@@ -43,22 +43,12 @@ const costs: LimiterMoves<Setup>["costs"] = fc.oneof(
   fc.constant(({ limit }: Setup) => limit + 1),
 );
 
-const moves: LimiterMoves<Setup> = { setups, jumps, costs };
+export const inputs = limiterInputs({ setups, jumps, costs }, { limit: 1, windowMs: 1_000 });
 
-export const scripts = limiterScripts(moves);
-export const shortScripts = limiterScripts(moves, { longest: 10 });
-export const forwardScripts = limiterScripts(moves, { stepsBack: false });
-
-/** One busy limiter, so that scripts can be joined into a long one. */
-export const busyScripts = limiterScripts(
-  { ...moves, setups: fc.constant({ limit: 6, windowMs: 100 }) },
-  { stepsBack: false },
-);
-
-/** `crowd` is the number of other keys that call just before the last step. */
-export const crowdedScripts = fc
-  .tuple(forwardScripts, fc.nat(3))
-  .map(([script, crowd]) => ({ ...script, crowd }));
+export const edges = edgeScripts<Setup>({
+  limit: arg.integer(0, 1e6, [3, 2]),
+  windowMs: arg.integer(1, 1e9, [8, 10]),
+});
 
 /** Fills a log of 300 entries, replaces them all, then asks for a cost that needs most to expire. */
 export const longLog = fc.constant({

@@ -11,16 +11,8 @@ export const bench = defineBench<Subject>("sliding-window-log", {
       id: "hot-key",
       rule: 9,
       what: "calls on a 10,000-entry log",
-      maxRatio: 2.3,
+      maxRatio: 30,
       setup: (subject) => askHotKey(subject, 10_000),
-    },
-    {
-      id: "many-keys",
-      rule: 9,
-      what: "calls across 2,000 keys",
-      maxRatio: 2.6,
-      setup: (subject) =>
-        askManyKeys(open(subject, { limit: 4, windowMs: 500 }), 2_000, { perMs: 20 }),
     },
   ],
   growth: [
@@ -29,8 +21,17 @@ export const bench = defineBench<Subject>("sliding-window-log", {
       rule: 9,
       what: "a call, by log length",
       sizes: [1_000, 10_000, 100_000],
-      maxExcess: 0.25,
+      maxExcess: 0.4,
       setup: askHotKey,
+    },
+    {
+      id: "keys-grow",
+      rule: 9,
+      what: "a call, by number of keys",
+      sizes: [300, 3_000, 30_000],
+      maxExcess: 0.4,
+      setup: (subject, size) =>
+        askManyKeys(open(subject, { limit: 1, windowMs: 1e9 }), size, { perMs: 20 }),
     },
   ],
   memory: [

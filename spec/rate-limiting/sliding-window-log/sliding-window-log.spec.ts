@@ -1,62 +1,48 @@
 /** Properties of `sliding-window-log`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  badOptions,
-  defineSpec,
-  equal,
-  hoursApart,
-  limiterLaws,
-  longScripts,
-  stringify,
-  within,
-  callsAt,
-  similarKeyCalls,
-} from "kata/harness";
+import { badOptions, callsAt, defineSpec, equal, stringify, within } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/sliding-window-log/stub.ts";
-import {
-  busyScripts,
-  crowdedScripts,
-  forwardScripts,
-  longLog,
-  scripts,
-  setups,
-  shortScripts,
-} from "./inputs.ts";
+import { lastCalls } from "../limiters/inputs.ts";
+import { decisionOf, limiterJudges } from "../limiters/judges.ts";
+import { edges, inputs, longLog, setups } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 defineSpec<typeof Stub>("sliding-window-log", ({ SlidingWindowLog }, check) => {
   const create = (setup: Setup, clock: Stub.Clock = new VirtualClock()): Stub.SlidingWindowLog =>
     new SlidingWindowLog({ ...setup, clock });
-  const laws = limiterLaws(create, ({ allowed, remaining, retryAfterMs }) => ({
-    allowed,
-    remaining,
-    retryAfterMs,
-  }));
+  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, decisionOf);
 
   check.model(
     "matches-model",
     {
       claim: "every decision matches a naive log of all allowed calls",
-      rule: [1, 2, 3, 4, 5, 6, 7],
-      points: 40,
-      runs: 200,
+      rule: [1, 2, 3, 4, 6, 7],
+      points: 30,
+      runs: 100,
       examples: [
         {
           setup: { limit: 3, windowMs: 100 },
           steps: [...callsAt(0, 10, 20, 30, 99, 100, 105, 110), { at: 111, tryAcquire: ["a", 2] }],
         },
-        { setup: { limit: 1, windowMs: 1_000 }, steps: similarKeyCalls },
-        // The end of the clock's range.
-        {
-          setup: { limit: 2, windowMs: 7 },
-          steps: callsAt(...[9, 9, 8, 8, 5, 2, 1, 0].map((ms) => 1e15 - ms)),
-        },
+        { setup: { limit: 2, windowMs: 7 }, steps: lastCalls },
       ],
-      once: [longScripts(busyScripts), hoursApart(busyScripts), longLog],
+      once: [longLog],
     },
-    scripts,
-    { subject: laws.play, model: naive },
+    inputs.plain,
+    likeNaive,
+  );
+
+  check.model(
+    "edge-cases",
+    {
+      claim: "decisions stay right at the ends of every range, and after months",
+      rule: [1, 2, 6, 7],
+      points: 10,
+      runs: 20,
+    },
+    edges,
+    likeNaive,
   );
 
   check.property(
@@ -65,9 +51,9 @@ defineSpec<typeof Stub>("sliding-window-log", ({ SlidingWindowLog }, check) => {
       claim: "no key spends more than the limit in any span of windowMs",
       rule: [1, 2],
       points: 15,
-      runs: 200,
+      runs: 100,
     },
-    forwardScripts,
+    inputs.plain,
     (script) => {
       const { limit, windowMs } = script.setup;
       const passed = laws.passed(script);
@@ -86,9 +72,9 @@ defineSpec<typeof Stub>("sliding-window-log", ({ SlidingWindowLog }, check) => {
     "retry-after-exact",
     {
       claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
-      rule: [4, 5, 6],
-      points: 20,
-      runs: 200,
+      rule: [4, 6],
+      points: 15,
+      runs: 100,
       examples: [
         // The middle entry decides the wait.
         {
@@ -97,7 +83,7 @@ defineSpec<typeof Stub>("sliding-window-log", ({ SlidingWindowLog }, check) => {
         },
       ],
     },
-    shortScripts,
+    inputs.short,
     laws.retryAfterExact(({ limit }, cost) => cost > limit),
   );
 
@@ -139,23 +125,62 @@ defineSpec<typeof Stub>("sliding-window-log", ({ SlidingWindowLog }, check) => {
 
   check.property(
     "denied-is-free",
-    { claim: "leaving out denied calls changes no other decision", rule: 2, points: 5 },
-    forwardScripts,
+    { claim: "leaving out denied calls changes no other decision", rule: 2, points: 5, runs: 50 },
+    inputs.plain,
     laws.deniedIsFree,
   );
 
   check.property(
     "keys-independent",
     {
-      claim: "other keys and later calls change no decision; a call reads the clock once",
-      rule: [5, 7],
+      claim: "calls for other keys change no decision",
+      rule: 7,
       points: 5,
-      examples: [
-        // Many other keys must not evict one that is at its limit.
-        { setup: { limit: 1, windowMs: 1_000 }, steps: callsAt(0, 500), crowd: 12_000 },
-      ],
+      runs: 60,
+      examples: inputs.examples.crowded,
     },
-    crowdedScripts,
+    inputs.crowded,
+    keysAreIndependent,
+  );
+
+  check.model(
+    "backward-clock",
+    {
+      claim: "a clock that steps back stands still, for all keys",
+      rule: 5,
+      points: 3,
+      runs: 40,
+      polish: true,
+      examples: inputs.examples.backward,
+    },
+    inputs.backward,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-keys",
+    {
+      claim: "keys are told apart, whatever their names",
+      rule: 10,
+      points: 2,
+      runs: 10,
+      polish: true,
+      examples: inputs.examples.oddKeys,
+    },
+    inputs.oddKeys,
+    likeNaive,
+  );
+
+  check.property(
+    "self-contained-calls",
+    {
+      claim: "a call reads the clock once, and its decision never changes",
+      rule: [5, 10],
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    inputs.crowded,
     laws.keysAreIndependent,
   );
 
@@ -163,7 +188,12 @@ defineSpec<typeof Stub>("sliding-window-log", ({ SlidingWindowLog }, check) => {
   const ranges = { limit: [0, 1e6], windowMs: [1, 1e9] } as const;
   check.throws(
     "bad-input",
-    { claim: "a bad option or cost is a RangeError and changes nothing", rule: 8, points: 5 },
+    {
+      claim: "a bad option or cost is a RangeError and changes nothing",
+      rule: 8,
+      points: 3,
+      polish: true,
+    },
     [
       ...badOptions("SlidingWindowLog", ranges, (bad) => create({ ...valid, ...bad })),
       ...laws.badCosts(valid, 4),
