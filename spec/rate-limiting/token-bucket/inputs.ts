@@ -1,9 +1,9 @@
 /** Generators of options and calls for `token-bucket`. */
 import fc from "fast-check";
-import { type LimiterCall, type LimiterMoves, limiterScripts } from "kata/harness";
+import { arg, type LimiterCall, type LimiterMoves, limiterScripts } from "kata/harness";
+import { edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
-export const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
 const setupOf = (
   capacity: fc.Arbitrary<number>,
   refillTokens: fc.Arbitrary<number>,
@@ -11,17 +11,20 @@ const setupOf = (
 ): fc.Arbitrary<Setup> =>
   fc.record({ capacity, refillTokens, refillMs: fc.constantFrom(...periodsMs) });
 
-/** Rates that floating point represents exactly. */
-const dyadic = setupOf(range(0, 10), range(0, 20), [1, 2, 4, 8, 16, 64, 1_024]);
+/** Powers of two: floating point is exact both in tokens per ms and in ms per token. */
+const dyadic = setupOf(
+  range(0, 10),
+  fc.constantFrom(1, 2, 4, 8, 16, 0),
+  [1, 2, 4, 8, 16, 64, 1_024],
+);
 const fractional = setupOf(range(0, 10), range(1, 20), [3, 7, 10, 1_000]);
 const slow = setupOf(range(1, 10), range(1, 20), [999_999_937]);
 const large = setupOf(range(1, 1_000_000), range(1, 1_000_000), [1_000, 1_000_000_000]);
-const setups = fc.oneof(dyadic, fractional);
 
 /** Buckets that cannot overflow within 1 ms of being drained. */
-export const roomySetups = setups.map((setup): Setup => {
+export const roomySetups = fc.oneof(dyadic, fractional).map((setup): Setup => {
   const needed = Math.ceil((setup.refillMs - 1 + setup.refillTokens) / setup.refillMs);
-  return { ...setup, capacity: Math.max(setup.capacity, needed) };
+  return { ...setup, capacity: Math.max(setup.capacity, needed + 1) };
 });
 
 const nearArrival = fc.tuple(range(1, 10), range(-1, 1)).map(([tokens, offMs]) => {
@@ -44,12 +47,10 @@ const costs: LimiterMoves<Setup>["costs"] = fc.oneof(
   fc.constant(({ capacity }: Setup) => capacity + 1),
 );
 
-const moves: LimiterMoves<Setup> = { setups, jumps, costs };
-
 /** Awkward rates. After some calls, the key asks for a full bucket every millisecond for a while. */
 export const pollingScripts = fc
   .tuple(
-    limiterScripts({ ...moves, setups: fc.oneof(fractional, slow, large) }),
+    limiterScripts({ setups: fc.oneof(fractional, slow, large), jumps, costs }, PLAIN),
     fc.array(fc.nat(30), { maxLength: 12, size: "max" }),
   )
   .map(([{ setup, steps }, pollsMs]) => {
@@ -65,17 +66,13 @@ export const pollingScripts = fc
     return { setup, steps: withPolls };
   });
 
-export const dyadicScripts = limiterScripts({ ...moves, setups: dyadic });
-export const shortScripts = limiterScripts(moves, { longest: 10 });
-export const forwardScripts = limiterScripts(moves, { stepsBack: false });
-
-/** One busy limiter, so that scripts can be joined into a long one. */
-export const busyScripts = limiterScripts(
-  { ...moves, setups: fc.constant({ capacity: 5, refillTokens: 1, refillMs: 16 }) },
-  { stepsBack: false },
+export const inputs = limiterInputs(
+  { setups: dyadic, jumps, costs },
+  { capacity: 1, refillTokens: 1, refillMs: 1_024 },
 );
 
-/** `crowd` is the number of other keys that call just before the last step. */
-export const crowdedScripts = fc
-  .tuple(forwardScripts, fc.nat(3))
-  .map(([script, crowd]) => ({ ...script, crowd }));
+export const edges = edgeScripts<Setup>({
+  capacity: arg.integer(0, 1e6, [3, 2]),
+  refillTokens: arg.oneOf([1, 2], [0, 1_024]),
+  refillMs: arg.oneOf([4, 16], [1, 2 ** 24]),
+});

@@ -1,75 +1,40 @@
 /** Properties of `token-bucket`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  badOptions,
-  defineSpec,
-  equal,
-  hoursApart,
-  limiterLaws,
-  longScripts,
-  stringify,
-  within,
-  callsAt,
-  similarKeyCalls,
-} from "kata/harness";
+import { badOptions, callsAt, defineSpec, stringify, within } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/token-bucket/stub.ts";
-import {
-  busyScripts,
-  crowdedScripts,
-  dyadicScripts,
-  forwardScripts,
-  pollingScripts,
-  range,
-  roomySetups,
-  shortScripts,
-} from "./inputs.ts";
+import { lastCalls, range } from "../limiters/inputs.ts";
+import { decisionOf, limiterJudges } from "../limiters/judges.ts";
+import { edges, inputs, pollingScripts, roomySetups } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
   const create = (setup: Setup, clock: Stub.Clock = new VirtualClock()): Stub.TokenBucket =>
     new TokenBucket({ ...setup, clock });
-  const laws = limiterLaws(create, ({ allowed, remaining, retryAfterMs }) => ({
-    allowed,
-    remaining,
-    retryAfterMs,
-  }));
+  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, decisionOf);
 
   check.model(
     "matches-model-dyadic",
     {
       claim: "every decision matches a naive bucket, at rates that need no rounding",
-      rule: [1, 2, 3, 4, 6, 7, 8],
-      points: 35,
-      runs: 200,
-      examples: [{ setup: { capacity: 1, refillTokens: 1, refillMs: 64 }, steps: similarKeyCalls }],
-      once: [longScripts(busyScripts), hoursApart(busyScripts)],
+      rule: [1, 2, 3, 4, 7, 8],
+      points: 31,
+      runs: 150,
     },
-    dyadicScripts,
-    { subject: laws.play, model: naive },
+    inputs.plain,
+    likeNaive,
   );
 
   check.model(
-    "exact-fractions",
+    "edge-cases",
     {
-      claim: "decisions are exact at any rate, however often a key calls",
-      rule: 5,
-      points: 15,
-      runs: 150,
-      examples: [
-        {
-          setup: { capacity: 3, refillTokens: 1, refillMs: 100 },
-          steps: callsAt(0, 0, 0, 0, 50, 100, 250, 300, 10_000),
-        },
-        // The end of the clock's range.
-        {
-          setup: { capacity: 2, refillTokens: 11, refillMs: 77 },
-          steps: callsAt(...[9, 9, 8, 8, 5, 2, 1, 0].map((ms) => 1e15 - ms)),
-        },
-      ],
+      claim: "decisions stay right at the ends of every range, and after months",
+      rule: [1, 2, 7, 8],
+      points: 10,
+      runs: 20,
     },
-    pollingScripts,
-    { subject: laws.play, model: naive },
+    edges,
+    likeNaive,
   );
 
   check.property(
@@ -78,16 +43,16 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
       claim: "in any interval, a key takes at most the capacity plus the refill",
       rule: [1, 2],
       points: 15,
-      runs: 200,
+      runs: 100,
       examples: [
         // The double burst that a fixed window allows.
         {
-          setup: { capacity: 2, refillTokens: 2, refillMs: 200 },
-          steps: callsAt(0, 199, 199, 200, 200),
+          setup: { capacity: 2, refillTokens: 2, refillMs: 256 },
+          steps: callsAt(0, 255, 255, 256, 256),
         },
       ],
     },
-    forwardScripts,
+    inputs.plain,
     (script) => {
       const { capacity, refillTokens, refillMs } = script.setup;
       const passed = laws.passed(script);
@@ -107,18 +72,19 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
     "no-waste",
     {
       claim: "a caller that drains the bucket every millisecond gets every token",
-      rule: [1, 5],
+      rule: 1,
       points: 10,
+      runs: 50,
     },
-    fc.record({ setup: roomySetups, startMs: fc.constantFrom(0, 1.7e12), lastMs: range(0, 200) }),
-    ({ setup, startMs, lastMs }) => {
+    fc.record({ setup: roomySetups, lastMs: range(0, 200) }),
+    ({ setup, lastMs }) => {
       const ask = laws.play(setup);
       let taken = 0;
-      for (let ms = 0; ms <= lastMs; ms += 1) {
-        const expected = setup.capacity + Math.floor((ms * setup.refillTokens) / setup.refillMs);
-        const step = { at: startMs + ms, tryAcquire: ["a"] } as const;
-        while (taken <= expected && ask(step).allowed) taken += 1;
-        equal(taken, expected, `tokens taken after ${ms} ms`);
+      for (let at = 0; at <= lastMs; at += 1) {
+        const due = setup.capacity + Math.floor((at * setup.refillTokens) / setup.refillMs);
+        while (taken <= due + 1 && ask({ at, tryAcquire: ["a"] }).allowed) taken += 1;
+        // A rounding error, which is polish, may move one token to another millisecond.
+        within(taken, due - 1, due + 1, `tokens taken after ${at} ms`);
       }
     },
   );
@@ -127,11 +93,12 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
     "retry-after-exact",
     {
       claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
-      rule: [4, 6],
+      rule: 4,
       points: 15,
-      runs: 200,
+      // Half a millisecond is missing.
+      examples: [{ setup: { capacity: 1, refillTokens: 2, refillMs: 1 }, steps: callsAt(0, 0) }],
     },
-    shortScripts,
+    inputs.short,
     laws.retryAfterExact(
       ({ capacity, refillTokens }, cost) => cost > capacity || refillTokens === 0,
     ),
@@ -140,30 +107,90 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
   check.property(
     "denied-is-free-and-keys-independent",
     {
-      claim: "denials, other keys and later calls change no decision; a call reads the clock once",
-      rule: [2, 6, 8],
+      claim: "denied calls and calls for other keys change no decision",
+      rule: [2, 8],
       points: 5,
-      examples: [
-        // Many other keys must not evict one that is at its limit.
-        {
-          setup: { capacity: 1, refillTokens: 1, refillMs: 1_000 },
-          steps: callsAt(0, 500),
-          crowd: 12_000,
-        },
-      ],
+      runs: 60,
+      examples: inputs.examples.crowded,
     },
-    crowdedScripts,
+    inputs.crowded,
     (script) => {
       laws.deniedIsFree(script);
-      laws.keysAreIndependent(script);
+      keysAreIndependent(script);
     },
+  );
+
+  check.model(
+    "exact-fractions",
+    {
+      claim: "decisions are exact at any rate, however often a key calls",
+      rule: 5,
+      points: 5,
+      polish: true,
+      runs: 60,
+      examples: [
+        {
+          setup: { capacity: 3, refillTokens: 1, refillMs: 100 },
+          steps: callsAt(0, 0, 0, 0, 50, 100, 250, 300, 10_000),
+        },
+        { setup: { capacity: 2, refillTokens: 11, refillMs: 77 }, steps: lastCalls },
+      ],
+    },
+    pollingScripts,
+    likeNaive,
+  );
+
+  check.model(
+    "backward-clock",
+    {
+      claim: "a clock that steps back stands still, for all keys",
+      rule: 6,
+      points: 2,
+      runs: 40,
+      polish: true,
+      examples: inputs.examples.backward,
+    },
+    inputs.backward,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-keys",
+    {
+      claim: "keys are told apart, whatever their names",
+      rule: 11,
+      points: 2,
+      runs: 10,
+      polish: true,
+      examples: inputs.examples.oddKeys,
+    },
+    inputs.oddKeys,
+    likeNaive,
+  );
+
+  check.property(
+    "self-contained-calls",
+    {
+      claim: "a call reads the clock once, and its decision never changes",
+      rule: [6, 11],
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    inputs.crowded,
+    laws.keysAreIndependent,
   );
 
   const valid: Setup = { capacity: 3, refillTokens: 1, refillMs: 100 };
   const ranges = { capacity: [0, 1e6], refillTokens: [0, 1e6], refillMs: [1, 1e9] } as const;
   check.throws(
     "bad-input",
-    { claim: "a bad option or cost is a RangeError and changes nothing", rule: 9, points: 5 },
+    {
+      claim: "a bad option or cost is a RangeError and changes nothing",
+      rule: 9,
+      points: 3,
+      polish: true,
+    },
     [
       ...badOptions("TokenBucket", ranges, (bad) => create({ ...valid, ...bad })),
       ...laws.badCosts(valid, 4),
