@@ -1,15 +1,22 @@
 /** Generators of options and calls for `sliding-window-counter`. */
 import fc from "fast-check";
-import { type LimiterMoves, limiterScripts } from "kata/harness";
+import { arg, callsAt, type LimiterCall, type LimiterMoves, limiterScripts } from "kata/harness";
+import { edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
-export const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
 const setupOf = (
   limit: fc.Arbitrary<number>,
   windowMs: fc.Arbitrary<number>,
 ): fc.Arbitrary<Setup> => fc.record({ limit, windowMs });
 
+/** Windows are powers of two, so that weights are exact in floating point too. */
 export const setups: fc.Arbitrary<Setup> = fc.oneof(
+  { withCrossShrink: true },
+  { arbitrary: setupOf(range(0, 10), fc.constantFrom(8, 16, 4, 2, 1, 128, 1_024)), weight: 6 },
+  { arbitrary: setupOf(fc.constantFrom(1_000_000, 999_983), fc.constant(2 ** 29)), weight: 1 },
+);
+
+const awkwardSetups: fc.Arbitrary<Setup> = fc.oneof(
   { withCrossShrink: true },
   { arbitrary: setupOf(range(0, 10), fc.constantFrom(10, 100, 3, 7, 1)), weight: 5 },
   { arbitrary: setupOf(range(0, 10), range(1, 1_000)), weight: 3 },
@@ -25,7 +32,7 @@ export const setups: fc.Arbitrary<Setup> = fc.oneof(
 );
 
 /** Near a boundary, or near a moment when a full previous window frees one more unit. */
-const edges = fc
+const nearEdge = fc
   .record({ windows: range(0, 3), ones: range(0, 10), off: range(-1, 1) })
   .map(({ windows, ones, off }) => ({ limit, windowMs }: Setup, past: readonly number[]) => {
     const now = past.at(-1) ?? 0;
@@ -33,7 +40,7 @@ const edges = fc
     return Math.max(now, start + Math.ceil((ones * windowMs) / Math.max(1, limit)) + off);
   });
 const jumps: LimiterMoves<Setup>["jumps"] = fc.oneof(
-  edges,
+  nearEdge,
   range(1, 250).map((percent) => ({ windowMs }: Setup, past: readonly number[]) => {
     return (past.at(-1) ?? 0) + Math.floor((windowMs * percent) / 100);
   }),
@@ -47,19 +54,21 @@ const costs: LimiterMoves<Setup>["costs"] = fc.oneof(
   fc.constant(({ limit }: Setup) => limit + 1),
 );
 
-const moves: LimiterMoves<Setup> = { setups, jumps, costs };
+export const inputs = limiterInputs({ setups, jumps, costs }, { limit: 1, windowMs: 1_024 });
+export const awkward = limiterScripts({ setups: awkwardSetups, jumps, costs }, PLAIN);
 
-export const scripts = limiterScripts(moves);
-export const shortScripts = limiterScripts(moves, { longest: 10 });
-export const forwardScripts = limiterScripts(moves, { stepsBack: false });
-
-/** One busy limiter, so that scripts can be joined into a long one. */
-export const busyScripts = limiterScripts(
-  { ...moves, setups: fc.constant({ limit: 6, windowMs: 100 }) },
-  { stepsBack: false },
+/** After a full window, a call in each millisecond meets every weight. */
+export const polledWindows = [7, 9, 10].flatMap((limit) =>
+  [3, 7, 10, 30].map((windowMs) => {
+    const spend: LimiterCall = { at: 0, tryAcquire: ["a", limit] };
+    return {
+      setup: { limit, windowMs },
+      steps: [spend, ...callsAt(...Array(2 * windowMs).keys())],
+    };
+  }),
 );
 
-/** `crowd` is the number of other keys that call just before the last step. */
-export const crowdedScripts = fc
-  .tuple(forwardScripts, fc.nat(3))
-  .map(([script, crowd]) => ({ ...script, crowd }));
+export const edges = edgeScripts<Setup>({
+  limit: arg.integer(0, 1e6, [3, 2]),
+  windowMs: arg.oneOf([8, 4], [1, 2 ** 29]),
+});

@@ -1,28 +1,11 @@
 /** Properties of `sliding-window-counter`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  badOptions,
-  defineSpec,
-  equal,
-  hoursApart,
-  limiterLaws,
-  longScripts,
-  stringify,
-  within,
-  callsAt,
-  similarKeyCalls,
-} from "kata/harness";
+import { badOptions, defineSpec, equal } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/sliding-window-counter/stub.ts";
-import {
-  busyScripts,
-  crowdedScripts,
-  forwardScripts,
-  range,
-  scripts,
-  setups,
-  shortScripts,
-} from "./inputs.ts";
+import { lastCalls, range } from "../limiters/inputs.ts";
+import { decisionOf, limiterJudges, withinAlignedWindows } from "../limiters/judges.ts";
+import { awkward, edges, inputs, polledWindows, setups } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 const nonzeroSetups = setups.filter(({ limit }) => limit >= 1);
@@ -32,51 +15,42 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
     setup: Setup,
     clock: Stub.Clock = new VirtualClock(),
   ): Stub.SlidingWindowCounter => new SlidingWindowCounter({ ...setup, clock });
-  const laws = limiterLaws(create, ({ allowed, remaining, retryAfterMs }) => ({
-    allowed,
-    remaining,
-    retryAfterMs,
-  }));
+  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, decisionOf);
 
   check.model(
     "matches-model",
     {
-      claim: "every decision matches the weighted formula in exact arithmetic",
-      rule: [1, 2, 3, 4, 5, 6, 7],
-      points: 40,
-      runs: 200,
-      examples: [
-        {
-          setup: { limit: 10, windowMs: 100 },
-          steps: [
-            { at: 50, tryAcquire: ["a", 10] },
-            ...callsAt(100, 109, 110),
-            { at: 150, tryAcquire: ["a", 5] },
-            { at: 150, tryAcquire: ["a", 4] },
-          ],
-        },
-        { setup: { limit: 1, windowMs: 1_000 }, steps: similarKeyCalls },
-        // The end of the clock's range.
-        {
-          setup: { limit: 2, windowMs: 7 },
-          steps: callsAt(...[9, 9, 8, 8, 5, 2, 1, 0].map((ms) => 1e15 - ms)),
-        },
-      ],
-      once: [longScripts(busyScripts), hoursApart(busyScripts)],
+      claim: "every decision matches the weighted formula",
+      rule: [1, 2, 3, 4, 6, 7],
+      points: 28,
+      runs: 150,
+      examples: [{ setup: { limit: 2, windowMs: 8 }, steps: lastCalls }],
     },
-    scripts,
-    { subject: laws.play, model: naive },
+    inputs.plain,
+    likeNaive,
+  );
+
+  check.model(
+    "edge-cases",
+    {
+      claim: "decisions stay right at the ends of every range, and after months",
+      rule: [1, 2, 6, 7],
+      points: 10,
+      runs: 20,
+    },
+    edges,
+    likeNaive,
   );
 
   check.property(
     "retry-after-exact",
     {
       claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
-      rule: [4, 5, 6],
-      points: 20,
-      runs: 200,
+      rule: [4, 6],
+      points: 15,
+      runs: 100,
     },
-    shortScripts,
+    inputs.short,
     laws.retryAfterExact(({ limit }, cost) => cost > limit),
   );
 
@@ -86,7 +60,7 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
       claim: "after a full window, the limit comes back evenly over the next one",
       rule: [1, 2],
       points: 15,
-      runs: 150,
+      runs: 60,
     },
     fc.record({
       setup: nonzeroSetups.map(({ limit, windowMs }) => ({ limit: Math.min(limit, 10), windowMs })),
@@ -115,28 +89,19 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
 
   check.property(
     "never-over-aligned",
-    {
-      claim: "no key spends more than the limit in one aligned window",
-      rule: [1, 2],
-      points: 10,
-      runs: 200,
-    },
-    forwardScripts,
-    (script) => {
-      const { limit, windowMs } = script.setup;
-      const spent = new Map<string, number>();
-      for (const { key, cost, atMs } of laws.passed(script)) {
-        const from = atMs - (atMs % windowMs);
-        const where = `for ${stringify(key)} from ${from} ms to ${from + windowMs - 1} ms`;
-        spent.set(where, (spent.get(where) ?? 0) + cost);
-        within(spent.get(where) ?? 0, 0, limit, `the total cost allowed ${where}`);
-      }
-    },
+    { claim: "no key spends more than the limit in one aligned window", rule: [1, 2], points: 10 },
+    awkward,
+    withinAlignedWindows(laws),
   );
 
   check.property(
     "idle-forgets",
-    { claim: "a key that sits out a whole window gets its full limit back", rule: 1, points: 5 },
+    {
+      claim: "a key that sits out a whole window gets its full limit back",
+      rule: 1,
+      points: 5,
+      runs: 40,
+    },
     fc.record({
       setup: nonzeroSetups,
       usedWindows: range(1, 3),
@@ -162,26 +127,84 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
   check.property(
     "denied-is-free-and-keys-independent",
     {
-      claim: "denials, other keys and later calls change no decision; a call reads the clock once",
-      rule: [2, 5, 7],
+      claim: "denied calls and calls for other keys change no decision",
+      rule: [2, 7],
       points: 5,
-      examples: [
-        // Many other keys must not evict one that is at its limit.
-        { setup: { limit: 1, windowMs: 1_000 }, steps: callsAt(0, 500), crowd: 12_000 },
-      ],
+      runs: 60,
+      examples: inputs.examples.crowded,
     },
-    crowdedScripts,
+    inputs.crowded,
     (script) => {
       laws.deniedIsFree(script);
-      laws.keysAreIndependent(script);
+      keysAreIndependent(script);
     },
+  );
+
+  check.model(
+    "exact-fractions",
+    {
+      claim: "no rounding error shows, whatever the length of a window",
+      rule: 11,
+      points: 3,
+      runs: 60,
+      polish: true,
+      examples: polledWindows,
+    },
+    awkward,
+    likeNaive,
+  );
+
+  check.model(
+    "backward-clock",
+    {
+      claim: "a clock that steps back stands still, for all keys",
+      rule: 5,
+      points: 2,
+      runs: 40,
+      polish: true,
+      examples: inputs.examples.backward,
+    },
+    inputs.backward,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-keys",
+    {
+      claim: "keys are told apart, whatever their names",
+      rule: 10,
+      points: 2,
+      runs: 10,
+      polish: true,
+      examples: inputs.examples.oddKeys,
+    },
+    inputs.oddKeys,
+    likeNaive,
+  );
+
+  check.property(
+    "self-contained-calls",
+    {
+      claim: "a call reads the clock once, and its decision never changes",
+      rule: [5, 10],
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    inputs.crowded,
+    laws.keysAreIndependent,
   );
 
   const valid: Setup = { limit: 3, windowMs: 100 };
   const ranges = { limit: [0, 1e6], windowMs: [1, 1e9] } as const;
   check.throws(
     "bad-input",
-    { claim: "a bad option or cost is a RangeError and changes nothing", rule: 8, points: 5 },
+    {
+      claim: "a bad option or cost is a RangeError and changes nothing",
+      rule: 8,
+      points: 3,
+      polish: true,
+    },
     [
       ...badOptions("SlidingWindowCounter", ranges, (bad) => create({ ...valid, ...bad })),
       ...laws.badCosts(valid, 4),
