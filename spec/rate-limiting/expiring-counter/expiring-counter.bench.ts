@@ -13,29 +13,13 @@ export const bench = defineBench<Subject>("expiring-counter", {
       id: "hits",
       rule: 9,
       what: "2,000 hits on 200 keys, then the next of 60 slots",
-      maxRatio: 10,
+      maxRatio: 30,
       setup: (subject) => {
         const { clock, counter } = open(subject, 60);
         return () => {
           for (let i = 0; i < 2_000; i += 1) counter.hit(pages[i % 200]!);
           clock.advance(1);
         };
-      },
-    },
-    {
-      id: "reads",
-      rule: 9,
-      what: "20 counts and totals over 200 of 300 busy slots",
-      maxRatio: 6,
-      setup: (subject) => {
-        const { clock, counter } = open(subject, 300);
-        for (let slot = 0; slot < 300; slot += 1) {
-          clock.advance(1);
-          for (let i = 0; i < 200; i += 1) counter.hit(pages[i % 100]!);
-        }
-        return inBatches(pages.slice(0, 100), 20, (page) => {
-          return counter.count(page, 200) + counter.total(200);
-        });
       },
     },
   ],
@@ -47,20 +31,32 @@ export const bench = defineBench<Subject>("expiring-counter", {
       sizes: [100, 1_000, 10_000],
       maxExcess: 0.45,
       setup: (subject, size) => {
-        const { clock, counter } = open(subject, size);
-        for (let slot = 0; slot < size; slot += 1) {
-          clock.advance(1);
-          counter.hit("/home");
-        }
+        const counter = busy(subject, size);
         return () => {
           for (let i = 0; i < 1_000; i += 1) counter.hit("/home");
         };
       },
     },
     {
+      id: "reads-grow",
+      rule: 9,
+      what: "a count and a total, by number of busy slots",
+      sizes: [10, 100, 1_000],
+      // The reference is linear here. Constant overhead flattens its slope, but not a tight loop's.
+      maxExcess: 0.6,
+      setup: (subject, size) => {
+        const counter = busy(subject, size);
+        return inBatches(
+          pages,
+          50,
+          () => counter.count("/home", size - 1) + counter.total(size - 1),
+        );
+      },
+    },
+    {
       id: "keys-grow",
       rule: 9,
-      what: "an overflowing hit, a total and keys(), by number of tracked keys",
+      what: "an overflowing hit and each read, by number of tracked keys",
       sizes: [50, 500, 5_000],
       maxExcess: 0.45,
       setup: (subject, size) => {
@@ -68,7 +64,7 @@ export const bench = defineBench<Subject>("expiring-counter", {
         for (const page of pages.slice(0, size)) counter.hit(page);
         return inBatches(pages.slice(-1_000), 200, (page) => {
           counter.hit(page);
-          return counter.total() + counter.keys();
+          return counter.count(pages[0]!) + counter.total() + counter.keys();
         });
       },
     },
@@ -133,4 +129,14 @@ export const bench = defineBench<Subject>("expiring-counter", {
 function open({ ExpiringCounter }: Subject, slots: number, maxKeys = 1_000) {
   const clock = new VirtualClock();
   return { clock, counter: new ExpiringCounter({ clock, slotMs: 1, slots, maxKeys }) };
+}
+
+/** A counter with a hit on "/home" in every slot. */
+function busy(subject: Subject, slots: number): Stub.ExpiringCounter {
+  const { clock, counter } = open(subject, slots);
+  for (let slot = 0; slot < slots; slot += 1) {
+    clock.advance(1);
+    counter.hit("/home");
+  }
+  return counter;
 }

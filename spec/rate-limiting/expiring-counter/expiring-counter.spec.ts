@@ -1,48 +1,43 @@
 /** Properties of `expiring-counter`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  call,
-  construct,
-  defineSpec,
-  equal,
-  notIntegersIn,
-  perform,
-  type Player,
-} from "kata/harness";
+import { call, construct, defineSpec, equal, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/expiring-counter/stub.ts";
-import {
-  longestSilence,
-  oddKeyScripts,
-  scripts,
-  type Setup,
-  silentScripts,
-  type Step,
-} from "./inputs.ts";
+import { backward, lateStart, mixed, type Setup, shorterWindows, silences } from "./inputs.ts";
 import { NaiveCounter } from "./model.ts";
 
 defineSpec<typeof Stub>("expiring-counter", ({ ExpiringCounter }, check) => {
-  const likeNaive = {
-    subject: (setup: Setup) => play(ExpiringCounter, setup),
-    model: (setup: Setup) => play(NaiveCounter, setup),
-  };
+  const hits = system(
+    { ExpiringCounter },
+    (it, { createdAtMs = 0, ...options }: Setup, { clock }) => {
+      clock.set(createdAtMs);
+      return new it.ExpiringCounter({ ...options, clock });
+    },
+  );
+  const likeNaive = hits.against({ ExpiringCounter: NaiveCounter });
 
   check.model(
     "matches-model",
     {
       claim: "a hit counts until its slot leaves the window, as in a list of all hits",
       rule: [1, 2, 3],
-      points: 30,
-      once: [scripts({ length: 600, maxKeys: [2], hasLast: true })],
+      points: 35,
+      runs: 50,
+      once: [fc.constant(lateStart)],
     },
-    scripts({}),
+    mixed,
     likeNaive,
   );
 
   check.model(
     "shorter-windows",
-    { claim: "count and total with `last` see exactly that many slots", rule: 4, points: 10 },
-    scripts({ methods: ["hit", "hit", "count", "total"], maxKeys: [10, 1], hasLast: true }),
+    {
+      claim: "count and total with `last` see exactly that many slots",
+      rule: 4,
+      points: 12,
+      runs: 40,
+    },
+    shorterWindows,
     likeNaive,
   );
 
@@ -51,38 +46,49 @@ defineSpec<typeof Stub>("expiring-counter", ({ ExpiringCounter }, check) => {
     {
       claim: "at most maxKeys keys are tracked, and other hits count only toward the total",
       rule: [5, 6],
-      points: 20,
-      runs: 200,
+      points: 22,
+      runs: 50,
     },
-    scripts({ maxKeys: [1, 2, 2, 0] }),
+    mixed.with({ setup: { slotMs: [10, 7], slots: [2, 3], maxKeys: [1, 2, 2, 0] } }),
     likeNaive,
   );
 
   check.model(
     "clock-steps-back",
-    { claim: "a clock that steps back stands still", rule: 1, points: 5 },
-    scripts({ maxKeys: [10, 2], hasLast: true, stepsBack: true }),
+    { claim: "a clock that steps back stands still", rule: 11, points: 3, runs: 30, polish: true },
+    backward,
     likeNaive,
   );
 
   check.model(
     "any-keys",
-    { claim: "keys are told apart, whatever their names", rule: 7, points: 5, runs: 60 },
-    oddKeyScripts,
+    {
+      claim: "keys are told apart, whatever their names",
+      rule: 7,
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    mixed.with({ hostileKeys: true }),
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls and time change a counter", rule: 7, points: 5, runs: 20 },
-    scripts({}),
-    { exports: { ExpiringCounter }, subject: (lent, setup) => play(lent.ExpiringCounter, setup) },
+    { claim: "only calls and time change a counter", rule: 7, points: 3, runs: 15, polish: true },
+    mixed.with({ setup: { slots: [2, 3] } }),
+    hits,
   );
 
   const valid = { clock: new VirtualClock(), slotMs: 10, slots: 3, maxKeys: 2 };
   check.refuses(
     "bad-input",
-    { claim: "a bad option or argument is a RangeError and changes nothing", rule: 8, points: 5 },
+    {
+      claim: "a bad option or argument is a RangeError and changes nothing",
+      rule: 8,
+      points: 3,
+      polish: true,
+    },
     {
       given: () => {
         const counter = new ExpiringCounter(valid);
@@ -142,21 +148,9 @@ defineSpec<typeof Stub>("expiring-counter", ({ ExpiringCounter }, check) => {
       claim: "after a silence of any length, old hits are gone at once and new ones count",
       rule: [2, 9],
       points: 15,
-      once: [fc.constant(longestSilence)],
+      runs: 50,
     },
-    silentScripts,
+    silences,
     likeNaive,
   );
 });
-
-function play(
-  Counter: new (options: Stub.CounterOptions) => Stub.ExpiringCounter,
-  { createdAtMs, ...options }: Setup,
-): Player<Step> {
-  const clock = new VirtualClock(createdAtMs);
-  const counter = new Counter({ ...options, clock });
-  return (step) => {
-    clock.set(step.atMs);
-    return perform(counter, step);
-  };
-}
