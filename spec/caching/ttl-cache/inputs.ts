@@ -1,78 +1,66 @@
 /** Scripts of timed calls for `ttl-cache`. */
 import fc from "fast-check";
-import { callAt, verbatim, type Script, type TimedCall } from "kata/harness";
+import {
+  arg,
+  callAt,
+  type Domain,
+  type Script,
+  type ScriptOptions,
+  scripts,
+  type Step,
+  verbatim,
+} from "kata/harness";
+import { SeededRandom } from "kata/kit";
 
 export interface Setup {
   readonly ttlMs: number;
-  readonly capacity?: number;
+  readonly capacity?: number | undefined;
 }
-export type Calls = Script<Setup, TimedCall>;
+type Calls = Script<Setup, Step>;
 
 const LETTERS = ["a", "b", "c", "d", "e", "f"];
-/** Each list has keys that a plain object or `===` would confuse. */
-export const KEY_POOLS: readonly (readonly unknown[])[] = [
-  LETTERS,
-  [0, -0, "0", Number.NaN, "NaN", ""],
-  [undefined, null, "undefined", "__proto__", "constructor", 1n],
-  [{ id: 1 }, { id: 2 }, "[object Object]", 1, "1", true],
-];
-/** The start of time, today, and close to the end of the range. */
-const starts = fc.constantFrom<number>(0, 1_700_000_000_000, 999_000_000_000_000);
+const LONG_TTLS = [2 ** 31, 2 ** 32 + 1, 1e15];
 const READS = ["get", "has", "ttl", "size"] as const;
-type Op = (typeof READS)[number] | "set" | "delete" | "prune";
 
-function step(atMs: number, op: Op, ...args: unknown[]): TimedCall {
-  if (op === "size") return { ...callAt(atMs, op), ...verbatim(`at ${atMs} ms: size`) };
-  return op === "prune" ? callAt(atMs, op) : callAt(atMs, op, ...args);
+function callsOn(key: Domain): Required<Pick<ScriptOptions<Setup>, "writes" | "reads">> {
+  const ttlMs = arg.optional(arg.oneOf([2, 1, 5, 20, Infinity], LONG_TTLS));
+  return {
+    writes: { set: [8, key, arg.value(), ttlMs], delete: [2, key], prune: [1] },
+    reads: { size: 1, get: [3, key], has: [1, key], ttl: [1, key] },
+  };
 }
 
-/**
- * TTLs and gaps are a few ms, so calls often meet a deadline exactly. The cache is inspected only
- * at the end, because looking at it may clean up and hide a bug.
- */
-export function scripts(
-  weights: Partial<Record<Op, number>>,
-  {
-    capacities = [undefined, 1, 2, 3, Infinity],
-    gapsMs = [0, 0, 0, 1, 1, 2, 5],
-    pools = [LETTERS] as typeof KEY_POOLS,
-  } = {},
-): fc.Arbitrary<Calls> {
-  const ops = (Object.keys(weights) as Op[]).flatMap((op) => Array<Op>(weights[op]!).fill(op));
-  const plan = fc.record({
-    op: fc.constantFrom(...ops),
-    gapMs: fc.constantFrom(...gapsMs),
-    index: fc.nat(LETTERS.length - 1),
-    value: fc.constantFrom(1, 2, undefined, null, 0),
-    ttl: fc.constantFrom([], [1], [2], [5], [9], [20], [Infinity]),
-  });
-  return fc
-    .record({
-      plans: fc.array(plan, { maxLength: 30, size: "max" }),
-      ttlMs: fc.constantFrom(10, 3, Infinity),
-      capacity: fc.constantFrom(...capacities),
-      pool: fc.constantFrom(...pools),
-      startMs: starts,
-    })
-    .map(({ plans, ttlMs, capacity, pool, startMs }) => {
-      let atMs = startMs;
-      const steps = plans.map(({ op, gapMs, index, value, ttl }) => {
-        atMs = Math.max(0, atMs + gapMs);
-        return step(atMs, op, pool[index], ...(op === "set" ? [value, ...ttl] : []));
-      });
-      const used = new Set(plans.map(({ index }) => pool[index]));
-      steps.push(...[...used].map((key) => step(atMs, "ttl", key)));
-      return { setup: capacity === undefined ? { ttlMs } : { ttlMs, capacity }, steps };
-    });
+/** TTLs and gaps are a few ms, so calls often meet a deadline exactly. */
+export const mixed = scripts<Setup>({
+  setup: {
+    ttlMs: arg.oneOf([10, 3, Infinity], [1, ...LONG_TTLS]),
+    capacity: arg.oneOf([2, 1, 3, undefined], [1e6, Infinity]),
+  },
+  ...callsOn(arg.key(LETTERS)),
+  gapsMs: [0, 0, 0, 1, 1, 2, 5],
+});
+
+/** Each list has keys that a plain object or `===` would confuse. */
+export const oddKeys = fc.oneof(
+  ...[
+    [0, -0, "0", Number.NaN, "NaN"],
+    [undefined, null, "undefined", "__proto__", "constructor"],
+    [{ id: 1 }, { id: 2 }, "[object Object]", 1, "1", 1n],
+  ].map((pool) => mixed.with(callsOn(arg.key<unknown>(pool, [])))),
+);
+
+function step(atMs: number, method: string, ...args: unknown[]): Step {
+  if (method !== "size") return callAt(atMs, method, ...args);
+  return { ...callAt(atMs, method), ...verbatim(`at ${atMs} ms: size`) };
 }
 
 /** One entry, and one call in its last ms or at its deadline. */
 export const atTheDeadline: fc.Arbitrary<Calls> = fc
   .tuple(
-    starts,
+    fc.constantFrom(0, 1_700_000_000_000, 999_000_000_000_000),
     fc.constantFrom(100, 1, 2 ** 31, 2 ** 32 + 1, 10 ** 12),
     fc.constantFrom(0, -1),
-    fc.constantFrom<Op>(...READS, "delete"),
+    fc.constantFrom<string>(...READS, "delete"),
   )
   .map(([atMs, ttlMs, offsetMs, op]) => ({
     setup: { ttlMs },
@@ -115,22 +103,17 @@ export const ties: fc.Arbitrary<Calls> = fc
   }));
 
 /** Enough entries for a deep heap. Some are replaced, deleted or evicted, and the rest run out. */
-export const crowded: fc.Arbitrary<Calls> = fc
-  .noShrink(
-    fc.noBias(
-      fc.array(fc.tuple(fc.nat(599), fc.integer({ min: 1, max: 200 })), {
-        minLength: 700,
-        maxLength: 700,
-      }),
-    ),
-  )
-  .map((sets) => ({
+export const crowded: fc.Arbitrary<Calls> = fc.noShrink(fc.nat()).map((seed) => {
+  const random = new SeededRandom(seed);
+  const keys = Array.from({ length: 700 }, () => random.below(600));
+  return {
     setup: { ttlMs: 1, capacity: 300 },
     steps: [
-      ...sets.map(([key, ttlMs], i) =>
-        i % 8 === 7 ? step(0, "delete", key) : step(0, "set", key, i, ttlMs),
+      ...keys.map((key, i) =>
+        i % 8 === 7 ? step(0, "delete", key) : step(0, "set", key, i, 1 + random.below(200)),
       ),
-      ...sets.map(([key]) => step(0, "has", key)),
-      ...sets.slice(0, 200).flatMap(([key], i) => [step(i, "get", key), step(i, "size")]),
+      ...keys.map((key) => step(0, "has", key)),
+      ...keys.slice(0, 200).flatMap((key, i) => [step(i, "get", key), step(i, "size")]),
     ],
-  }));
+  };
+});

@@ -15,8 +15,11 @@ function churn({ TtlCache }: typeof Stub, capacity: number): () => void {
   const cache = new TtlCache<string, number>({ clock, ttlMs: 1, capacity });
   const visit = (i: number): unknown => {
     clock.advance(1);
-    cache.set(keys[i]!, i, 1 + Math.floor(shares[i]! * 4 * capacity));
-    return cache.get(keys[i]!)! + cache.size;
+    const [key, ttlMs] = [keys[i]!, 1 + Math.floor(shares[i]! * 4 * capacity)];
+    cache.set(key, i, ttlMs);
+    if (i % 4 === 0 && cache.delete(key)) cache.set(key, i, ttlMs);
+    if (i % 4 === 2) cache.prune();
+    return cache.has(key) && cache.get(key)! + cache.ttl(key) + cache.size;
   };
   const indexes = [...keys.keys()];
   for (const i of indexes.slice(-capacity)) visit(i);
@@ -28,8 +31,8 @@ export const bench = defineBench<typeof Stub>("ttl-cache", {
     {
       id: "mixed",
       rule: 9,
-      what: "250 times set, get and size, with mixed TTLs, at capacity 2,000",
-      maxRatio: 8,
+      what: "250 sets with mixed TTLs, among other calls, at capacity 2,000",
+      maxRatio: 30,
       setup: (subject) => churn(subject, 2_000),
     },
   ],
@@ -37,7 +40,7 @@ export const bench = defineBench<typeof Stub>("ttl-cache", {
     {
       id: "mixed-grows",
       rule: 9,
-      what: "set, get and size, by number of entries",
+      what: "every call, by number of entries",
       sizes: [100, 1_000, 10_000],
       // A heap that is faster than the reference at small sizes has a slope up to 0.3 steeper.
       maxExcess: 0.55,

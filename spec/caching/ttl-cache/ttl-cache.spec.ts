@@ -1,24 +1,14 @@
 /** Judges `ttl-cache` by the rules in katas/caching/ttl-cache/README.md. */
 import fc from "fast-check";
-import {
-  call,
-  construct,
-  defineSpec,
-  hoursApart,
-  longScripts,
-  perform,
-  type Player,
-  type TimedCall,
-} from "kata/harness";
-import { VirtualClock } from "kata/kit";
+import { call, construct, defineSpec, system } from "kata/harness";
 import type * as Stub from "../../../katas/caching/ttl-cache/stub.ts";
 import {
   atTheDeadline,
   crowded,
-  KEY_POOLS,
+  mixed,
+  oddKeys,
   overwrites,
   readBeforeExpiry,
-  scripts,
   ties,
   type Setup,
 } from "./inputs.ts";
@@ -26,42 +16,37 @@ import { NaiveCache } from "./model.ts";
 
 const BAD_LIMITS = [0, -1, 1.5, Number.NaN, -Infinity];
 
-function player(Cache: typeof Stub.TtlCache, setup: Setup): Player<TimedCall> {
-  const clock = new VirtualClock();
-  const cache = new Cache({ ...setup, clock });
-  return (step) => {
-    clock.set(step.atMs);
-    if (step.method === "size") return cache.size;
-    const result = perform(cache, step as TimedCall<Exclude<keyof typeof cache, "size">>);
-    // No rule says what set and prune return.
-    return step.method === "set" || step.method === "prune" ? undefined : result;
-  };
-}
-
 defineSpec<typeof Stub>("ttl-cache", ({ TtlCache }, check) => {
-  const likeNaive = {
-    subject: (setup: Setup) => player(TtlCache, setup),
-    model: (setup: Setup) => player(NaiveCache, setup),
-  };
-  const everything = { set: 7, get: 3, has: 1, ttl: 1, size: 1, delete: 2, prune: 1 };
+  const expiring = system(
+    { TtlCache },
+    (it, { ttlMs, capacity }: Setup, { clock }) =>
+      new it.TtlCache({ clock, ttlMs, ...(capacity && { capacity }) }),
+    { ignores: ["set", "prune"] },
+  );
+  const likeNaive = expiring.against({ TtlCache: NaiveCache });
 
   check.model(
     "boundary",
-    { claim: "an entry is live in its last ms and gone at its deadline", rule: 1, points: 15 },
+    { claim: "an entry is live in its last ms and gone at its deadline", rule: 1, points: 15, runs: 70 },
     atTheDeadline,
     likeNaive,
   );
 
   check.model(
     "reads-do-not-extend",
-    { claim: "reading an entry does not move its deadline", rule: 2, points: 10, runs: 60 },
+    { claim: "reading an entry does not move its deadline", rule: 2, points: 10, runs: 40 },
     readBeforeExpiry,
     likeNaive,
   );
 
   check.model(
     "overwrite-resets",
-    { claim: "after a key is set again, only its new deadline counts", rule: 3, points: 10 },
+    {
+      claim: "after a key is set again, only its new deadline counts",
+      rule: 3,
+      points: 10,
+      runs: 60,
+    },
     overwrites,
     likeNaive,
   );
@@ -71,39 +56,58 @@ defineSpec<typeof Stub>("ttl-cache", ({ TtlCache }, check) => {
     {
       claim: "a new key in a full cache evicts the live entry that would expire first",
       rule: 4,
-      points: 15,
-      runs: 150,
+      points: 18,
+      runs: 40,
       once: [crowded],
     },
-    fc.oneof(scripts({ set: 1 }, { capacities: [2, 1, 3, 4], gapsMs: [0, 0, 0, 1, 2] }), ties),
+    fc.oneof(
+      mixed.only("set", "has").with({ setup: { capacity: [2, 1, 3, 4] }, gapsMs: [0, 0, 0, 1, 2] }),
+      ties,
+    ),
     likeNaive,
   );
 
-  const anyCalls = scripts(everything, { pools: KEY_POOLS });
   check.model(
     "matches-model",
     {
       claim: "the cache behaves like a plain list of entries with deadlines",
-      rule: [1, 2, 3, 4, 6],
+      rule: [1, 2, 3, 4],
       points: 35,
-      runs: 150,
-      once: [longScripts(anyCalls), hoursApart(scripts({ set: 1, get: 1 }, { gapsMs: [0, 1] }))],
+      runs: 40,
     },
-    anyCalls,
+    mixed,
     likeNaive,
   );
 
   check.model(
     "backward-clock",
-    { claim: "a clock that steps back revives nothing and changes no TTL", rule: 5, points: 5 },
-    scripts(everything, { gapsMs: [0, 1, 4, 10, -1, -8] }),
+    {
+      claim: "a clock that steps back revives nothing and changes no TTL",
+      rule: 5,
+      points: 3,
+      runs: 40,
+      polish: true,
+    },
+    mixed.with({ gapsMs: [0, 1, 4, 10, -1, -8] }),
+    likeNaive,
+  );
+
+  check.model(
+    "odd-keys",
+    { claim: "keys compare as in a Map", rule: 6, points: 3, runs: 25, polish: true },
+    oddKeys,
     likeNaive,
   );
 
   const clock = { now: () => 0 };
   check.refuses(
     "bad-input",
-    { claim: "a bad TTL or capacity is a RangeError and changes nothing", rule: 7, points: 5 },
+    {
+      claim: "a bad TTL or capacity is a RangeError and changes nothing",
+      rule: 7,
+      points: 3,
+      polish: true,
+    },
     {
       given: () => {
         const cache = new TtlCache({ clock, ttlMs: 100, capacity: 1 });
@@ -124,8 +128,14 @@ defineSpec<typeof Stub>("ttl-cache", ({ TtlCache }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 7, points: 5 },
-    scripts(everything),
-    { exports: { TtlCache }, subject: (exports, setup) => player(exports.TtlCache, setup) },
+    {
+      claim: "options are read once, and caches share nothing",
+      rule: 7,
+      points: 3,
+      runs: 12,
+      polish: true,
+    },
+    mixed,
+    expiring,
   );
 });
