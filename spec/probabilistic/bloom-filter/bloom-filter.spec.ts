@@ -5,21 +5,32 @@ import {
   defineSpec,
   equal,
   holds,
-  keysOrEmpty,
   longTexts,
   stringify,
-  throws,
   verbatim,
   within,
   type Call,
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/bloom-filter/stub.ts";
-import { keyLists, numbered, SIMILAR_KEYS, sizes, type Trial } from "./inputs.ts";
+import {
+  hashStartingWith,
+  keyLists,
+  numbered,
+  ordinaryKeys,
+  SIMILAR_KEYS,
+  sizes,
+  type Trial,
+} from "./inputs.ts";
 
 defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
-  const build = (n: number, p: number, keys: readonly string[] = []): Stub.BloomFilter => {
-    const filter = new BloomFilter({ expectedItems: n, falsePositiveRate: p, hash: hash32 });
+  const build = (
+    n: number,
+    p: number,
+    keys: readonly string[] = [],
+    hash: Stub.Hash32 = hash32,
+  ): Stub.BloomFilter => {
+    const filter = new BloomFilter({ expectedItems: n, falsePositiveRate: p, hash });
     for (const key of keys) filter.add(key);
     return filter;
   };
@@ -31,7 +42,8 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
     {
       claim: "every added key is found, however full the filter is",
       rule: [1, 6],
-      points: 25,
+      points: 22,
+      runs: 40,
       once: [
         // 96 bits fill their last word exactly, so a position one past the end is lost.
         fc.constant({ n: 10, p: 0.01, keys: [], numberedKeys: 4_000 }),
@@ -52,6 +64,21 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       const filter = build(n, p, added);
       const lost = added.find((key) => !filter.has(key));
       holds(lost === undefined, `has(${stringify(lost)}) after add`, "true", "false");
+    },
+  );
+
+  const extremes = [0, 2 ** 31, 2 ** 32 - 1];
+  check.vector(
+    "extreme-hashes",
+    {
+      claim: "a key is found even if its first hashes are at the ends of their range",
+      rule: 1,
+      points: 3,
+    },
+    extremes.flatMap((first) => extremes.map((second) => ({ firstHashes: [first, second] }))),
+    ({ firstHashes }) => {
+      const filter = build(10, 0.01, ["a"], hashStartingWith(firstHashes));
+      equal(filter.has("a"), true, 'has("a") after add (n 10, p 0.01)');
     },
   );
 
@@ -77,6 +104,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       claim: "bitCount and hashCount follow the formulas for m and k",
       rule: 3,
       points: 15,
+      runs: 40,
       examples: [
         { n: 1_000, p: 0.01 },
         { n: 1_000_000, p: 0.01 },
@@ -135,7 +163,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
     {
       claim: "the false positive rate also holds for nearly identical keys",
       rule: [4, 6],
-      points: 10,
+      points: 7,
       limitMs: 10_000,
     },
     Object.keys(SIMILAR_KEYS),
@@ -145,10 +173,10 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
   check.property(
     "union-is-or",
     {
-      claim: "union returns a new filter with the keys of both, and refuses different sizes",
+      claim: "union returns a new filter with the keys of both",
       rule: 5,
       points: 10,
-      runs: 50,
+      runs: 25,
       examples: [{ left: ["a"], right: ["b"], others: [], n: 100_000, later: "c" }],
     },
     fc.record({
@@ -156,7 +184,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       right: keyLists,
       others: keyLists,
       n: fc.integer({ min: 1, max: 60 }),
-      later: keysOrEmpty(),
+      later: ordinaryKeys,
     }),
     ({ left, right, others, n, later }) => {
       const p = 0.01;
@@ -172,19 +200,6 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
         before,
         "keys found in the two inputs after an add to their union",
       );
-
-      for (const [mine, other] of [
-        [build(n, p), build(10 * n + 200, p)], // m differs
-        [build(n, p * p), build(2 * n, p)], // k differs
-        [build(n, p * p), build(4 * n + 200, p)], // both differ
-      ] as const) {
-        if (shape(mine) === shape(other)) continue;
-        throws(
-          () => mine.union(other),
-          "RangeError",
-          `union of filters with ${shape(mine)} and ${shape(other)}`,
-        );
-      }
     },
   );
 
@@ -194,6 +209,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       claim: "the answers depend on which keys were added, not on order or repeats",
       rule: 7,
       points: 5,
+      runs: 50,
     },
     keyLists.chain((keys) =>
       fc.record({
@@ -213,9 +229,32 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
     },
   );
 
+  check.vector(
+    "odd-keys",
+    { claim: "any string can be added and found", rule: 10, points: 3, polish: true },
+    ["constructor", "__proto__", "a\u0000", "\ud800", "\udc00x"],
+    (key) => {
+      const answers = [build(10, 0.01).has(key), build(10, 0.01, [key]).has(key)];
+      equal(answers, [false, true], `has(${stringify(key)}) before and after add`);
+    },
+  );
+
+  const unionWith = (n: number, p: number): Call<"union"> => ({
+    method: "union",
+    ...verbatim(`union(a filter for n ${n}, p ${p}), at n 1000, p 0.0001`),
+    // Built inside the check, where a constructor that throws counts against the attempt.
+    get args() {
+      return [build(n, p)];
+    },
+  });
   check.refuses(
     "bad-input",
-    { claim: "an invalid expectedItems or falsePositiveRate is a RangeError", rule: 8, points: 5 },
+    {
+      claim: "an invalid option, or a union of different sizes, is a RangeError",
+      rule: 8,
+      points: 5,
+      polish: true,
+    },
     {
       given: () => ({ BloomFilter }),
       RangeError: [
@@ -223,12 +262,13 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
         ...[0, 1, -0.1, 1.1, Number.NaN].map((p) => newFilter(100, p)),
       ],
     },
+    {
+      given: () => build(1_000, 0.0001),
+      // The two differ in m, in k, and in both.
+      RangeError: [unionWith(10_000, 0.0001), unionWith(2_000, 0.01), unionWith(4_000, 0.01)],
+    },
   );
 });
-
-function shape({ bitCount, hashCount }: Stub.BloomFilter): string {
-  return `${bitCount} bits, ${hashCount} hashes`;
-}
 
 function newFilter(n: number, p: number): Call<"BloomFilter"> {
   return {

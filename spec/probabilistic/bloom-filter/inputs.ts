@@ -1,6 +1,7 @@
 /** Sizes and keys for `bloom-filter`. */
 import fc from "fast-check";
-import { keysOrEmpty } from "kata/harness";
+import { plainKeys } from "kata/harness";
+import { type Hash32, hash32 } from "kata/kit";
 
 export const sizes = fc.record({
   n: fc.oneof(fc.integer({ min: 1, max: 300 }), fc.integer({ min: 1, max: 1_000_000 })),
@@ -10,7 +11,18 @@ export const sizes = fc.record({
   ),
 });
 
-export const keyLists: fc.Arbitrary<string[]> = fc.array(keysOrEmpty());
+export const ordinaryKeys = fc.oneof({ arbitrary: plainKeys(), weight: 19 }, fc.constant(""));
+export const keyLists: fc.Arbitrary<string[]> = fc.array(ordinaryKeys);
+
+/** A hash that gives these values to the first inputs it is asked about, and is fair after that. */
+export function hashStartingWith(values: readonly number[]): Hash32 {
+  const given = new Map<string, number>();
+  return (text, seed) => {
+    const input = `${seed} ${text}`;
+    if (!given.has(input)) given.set(input, values[given.size] ?? hash32(text, seed));
+    return given.get(input)!;
+  };
+}
 
 /** `key-0`, `key-1`, and so on. */
 export function numbered(count: number): string[] {
