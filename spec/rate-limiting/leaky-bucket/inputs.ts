@@ -1,9 +1,9 @@
 /** Generators of options and calls for `leaky-bucket`. */
 import fc from "fast-check";
-import { type LimiterMoves, limiterScripts, callsAt } from "kata/harness";
+import { arg, callsAt, type LimiterCall, type LimiterMoves } from "kata/harness";
+import { edgeScripts, limiterInputs, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
-export const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
 const setupOf = (
   queue: fc.Arbitrary<number>,
   intervalMs: fc.Arbitrary<number>,
@@ -35,25 +35,25 @@ const jumps: LimiterMoves<Setup>["jumps"] = fc.oneof(
   }),
 );
 
-const moves: LimiterMoves<Setup> = { setups, jumps };
+export const inputs = limiterInputs({ setups, jumps }, { queue: 0, intervalMs: 1_000 });
 
-export const scripts = limiterScripts(moves);
-export const shortScripts = limiterScripts(moves, { longest: 10 });
-export const forwardScripts = limiterScripts(moves, { stepsBack: false });
-
-/** One busy limiter, so that scripts can be joined into a long one. */
-export const busyScripts = limiterScripts(
-  { ...moves, setups: fc.constant({ queue: 3, intervalMs: 50 }) },
-  { stepsBack: false },
+export const edges = edgeScripts<Setup>(
+  { queue: arg.integer(0, 1e6, [2, 3]), intervalMs: arg.integer(1, 1e9, [8, 3]) },
+  { hasCost: false },
 );
-
-/** `crowd` is the number of other keys that call just before the last step. */
-export const crowdedScripts = fc
-  .tuple(forwardScripts, fc.nat(3))
-  .map(([script, crowd]) => ({ ...script, crowd }));
 
 /** Fills a queue of 300, then keeps it full while requests depart. */
 export const longQueue = fc.constant({
   setup: { queue: 300, intervalMs: 5 },
   steps: callsAt(...Array(500).keys()),
+});
+
+/** The requests of "a" still wait while only "b" calls. */
+export const quietQueue = fc.constant({
+  setup: { queue: 4, intervalMs: 10 },
+  steps: [
+    ...callsAt(0, 0, 0, 0, 0),
+    ...[10, 20, 30].map((at): LimiterCall => ({ at, tryAcquire: ["b"] })),
+    ...callsAt(30),
+  ],
 });

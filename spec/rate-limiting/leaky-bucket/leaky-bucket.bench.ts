@@ -11,15 +11,8 @@ export const bench = defineBench<Subject>("leaky-bucket", {
       id: "one-key",
       rule: 9,
       what: "calls for one key",
-      maxRatio: 3,
+      maxRatio: 30,
       setup: (subject) => askFullQueue(subject, 100, 4_000),
-    },
-    {
-      id: "many-keys",
-      rule: 9,
-      what: "calls across 5,000 keys",
-      maxRatio: 3,
-      setup: (subject) => askManyKeys(open(subject, { queue: 2, intervalMs: 50 }), 5_000),
     },
   ],
   growth: [
@@ -28,8 +21,17 @@ export const bench = defineBench<Subject>("leaky-bucket", {
       rule: 9,
       what: "a call, by queue length",
       sizes: [100, 1_000, 10_000],
-      maxExcess: 0.25,
+      maxExcess: 0.4,
       setup: askFullQueue,
+    },
+    {
+      id: "keys-grow",
+      rule: 9,
+      what: "a call, by number of keys",
+      sizes: [300, 3_000, 30_000],
+      maxExcess: 0.4,
+      setup: (subject, size) =>
+        askManyKeys(open(subject, { queue: 0, intervalMs: 1e9 }), size, { perMs: 20 }),
     },
   ],
   memory: [

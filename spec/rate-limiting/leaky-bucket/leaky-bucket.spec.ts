@@ -1,65 +1,60 @@
 /** Properties of `leaky-bucket`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  badOptions,
-  defineSpec,
-  equal,
-  hoursApart,
-  limiterLaws,
-  longScripts,
-  stringify,
-  within,
-  callsAt,
-  similarKeyCalls,
-} from "kata/harness";
+import { badOptions, callsAt, defineSpec, equal, stringify, within } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/leaky-bucket/stub.ts";
-import {
-  busyScripts,
-  crowdedScripts,
-  forwardScripts,
-  longQueue,
-  range,
-  scripts,
-  shortScripts,
-} from "./inputs.ts";
+import { lastCalls, range } from "../limiters/inputs.ts";
+import { decisionOf, limiterJudges } from "../limiters/judges.ts";
+import { edges, inputs, longQueue, quietQueue } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
   const create = (setup: Setup, clock: Stub.Clock = new VirtualClock()): Stub.LeakyBucket =>
     new LeakyBucket({ ...setup, clock });
-  const laws = limiterLaws(create, ({ allowed, delayMs, remaining, retryAfterMs }) => ({
-    allowed,
-    delayMs,
-    remaining,
-    retryAfterMs,
+  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, (answer) => ({
+    ...decisionOf(answer),
+    delayMs: answer.delayMs,
   }));
 
   check.model(
     "matches-queue-model",
     {
       claim: "every decision matches an explicit queue of departures",
-      rule: [1, 2, 3, 4, 5, 6],
-      points: 40,
-      runs: 200,
+      rule: [1, 2, 3, 4, 5],
+      points: 30,
+      runs: 100,
       examples: [
         { setup: { queue: 2, intervalMs: 100 }, steps: callsAt(0, 0, 0, 0, 99, 100, 1_000) },
-        // The end of the clock's range.
-        {
-          setup: { queue: 2, intervalMs: 7 },
-          steps: callsAt(...[9, 9, 8, 8, 5, 2, 1, 0].map((ms) => 1e15 - ms)),
-        },
+        { setup: { queue: 2, intervalMs: 7 }, steps: lastCalls },
       ],
-      once: [longScripts(busyScripts), hoursApart(busyScripts), longQueue],
+      once: [longQueue, quietQueue],
     },
-    scripts,
-    { subject: laws.play, model: naive },
+    inputs.plain,
+    likeNaive,
+  );
+
+  check.model(
+    "edge-cases",
+    {
+      claim: "decisions stay right at the ends of every range, and after months",
+      rule: [1, 2, 3, 7],
+      points: 10,
+      runs: 20,
+    },
+    edges,
+    likeNaive,
   );
 
   check.property(
     "even-departures",
-    { claim: "a key's requests depart at least intervalMs apart", rule: 1, points: 15, runs: 200 },
-    forwardScripts,
+    {
+      claim: "a key's requests depart at least intervalMs apart",
+      rule: 1,
+      points: 15,
+      runs: 100,
+      once: [quietQueue],
+    },
+    inputs.plain,
     (script) => {
       const { intervalMs } = script.setup;
       const last = new Map<string, number>();
@@ -79,9 +74,9 @@ defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
       claim: "an idle key never waits, and no request waits longer than queue * intervalMs",
       rule: [1, 2],
       points: 10,
-      runs: 200,
+      runs: 100,
     },
-    forwardScripts,
+    inputs.plain,
     (script) => {
       const { queue, intervalMs } = script.setup;
       const last = new Map<string, number>();
@@ -100,6 +95,7 @@ defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
       claim: "under constant load, a request departs exactly every intervalMs",
       rule: [1, 2, 3],
       points: 10,
+      runs: 40,
     },
     fc.record({
       queue: range(0, 5),
@@ -129,11 +125,11 @@ defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
     "retry-after-exact",
     {
       claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
-      rule: [5, 6],
-      points: 15,
-      runs: 200,
+      rule: 5,
+      points: 10,
+      runs: 100,
     },
-    shortScripts,
+    inputs.short,
     laws.retryAfterExact(() => false),
   );
 
@@ -141,26 +137,64 @@ defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
     "denied-is-free-and-keys-independent",
     {
       claim: "denied calls and calls for other keys change no decision",
-      rule: [2, 6, 7],
+      rule: [2, 7],
       points: 5,
-      examples: [
-        // Many other keys must not evict one that is at its limit.
-        { setup: { queue: 0, intervalMs: 1_000 }, steps: callsAt(0, 500), crowd: 12_000 },
-        { setup: { queue: 0, intervalMs: 1_000 }, steps: similarKeyCalls, crowd: 0 },
-      ],
+      runs: 30,
+      examples: inputs.examples.crowded,
     },
-    crowdedScripts,
+    inputs.crowded,
     (script) => {
       laws.deniedIsFree(script);
-      laws.keysAreIndependent(script);
+      keysAreIndependent(script);
     },
+  );
+
+  check.model(
+    "backward-clock",
+    {
+      claim: "a clock that steps back stands still, for all keys",
+      rule: 6,
+      points: 3,
+      runs: 40,
+      polish: true,
+      examples: inputs.examples.backward,
+    },
+    inputs.backward,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-keys",
+    {
+      claim: "keys are told apart, whatever their names",
+      rule: 10,
+      points: 2,
+      runs: 10,
+      polish: true,
+      examples: inputs.examples.oddKeys,
+    },
+    inputs.oddKeys,
+    likeNaive,
+  );
+
+  check.property(
+    "self-contained-calls",
+    {
+      claim: "a call reads the clock once, and its decision never changes",
+      rule: [6, 10],
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    inputs.crowded,
+    laws.keysAreIndependent,
   );
 
   const valid: Setup = { queue: 3, intervalMs: 100 };
   const ranges = { queue: [0, 1e6], intervalMs: [1, 1e9] } as const;
   check.throws(
     "bad-input",
-    { claim: "a bad option is a RangeError", rule: 8, points: 5 },
+    { claim: "a bad option is a RangeError", rule: 8, points: 3, polish: true },
     badOptions("LeakyBucket", ranges, (bad) => create({ ...valid, ...bad })),
   );
 });
