@@ -15,14 +15,19 @@ import {
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/count-min-sketch/stub.ts";
-import { LOOKALIKES, numbered, smallSizes, type Stream, streams, totalOf } from "./inputs.ts";
+import { EXTREME_HASHES, hashStartingWith, LOOKALIKES, ODD_KEYS } from "../sketches/keys.ts";
+import { numbered, smallSizes, type Stream, streams, totalOf } from "./inputs.ts";
 
 type Size = Omit<Stub.CountMinOptions, "hash">;
 const PERCENT: Size = { epsilon: 0.01, delta: 0.01 };
 
 defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
-  const build = (size: Size, stream: Stream = []): Stub.CountMinSketch => {
-    const sketch = new CountMinSketch({ ...size, hash: hash32 });
+  const build = (
+    size: Size,
+    stream: Stream = [],
+    hash: Stub.Hash32 = hash32,
+  ): Stub.CountMinSketch => {
+    const sketch = new CountMinSketch({ ...size, hash });
     for (const [key, count] of stream) {
       if (count === 1) sketch.add(key);
       else sketch.add(key, count);
@@ -33,7 +38,7 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
   const share = fc.integer({ min: 1, max: 99 }).map((percent) => percent / 100);
   check.property(
     "sizing",
-    { claim: "width and depth follow the formulas", rule: 1, points: 10 },
+    { claim: "width and depth follow the formulas", rule: 1, points: 10, runs: 50 },
     fc.record({
       epsilon: fc.oneof(share, fc.constantFrom(0.001, 0.0001)),
       delta: fc.oneof(share, fc.constantFrom(0.01, 0.0001, 0.000001)),
@@ -55,6 +60,7 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
       claim: "every estimate lies between the true count and the total",
       rule: 2,
       points: 20,
+      runs: 60,
       once: [
         fc.constant({ size: { epsilon: 0.0001, delta: 0.01 }, stream: numbered("key", 2_000, 1) }),
         longTexts()
@@ -68,7 +74,7 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
 
   check.vector(
     "large-counts",
-    { claim: "a single key is counted exactly, up to 2^32 - 1", rule: [2, 4], points: 10 },
+    { claim: "a single key is counted exactly, up to 2^32 - 1", rule: [2, 4], points: 7 },
     [255, 65_535, 2 ** 24 + 1, 2 ** 31 - 1],
     (count) => {
       const sketch = build(PERCENT, [["a", count]]);
@@ -76,6 +82,23 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
       judgeBounds(sketch, [["a", 2 * count]], ` after merging two sketches of add("a", ${count})`);
       sketch.add("a");
       judgeBounds(sketch, [["a", 2 * count + 1]], " after one more add");
+    },
+  );
+
+  check.vector(
+    "extreme-hashes",
+    {
+      claim: "a key is counted even if its first hashes are at the ends of their range",
+      rule: 2,
+      points: 3,
+    },
+    EXTREME_HASHES,
+    ({ firstHashes }) => {
+      // One row and two rows: a column past the end of the last row is outside the table.
+      for (const delta of [0.5, 0.2]) {
+        const sketch = build({ epsilon: 0.1, delta }, [["a", 2]], hashStartingWith(firstHashes));
+        judgeBounds(sketch, [["a", 2]], ` after add("a", 2), at delta ${delta}`);
+      }
     },
   );
 
@@ -125,7 +148,12 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
 
   check.property(
     "merge-adds",
-    { claim: "a merge counts both streams and leaves the other sketch alone", rule: 4, points: 20 },
+    {
+      claim: "a merge counts both streams and leaves the other sketch alone",
+      rule: 4,
+      points: 20,
+      runs: 60,
+    },
     fc.record({ size: smallSizes, mine: streams, theirs: streams }),
     ({ size, mine, theirs }) => {
       const [a, b] = [build(size, mine), build(size, theirs)];
@@ -136,14 +164,33 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
       judgeBounds(a, both, " after a.merge(b)");
       for (const [key, count] of theirs) a.add(key, count);
       equal(answersOfB(), before, "b's total and estimates, after a.merge(b) and adds to a");
+      const ofA = both.map(([key]) => a.estimate(key));
       b.merge(b);
+      equal(
+        both.map(([key]) => a.estimate(key)),
+        ofA,
+        "a's estimates, after b.merge(b)",
+      );
       judgeBounds(b, [...theirs, ...theirs], " after b.merge(b)");
     },
   );
 
+  check.vector(
+    "odd-keys",
+    { claim: "any string can be counted", rule: 9, points: 2, polish: true },
+    ODD_KEYS,
+    (key) => judgeBounds(build(PERCENT, [[key, 2]]), [[key, 2]], " after adding it twice"),
+  );
+
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls change a sketch", rule: 6, points: 5 },
+    {
+      claim: "only its own calls change a sketch",
+      rule: [6, 9],
+      points: 3,
+      runs: 15,
+      polish: true,
+    },
     fc.record({
       setup: smallSizes,
       steps: streams.map((stream) =>
@@ -170,7 +217,12 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
   });
   check.refuses(
     "bad-input",
-    { claim: "a bad number or size is a RangeError and changes nothing", rule: 7, points: 5 },
+    {
+      claim: "a bad number or size is a RangeError and changes nothing",
+      rule: 7,
+      points: 5,
+      polish: true,
+    },
     {
       given: () => build({ epsilon: 0.01, delta: 0.02 }, [["a", 3]]),
       unchanged: (sketch) => [sketch.total, sketch.estimate("a")],
