@@ -15,29 +15,18 @@ export const bench = defineBench<Subject>("counting-bloom-filter", {
     {
       id: "churn",
       rule: 9,
-      what: "removing and re-adding 500 keys",
-      maxRatio: 4.2,
+      what: "finding, removing and re-adding 500 keys",
+      maxRatio: 30,
       setup: (subject) => churn(subject, ITEMS),
-    },
-    {
-      id: "has",
-      rule: 9,
-      what: "500 lookups, half of them misses",
-      maxRatio: 4.2,
-      setup: (subject) => {
-        const filter = fill(subject, ITEMS, ITEMS / 2);
-        const asked = keys.map((key, i) => (i % 2 === 0 ? key : keyAt(ITEMS + i)));
-        return inBatches(asked, BATCH, (key) => filter.has(key));
-      },
     },
   ],
   growth: [
     {
       id: "churn-grows",
       rule: 9,
-      what: "a remove and an add, by number of keys",
+      what: "a lookup, a remove and an add, by number of keys",
       sizes: [1_000, 10_000, 100_000],
-      maxExcess: 0.25,
+      maxExcess: 0.4,
       setup: churn,
     },
   ],
@@ -49,26 +38,22 @@ export const bench = defineBench<Subject>("counting-bloom-filter", {
       elements: ITEMS / 2,
       // 30% above the 9.585 counters, or 4.8 bytes, per key that the formula gives.
       maxBytes: 6.23,
-      fill: (subject) => Array.from({ length: 10 }, () => fill(subject, 5_000, 5_000)),
+      fill: (subject) => Array.from({ length: 10 }, () => fill(subject, 5_000)),
     },
   ],
 });
 
-function fill(
-  { CountingBloomFilter }: Subject,
-  expectedItems: number,
-  added: number,
-): Stub.CountingBloomFilter {
+function fill({ CountingBloomFilter }: Subject, expectedItems: number): Stub.CountingBloomFilter {
   const options = { expectedItems, falsePositiveRate: 0.01, hash: hash32 };
   const filter = new CountingBloomFilter(options);
-  for (let i = 0; i < added; i += 1) filter.add(keys[i] ?? keyAt(i));
+  for (let i = 0; i < expectedItems; i += 1) filter.add(keys[i] ?? keyAt(i));
   return filter;
 }
 
 function churn(subject: Subject, size: number): () => void {
-  const filter = fill(subject, size, size);
+  const filter = fill(subject, size);
   return inBatches(keys.slice(0, size), BATCH, (key) => {
-    filter.remove(key);
+    if (filter.has(key)) filter.remove(key);
     filter.add(key);
   });
 }

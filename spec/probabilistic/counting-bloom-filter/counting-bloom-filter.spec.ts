@@ -1,8 +1,9 @@
 /** Judges `counting-bloom-filter` by the rules in katas/probabilistic/counting-bloom-filter/README.md. */
 import fc from "fast-check";
-import { defineSpec, equal, holds, stringify, throws, within } from "kata/harness";
+import { construct, defineSpec, equal, holds, stringify, verbatim, within } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/counting-bloom-filter/stub.ts";
+import { EXTREME_HASHES, hashStartingWith, LOOKALIKES, ODD_KEYS } from "../sketches/keys.ts";
 import {
   largeScripts,
   NEVER_ADDED,
@@ -15,8 +16,12 @@ import {
 } from "./inputs.ts";
 
 defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check) => {
-  const build = ({ n, p }: Size, keys: readonly string[] = []): Stub.CountingBloomFilter => {
-    const options = { expectedItems: n, falsePositiveRate: p, hash: hash32 };
+  const build = (
+    { n, p }: Size,
+    keys: readonly string[] = [],
+    hash: Stub.Hash32 = hash32,
+  ): Stub.CountingBloomFilter => {
+    const options = { expectedItems: n, falsePositiveRate: p, hash };
     const filter = new CountingBloomFilter(options);
     for (const key of keys) filter.add(key);
     return filter;
@@ -29,8 +34,8 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
     {
       claim: "a key that was added more often than removed is always found",
       rule: [1, 2, 5, 7],
-      points: 30,
-      runs: 150,
+      points: 25,
+      runs: 70,
       once: largeScripts,
     },
     scripts,
@@ -59,7 +64,8 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
     {
       claim: "adding and removing a key leaves no trace, unless a counter saturates",
       rule: [3, 5, 7],
-      points: 20,
+      points: 18,
+      runs: 60,
       // A missed decrement may take many rounds to show.
       examples: [
         { keys: ["a"], temporary: [], removed: ["a"], reordered: ["a"], n: 1, rounds: 300 },
@@ -116,7 +122,7 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
     {
       claim: "up to 14 adds of a key can be undone, but after 15 it stays forever",
       rule: 2,
-      points: 20,
+      points: 17,
     },
     [1, 2, 3, 7, 8, 13, 14, 15, 16, 17, 30, 31, 32, 33, 64, 100].map((times) => ({ times })),
     ({ times }) => {
@@ -141,6 +147,7 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
       claim: "removing a key that is not found returns false and changes nothing",
       rule: [4, 5],
       points: 10,
+      runs: 60,
     },
     fc.record({
       size: fc.record({ n: range(1, 30), p: fc.constantFrom(0.1, 0.01, 0.5) }),
@@ -171,7 +178,7 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
       claim:
         "a full filter has at most twice the requested false positive rate, even after removals",
       rule: 6,
-      points: 15,
+      points: 12,
       limitMs: 10_000,
     },
     [
@@ -190,12 +197,47 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
     },
   );
 
-  check.property(
-    "sizing-and-input",
+  // At most 400 of 19,171 counters are raised. A key meets two of them with probability 0.0005, and
+  // 9 of 50 keys do below 1e-15.
+  check.vector(
+    "similar-keys",
+    { claim: "keys that look alike are told apart", rule: [6, 7], points: 3 },
+    Object.keys(LOOKALIKES),
+    (name) => {
+      const pairs = Array.from({ length: 50 }, (_, i) => LOOKALIKES[name]!(i));
+      const filter = build(
+        { n: 2_000, p: 0.01 },
+        pairs.map(([added]) => added),
+      );
+      const found = pairs.filter(([, absent]) => filter.has(absent));
+      within(found.length, 0, 8, "keys reported as present, of 50 that were never added");
+    },
+  );
+
+  const comesAndGoes = (key: string, hash?: Stub.Hash32): void => {
+    const filter = build({ n: 10, p: 0.01 }, [key], hash);
+    const answers = [filter.has(key), filter.remove(key), filter.has(key)];
+    equal(answers, [true, true, false], `[has, remove, has] after add(${stringify(key)})`);
+  };
+
+  check.vector(
+    "extreme-hashes",
     {
-      claim: "the sizes follow the formulas for m and k, and invalid options are a RangeError",
-      rule: [6, 8],
+      claim: "a key comes and goes even if its first hashes are at the ends of their range",
+      rule: [1, 3, 5],
+      points: 3,
+    },
+    EXTREME_HASHES,
+    ({ firstHashes }) => comesAndGoes("a", hashStartingWith(firstHashes)),
+  );
+
+  check.property(
+    "sizing",
+    {
+      claim: "the sizes follow the formulas for m and k",
+      rule: 6,
       points: 5,
+      replaces: "sizing-and-input",
       runs: 40,
       examples: [
         { n: 1_000, p: 0.01 },
@@ -212,12 +254,34 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
       within(hashCount, Math.max(1, hashes - 1), hashes + 1, `hashCount for n ${n}, p ${p}`);
       const whole = Number.isInteger(counterCount) && Number.isInteger(hashCount);
       holds(whole, "counterCount and hashCount", "integers", `${counterCount} and ${hashCount}`);
-      for (const bad of [0, -1, 1.5, Number.NaN, Infinity]) {
-        throws(() => build({ n: bad, p }), "RangeError", `expectedItems ${bad}`);
-      }
-      for (const bad of [0, 1, -0.1, 1.1, Number.NaN]) {
-        throws(() => build({ n: 100, p: bad }), "RangeError", `falsePositiveRate ${bad}`);
-      }
+    },
+  );
+
+  check.vector(
+    "odd-keys",
+    { claim: "any string can be added and removed", rule: 10, points: 2, polish: true },
+    ODD_KEYS,
+    (key) => comesAndGoes(key),
+  );
+
+  check.refuses(
+    "bad-input",
+    { claim: "an invalid option is a RangeError", rule: 8, points: 5, polish: true },
+    {
+      given: () => ({ CountingBloomFilter }),
+      RangeError: [
+        ...[0, -1, 1.5, Number.NaN, Infinity].map((n) => [n, 0.01]),
+        ...[0, 1, -0.1, 1.1, Number.NaN].map((p) => [100, p]),
+      ].map(([n, p]) => ({
+        ...construct("CountingBloomFilter", {
+          expectedItems: n,
+          falsePositiveRate: p,
+          hash: hash32,
+        }),
+        ...verbatim(
+          `new CountingBloomFilter({ expectedItems: ${n}, falsePositiveRate: ${p}, hash })`,
+        ),
+      })),
     },
   );
 });

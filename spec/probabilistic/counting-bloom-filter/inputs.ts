@@ -1,6 +1,7 @@
 /** Keys, sizes and scripts for `counting-bloom-filter`. */
 import fc from "fast-check";
-import { keysOrEmpty, longTexts, type Script } from "kata/harness";
+import { longTexts, type Script } from "kata/harness";
+import { ordinaryKeys } from "../sketches/keys.ts";
 
 export interface Size {
   readonly n: number;
@@ -18,7 +19,7 @@ export const numbered = (from: number, to: number): string[] =>
   Array.from({ length: to - from }, (_, i) => `key-${from + i}`);
 export const NEVER_ADDED: readonly string[] = Array.from({ length: 60 }, (_, i) => `absent-${i}`);
 export const uniqueKeys = (minLength: number, maxLength: number): fc.Arbitrary<string[]> =>
-  fc.uniqueArray(keysOrEmpty(), { minLength, maxLength, size: "max" });
+  fc.uniqueArray(ordinaryKeys, { minLength, maxLength, size: "max" });
 
 /** Adds and removes in which no key is removed more often than it was added. */
 export const scripts: fc.Arbitrary<Script<Setup, Step>> = fc
