@@ -1,46 +1,38 @@
 /** Scripts of calls for `lfu-cache`. */
 import fc from "fast-check";
-import { call, type Call, type Script } from "kata/harness";
+import { arg, call, type Call, type Script, scripts } from "kata/harness";
 
 export interface Setup {
   readonly capacity: number;
-  readonly onEvictThrows?: true;
+  /** Whether the cache gets an `onEvict`, and whether that throws. */
+  readonly onEvict?: "returns" | "throws";
 }
-export type Calls = Script<Setup, Call>;
+type Calls = Script<Setup, Call>;
 
-const LETTERS = "abcdefgh".split("");
-const ODD_KEYS = [undefined, Number.NaN, 0, "0", null, [1, 2], "1,2", "__proto__"];
-type Op = "set" | "get" | "peek" | "has" | "frequency" | "delete" | "clear" | "keys";
+const key = arg.key("abcdef".split(""));
 
-/** Scripts over a few more keys than fit, so that entries live long enough to be used. */
-export function scripts(weights: Partial<Record<Op, number>>): fc.Arbitrary<Calls> {
-  const ops = (Object.keys(weights) as Op[]).flatMap((op) => Array<Op>(weights[op]!).fill(op));
-  const plan = fc.tuple(fc.constantFrom(...ops), fc.nat(7), fc.constantFrom(1, 2, undefined, 0));
-  return fc
-    .record({
-      plans: fc.array(plan, { maxLength: 40, size: "max" }),
-      capacity: fc.integer({ min: 1, max: 5 }),
-      pool: fc.constantFrom<readonly unknown[]>(LETTERS, ODD_KEYS),
-    })
-    .map(({ plans, capacity, pool }) => ({
-      setup: { capacity },
-      steps: plans.map(([op, index, value]) => {
-        if (op === "clear" || op === "keys") return call(op);
-        const key = pool[index % (capacity + 3)];
-        return op === "set" ? call(op, key, value) : call(op, key);
-      }),
-    }));
-}
+export const mixed = scripts<Setup>({
+  setup: {
+    capacity: arg.integer(1, 1_000_000, [2, 1, 3, 4]),
+    onEvict: arg.optional(["returns"] as const),
+  },
+  writes: { set: [10, key, arg.value()], get: [8, key], delete: [3, key], clear: [1] },
+  reads: { keys: [3], size: 1, peek: [1, key], has: [1, key], frequency: [2, key] },
+  maxSteps: 40,
+  historySteps: 600,
+  // `large-cache` goes further, at a lower price.
+  maxSize: 300,
+});
 
 const sets = (keys: readonly unknown[]): Call[] => keys.map((key) => call("set", key, 1));
 const gets = (keys: readonly unknown[]): Call[] => keys.map((key) => call("get", key));
-const ABC = LETTERS.slice(0, 3);
+const ABC = ["a", "b", "c"];
 
 /** Every key is read once, in any order. Each newcomer is read too, so that it joins the tie. */
 export const ties: fc.Arbitrary<Calls> = fc
   .shuffledSubarray(ABC, { minLength: 3 })
   .map((order) => ({
-    setup: { capacity: 3 },
+    setup: { capacity: 3, onEvict: "returns" },
     steps: [
       ...sets(ABC),
       ...gets(order),
@@ -52,7 +44,7 @@ export const ties: fc.Arbitrary<Calls> = fc
 export const newcomers: fc.Arbitrary<Calls> = fc
   .array(fc.constantFrom(...ABC), { maxLength: 6 })
   .map((more) => ({
-    setup: { capacity: 3 },
+    setup: { capacity: 3, onEvict: "returns" },
     steps: [...sets(ABC), ...gets([...ABC, ...more]), ...sets(["d", "e", "f"])],
   }));
 
@@ -65,14 +57,27 @@ export const comebacks: fc.Arbitrary<Calls> = fc
       ...sets(["a"]),
       ...gets(Array<string>(reads).fill("a")),
       removal,
+      call("keys"),
       call("frequency", "a"),
       ...sets(["a"]),
       call("frequency", "a"),
     ],
   }));
 
-/** More than 256 entries. */
-export const large: fc.Arbitrary<Calls> = fc.constant({
-  setup: { capacity: 260 },
-  steps: Array.from({ length: 270 }, (_, i) => [...sets([i]), ...gets([i >> 2])]).flat(),
-});
+/** Sets two keys that are easily confused, uses the first, and evicts the second. */
+export const lookalikes: Calls[] = [
+  ["constructor", "__proto__"],
+  [0, "0"],
+  [null, Number.NaN],
+  ["undefined", undefined],
+  ["1,2", [1, 2]],
+].map((pair) => ({
+  setup: { capacity: 2, onEvict: "returns" },
+  steps: [...sets(pair), ...gets([pair[0]]), call("keys"), ...sets(["a"]), ...gets(pair)],
+}));
+
+/** The empty key is a victim like any other. */
+export const falsyVictim: Calls = {
+  setup: { capacity: 1, onEvict: "returns" },
+  steps: [...sets(["", "a"]), call("keys")],
+};

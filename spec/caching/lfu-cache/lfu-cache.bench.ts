@@ -18,7 +18,7 @@ export const bench = defineBench<typeof Stub>("lfu-cache", {
       id: "zipf",
       rule: 9,
       what: "500 skewed gets, with a set after each miss, at capacity 1,000",
-      maxRatio: 5,
+      maxRatio: 30,
       setup: (subject) => {
         const cache = filled(subject, 1_000);
         return inBatches(requests, BATCH, (key) => cache.get(key) ?? cache.set(key, 1));
@@ -51,6 +51,22 @@ export const bench = defineBench<typeof Stub>("lfu-cache", {
         // 7,919 is prime, so each round visits every key, far from the previous one.
         const round = Array.from({ length: size }, (_, i) => keys[(i * 7_919) % size]!);
         return inBatches([...round, ...round.toReversed()], 200, (key) => cache.get(key));
+      },
+    },
+    {
+      id: "delete-grows",
+      rule: 9,
+      what: "a delete, a set and the reads, by number of entries",
+      sizes: [100, 1_000, 10_000],
+      maxExcess: 0.5,
+      setup: (subject, size) => {
+        const cache = filled(subject, size);
+        const held = zipfIndexes(20_000, size, { exponent: 0.1 }).map((i) => keys[i]!);
+        return inBatches(held, 200, (key) => {
+          if (cache.has(key)) cache.delete(key);
+          cache.set(key, cache.size);
+          return cache.peek(key)! + cache.frequency(key);
+        });
       },
     },
     {

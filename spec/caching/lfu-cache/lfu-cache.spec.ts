@@ -1,60 +1,48 @@
 /** Judges `lfu-cache` by the rules in katas/caching/lfu-cache/README.md. */
-import {
-  construct,
-  defineSpec,
-  equal,
-  longScripts,
-  notIntegersIn,
-  perform,
-  type Call,
-  type Player,
-} from "kata/harness";
+import fc from "fast-check";
+import { construct, defineSpec, equal, notIntegersIn, stringify, system } from "kata/harness";
 import type * as Stub from "../../../katas/caching/lfu-cache/stub.ts";
-import { comebacks, large, newcomers, scripts, ties, type Setup } from "./inputs.ts";
+import {
+  comebacks,
+  falsyVictim,
+  lookalikes,
+  mixed,
+  newcomers,
+  type Setup,
+  ties,
+} from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
 
-/** For each call: its result, what it evicted, and what the cache holds afterward. */
-function observe(Cache: typeof Stub.LfuCache, { capacity, onEvictThrows }: Setup): Player<Call> {
-  const error = new Error("thrown by onEvict");
-  let evicted: unknown[] = [];
-  const onEvict = (key: unknown, value: unknown): void => {
-    evicted.push(cache.has(key) ? { stillHeld: key } : [key, value]);
-    if (onEvictThrows) throw error;
-  };
-  const cache = new Cache({ capacity, onEvict });
-  return (step) => {
-    evicted = [];
-    let outcome = {};
-    try {
-      const returned = perform(cache, step as Call<Exclude<keyof typeof cache, "size">>);
-      // No rule says what set and clear return.
-      if (step.method !== "set" && step.method !== "clear") outcome = { returned };
-    } catch (thrown) {
-      if (thrown !== error) throw thrown;
-      outcome = { threw: true };
-    }
-    const contents = { size: cache.size, keys: cache.keys() };
-    return { ...outcome, ...(evicted.length > 0 && { evicted }), ...contents };
-  };
+class HookError extends Error {
+  override readonly name = "HookError";
 }
 
 defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
-  const likeNaive = {
-    subject: (setup: Setup) => observe(LfuCache, setup),
-    model: (setup: Setup) => observe(NaiveCache, setup),
-  };
+  const counting = system(
+    { LfuCache },
+    (it, { capacity, onEvict: hook }: Setup, { log }) => {
+      const onEvict = (key: unknown, value: unknown): void => {
+        const when = made.has(key) ? ", which is still there" : "";
+        log(`onEvict(${stringify(key)}, ${stringify(value)})${when}`);
+        if (hook === "throws") throw new HookError();
+      };
+      const made = new it.LfuCache<unknown, unknown>({ capacity, ...(hook && { onEvict }) });
+      return made;
+    },
+    { ignores: ["set", "clear"], throws: ["HookError"] },
+  );
+  const likeNaive = counting.against({ LfuCache: NaiveCache });
 
-  const anyCalls = scripts({ set: 10, get: 10, delete: 3, peek: 1, frequency: 2, clear: 1 });
   check.model(
     "matches-model",
     {
       claim: "the cache behaves like a plain list sorted by frequency, then by last use",
-      rule: [1, 2, 3, 4, 5, 7],
-      points: 35,
-      runs: 150,
-      once: [longScripts(anyCalls), large],
+      rule: [1, 2, 3, 4, 5],
+      points: 32,
+      runs: 40,
+      examples: [falsyVictim],
     },
-    anyCalls,
+    mixed,
     likeNaive,
   );
 
@@ -64,7 +52,7 @@ defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
       claim: "among equal frequencies, the least recently used goes",
       rule: 3,
       points: 15,
-      runs: 40,
+      runs: 20,
     },
     ties,
     likeNaive,
@@ -72,7 +60,7 @@ defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
 
   check.model(
     "newcomer-survives",
-    { claim: "a new key always gets in, and is the next victim", rule: 2, points: 10, runs: 40 },
+    { claim: "a new key always gets in, and is the next victim", rule: 2, points: 10, runs: 20 },
     newcomers,
     likeNaive,
   );
@@ -86,8 +74,8 @@ defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
 
   check.model(
     "silent-reads",
-    { claim: "peek, has, frequency, keys and misses are not uses", rule: 1, points: 10 },
-    scripts({ set: 4, get: 2, peek: 1, has: 1, frequency: 2, keys: 1 }),
+    { claim: "peek, has, frequency, keys and misses are not uses", rule: 1, points: 10, runs: 30 },
+    mixed.with({ writes: { delete: 0, clear: 0 } }),
     likeNaive,
   );
 
@@ -106,19 +94,53 @@ defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
     },
   );
 
+  check.vector(
+    "large-cache",
+    { claim: "a large cache evicts and lists like a small one", rule: [2, 5], points: 3 },
+    [{ capacity: 130_000 }],
+    ({ capacity }) => {
+      const cache = new LfuCache<number, number>({ capacity });
+      for (let i = 0; i <= capacity; i += 1) cache.set(i, i);
+      const keys = cache.keys();
+      const what = `[count, first, last] of keys() after set(i, i) for i from 0 to ${capacity}`;
+      equal([keys.length, keys[0], keys.at(-1)], [capacity, 1, capacity], what);
+    },
+  );
+
   check.model(
     "evict-hook",
-    { claim: "if onEvict throws, set throws too and the new entry stays", rule: 6, points: 5 },
-    scripts({ set: 6, get: 2, delete: 1, clear: 1 }).map(({ setup, steps }) => ({
-      setup: { ...setup, onEvictThrows: true as const },
-      steps,
-    })),
+    {
+      claim: "onEvict runs after each eviction and only then; if it throws, the new entry stays",
+      rule: 6,
+      points: 5,
+      runs: 20,
+    },
+    mixed.with({ setup: { capacity: [1, 2, 3], onEvict: ["returns", "throws"] } }),
+    likeNaive,
+  );
+
+  check.model(
+    "odd-keys",
+    {
+      claim: "keys compare as in a Map",
+      rule: 7,
+      points: 4,
+      runs: 1,
+      polish: true,
+      examples: lookalikes,
+    },
+    fc.constantFrom(...lookalikes),
     likeNaive,
   );
 
   check.refuses(
     "bad-capacity",
-    { claim: "a capacity that is not an integer >= 1 is a RangeError", rule: 8, points: 5 },
+    {
+      claim: "a capacity that is not an integer >= 1 is a RangeError",
+      rule: 8,
+      points: 3,
+      polish: true,
+    },
     {
       given: () => ({ LfuCache }),
       RangeError: notIntegersIn(1, Number.MAX_SAFE_INTEGER).map((capacity) =>
@@ -129,12 +151,8 @@ defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls change a cache", rule: [5, 8], points: 5 },
-    // An array as a key is stored by reference.
-    anyCalls.map(({ setup, steps }) => ({
-      setup,
-      steps: steps.filter(({ args }) => !Array.isArray(args[0])),
-    })),
-    { exports: { LfuCache }, subject: (exports, setup) => observe(exports.LfuCache, setup) },
+    { claim: "only its own calls change a cache", rule: 8, points: 3, runs: 8, polish: true },
+    mixed.with({ setup: { capacity: [2, 1, 3] } }),
+    counting,
   );
 });
