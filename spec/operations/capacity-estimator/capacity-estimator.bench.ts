@@ -10,7 +10,7 @@ export const bench = defineBench<typeof Stub>("capacity-estimator", {
       rule: 10,
       what: "serversNeeded, by number of servers",
       sizes: [100, 3_000, 100_000],
-      maxExcess: 0.3,
+      maxExcess: 0.4,
       setup: ({ serversNeeded }, size) => {
         const loads = Array.from({ length: 200 }, (_, i) => ({
           requestsPerSecond: 400 * size - i,

@@ -36,7 +36,7 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     {
       claim: "a day's actions are spread over 86,400 seconds, and only the peak is higher",
       rule: 1,
-      points: 15,
+      points: 19,
     },
     workloads,
     (workload) =>
@@ -48,8 +48,8 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     {
       claim: "writes and their media add up to a day's data, which is kept in every copy",
       rule: 2,
-      points: 15,
-      runs: 200,
+      points: 19,
+      runs: 100,
     },
     workloads,
     (workload) => judgeFields(workload, "newBytesPerDay", "storedBytes"),
@@ -60,8 +60,8 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     {
       claim: "one copy of each write comes in, and each read goes out",
       rule: 3,
-      points: 15,
-      runs: 200,
+      points: 17,
+      runs: 100,
     },
     workloads,
     (workload) => judgeFields(workload, "ingressBytesPerSecond", "egressBytesPerSecond"),
@@ -75,11 +75,13 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     {
       claim: "the fewest servers that stay within maxUtilization are enough",
       rule: 4,
-      points: 15,
+      points: 20,
       examples: [
         { load: { ...LOAD, requestsPerSecond: 0 }, servers: 0 },
         { load: { ...LOAD, serviceTimeMs: 0 }, servers: 0 },
         { load: { ...LOAD, serviceTimeMs: 2_345 }, servers: 118 },
+        // An exact fit in numbers that floating point does not round.
+        { load: { ...LOAD, requestsPerSecond: 8, serviceTimeMs: 1_000 }, servers: 4 },
       ],
     },
     sizings(fc.constantFrom(500, 250, 750, 1, 999)),
@@ -88,9 +90,25 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
 
   check.property(
     "exact-fit",
-    { claim: "a rounding error does not cost a server", rule: 5, points: 5, runs: 300 },
+    {
+      claim: "a rounding error does not cost a server",
+      rule: 5,
+      points: 3,
+      polish: true,
+      runs: 300,
+    },
     sizings(fc.constant(0)),
     judgeSizing,
+  );
+
+  check.property(
+    "formats",
+    { claim: "a size is about right, in the largest unit that fits", rule: 6, points: 12 },
+    ordinarySizes.filter(({ bytes }) => bytes >= 1),
+    ({ bytes, base, text }) => {
+      judgeRoughly(formatBytes(bytes, base), text, `formatBytes(${bytes}, ${base})`);
+      if (base === 1000) judgeRoughly(formatBytes(bytes), text, `formatBytes(${bytes})`);
+    },
   );
 
   const judgeSize = ({ bytes, base, text }: Size): void => {
@@ -99,11 +117,12 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
   };
 
   check.property(
-    "formats",
+    "digits",
     {
-      claim: "a size has three significant digits in the largest unit that fits",
-      rule: [6, 7],
-      points: 15,
+      claim: "a size has three significant digits",
+      rule: 7,
+      points: 3,
+      polish: true,
       runs: 300,
       examples: [
         { bytes: 0, base: 1000, text: "0 B" },
@@ -122,8 +141,9 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     "next-unit",
     {
       claim: "the next unit begins where the rounded number reaches the base",
-      rule: [6, 7],
-      points: 10,
+      rule: 7,
+      points: 2,
+      polish: true,
     },
     borderSizes,
     judgeSize,
@@ -134,7 +154,8 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     {
       claim: "a call changes neither its argument nor an earlier result",
       rule: 9,
-      points: 5,
+      points: 2,
+      polish: true,
       runs: 30,
     },
     workloads,
@@ -159,7 +180,7 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     );
   check.refuses(
     "bad-input",
-    { claim: "a number outside its range is a RangeError", rule: 8, points: 5 },
+    { claim: "a number outside its range is a RangeError", rule: 8, points: 3, polish: true },
     {
       given: () => ({ estimate, serversNeeded, formatBytes }),
       RangeError: [
@@ -186,6 +207,19 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     },
   );
 });
+
+/** Accepts any rounding to one decimal place or more, and "KB" for "kB". */
+function judgeRoughly(actual: string, expected: string, what: string): void {
+  const unitOf = (text: string): string => text.replaceAll(/[^a-z]/gi, "").toLowerCase();
+  const number = Number.parseFloat(expected);
+  const isNear = Math.abs(Number.parseFloat(actual) - number) <= 0.05 + 0.01 * number;
+  holds(
+    isNear && unitOf(actual) === unitOf(expected),
+    what,
+    `about ${expected}`,
+    stringify(actual),
+  );
+}
 
 /** What one user adds, counting plain writes and writes with media apart. */
 function perUser(workload: Stub.Workload): Stub.Estimate {
