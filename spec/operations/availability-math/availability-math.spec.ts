@@ -1,8 +1,17 @@
 /** Properties of `availability-math`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, holds, notIntegersIn, perform, stringify } from "kata/harness";
+import {
+  call,
+  close,
+  defineSpec,
+  equal,
+  holds,
+  notIntegersIn,
+  perform,
+  stringify,
+} from "kata/harness";
 import type * as Stub from "../../../katas/operations/availability-math/stub.ts";
-import { groups, large, targets, tiny, trees } from "./inputs.ts";
+import { groups, large, type Target, targets, tiny, trees } from "./inputs.ts";
 import { naiveUnavailability } from "./model.ts";
 
 const DAY_MS = 86_400_000;
@@ -26,7 +35,7 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
     {
       claim: "unavailability is the share of all time that is spent down",
       rule: [1, 2],
-      points: 15,
+      points: 16,
     },
     [
       { asked: call("downtimeMs", 0.001, 365 * DAY_MS), expected: 31_536_000 },
@@ -40,11 +49,11 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
       { asked: call("fromRepairs", 999 * DAY_MS, DAY_MS), expected: 0.001 },
       { asked: call("fromRepairs", DAY_MS, 0), expected: 0 },
     ],
-    ({ asked, expected }) => near(perform(subject, asked), expected, asked.text),
+    ({ asked, expected }) => roughly(perform(subject, asked), expected, asked.text),
   );
 
   const judgeSystem = (system: Stub.System): void =>
-    near(unavailabilityOf(relisted(system)), naiveUnavailability(system), "the unavailability");
+    roughly(unavailabilityOf(relisted(system)), naiveUnavailability(system), "the unavailability");
   const withExtremes = fc.oneof(large, large, large, fc.constantFrom(0.1, 0.9, 0, 1));
 
   check.property(
@@ -52,7 +61,8 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
     {
       claim: "a series needs all of its parts, and a parallel any one",
       rule: 3,
-      points: 20,
+      points: 22,
+      runs: 50,
       once: [series(), parallel()].map((system) => fc.constant(system)),
     },
     groups(["series", "parallel"], withExtremes, 5),
@@ -64,7 +74,8 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
     {
       claim: "a quorum is down when fewer than k parts are up",
       rule: 4,
-      points: 15,
+      points: 18,
+      runs: 50,
       once: [atLeast(0), atLeast(0, 1, 0.5)].map((system) => fc.constant(system)),
     },
     groups(["atLeast"], withExtremes, 6),
@@ -82,6 +93,7 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
       claim: "a system's unavailability adds up all combinations of failures that bring it down",
       rule: [3, 4, 5],
       points: 15,
+      runs: 60,
       examples: [0.25, series(pair, pair), deep],
     },
     trees(large),
@@ -90,13 +102,16 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
 
   check.property(
     "small-numbers",
-    { claim: "a tiny unavailability keeps its digits", rule: 6, points: 10 },
+    { claim: "a tiny unavailability keeps its digits", rule: 6, points: 5, runs: 60, polish: true },
     trees(tiny),
     (system) => {
-      judgeSystem(system);
+      near(unavailabilityOf(system), naiveUnavailability(system), "the unavailability");
       near(fromRepairs(1e15, 1), 1e-15, "fromRepairs(1e15, 1)");
     },
   );
+
+  const judgeTarget = ({ replica, target, replicas }: Target): void =>
+    equal(replicasNeeded(replica, target), replicas, `replicasNeeded(${replica}, ${target})`);
 
   check.property(
     "replicas",
@@ -104,21 +119,40 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
       claim: "the fewest replicas that meet the target are enough",
       rule: 7,
       points: 10,
-      runs: 200,
       examples: [
         { replica: 0.1, target: 0.999, replicas: 1 },
-        // 0.9^999 is 1.94e-46, and 0.9^1000 is 1.75e-46.
-        { replica: 0.9, target: 1.8e-46, replicas: 1_000 },
+        // An exact fit in numbers that floating point does not round.
+        { replica: 0.5, target: 0.25, replicas: 2 },
+        // 0.99^999 is 4.36e-5, and 0.99^1000 is 4.32e-5.
+        { replica: 0.99, target: 4.34e-5, replicas: 1_000 },
       ],
     },
+    targets(1_002, 998).filter(({ target }) => target >= 1e-6),
+    judgeTarget,
+  );
+
+  check.property(
+    "exact-fit",
+    {
+      claim: "a rounding error neither adds nor saves a replica",
+      rule: 6,
+      points: 3,
+      runs: 200,
+      polish: true,
+    },
     targets(1_002, 998, 1_000, 1_000),
-    ({ replica, target, replicas }) =>
-      equal(replicasNeeded(replica, target), replicas, `replicasNeeded(${replica}, ${target})`),
+    judgeTarget,
   );
 
   check.property(
     "no-surprises",
-    { claim: "a system is only read, and read again each time", rule: 9, points: 5, runs: 40 },
+    {
+      claim: "a system is only read, and read again each time",
+      rule: 9,
+      points: 2,
+      polish: true,
+      runs: 40,
+    },
     trees(large),
     (system) => {
       const parts = [copyOf(system), 0.25];
@@ -134,7 +168,7 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
   const notShares = [...never, 1.01];
   check.refuses(
     "bad-input",
-    { claim: "a number outside its range is a RangeError", rule: 8, points: 5 },
+    { claim: "a number outside its range is a RangeError", rule: 8, points: 3, polish: true },
     {
       given: () => subject,
       RangeError: [
@@ -164,18 +198,18 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
     {
       claim: "hundreds of parts are handled without trying every combination",
       rule: [5, 10],
-      points: 5,
+      points: 6,
     },
     [
       // Among an odd number of coin tosses, a majority of heads is as likely as one of tails.
       { kind: "atLeast", k: 151, parts: 301, each: 0.5, expected: 0.5 },
-      { kind: "atLeast", k: 2, parts: 500, each: 0.5, expected: 501 * 2 ** -500 },
-      { kind: "parallel", parts: 500, each: 0.5, expected: 2 ** -500 },
+      { kind: "atLeast", k: 2, parts: 500, each: 0.999, expected: 1.499 * 0.999 ** 499 },
+      { kind: "parallel", parts: 500, each: 0.999, expected: 0.999 ** 500 },
       { kind: "series", parts: 500, each: 0.001, expected: 1 - 0.999 ** 500 },
     ],
     ({ parts, each, expected, ...group }) => {
       const system = { ...group, parts: copies(parts, each) } as Stub.System;
-      near(unavailabilityOf(system), expected, "the unavailability");
+      roughly(unavailabilityOf(system), expected, "the unavailability");
     },
   );
 });
@@ -187,6 +221,12 @@ function relisted(system: Stub.System, made = new Map<string, Stub.System>()): S
   if (!made.has(key))
     made.set(key, { ...system, parts: system.parts.map((part) => relisted(part, made)) });
   return made.get(key)!;
+}
+
+/** Leaves room for the digits that are lost by subtracting from 1. */
+function roughly(actual: unknown, expected: number, what: string): void {
+  holds(Number.isFinite(actual), what, String(expected), stringify(actual));
+  close(actual as number, expected, what);
 }
 
 /** The harness's `close` takes everything below 1e-12 for 0. */

@@ -29,10 +29,14 @@ export function trees(components: fc.Arbitrary<number>): fc.Arbitrary<System> {
   return above(above(above(components))).filter((system) => componentsOf(system).length <= 8);
 }
 
+export interface Target {
+  readonly replica: number;
+  readonly target: number;
+  readonly replicas: number;
+}
+
 /** The target is written in decimal: `digits`e-`places` to the power of `replicas`, times `permille`. */
-export function targets(
-  ...permilles: number[]
-): fc.Arbitrary<{ replica: number; target: number; replicas: number }> {
+export function targets(...permilles: number[]): fc.Arbitrary<Target> {
   return fc
     .record({
       share: fc.constantFrom(
