@@ -1,96 +1,89 @@
-/** The naive shortener: one list of links. Its cache is a list of keys that only predicts reads. */
+/** The naive shortener: its cache is a list. */
 import type * as Stub from "../../../katas/case-studies/url-shortener/stub.ts";
-import { API_KEYS, argumentsOf, keyNumber, type Seen, type Setup, type Step } from "./script.ts";
 
-interface Link {
-  readonly record: Stub.UrlRecord;
-  clicks: number;
-}
+const refused = (error: Stub.Refusal): Stub.Result<never> => ({ ok: false, error });
 
-/** `readsStore` is undefined where rule 9 leaves it open. */
-export type Expected = Omit<Seen, "readsStore"> & { readonly readsStore: boolean | undefined };
-
-const ALIAS_CHARACTERS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_-";
-const ok = (value: unknown): unknown => ({ ok: true, value });
-const refused = (error: Stub.Refusal): unknown => ({ ok: false, error });
-const ownerOf = (apiKey: string): string | undefined =>
-  Object.entries(API_KEYS).find(([known]) => known === apiKey)?.[1];
-
-export function naive(setup: Setup): (step: Step) => Expected {
-  let links: Link[] = setup.stored.map((record) => ({ record, clicks: 0 }));
+export class NaiveShortener {
+  readonly #options: Stub.ShortenerOptions;
+  readonly #clicks = new Map<string, number>();
   /** Most recently used first. */
-  let cached: string[] = [];
-  let [nowMs, nextKeyCalls] = [0, 0];
-  let readsStore: boolean | undefined;
+  #cached: Stub.UrlRecord[] = [];
+  #latestMs = 0;
 
-  const find = (key: string): Link | undefined => links.find(({ record }) => record.key === key);
-  const isExpired = (link?: Link): boolean => nowMs >= (link?.record.expiresAtMs ?? Infinity);
-  const remove = (key: string): void => {
-    links = links.filter(({ record }) => record.key !== key);
-    cached = cached.filter((other) => other !== key);
-  };
-  const findLive = (key: string): Link | undefined => {
-    if (isExpired(find(key))) remove(key);
-    return find(key);
-  };
-  const asOwner = (apiKey: string, key: string, act: (link: Link) => unknown): unknown => {
-    if (ownerOf(apiKey) === undefined) return refused("unauthorized");
-    const link = findLive(key);
-    if (link === undefined) return refused("not-found");
-    return link.record.owner === ownerOf(apiKey) ? ok(act(link)) : refused("forbidden");
-  };
+  constructor(options: Stub.ShortenerOptions) {
+    this.#options = options;
+  }
 
-  const methods = {
-    createUrl(apiKey: string, url: string, { alias, expiresAtMs }: Stub.LinkOptions = {}) {
-      const owner = ownerOf(apiKey);
-      if (owner === undefined) return refused("unauthorized");
-      if (!isUrl(url)) return refused("invalid-url");
-      if (alias !== undefined && !isAlias(alias)) return refused("invalid-alias");
-      if (expiresAtMs !== undefined && (expiresAtMs % 1 !== 0 || expiresAtMs <= nowMs)) {
-        return refused("invalid-expiry");
-      }
-      if (alias !== undefined && findLive(alias) !== undefined) return refused("alias-taken");
-      let key = alias;
-      while (key === undefined || find(key) !== undefined) key = keyNumber(setup, nextKeyCalls++);
-      links.push({ record: { key, url, owner, expiresAtMs: expiresAtMs ?? null }, clicks: 0 });
-      return ok(key);
-    },
-    getUrl(key: string) {
-      if (!isExpired(find(key))) readsStore = !cached.includes(key);
-      const link = findLive(key);
-      if (link === undefined) return refused("not-found");
-      cached = [key, ...cached.filter((other) => other !== key)].slice(0, setup.cacheSize);
-      link.clicks += 1;
-      return ok(link.record.url);
-    },
-    deleteUrl: (apiKey: string, key: string) =>
-      asOwner(apiKey, key, () => {
-        remove(key);
-        return true;
-      }),
-    clicks: (apiKey: string, key: string) => asOwner(apiKey, key, ({ clicks }) => clicks),
-    cleanup(limit: number) {
-      const expired = links.filter(isExpired).slice(0, limit);
-      for (const { record } of expired) remove(record.key);
-      return expired.length;
-    },
-  };
+  createUrl(
+    apiKey: string,
+    url: string,
+    { alias, expiresAtMs }: Stub.LinkOptions = {},
+  ): Stub.Result<string> {
+    const { apiKeys, store, nextKey } = this.#options;
+    if (!Object.hasOwn(apiKeys, apiKey)) return refused("unauthorized");
+    if (!isUrl(url)) return refused("invalid-url");
+    if (alias !== undefined && !/^[A-Za-z0-9_-]{4,32}$/.test(alias))
+      return refused("invalid-alias");
+    if (expiresAtMs !== undefined && (expiresAtMs % 1 !== 0 || expiresAtMs <= this.#nowMs())) {
+      return refused("invalid-expiry");
+    }
+    if (alias !== undefined && this.#live(alias) !== null) return refused("alias-taken");
+    let key = alias ?? nextKey();
+    while (store.get(key) !== null) key = nextKey();
+    store.insertIfAbsent({ key, url, owner: apiKeys[apiKey]!, expiresAtMs: expiresAtMs ?? null });
+    return { ok: true, value: key };
+  }
 
-  return (step) => {
-    nowMs = Math.max(nowMs, step.atMs);
-    readsStore = undefined;
-    const result: unknown = Reflect.apply(methods[step.method], undefined, argumentsOf(step));
-    return { result, readsStore, nextKeyCalls, store: links.map(({ record }) => record) };
-  };
-}
+  getUrl(key: string): Stub.Result<string> {
+    const link = this.#live(key);
+    if (link === null) return refused("not-found");
+    const others = this.#cached.filter((it) => it.key !== key);
+    this.#cached = [link, ...others].slice(0, this.#options.cacheSize);
+    this.#clicks.set(key, (this.#clicks.get(key) ?? 0) + 1);
+    return { ok: true, value: link.url };
+  }
 
-function isAlias(alias: string): boolean {
-  const isAllowed = alias.split("").every((it) => ALIAS_CHARACTERS.includes(it));
-  return isAllowed && alias.length >= 4 && alias.length <= 32;
+  deleteUrl(apiKey: string, key: string): Stub.Result<true> {
+    const owned = this.clicks(apiKey, key);
+    if (!owned.ok) return owned;
+    this.#remove(key);
+    return { ok: true, value: true };
+  }
+
+  clicks(apiKey: string, key: string): Stub.Result<number> {
+    const { apiKeys } = this.#options;
+    if (!Object.hasOwn(apiKeys, apiKey)) return refused("unauthorized");
+    const link = this.#live(key);
+    if (link === null) return refused("not-found");
+    if (link.owner !== apiKeys[apiKey]) return refused("forbidden");
+    return { ok: true, value: this.#clicks.get(key) ?? 0 };
+  }
+
+  cleanup(limit: number): number {
+    return this.#options.store.expiredKeys(this.#nowMs(), limit).map((key) => this.#remove(key))
+      .length;
+  }
+
+  #live(key: string): Stub.UrlRecord | null {
+    const link = this.#cached.find((it) => it.key === key) ?? this.#options.store.get(key);
+    if (this.#nowMs() < (link?.expiresAtMs ?? Infinity)) return link;
+    this.#remove(key);
+    return null;
+  }
+
+  #remove(key: string): void {
+    this.#options.store.delete(key);
+    this.#clicks.delete(key);
+    this.#cached = this.#cached.filter((it) => it.key !== key);
+  }
+
+  #nowMs(): number {
+    return (this.#latestMs = Math.max(this.#latestMs, this.#options.clock.now()));
+  }
 }
 
 function isUrl(url: string): boolean {
-  if (url.length > 2_048 || url.split("").some((it) => it < "!" || it > "~")) return false;
+  if (url.length > 2_048 || /[^!-~]/.test(url)) return false;
   const [scheme = "", between, rest = ""] = url.split("/");
   const authority = rest.split("?")[0]!.split("#")[0]!;
   const isWeb = ["http:", "https:"].includes(scheme.toLowerCase()) && between === "";

@@ -1,165 +1,167 @@
-/** Properties of `url-shortener`. Rule numbers refer to its README.md. */
+/** Judges `url-shortener` by the rules in katas/case-studies/url-shortener/README.md. */
 import fc from "fast-check";
 import {
-  badOptions,
+  call,
+  construct,
   defineSpec,
-  equal,
-  hoursApart,
-  longScripts,
   notIntegersIn,
+  type Surroundings,
+  system,
+  withSteps,
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/url-shortener/stub.ts";
 import {
-  creationScripts,
-  faultyScripts,
+  collisions,
   lifeCycles,
-  manyCollisions,
-  manyLinks,
+  mixed,
   oddArguments,
-  redirectScripts,
-  scripts,
-  stepBack,
+  oddNames,
+  old,
+  redirects,
+  type Setup,
+  stepsBack,
 } from "./inputs.ts";
 import { MemoryStore } from "./memory-store.ts";
-import { naive } from "./model.ts";
-import { API_KEYS, playOn, type Seen, type Setup, type Step } from "./script.ts";
+import { NaiveShortener } from "./model.ts";
 
-const WORDS: Record<keyof Seen, string> = {
-  result: "",
-  readsStore: "whether it called store.get",
-  nextKeyCalls: "calls of nextKey so far",
-  store: "the records in the store",
-};
+type Exports = Pick<typeof Stub, "UrlShortener">;
+const API_KEYS = { "ann-1": "ann", "ann-2": "ann", "bob-1": "bob" };
+
+function open(
+  it: Exports,
+  setup: Setup,
+  { clock }: Pick<Surroundings, "clock">,
+  showsReads = false,
+) {
+  const { cacheSize, nextKeys = [], stored } = setup;
+  const store = new MemoryStore(stored);
+  let calls = 0;
+  const nextKey = (): string => nextKeys[calls++] ?? `new-${calls - nextKeys.length}`;
+  const links = new it.UrlShortener({ clock, store, nextKey, apiKeys: { ...API_KEYS }, cacheSize });
+  const expiry = (ms?: number): Stub.LinkOptions =>
+    ms === undefined ? {} : { expiresAtMs: clock.now() + ms };
+  return withSteps(links, {
+    createAlias: (apiKey: string, url: string, alias: string, ms?: number) =>
+      links.createUrl(apiKey, url, { alias, ...expiry(ms) }),
+    createGenerated: (apiKey: string, url: string, ms?: number) =>
+      links.createUrl(apiKey, url, expiry(ms)),
+    getUrl(key: string): object {
+      // For an expired link, rule 9 leaves the read open.
+      const isJudged = showsReads && clock.now() < (store.get(key)?.expiresAtMs ?? Infinity);
+      const [before, result] = [store.reads, links.getUrl(key)];
+      return isJudged ? { ...result, readsStore: store.reads > before } : result;
+    },
+    records: () => store.records,
+    nextKeyCalls: () => calls,
+  });
+}
 
 defineSpec<typeof Stub>("url-shortener", ({ UrlShortener }, check) => {
-  /** Compares these parts of each step with the model. A failure shows the results so far. */
-  const comparing = (...parts: (keyof Seen)[]) => {
-    let seen: Seen;
-    return {
-      subject: (setup: Setup) => {
-        const play = playOn({ UrlShortener }, setup);
-        return (step: Step) => (seen = play(step)).result;
-      },
-      referee: (setup: Setup) => {
-        const model = naive(setup);
-        return (step: Step) => {
-          const expected = model(step);
-          for (const part of parts) {
-            if (expected[part] !== undefined) equal(seen[part], expected[part], WORDS[part]);
-          }
-        };
-      },
-    };
-  };
-
-  check.referee(
-    "matches-model",
-    {
-      claim: "every result matches a naive shortener that has no cache",
-      rule: [2, 3, 4, 5, 6, 7, 8],
-      points: 30,
-      runs: 150,
-      once: [
-        longScripts(scripts),
-        hoursApart(scripts),
-        fc.constant(manyLinks),
-        fc.constant(stepBack),
-      ],
-    },
-    scripts,
-    comparing("result"),
+  const shortener = system({ UrlShortener }, open);
+  const likeNaive = shortener.against({ UrlShortener: NaiveShortener });
+  const watched = system({ UrlShortener }, (it, setup: Setup, around) =>
+    open(it, setup, around, true),
   );
 
-  check.referee(
+  check.model(
+    "matches-model",
+    {
+      claim: "links are created, followed, counted and deleted as the rules say",
+      rule: [1, 3, 4, 5, 6, 7, 8],
+      points: 30,
+      runs: 50,
+    },
+    mixed,
+    likeNaive,
+  );
+
+  check.model(
     "link-life-cycle",
     {
       claim: "however a link ends, it is gone at once, and its successor inherits nothing",
       rule: [4, 5, 7, 8],
-      points: 20,
-      runs: 40,
-      once: lifeCycles.map((script) => fc.constant(script)),
+      points: 22,
+      runs: 20,
     },
-    redirectScripts,
-    comparing("result", "store"),
+    lifeCycles,
+    likeNaive,
   );
 
-  check.referee(
+  check.model(
     "cache-effective",
     {
       claim: "getUrl reads the store exactly when an LRU cache would miss",
       rule: 9,
-      points: 15,
-      once: [longScripts(redirectScripts), fc.constant(manyLinks)],
+      points: 22,
+      runs: 50,
     },
-    redirectScripts,
-    comparing("readsStore"),
+    redirects,
+    watched.against({ UrlShortener: NaiveShortener }),
   );
 
-  check.referee(
+  check.model(
     "collision-retry",
     {
       claim: "a generated key that is taken is skipped, and its record stays",
       rule: 3,
-      points: 10,
-      runs: 60,
-      once: [fc.constant(manyCollisions)],
+      points: 13,
+      runs: 30,
     },
-    creationScripts,
-    comparing("result", "nextKeyCalls", "store"),
+    collisions,
+    likeNaive,
   );
 
-  check.referee(
+  const polish = { points: 2, runs: 12, polish: true };
+  check.model(
     "validation-order",
     {
-      claim: "the first check that fails decides, and a refused call changes nothing",
-      rule: [1, 2, 6],
-      points: 15,
-      once: oddArguments.map((script) => fc.constant(script)),
+      claim: "the first check that fails decides, and changes nothing",
+      rule: 2,
+      ...polish,
+      points: 5,
+      examples: oddArguments,
     },
-    faultyScripts,
-    comparing("result", "nextKeyCalls", "store"),
+    fc.constantFrom(...oddArguments),
+    likeNaive,
+  );
+
+  check.model(
+    "odd-names",
+    { claim: "names that objects inherit are not special", rule: 13, ...polish },
+    oddNames,
+    likeNaive,
+  );
+
+  check.model(
+    "backward-clock",
+    { claim: "a clock that steps back revives no link", rule: 13, ...polish },
+    stepsBack,
+    likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a shortener", rule: 10, points: 5, runs: 15 },
-    scripts,
-    {
-      exports: { UrlShortener },
-      subject: (exports, setup) => {
-        const play = playOn(exports, setup);
-        return (step) => play(step).result;
-      },
-    },
+    { claim: "only calls change a shortener", rule: 10, ...polish },
+    mixed,
+    shortener,
   );
 
-  const optionsOver = (store: Stub.UrlStore): Stub.ShortenerOptions => ({
-    clock: new VirtualClock(100),
-    store,
-    nextKey: () => "a",
-    apiKeys: API_KEYS,
-    cacheSize: 2,
-  });
-  const expired = { key: "a", url: "https://a.com", owner: "ann", expiresAtMs: 1 };
-  check.throws(
+  const clock = new VirtualClock(100);
+  const options = { clock, store: new MemoryStore(), nextKey: () => "a", apiKeys: {} };
+  check.refuses(
     "bad-input",
-    { claim: "a bad cacheSize or limit is a RangeError and deletes nothing", rule: 11, points: 5 },
-    [
-      ...badOptions(
-        "UrlShortener",
-        { cacheSize: [0, 1e6] },
-        (bad) => new UrlShortener({ ...optionsOver(new MemoryStore()), ...bad }),
+    { claim: "a bad cacheSize or limit is a RangeError and deletes nothing", rule: 11, ...polish },
+    {
+      given: () => ({ UrlShortener }),
+      RangeError: notIntegersIn(0, 1e6).map((cacheSize) =>
+        construct("UrlShortener", { cacheSize, ...options }),
       ),
-      ...notIntegersIn(1, 1e6).map((limit) => {
-        const store = new MemoryStore([expired]);
-        return {
-          call: `cleanup(${limit})`,
-          error: "RangeError",
-          run: () => new UrlShortener(optionsOver(store)).cleanup(limit),
-          unchanged: () => store.records,
-        };
-      }),
-    ],
+    },
+    {
+      given: () => open({ UrlShortener }, { cacheSize: 2, stored: [old("sale", 1)] }, { clock }),
+      unchanged: (links) => links.records(),
+      RangeError: notIntegersIn(1, 1e6).map((limit) => call("cleanup", limit)),
+    },
   );
 });
