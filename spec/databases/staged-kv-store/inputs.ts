@@ -1,29 +1,11 @@
 /** Scripts for `staged-kv-store`. Each uses only the methods of its level and earlier ones. */
+import fc from "fast-check";
 import { arg, call, callAt, type Script, scripts, type Step } from "kata/harness";
 import type { Setup } from "./open-store.ts";
 
-/** Keys that are prefixes of each other, and that a regular expression or a separator would confuse. */
-const key = arg.key(
-  ["a", "b", "ab"],
-  [
-    "B",
-    "",
-    "A",
-    "ba",
-    "__proto__",
-    "9",
-    "10",
-    ".",
-    "*",
-    "[",
-    "a,b",
-    "\uffff",
-    "\uffff\uffffa",
-    "😀",
-    "\ud83d",
-  ],
-);
-const value = arg.value(["x", "y", ""], ["X", "x ", "__proto__", "constructor"]);
+/** Keys that are prefixes of each other, that sort unexpectedly, or that a regular expression confuses. */
+const key = arg.key(["a", "b", "ab"], ["B", "", "A", "ba", "9", "10", "."]);
+const value = arg.value(["x", "y", ""], ["X", "x "]);
 const prefix = arg.oneOf(["", "a", "b", ""], key.edges);
 const ttlMs = arg.integer(1, 1e12, [5, 1, 2, 3, 10]);
 const earlier = arg.instant([0, -1, -2, -3, -5, -10, -20]);
@@ -51,6 +33,28 @@ export const queries = expiryInTransactions
   .only(...Object.keys({ ...WRITES, ...READS }))
   .with({ setup: { hasClock: [undefined] }, writes: WRITES, gapsMs: [], maxSteps: 30 });
 
+/** A wrong order shows with keys that explain themselves. */
+export const sorted = queries.with({
+  stories: [{ setup: {}, steps: [call("set", "a", "x"), call("set", "B", "x"), call("scan", "")] }],
+});
+
+const ODD = [
+  "__proto__",
+  "constructor",
+  "*",
+  "[",
+  "a",
+  "a!",
+  "a,b",
+  "\uffff\uffffa",
+  "😀",
+  "\ud83d",
+];
+export const oddStrings = queries.with({
+  writes: { set: [8, ODD, ["x", "__proto__", "constructor"]], delete: [1, ODD] },
+  reads: { get: [1, ODD], scan: [3, ["", "", "", ...ODD]], count: [1, ODD.slice(0, 2)] },
+});
+
 export const basics = queries.only("set", "delete", "get");
 
 const deepNesting = [
@@ -73,16 +77,15 @@ export const expiry = untransacted.with({
       ...many((i) => [callAt(0, "setFor", `k${i}`, "x", 1 + ((i * 77) % 300))]),
       ...[1, 2, 50, 51, 299, 300].map((atMs) => callAt(atMs, "count", "x")),
     ),
-    // Rule 13: the clock steps back only right after a setFor, and time stays at 0 without one.
-    timed(
-      callAt(9, "setFor", "a", "x", 5),
-      callAt(2, "setFor", "b", "x", 5),
-      callAt(2, "ttl", "b"),
-    ),
-    timed(callAt(9, "setFor", "a", "x", 5), callAt(2, "ttl", "a")),
-    { setup: {}, steps: [call("setFor", "a", "x", 1), call("ttl", "a")] },
   ],
 });
+
+/** The clock steps back only right after a `setFor`, and time stays at 0 without one. */
+export const oddClocks = fc.constantFrom(
+  timed(callAt(9, "setFor", "a", "x", 5), callAt(2, "ttl", "a")),
+  timed(callAt(9, "setFor", "a", "x", 5), callAt(2, "setFor", "b", "x", 5), callAt(2, "ttl", "b")),
+  { setup: {}, steps: [call("setFor", "a", "x", 1), call("ttl", "a")] },
+);
 
 export const past = expiryInTransactions.with({
   writes: { begin: [2], commit: [3], rollback: [1] },

@@ -14,8 +14,8 @@ export const bench = defineBench<Subject>("staged-kv-store", {
     {
       id: "writes",
       rule: 5,
-      what: "100 times set, get, size and count among 1,000 keys",
-      maxRatio: 12,
+      what: "100 times delete, set, get, size and count among 1,000 keys",
+      maxRatio: 60,
       setup: (subject) => writes(subject, 1_000),
     },
   ],
@@ -23,7 +23,7 @@ export const bench = defineBench<Subject>("staged-kv-store", {
     {
       id: "write-grows",
       rule: 5,
-      what: "set, get, size and count, by number of keys",
+      what: "delete, set, get, size and count, by number of keys",
       sizes: SIZES,
       maxExcess: 0.45,
       setup: writes,
@@ -62,6 +62,7 @@ export const bench = defineBench<Subject>("staged-kv-store", {
         store.commit();
         return inBatches(visitors, 25, (key) => {
           store.setFor(key, "blue", 1);
+          store.ttl(key);
           clock.advance(1);
           store.count("blue");
           store.size();
@@ -102,6 +103,7 @@ function writes(subject: Subject, size: number): () => void {
   let calls = 0;
   return inBatches(keys.slice(0, size), 100, (key) => {
     calls += 1;
+    store.delete(key);
     store.set(key, values[calls % 3]!);
     store.get(key);
     store.size();

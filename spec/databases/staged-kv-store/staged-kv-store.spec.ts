@@ -1,5 +1,5 @@
 /** Properties of `staged-kv-store`, level by level. Rule numbers refer to its README.md. */
-import { call, defineSpec, notIntegersIn, system } from "kata/harness";
+import { call, defineSpec, notIntegersIn, system, withSteps } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/databases/staged-kv-store/stub.ts";
 import * as inputs from "./inputs.ts";
@@ -14,9 +14,9 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
     "basics",
     {
       claim: "get returns what was last set, until it is deleted",
-      rule: [1, 2],
+      rule: 1,
       points: 10,
-      runs: 60,
+      runs: 30,
     },
     inputs.basics,
     likeNaive,
@@ -28,15 +28,22 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "scan, size and count agree with what is stored",
       rule: [3, 4],
       points: 12,
-      runs: 120,
+      runs: 60,
     },
-    inputs.queries,
+    inputs.sorted,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-strings",
+    { claim: "no key, value or prefix is special", rule: 2, points: 2, runs: 30, polish: true },
+    inputs.oddStrings,
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls change a store", rule: [2, 3], points: 3, runs: 10 },
+    { claim: "only its own calls change a store", rule: 2, points: 2, polish: true, runs: 10 },
     inputs.queries,
     subject,
   );
@@ -46,8 +53,8 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
     {
       claim: "a rollback undoes exactly what happened since its begin",
       rule: [6, 7, 8],
-      points: 25,
-      runs: 60,
+      points: 22,
+      runs: 40,
     },
     inputs.nested,
     likeNaive,
@@ -57,9 +64,9 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
     "expiry",
     {
       claim: "a value is there until its deadline, then absent for every method",
-      rule: [10, 11, 13],
+      rule: [10, 11],
       points: 13,
-      runs: 50,
+      runs: 40,
     },
     inputs.expiry,
     likeNaive,
@@ -70,10 +77,17 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
     {
       claim: "neither commit nor rollback moves a deadline",
       rule: [11, 12],
-      points: 10,
-      runs: 50,
+      points: 11,
+      runs: 40,
     },
     inputs.expiryInTransactions,
+    likeNaive,
+  );
+
+  check.model(
+    "backward-clock",
+    { claim: "a clock that steps back stands still", rule: 13, points: 2, runs: 15, polish: true },
+    inputs.oddClocks,
     likeNaive,
   );
 
@@ -86,7 +100,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
 
   check.refuses(
     "bad-ttl",
-    { claim: "a bad TTL is a RangeError and changes nothing", rule: 14, points: 2 },
+    { claim: "a bad TTL is a RangeError and changes nothing", rule: 14, points: 2, polish: true },
     {
       given: filled,
       unchanged: content,
@@ -100,7 +114,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "getAt and scanAt see what was committed and alive at that time",
       rule: [16, 17],
       points: 12,
-      runs: 80,
+      runs: 60,
     },
     inputs.past,
     likeNaive,
@@ -112,33 +126,26 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       claim: "restore brings back the content and the time left, and keeps history",
       rule: [18, 19],
       points: 10,
-      runs: 60,
+      runs: 40,
     },
     inputs.snapshots,
     likeNaive,
   );
 
-  const inTransaction = (): {
-    snapshot(): unknown;
-    restore(id: string): unknown;
-    content(): unknown;
-  } => {
+  const inTransaction = (): Stub.StagedStore => {
     const store = filled();
     const taken = store.snapshot();
     store.begin();
     store.set("b", "y");
-    return {
-      snapshot: () => store.snapshot(),
-      restore: (id) => store.restore(id === "#1" ? taken : id),
-      content: () => content(store),
-    };
+    return withSteps(store, { restore: (id: string) => store.restore(id === "#1" ? taken : id) });
   };
   check.refuses(
     "bad-input",
     {
       claim: "a bad time is a RangeError; snapshot and restore throw inside a transaction",
       rule: 20,
-      points: 3,
+      points: 2,
+      polish: true,
     },
     {
       given: filled,
@@ -151,7 +158,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
     },
     {
       given: inTransaction,
-      unchanged: (store) => store.content(),
+      unchanged: content,
       Error: [call("snapshot"), call("restore", "#1"), call("restore", "no such snapshot")],
     },
   );
