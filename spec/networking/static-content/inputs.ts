@@ -37,46 +37,41 @@ function conditions(current: string[], other: string[]): Header<boolean>[] {
 }
 
 export const TAG_LISTS = conditions(
-  ["<etag>", "W/<etag>", "*", '"old", <etag>', '<etag>,"old"', 'W/"a,b" , W/<etag>, "c"'],
-  ['"old"', 'W/"old", "older"', '"a,*,b"', '"*"'],
+  ["<etag>", "W/<etag>", "*", '"old", <etag>', '<etag>,"old"', 'W/"a", W/<etag>, "c"'],
+  ['"old"', 'W/"old", "older"'],
 );
 // As text, Friday sorts before Sunday, and Wednesday after.
 export const DATES = conditions(
   [DATE, SECOND_AFTER, "Fri, 01 Jan 2010 00:00:00 GMT"],
-  [
-    SECOND_BEFORE,
-    "Wed, 01 Jan 1992 00:00:00 GMT",
-    "2999-01-01",
-    "9999",
-    "yesterday",
-    "Invalid Date",
-    "",
-  ],
+  [SECOND_BEFORE, "Wed, 01 Jan 1992 00:00:00 GMT"],
 );
 export const VERSIONS = conditions(
   ["<etag>", DATE],
   ["W/<etag>", '"old"', "*", '"old", <etag>', SECOND_BEFORE, SECOND_AFTER],
 );
 
-export const MALFORMED_RANGES = [
-  "",
-  "bytes=",
-  "bytes=-",
-  "bytes=3",
+const ignored = (...texts: string[]): Header<undefined>[] =>
+  texts.map((text) => header(text, undefined));
+export const OTHER_RANGES = ignored(
+  "bytes=0-1,4-5",
+  "items=0-3",
   "bytes=5-2",
   "bytes=10-9",
   "bytes=99-20",
-  "bytes=a-b",
-  "bytes=1-2x",
-  "bytes=1.5-3",
-  "bytes=0x1-3",
-  "bytes=--3",
-  "bytes=1-2-3",
-  "bytes=0-1,4-5",
-  "items=0-3",
-  "kilobytes=0-3",
-  "0-3",
-].map((text) => header(text, undefined));
+);
+
+export const ODD_HEADERS = [
+  ...[
+    ...ignored("", "bytes=", "bytes=-", "bytes=3", "bytes=a-b", "bytes=1-2x", "bytes=1.5-3"),
+    ...ignored("bytes=0x1-3", "bytes=--3", "bytes=1-2-3", "kilobytes=0-3", "0-3"),
+  ].map((range) => ({ range })),
+  ...conditions(['W/"a,b" , W/<etag>, "c"'], ['"a,*,b"', '"*"']).map((it) => ({
+    "if-none-match": it,
+  })),
+  ...conditions([], ["2999-01-01", "9999", "yesterday", "Invalid Date", ""]).map((it) => ({
+    "if-modified-since": it,
+  })),
+];
 
 export const between = (a: number | bigint, b: number | bigint): Header<Wanted | undefined> =>
   header(`bytes=${a}-${b}`, b < a ? undefined : (i: number) => a <= i && i <= b);
@@ -116,7 +111,7 @@ function sometimes<Value>(values: fc.Arbitrary<Value>): fc.Arbitrary<Value | und
   return fc.option(values, { nil: undefined, freq: 2 });
 }
 
-/** Like Node's `Buffer`, which specs cannot use: its `slice` does not copy. */
+/** Like Node's `Buffer`: its `slice` does not copy. */
 export class NodeBuffer extends Uint8Array {
   override slice(start?: number, end?: number): this {
     return this.subarray(start, end) as this;

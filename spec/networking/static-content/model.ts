@@ -9,9 +9,9 @@ export interface Expected {
   readonly body: number[];
 }
 
-/** Includes bytes that are not valid UTF-8. */
+/** Includes bytes that are not valid UTF-8. Like most `Buffer`s, it is a view of a larger buffer. */
 export function bytesOf(size: number): Uint8Array {
-  return Uint8Array.from({ length: size }, (_, i) => (200 + i) % 251);
+  return new Uint8Array(size + 1).map((_, i) => (199 + i) % 251).subarray(1);
 }
 
 export function fileWith(changes: Partial<StaticFile>): StaticFile {

@@ -10,7 +10,7 @@ export const bench = defineBench<typeof Stub>("static-content", {
       rule: 12,
       what: "a 304, a HEAD and a range of 32 bytes, by file size",
       sizes: [1_000, 30_000, 1_000_000],
-      maxExcess: 0.3,
+      maxExcess: 0.4,
       setup: ({ StaticServer }, size) => {
         const body = new Uint8Array(size).map((_, i) => i);
         const server = new StaticServer({

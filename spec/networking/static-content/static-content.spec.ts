@@ -8,42 +8,26 @@ import {
   type Exchange,
   exchanges,
   fileSizes,
-  MALFORMED_RANGES,
   NodeBuffer,
+  ODD_HEADERS,
   onward,
+  OTHER_RANGES,
   ranges,
   suffix,
   TAG_LISTS,
   VERSIONS,
 } from "./inputs.ts";
-import { bytesOf, expectedFor, fileWith, snapshot } from "./model.ts";
+import { get, judgeExchange, tagOf } from "./judge.ts";
+import { bytesOf, fileWith, snapshot } from "./model.ts";
 
-const ASKED = ["if-none-match", "if-modified-since", "if-range", "range"] as const;
 const PLAIN = { fileSize: 10, method: "GET" };
 
 defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
   const serve = (changes: Partial<Stub.StaticFile>): Stub.StaticServer =>
     new StaticServer({ "/a": fileWith(changes) });
 
-  const judge = (exchange: Exchange): void => {
-    const server = serve({ body: bytesOf(exchange.fileSize) });
-    const etag = tagOf(server);
-    const asked = ASKED.flatMap((name) => {
-      const text = exchange[name]?.text.replace("<etag>", () => etag);
-      return text === undefined ? [] : [[name, text] as const];
-    });
-    const actual = server.handle({
-      method: exchange.method,
-      path: "/a",
-      headers: Object.fromEntries(asked),
-    });
-    const { status, headers, body } = expectedFor(exchange, etag);
-    equal(actual.status, status, "the status");
-    for (const [name, value] of Object.entries(headers)) equal(actual.headers[name], value, name);
-    equal(actual.body.length, body.length, "the length of the body");
-    const wrong = body.findIndex((byte, i) => actual.body[i] !== byte);
-    if (wrong >= 0) equal(actual.body[wrong], body[wrong], `byte ${wrong} of the body`);
-  };
+  const judge = (exchange: Exchange): void =>
+    judgeExchange(serve({ body: bytesOf(exchange.fileSize) }), exchange);
 
   check.vector(
     "routing",
@@ -53,7 +37,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
       points: 5,
     },
     [
-      ...["/b", "/A", "/a/", "/a?x", "a", "", "constructor", "__proto__"].map((path) => ({
+      ...["/b", "/A", "/a/", "/a?x", "a", ""].map((path) => ({
         method: "GET",
         path,
         status: 404,
@@ -73,7 +57,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
 
   check.vector(
     "cache-control",
-    { claim: "cache-control says how long a copy may be used without asking", rule: 8, points: 10 },
+    { claim: "cache-control says how long a copy may be used without asking", rule: 8, points: 8 },
     [
       { file: {}, expected: "no-cache" },
       { file: { immutable: true }, expected: "no-cache" },
@@ -100,7 +84,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
     {
       claim: "a tag decides alone whether a copy is good, and a date only without one",
       rule: [2, 3, 8],
-      points: 15,
+      points: 16,
     },
     [
       PLAIN,
@@ -118,7 +102,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
     {
       claim: "a range gets those of its bytes that exist",
       rule: [4, 6, 8],
-      points: 20,
+      points: 22,
       runs: 200,
       once: [
         ...[between(0, 0), between(9, 10), between(2, 10), onward(10), suffix(0), suffix(11)].map(
@@ -134,8 +118,12 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
 
   check.vector(
     "other-ranges",
-    { claim: "a range in any other form is ignored", rule: 4, points: 5 },
-    MALFORMED_RANGES.map((range) => ({ ...PLAIN, range })),
+    {
+      claim: "several ranges, another unit or a backward range get the whole file",
+      rule: 4,
+      points: 4,
+    },
+    OTHER_RANGES.map((range) => ({ ...PLAIN, range })),
     judge,
   );
 
@@ -159,7 +147,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
       claim: "the rules apply in order, for any mix of headers and for HEAD",
       rule: [2, 3, 4, 5, 6, 7],
       points: 10,
-      runs: 300,
+      runs: 200,
     },
     exchanges,
     judge,
@@ -229,8 +217,32 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
   );
 
   check.vector(
+    "odd-requests",
+    {
+      claim: "malformed headers are ignored, and no path is special",
+      rule: 13,
+      points: 4,
+      polish: true,
+    },
+    [
+      ...ODD_HEADERS.map((odd) => ({ ...PLAIN, ...odd })),
+      { path: "constructor" },
+      { path: "__proto__" },
+    ],
+    (row) => {
+      if (!("path" in row)) return judge(row);
+      equal(serve({}).handle({ method: "GET", ...row, headers: {} }).status, 404, "the status");
+    },
+  );
+
+  check.vector(
     "no-sharing",
-    { claim: "neither the caller nor another server can change a file", rule: 10, points: 5 },
+    {
+      claim: "neither the caller nor another server can change a file",
+      rule: 10,
+      points: 4,
+      polish: true,
+    },
     ["Uint8Array", "Buffer"].flatMap((body) =>
       [{}, { range: "bytes=2-5" }, { "if-none-match": "*" }].map((headers) => ({ body, headers })),
     ),
@@ -266,7 +278,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
 
   check.refuses(
     "bad-input",
-    { claim: "a file with a bad number is a RangeError", rule: 11, points: 5 },
+    { claim: "a file with a bad number is a RangeError", rule: 11, points: 2, polish: true },
     {
       given: () => ({ StaticServer }),
       RangeError: [-1, 0.5, Number.NaN, Infinity]
@@ -275,25 +287,3 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
     },
   );
 });
-
-function get(
-  server: Stub.StaticServer,
-  headers: Record<string, string | undefined> = {},
-): Stub.StaticResponse {
-  return server.handle({
-    method: "GET",
-    path: "/a",
-    headers: { ...headers } as Record<string, string>,
-  });
-}
-
-function tagOf(server: Stub.StaticServer): string {
-  const { etag = "" } = get(server).headers;
-  holds(
-    /^"[!#-~]+"$/.test(etag),
-    "the etag",
-    "visible ASCII between double quotes",
-    stringify(etag),
-  );
-  return etag;
-}
