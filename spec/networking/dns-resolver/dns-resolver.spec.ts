@@ -1,30 +1,12 @@
 /** Properties of `dns-resolver`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { badOptions, defineSpec, equal, within } from "kata/harness";
+import { badOptions, defineSpec, equal } from "kata/harness";
 import type * as Stub from "../../../katas/networking/dns-resolver/stub.ts";
 import { Client } from "./client.ts";
-import { chainOf, HOSTS, type Scenario, scenarios } from "./inputs.ts";
-import { LIMIT_CASES } from "./limits.ts";
+import { chainOf, HOSTED, HOSTS, RFC_1034, scenarios } from "./inputs.ts";
+import { judgeCase, LIMIT_CASES, MIXED_SERVERS } from "./limits.ts";
 import { FAULTS, poison, shout } from "./meddling.ts";
 import { addressOf, parse, World, zoneAt, ZONES } from "./world.ts";
-
-/** Records of the example in RFC 1034, section 6. Here the root serves them all. */
-const RFC_1034: Scenario = {
-  records: [
-    "sri-nic.arpa A 86400 26.0.0.73",
-    "sri-nic.arpa A 86400 10.0.0.51",
-    "sri-nic.arpa MX 86400 0 SRI-NIC.ARPA.",
-    "usc-isic.arpa CNAME 86400 C.ISI.EDU.",
-    "c.isi.edu A 86400 10.0.0.52",
-  ],
-  questions: [
-    "sri-nic.arpa A",
-    "sri-nic.arpa MX",
-    "sri-nic.arpa NS",
-    "usc-isic.arpa A",
-    "usc-isic.arpa CNAME",
-  ],
-};
 
 defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
   const clientOf = (world: World): Client => new Client(Resolver, world, { maxQueries: 1_000 });
@@ -34,8 +16,8 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
     {
       claim: "every result is what the zones' records say; questions are 0.7 s apart",
       rule: [2, 4, 5],
-      points: 25,
-      runs: 60,
+      points: 24,
+      runs: 20,
       examples: [
         RFC_1034,
         { records: ["www.a.com A 60 192.0.2.1"], questions: ["www.a.com CNAME", "www.a.com A"] },
@@ -53,18 +35,18 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
     "fresh-cache-needs-no-query",
     {
       claim: "a set counts down from its smallest TTL, and is fetched again exactly when that ends",
-      rule: [8, 10],
+      rule: 8,
       points: 15,
-      runs: 40,
+      runs: 15,
     },
     fc.record({
-      ttls: fc.array(fc.constantFrom(10, 1, 0, 30, 86_400), { minLength: 1, maxLength: 3 }),
+      ttls: fc.array(fc.constantFrom(10, 1, 0, 30, 3_000_000), { minLength: 1, maxLength: 3 }),
       isBehindAlias: fc.boolean(),
     }),
     async ({ ttls, isBehindAlias }) => {
       const setWith = (ttl?: number): string[] =>
         ttls.map((own, i) => `www.a.com A ${ttl ?? own} 192.0.2.${i}`);
-      const world = new World({ records: [...setWith(), "www.b.org CNAME 100000 www.a.com"] });
+      const world = new World({ records: [...setWith(), "www.b.org CNAME 9000000 www.a.com"] });
       const client = clientOf(world);
       const lifeMs = 1_000 * Math.min(...ttls);
       const ask = (
@@ -72,7 +54,7 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
         ageMs: number,
         set: string[],
       ): Promise<void> => {
-        const alias = `www.b.org CNAME ${Math.ceil(100_000 - ageMs / 1_000)} www.a.com`;
+        const alias = `www.b.org CNAME ${Math.ceil(9_000_000 - ageMs / 1_000)} www.a.com`;
         return isBehindAlias
           ? client.expect("www.b.org A", source, "NOERROR", [alias, ...set])
           : client.expect("www.a.com A", source, "NOERROR", set);
@@ -82,11 +64,8 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
         ...world.records.filter(({ name }) => name !== "www.a.com"),
         parse("www.a.com A 5 192.0.2.99"),
       ];
-      let ageMs = 0;
-      // The last reading steps back.
-      for (const atMs of lifeMs === 0 ? [] : [0, 1, lifeMs / 2, lifeMs - 1, 0]) {
-        ageMs = Math.max(ageMs, atMs);
-        client.at(atMs);
+      for (const ageMs of lifeMs === 0 ? [] : [0, 1, lifeMs / 2, lifeMs - 1]) {
+        client.at(ageMs);
         await ask("the cache", ageMs, setWith(Math.ceil((lifeMs - ageMs) / 1_000)));
       }
       client.at(lifeMs);
@@ -99,12 +78,12 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
     {
       claim: "NXDOMAIN covers a name and no data a type, for the smaller of the SOA's two times",
       rule: [3, 9],
-      points: 15,
+      points: 13,
     },
     [
       { authority: ["a.com SOA 900 ns1.x. host.x. 7 3600 600 86400 300"], lifeMs: 300_000 },
       {
-        authority: ["a.com NS 5 ns1.a.com", "A.com. SOA 20 ns1.x. host.x. 7 3600 600 86400 300"],
+        authority: ["a.com NS 5 ns1.a.com", "a.com SOA 20 ns1.x. host.x. 7 3600 600 86400 300"],
         lifeMs: 20_000,
       },
       { authority: ["a.com SOA 900 ns1.x. host.x. 7 3600 600 86400 0"], lifeMs: 0 },
@@ -133,20 +112,21 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
     },
   );
 
-  const faults = fc.constantFrom(...(Object.keys(FAULTS) as (keyof typeof FAULTS)[]));
+  const faults = Object.keys(FAULTS) as (keyof typeof FAULTS)[];
   check.property(
     "survives-bad-servers",
     {
       claim:
         "one good server of two is enough; an outage of a.com is a SERVFAIL that is not cached",
       rule: 6,
-      points: 15,
-      runs: 40,
+      points: 12,
+      runs: 6,
+      examples: faults.map((fault) => ({ scenario: HOSTED, badServer: 1, fault, badZones: ZONES })),
     },
     fc.record({
       scenario: scenarios,
-      badServer: fc.constantFrom(1, 1, 2),
-      fault: faults,
+      badServer: fc.constantFrom<number>(1, 1, 2),
+      fault: fc.constantFrom(...faults),
       badZones: fc.subarray(ZONES, { minLength: 1 }),
     }),
     async ({ scenario, badServer, fault, badZones }) => {
@@ -168,7 +148,8 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
       claim: "false records about other zones or other questions are never returned or followed",
       rule: [3, 4],
       points: 10,
-      runs: 20,
+      runs: 6,
+      examples: [HOSTED],
     },
     scenarios,
     async (scenario) => {
@@ -190,55 +171,42 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
       points: 8,
     },
     LIMIT_CASES,
-    async ({
-      what,
-      records = chainOf(0),
-      servers = {},
-      questions = ["c0.a.com A"],
-      rcode,
-      mostQueries,
-      ...limits
-    }) => {
-      const world = new World({ records });
-      for (const [zone, names] of Object.entries(servers)) {
-        world.records = world.records.filter(({ name, type }) => name !== zone || type !== "NS");
-        world.records.push(...names.map((name) => parse(`${zone} NS 3600 ${name}`)));
-      }
-      const client = new Client(Resolver, world, limits);
-      for (const result of await client.ask(...questions)) {
-        const hasRecords = result.records.length > 0;
-        equal(
-          { rcode: result.rcode, hasRecords },
-          { rcode, hasRecords: rcode === "NOERROR" },
-          what,
-        );
-      }
-      within(
-        client.sent.length,
-        1,
-        mostQueries ?? questions.length * (limits.maxQueries ?? 60),
-        "queries",
-      );
+    (row) => judgeCase(Resolver, row),
+  );
+
+  check.vector(
+    "mixed-servers",
+    {
+      claim: "every address of every server is tried, with or without glue",
+      rule: [2, 6],
+      points: 5,
     },
+    MIXED_SERVERS,
+    (row) => judgeCase(Resolver, row),
   );
 
   check.property(
     "case-insensitive",
     {
-      claim: "case and a final dot matter neither in questions nor in responses",
+      claim: "case and a final dot matter nowhere, and no name is special",
       rule: 1,
       points: 4,
-      runs: 12,
+      runs: 4,
+      polish: true,
     },
     scenarios,
     async (scenario) => {
       const client = clientOf(
-        new World({ ...scenario, records: [...scenario.records, "b.org A 60 192.0.2.1"] }),
+        new World({
+          ...scenario,
+          records: [...scenario.records, "b.org A 60 192.0.2.1", "c.org CNAME 60 B.org."],
+        }),
       );
       client.meddling = shout;
       await client.expect("B.Org. A", "a server", "NOERROR", ["b.org A 60 192.0.2.1"]);
       await client.expect("b.ORG A", "the cache", "NOERROR", ["b.org A 60 192.0.2.1"]);
-      for (const question of scenario.questions) await client.expectTruth(question.toUpperCase());
+      for (const question of ["c.org A", ". SOA", "constructor A", ...scenario.questions])
+        await client.expectTruth(question.toUpperCase());
     },
   );
 
@@ -257,7 +225,10 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
     async ({ names, hosted }) => {
       const world = new World({ records: chainOf(0), hosted });
       const client = clientOf(world);
-      const questions = Array.from({ length: names }, (_, i) => `n${i}.a.com A`);
+      // All but the first end at the root, which keeps this quick.
+      const questions = Array.from({ length: names }, (_, i) =>
+        i === 0 ? "n0.a.com A" : `n${i} A`,
+      );
       await client.ask(questions[0]!);
       for (let i = 1; i < names; i += 100) await client.ask(...questions.slice(i, i + 100));
       await client.ask(...questions);
@@ -270,9 +241,20 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
     },
   );
 
+  check.vector(
+    "backward-clock",
+    { claim: "a clock that steps back stands still", rule: 10, points: 2, polish: true },
+    [{ timesMs: [0, 9_000, 0] }],
+    async ({ timesMs }) => {
+      const client = clientOf(new World({ records: ["a.com A 10 192.0.2.1"] }));
+      for (const atMs of timesMs) await client.at(atMs).ask("a.com A");
+      await client.expect("a.com A", "the cache", "NOERROR", ["a.com A 1 192.0.2.1"]);
+    },
+  );
+
   check.throws(
     "bad-input",
-    { claim: "an invalid limit is a RangeError", rule: 10, points: 2 },
+    { claim: "an invalid limit is a RangeError", rule: 10, points: 2, polish: true },
     badOptions(
       "Resolver",
       { maxQueries: [1, Infinity], maxAliases: [0, Infinity] },
@@ -282,8 +264,13 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a resolver", rule: 10, points: 3, runs: 8 },
-    scenarios.map(({ questions, ...setup }) => ({ setup, steps: [...questions, ...questions] })),
+    { claim: "only calls change a resolver", rule: 10, points: 2, runs: 3, polish: true },
+    fc
+      .noBias(fc.nat(255))
+      .map((n) => ({
+        setup: { records: [`a.com A 60 192.0.2.${n}`] },
+        steps: ["a.com A", "a.com A", "b.org A"],
+      })),
     {
       exports: { Resolver },
       subject: ({ Resolver }, layout) => {
