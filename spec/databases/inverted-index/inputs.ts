@@ -1,24 +1,11 @@
-/** Generators for `inverted-index`. Each text is built from the tokens that it must yield. */
+/** Texts, queries and scripts of calls for `inverted-index`. */
 import fc from "fast-check";
-import { type Call, call, type Script, verbatim } from "kata/harness";
-import type * as Stub from "../../../katas/databases/inverted-index/stub.ts";
-
-export interface Item {
-  readonly isNegated: boolean;
-  readonly tokens: readonly string[];
-}
-
-export interface Step extends Call<"add" | "remove" | "size" | "match" | "search"> {
-  /** Of the text of `add` or `search`. */
-  readonly tokens?: readonly string[];
-  /** Of the query of `match`. */
-  readonly items?: readonly Item[];
-}
-type Scripts = fc.Arbitrary<Script<Stub.InvertedIndexOptions, Step>>;
-type Words = fc.Arbitrary<readonly [written: string, token: string]>;
+import { arg, call, scripts } from "kata/harness";
+import { SeededRandom } from "kata/kit";
+import type { InvertedIndexOptions } from "../../../katas/databases/inverted-index/stub.ts";
 
 /** Worked out by hand from the Unicode tables. */
-export const unicodeWords: Words = fc.constantFrom<[string, string]>(
+const unicodeWords = fc.constantFrom<[string, string]>(
   ["a", "a"],
   ["Word", "word"],
   ["R2D2", "r2d2"],
@@ -36,133 +23,84 @@ export const unicodeWords: Words = fc.constantFrom<[string, string]>(
   ["٣", "٣"],
   ["𠮷", "𠮷"],
 );
-const plainWords: Words = fc.oneof(
-  { withCrossShrink: true },
-  {
-    arbitrary: fc.constantFrom("a", "b", "c", "d").map((word) => [word, word] as const),
-    weight: 9,
-  },
-  {
-    arbitrary: fc.constantFrom<[string, string]>(["A", "a"], ["Ｂ", "b"], ["ab", "ab"]),
-    weight: 1,
-  },
-);
-const hostileWords: Words = fc.constantFrom<[string, string]>(
-  ["constructor", "constructor"],
-  ["__proto__", "proto"],
-  ["toString", "tostring"],
-  ["length", "length"],
-  ["0", "0"],
-);
-export const separators = fc.constantFrom(
-  " ",
-  ", ",
-  "-",
-  "_",
-  "\n",
-  "'",
-  "😀",
-  "。",
-  "\u00a0",
-  '"',
-);
+const separators = fc.constantFrom(" ", ", ", ...Array.from("-_\n'😀。\u00a0\""));
 
-export function textsOf(
-  words: Words,
-  maxLength: number,
-  gaps: fc.Arbitrary<string> = fc.constant(" "),
-): fc.Arbitrary<{ text: string; tokens: string[] }> {
-  return fc.tuple(fc.array(words, { maxLength }), gaps).map(([pairs, gap]) => ({
-    text: pairs.map(([written]) => written).join(gap),
-    tokens: pairs.map(([, token]) => token),
+/** A text that is built from the tokens that it must yield. */
+export const tokenized = fc
+  .tuple(fc.array(unicodeWords, { maxLength: 5 }), separators, fc.constantFrom("", " ", "!"))
+  .map(([words, gap, edge]) => ({
+    text: edge + words.map(([written]) => written).join(gap) + edge,
+    tokens: words.map(([, token]) => token),
   }));
-}
 
-function matchesOf(words: Words): fc.Arbitrary<Step> {
-  const bare = textsOf(words, 2, fc.constantFrom("-", ".")).filter(({ text }) => text !== "");
-  const quoted = textsOf(words, 3, fc.constantFrom(" ", " -")).map(({ text, tokens }) => ({
-    text: `"${text}"`,
-    tokens,
-  }));
-  const odd = fc.constantFrom(
-    { text: "!", tokens: [] },
-    { text: "-", tokens: [] },
-    { text: "zzz", tokens: ["zzz"] },
-    // Not the ASCII signs.
-    { text: "－a", tokens: ["a"] },
-    { text: "＂b", tokens: ["b"] },
+const random = new SeededRandom(1);
+/** Ever longer lists of 1 to `most` of the parts. */
+function joined(parts: readonly string[], count: number, most: number): string[] {
+  const any = (): string => parts[random.below(parts.length)]!;
+  return Array.from({ length: count }, (_, i) =>
+    Array.from({ length: 1 + Math.floor((most * i) / count) }, any).join(" "),
   );
-  const item = fc.tuple(
-    fc.oneof({ withCrossShrink: true }, bare, bare, quoted, quoted, odd),
-    fc.constantFrom(false, false, true),
-  );
-  return fc
-    .tuple(fc.array(item, { maxLength: 3 }), fc.constantFrom(" ", "  ", "\t"), fc.boolean())
-    .map(([items, gap, isUnclosed]) => {
-      const query = items.map(([{ text }, isNegated]) => (isNegated ? `-${text}` : text)).join(gap);
-      return {
-        ...call("match", isUnclosed ? query.replace(/"$/, "") : query),
-        items: items.map(([{ tokens }, isNegated]) => ({ tokens, isNegated })),
-      };
-    });
 }
 
-function searchesOf(words: Words): fc.Arbitrary<Step> {
-  return fc
-    .tuple(
-      textsOf(words, 3, fc.constantFrom(" ", " -", ' "')),
-      fc.constantFrom<number[]>([], [100], [0], [1], [2]),
-    )
-    .map(([{ text, tokens }, limit]) => ({ ...call("search", text, ...limit), tokens }));
-}
-
-const setups = fc.record(
-  { k1: fc.constantFrom(1.2, 0, 0.5, 100), b: fc.constantFrom(0.75, 0, 1, 0.3) },
-  { requiredKeys: [], noNullPrototype: true },
+const id = arg.key(["x", "y", "z"]);
+const text = arg.value(
+  ["a", "a b", "b a a b", "a c b", "A, ab", ...joined(["a", "b", "c", "d"], 24, 6)],
+  ["", "!", "Ｂ 0"],
 );
-const size: Step = { ...call("size"), ...verbatim("size") };
+const ITEMS = ["a", "b", "c", '"a b"', '"b a"', '"a a"', '"a b c"', "a-b", "c.d", '"c -a"'];
 
-function addsOf(ids: fc.Arbitrary<string>, words: Words): fc.Arbitrary<Step> {
-  return fc
-    .tuple(ids, textsOf(words, 6))
-    .map(([id, { text, tokens }]) => ({ ...call("add", id, text), tokens }));
-}
-
-function scriptsOf(pool: string[], words: Words, queries: fc.Arbitrary<Step>): Scripts {
-  const ids = fc.constantFrom(...pool);
-  const step = fc.oneof(
-    { arbitrary: addsOf(ids, words), weight: 5 },
-    { arbitrary: queries, weight: 5 },
-    { arbitrary: ids.map((id): Step => call("remove", id)), weight: 1 },
-    { arbitrary: fc.constant(size), weight: 1 },
-  );
-  return fc.record({ setup: setups, steps: fc.array(step, { maxLength: 25, size: "max" }) });
-}
-
-/** Documents are only added, each under a new ID, and not in the order of their IDs. */
-function staticScriptsOf(queries: fc.Arbitrary<Step>): Scripts {
-  return fc
-    .tuple(
-      setups,
-      fc.array(textsOf(plainWords, 6), { maxLength: 16, size: "max" }),
-      fc.array(queries, { minLength: 1, maxLength: 6 }),
-    )
-    .map(([setup, texts, asked]) => {
-      const adds = texts.map(({ text, tokens }, i): Step => {
-        return { ...call("add", `d${(i * 7 + 9) % 17}`, text), tokens };
-      });
-      return { setup, steps: [...adds, ...asked] };
-    });
-}
-
-const queriesOf = (words: Words): fc.Arbitrary<Step> =>
-  fc.oneof(matchesOf(words), searchesOf(words));
-
-export const matchScripts = staticScriptsOf(matchesOf(plainWords));
-export const searchScripts = staticScriptsOf(searchesOf(plainWords));
-export const changingScripts = scriptsOf(["x", "y", "z"], plainWords, queriesOf(plainWords));
-export const hostileScripts = scriptsOf(
-  ["__proto__", "constructor", "", "10", "9", "B", "a", "😀", "\uffff", "\ud800"],
-  hostileWords,
-  queriesOf(hostileWords),
+const filter = arg.oneOf(
+  [...ITEMS, ...joined([...ITEMS, ...ITEMS.map((item) => `-${item}`)], 30, 3), "a"],
+  ["", "A", "ab", "0", "zzz", "-zzz", "a zzz", "-a -b", " a \t b "],
 );
+const words = arg.oneOf(
+  ["a b", "b", "c", "a a", "d c b", "b a b", "a"],
+  ["", "A", "0", "zzz", "a zzz", "a -b", '"a b"'],
+);
+const limit = arg.optional(arg.integer(0, Infinity, [1, 2, 100]));
+
+export const mixed = scripts<InvertedIndexOptions>({
+  setup: { k1: arg.optional([0.5, 0, 100]), b: arg.optional([0.3, 0, 1]) },
+  writes: { add: [6, id, text], remove: [2, id] },
+  reads: { match: [3, filter], search: [3, words, limit], size: 1 },
+});
+
+/** Every query, before and after documents are replaced, removed and added again. */
+export const changes = mixed.with({
+  stories: [{}, { k1: 0 }, { b: 0 }, { k1: 2, b: 1 }].map((setup) => {
+    const queries = [
+      ...[...filter.usual, ...filter.edges].map((query) => call("match", query)),
+      ...[...words.usual, ...words.edges].map((query) => call("search", query)),
+      ...limit.edges.map((most) => call("search", "a", most)),
+      call("size"),
+    ];
+    const adds = ["a b", "b a a b", "", "a c b 0"].map((it, i) => call("add", id.edges[i], it));
+    const edits = [
+      call("add", "B", "c"),
+      call("remove", ""),
+      call("remove", "A"),
+      call("add", "", "a"),
+    ];
+    return { setup, steps: [...queries, ...adds, ...queries, ...edits, ...queries] };
+  }),
+});
+
+/** More documents than the default limit, and hardly ever in the order of their IDs. */
+const manyIds = arg.key(
+  Array.from({ length: 20 }, (_, i) => `d${i}`),
+  [],
+);
+const many = { writes: { add: [3, manyIds, text] }, maxSteps: 40 } as const;
+export const matches = mixed.only("add", "match").with(many);
+export const searches = mixed.only("add", "search").with(many);
+
+export const oddQueries = matches.with({
+  reads: { match: [3, ['"a b', '-"a b', "a !", "a -", "-! a", '"" a', "－a", "＂b a＂"]] },
+});
+
+const names = ["constructor", "__proto__", "toString length"];
+export const hostile = mixed.with({
+  hostileKeys: true,
+  writes: { add: [6, id, names] },
+  reads: { match: [3, names], search: [3, names] },
+});

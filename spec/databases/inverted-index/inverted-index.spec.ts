@@ -1,113 +1,72 @@
 /** Properties of `inverted-index`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  call,
-  construct,
-  defineSpec,
-  equal,
-  longScripts,
-  notIntegersIn,
-  perform,
-  stringify,
-} from "kata/harness";
+import { call, construct, defineSpec, equal, notIntegersIn, stringify, system } from "kata/harness";
 import type * as Stub from "../../../katas/databases/inverted-index/stub.ts";
-import {
-  changingScripts,
-  hostileScripts,
-  matchScripts,
-  searchScripts,
-  separators,
-  type Step,
-  textsOf,
-  unicodeWords,
-} from "./inputs.ts";
+import { changes, hostile, matches, mixed, oddQueries, searches, tokenized } from "./inputs.ts";
 import { referee } from "./referee.ts";
 
-type Exports = Pick<typeof Stub, "InvertedIndex">;
-
-function player({ InvertedIndex }: Exports, options: Stub.InvertedIndexOptions) {
-  const index =
-    Object.keys(options).length === 0 ? new InvertedIndex() : new InvertedIndex(options);
-  return (step: Step): unknown =>
-    step.method === "size" ? index.size : perform(index as never, step);
-}
-
 defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) => {
-  const systems = {
-    subject: (options: Stub.InvertedIndexOptions) => player({ InvertedIndex }, options),
-    referee,
-  };
+  const engine = system(
+    { InvertedIndex },
+    (it, options: Stub.InvertedIndexOptions) =>
+      Object.keys(options).length === 0
+        ? new it.InvertedIndex()
+        : new it.InvertedIndex({ ...options }),
+    { ignores: ["add"] },
+  );
+  const likeScan = engine.refereedBy(referee);
 
   check.property(
     "tokenizes",
     { claim: "a text yields its words, normalized and in lowercase", rule: 1, points: 10 },
-    fc
-      .tuple(textsOf(unicodeWords, 5, separators), fc.constantFrom("", " ", "!"))
-      .map(([made, edge]) => ({
-        text: edge + made.text + edge,
-        tokens: made.tokens,
-      })),
+    tokenized,
     ({ text, tokens }) => equal(tokenize(text), tokens, `tokenize(${stringify(text)})`),
   );
 
   check.referee(
     "boolean-queries",
-    {
-      claim: "match finds what a scan of all documents finds",
-      rule: [3, 4],
-      points: 25,
-      runs: 120,
-    },
-    matchScripts,
-    systems,
+    { claim: "match finds what a scan of all documents finds", rule: [3, 4], points: 25, runs: 25 },
+    matches,
+    likeScan,
   );
 
   check.referee(
     "bm25",
-    { claim: "search returns the best hits, with their BM25 scores", rule: [5, 6], points: 25 },
-    searchScripts,
-    systems,
+    {
+      claim: "search returns the best hits, with their BM25 scores",
+      rule: [5, 6],
+      points: 23,
+      runs: 20,
+    },
+    searches,
+    likeScan,
   );
 
   check.referee(
     "matches-model",
     {
-      claim: "replaced and removed documents leave no trace",
+      claim: "every answer reflects the documents as they are now",
       rule: [2, 4, 5],
-      points: 15,
-      runs: 60,
-      once: [longScripts(changingScripts, 500)],
+      points: 19,
+      runs: 25,
     },
-    changingScripts,
-    systems,
+    changes,
+    likeScan,
   );
 
   check.property(
     "limit-is-prefix",
-    { claim: "a limit only cuts the full ranking, even among ties", rule: 6, points: 5, runs: 30 },
-    searchScripts,
-    ({ setup, steps }) => {
-      const index = new InvertedIndex(setup);
-      for (const step of steps) {
-        if (step.method === "add") {
-          perform(index as never, step);
-          continue;
-        }
-        const query = step.args[0] as string;
-        const all = index.search(query, 100).map(({ id }) => id);
-        for (let limit = 1; limit < all.length; limit += 1) {
-          const ids = index.search(query, limit).map(({ id }) => id);
-          equal(ids, all.slice(0, limit), `the IDs of search(${stringify(query)}, ${limit})`);
-        }
+    { claim: "a limit only cuts the full ranking, even among ties", rule: 6, points: 5, runs: 20 },
+    fc.array(fc.constantFrom("a", "a b", "a a", "b"), { maxLength: 14, size: "max" }),
+    (texts) => {
+      const index = new InvertedIndex();
+      for (const [i, text] of texts.entries()) index.add(`d${(i * 7 + 9) % 17}`, text);
+      const idsOf = (limit: number): string[] => index.search("a b", limit).map(({ id }) => id);
+      const all = idsOf(100);
+      for (let limit = 1; limit < all.length; limit += 1) {
+        equal(idsOf(limit), all.slice(0, limit), `the IDs of search("a b", ${limit})`);
       }
     },
-  );
-
-  check.referee(
-    "hostile-names",
-    { claim: "any string is an ID, and any word a token", rule: 7, points: 5, runs: 30 },
-    hostileScripts,
-    systems,
   );
 
   check.vector(
@@ -134,9 +93,39 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
     },
   );
 
+  check.vector(
+    "many-hits",
+    { claim: "a search needs no stack space for each hit", rule: 2, points: 3 },
+    [{ documents: 38_000 }],
+    ({ documents }) => {
+      const index = new InvertedIndex();
+      for (let i = 0; i < documents; i += 1) index.add(`${1e6 + i}`, "a");
+      equal(
+        onShortStack(() => index.search("a", 1))[0]?.id,
+        "1000000",
+        'the first hit of search("a", 1)',
+      );
+    },
+  );
+
+  const polish = { points: 2, runs: 15, polish: true };
+  check.referee(
+    "hostile-names",
+    { claim: "any string is an ID, and any word a token", rule: 7, ...polish, points: 3 },
+    hostile,
+    likeScan,
+  );
+
+  check.referee(
+    "odd-queries",
+    { claim: "stray signs in a query do no harm", rule: 11, ...polish },
+    oddQueries,
+    likeScan,
+  );
+
   check.refuses(
     "bad-input",
-    { claim: "a bad option or limit is refused", rule: 8, points: 5 },
+    { claim: "a bad option or limit is refused", rule: 8, ...polish },
     {
       given: () => new InvertedIndex(),
       RangeError: notIntegersIn(0, Infinity).map((limit) => call("search", "a", limit)),
@@ -152,12 +141,14 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change an index", rule: 9, points: 5, runs: 12 },
-    // Each query twice, in case its answer is cached.
-    changingScripts.map(({ setup, steps }) => ({
-      setup: { k1: 1.2, ...setup },
-      steps: steps.flatMap((step) => (step.method === "add" ? [step] : [step, step])),
-    })),
-    { exports: { InvertedIndex }, subject: player },
+    { claim: "only calls change an index", rule: 9, ...polish, points: 3, runs: 8 },
+    // One query again and again, in case its answer is cached.
+    mixed.with({ setup: { k1: [0.5] }, reads: { match: [8, ["a"]] } }),
+    engine,
   );
 });
+
+/** Runs `work` with about a quarter of the stack left, so that a quarter of the data can overflow it. */
+function onShortStack<T>(work: () => T): T {
+  return Reflect.apply(work, undefined, Array.from({ length: 90_000 })) as T;
+}

@@ -1,33 +1,43 @@
 /** Judges the answers of `inverted-index` by scanning every document. */
-import { close, equal, holds, stringify } from "kata/harness";
+import { close, equal, holds, type Step, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/databases/inverted-index/stub.ts";
-import type { Step } from "./inputs.ts";
 
 type Docs = Map<string, readonly string[]>;
 
 export function referee(options: Stub.InvertedIndexOptions): (step: Step, answer: unknown) => void {
   const docs: Docs = new Map();
-  return ({ method, args, tokens = [], items = [] }, answer) => {
-    const [id, limit = 10] = args as [string, number?];
-    if (method === "add") docs.set(id, tokens);
-    else if (method === "remove") equal(answer, docs.delete(id), "");
+  return ({ method, args }, answer) => {
+    const [first, second] = args as [string, unknown];
+    if (method === "add") docs.set(first, tokensOf(second as string));
+    else if (method === "remove") equal(answer, docs.delete(first), "");
     else if (method === "size") equal(answer, docs.size, "");
-    else if (method === "search")
-      judgeHits(answer as Stub.SearchHit[], scoresOf(docs, tokens, options), limit);
+    else if (method === "match") equal(answer, matchesOf(docs, first), "");
     else {
-      const fits = (doc: readonly string[]): boolean =>
-        items.every(
-          (item) =>
-            item.tokens.length === 0 ||
-            spaced(doc).includes(spaced(item.tokens)) !== item.isNegated,
-        );
-      equal(answer, [...docs.keys()].filter((one) => fits(docs.get(one)!)).sort(), "");
+      const scores = scoresOf(docs, tokensOf(first), options);
+      judgeHits(answer as Stub.SearchHit[], scores, (second as number | undefined) ?? 10);
     }
   };
 }
 
-function spaced(tokens: readonly string[]): string {
-  return ` ${tokens.join(" ")} `;
+/** Enough for the scripts, which are ASCII once normalized. */
+function tokensOf(text: string): string[] {
+  return (
+    text
+      .normalize("NFKC")
+      .toLowerCase()
+      .match(/[a-z\d]+/g) ?? []
+  );
+}
+
+function matchesOf(docs: Docs, query: string): string[] {
+  const spaced = (tokens: readonly string[]): string => ` ${tokens.join(" ")} `;
+  let ids = [...docs.keys()].sort();
+  for (const item of query.match(/-?"[^"]*"?|\S+/g) ?? []) {
+    const phrase = spaced(tokensOf(item));
+    if (phrase.trim() === "") continue;
+    ids = ids.filter((id) => spaced(docs.get(id)!).includes(phrase) !== item.startsWith("-"));
+  }
+  return ids;
 }
 
 function scoresOf(
