@@ -3,11 +3,12 @@ import { equal, holds, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
 import { hex, type Stream } from "./model.ts";
 
-/** Chunk sizes cycle through `sizes`. Chunks are views, and are overwritten after the push. */
+/** Chunk sizes cycle through `sizes`. Chunks are views. A rude caller overwrites them, and the events. */
 export function judgeReader(
   reader: Stub.MessageReader,
   stream: Stream,
   sizes: readonly number[],
+  isRude = false,
 ): void {
   const { due, fault } = stream;
   const all = stream.bytes();
@@ -23,9 +24,11 @@ export function judgeReader(
     chunk.set(original);
     const what = `push(${hex(chunk.subarray(0, 24))}${chunk.length > 24 ? " …" : ""}), bytes ${from} to ${to}`;
     const events = reader.push(chunk);
-    const isIntact = original.every((byte, i) => byte === chunk[i]);
-    holds(isIntact, `the chunk after ${what}`, "unchanged", "modified");
-    chunk.fill(0xaa);
+    if (isRude) {
+      const isIntact = original.every((byte, i) => byte === chunk[i]);
+      holds(isIntact, `the chunk after ${what}`, "unchanged", "modified");
+      chunk.fill(0xaa);
+    }
     const last = events.at(-1);
     if (isOver) equal(events, [], `${what}, after the end`);
     else if (fault !== undefined && last?.type === "fail") {
@@ -42,7 +45,7 @@ export function judgeReader(
     delivered.push([...events]);
   }
   for (const [i, event] of delivered.flat().entries()) {
-    if (!("data" in event)) continue;
+    if (!isRude || !("data" in event)) continue;
     equal(event, due[i]!.event, "an event, after later pushes and changes to earlier events");
     event.data.fill(0xbb);
   }

@@ -190,11 +190,4 @@ export const decode = (bytes: readonly number[]): string | undefined => {
   }
 };
 
-const BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-/** RFC 4648, 4, by way of a string of bits. */
-export function base64(bytes: Iterable<number>): string {
-  const bits = Array.from(bytes, (byte) => byte.toString(2).padStart(8, "0")).join("");
-  const groups = bits.match(/.{1,6}/g) ?? [];
-  const text = groups.map((group) => BASE64[Number.parseInt(group.padEnd(6, "0"), 2)]).join("");
-  return text.padEnd(4 * Math.ceil(text.length / 4), "=");
-}
+export const base64 = (bytes: Uint8Array): string => btoa(String.fromCodePoint(...bytes));

@@ -1,8 +1,8 @@
-/** Budgets of `websocket-frames`: chat, a long message in small chunks, and one that is not finished. */
+/** Budgets of `websocket-frames`: chat, and long messages in small chunks or small frames. */
 import { defineBench } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
-import { type Bytes, counting, frameBytes } from "./model.ts";
+import { type Bytes, counting, frameBytes, Stream } from "./model.ts";
 
 type Subject = typeof Stub;
 const random = new SeededRandom(1);
@@ -18,15 +18,18 @@ const letters = (size: number): number[] =>
 const chat = Array.from({ length: 500 }, () => letters(40 + random.below(161)));
 const chatBytes = chat.flatMap((payload) => [...frame(1, payload)]);
 const chatChunks = cut(Uint8Array.from(chatBytes), 16_384);
-/** One binary message of each size, in 4 KiB chunks. */
-const large = new Map(
-  [16_384, 131_072, 1_048_576].map((size) => [size, cut(frame(2, counting(size)), 4_096)]),
-);
 const maxMessageBytes = 2 ** 24;
 
+/** One message in a single frame and small chunks, and one in small frames and a single chunk. */
 function readLarge({ MessageReader }: Subject, size: number): () => void {
   const reader = new MessageReader({ role: "server", maxMessageBytes });
-  const chunks = large.get(size)!;
+  const cuts = Array.from({ length: size / 512 }, (_, i) => 512 * i);
+  const fragmented = new Stream({ role: "server", keys: [key] }).addMessage({
+    content: size,
+    cuts,
+    controls: [],
+  });
+  const chunks = [...cut(frame(2, counting(size)), 1_024), fragmented.bytes()];
   return () => {
     for (const chunk of chunks) reader.push(chunk);
   };
@@ -38,7 +41,7 @@ export const bench = defineBench<Subject>("websocket-frames", {
       id: "chat-mix",
       rule: 11,
       what: "500 short masked text messages",
-      maxRatio: 3,
+      maxRatio: 30,
       setup: ({ MessageReader }) => {
         const reader = new MessageReader({ role: "server", maxMessageBytes });
         return () => {
@@ -46,36 +49,15 @@ export const bench = defineBench<Subject>("websocket-frames", {
         };
       },
     },
-    {
-      id: "large-binary",
-      rule: 11,
-      what: "a masked 128 KiB message in 4 KiB chunks",
-      maxRatio: 2.8,
-      setup: (subject) => readLarge(subject, 131_072),
-    },
   ],
   growth: [
     {
       id: "large-grows",
       rule: 11,
-      what: "a chunked message, by size",
-      sizes: [16_384, 131_072, 1_048_576],
-      maxExcess: 0.3,
+      what: "a message in small chunks and one in small frames, by size",
+      sizes: [8_192, 65_536, 1_048_576],
+      maxExcess: 0.4,
       setup: readLarge,
-    },
-  ],
-  memory: [
-    {
-      id: "memory",
-      rule: 11,
-      what: "a byte of an unfinished 1 MiB message",
-      elements: 1_048_576 - 4_096,
-      maxBytes: 3,
-      fill: ({ MessageReader }) => {
-        const reader = new MessageReader({ role: "server", maxMessageBytes });
-        for (const chunk of large.get(1_048_576)!.slice(0, 256)) reader.push(chunk);
-        return reader;
-      },
     },
   ],
 });

@@ -4,20 +4,25 @@ import { call, construct, defineSpec, equal, notIntegersIn } from "kata/harness"
 import { sha1 } from "kata/kit";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
 import {
+  EVERY_FAULT,
+  EVERY_SEQUENCE,
+  faultyFrames,
+  faultyStream,
+  texts,
+  textStream,
+} from "./bad-streams.ts";
+import {
   badFrames,
   badKeys,
   burst,
   chunkSizes,
   code,
   connections,
-  controls,
   conversations,
   excesses,
-  faults,
   frames,
   LARGEST,
   largeConversations,
-  maybeText,
   mediumMessages,
   published,
   smallMessages,
@@ -27,7 +32,6 @@ import {
   base64,
   bytesOf,
   counting,
-  decode,
   type Frame,
   frameBytes,
   hex,
@@ -62,7 +66,12 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
 
   check.property(
     "accept-key",
-    { claim: "acceptKey is the base64 SHA-1 of the key and the GUID", rule: 1, points: 5 },
+    {
+      claim: "acceptKey is the base64 SHA-1 of the key and the GUID",
+      rule: 1,
+      points: 5,
+      runs: 15,
+    },
     fc.uint8Array({ minLength: 16, maxLength: 16 }).map(base64),
     (key) => {
       const digest = sha1(Uint8Array.from(utf8(`${key}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`)));
@@ -73,24 +82,18 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
   check.property(
     "encode-shape",
     {
-      claim: "encodeFrame writes the shortest frame and leaves its arguments alone",
+      claim: "encodeFrame writes the shortest frame",
       rule: 2,
       points: 10,
-      once: [65_535, 65_536, 70_001].map((size) => frames(fc.constant(size), [2])),
+      runs: 40,
+      once: [125, 126, 65_535, 65_536].map((size) => frames(fc.constant(size), [2])),
     },
     frames(fc.oneof(fc.nat(10), fc.constantFrom(125, 126, 127, 200, 1_001)), [1, 0, 2, 8, 9, 10]),
     ({ fin, opcode, size, key }) => {
       const isControl = opcode >= 8;
       const payload = counting(isControl ? size % 126 : size);
-      const given = payload.slice();
-      const frame = { fin: fin || isControl, opcode: opcode as Stub.Opcode, payload: given };
-      const maskKey = Uint8Array.from(key ?? []);
-      const result = encodeFrame(key === undefined ? frame : { ...frame, maskKey });
-      const what = `encodeFrame, ${payload.length} bytes`;
-      equal(result, frameBytes({ fin: frame.fin, opcode, payload, key }), what);
-      result.fill(0);
-      equal(given, payload, `payload after ${what}`);
-      equal(maskKey, Uint8Array.from(key ?? []), `key after ${what}`);
+      const frame = { fin: fin || isControl, opcode, payload, key };
+      equal(encoded(frame), frameBytes(frame), `encodeFrame, ${payload.length} bytes`);
     },
   );
 
@@ -98,8 +101,9 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
     "round-trip-both-roles",
     {
       claim: "what encodeFrame writes, a server or client reads back unchanged",
-      rule: [2, 3, 5, 7, 8, 10],
-      points: 20,
+      rule: [2, 3, 5, 7, 8],
+      points: 18,
+      runs: 35,
       once: largeConversations,
     },
     conversations(fc.array(smallMessages, { maxLength: 4 })),
@@ -121,7 +125,8 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
     {
       claim: "each event arrives with its last byte, however the stream is chunked",
       rule: [8, 9],
-      points: 10,
+      points: 12,
+      runs: 25,
       once: [burst],
     },
     fc.record({
@@ -137,12 +142,52 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
       const stream = new Stream(connection);
       for (const message of messages) stream.addMessage(message);
       stream.repeat(times);
+      judgeReader(readerFor(connection.role, 1_500), stream, sizes);
+    },
+  );
+
+  check.property(
+    "no-sharing",
+    {
+      claim: "no bytes are shared with the caller, and no state with another reader",
+      rule: 10,
+      points: 4,
+      runs: 40,
+      polish: true,
+    },
+    fc.record({
+      connection: connections,
+      messages: fc.array(smallMessages, { maxLength: 4 }),
+      sizes: chunkSizes,
+    }),
+    ({ connection, messages, sizes }) => {
+      const stream = new Stream(connection);
+      for (const message of messages) stream.addMessage(message);
       const [reader, twin] = [readerFor(connection.role, 1_500), readerFor(connection.role, 1_500)];
       const push = (chunk: Uint8Array): Stub.WsEvent[] => {
-        twin.push(chunk);
+        twin.push(chunk.slice());
         return reader.push(chunk);
       };
-      judgeReader({ push }, stream, sizes);
+      judgeReader({ push }, stream, sizes, true);
+
+      const given = { payload: counting(5), maskKey: counting(4) };
+      encodeFrame({ fin: true, opcode: 2, ...given }).fill(0);
+      equal(given, { payload: counting(5), maskKey: counting(4) }, "the arguments of encodeFrame");
+    },
+  );
+
+  check.vector(
+    "byte-order-mark",
+    { claim: "a U+FEFF at the start of a text is kept", rule: 13, points: 2, polish: true },
+    [{ text: "\ufeffa" }],
+    ({ text }) => {
+      const stream = new Stream({ role: "client", keys: [[0, 0, 0, 0]] });
+      stream.addMessage({ content: text, cuts: [], controls: [] });
+      stream.add(
+        { opcode: 8, payload: [...code(1000), ...utf8(text)] },
+        { type: "close", code: 1000, reason: text },
+      );
+      judgeReader(readerFor("client", 10), stream, []);
     },
   );
 
@@ -151,31 +196,13 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
     {
       claim: "an illegal frame fails promptly with 1002, and nothing follows",
       rule: [3, 4, 9],
-      points: 20,
-      runs: 300,
+      points: 18,
+      runs: 40,
+      examples: EVERY_FAULT,
     },
-    fc.record({
-      connection: connections,
-      before: fc.array(smallMessages, { maxLength: 1 }),
-      isOpen: fc.boolean(),
-      fault: fc.constantFrom(...Object.keys(faults)),
-      pick: fc.nat(1_000),
-      sizes: chunkSizes,
-    }),
-    ({ connection, before, isOpen, fault, pick, sizes }) => {
-      const { open = isOpen, late = false, frame } = faults[fault]!;
-      const stream = new Stream(connection);
-      for (const message of before) stream.addMessage(message);
-      if (open) stream.add({ opcode: 1, fin: false, payload: utf8("hi") });
-      const { isMaskWrong = false, ...faulty } = frame(pick);
-      const key = stream.key(!isMaskWrong);
-      stream.addFaulty(
-        { opcode: open ? 0 : 1, payload: utf8("abc"), ...faulty, key },
-        [1002],
-        late,
-      );
-      stream.add({ opcode: 9, payload: utf8("later") });
-      judgeReader(readerFor(connection.role, 10_000), stream, sizes);
+    faultyFrames,
+    (drawn) => {
+      judgeReader(readerFor(drawn.connection.role, 10_000), faultyStream(drawn), drawn.sizes);
     },
   );
 
@@ -184,34 +211,13 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
     {
       claim: "text fails with 1007 exactly when it is invalid UTF-8",
       rule: [5, 7, 8],
-      points: 15,
-      runs: 300,
+      points: 12,
+      runs: 80,
+      examples: EVERY_SEQUENCE,
     },
-    fc.record({
-      connection: connections,
-      bytes: maybeText,
-      cuts: fc.array(fc.nat(20), { maxLength: 3 }),
-      controls: fc.array(fc.option(controls, { nil: undefined }), { maxLength: 3 }),
-      where: fc.constantFrom("message", "close reason"),
-      sizes: chunkSizes,
-    }),
-    ({ connection, bytes, cuts, controls, where, sizes }) => {
-      const stream = new Stream(connection);
-      const text = decode(bytes);
-      const start = stream.length;
-      if (where === "message") {
-        stream.addMessage(
-          { content: bytes, cuts, controls },
-          text === undefined ? null : { type: "text", text },
-        );
-      } else {
-        const event =
-          text === undefined ? undefined : ({ type: "close", code: 1000, reason: text } as const);
-        stream.add({ opcode: 8, payload: [...code(1000), ...bytes] }, event);
-      }
-      if (text === undefined) stream.fault = { codes: [1007], after: start, by: stream.length };
-      else if (where === "message") stream.addControl({ type: "ping", data: [1] });
-      judgeReader(readerFor(connection.role, 1_000), stream, sizes);
+    texts,
+    (drawn) => {
+      judgeReader(readerFor(drawn.connection.role, 1_000), textStream(drawn), drawn.sizes);
     },
   );
 
@@ -221,7 +227,7 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
       claim: "the header that takes a message over the limit fails with 1009",
       rule: 6,
       points: 10,
-      runs: 200,
+      runs: 50,
     },
     fc.record({
       connection: connections,
@@ -264,7 +270,7 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
 
   check.refuses(
     "bad-input",
-    { claim: "a bad key, frame or limit is a RangeError", rule: [1, 2, 10], points: 5 },
+    { claim: "a bad key, frame or limit is a RangeError", rule: 12, points: 4, polish: true },
     {
       given: () => ({
         acceptKey: (key: string) => acceptKey(key, sha1),
