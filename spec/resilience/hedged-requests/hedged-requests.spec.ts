@@ -1,6 +1,7 @@
 /** Judges `hedged-requests` by the rules in katas/resilience/hedged-requests/README.md. */
-import { badOptions, defineSpec, equal, notIntegersIn, system } from "kata/harness";
-import { asyncSystem, play, type Referee } from "kata/harness/async";
+import { badOptions, call, defineSpec, equal, notIntegersIn, system } from "kata/harness";
+import { asyncSystem, type Referee } from "kata/harness/async";
+import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/hedged-requests/stub.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveBudget, naiveHedge } from "./model.ts";
@@ -14,7 +15,7 @@ const leavesNoTimer: Referee<inputs.Setup> =
   };
 
 defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
-  // Cleanup is judged in one property alone, so that one slip does not cost all points.
+  // Cleanup is judged in one property alone, so that one slip is one failure.
   const likeNaive = asyncSystem({ hedge }, openHedge).against({ hedge: naiveHedge });
   const withCleanup = asyncSystem({ hedge }, (it, setup: inputs.Setup, t) =>
     openHedge(it, setup, t, { showsAborts: true }),
@@ -28,12 +29,12 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
   check.timeline(
     "matches-model",
     {
-      claim: "replicas are asked one delay apart until the first succeeds",
-      rule: [1, 3],
+      claim: "replicas are asked one delay apart, or after a failure, until the first succeeds",
+      rule: [1, 2, 3, 4, 5, 6],
       points: 25,
-      runs: 20,
+      runs: 15,
     },
-    inputs.successes,
+    inputs.mixed,
     likeNaive,
   );
 
@@ -75,9 +76,9 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
       claim: "a settled call aborts exactly the running attempts, and leaves no timer",
       rule: 7,
       points: 15,
-      runs: 10,
+      runs: 15,
     },
-    inputs.mixed,
+    inputs.endings,
     withCleanup,
   );
 
@@ -87,6 +88,7 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
       claim: "changing the arguments does not affect a running call",
       rule: 9,
       points: 3,
+      polish: true,
       runs: 10,
     },
     inputs.overwritten,
@@ -96,49 +98,67 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
   check.model(
     "ratio-budget",
     {
-      claim: "requests earn hedges at exactly the given percentage, up to the burst",
+      claim: "requests earn hedges at the given percentage, up to the burst",
       rule: 8,
-      points: 10,
-      runs: 50,
+      points: 8,
+      runs: 30,
     },
     inputs.requests,
     budget.against({ RatioBudget: NaiveBudget }),
   );
 
+  check.model(
+    "exact-tokens",
+    {
+      claim: "fractions of a token add up without rounding",
+      rule: 11,
+      points: 2,
+      runs: 10,
+      polish: true,
+    },
+    inputs.fractions,
+    budget.against({ RatioBudget: NaiveBudget }),
+  );
+
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a budget", rule: 9, points: 2, runs: 10 },
+    { claim: "only calls change a budget", rule: 9, points: 2, polish: true, runs: 10 },
     inputs.requests,
     budget,
   );
 
-  const badCalls = [
-    { replicas: [], delayMs: 10 },
-    ...notIntegersIn(0, 1e9).map((delayMs) => ({ replicas: ["a"], delayMs })),
-  ];
-  check.vector(
+  const hedging = (): { told: string[]; hedge: unknown } => {
+    const told: string[] = [];
+    const tell = (name: string) => () => told.push(name) > 0;
+    const spy = { onRequest: tell("onRequest"), tryTake: tell("tryTake") };
+    const scheduler = new VirtualScheduler();
+    return {
+      told,
+      hedge: (replicas: string[], options: { delayMs: number }) =>
+        hedge(replicas, tell("attempt"), { ...options, scheduler, budget: spy }),
+    };
+  };
+  check.rejects(
     "bad-input",
     {
       claim: "a bad delay or an empty list is refused before anything is called",
       rule: 10,
       points: 2,
+      polish: true,
     },
-    badCalls,
-    async ({ replicas, delayMs }) => {
-      await play(async ({ scheduler, calls }) => {
-        let made = 0;
-        const count = (): boolean => (made += 1) > 0;
-        const options = { scheduler, delayMs, budget: { onRequest: count, tryTake: count } };
-        const { error } = await calls.start("hedge", () => hedge(replicas, count, options));
-        equal((error as Error | undefined)?.name, "RangeError", "the error");
-        equal(made, 0, "calls of attempt and of the budget");
-      });
+    {
+      given: hedging,
+      unchanged: ({ told }) => told,
+      RangeError: [
+        call("hedge", [], { delayMs: 10 }),
+        ...notIntegersIn(0, 1e9).map((delayMs) => call("hedge", ["a"], { delayMs })),
+      ],
     },
   );
 
   check.throws(
     "bad-budget",
-    { claim: "a bad percentage or burst is a RangeError", rule: 10, points: 1 },
+    { claim: "a bad percentage or burst is a RangeError", rule: 10, points: 1, polish: true },
     badOptions(
       "RatioBudget",
       { percent: [0, 100], burst: [1, 1e6] },

@@ -28,7 +28,7 @@ export function openHedge(
         throw named(error, `the error of ${label}`);
       };
       if (replica === "throws" || replica === "returns") {
-        t.log(`${label} ${replica}`);
+        t.log(`${label} ${replica} synchronously`);
         return replica === "throws" ? fail(new Error("down")) : succeed({});
       }
       return new Promise((resolve, reject) => {
@@ -57,7 +57,9 @@ export function openHedge(
       ...(replicas.includes("fatal") && { isFatal }),
     };
     try {
+      const given = stringify(replicas);
       const answer = it.hedge(replicas, attempt, options);
+      if (caller && stringify(replicas) !== given) t.log(`${id} changes the caller's list`);
       if (caller) Object.assign(options, { delayMs: 1, replicas: replicas.fill("overwritten") });
       const { value, replica, launched: count } = await answer;
       return verbatim(`${nameOf(value)}, replica ${stringify(replica)}, launched ${count}`);
