@@ -75,3 +75,7 @@ export const STAMPEDES: Story[] = [
   // An overtaken read ends while its successor is running.
   [getA, ...writtenAndGone, getA, read.resolves, getA],
 ].map((steps) => story(1, ...steps));
+
+export const HOSTILE_KEYS: Story[] = ["__proto__", "constructor"].map((name) =>
+  story(1, get(name), set(name), set("b")),
+);

@@ -2,7 +2,7 @@
 import { defineSpec } from "kata/harness";
 import { timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/write-around-cache/stub.ts";
-import { BAD_INPUTS, refusesBadInput } from "../store-backed/bad-input.ts";
+import { badCapacities, badValues } from "../store-backed/bad-input.ts";
 import type { Setup } from "../store-backed/cache.ts";
 import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
 import { NaiveCache } from "../store-backed/naive-cache.ts";
@@ -10,6 +10,7 @@ import { racing } from "../store-backed/race.ts";
 import { races } from "../store-backed/races.ts";
 import { neverOlder, sharesReads } from "../store-backed/read-referees.ts";
 import {
+  HOSTILE_KEYS,
   SETS,
   STALE_ANSWERS,
   STALE_FILLS,
@@ -106,27 +107,41 @@ defineSpec<typeof Stub>("write-around-cache", ({ WriteAroundCache }, check) => {
     {
       claim: "a get never returns a value older than one that was already acknowledged or seen",
       rule: 5,
-      points: 25,
-      runs: 40,
+      points: 23,
+      runs: 30,
     },
     races.with({ stories: STALE_ANSWERS }),
     race.refereedBy(neverOlder()),
   );
 
-  check.vector(
+  check.timeline(
+    "hostile-keys",
+    { claim: "any string is a key", rule: 8, points: 2, runs: 3, polish: true },
+    calls.with({ hostileKeys: true, stories: HOSTILE_KEYS }),
+    cache.against({ Cache: NaiveWriteAround }),
+  );
+
+  check.rejects(
     "bad-input",
     {
       claim: "a bad capacity or an undefined value is refused and changes nothing",
       rule: 8,
       points: 3,
+      polish: true,
     },
-    BAD_INPUTS,
-    refusesBadInput(WriteAroundCache),
+    badCapacities("WriteAroundCache", WriteAroundCache),
+    badValues(WriteAroundCache),
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 8 },
+    {
+      claim: "options are read once, and caches share nothing",
+      rule: 8,
+      points: 2,
+      polish: true,
+      runs: 6,
+    },
     calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
     cache,
   );

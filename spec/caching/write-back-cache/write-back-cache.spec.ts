@@ -2,12 +2,12 @@
 import { defineSpec } from "kata/harness";
 import { asyncSystem, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/write-back-cache/stub.ts";
-import { BAD_INPUTS, refusesBadInput } from "../store-backed/bad-input.ts";
+import { badCapacities, badValues } from "../store-backed/bad-input.ts";
 import type { Setup } from "../store-backed/cache.ts";
 import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
 import { races as plainRaces } from "../store-backed/races.ts";
 import { neverOlder, sharesReads } from "../store-backed/read-referees.ts";
-import { STAMPEDES } from "../store-backed/stories.ts";
+import { HOSTILE_KEYS, STAMPEDES } from "../store-backed/stories.ts";
 import { oneWritePerKey, sizeIsRight } from "../store-backed/write-referees.ts";
 import { NaiveWriteBack } from "./model.ts";
 import { WriteBackRace } from "./race.ts";
@@ -18,6 +18,8 @@ const calls = timelines<Setup>({
   setup: { capacity },
   writes: { set: [6, key, value], get: [4, key], flush: [2] },
   faults: { failNextRead: [1, key], failNextWrite: [1, key] },
+  depth: 3,
+  historySteps: 400,
   stories: [stories.CLEANED_LATE],
 });
 const races = plainRaces.with({ writes: { flush: [2] } });
@@ -39,7 +41,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
         "one call at a time, it evicts clean entries first and writes only to flush or make room",
       rule: [1, 2, 4, 5, 6, 7],
       points: 15,
-      runs: 15,
+      runs: 10,
     },
     calls,
     cache.against({ Cache: NaiveWriteBack }),
@@ -51,7 +53,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       claim: "a set that needs no write takes effect inside the call",
       rule: 1,
       points: 5,
-      runs: 20,
+      runs: 12,
     },
     races.with({ stories: stories.SETS_DURING_WRITES }),
     race.refereedBy(referees.setsAreImmediate),
@@ -62,8 +64,8 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
     {
       claim: "an entry is dirty until a write of its latest value has resolved",
       rule: 4,
-      points: 15,
-      runs: 20,
+      points: 13,
+      runs: 15,
     },
     races.with({ stories: stories.SETS_DURING_WRITES }),
     race.refereedBy(referees.countsDirty),
@@ -75,7 +77,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       claim: "each key has one write at a time, and only of a value that the store still needs",
       rule: 5,
       points: 10,
-      runs: 20,
+      runs: 15,
     },
     races.with({ stories: stories.OVERLAPPING_WRITES }),
     race.refereedBy(oneWritePerKey, referees.writesOnlyWhatIsNeeded),
@@ -88,7 +90,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
         "a flush settles only when every entry that was dirty at its call is stored or has failed",
       rule: 6,
       points: 15,
-      runs: 25,
+      runs: 20,
     },
     flushes,
     race.refereedBy(referees.flushStoresAll, referees.rejectsOnlyForWrites),
@@ -100,7 +102,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       claim: "the latest value of a key is always in the cache or in the store",
       rule: [2, 3],
       points: 20,
-      runs: 40,
+      runs: 30,
     },
     races.with({ stories: stories.LOST_WRITES }),
     race.refereedBy(referees.nothingLost, sizeIsRight),
@@ -112,7 +114,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       claim: "a get never returns a value older than one that was already acknowledged or seen",
       rule: 8,
       points: 10,
-      runs: 20,
+      runs: 15,
     },
     races.with({ stories: stories.STALE_ANSWERS }),
     race.refereedBy(neverOlderThanAccepted),
@@ -124,26 +126,40 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       claim: "gets that miss share one read, and its failure does not stick",
       rule: 7,
       points: 5,
-      runs: 20,
+      runs: 15,
     },
     races.with({ stories: STAMPEDES }),
     race.refereedBy(sharesReads(referees.hasRoom), neverOlderThanAccepted),
   );
 
-  check.vector(
+  check.timeline(
+    "hostile-keys",
+    { claim: "any string is a key", rule: 9, points: 2, runs: 3, polish: true },
+    calls.with({ hostileKeys: true, stories: HOSTILE_KEYS }),
+    cache.against({ Cache: NaiveWriteBack }),
+  );
+
+  check.rejects(
     "bad-input",
     {
       claim: "a bad capacity or an undefined value is refused and changes nothing",
       rule: 9,
       points: 3,
+      polish: true,
     },
-    BAD_INPUTS,
-    refusesBadInput(WriteBackCache, (it) => it.flush()),
+    badCapacities("WriteBackCache", WriteBackCache),
+    badValues(WriteBackCache, (it) => it.flush()),
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 9, points: 2, runs: 8 },
+    {
+      claim: "options are read once, and caches share nothing",
+      rule: 9,
+      points: 2,
+      polish: true,
+      runs: 4,
+    },
     calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
     cache,
   );

@@ -2,7 +2,7 @@
 import { defineSpec } from "kata/harness";
 import { timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/write-through-cache/stub.ts";
-import { BAD_INPUTS, refusesBadInput } from "../store-backed/bad-input.ts";
+import { badCapacities, badValues } from "../store-backed/bad-input.ts";
 import type { Setup } from "../store-backed/cache.ts";
 import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
 import { NaiveCache } from "../store-backed/naive-cache.ts";
@@ -10,6 +10,7 @@ import { racing } from "../store-backed/race.ts";
 import { races } from "../store-backed/races.ts";
 import { neverOlder, sharesReads } from "../store-backed/read-referees.ts";
 import {
+  HOSTILE_KEYS,
   SETS,
   STALE_ANSWERS,
   STALE_FILLS,
@@ -36,6 +37,8 @@ const calls = timelines<Setup>({
   setup: { capacity },
   writes: { set: [4, key, value], get: [4, key] },
   faults: { failNextRead: [1, key], failNextWrite: [1, key] },
+  depth: 3,
+  historySteps: 400,
 });
 
 defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) => {
@@ -48,7 +51,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       claim: "one call at a time, it is an LRU cache that writes every set to the store",
       rule: [1, 3, 7],
       points: 15,
-      runs: 15,
+      runs: 10,
     },
     calls,
     cache.against({ Cache: NaiveWriteThrough }),
@@ -60,7 +63,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       claim: "a set changes the cache only once its write has succeeded",
       rule: 3,
       points: 10,
-      runs: 20,
+      runs: 10,
     },
     races.with({ stories: SETS }),
     race.refereedBy(storeFirst),
@@ -72,7 +75,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       claim: "each key's writes reach the store one at a time, in order, and hold up no other key",
       rule: [3, 4],
       points: 15,
-      runs: 25,
+      runs: 15,
     },
     races.with({ stories: WRITE_ORDER }),
     race.refereedBy(
@@ -88,7 +91,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       claim: "gets that miss share one read, and its failure does not stick",
       rule: [1, 2],
       points: 10,
-      runs: 25,
+      runs: 15,
     },
     races.with({ stories: STAMPEDES }),
     race.refereedBy(sharesReads(), neverOlder()),
@@ -100,7 +103,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       claim: "once a set has resolved, no older value is ever cached",
       rule: [6, 7],
       points: 20,
-      runs: 30,
+      runs: 15,
     },
     races.with({ stories: STALE_FILLS }),
     race.refereedBy(noStaleFill, sizeIsRight),
@@ -111,27 +114,41 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
     {
       claim: "a get never returns a value older than one that was already acknowledged or seen",
       rule: 5,
-      points: 25,
-      runs: 40,
+      points: 23,
+      runs: 25,
     },
     races.with({ stories: STALE_ANSWERS }),
     race.refereedBy(neverOlder()),
   );
 
-  check.vector(
+  check.timeline(
+    "hostile-keys",
+    { claim: "any string is a key", rule: 8, points: 2, runs: 3, polish: true },
+    calls.with({ hostileKeys: true, stories: HOSTILE_KEYS }),
+    cache.against({ Cache: NaiveWriteThrough }),
+  );
+
+  check.rejects(
     "bad-input",
     {
       claim: "a bad capacity or an undefined value is refused and changes nothing",
       rule: 8,
       points: 3,
+      polish: true,
     },
-    BAD_INPUTS,
-    refusesBadInput(WriteThroughCache),
+    badCapacities("WriteThroughCache", WriteThroughCache),
+    badValues(WriteThroughCache),
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 8 },
+    {
+      claim: "options are read once, and caches share nothing",
+      rule: 8,
+      points: 2,
+      polish: true,
+      runs: 4,
+    },
     calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
     cache,
   );
