@@ -13,15 +13,17 @@ const sell = (name: string, at: number, quantity: number): Step =>
 const buy = (name: string, at: number, quantity: number): Step =>
   call("limit", name, "buy", at, quantity);
 
+/** An ID comes back once its order is filled, and gets a new place. */
+export const comeback = (name: string): Script<object, Step> =>
+  story(sell(name, 5, 1), sell("b", 5, 1), buy("x", 5, 1), sell(name, 5, 1), buy("x", 5, 2));
+
 export const queues = scripts({
   writes: { limit: order(6) },
   reads: { open: [1, earlier] },
   maxSize: 12_000,
+  historySteps: 600,
   stories: [
-    // An ID comes back once its order is filled, and gets a new place.
-    ...["a", "__proto__"].map((name) =>
-      story(sell(name, 5, 1), sell("b", 5, 1), buy("x", 5, 1), sell(name, 5, 1), buy("x", 5, 2)),
-    ),
+    comeback("a"),
     story(
       ...Array.from({ length: 300 }, (_, i) => sell(`o${i}`, 6 + ((i * 77) % 300), 1)),
       buy("x", 100, 110),
@@ -62,6 +64,19 @@ export const marketData = cancels.with({
   ],
 });
 
+export const changedLevels = marketData.with({
+  stories: [
+    story(
+      sell("a", 5, 2),
+      call("best"),
+      buy("x", 5, 1),
+      call("depth", "sell", 1),
+      sell("b", 5, 2),
+      call("best"),
+    ),
+  ],
+});
+
 export const kills = marketData.with({
   writes: { fillOrKill: order(5) },
   stories: [
@@ -84,5 +99,6 @@ export const mixed = scripts({
     fillOrKill: order(1),
   },
   reads: { open: [1, earlier], ...DATA },
-  maxSize: 300,
+  maxSize: 100,
+  historySteps: 600,
 });

@@ -13,16 +13,19 @@ const outcomeOf = ({ trades, filled, resting }: Stub.Outcome): Stub.Outcome => (
   resting,
 });
 
-export function openBook({ OrderBook }: Pick<typeof Stub, "OrderBook">): object {
+export function openBook(
+  { OrderBook }: Pick<typeof Stub, "OrderBook">,
+  keepsResults = false,
+): object {
   const book = new OrderBook();
   let checkLastLook = (): void => {};
-  /** Rule 10: the result must still be the same at the next look. */
+  /** With `keepsResults`, the result must still be the same at the next look. */
   const look = <Result>(
     name: string,
     result: Result,
     fieldsOf: (it: Result) => unknown,
   ): unknown => {
-    checkLastLook();
+    if (keepsResults) checkLastLook();
     const fields = fieldsOf(result);
     checkLastLook = () => equal(fieldsOf(result), fields, `the earlier result of ${name}`);
     return fields;

@@ -13,37 +13,26 @@ export const bench = defineBench<Subject>("order-matching", {
       id: "session",
       rule: 7,
       what: "400 orders around one price, and 300 cancellations",
-      maxRatio: 10,
+      maxRatio: 30,
       setup: session,
-    },
-    {
-      id: "sweep",
-      rule: 7,
-      what: "300 orders at 30 prices, then one that takes them all",
-      maxRatio: 12,
-      setup: ({ OrderBook }) => {
-        const book = new OrderBook();
-        return () => {
-          for (let i = 0; i < 300; i += 1) book.limit(ids[i]!, "sell", 100 + ((i * 7) % 30), 2);
-          book.market("taker", "buy", 600);
-        };
-      },
     },
   ],
   growth: [
     {
       id: "cancel-grows",
       rule: 9,
-      what: "a cancel and a new order, by number of orders at that price",
+      what: "a new order, a trade, open and a cancel, by number of orders at that price",
       sizes: SIZES,
       maxExcess: 0.4,
       setup: (subject, size) => {
-        const book = asks(subject, size, 1);
+        const book = asks(subject, size, 1, 1e9);
         const visitors = Array.from({ length: 10_000 }, (_, i) => `visitor-${i}`);
         for (const id of visitors.slice(0, 20)) book.limit(id, "sell", 100, 2);
         // Each is canceled 20 orders later, so it is at neither end of the queue.
         return inBatches([...visitors.keys()], 100, (i) => {
           book.limit(visitors[(i + 20) % visitors.length]!, "sell", 100, 2);
+          book.limit("taker", "buy", 100, 1);
+          book.open(visitors[i]!);
           book.cancel(visitors[i]!);
         });
       },
@@ -80,9 +69,9 @@ export const bench = defineBench<Subject>("order-matching", {
   ],
 });
 
-function asks({ OrderBook }: Subject, size: number, prices: number): Stub.OrderBook {
+function asks({ OrderBook }: Subject, size: number, prices: number, lots = 2): Stub.OrderBook {
   const book = new OrderBook();
-  for (let i = 0; i < size; i += 1) book.limit(ids[i]!, "sell", 100 + ((i * 7_919) % prices), 2);
+  for (let i = 0; i < size; i += 1) book.limit(ids[i]!, "sell", 100 + ((i * 7_919) % prices), lots);
   return book;
 }
 

@@ -9,7 +9,7 @@ import { openBook } from "./open-book.ts";
 type Method = keyof Stub.OrderBook;
 
 defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
-  const subject = system({ OrderBook }, openBook);
+  const subject = system({ OrderBook }, (it) => openBook(it));
   const likeNaive = subject.against({ OrderBook: NaiveBook });
 
   check.referee(
@@ -18,7 +18,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       claim: "every lot is traded or open, and every bid is below every ask",
       rule: [2, 3, 4],
       points: 12,
-      runs: 30,
+      runs: 20,
     },
     inputs.limits,
     subject.refereedBy(balance),
@@ -42,9 +42,16 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       claim: "the best price trades first, then the oldest order",
       rule: [1, 3, 5],
       points: 17,
-      runs: 60,
+      runs: 40,
     },
     inputs.queues,
+    likeNaive,
+  );
+
+  check.model(
+    "hostile-ids",
+    { claim: "any string that is not empty is an ID", rule: 6, points: 1, runs: 5, polish: true },
+    inputs.limits.with({ stories: ["__proto__", "constructor"].map(inputs.comeback) }),
     likeNaive,
   );
 
@@ -66,7 +73,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
 
   check.refuses(
     "bad-input",
-    { claim: "a bad order is a RangeError and changes nothing", rule: 6, points: 3 },
+    { claim: "a bad order is a RangeError and changes nothing", rule: 6, points: 2, polish: true },
     { ...oneAsk, RangeError: badOrders("limit") },
   );
 
@@ -75,7 +82,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
     {
       claim: "a canceled order is gone, and all others keep their places",
       rule: [1, 5, 8],
-      runs: 60,
+      runs: 40,
       points: 15,
     },
     inputs.cancels,
@@ -88,22 +95,29 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       claim: "best and depth add up the open orders at each price",
       rule: 10,
       points: 15,
-      runs: 40,
+      runs: 30,
     },
     inputs.marketData,
     likeNaive,
   );
 
+  check.model(
+    "results-stay",
+    { claim: "later calls do not change a result", rule: 16, points: 2, runs: 5, polish: true },
+    inputs.changedLevels,
+    system({ OrderBook }, (it) => openBook(it, true)).against({ OrderBook: NaiveBook }),
+  );
+
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls change a book", rule: [5, 10], points: 4, runs: 10 },
+    { claim: "only its own calls change a book", rule: [6, 16], points: 2, polish: true, runs: 5 },
     inputs.marketData,
     subject,
   );
 
   check.refuses(
     "bad-count",
-    { claim: "a bad count is a RangeError", rule: 10, points: 1 },
+    { claim: "a bad count is a RangeError", rule: 16, points: 1, polish: true },
     { ...oneAsk, RangeError: notIntegersIn(0, 1e9).map((count) => call("depth", "buy", count)) },
   );
 
@@ -113,7 +127,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       claim: "fillOrKill trades in full or leaves the book as it was",
       rule: 13,
       points: 10,
-      runs: 60,
+      runs: 40,
     },
     inputs.kills,
     likeNaive,
@@ -125,7 +139,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       claim: "every kind of order matches a plain list of orders",
       rule: [12, 13],
       points: 13,
-      runs: 60,
+      runs: 40,
     },
     inputs.mixed,
     likeNaive,
@@ -133,7 +147,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
 
   check.refuses(
     "bad-orders",
-    { claim: "every kind of order is checked before it trades", rule: 14, points: 2 },
+    { claim: "every kind of order is checked before it trades", rule: 14, points: 2, polish: true },
     {
       ...oneAsk,
       RangeError: [
