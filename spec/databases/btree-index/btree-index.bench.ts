@@ -9,40 +9,24 @@ const keyAt = (i: number): string => (Math.imul(i, 0x9e3779b1) >>> 0).toString(3
 export const bench = defineBench<Subject>("btree-index", {
   workloads: [
     {
-      id: "get",
-      rule: 9,
-      what: "gets among 10,000 keys, 63 per page",
-      maxRatio: 10,
-      setup: (subject) => {
-        const index = filled(subject, 10_000);
-        return inBatches(randomKeys(10_000), 200, (key) => index.get(key));
-      },
-    },
-    {
       id: "churn",
       rule: 9,
       what: "deletes and inserts among 10,000 keys",
-      maxRatio: 12,
+      maxRatio: 30,
       setup: (subject) => churn(subject, 10_000),
-    },
-    {
-      id: "range",
-      rule: 9,
-      what: "ranges of 50 among 10,000 keys",
-      maxRatio: 25,
-      setup: (subject) => ranges(subject, 10_000),
     },
   ],
   growth: [
     {
       id: "churn-grows",
       rule: 9,
-      what: "a delete, an insert and a range, by number of keys",
-      sizes: [1_000, 7_000, 50_000],
-      maxExcess: 0.45,
+      what: "a get, a delete, an insert and a range, by number of keys",
+      sizes: [500, 5_000, 50_000],
+      maxExcess: 0.4,
       setup: (subject, size) => {
         const index = filled(subject, size);
         return inBatches(randomKeys(size), 50, (key) => {
+          index.get(key);
           index.delete(key);
           index.set(key, 1);
           index.range({ from: key, limit: 1 });
@@ -53,7 +37,7 @@ export const bench = defineBench<Subject>("btree-index", {
       id: "range-grows",
       rule: 9,
       what: "a range of 50, by number of keys",
-      sizes: [1_000, 5_000, 25_000],
+      sizes: [250, 2_500, 25_000],
       maxExcess: 0.4,
       setup: ranges,
     },

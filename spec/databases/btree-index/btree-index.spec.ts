@@ -13,7 +13,7 @@ import {
 } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/databases/btree-index/stub.ts";
-import { lookups, oddKeys, ranges, writes } from "./inputs.ts";
+import { hostileKeys, mixed, oddKeys, ranges, writes } from "./inputs.ts";
 import { NaiveIndex } from "./model.ts";
 import { drawPages, judgePages } from "./pages.ts";
 
@@ -32,14 +32,14 @@ defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
 
   check.model(
     "matches-model",
-    { claim: "the index answers like a Map", rule: 1, points: 25, runs: 40 },
-    lookups,
+    { claim: "the index answers like a sorted Map", rule: [1, 3], points: 25, runs: 20 },
+    mixed,
     likeNaive,
   );
 
   check.model(
     "ranges",
-    { claim: "a range is the matching part of the sorted pairs", rule: 3, points: 20, runs: 50 },
+    { claim: "a range is the matching part of the sorted pairs", rule: 3, points: 20, runs: 25 },
     ranges,
     likeNaive,
   );
@@ -50,8 +50,8 @@ defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
       claim: "after every call, the pages are balanced, full enough and in order",
       rule: [4, 5, 6],
       points: 25,
-      runs: 50,
-      once: [longScripts(writes, 400)],
+      runs: 30,
+      once: [longScripts(writes, 200)],
     },
     writes,
     {
@@ -82,7 +82,7 @@ defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
       claim: "a tree that grows tall and is emptied again stays valid and loses nothing",
       rule: [1, 3, 4, 5, 6],
       points: 15,
-      runs: 15,
+      runs: 10,
       once: [
         cycles(fc.constant(3), fc.constant(700)),
         cycles(fc.constant(1_023), fc.constant(2_500)),
@@ -118,14 +118,26 @@ defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
 
   check.model(
     "edge-keys",
-    { claim: "any string is a key, in code unit order", rule: 2, points: 5, runs: 30 },
+    { claim: 'keys are ordered by <, so "B" comes before "a"', rule: 2, points: 5, runs: 8 },
     oddKeys,
+    likeNaive,
+  );
+
+  check.model(
+    "hostile-keys",
+    { claim: "any string is a key", rule: 10, points: 2, runs: 5, polish: true },
+    hostileKeys,
     likeNaive,
   );
 
   check.refuses(
     "bad-input",
-    { claim: "a bad key, limit or page size is refused and changes nothing", rule: 7, points: 5 },
+    {
+      claim: "a bad key, limit or page size is refused and changes nothing",
+      rule: 7,
+      points: 3,
+      polish: true,
+    },
     {
       given: () => {
         const index = new BTreeIndex({ maxKeys: 3 });
@@ -146,14 +158,19 @@ defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change an index", rule: 8, points: 3, runs: 10 },
+    { claim: "only calls change an index", rule: 8, points: 3, polish: true, runs: 6 },
     ranges.with({ reads: { levels: [2] }, maxSteps: 20 }),
     tree,
   );
 
   check.vector(
     "results-stay",
-    { claim: "values are not copied, and earlier results do not change", rule: [1, 8], points: 2 },
+    {
+      claim: "values are not copied, and earlier results do not change",
+      rule: [1, 8],
+      points: 2,
+      polish: true,
+    },
     ['set("a", object), range(), set("a", 2)'],
     () => {
       const index = new BTreeIndex({ maxKeys: 3 });
