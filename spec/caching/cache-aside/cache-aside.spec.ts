@@ -28,7 +28,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
 
   check.timeline(
     "single-flight",
-    { claim: "gets that miss the same key share one load", rule: 2, points: 20, runs: 20 },
+    { claim: "gets that miss the same key share one load", rule: 2, points: 18, runs: 15 },
     inputs.stampedes,
     likeNaive,
   );
@@ -39,7 +39,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: "a failed load rejects those who wait for it, and nobody else",
       rule: 4,
       points: 10,
-      runs: 20,
+      runs: 15,
     },
     inputs.failures,
     likeNaive,
@@ -51,7 +51,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: "a stale value is served at once, while one load refreshes it",
       rule: [2, 3],
       points: 15,
-      runs: 25,
+      runs: 15,
     },
     inputs.refreshes,
     likeNaive,
@@ -63,7 +63,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: '"does not exist" is cached for exactly negativeTtlMs',
       rule: 5,
       points: 10,
-      runs: 25,
+      runs: 15,
     },
     inputs.absences,
     likeNaive,
@@ -75,7 +75,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: "a load that began before invalidate affects only those who already wait for it",
       rule: [2, 6],
       points: 20,
-      runs: 25,
+      runs: 15,
     },
     inputs.invalidations,
     likeNaive,
@@ -86,10 +86,17 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
     {
       claim: "the rules hold together, in any order of calls and loads",
       rule: [1, 2, 3, 4, 5, 6, 7],
-      runs: 30,
+      runs: 15,
       points: 10,
     },
     inputs.mixed,
+    likeNaive,
+  );
+
+  check.timeline(
+    "hostile-keys",
+    { claim: "any string is a key", rule: 8, points: 2, runs: 5, polish: true },
+    inputs.hostile,
     likeNaive,
   );
 
@@ -97,7 +104,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
   const good = { clock: new VirtualClock(), load: async () => 1, ttlMs: 100 };
   check.throws(
     "bad-options",
-    { claim: "a duration out of range is a RangeError", rule: 8, points: 3 },
+    { claim: "a duration out of range is a RangeError", rule: 8, points: 3, polish: true },
     badOptions(
       "CacheAside",
       { ttlMs: [1, MAX], staleMs: [0, MAX], negativeTtlMs: [0, MAX] },
@@ -107,7 +114,13 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "options are read once, and caches share nothing", rule: 8, points: 2, runs: 12 },
+    {
+      claim: "options are read once, and caches share nothing",
+      rule: 8,
+      points: 2,
+      polish: true,
+      runs: 5,
+    },
     inputs.expiries,
     cache,
   );

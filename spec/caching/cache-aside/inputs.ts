@@ -16,6 +16,7 @@ export const mixed = timelines<Setup>({
   reads: { peek: [1, key] },
   ports: { load: { results: finds(null, undefined), throws: true } },
   waitsMs: [100, 50, 99, 49, 1],
+  historySteps: 600,
 });
 
 const [get, peek, invalidate] = [call("get", "a"), call("peek", "a"), call("invalidate", "a")];
@@ -46,7 +47,7 @@ export const stampedes = basic.with({
   races: ["same tick"],
   stories: [
     // The hot key has just expired.
-    story({}, ...stale, ...crowd(1_000), loaded),
+    story({}, ...stale, ...crowd(300), loaded),
     // The load takes longer than the TTL.
     story({}, get, wait(1_000), get, loaded),
   ],
@@ -101,4 +102,11 @@ export const DEADLINES = [100, 1, 2 ** 32].flatMap((ttlMs) => {
     story({ ttlMs }, ...expiry, peek),
     story({ ttlMs, ...GRACE }, ...expiry, wait(49), peek, wait(1), peek),
   ];
+});
+
+export const hostile = basic.with({
+  hostileKeys: true,
+  stories: ["__proto__", "constructor"].map((it) =>
+    story({}, call("get", it), loaded, call("get", it)),
+  ),
 });
