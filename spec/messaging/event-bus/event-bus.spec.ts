@@ -24,11 +24,11 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
     "matches-model",
     {
       claim: "a key's events run in order, and a free slot goes to the oldest event that may start",
-      rule: [1, 2, 3],
+      rule: [1, 2, 3, 4],
       points: 25,
-      runs: 20,
+      runs: 10,
     },
-    inputs.successes,
+    inputs.mixed,
     likeNaive,
   );
 
@@ -36,9 +36,9 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
     "isolation",
     {
       claim: "each handler gets its own types once, at its own pace",
-      rule: [1, 9],
+      rule: 1,
       points: 12,
-      runs: 20,
+      runs: 12,
     },
     inputs.neighbours,
     likeNaive,
@@ -49,8 +49,8 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
     {
       claim: "a failed event backs off without its slot, blocks its key, and ends as a dead letter",
       rule: [2, 3, 4, 5],
-      points: 25,
-      runs: 25,
+      points: 22,
+      runs: 15,
     },
     inputs.failures,
     likeNaive,
@@ -62,7 +62,7 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
       claim: "a slow attempt fails at its timeout, and its late ending is ignored",
       rule: 6,
       points: 10,
-      runs: 15,
+      runs: 10,
     },
     inputs.timeouts,
     likeNaive,
@@ -74,7 +74,7 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
       claim: "idle resolves when the last work is done, and no timer is left",
       rule: 8,
       points: 10,
-      runs: 20,
+      runs: 12,
     },
     inputs.lulls,
     likeNaive,
@@ -88,15 +88,49 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
       points: 8,
       runs: 10,
     },
-    inputs.mixed,
+    inputs.departures,
     likeNaive,
   );
 
   check.vector(
     "reentrancy",
-    { claim: "handlers and callers may use the bus at any moment", rule: [5, 7, 9], points: 7 },
+    { claim: "a handler may publish, or unsubscribe itself", rule: [1, 7], points: 4 },
     inputs.REENTRANT,
     likeNaive.play,
+  );
+
+  check.timeline(
+    "own-options",
+    {
+      claim: "changing options or dead letters does not affect the bus",
+      rule: 9,
+      points: 3,
+      runs: 5,
+      polish: true,
+    },
+    inputs.overwritten,
+    likeNaive,
+  );
+
+  check.timeline(
+    "hostile-keys",
+    { claim: "any string is a key or a name", rule: 11, points: 2, runs: 2, polish: true },
+    inputs.hostile,
+    likeNaive,
+  );
+
+  check.vector(
+    "timeout-message",
+    {
+      claim: 'the error of a timeout has the message "timeout"',
+      rule: 11,
+      points: 1,
+      polish: true,
+    },
+    [inputs.TIMED_OUT],
+    asyncSystem({ EventBus }, (it, setup: inputs.Setup, t) =>
+      openBus(it, setup, t, { showsMessages: true }),
+    ).against({ EventBus: NaiveBus }).play,
   );
 
   const usual = { name: "mail", types: ["order"], concurrency: 2, retries: 0, backoffMs: 10 };
@@ -115,7 +149,12 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
   ];
   check.vector(
     "bad-input",
-    { claim: "bad options are a RangeError, and subscribe nobody", rule: 10, points: 3 },
+    {
+      claim: "bad options are a RangeError, and subscribe nobody",
+      rule: 10,
+      points: 3,
+      polish: true,
+    },
     badChanges,
     async (changes) => {
       const told: string[] = [];

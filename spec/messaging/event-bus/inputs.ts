@@ -13,7 +13,7 @@ export type Reaction =
   "returns" | "throws" | "publishes" | "unsubscribes and throws" | "rejects with undefined";
 
 const [id, key] = [arg.newId(), arg.key(["a", "b", "c"])];
-const name = ["mail", "stock", "__proto__"];
+const name = ["mail", "stock", "audit"];
 const changes = arg.options({
   types: arg.optional([["*"], ["login", "order", "order", "*"], ["Order", "login"]]),
   concurrency: arg.optional([1, 3]),
@@ -52,14 +52,8 @@ const basic = mixed
   .only("publish", "publishOneThat")
   .with({ setup: { timeoutMs: [undefined] }, races: ["same tick"] });
 
-export const successes = basic.with({
-  writes: { publishOneThat: [2, ["returns"], id, key] },
-  ports: { handle: { rejects: false } },
-  waitsMs: [1],
-});
-
 export const neighbours = basic.with({
-  setup: { retries: [0], caller: ["overwrites its options after passing them"] },
+  setup: { retries: [0] },
   writes: { on: [4, name, changes], publish: [8, id, key, ["order", "login"]] },
   waitsMs: [1],
 });
@@ -69,6 +63,14 @@ export const failures = basic.with({
   stories: [
     story({ retries: 20, backoffMs: 1e9 }, publishOneThat("throws"), wait(1e9 * 2 ** 20)),
     story({ retries: 1, backoffMs: 1 }, publish, publishB, event.reject("handle"), wait(1)),
+    story({}, publishOneThat("rejects with undefined")),
+    story(
+      {},
+      ...Array<Step[]>(320)
+        .fill([publishOneThat("throws"), sameTick])
+        .flat(),
+      idle,
+    ),
   ],
 });
 
@@ -82,21 +84,44 @@ export const timeouts = basic.with({
   ),
 });
 
+export const TIMED_OUT = story({ timeoutMs: 7 }, publish, wait(7));
+
 export const lulls = mixed.only("publish", "publishOneThat", "on", "idle").with({
   stories: [story({}, publish, sameTick, idle, publishB)],
 });
 
+export const departures = mixed.with({
+  writes: { unsubscribe: [3, ["mail"]] },
+  stories: [
+    // The handler leaves with an event that is queued, running or waiting for its retry.
+    ...[[publishB], [], [event.reject("handle")]].map((steps) =>
+      story({ retries: 1, timeoutMs: 7 }, publish, ...steps, unsubscribe, idle, wait(40)),
+    ),
+    // The old function must not remove a new handler of the same name.
+    story(
+      {},
+      publish,
+      sameTick,
+      unsubscribe,
+      call("on", "mail"),
+      call("unsubscribeAgain"),
+      publishB,
+    ),
+  ],
+});
+
+export const overwritten = neighbours.with({
+  setup: { caller: ["overwrites its options after passing them"] },
+  stories: [story({}, publishOneThat("throws"), call("changeDeadLettersAndReadAgain"))],
+});
+
+export const hostile = neighbours.with({
+  hostileKeys: true,
+  writes: { on: [4, ["__proto__", "constructor"], changes] },
+  stories: ["__proto__", "constructor"].map((it) => story({}, call("publish", "A", it), idle)),
+});
+
 export const REENTRANT = [
   story({ concurrency: 2 }, publishOneThat("publishes"), sameTick, idle),
-  story({}, publishOneThat("unsubscribes and throws"), sameTick, publishB),
-  // The old function must not remove a new handler of the same name.
-  story({}, publish, sameTick, unsubscribe, call("on", "mail"), call("unsubscribeAgain"), publishB),
-  story({}, publishOneThat("rejects with undefined"), call("changeDeadLettersAndReadAgain")),
-  story(
-    {},
-    ...Array<Step[]>(320)
-      .fill([publishOneThat("throws"), sameTick])
-      .flat(),
-    idle,
-  ),
+  story({ timeoutMs: 7 }, publishOneThat("unsubscribes and throws"), sameTick, publishB, idle),
 ];

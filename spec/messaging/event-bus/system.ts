@@ -4,7 +4,12 @@ import type * as Stub from "../../../katas/messaging/event-bus/stub.ts";
 import type { Reaction, Setup } from "./inputs.ts";
 import { NaiveBus } from "./model.ts";
 
-export function openBus({ EventBus }: typeof Stub, setup: Setup, t: Timeline): object {
+export function openBus(
+  { EventBus }: typeof Stub,
+  setup: Setup,
+  t: Timeline,
+  { showsMessages = false } = {},
+): object {
   const { caller, timeoutMs, ...limits } = setup;
   const usual = { ...limits, ...(timeoutMs && { timeoutMs }) };
   const bus = new EventBus(t.scheduler);
@@ -62,7 +67,10 @@ export function openBus({ EventBus }: typeof Stub, setup: Setup, t: Timeline): o
   }
 
   function formatLetter({ handler, event, error, attempts }: Stub.DeadLetter): string {
-    const reason = errors.get(error) ?? (error instanceof Error ? `"${error.message}"` : error);
+    const own = showsMessages
+      ? `the error "${(error as Error | undefined)?.message}"`
+      : "an error of the bus";
+    const reason = errors.get(error) ?? (error instanceof Error ? own : error);
     const id = events.get(event)?.id ?? "a copy of an event";
     return `${handler} gives up on ${id} after attempt ${attempts}, with ${String(reason)}`;
   }
