@@ -1,41 +1,29 @@
 /** Scripts of calls for `round-robin`. */
-import fc from "fast-check";
-import { call, names, type Call, type Script } from "kata/harness";
+import { arg, call, scripts, type Script, type Step } from "kata/harness";
+import { backendId } from "../pools/backend-ids.ts";
 
-export type Step = Call<"add" | "remove" | "pick">;
-/** The IDs that the pool is built from. */
-export type Setup = readonly string[];
-
-/** Scripts over up to `most` IDs, some of which are in the pool from the start. */
-export function scripts(most: number, longestRun: number): fc.Arbitrary<Script<Setup, Step>> {
-  const move = fc.record({
-    kind: fc.constantFrom("pick", "pick", "remove", "add"),
-    who: fc.nat({ max: most - 1 }),
-    picks: fc.integer({ min: 1, max: longestRun }),
-  });
-  return fc
-    .record({
-      ids: names(1, most),
-      built: fc.nat({ max: most }),
-      moves: fc.array(move, { maxLength: 20, size: "max" }),
-    })
-    .map(({ ids, built, moves }) => ({
-      setup: ids.slice(0, built),
-      steps: moves.flatMap(({ kind, who, picks }): Step[] => {
-        if (kind === "pick") return Array.from({ length: picks }, () => call("pick"));
-        return [call(kind as "add" | "remove", ids[who % ids.length])];
-      }),
-    }));
+export interface Setup {
+  /** What the constructor gets. */
+  readonly ids?: readonly string[] | undefined;
 }
 
-export function script(setup: Setup, ...steps: Step[]): Script<Setup, Step> {
-  return { setup, steps };
-}
-export const pick = call("pick");
+const ids = ["a", "b", "c"];
+const id = backendId(5);
 
-export const manyIds: string[] = Array.from({ length: 300 }, (_, i) => `b${i}`);
+export const mixed = scripts<Setup>({
+  setup: {
+    ids: arg.oneOf([ids, ["b", "a"], ["a"], undefined, [...ids, "d", "e"]], [[], ["a", "b", "a"]]),
+  },
+  writes: { add: [3, id], remove: [3, id], pick: [6] },
+  reads: { size: 1, picks: [2, [6, 3]] },
+});
 
-/** Half of these list every initial ID twice. */
-export const scriptsWithRepeats: fc.Arbitrary<Script<Setup, Step>> = fc
-  .tuple(scripts(4, 2), fc.boolean())
-  .map(([{ setup, steps }, twice]) => ({ setup: twice ? [...setup, ...setup] : setup, steps }));
+/** Each backend leaves at each point of the rotation. It then stays away, or returns at once. */
+export const departures: Script<Setup, Step>[] = ids.flatMap((leaver) =>
+  [1, 2, 3, 4].flatMap((before) =>
+    [[], [call("add", leaver)]].map((back) => ({
+      setup: { ids },
+      steps: [call("picks", before), call("remove", leaver), ...back, call("picks", 6)],
+    })),
+  ),
+);

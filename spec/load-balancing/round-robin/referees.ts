@@ -1,106 +1,97 @@
 /** The rules leave a new backend's position open, so referees judge each pick by the earlier ones. */
-import { equal, holds, stringify } from "kata/harness";
-import type { Setup, Step } from "./inputs.ts";
+import { equal, stringify } from "kata/harness";
+import { judgePicks, unlessAmong } from "../pools/picks.ts";
+import type { Referee } from "../pools/referee.ts";
+import type { Setup } from "./inputs.ts";
 
-type Referee = (setup: Setup) => (step: Step, answer: unknown) => void;
+interface Observer {
+  readonly onChange: (id: string) => void;
+  /** Returns what was expected instead, if anything. */
+  readonly onPick: (picked: string) => string | undefined;
+}
 
-/** Tracks membership, and reports each change and each pick from a nonempty pool. */
-function follow(
-  setup: Setup,
-  onChange: (id: string, joined: boolean) => void,
-  onPick: (picked: string, members: ReadonlySet<string>) => void,
-) {
-  const members = new Set(setup);
-  return ({ method, args }: Step, answer: unknown): void => {
-    const id = args[0] as string;
-    if (method === "pick" && members.size > 0) onPick(answer as string, members);
-    if (method === "add" && !members.has(id)) onChange(id, true);
-    if (method === "add") members.add(id);
-    if (method === "remove" && members.delete(id)) onChange(id, false);
+/** Keeps `members` up to date, and tells the observer of each change and each pick. */
+function following(observe: (members: ReadonlySet<string>) => Observer): Referee<Setup> {
+  return ({ ids }) => {
+    const members = new Set(ids);
+    const { onChange, onPick } = observe(members);
+    return (step, answer) => {
+      const [id, { size }] = [step.args[0] as string, members];
+      if (step.method === "add") members.add(id);
+      if (step.method === "remove") members.delete(id);
+      if (members.size !== size) onChange(id);
+      judgePicks(step, answer, onPick);
+    };
   };
 }
 
 /** Rule 2: any `size` consecutive picks contain every member. */
-export const everyoneInEachWindow: Referee = (setup) => {
+export const everyoneInEachWindow = following((members) => {
   let picks: string[] = [];
-  const restart = (): string[] => (picks = []);
-  return follow(setup, restart, (picked, members) => {
-    picks.push(picked);
-    if (picks.length < members.size) return;
-    const window = picks.slice(-members.size);
-    const missing = [...members].find((id) => !window.includes(id));
-    if (missing === undefined) return;
-    const what = `the last ${members.size} picks from ${members.size} backends`;
-    holds(false, what, `one of them is ${stringify(missing)}`, stringify(window));
-  });
-};
-
-/**
- * Rules 1, 3 and 5: any two members alternate. `waitsFor` maps each member to those that must be
- * picked before it: initially, all that are listed earlier.
- */
-export const inTurn: Referee = (setup) => {
-  const waitsFor = new Map(setup.map((id, index) => [id, new Set(setup.slice(0, index))]));
-  const onChange = (id: string, joined: boolean): void => {
-    if (joined) waitsFor.set(id, new Set());
-    else waitsFor.delete(id);
-    for (const before of waitsFor.values()) before.delete(id);
+  return {
+    onChange: () => (picks = []),
+    onPick: (picked) => {
+      picks = [...picks, picked].slice(-members.size);
+      const missing = [...members].find((id) => !picks.includes(id));
+      if (picks.length < members.size || missing === undefined) return undefined;
+      return `${stringify(missing)}, which is not among the last picks, ${stringify(picks)}`;
+    },
   };
-  return follow(setup, onChange, (picked, members) => {
-    const before = waitsFor.get(picked);
-    if (before === undefined) return;
-    const [skipped] = before;
-    if (skipped !== undefined) {
-      const expected = `${stringify(skipped)} has its turn before ${stringify(picked)}`;
-      holds(false, "the backend", expected, stringify(picked));
-    }
-    for (const id of members) {
-      if (id !== picked) before.add(id);
-      waitsFor.get(id)?.delete(picked);
-    }
-  });
-};
+});
+
+/** Rules 1, 3 and 5: any two members alternate. */
+export const inTurn = following((members) => {
+  /** For each member, those that must be picked before it. */
+  const waitsFor = new Map([...members].map((id, i, all) => [id, new Set(all.slice(0, i))]));
+  return {
+    onChange: (id) => {
+      waitsFor.set(id, new Set());
+      for (const before of waitsFor.values()) before.delete(id);
+    },
+    onPick: (picked) => {
+      if (!members.has(picked)) return undefined;
+      const [skipped] = waitsFor.get(picked)!;
+      if (skipped !== undefined) return `${stringify(skipped)} before ${stringify(picked)}`;
+      waitsFor.set(picked, new Set(members));
+      for (const before of waitsFor.values()) before.delete(picked);
+      return undefined;
+    },
+  };
+});
 
 /** Rule 4: a new backend is among the next `size` picks. */
-export const newcomersSoon: Referee = (setup) => {
+export const newcomersSoon = following((members) => {
   const waiting = new Set<string>();
   let picks = 0;
-  const onChange = (id: string, joined: boolean): void => {
-    if (joined) waiting.add(id);
-    else waiting.delete(id);
-    picks = 0;
-  };
-  return follow(setup, onChange, (picked, members) => {
-    waiting.delete(picked);
-    picks += 1;
-    if (picks < members.size) return;
-    const [late] = waiting;
-    const expected = `${stringify(late)} was picked by now, ${picks} picks after the last change`;
-    holds(late === undefined, "the newcomer", expected, "not yet");
-  });
-};
-
-/** Rule 5: only members are picked. */
-export const membersOnly: Referee = (setup) =>
-  follow(
-    setup,
-    () => undefined,
-    (picked, members) => {
-      if (members.has(picked)) return;
-      const expected = `one of ${stringify([...members])}`;
-      holds(false, "the backend", expected, stringify(picked));
+  return {
+    onChange: (id) => {
+      if (members.has(id)) waiting.add(id);
+      else waiting.delete(id);
+      picks = 0;
     },
-  );
+    onPick: (picked) => {
+      waiting.delete(picked);
+      picks += 1;
+      const [late] = waiting;
+      if (picks < members.size || late === undefined) return undefined;
+      return `the newcomer ${stringify(late)}, ${picks} picks after the last change`;
+    },
+  };
+});
 
-/** Rules 6 and 7: a set of IDs predicts every result except which member is picked. */
-export const likeSet: Referee = (setup) => {
-  const members = new Set(setup);
+/** Rules 5 and 6: only members are picked. */
+export const membersOnly = following((members) => ({
+  onChange: () => undefined,
+  onPick: (picked) => unlessAmong([...members], picked),
+}));
+
+/** Rule 6: `add`, `remove` and `size` answer as for a set. */
+export const likeSet: Referee<Setup> = ({ ids }) => {
+  const members = new Set(ids);
   return ({ method, args }, answer) => {
     const id = args[0] as string;
-    let returned: unknown = (answer as { returned: unknown }).returned;
-    if (method === "pick" && members.size === 0) returned = undefined;
-    if (method === "add") returned = members.size < members.add(id).size;
-    else if (method === "remove") returned = members.delete(id);
-    equal(answer, { returned, size: members.size }, "the result and the size afterward");
+    if (method === "add") equal(answer, members.size < members.add(id).size, "");
+    if (method === "remove") equal(answer, members.delete(id), "");
+    if (method === "size") equal(answer, members.size, "");
   };
 };

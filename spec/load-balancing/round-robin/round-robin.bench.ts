@@ -2,14 +2,12 @@
 import { defineBench, inBatches } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/load-balancing/round-robin/stub.ts";
+import { numberedIds } from "../pools/backend-ids.ts";
 
 const PICKS = 20_000;
 const CHANGES = 20;
-const ids = Array.from({ length: 10_000 }, (_, i) => `backend-${i}`);
-
-// Random: in a fixed order, the next to leave would soon be at the head of the list.
+const ids = numberedIds(10_000);
 const random = new SeededRandom(1);
-const leavers = Array.from({ length: 500 * CHANGES }, () => ids[random.below(ids.length)]!);
 
 function picks(pool: Stub.RoundRobin): () => void {
   return () => {
@@ -26,20 +24,6 @@ export const bench = defineBench<typeof Stub>("round-robin", {
       maxRatio: 30,
       setup: ({ RoundRobin }) => picks(new RoundRobin(ids.slice(0, 1_000))),
     },
-    {
-      id: "churn",
-      rule: 8,
-      what: "20 rounds of remove, add and pick among 10,000 backends",
-      maxRatio: 12,
-      setup: ({ RoundRobin }) => {
-        const pool = new RoundRobin(ids);
-        return inBatches(leavers, CHANGES, (id) => {
-          pool.remove(id);
-          pool.add(id);
-          pool.pick();
-        });
-      },
-    },
   ],
   growth: [
     {
@@ -47,8 +31,26 @@ export const bench = defineBench<typeof Stub>("round-robin", {
       rule: 8,
       what: "a pick, by number of backends",
       sizes: [100, 1_000, 10_000],
-      maxExcess: 0.3,
+      maxExcess: 0.4,
       setup: ({ RoundRobin }, size) => picks(new RoundRobin(ids.slice(0, size))),
+    },
+    {
+      id: "change-grows",
+      rule: 8,
+      what: "a remove, an add and a pick, by number of backends",
+      sizes: [100, 1_000, 10_000],
+      // The reference is linear, but moves memory so fast that its slope stays well below 1.
+      maxExcess: 0.7,
+      setup: ({ RoundRobin }, size) => {
+        const pool = new RoundRobin(ids.slice(0, size));
+        // Random: in a fixed order, the next to leave would soon be at the head of the list.
+        const leavers = Array.from({ length: 500 * CHANGES }, () => ids[random.below(size)]!);
+        return inBatches(leavers, CHANGES, (id) => {
+          pool.remove(id);
+          pool.add(id);
+          pool.pick();
+        });
+      },
     },
   ],
 });

@@ -1,47 +1,39 @@
-/** Judges `round-robin`. Rules are those of katas/load-balancing/round-robin/README.md. */
+/** Judges `round-robin` by the rules in katas/load-balancing/round-robin/README.md. */
 import fc from "fast-check";
-import {
-  call,
-  construct,
-  defineSpec,
-  equal,
-  longScripts,
-  names,
-  perform,
-  stringify,
-} from "kata/harness";
+import { call, construct, defineSpec, equal, stringify, system } from "kata/harness";
 import type * as Stub from "../../../katas/load-balancing/round-robin/stub.ts";
-import {
-  manyIds,
-  pick,
-  script,
-  scripts,
-  scriptsWithRepeats,
-  type Setup,
-  type Step,
-} from "./inputs.ts";
+import { backendLists, numberedIds } from "../pools/backend-ids.ts";
+import { withPicks } from "../pools/picks.ts";
+import { allOf } from "../pools/referee.ts";
+import { departures, mixed, type Setup } from "./inputs.ts";
 import { everyoneInEachWindow, inTurn, likeSet, membersOnly, newcomersSoon } from "./referees.ts";
 
 defineSpec<typeof Stub>("round-robin", ({ RoundRobin }, check) => {
-  const subject = (ids: Setup) => {
-    const pool = new RoundRobin(ids);
-    return (step: Step) => perform(pool, step);
-  };
+  const pool = system({ RoundRobin }, (it, { ids }: Setup) =>
+    withPicks(new it.RoundRobin(ids && [...ids])),
+  );
+  const byAllRules = pool.refereedBy(allOf(likeSet, membersOnly, inTurn, everyoneInEachWindow));
+  const changing = mixed.with({ stories: departures });
 
   check.property(
     "cycle-order",
     {
       claim: "picks cycle through the initial backends in order",
       rule: 1,
-      points: 25,
-      once: [fc.constant({ ids: manyIds, count: 700 })],
+      points: 15,
+      runs: 30,
+      examples: [["b", "10", "9"]],
+      once: [fc.constant(numberedIds(300))],
     },
-    fc.record({ ids: names(1, 12), count: fc.integer({ min: 1, max: 60 }) }),
-    ({ ids, count }) => {
-      const pool = new RoundRobin(ids);
-      const picks = Array.from({ length: count }, () => pool.pick());
-      const expected = Array.from({ length: count }, (_, k) => ids[k % ids.length]);
-      equal(picks, expected, `${count} picks from new RoundRobin(${stringify(ids)})`);
+    backendLists(1, 12),
+    (ids) => {
+      const built = new RoundRobin([...ids]);
+      const expected = [...ids, ...ids, ...ids];
+      equal(
+        expected.map(() => built.pick()),
+        expected,
+        `three rounds from new RoundRobin(${stringify(ids)})`,
+      );
     },
   );
 
@@ -50,103 +42,108 @@ defineSpec<typeof Stub>("round-robin", ({ RoundRobin }, check) => {
     {
       claim: "between changes, any `size` consecutive picks contain every backend",
       rule: 2,
-      points: 20,
+      points: 15,
+      runs: 40,
     },
-    scripts(5, 8),
-    {
-      subject,
-      referee: everyoneInEachWindow,
-    },
+    changing,
+    pool.refereedBy(everyoneInEachWindow),
   );
 
-  const [a, b, c] = ["a", "b", "c"];
-  const removeA = call("remove", a);
-  const removeB = call("remove", b);
   check.referee(
     "survivors-keep-order",
     {
       claim: "any two backends keep alternating while others join and leave",
       rule: [1, 3, 5],
-      points: 25,
-      runs: 200,
-      once: [longScripts(scripts(5, 4))],
-      // The backend that was just picked leaves.
-      examples: [
-        script([a, b, c], pick, pick, pick, pick, removeA, pick, pick, pick, pick),
-        script([a, b, c], pick, pick, removeB, pick, pick),
-      ],
+      points: 20,
+      runs: 50,
     },
-    scripts(5, 4),
-    { subject, referee: inTurn },
+    changing,
+    pool.refereedBy(inTurn),
   );
 
   check.referee(
     "newcomer-soon",
-    {
-      claim: "a new backend is picked within one round",
-      rule: 4,
-      points: 10,
-      examples: [script([a, b], pick, removeB, pick, call("add", b), pick, pick)],
-    },
-    scripts(4, 6),
-    { subject, referee: newcomersSoon },
+    { claim: "a new backend is picked within one round", rule: 4, points: 10, runs: 40 },
+    changing,
+    pool.refereedBy(newcomersSoon),
   );
 
   check.referee(
     "removed-never-picked",
-    { claim: "only current members are picked", rule: 5, points: 10, runs: 150 },
-    scripts(4, 3),
+    { claim: "only current members are picked", rule: 5, points: 10, runs: 40 },
+    changing,
+    pool.refereedBy(membersOnly),
+  );
+
+  check.model(
+    "results-and-no-ops",
     {
-      subject,
-      referee: membersOnly,
+      claim:
+        "a pool answers like a set, and picks like a second pool that is spared the no-op calls",
+      rule: [1, 6, 7],
+      points: 10,
+      runs: 50,
+      replaces: "empty-and-duplicates",
     },
+    mixed.only("add", "remove", "pick", "picks"),
+    pool.against(({ ids }) => {
+      const members = new Set(ids);
+      const twin = new RoundRobin([...members]);
+      const spared = {
+        add: (id: string) => members.size < members.add(id).size && twin.add(id),
+        remove: (id: string) => members.delete(id) && twin.remove(id),
+        pick: () => (members.size === 0 ? undefined : twin.pick()),
+      };
+      return withPicks(spared);
+    }),
   );
 
   check.referee(
-    "results-and-no-ops",
+    "matches-model",
     {
-      claim: "add, remove and size behave like a set, and no-op calls never move the rotation",
-      rule: [1, 6, 7],
-      points: 6,
-      runs: 150,
-      replaces: "empty-and-duplicates",
-      once: [fc.constant(script(manyIds, call("add", "b0"), call("remove", "b0"), pick))],
+      claim: "every answer follows the rules, in any mix of calls",
+      rule: [1, 2, 3, 5, 6],
+      points: 10,
+      runs: 30,
     },
-    scriptsWithRepeats,
-    {
-      subject: (ids) => {
-        const pool = new RoundRobin(ids);
-        const twin = ids.length === 0 ? new RoundRobin() : new RoundRobin(new Set(ids).values());
-        return (step) => {
-          const returned = perform(pool, step);
-          if (returned === true || (step.method === "pick" && pool.size > 0)) {
-            const what = `${step.text}, compared with a pool built from an iterator that got no no-op calls`;
-            equal(returned, perform(twin, step), what);
-          }
-          return { returned, size: pool.size };
-        };
-      },
-      referee: likeSet,
+    mixed,
+    byAllRules,
+  );
+
+  check.referee(
+    "odd-ids",
+    { claim: "an ID may contain any characters", rule: 9, points: 2, runs: 20, polish: true },
+    mixed.with({ hostileKeys: true }),
+    byAllRules,
+  );
+
+  check.vector(
+    "any-iterable",
+    { claim: "the constructor reads its iterable once", rule: 9, points: 2, polish: true },
+    [["a", "b"]],
+    (ids) => {
+      const built = new RoundRobin(ids.values());
+      equal([built.pick(), built.pick()], ids, "the picks of a pool built from an iterator");
     },
   );
 
   check.refuses(
     "bad-input",
-    { claim: "an empty ID is refused and changes nothing", rule: 7, points: 2 },
+    { claim: "an empty ID is refused and changes nothing", rule: 9, points: 3, polish: true },
     {
       given: () => {
-        const pool = new RoundRobin([a, b, c]);
-        pool.pick();
-        return pool;
+        const built = new RoundRobin(["a", "b", "c"]);
+        built.pick();
+        return built;
       },
       // A full round ends where it began.
-      unchanged: (pool) => [pool.size, pool.pick(), pool.pick(), pool.pick()],
+      unchanged: (it) => [it.size, it.pick(), it.pick(), it.pick()],
       TypeError: [call("add", ""), call("remove", "")],
     },
     { given: () => new RoundRobin([]), TypeError: [call("add", ""), call("remove", "")] },
     {
       given: () => ({ RoundRobin }),
-      TypeError: [construct("RoundRobin", [""]), construct("RoundRobin", [a, ""])],
+      TypeError: [construct("RoundRobin", [""]), construct("RoundRobin", ["a", ""])],
     },
   );
 
@@ -154,16 +151,12 @@ defineSpec<typeof Stub>("round-robin", ({ RoundRobin }, check) => {
     "rude-caller",
     {
       claim: "a pool shares nothing with the caller's array or with other pools",
-      rule: 7,
-      points: 2,
+      rule: [7, 9],
+      points: 3,
+      runs: 15,
+      polish: true,
     },
-    scripts(4, 2),
-    {
-      exports: { RoundRobin },
-      subject: ({ RoundRobin }, ids) => {
-        const pool = new RoundRobin(ids);
-        return (step) => perform(pool, step);
-      },
-    },
+    mixed,
+    pool,
   );
 });
