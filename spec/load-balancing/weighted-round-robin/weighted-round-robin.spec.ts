@@ -1,35 +1,45 @@
-/** Judges `weighted-round-robin`. Rules are those of katas/load-balancing/weighted-round-robin/README.md. */
-import { defineSpec, equal, longScripts, perform, stringify, throws } from "kata/harness";
+/** Judges `weighted-round-robin` by the rules in katas/load-balancing/weighted-round-robin/README.md. */
+import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/load-balancing/weighted-round-robin/stub.ts";
-import { crowdedScript, largePools, pools, scripts, weightsDiverge } from "./inputs.ts";
-import { change, countsSinceChange, errorOf, likeMap, Tally } from "./model.ts";
-import type { Entry, Setup, Step } from "./model.ts";
-
-const NGINX: Entry[] = Object.entries({ a: 5, b: 1, c: 1 });
-const THREE_TO_TWO: Entry[] = Object.entries({ a: 3, b: 2 });
+import { withPicks } from "../pools/picks.ts";
+import { mixed, mostlyIdle, oddInput, pools, type Entry, type Setup } from "./inputs.ts";
+import { byTheRules, Tally, twinOf } from "./model.ts";
 
 defineSpec<typeof Stub>("weighted-round-robin", ({ WeightedRoundRobin }, check) => {
+  const copyOf = (entries: readonly Entry[]): Entry[] =>
+    entries.map(([id, weight]) => [id, weight]);
+  const open = (read: (entries: Entry[]) => Iterable<Entry>) =>
+    system(
+      { WeightedRoundRobin },
+      (it, { backends }: Setup) =>
+        withPicks(new it.WeightedRoundRobin(backends && read(copyOf(backends)))),
+      { ignores: ["set"] },
+    );
+  const pool = open((entries) => entries);
+  const twin = (setup: Setup): object => twinOf(WeightedRoundRobin, setup);
+
   /** Runs `count` full cycles and judges each pick. */
-  const cycles = (entries: Entry[], count: number, judge: (tally: Tally, id: string) => void) => {
-    const pool = new WeightedRoundRobin(entries);
-    const tally = new Tally(new Map(entries));
-    for (let picks = 0; picks < count * tally.total; picks += 1) {
-      const id = pool.pick() as string;
-      tally.count(id);
-      judge(tally, id);
-    }
-  };
+  const cycles =
+    (count: number, judge: (tally: Tally, id: string) => void) => (entries: Entry[]) => {
+      const built = new WeightedRoundRobin(copyOf(entries));
+      const tally = new Tally(entries);
+      for (let picks = 0; picks < count * tally.total; picks += 1) {
+        const id = built.pick() as string;
+        tally.count(id);
+        judge(tally, id);
+      }
+    };
 
   check.property(
     "exact-cycle-share",
     {
       claim: "every cycle picks each backend as many times as its weight",
       rule: [1, 4],
-      points: 25,
-      once: largePools,
+      points: 20,
+      runs: 50,
     },
     pools,
-    (entries) => cycles(entries, 3, (tally) => tally.isExact()),
+    cycles(3, (tally) => tally.checkExact()),
   );
 
   check.property(
@@ -38,11 +48,10 @@ defineSpec<typeof Stub>("weighted-round-robin", ({ WeightedRoundRobin }, check) 
       claim: "no backend gets a whole pick ahead of its share",
       rule: [2, 4],
       points: 25,
-      examples: [NGINX, THREE_TO_TWO],
-      once: largePools,
+      runs: 50,
     },
     pools,
-    (entries) => cycles(entries, 2, (tally, id) => tally.isNotAhead(id)),
+    cycles(2, (tally, id) => tally.checkNotAhead(id)),
   );
 
   check.property(
@@ -51,105 +60,104 @@ defineSpec<typeof Stub>("weighted-round-robin", ({ WeightedRoundRobin }, check) 
       claim: "no backend falls more than 1 + ln n picks behind its share",
       rule: 3,
       points: 10,
-      once: largePools,
+      runs: 50,
     },
     pools,
-    (entries) => cycles(entries, 2, (tally) => tally.isNotBehind()),
+    cycles(2, (tally) => tally.checkNotBehind()),
   );
-
-  /**
-   * Plays steps on a pool and on a twin that must pick alike. The twin skips all that must leave no
-   * trace: repeated IDs, picks before the last change, and no-op calls after it.
-   */
-  const withTwin = (setup: Setup) => {
-    const build = () =>
-      setup.length === 0 ? new WeightedRoundRobin() : new WeightedRoundRobin(new Map(setup));
-    const pool = new WeightedRoundRobin(setup);
-    let twin = build();
-    const weights = new Map(setup);
-    const changes: Step[] = [];
-    return (step: Step) => {
-      const error = errorOf(step);
-      if (error !== undefined) {
-        throws(() => perform(pool, step), error, step.text);
-        return { returned: error, size: pool.size };
-      }
-      const returned = perform(pool, step);
-      if (step.method === "pick") {
-        const what = `${step.text}, compared with a pool that skipped repeated IDs, no-ops and picks before the last change`;
-        equal(returned, perform(twin, step), what);
-        return { returned, size: pool.size };
-      }
-      changes.push(step);
-      if (change(weights, step)) {
-        twin = build();
-        for (const past of changes) perform(twin, past);
-      }
-      return { returned, size: pool.size };
-    };
-  };
 
   check.referee(
     "change-restarts-count",
     {
-      claim: "changing a weight starts a fresh cycle, and nothing else does",
-      rule: [1, 2, 5],
+      claim: "shares are exact and smooth from the last change on, in any mix of calls",
+      rule: [1, 2, 5, 7],
       points: 20,
-      runs: 300,
-      examples: [weightsDiverge],
-      once: [longScripts(scripts(2), 600)],
+      runs: 50,
     },
-    scripts(2),
+    mixed,
+    pool.refereedBy(byTheRules),
+  );
+
+  check.model(
+    "leaves-no-trace",
     {
-      subject: (setup) => {
-        const play = withTwin(setup);
-        return (step) => play(step).returned;
-      },
-      referee: countsSinceChange,
+      claim:
+        "a pool picks like one that is spared the picks before the last change and the no-ops after it",
+      rule: [5, 6],
+      points: 7,
+      runs: 50,
     },
+    mixed.with({}),
+    pool.against(twin),
   );
 
   check.referee(
     "zero-and-empty",
     {
-      claim: "backends of weight 0 are members but never picked, and bad input changes nothing",
+      claim: "backends of weight 0 are members but are never picked",
       rule: [5, 7],
-      points: 10,
-      once: [crowdedScript],
+      points: 8,
+      runs: 50,
     },
-    scripts(6, { bad: true }),
+    mostlyIdle,
+    pool.refereedBy(byTheRules),
+  );
+
+  check.model(
+    "odd-input",
     {
-      subject: (setup) => {
-        for (const [bad, error] of [
-          [[...setup, ["", 1]], "TypeError"],
-          [[...setup, ["a", 1_001]], "RangeError"],
-          // Even if a later pair would replace it.
-          [[["a", 1_001], ...setup, ["a", 1]], "RangeError"],
-        ] as [Entry[], string][]) {
-          const what = `new WeightedRoundRobin(${stringify(bad)})`;
-          throws(() => new WeightedRoundRobin(bad), error, what);
-        }
-        return withTwin(setup);
+      claim:
+        "the constructor takes an iterator and repeated IDs, and an ID may contain any characters",
+      rule: 10,
+      points: 3,
+      runs: 25,
+      polish: true,
+    },
+    oddInput,
+    open((entries) => entries.values()).against(twin),
+  );
+
+  const build = (...backends: Entry[]) => construct("WeightedRoundRobin", backends);
+  check.refuses(
+    "bad-input",
+    {
+      claim: "a bad weight or an empty ID is refused and changes nothing",
+      rule: 9,
+      points: 4,
+      polish: true,
+    },
+    {
+      given: () => {
+        const built = new WeightedRoundRobin(Object.entries({ a: 2, b: 1 }));
+        built.pick();
+        return built;
       },
-      referee: likeMap,
+      // A full cycle ends where it began.
+      unchanged: (it) => [it.size, it.pick(), it.pick(), it.pick()],
+      TypeError: [call("set", "", 1), call("set", "", 0)],
+      RangeError: notIntegersIn(0, 1_000).flatMap((bad) => [
+        call("set", "a", bad),
+        call("set", "c", bad),
+      ]),
+    },
+    {
+      given: () => ({ WeightedRoundRobin }),
+      TypeError: [build(["a", 1], ["", 1])],
+      // Even if a later pair would replace it.
+      RangeError: [build(["a", 1], ["b", 1_001]), build(["a", 1_001], ["a", 1])],
     },
   );
 
   check.rudeCaller(
     "deterministic",
-    { claim: "picks depend only on a pool's own initial entries and calls", rule: 6, points: 10 },
-    scripts(2),
     {
-      exports: { WeightedRoundRobin },
-      subject: ({ WeightedRoundRobin }, setup) => {
-        const { size } = new WeightedRoundRobin(setup.values());
-        equal(size, new Map(setup).size, "the size of a pool built from an iterator");
-        const pool = new WeightedRoundRobin(setup);
-        return (step) => {
-          const returned = perform(pool, step);
-          return step.method === "set" ? undefined : returned;
-        };
-      },
+      claim: "picks depend on neither other pools nor later changes to the pairs",
+      rule: [6, 10],
+      points: 3,
+      runs: 15,
+      polish: true,
     },
+    mixed,
+    pool,
   );
 });
