@@ -1,127 +1,94 @@
 /** Scripts of calls for `least-connections`. */
 import fc from "fast-check";
-import { call, names, verbatim, type Call, type Script } from "kata/harness";
+import { arg, call, scripts, type Script, type Step } from "kata/harness";
+import { backendId, backendLists, LETTERS } from "../pools/backend-ids.ts";
 
-/** The IDs whose connections are checked after each step. */
-export type Setup = readonly string[];
-/** `acquire` and `release` carry the number of their lease. */
-export type Step = Call<"add" | "remove" | "acquire" | "release">;
-type Kind = Step["method"];
+export interface Setup {
+  /** The weights of the backends that are added first, in order. */
+  readonly backends: Readonly<Record<string, number>>;
+}
 
-const acquire = (lease: number): Step => ({
-  ...call("acquire", lease),
-  ...verbatim(`lease${lease} = acquire()`),
-});
-const release = (lease: number): Step => ({
-  ...call("release", lease),
-  ...verbatim(`lease${lease}.release()`),
-});
+const id = backendId(3);
+/** The variable that holds a lease. */
+const lease = ["x", "y", "z"];
+const acquire = call("acquire", "x");
+const acquires = (count: number): Step[] => Array<Step>(count).fill(acquire);
+const twelve = (weightAt: (index: number) => number): Setup["backends"] =>
+  Object.fromEntries(LETTERS.map((letter, i) => [letter, weightAt(i)]));
 
-const WEIGHTS = [1, 2, 3, 5, 1_000] as const;
-/** 1/9 and 5/45 are equal, but differ in the last bit when 1/45 is rounded first. */
-export const ninths: fc.Arbitrary<number> = fc.constantFrom(9, 45);
-export const small: fc.Arbitrary<number> = fc.constantFrom(1, 1, 2, 3);
-export const weights: fc.Arbitrary<number> = fc.oneof(
-  fc.constant(1),
-  fc.constantFrom(...WEIGHTS),
-  ninths,
+/** In a heap, the node that fills a removed one's slot may have to move up or down. */
+const removals = LETTERS.flatMap((leaver) =>
+  [0, 1, 5, 14].map((before): Script<Setup, Step> => ({
+    setup: { backends: twelve((i) => 1 + (i % 3)) },
+    steps: [...acquires(before), call("remove", leaver), ...acquires(14)],
+  })),
 );
 
-/** The relative frequency of each kind of step, and the maximum number of steps. */
-type Phase = Partial<Record<Kind, number>> & { readonly longest?: number };
-
-/** Scripts on up to `most` IDs: at least `least` join, then the phases run in order. */
-export function scripts(
-  most: number,
-  phases: readonly Phase[],
-  { least = 0, releaseTwice = true, loads = weights } = {},
-): fc.Arbitrary<Script<Setup, Step>> {
-  const moves = phases.map(({ longest = 40, ...kinds }) => {
-    const weighed = Object.entries(kinds).map(([kind, weight]) => {
-      return { arbitrary: fc.constant(kind as Kind), weight };
-    });
-    const move = fc.record({
-      kind: fc.oneof(...weighed),
-      who: fc.nat({ max: 999 }),
-      weight: fc.oneof(loads, fc.constant(undefined)),
-    });
-    return fc.array(move, { maxLength: longest, size: "max" });
-  });
-  return fc
-    .record({
-      ids: names(least || 1, most),
-      joined: fc.array(loads, { minLength: least, maxLength: most, size: "max" }),
-      moves: fc.tuple(...moves).map((all) => all.flat()),
-    })
-    .map(({ ids, joined, moves }) => {
-      const steps = ids.slice(0, joined.length).map((id, i): Step => call("add", id, joined[i]));
-      const open: number[] = [];
-      let acquired = 0;
-      for (const { kind, who, weight } of moves) {
-        const id = ids[who % ids.length]!;
-        if (kind === "add")
-          steps.push(weight === undefined ? call("add", id) : call("add", id, weight));
-        if (kind === "remove") steps.push(call("remove", id));
-        if (kind === "acquire") {
-          acquired += 1;
-          open.push(acquired);
-          steps.push(acquire(acquired));
-        }
-        if (kind !== "release" || open.length === 0) continue;
-        const at = who % open.length;
-        steps.push(release(open[at]!));
-        if (!releaseTwice || who % 3 > 0) open.splice(at, 1);
-      }
-      return { setup: ids, steps };
-    });
-}
-
-const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
-const TWELVE = Array.from("abcdefghijkl");
-
-export const oneToTwo: Script<Setup, Step> = {
-  setup: ["a", "b"],
-  steps: [call("add", "a", 1), call("add", "b", 2), ...upTo(6).map(acquire)],
-};
-
-/** In a binary heap, the node that fills a removed one's slot has to move up. */
-export const removalMidHeap: Script<Setup, Step> = {
-  setup: TWELVE,
-  steps: [
-    ...TWELVE.map((id) => call("add", id)),
-    acquire(1),
-    call("remove", "b"),
-    ...[2, 3, 4, 5].map(acquire),
-    call("remove", "e"),
-    ...[6, 7, 8, 9, 10, 11].map(acquire),
+export const mixed = scripts<Setup>({
+  setup: { backends: [{ a: 1, b: 2 }, {}, { a: 1 }, { b: 1, a: 1 }, { a: 3, b: 1, c: 2 }] },
+  writes: {
+    add: [2, id, arg.optional(arg.integer(1, 1_000, [2, 1, 3]))],
+    acquire: [7, lease],
+    release: [6, lease],
+    remove: [1, id],
+  },
+  reads: { active: [2, id], size: 1 },
+  stories: [
+    // 1/9 and 5/45 are equal, but differ in the last bit when 1/45 is rounded first.
+    ...[[], [call("release", "y"), acquire]].map((again) => ({
+      setup: { backends: { a: 9, b: 45 } },
+      steps: [call("acquire", "y"), ...acquires(5), ...again, acquire],
+    })),
+    { setup: { backends: { a: 999, b: 1_000 } }, steps: acquires(4) },
+    {
+      setup: { backends: twelve(() => 1) },
+      steps: [acquire, call("remove", "b"), ...acquires(4), call("remove", "e"), ...acquires(6)],
+    },
+    ...removals,
   ],
-};
+});
 
-/** "b" was chosen last, but wins the tie once it has rejoined. */
-export const rejoinAfterChoice: Script<Setup, Step> = {
-  setup: ["a", "b"],
-  steps: [
-    call("add", "a"),
-    call("add", "b"),
-    acquire(1),
-    acquire(2),
-    release(1),
-    release(2),
-    call("remove", "b"),
-    call("add", "b"),
-    acquire(3),
+/** Enough backends for a heap of four levels. */
+export const crowded = mixed.with({
+  setup: { backends: [twelve(() => 1), twelve((i) => 1 + (i % 3))] },
+  writes: { add: [1, backendId(12)], remove: [1, backendId(12)] },
+  maxSteps: 80,
+});
+
+export const rejoining = mixed.with({
+  writes: { add: [4, backendId(2)], remove: [3, backendId(2)] },
+  stories: [
+    // "b" was chosen last, but wins the tie once it has rejoined.
+    {
+      setup: { backends: { a: 1, b: 1 } },
+      steps: [
+        acquire,
+        call("release", "x"),
+        acquire,
+        call("release", "x"),
+        call("remove", "b"),
+        call("add", "b"),
+        acquire,
+      ],
+    },
+    {
+      setup: { backends: { a: 1 } },
+      steps: [
+        acquire,
+        call("remove", "a"),
+        call("add", "a"),
+        call("acquire", "y"),
+        call("release", "x"),
+        call("active", "a"),
+      ],
+    },
   ],
-};
+});
 
-/** Opens 600 connections, then replaces every third. */
-export function busyPool(size: number): fc.Arbitrary<Script<Setup, Step>> {
-  return fc.constant({
-    setup: ["b1", `b${size}`],
-    steps: [
-      ...upTo(size).map((i) => call("add", `b${i}`, 1 + (i % 3))),
-      ...upTo(600).map(acquire),
-      ...upTo(200).flatMap((i) => [release(3 * i), acquire(600 + i)]),
-      call("remove", "b1"),
-    ],
-  });
-}
+/** Up to 8 backends as `[id, weight]`. */
+export const members: fc.Arbitrary<(readonly [string, number])[]> = fc
+  .tuple(
+    backendLists(1, 8),
+    fc.array(fc.constantFrom(1, 2, 3, 5, 9, 45, 1_000), { minLength: 8, maxLength: 8 }),
+  )
+  .map(([ids, weights]) => ids.map((each, i) => [each, weights[i]!] as const));

@@ -1,54 +1,62 @@
-/** Judges `least-connections`. Rules are those of katas/load-balancing/least-connections/README.md. */
+/** Judges `least-connections` by the rules in katas/load-balancing/least-connections/README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, holds, names, notIntegersIn, stringify } from "kata/harness";
-import type * as Stub from "../../../katas/load-balancing/least-connections/stub.ts";
 import {
-  busyPool,
-  ninths,
-  oneToTwo,
-  rejoinAfterChoice,
-  removalMidHeap,
-  scripts,
-  small,
-  weights,
-} from "./inputs.ts";
-import { NaivePool, type Pool } from "./model.ts";
-import { play } from "./play.ts";
+  call,
+  defineSpec,
+  equal,
+  fail,
+  notIntegersIn,
+  stringify,
+  system,
+  withSteps,
+} from "kata/harness";
+import type * as Stub from "../../../katas/load-balancing/least-connections/stub.ts";
+import { crowded, members, mixed, rejoining, type Setup } from "./inputs.ts";
+import { NaivePool } from "./model.ts";
 
 defineSpec<typeof Stub>("least-connections", ({ LeastConnections }, check) => {
-  const build = (): Pool => new LeastConnections();
-  const likeNaive = { subject: play(build), model: play(() => new NaivePool()) };
-  /** Weighted backends that have all joined, in order. */
-  const members = fc.record({ ids: names(1, 8), weights: fc.array(weights, { minLength: 8 }) });
-  const join = (ids: readonly string[], loads: readonly number[]): Pool => {
-    const pool = build();
-    ids.forEach((id, i) => pool.add(id, loads[i]));
+  const join = (
+    backends: readonly (readonly [string, number])[],
+    Pool = LeastConnections,
+  ): Stub.LeastConnections => {
+    const pool = new Pool();
+    for (const [id, weight] of backends) pool.add(id, weight);
     return pool;
   };
+  const likeNaive = system(
+    { LeastConnections },
+    (it, { backends }: Setup) => {
+      const pool = join(Object.entries(backends), it.LeastConnections);
+      const leases = new Map<string, Stub.Lease | undefined>();
+      return withSteps(pool, {
+        acquire: (name: string) => leases.set(name, pool.acquire()).get(name)?.id,
+        release: (name: string) => leases.get(name)?.release(),
+      });
+    },
+    { ignores: ["release"] },
+  ).against({ LeastConnections: NaivePool });
 
   check.model(
     "matches-model",
     {
       claim: "every choice and count matches a linear scan of the backends",
-      rule: [1, 2, 3, 4, 5, 6],
-      points: 40,
-      runs: 150,
-      examples: [oneToTwo, removalMidHeap],
-      once: [busyPool(2), busyPool(300)],
+      rule: [1, 2, 3, 4, 5],
+      points: 30,
+      runs: 60,
     },
-    fc.oneof(
-      scripts(3, [{ acquire: 6, release: 4, add: 1, remove: 1 }]),
-      scripts(2, [{ acquire: 9, release: 4 }], { least: 2, loads: ninths }),
-      scripts(
-        12,
-        [
-          { acquire: 5, release: 3 },
-          { remove: 1, longest: 4 },
-          { acquire: 1, longest: 12 },
-        ],
-        { least: 8, loads: small },
-      ),
-    ),
+    mixed,
+    likeNaive,
+  );
+
+  check.model(
+    "large-pools",
+    {
+      claim: "among many backends, a release or a removal anywhere affects the next choice",
+      rule: [1, 2, 4],
+      points: 10,
+      runs: 30,
+    },
+    crowded,
     likeNaive,
   );
 
@@ -58,19 +66,19 @@ defineSpec<typeof Stub>("least-connections", ({ LeastConnections }, check) => {
       claim: "connections that stay open are shared in proportion to the weights",
       rule: 1,
       points: 15,
+      runs: 50,
     },
-    fc.record({ pool: members, count: fc.nat({ max: 100 }) }),
-    ({ pool: { ids, weights }, count }) => {
-      const pool = join(ids, weights);
+    fc.record({ backends: members, count: fc.nat({ max: 100 }) }),
+    ({ backends, count }) => {
+      const pool = join(backends);
       for (let i = 0; i < count; i += 1) pool.acquire();
-      const entries = stringify(ids.map((id, i) => [id, weights[i]]));
-      const loads = ids.map((id, i) => ({ id, open: pool.active(id), weight: weights[i]! }));
+      const loads = backends.map(([id, weight]) => ({ id, open: pool.active(id), weight }));
       for (const { id, open, weight } of loads) {
         // When it got its last connection, no other backend was less loaded.
         const freer = loads.find((other) => (open - 1) * other.weight > other.open * weight);
-        const what = `connections of ${stringify(id)} after ${count} acquires from ${entries}`;
-        const expected = `fewer than ${open}, as ${stringify(freer?.id)} has ${freer?.open}`;
-        holds(freer === undefined, what, expected, String(open));
+        if (freer === undefined) continue;
+        const what = `connections of ${stringify(id)} after ${count} acquires from ${stringify(backends)}`;
+        fail(what, `fewer than ${open}, as ${stringify(freer.id)} has ${freer.open}`, String(open));
       }
     },
   );
@@ -81,30 +89,31 @@ defineSpec<typeof Stub>("least-connections", ({ LeastConnections }, check) => {
       claim: "an idle pool rotates through its backends in the order they joined",
       rule: [2, 3],
       points: 15,
-      examples: [{ ids: ["a", "b"], weights: [1, 1] }],
+      runs: 30,
     },
     members,
-    ({ ids, weights }) => {
-      const pool = join(ids, weights);
-      const visited = Array.from({ length: 3 * ids.length }, () => {
+    (backends) => {
+      const pool = join(backends);
+      const expected = [...backends, ...backends, ...backends].map(([id]) => id);
+      const visited = expected.map(() => {
         const lease = pool.acquire();
         lease?.release();
         return lease?.id;
       });
-      equal(visited, [...ids, ...ids, ...ids], "the backends of leases that are released at once");
+      equal(visited, expected, "the backends of leases that are released at once");
     },
   );
 
-  // The model is the subject itself, whose leases are released once.
   check.model(
     "release-once",
     {
-      claim: "releasing a lease three times is the same as releasing it once",
+      claim: "each lease counts until its first release, and further releases do nothing",
       rule: 3,
       points: 10,
+      runs: 30,
     },
-    scripts(4, [{ acquire: 4, release: 4, add: 1, remove: 1 }], { releaseTwice: false }),
-    { subject: play(build, 3), model: play(build) },
+    mixed.only("acquire", "release", "active").with({ setup: { backends: [{ a: 1 }] } }),
+    likeNaive,
   );
 
   check.model(
@@ -112,19 +121,31 @@ defineSpec<typeof Stub>("least-connections", ({ LeastConnections }, check) => {
     {
       claim: "a re-added backend starts fresh, and old leases cannot affect it",
       rule: 4,
-      points: 15,
-      examples: [rejoinAfterChoice],
+      points: 12,
+      runs: 50,
     },
-    scripts(2, [{ acquire: 3, release: 4, add: 2, remove: 2 }]),
+    rejoining,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-ids",
+    { claim: "an ID may contain any characters", rule: 6, points: 3, runs: 20, polish: true },
+    mixed.with({ hostileKeys: true }),
     likeNaive,
   );
 
   check.refuses(
     "bad-input",
-    { claim: "a bad weight or an empty ID is refused and changes nothing", rule: 6, points: 5 },
+    {
+      claim: "a bad weight or an empty ID is refused and changes nothing",
+      rule: 6,
+      points: 5,
+      polish: true,
+    },
     {
       given: () => {
-        const pool = join(["a"], [2]);
+        const pool = join([["a", 2]]);
         pool.acquire();
         return pool;
       },

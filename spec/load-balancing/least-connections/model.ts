@@ -1,50 +1,32 @@
-/** The model of `least-connections`: an array of backends, scanned on every acquire. */
-import type * as Stub from "../../../katas/load-balancing/least-connections/stub.ts";
+/** The model of `least-connections`: a line of backends, scanned on every acquire. */
+import type { Lease } from "../../../katas/load-balancing/least-connections/stub.ts";
+import { WaitingLine } from "../pools/waiting-line.ts";
 
-export type Pool = Pick<Stub.LeastConnections, "size" | "add" | "remove" | "acquire" | "active">;
-
-export class NaivePool implements Pool {
-  #backends: { id: string; weight: number; open: Set<Stub.Lease> }[] = [];
-  readonly #chosen = new Set<string>();
+export class NaivePool {
+  readonly #line = new WaitingLine<{ id: string; weight: number; open: Set<Lease> }>();
 
   get size(): number {
-    return this.#backends.length;
+    return this.#line.all.length;
   }
 
   add(id: string, weight = 1): boolean {
-    if (this.#find(id) !== undefined) return false;
-    // The array is in tie-break order, so this goes after the others that were never chosen.
-    const fresh = this.#backends.filter(({ id: each }) => !this.#chosen.has(each)).length;
-    this.#backends.splice(fresh, 0, { id, weight, open: new Set() });
-    return true;
+    return this.#line.add({ id, weight, open: new Set() });
   }
 
   remove(id: string): boolean {
-    this.#chosen.delete(id);
-    const before = this.size;
-    this.#backends = this.#backends.filter((backend) => backend.id !== id);
-    return this.size < before;
+    return this.#line.remove(id);
   }
 
-  acquire(): Stub.Lease | undefined {
-    const [first, ...rest] = this.#backends;
-    if (first === undefined) return undefined;
-    const least = rest.reduce(
-      (best, each) => (each.open.size * best.weight < best.open.size * each.weight ? each : best),
-      first,
-    );
-    this.#backends = [...this.#backends.filter((each) => each !== least), least];
-    this.#chosen.add(least.id);
+  acquire(): Lease | undefined {
+    // A single division rounds equal fractions alike.
+    const least = this.#line.chooseLeast(({ open, weight }) => open.size / weight);
+    if (least === undefined) return undefined;
     const lease = { id: least.id, release: () => void least.open.delete(lease) };
     least.open.add(lease);
     return lease;
   }
 
   active(id: string): number {
-    return this.#find(id)?.open.size ?? 0;
-  }
-
-  #find(id: string) {
-    return this.#backends.find((backend) => backend.id === id);
+    return this.#line.find(id)?.open.size ?? 0;
   }
 }
