@@ -1,95 +1,81 @@
-/** Options and scripts for `least-response-time`. */
-import fc from "fast-check";
-import { names, stringify, verbatim } from "kata/harness";
-import type { Script, Verbatim } from "kata/harness";
-import type * as Stub from "../../../katas/load-balancing/least-response-time/stub.ts";
+/** Scripts of calls for `least-response-time`. */
+import { arg, callAt, scripts } from "kata/harness";
+import { backendId } from "../pools/backend-ids.ts";
 
-export type Settings = Omit<Stub.LrtOptions, "clock">;
 export interface Setup {
-  readonly options: Settings;
-  /** IDs whose latency is checked after each step. */
-  readonly ids: readonly string[];
-}
-export interface Step extends Verbatim {
-  readonly atMs: number;
-  readonly kind: "add" | "remove" | "start" | "finish";
-  readonly id: string;
-  /** The number of the attempt. */
-  readonly attempt: number;
-  readonly ok: boolean;
+  /** The backends that are added first. */
+  readonly backends: readonly string[];
+  readonly alpha?: number | undefined;
+  readonly initialMs?: number | undefined;
+  readonly failurePenaltyMs?: number | undefined;
 }
 
-export const alphas = fc.constantFrom(1 / 8, 1 / 4, 1 / 2, 0.3, 1);
-const optional = <T>(values: fc.Arbitrary<T>) => fc.option(values, { nil: undefined, freq: 3 });
-/** Every option may be omitted. `initialMs` is a multiple of 1/4, which keeps scores exact. */
-export const settings: fc.Arbitrary<Settings> = fc
-  .record({
-    alpha: optional(alphas),
-    initialMs: optional(fc.constantFrom(1, 0.25, 10, 100)),
-    failurePenaltyMs: optional(fc.constantFrom(0, 50, 1_000, 12.5)),
-  })
-  .map((options) =>
-    Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)),
-  );
+const id = backendId(3);
+/** The variable that holds an attempt. */
+const attempt = arg.each(["x", "y", "z"]);
+const ok = [true, true, true, false];
+const backends = ["a", "b"];
 
-/**
- * Scripts over up to `most` IDs, some of which are added up front. With `ties` only the newest
- * sample counts, and all samples are multiples of 100 ms.
- */
-export function scripts(
-  most: number,
-  weights: Record<Step["kind"], number>,
-  { ties = false, minLength = 0 } = {},
-): fc.Arbitrary<Script<Setup, Step>> {
-  const anyGap = fc.oneof(
-    fc.constantFrom(0, 100, -100, 200),
-    fc.integer({ min: 0, max: 500 }),
-    fc.integer({ min: -50, max: 50 }),
-  );
-  const kinds = Object.entries(weights).map(([kind, weight]) => {
-    return { arbitrary: fc.constant(kind as Step["kind"]), weight };
-  });
-  const move = fc.record({
-    kind: fc.oneof(...kinds),
-    who: fc.nat({ max: 99 }),
-    ok: fc.constantFrom(true, true, true, false),
-    gapMs: ties ? fc.constantFrom(0, 0, 0, 0, 100) : anyGap,
-  });
-  const moves = fc.array(move, { minLength, maxLength: minLength + 40, size: "max" });
-  return fc
-    .record({
-      options: ties ? fc.constantFrom({ alpha: 1, initialMs: 100 }, { alpha: 1 }) : settings,
-      ids: names(1, most),
-      joined: fc.integer({ min: ties ? most : 0, max: most }),
-      moves,
-    })
-    .map(({ options, ids, joined, moves }) => {
-      let atMs = 1_000;
-      let attempts = 0;
-      const steps = ids.slice(0, joined).map((id) => step({ atMs, kind: "add", id }));
-      for (const { kind, who, ok, gapMs } of moves) {
-        atMs = Math.max(0, atMs + gapMs);
-        if (kind === "finish" && attempts === 0) continue;
-        if (kind === "start") attempts += 1;
-        // Favor recent attempts.
-        const back = who % 2 === 0 ? who % 5 : who;
-        const attempt = kind === "start" ? attempts : 1 + Math.max(0, attempts - 1 - back);
-        steps.push(step({ atMs, kind, id: ids[who % ids.length]!, attempt, ok }));
-      }
-      return { setup: { options, ids }, steps };
-    });
-}
+export const mixed = scripts<Setup>({
+  setup: {
+    backends: [backends, [], ["b", "a", "c"], ["a"]],
+    alpha: arg.optional([0.5, 0.3, 1, 0.125]),
+    // Multiples of 1/4 keep scores exact.
+    initialMs: arg.optional([10, 0.25, 100]),
+    failurePenaltyMs: arg.optional([0, 50, 12.5]),
+  },
+  writes: { add: [2, id], start: [8, attempt], finish: [8, attempt, ok], remove: [1, id] },
+  reads: { latency: [3, id] },
+  gapsMs: [0, 0, 1, 7, 40, 100],
+  stories: [
+    // a: 100 ms and idle, score 100. b: 40 ms and two in flight, score 120.
+    {
+      setup: { backends },
+      steps: [
+        ...["x", "y"].map((name) => callAt(0, "start", name)),
+        callAt(40, "finish", "y", true),
+        callAt(100, "finish", "x", true),
+        ...["x", "y", "z"].map((name) => callAt(100, "start", name)),
+      ],
+    },
+    // A request hangs for a month.
+    {
+      setup: { backends },
+      steps: [
+        callAt(0, "start", "x"),
+        callAt(2 ** 31, "finish", "x", true),
+        callAt(2 ** 31, "latency", "a"),
+      ],
+    },
+  ],
+});
 
-/** A step, with the text that a counterexample shows. */
-export function step(
-  made: Pick<Step, "atMs" | "kind"> & Partial<Pick<Step, "id" | "attempt" | "ok">>,
-): Step {
-  const { atMs, kind, id = "", attempt = 0, ok = true } = made;
-  const texts = {
-    add: `add(${stringify(id)})`,
-    remove: `remove(${stringify(id)})`,
-    start: `attempt${attempt} = start()`,
-    finish: `attempt${attempt}.finish(${ok})`,
-  };
-  return { ...verbatim(`at ${atMs} ms: ${texts[kind]}`), atMs, kind, id, attempt, ok };
-}
+export const oneBackend = mixed.only("start", "finish", "latency").with({
+  setup: { backends: [["a"]] },
+  writes: { start: [8, ["x"]], finish: [8, ["x"], [true, true, false]] },
+  reads: { latency: [6, ["a"]] },
+});
+
+/** Only the newest sample counts, and all samples are multiples of 100 ms. */
+export const tying = mixed.with({
+  setup: { alpha: [1], initialMs: [100, 1], failurePenaltyMs: [100] },
+  gapsMs: [0, 0, 0, 0, 100],
+  maxSteps: 60,
+  // Both finish after the same time, "b" first. Then a newcomer joins, with a latency of 100 ms.
+  stories: [0, 100].map((atMs) => ({
+    setup: { backends, initialMs: 100 },
+    steps: [
+      ...["x", "y"].map((name) => callAt(0, "start", name)),
+      ...["y", "x"].map((name) => callAt(atMs, "finish", name, true)),
+      callAt(atMs, "add", "c"),
+      ...["x", "y", "z"].map((name) => callAt(atMs, "start", name)),
+    ],
+  })),
+});
+
+export const rejoining = mixed.with({
+  setup: { backends: [["a"]] },
+  writes: { add: [4, ["a"]], remove: [2, ["a"]] },
+  reads: { latency: [5, ["a"]] },
+  maxSteps: 60,
+});

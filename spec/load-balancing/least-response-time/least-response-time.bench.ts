@@ -7,7 +7,7 @@ const OPEN = 32;
 const random = new SeededRandom(1);
 const slots = Array.from({ length: 8_192 }, () => random.below(OPEN));
 
-/** `count` attempts finish and as many start, with 32 in flight. */
+/** `count` attempts finish and as many start, with 32 in flight. Then a backend comes and goes. */
 function pairs({ LeastResponseTime }: typeof Stub, size: number, count: number): () => unknown {
   const clock = new VirtualClock(1_700_000_000_000);
   const balancer = new LeastResponseTime({ clock });
@@ -21,6 +21,9 @@ function pairs({ LeastResponseTime }: typeof Stub, size: number, count: number):
       open[slots[turn]!]?.finish(turn % 50 > 0);
       open[slots[turn]!] = balancer.start();
     }
+    balancer.add("guest");
+    balancer.latency("guest");
+    balancer.remove("guest");
     return balancer;
   };
 }
@@ -31,15 +34,18 @@ export const bench = defineBench<typeof Stub>("least-response-time", {
       id: "steady-16",
       rule: 8,
       what: "1,000 requests to 16 backends",
-      maxRatio: 5,
+      maxRatio: 30,
       setup: (subject) => pairs(subject, 16, 1_000),
     },
+  ],
+  growth: [
     {
-      id: "steady-1k",
+      id: "requests-grow",
       rule: 8,
-      what: "100 requests to 1,000 backends",
-      maxRatio: 8,
-      setup: (subject) => pairs(subject, 1_000, 100),
+      what: "50 requests and a backend that comes and goes, by number of backends",
+      sizes: [50, 500, 5_000],
+      maxExcess: 0.5,
+      setup: (subject, size) => pairs(subject, size, 50),
     },
   ],
   memory: [

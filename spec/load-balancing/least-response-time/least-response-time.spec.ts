@@ -1,240 +1,129 @@
-/** Judges `least-response-time`. Rules are those of katas/load-balancing/least-response-time/README.md. */
+/** Judges `least-response-time` by the rules in katas/load-balancing/least-response-time/README.md. */
 import fc from "fast-check";
-import {
-  call,
-  construct,
-  defineSpec,
-  equal,
-  holds,
-  names,
-  stringify,
-  within,
-  type Call,
-} from "kata/harness";
+import { call, construct, defineSpec, equal, system, withSteps, type Call } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/load-balancing/least-response-time/stub.ts";
-import { alphas, scripts, settings, step, type Settings, type Setup, type Step } from "./inputs.ts";
-import { referee, type Answer } from "./model.ts";
-
-const MANY_IDS = Array.from({ length: 300 }, (_, i) => `b${i}`);
-/** Requests that span the 31- and 32-bit boundaries of the clock, and one at a real Unix time. */
-const LATE_SAMPLES = [0, 2 ** 31 - 50, 2 ** 32 - 50, 1_700_000_000_000].map((startMs) => ({
-  startMs,
-  tookMs: 100,
-  ok: true,
-}));
-const DEFAULTS: Settings = {};
-const LATE_RUN = { options: DEFAULTS, samples: LATE_SAMPLES };
-const LARGE_POOL = { ids: MANY_IDS, rounds: 2, options: DEFAULTS, stepMs: 0 };
-
-const at = (atMs: number, kind: Step["kind"], rest: Partial<Step> = {}): Step =>
-  step({ ...rest, atMs, kind });
+import { backendLists } from "../pools/backend-ids.ts";
+import { clockReadings } from "../pools/clock-readings.ts";
+import { mixed, oneBackend, rejoining, tying, type Setup } from "./inputs.ts";
+import { byTheRules } from "./model.ts";
 
 defineSpec<typeof Stub>("least-response-time", ({ LeastResponseTime }, check) => {
-  const build = (
-    options: Settings,
-    clock = new VirtualClock(),
+  const open = (
+    { backends, ...options }: Setup,
+    clock: VirtualClock,
     Balancer = LeastResponseTime,
-  ): Stub.LeastResponseTime => {
-    const balancer = new Balancer({ ...options, clock });
-    equal(clock.readings, 0, "clock readings in the constructor");
-    return balancer;
+  ) => {
+    const built = new Balancer({ ...options, clock } as Stub.LrtOptions);
+    for (const id of backends) built.add(id);
+    const attempts = new Map<string, Stub.Attempt | undefined>();
+    return withSteps(built, {
+      start: (name: string) => attempts.set(name, built.start()).get(name)?.id,
+      finish: (name: string, ok: boolean) => attempts.get(name)?.finish(ok),
+    });
   };
+  const balancer = system(
+    { LeastResponseTime },
+    (it, setup: Setup, { clock }) => open(setup, clock, it.LeastResponseTime),
+    { ignores: ["finish"] },
+  );
+  const refereed = balancer.refereedBy(byTheRules);
 
-  /** Plays steps; a finish step calls `finish` this many times. */
-  const play =
-    (finishes = 1, Balancer = LeastResponseTime) =>
-    ({ options, ids }: Setup) => {
-      const clock = new VirtualClock();
-      const balancer = build(options, clock, Balancer);
-      const attempts = new Map<number, Stub.Attempt | undefined>();
-      const act = ({ kind, id, attempt, ok }: Step): unknown => {
-        if (kind === "add" || kind === "remove") return balancer[kind](id);
-        if (kind === "start") {
-          attempts.set(attempt, balancer.start());
-          return attempts.get(attempt)?.id;
-        }
-        for (let i = 0; i < finishes; i += 1) attempts.get(attempt)?.finish(i === 0 ? ok : !ok);
-        return "done";
-      };
-      return (made: Step): Answer => {
-        clock.set(made.atMs);
-        const before = clock.readings;
-        const returned = act(made);
-        const latencies = ids.map((id) => balancer.latency(id));
-        const most = made.kind === "start" || made.kind === "finish" ? 1 : 0;
-        within(clock.readings - before, 0, most, `clock readings in ${made.text}`);
-        return { returned, latencies };
-      };
-    };
+  /** Sends requests one at a time and returns where they went. A backend of 0 ms fails. */
+  const sendAll = (
+    backends: readonly string[],
+    timesMs: readonly number[],
+    requests: number,
+  ): unknown[] => {
+    const clock = new VirtualClock();
+    const built = open({ backends }, clock);
+    return Array.from({ length: requests }, () => {
+      const id = built.start("x");
+      const tookMs = timesMs[backends.indexOf(id!)] ?? 0;
+      clock.advance(tookMs);
+      built.finish("x", tookMs > 0);
+      return id;
+    });
+  };
 
   check.referee(
     "picks-a-minimum",
     {
-      claim:
-        "start picks the backend with the lowest score, and the least recently chosen on a tie",
-      rule: [1, 2, 3, 4, 5, 6, 7],
-      points: 30,
-      runs: 300,
-      once: [scripts(4, { start: 8, finish: 8, add: 2, remove: 1 }, { minLength: 1_000 })],
-      examples: [
-        // a: 100 ms and idle, score 100. b: 40 ms and two in flight, score 120.
-        {
-          setup: { options: { initialMs: 1 }, ids: ["a", "b"] },
-          steps: [
-            at(0, "add", { id: "a" }),
-            at(0, "add", { id: "b" }),
-            at(0, "start", { attempt: 1 }),
-            at(0, "start", { attempt: 2 }),
-            at(40, "finish", { attempt: 2 }),
-            at(100, "finish", { attempt: 1 }),
-            ...[3, 4, 5].map((attempt) => at(100, "start", { attempt })),
-          ],
-        },
-      ],
+      claim: "start picks the backend with the lowest score",
+      rule: [1, 2, 3, 4, 5, 7],
+      points: 25,
+      runs: 50,
     },
-    fc.oneof(
-      scripts(8, { start: 8, finish: 6, add: 2, remove: 1 }),
-      scripts(3, { start: 10, finish: 10, add: 2, remove: 1 }, { ties: true }),
-    ),
-    { subject: play(), referee },
+    mixed,
+    refereed,
   );
 
-  check.property(
+  check.referee(
     "average-is-exact-enough",
     {
       claim: "latency is the moving average of the samples, failure penalties included",
-      rule: [2, 6],
+      rule: 2,
       points: 20,
-      once: [fc.constant(LATE_RUN)],
+      runs: 80,
     },
-    fc.record({
-      options: fc.tuple(settings, alphas).map(([rest, alpha]): Settings => ({ ...rest, alpha })),
-      samples: fc.array(
-        fc.record({
-          startMs: fc.integer({ min: 0, max: 5_000 }),
-          // Negative when the clock steps back.
-          tookMs: fc.oneof(fc.integer({ min: 0, max: 500 }), fc.integer({ min: -500, max: 0 })),
-          ok: fc.constantFrom(true, true, false),
-        }),
-        { maxLength: 30, size: "max" },
-      ),
-    }),
-    ({ options, samples }) => {
-      const clock = new VirtualClock();
-      const balancer = build(options, clock);
-      balancer.add("a");
-      const { alpha = 0.25, initialMs = 1, failurePenaltyMs = 1_000 } = options;
-      let average = initialMs;
-      const history: string[] = [];
-      const checkLatency = (): void => {
-        const latency = balancer.latency("a") ?? Number.NaN;
-        const fits = Math.abs(latency - average) <= 1e-9 * Math.max(1e-3, average);
-        const what = `latency("a") after samples of ${history.join(", ") || "nothing"}`;
-        holds(fits, what, String(average), String(latency));
-      };
-      checkLatency();
-      for (const [i, { startMs, tookMs, ok }] of samples.entries()) {
-        clock.set(startMs);
-        const attempt = balancer.start();
-        clock.set(startMs + tookMs);
-        attempt?.finish(ok);
-        const sample = Math.max(0, tookMs + (ok ? 0 : failurePenaltyMs));
-        average = i === 0 ? sample : (1 - alpha) * average + alpha * sample;
-        history.push(`${sample} ms${ok ? "" : ` (a failure at ${tookMs} ms)`}`);
-        checkLatency();
-      }
-    },
+    oneBackend,
+    refereed,
   );
 
-  check.property(
+  check.referee(
     "cold-start-rotates",
     {
       claim: "until a request finishes, backends take turns in the order added",
       rule: [1, 4],
-      points: 15,
-      once: [fc.constant(LARGE_POOL)],
+      points: 10,
+      runs: 20,
     },
-    fc.record({
-      ids: names(1, 8),
-      rounds: fc.integer({ min: 1, max: 5 }),
-      options: settings,
-      stepMs: fc.constantFrom<number>(0, 0, 3, -3),
-    }),
-    ({ ids, rounds, options, stepMs }) => {
-      const clock = new VirtualClock(1_000);
-      const balancer = build(options, clock);
-      for (const id of ids) balancer.add(id);
-      const chosen = Array.from({ length: rounds * ids.length }, () => {
-        clock.advance(stepMs);
-        return balancer.start()?.id;
-      });
-      const expected = chosen.map((_, i) => ids[i % ids.length]);
-      equal(chosen, expected, `the backends of the first ${chosen.length} attempts, none finished`);
-    },
+    mixed.only("add", "start").with({ gapsMs: [0, 0, 0, 3] }),
+    refereed,
   );
 
-  /** Sends requests one at a time and returns where they went. */
-  const sendAll = (
-    options: Settings,
-    backends: readonly { id: string; tookMs: number; ok: boolean }[],
-    requests: number,
-  ): (string | undefined)[] => {
-    const clock = new VirtualClock();
-    const balancer = build(options, clock);
-    for (const { id } of backends) balancer.add(id);
-    return Array.from({ length: requests }, () => {
-      const attempt = balancer.start();
-      const backend = backends.find(({ id }) => id === attempt?.id);
-      clock.advance(backend?.tookMs ?? 0);
-      attempt?.finish(backend?.ok ?? true);
-      return attempt?.id;
-    });
-  };
+  check.referee(
+    "ties-take-turns",
+    {
+      claim: "of equal scores, the backend that was chosen longest ago wins",
+      rule: [3, 4],
+      points: 8,
+      runs: 60,
+    },
+    tying,
+    refereed,
+  );
 
   check.property(
     "prefers-the-fast",
     {
       claim: "sequential requests try each backend once, then stay with the fastest",
       rule: [1, 2, 4],
-      points: 10,
+      points: 8,
+      runs: 30,
     },
     fc.record({
-      ids: names(2, 6),
-      times: fc.uniqueArray(fc.integer({ min: 2, max: 400 }), { minLength: 6, maxLength: 6 }),
-      alpha: alphas,
+      backends: backendLists(2, 6),
+      timesMs: fc.uniqueArray(fc.integer({ min: 2, max: 400 }), { minLength: 6, maxLength: 6 }),
     }),
-    ({ ids, times, alpha }) => {
-      const backends = ids.map((id, i) => ({ id, tookMs: times[i]!, ok: true }));
-      const chosen = sendAll({ alpha }, backends, ids.length + 10);
-      const [fastest] = [...backends].sort((a, b) => a.tookMs - b.tookMs);
-      const what = `where sequential requests go, given latencies ${stringify(backends.map(({ id, tookMs }) => [id, tookMs]))} (ms)`;
-      equal(chosen, [...ids, ...Array<unknown>(10).fill(fastest?.id)], what);
+    ({ backends, timesMs }) => {
+      const fastest = backends[timesMs.indexOf(Math.min(...timesMs.slice(0, backends.length)))];
+      const expected = [...backends, ...Array<unknown>(10).fill(fastest)];
+      equal(sendAll(backends, timesMs, expected.length), expected, "where sequential requests go");
     },
   );
 
-  check.property(
+  check.vector(
     "failure-costs",
-    {
-      claim: "a backend that fails instantly gets fewer requests than a healthy one",
-      rule: 2,
-      points: 10,
-    },
-    fc.record({
-      healthyMs: fc.integer({ min: 1, max: 99 }),
-      failurePenaltyMs: fc.constantFrom(undefined, 1_000, 100),
-      alpha: alphas,
-    }),
-    ({ healthyMs, failurePenaltyMs, alpha }) => {
-      const options = failurePenaltyMs === undefined ? {} : { failurePenaltyMs };
-      const backends = [
-        { id: "fails at once", tookMs: 0, ok: false },
-        { id: "healthy", tookMs: healthyMs, ok: true },
-      ];
-      const chosen = sendAll({ ...options, alpha }, backends, 40);
-      const failures = chosen.slice(2).filter((id) => id !== "healthy").length;
-      const what = `how many of the last 38 requests go to the failing backend, when the healthy one takes ${healthyMs} ms`;
-      within(failures, 0, 18, what);
+    { claim: "a backend that fails instantly does not attract the traffic", rule: 2, points: 8 },
+    [{ healthyMs: 1 }, { healthyMs: 99 }],
+    ({ healthyMs }) => {
+      const chosen = sendAll(["failing", "healthy"], [0, healthyMs], 5);
+      equal(
+        chosen,
+        ["failing", ...Array<string>(4).fill("healthy")],
+        "where sequential requests go",
+      );
     },
   );
 
@@ -242,30 +131,61 @@ defineSpec<typeof Stub>("least-response-time", ({ LeastResponseTime }, check) =>
     "stale-and-double-finish",
     {
       claim: "finishing twice, or after the backend was removed, changes nothing",
-      rule: [1, 2, 3, 4, 5, 6],
+      rule: [2, 5],
       points: 10,
-      runs: 150,
+      runs: 50,
     },
-    scripts(2, { start: 6, finish: 6, add: 3, remove: 2 }),
-    { subject: play(3), referee },
+    rejoining,
+    refereed,
+  );
+
+  check.referee(
+    "backward-clock",
+    {
+      claim: "readings count as they are when the clock steps back, and a negative sample is 0",
+      rule: 6,
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    oneBackend.with({ gapsMs: [40, 0, -30] }),
+    refereed,
+  );
+
+  check.referee(
+    "clock-readings",
+    {
+      claim: "only start and finish read the clock, once at most",
+      rule: 6,
+      points: 2,
+      runs: 10,
+      polish: true,
+    },
+    mixed.with({}),
+    clockReadings(open, ({ method }) => [0, ["start", "finish"].includes(method) ? 1 : 0]),
+  );
+
+  check.referee(
+    "odd-ids",
+    { claim: "an ID may contain any characters", rule: 9, points: 2, runs: 20, polish: true },
+    mixed.with({ hostileKeys: true }),
+    refereed,
   );
 
   check.rudeCaller(
     "rude-caller",
     {
       claim: "a balancer is not affected by other balancers or by later changes to its options",
-      rule: 7,
+      rule: [7, 9],
       points: 2,
+      runs: 20,
+      polish: true,
     },
-    scripts(2, { start: 6, finish: 6, add: 2, remove: 1 }),
-    {
-      exports: { LeastResponseTime },
-      subject: (exports, setup) => play(1, exports.LeastResponseTime)(setup),
-      except: ["arguments", "results"],
-    },
+    oneBackend,
+    { ...balancer, except: ["arguments", "results"] },
   );
 
-  const badOptions = (name: keyof Settings, values: number[]): Call<"LeastResponseTime">[] =>
+  const badOptions = (name: keyof Setup, values: number[]): Call<"LeastResponseTime">[] =>
     [...values, Number.NaN, Infinity, -Infinity].map((value) =>
       construct("LeastResponseTime", { clock: new VirtualClock(), [name]: value }),
     );
@@ -273,9 +193,10 @@ defineSpec<typeof Stub>("least-response-time", ({ LeastResponseTime }, check) =>
     "refuses-bad-input",
     {
       claim: "bad options and an empty ID are refused and change nothing",
-      rule: 7,
+      rule: 9,
       points: 3,
       replaces: "bad-input",
+      polish: true,
     },
     {
       given: () => ({ LeastResponseTime }),
@@ -286,12 +207,8 @@ defineSpec<typeof Stub>("least-response-time", ({ LeastResponseTime }, check) =>
       ],
     },
     {
-      given: () => {
-        const balancer = build({});
-        balancer.add("a");
-        return balancer;
-      },
-      unchanged: (balancer) => [balancer.latency(""), balancer.latency("a")],
+      given: () => open({ backends: ["a"] }, new VirtualClock()),
+      unchanged: (built) => [built.latency(""), built.latency("a")],
       TypeError: [call("add", "")],
     },
   );

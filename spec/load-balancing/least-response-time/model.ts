@@ -1,103 +1,71 @@
-/** The model of `least-response-time`. */
-import { close, equal, holds, stringify } from "kata/harness";
-import type { Setup, Step } from "./inputs.ts";
-
-export interface Answer {
-  readonly returned: unknown;
-  readonly latencies: readonly unknown[];
-}
+/** The model of `least-response-time`. It applies the rules literally, and follows a free choice. */
+import { close, equal, fail, stringify } from "kata/harness";
+import { unlessAmong } from "../pools/picks.ts";
+import type { Referee } from "../pools/referee.ts";
+import { WaitingLine } from "../pools/waiting-line.ts";
+import type { Setup } from "./inputs.ts";
 
 interface Backend {
   readonly id: string;
   latency: number;
   samples: number;
   active: number;
-  /** Larger is later; backends never chosen are negative, in the order added. */
-  turn: number;
 }
 
-/** Applies the rules literally. Where a choice is free, it follows the subject. */
-class Model {
-  readonly #alpha: number;
-  readonly #initialMs: number;
-  readonly #penaltyMs: number;
-  readonly #ids: readonly string[];
-  readonly #backends = new Map<string, Backend>();
-  readonly #attempts = new Map<number, { backend: Backend; startMs: number }>();
-  #turns = 0;
+const scoreOf = ({ latency, active }: Backend): number => latency * (active + 1);
 
-  constructor({ options, ids }: Setup) {
-    this.#alpha = options.alpha ?? 0.25;
-    this.#initialMs = options.initialMs ?? 1;
-    this.#penaltyMs = options.failurePenaltyMs ?? 1_000;
-    this.#ids = ids;
-  }
+/** Rules 1, 3 and 4: the backends that may be chosen. */
+function winners(line: readonly Backend[], alpha: number): Backend[] {
+  const least = Math.min(...line.map(scoreOf));
+  const near = line.filter((backend) => scoreOf(backend) <= least * (1 + 1e-9));
+  if (alpha !== 1 && near.some(({ samples }) => samples > 1)) return near;
+  return near.filter((backend) => scoreOf(backend) === least).slice(0, 1);
+}
 
-  /** Judges a choice (rules 1, 3 and 4), and records it. */
-  start({ attempt, atMs }: Step, chosen: unknown): void {
-    const scores = [...this.#backends.values()].map((backend) => {
-      return { backend, score: backend.latency * (backend.active + 1) };
-    });
-    const least = Math.min(...scores.map(({ score }) => score));
-    const tied = scores.filter(({ score }) => score <= least * (1 + 1e-9));
-    const isExact = this.#alpha === 1 || tied.every(({ backend }) => backend.samples <= 1);
-    const oldest = Math.min(...tied.map(({ backend }) => backend.turn));
-    const allowed = tied.filter(({ backend }) => !isExact || backend.turn === oldest);
-    const ids = allowed.map(({ backend }) => backend.id);
-    const all = scores.map(({ backend: { id }, score }) => `${stringify(id)} ${score}`).join(", ");
-    const expected = ids.length === 0 ? "undefined" : ids.map(stringify).join(" or ");
-    const fits = ids.length === 0 ? chosen === undefined : ids.includes(chosen as string);
-    holds(fits, `the backend, with scores ${all}`, expected, stringify(chosen));
-    const backend = this.#backends.get(chosen as string);
+export const byTheRules: Referee<Setup> = (setup) => {
+  const { backends, alpha = 0.25, initialMs = 1, failurePenaltyMs = 1_000 } = setup;
+  const line = new WaitingLine<Backend>();
+  const attempts = new Map<string, { backend: Backend; startMs: number }>();
+  const add = (id: string): boolean => line.add({ id, latency: initialMs, samples: 0, active: 0 });
+  for (const id of backends) add(id);
+
+  const start = (name: string, startMs: number, chosen: unknown): void => {
+    const expected = unlessAmong(
+      winners(line.all, alpha).map(({ id }) => id),
+      chosen,
+    );
+    if (expected !== undefined) {
+      const scores = line.all.map((each) => `${stringify(each.id)} ${scoreOf(each)}`).join(", ");
+      fail(`the backend, with scores ${scores}`, expected, stringify(chosen));
+    }
+    attempts.delete(name);
+    const backend = line.find(chosen as string);
     if (backend === undefined) return;
-    this.#turns += 1;
-    backend.turn = this.#turns;
+    line.choose(backend);
     backend.active += 1;
-    this.#attempts.set(attempt, { backend, startMs: atMs });
-  }
+    attempts.set(name, { backend, startMs });
+  };
 
-  finish({ attempt, atMs, ok }: Step): void {
-    const known = this.#attempts.get(attempt);
-    if (known === undefined) return;
-    this.#attempts.delete(attempt);
-    const { backend, startMs } = known;
-    const sample = Math.max(0, atMs - startMs + (ok ? 0 : this.#penaltyMs));
-    const weight = backend.samples === 0 ? 1 : this.#alpha;
-    backend.latency += weight * (sample - backend.latency);
+  const finish = (name: string, atMs: number, ok: boolean): void => {
+    const attempt = attempts.get(name);
+    if (attempt === undefined) return;
+    attempts.delete(name);
+    const { backend, startMs } = attempt;
+    const sample = Math.max(0, atMs - startMs + (ok ? 0 : failurePenaltyMs));
+    backend.latency += (backend.samples === 0 ? 1 : alpha) * (sample - backend.latency);
     backend.samples += 1;
     backend.active -= 1;
-  }
+  };
 
-  add({ id }: Step, returned: unknown): void {
-    equal(returned, !this.#backends.has(id), "the answer");
-    if (this.#backends.has(id)) return;
-    this.#turns += 1;
-    const turn = this.#turns - 1e9;
-    this.#backends.set(id, { id, latency: this.#initialMs, samples: 0, active: 0, turn });
-  }
-
-  remove({ id }: Step, returned: unknown): void {
-    equal(returned, this.#backends.delete(id), "the answer");
-  }
-
-  /** Judges the averages (rule 2). */
-  compare(latencies: readonly unknown[]): void {
-    for (const [i, id] of this.#ids.entries()) {
-      const [actual, expected] = [latencies[i], this.#backends.get(id)?.latency];
-      const what = `latency(${stringify(id)}) afterward`;
-      if (typeof actual === "number" && expected !== undefined) close(actual, expected, what);
-      else equal(actual, expected, what);
-    }
-  }
-}
-
-/** Checks each answer of a script against the model. */
-export const referee = (setup: Setup): ((step: Step, answer: Answer) => void) => {
-  const model = new Model(setup);
-  return (step, { returned, latencies }) => {
-    if (step.kind === "start") model.start(step, returned);
-    else if (step.kind === "finish") model.finish(step);
-    else model[step.kind](step, returned);
-    model.compare(latencies);
+  return ({ method, args, atMs = 0 }, answer) => {
+    const [name, ok] = args as [string, boolean];
+    if (method === "add") equal(answer, add(name), "");
+    if (method === "remove") equal(answer, line.remove(name), "");
+    if (method === "start") start(name, atMs, answer);
+    if (method === "finish") finish(name, atMs, ok);
+    if (method !== "latency") return;
+    const expected = line.find(name)?.latency;
+    if (typeof answer === "number" && expected !== undefined) close(answer, expected, "");
+    else equal(answer, expected, "");
   };
 };
