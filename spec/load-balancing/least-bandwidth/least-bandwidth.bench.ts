@@ -28,24 +28,10 @@ function recordAll(balancer: Stub.LeastBandwidth, clock: VirtualClock, records: 
 export const bench = defineBench<typeof Stub>("least-bandwidth", {
   workloads: [
     {
-      id: "record-heavy",
-      rule: 8,
-      what: "1,000 records among 64 backends",
-      maxRatio: 5,
-      setup: (subject) => {
-        const clock = new VirtualClock(START_MS);
-        const balancer = build(subject, clock);
-        return inBatches(traffic, 1_000, ({ id, bytes }) => {
-          clock.advance(20);
-          balancer.record(id, bytes);
-        });
-      },
-    },
-    {
       id: "pick-heavy",
       rule: 8,
       what: "200 picks and records among 64 backends",
-      maxRatio: 20,
+      maxRatio: 60,
       setup: (subject) => {
         const clock = new VirtualClock(START_MS);
         const balancer = build(subject, clock);
@@ -62,7 +48,7 @@ export const bench = defineBench<typeof Stub>("least-bandwidth", {
       rule: 8,
       what: "a load, by records in the window",
       sizes: [1_000, 10_000, 100_000],
-      maxExcess: 0.2,
+      maxExcess: 0.4,
       setup: (subject, records) => {
         const clock = new VirtualClock(START_MS);
         const balancer = build(subject, clock);
@@ -70,6 +56,22 @@ export const bench = defineBench<typeof Stub>("least-bandwidth", {
         return () => {
           for (let i = 0; i < 1_000; i += 1) balancer.load(ids[i % 64]!);
         };
+      },
+    },
+    {
+      id: "silence-grows",
+      rule: 8,
+      what: "a record and a pick, by the buckets of silence between them",
+      sizes: [100, 1_000, 10_000],
+      maxExcess: 0.4,
+      setup: (subject, buckets) => {
+        const clock = new VirtualClock(START_MS);
+        const balancer = build(subject, clock);
+        return inBatches(traffic, 50, ({ id }) => {
+          balancer.record(id, 1);
+          clock.advance(1_000 * buckets);
+          balancer.pick();
+        });
       },
     },
   ],

@@ -1,65 +1,37 @@
 /** The model of `least-bandwidth`: a log that keeps every record. */
-import { close, equal, stringify } from "kata/harness";
-import type { Setup, Step } from "./inputs.ts";
+import { close, equal, perform } from "kata/harness";
+import type { Referee } from "../pools/referee.ts";
+import { WaitingLine } from "../pools/waiting-line.ts";
+import type { Setup } from "./inputs.ts";
 
-class Log {
-  readonly #bucketMs: number;
-  readonly #buckets: number;
-  /** In tie-break order: those never picked, as they joined, then the rest by their last pick. */
-  #line: { id: string; isFresh: boolean; records: { bucket: number; bytes: number }[] }[] = [];
-  #nowMs = 0;
-
-  constructor({ bucketMs = 1_000, buckets = 14 }: Setup) {
-    this.#bucketMs = bucketMs;
-    this.#buckets = buckets;
-  }
-
-  /** The answer to a step. */
-  play({ method, args, atMs }: Step): unknown {
-    const [id, bytes] = args as [string, number];
-    const backend = this.#line.find((each) => each.id === id);
-    if (method === "add") {
-      if (backend !== undefined) return false;
-      const fresh = this.#line.filter(({ isFresh }) => isFresh).length;
-      this.#line.splice(fresh, 0, { id, isFresh: true, records: [] });
-      return true;
-    }
-    if (method === "remove") {
-      this.#line = this.#line.filter((each) => each !== backend);
-      return backend !== undefined;
-    }
-    this.#nowMs = Math.max(this.#nowMs, atMs);
-    const bucket = Math.floor(this.#nowMs / this.#bucketMs);
-    if (method === "pick") {
-      const [least] = [...this.#line].sort((a, b) => this.#load(a) - this.#load(b));
-      if (least === undefined) return undefined;
-      least.isFresh = false;
-      this.#line = [...this.#line.filter((each) => each !== least), least];
-      return least.id;
-    }
-    if (method === "record") {
-      backend?.records.push({ bucket, bytes });
-      return backend !== undefined;
-    }
-    if (backend === undefined) return undefined;
-    const load = this.#load(backend);
-    if (method === "load") return load;
-    return (load * 8) / ((this.#buckets * this.#bucketMs) / 1_000) / 1e6;
-  }
-
-  #load({ records }: { records: { bucket: number; bytes: number }[] }): number {
-    const first = Math.floor(this.#nowMs / this.#bucketMs) - this.#buckets + 1;
-    const inside = records.filter(({ bucket }) => bucket >= first);
-    return inside.reduce((sum, { bytes }) => sum + bytes, 0);
-  }
+interface Backend {
+  readonly id: string;
+  readonly records: { bucket: number; bytes: number }[];
 }
 
-export const referee = (setup: Setup): ((step: Step, answer: unknown) => void) => {
-  const log = new Log(setup);
+export const likeLog: Referee<Setup> = ({ backends, bucketMs = 1_000, buckets = 14 }) => {
+  const line = new WaitingLine<Backend>();
+  let bucket = 0;
+  const loadOf = ({ records }: Backend): number =>
+    records.filter((it) => bucket - it.bucket < buckets).reduce((sum, { bytes }) => sum + bytes, 0);
+  const load = (id: string): number | undefined => line.find(id) && loadOf(line.find(id)!);
+  const log = {
+    add: (id: string) => line.add({ id, records: [] }),
+    remove: (id: string) => line.remove(id),
+    record: (id: string, bytes: number) =>
+      line.find(id)?.records.push({ bucket, bytes }) !== undefined,
+    pick: () => line.chooseLeast(loadOf)?.id,
+    load,
+    mbps: (id: string) => line.find(id) && (8 * load(id)!) / 1e6 / ((buckets * bucketMs) / 1_000),
+  };
+  for (const id of backends) log.add(id);
+
   return (step, answer) => {
-    const expected = log.play(step);
-    if (step.method === "mbps" && typeof answer === "number" && typeof expected === "number") {
-      close(answer, expected, `the rate with options ${stringify(setup)}`);
-    } else equal(answer, expected, "the answer");
+    const readsClock = step.method !== "add" && step.method !== "remove";
+    if (readsClock) bucket = Math.max(bucket, Math.floor(step.atMs! / bucketMs));
+    const expected = perform(log as never, step);
+    const isRate = step.method === "mbps" && typeof answer === "number";
+    if (isRate && typeof expected === "number") close(answer, expected, "");
+    else equal(answer, expected, "");
   };
 };
