@@ -1,30 +1,30 @@
 /** Budgets of `health-checked-pool`: returning sessions, mixed with health checks. */
-import { defineBench } from "kata/harness";
+import { defineBench, inBatches } from "kata/harness";
 import { SeededRandom, VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/load-balancing/health-checked-pool/stub.ts";
+import { numberedIds } from "../pools/backend-ids.ts";
 
-const SESSIONS = 2_000;
 const PICKS = 2_000;
 const START_MS = 1_700_000_000_000;
 const random = new SeededRandom(1);
-const sessions = Array.from({ length: SESSIONS }, (_, i) => `session-${i}`);
-const asked = Array.from({ length: 2 * PICKS }, () => sessions[random.below(SESSIONS)]!);
 
-/** 2,000 picks of sessions, 1 ms apart, a report after every tenth; 3 of 100 checks fail. */
-function mixed({ HealthCheckedPool }: typeof Stub, size: number): () => void {
+/** 2,000 picks, 1 ms apart, and other calls after every tenth. No backend fails often enough to go down. */
+function mixed({ HealthCheckedPool }: typeof Stub, size: number, sessions: number): () => void {
   const clock = new VirtualClock(START_MS);
-  const pool = new HealthCheckedPool({ clock, fall: 1 });
-  const ids = Array.from({ length: size }, (_, i) => `backend-${i}`);
+  const pool = new HealthCheckedPool({ clock });
+  const ids = numberedIds(size);
   for (const id of ids) pool.add(id);
-  let turn = 0;
-  return () => {
-    for (let i = 0; i < PICKS; i += 1) {
-      turn = (turn + 1) % asked.length;
-      clock.advance(1);
-      pool.pick(asked[turn]);
-      if (turn % 10 === 0) pool.report(ids[turn % size]!, turn % 300 > 0);
-    }
-  };
+  const names = Array.from({ length: sessions }, (_, i) => `session-${i}`);
+  const asked = Array.from({ length: 2 * PICKS }, () => names[random.below(sessions)]!);
+  return inBatches(asked, PICKS, (session) => {
+    clock.advance(1);
+    pool.pick(session);
+    if (clock.now() % 10 > 0) return;
+    const id = pool.pick()!;
+    pool.report(id, false);
+    pool.report(id, true);
+    pool.state(id);
+  });
 }
 
 export const bench = defineBench<typeof Stub>("health-checked-pool", {
@@ -32,19 +32,19 @@ export const bench = defineBench<typeof Stub>("health-checked-pool", {
     {
       id: "mixed",
       rule: 9,
-      what: "2,000 session picks and 200 reports, 50 backends",
-      maxRatio: 6,
-      setup: (subject) => mixed(subject, 50),
+      what: "2,000 session picks and 400 reports, 50 backends",
+      maxRatio: 30,
+      setup: (subject) => mixed(subject, 50, 2_000),
     },
   ],
   growth: [
     {
       id: "picks-grow",
       rule: 9,
-      what: "a pick, by number of backends",
-      sizes: [50, 250, 1_000],
-      maxExcess: 0.35,
-      setup: mixed,
+      what: "picks, reports and states, by number of backends and sessions",
+      sizes: [20, 200, 2_000],
+      maxExcess: 0.4,
+      setup: (subject, size) => mixed(subject, size, size),
     },
   ],
   memory: [

@@ -1,119 +1,118 @@
-/** Scripts for `health-checked-pool`. */
-import fc from "fast-check";
-import { callAt, names, type Script, type TimedCall } from "kata/harness";
-import type * as Stub from "../../../katas/load-balancing/health-checked-pool/stub.ts";
+/** Scripts of calls for `health-checked-pool`. */
+import { arg, callAt, scripts, type Script, type Step } from "kata/harness";
+import { backendId, numberedIds, UNUSUAL_IDS } from "../pools/backend-ids.ts";
 
-export type Settings = Omit<Stub.PoolOptions, "clock">;
-type Method = "add" | "remove" | "drain" | "report" | "pick" | "state";
-export type Step = TimedCall<Method>;
+export interface Setup {
+  /** The backends that are added first. */
+  readonly backends: readonly string[];
+  readonly rise?: number | undefined;
+  readonly fall?: number | undefined;
+  readonly sessionIdleMs?: number | undefined;
+}
+type Story = Script<Setup, Step>;
 
-const IDLE_MS = 100;
-const settings: fc.Arbitrary<Settings> = fc
-  .record({
-    rise: fc.constantFrom(undefined, 1, 2, 3, 4),
-    fall: fc.constantFrom(undefined, 1, 2, 3, 4),
-    sessionIdleMs: fc.constantFrom(IDLE_MS, IDLE_MS, IDLE_MS, 1, undefined),
-  })
-  .map((options) => {
-    const given = Object.entries(options).filter(([, value]) => value !== undefined);
-    return Object.fromEntries(given);
-  });
+const id = arg.oneOf(["a", "b", "c"], UNUSUAL_IDS);
+const session = arg.key(["alice", "bob", "carol"], ["Alice", "a", "0", "é"]);
+const flag = arg.each([false, true]);
 
-/** Single steps, and short sequences of steps. */
-type Kind =
-  | Exclude<Method, "pick">
-  | "plain pick"
-  | "session"
-  | "new session"
-  | "outage"
-  | "repair"
-  /** A draining backend fails and recovers, with a pick after each change. */
-  | "flap"
-  /** A backend is removed and added again, and then perhaps drained. */
-  | "replace"
-  /** A draining backend fails or recovers, which leaves eligibility unchanged. */
-  | "bystander";
-const GAPS_MS = [
-  0,
-  1,
-  IDLE_MS / 2,
-  IDLE_MS / 2,
-  IDLE_MS - 1,
-  IDLE_MS,
-  2 * IDLE_MS,
-  600_000 - 1,
-  600_000,
-  -1,
-  -IDLE_MS,
-];
+/** Once all of 300 backends drain, only a binding can answer a pick. */
+const ids = numberedIds(300);
+const picks = ids.map((_, i) => callAt(0, "pick", `s${i}`));
+const largePool: Story = {
+  setup: { backends: ids },
+  steps: [...picks, ...ids.map((each) => callAt(0, "drain", each, true)), ...picks],
+};
 
-/** Scripts over up to `most` IDs, of which `joined` join first; each kind of step has a weight. */
-export function scripts(
-  most: number,
-  weights: Partial<Record<Kind, number>>,
-): fc.Arbitrary<Script<Settings, Step>> {
-  const kinds = Object.entries(weights).map(([kind, weight]) => {
-    return { arbitrary: fc.constant(kind as Kind), weight };
-  });
-  const plan = fc.record({
-    kind: fc.oneof(...kinds),
-    who: fc.nat({ max: 99 }),
-    flag: fc.boolean(),
-    times: fc.integer({ min: 1, max: 5 }),
-    gapMs: fc.oneof({ arbitrary: fc.constant(0), weight: 2 }, fc.constantFrom(...GAPS_MS)),
-  });
-  return fc
-    .record({
-      setup: settings,
-      ids: names(1, most),
-      joined: fc.oneof(fc.constant(most), fc.nat({ max: most })),
-      sessions: names(1, 3),
-      plans: fc.array(plan, { maxLength: 24, size: "max" }),
-    })
-    .map(({ setup, ids, joined, sessions, plans }) => {
-      let atMs = 1_000;
-      let fresh = 0;
-      const steps = ids.slice(0, joined).map((id): Step => callAt(atMs, "add", id));
-      const { rise = 2, fall = 3 } = setup;
-      const reports = (id: string, count: number, ok: boolean): Step[] =>
-        Array.from({ length: count }, () => callAt(atMs, "report", id, ok));
-      for (const { kind, who, flag, times, gapMs } of plans) {
-        atMs = Math.max(0, atMs + gapMs);
-        const id = ids[who % ids.length]!;
-        const session = sessions[who % sessions.length];
-        const picks = (args: () => unknown[]): Step[] =>
-          Array.from({ length: times }, () => callAt(atMs, "pick", ...args()));
-        const drain = (which: string): Step => callAt(atMs, "drain", which, true);
-        if (kind === "flap") {
-          const pick = callAt(atMs, "pick", session);
-          steps.push(drain(id), ...reports(id, fall, false), pick);
-          steps.push(...reports(id, rise, true), pick);
-        } else if (kind === "replace") {
-          steps.push(callAt(atMs, "remove", id), callAt(atMs, "add", id));
-          if (flag) steps.push(drain(id));
-        } else if (kind === "bystander") {
-          steps.push(drain(ids[0]!), ...reports(ids[0]!, flag ? rise : fall, flag));
-        } else if (kind === "outage") steps.push(...reports(id, fall, false));
-        else if (kind === "repair") steps.push(...reports(id, rise, true));
-        else if (kind === "plain pick") steps.push(...picks(() => []));
-        else if (kind === "session") steps.push(callAt(atMs, "pick", session));
-        else if (kind === "new session") steps.push(...picks(() => [`new-${(fresh += 1)}`]));
-        else if (kind === "drain" || kind === "report") steps.push(callAt(atMs, kind, id, flag));
-        else steps.push(callAt(atMs, kind, id));
-      }
-      return { setup, steps };
-    });
+export const mixed = scripts<Setup>({
+  setup: {
+    backends: [["a", "b"], [], ["a"], ["c", "a", "b"]],
+    rise: [1, 2],
+    fall: [1, 2],
+    sessionIdleMs: arg.integer(1, 2 ** 32 + 1, [100, 1_000]),
+  },
+  writes: {
+    pick: [8, session],
+    report: [7, id, flag],
+    drain: [3, id, flag],
+    remove: [1, id],
+    add: [2, id],
+  },
+  reads: { state: [1, id], pick: [1, session], pickWithoutSession: [3] },
+  gapsMs: [0, 0, 0, 0, 1, 49, 50],
+  maxSteps: 50,
+  stories: [largePool],
+});
+
+export const checks = mixed.only("report", "drain", "remove", "add", "state").with({
+  setup: { backends: [["a"]], rise: arg.optional([1, 3, 4]), fall: arg.optional([1, 2, 4]) },
+  writes: { report: [20, ["a", "a", "a", "b"], flag], drain: [4, ["a", "a", "b"], flag] },
+  reads: { state: [3, id] },
+  maxSteps: 80,
+});
+
+/** Alice is bound to "a", which then drains: she gets "a" exactly as long as her binding lasts. */
+function aliceOnA(options: Omit<Setup, "backends">, steps: Step[]): Story {
+  const before = [callAt(0, "pick", "alice"), callAt(0, "drain", "a", true)];
+  return { setup: { backends: ["a"], rise: 1, fall: 1, ...options }, steps: [...before, ...steps] };
 }
 
-/** 300 backends and as many sessions. Once all backends drain, only a binding can answer a pick. */
-export function largePool(): fc.Arbitrary<Script<Settings, Step>> {
-  const ids = Array.from({ length: 300 }, (_, i) => `b${i}`);
-  const picks = ids.map((_, i) => callAt(0, "pick", `s${i}`));
-  const steps: Step[] = [
-    ...ids.map((id) => callAt(0, "add", id)),
-    ...picks,
-    ...ids.map((id) => callAt(0, "drain", id, true)),
-    ...picks,
-  ];
-  return fc.constant({ setup: {}, steps });
-}
+/** "a" fails and recovers. Alice may pick in between, and there may be another backend for her. */
+export const sticking = mixed.with({
+  stories: [0, 110].flatMap((atMs) =>
+    [[], [callAt(0, "add", "b")]].flatMap((others) =>
+      [[], [callAt(atMs, "pick", "alice")]].map((during) =>
+        aliceOnA({ sessionIdleMs: 100 }, [
+          ...others,
+          callAt(atMs / 2, "pick", "alice"),
+          callAt(atMs, "report", "a", false),
+          ...during,
+          callAt(atMs, "report", "a", true),
+          callAt(atMs, "pick", "alice"),
+        ]),
+      ),
+    ),
+  ),
+});
+
+/** Alice returns just in time twice, then just too late. Bob may pick in between. */
+export const expiring = mixed.only("pick", "drain").with({
+  stories: [{ sessionIdleMs: 100 }, {}, { sessionIdleMs: 2 ** 32 }].flatMap((options) => {
+    const { sessionIdleMs: ms = 600_000 } = options;
+    const alice = [ms - 1, 2 * ms - 2, 3 * ms - 2].map((atMs) => callAt(atMs, "pick", "alice"));
+    const bob = [1, 2, 3, 4, 5].map((halves) => callAt((halves * ms) / 2, "pick", "bob"));
+    return [alice, [...alice, ...bob].toSorted((a, b) => a.atMs - b.atMs)].map((steps) =>
+      aliceOnA(options, [callAt(0, "add", "b"), ...steps]),
+    );
+  }),
+});
+
+/** New work, while a draining backend fails and recovers, which leaves eligibility unchanged. */
+export const rotating = mixed.with({
+  writes: { pick: [12, arg.newId()], report: [2, id, flag], drain: [1, id, flag] },
+  reads: { pick: [0], pickWithoutSession: [12] },
+  stories: [
+    {
+      setup: { backends: ["a", "b", "c"], rise: 1, fall: 1 },
+      steps: [false, true, false].flatMap((ok) => [
+        callAt(0, "drain", "a", true),
+        callAt(0, "report", "a", ok),
+        callAt(0, "pickWithoutSession"),
+      ]),
+    },
+  ],
+});
+
+export const rejoining = mixed.with({
+  writes: { remove: [3, ["a"]], add: [5, ["a"]] },
+  stories: [
+    aliceOnA({}, [
+      callAt(0, "remove", "a"),
+      callAt(0, "add", "a"),
+      callAt(0, "state", "a"),
+      callAt(0, "drain", "a", true),
+      callAt(0, "pick", "alice"),
+    ]),
+  ],
+});
+
+export const oddIds = mixed.with({ hostileKeys: true, writes: { add: [4, backendId(3)] } });
