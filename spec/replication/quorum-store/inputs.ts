@@ -142,12 +142,17 @@ export const lossyBacklogs = [300, 400, 500, 600].map((drop) =>
   fc.nat(1_000).map((seed) => backlog(["u", "v", "w", "x", "y", "z"], { drop, seed })),
 );
 
-/** Hints that have awkward keys, wait a long time, or pile up. */
+/** Hints that have the empty key, wait a long time, or pile up. */
 export const backlogs = [
-  backlog(["__proto__", "boot", "", "a b", "a:b"]),
+  backlog(["", "0", "é"]),
   backlog(["x"], { awayMs: 30_000 }),
   backlog(Array.from({ length: 300 }, (_, i) => `k${i}`)),
 ];
+
+/** Names that objects inherit, that a node may use in its own storage, or that contain a separator. */
+export const oddKeys = fc.constant<StoreScenario>(
+  backlog(["__proto__", "constructor", "boot", "a b", "a:b", "a/b"]),
+);
 
 const converging = (quorums: readonly Quorum[], crash: number): fc.Arbitrary<StoreScenario> =>
   arbScenario<Stub.Request, Quorum>({

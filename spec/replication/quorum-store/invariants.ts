@@ -42,7 +42,7 @@ function staleness(
 }
 
 function describe(put: Op): string {
-  return `put(${requestOf(put).key}, ${(put.input as Put).value})`;
+  return `put(${requestOf(put).key}, ${JSON.stringify((put.input as Put).value)})`;
 }
 
 /** Checks each get as its reply reaches the client. */

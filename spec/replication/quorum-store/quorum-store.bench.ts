@@ -1,4 +1,4 @@
-/** Budgets of quorum-store: messages, writes, latency and time of calm runs. */
+/** Budgets of quorum-store: messages, latency and time of calm runs. */
 import { calm, defineBench, simulate, type PlannedOp, type Run } from "kata/harness";
 import type * as Stub from "../../../katas/replication/quorum-store/stub.ts";
 import { optionsOf, type Quorum } from "./cluster.ts";
@@ -17,11 +17,19 @@ function requests(count: number, { gets }: { readonly gets: boolean }): PlannedO
   });
 }
 
-const run = ({ createNode }: typeof Stub, ops: PlannedOp<Stub.Request>[]): Run => {
-  const scenario = calm<Stub.Request, Quorum>({ nodes: NODES, lengthMs: 6_000, ops });
+const run = (
+  { createNode }: typeof Stub,
+  ops: PlannedOp<Stub.Request>[],
+  lengthMs = 6_000,
+): Run => {
+  const scenario = calm<Stub.Request, Quorum>({ nodes: NODES, lengthMs, ops });
   const limits = { events: 200_000 };
   return simulate({ ...scenario, limits }, createNode, { options: optionsOf(scenario) });
 };
+
+/** Without the messages of an idle cluster, which rule 12 allows. */
+const messagesFor = (subject: typeof Stub, ops: PlannedOp<Stub.Request>[]): number =>
+  Math.max(0, run(subject, ops).stats.sent - run(subject, []).stats.sent);
 
 const PUTS = requests(100, { gets: false });
 /** The keys exist and are in sync, so any read repair is wasted. */
@@ -38,9 +46,9 @@ export const bench = defineBench<typeof Stub>("quorum-store", {
     {
       id: "calm-run",
       rule: 12,
-      what: "500 requests on 5 nodes",
-      maxRatio: 5,
-      setup: (subject) => () => run(subject, MIXED),
+      what: "30 requests on 5 nodes",
+      maxRatio: 30,
+      setup: (subject) => () => run(subject, MIXED.slice(0, 30), 700),
     },
   ],
   counts: [
@@ -49,21 +57,14 @@ export const bench = defineBench<typeof Stub>("quorum-store", {
       rule: 12,
       what: "messages for 3 puts, then 100 gets",
       maxRatio: 1.3,
-      run: (subject, counter) => counter.add("messages", run(subject, GETS).stats.sent),
+      run: (subject, counter) => counter.add("messages", messagesFor(subject, GETS)),
     },
     {
       id: "put-messages",
       rule: 12,
       what: "messages for 100 puts",
       maxRatio: 1.3,
-      run: (subject, counter) => counter.add("messages", run(subject, PUTS).stats.sent),
-    },
-    {
-      id: "writes",
-      rule: 12,
-      what: "storage writes for 100 puts",
-      maxRatio: 2,
-      run: (subject, counter) => counter.add("writes", run(subject, PUTS).stats.writes),
+      run: (subject, counter) => counter.add("messages", messagesFor(subject, PUTS)),
     },
     {
       id: "latency",

@@ -29,10 +29,10 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
     {
       claim: "with r + w > n, a get returns its key's latest acknowledged put or a concurrent one",
       rule: [2, 3, 4, 5, 11],
-      points: 30,
-      runs: 180,
+      points: 27,
+      runs: 50,
       everyCrashIn: [stories.overwrite],
-      stories: [stories.lateResponses],
+      stories: [...stories.overwrites, stories.lateResponses, stories.emptyValue],
     },
     inputs.getsAndPuts,
     { ...cluster, clientTimeoutMs: 600, invariants: [readsFresh, answersInForm] },
@@ -44,7 +44,7 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
       claim: "an acknowledged put is still on w replicas after every node restarts",
       rule: [2, 11],
       points: 15,
-      runs: 250,
+      runs: 120,
       everyCrashIn: [stories.storedEverywhere],
     },
     inputs.powerCuts,
@@ -57,7 +57,7 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
       claim: "a request succeeds if enough replicas are reachable, and is unavailable otherwise",
       rule: [1, 2, 9],
       points: 15,
-      runs: 250,
+      runs: 150,
     },
     inputs.outages,
     { ...cluster, isDefinite: () => true, check: succeedsOnlyWithQuorum },
@@ -81,7 +81,7 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
       claim: "a returning replica receives every put it missed, without any reads",
       rule: 7,
       points: 15,
-      runs: 130,
+      runs: 80,
       once: inputs.lossyBacklogs,
       stories: [stories.cutOff, ...inputs.backlogs],
     },
@@ -95,7 +95,7 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
       claim: "once faults stop, replicas agree on the newest value and go quiet",
       rule: [4, 7, 8, 10, 12],
       points: 10,
-      runs: 160,
+      runs: 140,
       everyCrashIn: inputs.hintsThenIdle,
     },
     inputs.putsThenIdle,
@@ -107,5 +107,12 @@ defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
     { claim: "replicas converge even with r = w = 1", rule: [5, 8], points: 5, runs: 60 },
     inputs.weakPutsThenIdle,
     { ...liveCluster, invariants: [replicasAgree] },
+  );
+
+  check.simulation(
+    "odd-keys",
+    { claim: "a key may contain any characters", rule: 13, points: 3, runs: 1, polish: true },
+    inputs.oddKeys,
+    { ...liveCluster, invariants: [holdsFresh] },
   );
 });

@@ -30,9 +30,31 @@ export const cutOff = story(3, { healAt: 2_500 })
   .request(2_100, "all", local());
 
 /** Two puts of one key, each read at another node. */
-export const overwrite = story(3)
+export const overwrite = story(3, { healAt: 400, settle: 100 })
   .requests(10, "n0", [put("v1"), put("v2")], { everyMs: 200 })
   .requests(110, "n1", [get(), get()], { everyMs: 200 });
+
+const missesTwo = story(3)
+  .partition("n2", { forMs: 200 })
+  .requests(10, "n0", [put("v1"), put("v2")], { everyMs: 60 });
+
+/** A replica that has just returned is asked, a slow clock follows a fast one, and versions gain a digit. */
+export const overwrites = [
+  missesTwo,
+  missesTwo.request(210, "n2", put("v3")),
+  story(3).skew("n0", { byMs: 3_000 }).request(10, "n0", put("v1")).request(100, "n1", put("v2")),
+  story(3).requests(
+    0,
+    "n0",
+    upTo(10).map((i) => put(`v${i + 1}`)),
+    { client: 0 },
+  ),
+].map((before) => before.request(350, "all", get()));
+
+/** The empty string is a value like any other. */
+export const emptyValue = story(3)
+  .requests(10, "n0", [put("v1"), put("")], { everyMs: 100 })
+  .request(300, "all", get());
 
 /** A put that all three replicas must store. Then nothing more gets through, and each is read. */
 export const storedEverywhere = story(3, { setup: { r: 1, w: 3 } })
