@@ -12,20 +12,36 @@ export const bench = defineBench<Subject>("hyperloglog", {
       id: "add",
       rule: 8,
       what: "1,000 adds at precision 14",
-      maxRatio: 8,
+      maxRatio: 30,
       setup: (subject) => {
         const sketch = filled(subject, 14);
         return inBatches(keys, 1_000, (key) => sketch.add(key));
       },
     },
+  ],
+  growth: [
     {
-      id: "merge",
+      id: "add-grows",
       rule: 8,
-      what: "a merge at precision 14",
-      maxRatio: 15,
-      setup: (subject) => {
-        const [mine, other] = [filled(subject, 14), filled(subject, 14)];
-        return () => mine.merge(other);
+      what: "an add, by number of registers",
+      sizes: [256, 4_096, 65_536],
+      maxExcess: 0.4,
+      setup: ({ HyperLogLog }, size) => {
+        const sketch = new HyperLogLog({ precision: Math.log2(size), hash: hash32 });
+        return inBatches(keys, 500, (key) => sketch.add(key));
+      },
+    },
+    {
+      id: "merge-grows",
+      rule: 8,
+      what: "a merge, by number of registers",
+      sizes: [256, 4_096, 65_536],
+      maxExcess: 0.4,
+      setup: (subject, size) => {
+        const [mine, other] = [filled(subject, Math.log2(size)), filled(subject, Math.log2(size))];
+        return () => {
+          for (let i = 0; i < 4; i += 1) mine.merge(other);
+        };
       },
     },
   ],

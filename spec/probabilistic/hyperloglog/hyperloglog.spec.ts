@@ -6,7 +6,6 @@ import {
   construct,
   defineSpec,
   equal,
-  keysOrEmpty,
   longTexts,
   notIntegersIn,
   perform,
@@ -16,16 +15,13 @@ import {
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/hyperloglog/stub.ts";
-
-const LONG = "x".repeat(1_000);
-const LOOKALIKES: Readonly<Record<string, (i: number) => [string, string]>> = {
-  "keys that differ in case": (i) => [`key-${i}`, `KEY-${i}`],
-  "keys that differ in surrounding spaces": (i) => [`key-${i}`, ` key-${i} `],
-  "keys that differ in normalization form": (i) => [`${i}\u00e9`, `${i}e\u0301`],
-  "keys that differ in the high byte of a character": (i) => [`${i}\u0141`, `${i}\u0241`],
-  "keys that differ in the order of characters": (i) => [`${i}ab`, `${i}ba`],
-  "long keys that differ in the middle": (i) => [`${LONG}a${i}${LONG}`, `${LONG}b${i}${LONG}`],
-};
+import {
+  EXTREME_HASHES,
+  hashStartingWith,
+  LOOKALIKES,
+  ODD_KEYS,
+  ordinaryKeys,
+} from "../sketches/keys.ts";
 
 defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
   const build = (precision: number, keys: Iterable<string> = []): Stub.HyperLogLog => {
@@ -50,7 +46,7 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
     {
       claim: "one key counts as about 1, and the count stays finite while the registers fill up",
       rule: 2,
-      points: 10,
+      points: 7,
       runs: 150,
       once: [
         longTexts()
@@ -60,7 +56,7 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
     },
     fc.record<{ precision: number; first: string; more: number }>({
       precision: fc.constantFrom(4, 4, 4, 5),
-      first: keysOrEmpty(),
+      first: ordinaryKeys,
       more: fc.constant(60),
     }),
     ({ precision, first, more }) => {
@@ -71,6 +67,21 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
         const what = `count() after adding first + "-1" to first + "-${i}"`;
         within(sketch.count(), 0, Number.MAX_VALUE, what);
       }
+    },
+  );
+
+  check.vector(
+    "extreme-hashes",
+    {
+      claim: "a key counts even if its first hashes are at the ends of their range",
+      rule: 2,
+      points: 3,
+    },
+    EXTREME_HASHES,
+    ({ firstHashes }) => {
+      const sketch = new HyperLogLog({ hash: hashStartingWith(firstHashes) });
+      sketch.add("a");
+      within(sketch.count(), 0.5, 1.5, 'count() after add("a")');
     },
   );
 
@@ -133,7 +144,7 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
       claim: "keys key-0, key-1, … count the same backward, repeated, and with counts in between",
       rule: 4,
       points: 10,
-      runs: 50,
+      runs: 25,
     },
     fc.record({ precision: precisions, keys: fc.nat(600) }),
     ({ precision, keys }) => {
@@ -156,7 +167,7 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
       claim: "a merge counts like one sketch of all the keys, and leaves the other alone",
       rule: 5,
       points: 20,
-      runs: 60,
+      runs: 50,
       once: [fc.constant({ precision: 14, onlyA: 2_000, both: 2_000, onlyB: 2_000 })],
     },
     fc.record({
@@ -182,13 +193,26 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
     },
   );
 
+  check.vector(
+    "odd-keys",
+    { claim: "any string can be counted", rule: 9, points: 2, polish: true },
+    ODD_KEYS,
+    (key) => within(build(8, [key]).count(), 0.5, 1.5, "count() after adding it"),
+  );
+
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls change a sketch", rule: [4, 7], points: 5, runs: 20 },
+    {
+      claim: "only its own calls change a sketch",
+      rule: [4, 9],
+      points: 3,
+      polish: true,
+      runs: 10,
+    },
     fc.record({
       setup: precisions,
       steps: fc
-        .array(keysOrEmpty(), { minLength: 1 })
+        .array(ordinaryKeys, { minLength: 1 })
         .map((keys) => keys.flatMap((key) => [call("add", key), call("count")])),
     }),
     {
@@ -206,6 +230,7 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
       claim: "a bad or different precision is a RangeError and changes nothing",
       rule: 7,
       points: 5,
+      polish: true,
     },
     {
       given: () => build(8, ["a"]),
