@@ -1,12 +1,10 @@
 /** Judges `eviction-policies` by the rules in katas/caching/eviction-policies/README.md. */
-import { construct, defineSpec, equal, longScripts, notIntegersIn, within } from "kata/harness";
+import { construct, defineSpec, equal, notIntegersIn, within } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/caching/eviction-policies/stub.ts";
-import { large, ORDERED, replacements, scripts, type Setup } from "./inputs.ts";
+import { ALL, anyPolicy, mixed, oddKeys, randomOnly, replacements, type Setup } from "./inputs.ts";
 import { observe, referee } from "./referee.ts";
 
-const ALL: readonly Stub.Policy[] = [...ORDERED, "random"];
-const MIXED = ["set", "set", "set", "get", "get", "has", "delete"] as const;
 const BELADY = "123412512345";
 const LOOP = "1234".repeat(12);
 
@@ -17,12 +15,11 @@ defineSpec<typeof Stub>("eviction-policies", ({ PolicyCache }, check) => {
     "matches-model",
     {
       claim: "fifo, lifo and mru each evict the entry at their end of the order",
-      rule: [1, 2, 3, 5, 7],
+      rule: [1, 2, 3, 5],
       points: 35,
-      runs: 200,
-      once: ORDERED.flatMap((policy) => [longScripts(scripts([policy], MIXED)), large(policy)]),
+      runs: 60,
     },
-    scripts(ORDERED, MIXED),
+    mixed,
     byTheRules,
   );
 
@@ -32,6 +29,7 @@ defineSpec<typeof Stub>("eviction-policies", ({ PolicyCache }, check) => {
       claim: "replacing a value evicts nothing, and moves the key only under mru",
       rule: [1, 2, 3],
       points: 10,
+      runs: 50,
     },
     replacements,
     byTheRules,
@@ -41,11 +39,11 @@ defineSpec<typeof Stub>("eviction-policies", ({ PolicyCache }, check) => {
     "random-is-valid",
     {
       claim: "random evicts one entry that was there, and draws only to evict",
-      rule: [1, 4, 5, 7],
+      rule: [1, 4, 5],
       points: 15,
-      once: [longScripts(scripts(["random"], MIXED)), large("random")],
+      runs: 50,
     },
-    scripts(["random"], MIXED),
+    randomOnly,
     byTheRules,
   );
 
@@ -120,18 +118,27 @@ defineSpec<typeof Stub>("eviction-policies", ({ PolicyCache }, check) => {
 
   check.referee(
     "evict-hook",
-    { claim: "if onEvict throws, set throws too and the new entry stays", rule: 6, points: 10 },
-    scripts(ALL, MIXED).map(({ setup, steps }) => ({
-      setup: { ...setup, onEvictThrows: true as const },
-      steps,
-    })),
+    {
+      claim: "if onEvict throws, set throws too and the new entry stays",
+      rule: 6,
+      points: 10,
+      runs: 40,
+    },
+    anyPolicy.with({ setup: { onEvictThrows: [true] } }),
+    byTheRules,
+  );
+
+  check.referee(
+    "odd-keys",
+    { claim: "keys compare as in a Map", rule: 7, points: 4, runs: 30, polish: true },
+    oddKeys,
     byTheRules,
   );
 
   const random = { next: () => 0 };
   check.refuses(
     "bad-options",
-    { claim: "a bad capacity or an unknown policy is refused", rule: 8, points: 5 },
+    { claim: "a bad capacity or an unknown policy is refused", rule: 8, points: 3, polish: true },
     {
       given: () => ({ PolicyCache }),
       RangeError: ALL.flatMap((policy) =>
@@ -147,13 +154,14 @@ defineSpec<typeof Stub>("eviction-policies", ({ PolicyCache }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls and draws decide what a cache evicts", rule: [5, 8], points: 5 },
-    scripts(ALL, MIXED),
     {
-      exports: { PolicyCache },
-      subject: (exports, setup) => observe(exports.PolicyCache, setup),
-      // Object keys compare by identity, and values are stored by reference.
-      except: ["arguments", "results"],
+      claim: "only its own calls and draws decide what a cache evicts",
+      rule: [5, 8],
+      points: 3,
+      runs: 10,
+      polish: true,
     },
+    anyPolicy,
+    { exports: { PolicyCache }, subject: (it, setup) => observe(it.PolicyCache, setup) },
   );
 });

@@ -1,6 +1,6 @@
 /** Scripts of calls for `eviction-policies`. */
 import fc from "fast-check";
-import { call, type Call, type Script } from "kata/harness";
+import { arg, call, type Call, type Script, scripts } from "kata/harness";
 import type { Policy } from "../../../katas/caching/eviction-policies/stub.ts";
 
 export interface Setup {
@@ -10,32 +10,43 @@ export interface Setup {
   readonly draws?: readonly number[];
   readonly onEvictThrows?: true;
 }
-export type Calls = Script<Setup, Call>;
+type Calls = Script<Setup, Call>;
 
-export const ORDERED: readonly Policy[] = ["fifo", "lifo", "mru"];
-const LETTERS = "abcdefgh".split("");
-const ODD_KEYS = [undefined, Number.NaN, 0, "0", null, "", "__proto__", { id: 1 }];
-type Op = "set" | "get" | "has" | "delete";
+const ORDERED: readonly Policy[] = ["fifo", "lifo", "mru"];
+export const ALL: readonly Policy[] = [...ORDERED, "random"];
+const key = arg.key("abcdefg".split(""));
+const ALMOST_ONE = 1 - 2 ** -53;
 
-/** Scripts over about twice as many keys as fit. `ops` may repeat one to give it more weight. */
-export function scripts(policies: readonly Policy[], ops: readonly Op[]): fc.Arbitrary<Calls> {
-  const plan = fc.tuple(fc.constantFrom(...ops), fc.nat(7), fc.constantFrom(1, 2, undefined, 0));
-  return fc
-    .record({
-      plans: fc.array(plan, { maxLength: 40, size: "max" }),
-      policy: fc.constantFrom(...policies),
-      capacity: fc.integer({ min: 1, max: 5 }),
-      pool: fc.constantFrom<readonly unknown[]>(LETTERS, ODD_KEYS),
-      draws: fc.array(fc.constantFrom(0, 0.5, 1 - 2 ** -53), { maxLength: 4 }),
-    })
-    .map(({ plans, policy, capacity, pool, draws }) => ({
-      setup: { policy, capacity, ...(policy === "random" && { draws }) },
-      steps: plans.map(([op, index, value]) => {
-        const key = pool[index % (2 * capacity + 1)];
-        return op === "set" ? call(op, key, value) : call(op, key);
-      }),
-    }));
-}
+export const mixed = scripts<Setup>({
+  setup: {
+    policy: ["mru", "lifo", "fifo"],
+    capacity: arg.integer(1, 1_000_000, [2, 1, 3, 4, 5]),
+  },
+  writes: { set: [6, key, arg.value()], get: [4, key], delete: [2, key] },
+  reads: { has: [2, key] },
+  maxSteps: 40,
+  stories: ORDERED.flatMap((policy) => [large(policy), evictsEach(policy, ["", 0])]),
+});
+
+export const randomOnly = mixed.with({
+  setup: {
+    policy: ["random"],
+    capacity: [2, 1, 3, 4, 5],
+    draws: [[], [0, 0], [ALMOST_ONE, 0.5, ALMOST_ONE]],
+  },
+  stories: [large("random"), evictsEach("random", ["", 0])],
+});
+
+export const anyPolicy = mixed.with({ setup: { policy: ALL, capacity: [2, 1, 3] } });
+
+const ODD_KEYS = [undefined, Number.NaN, 0, "0", null, "__proto__", "constructor", { id: 1 }];
+const odd = arg.key<unknown>(ODD_KEYS, []);
+
+export const oddKeys = anyPolicy.with({
+  writes: { set: [6, odd, arg.value()], get: [4, odd], delete: [2, odd] },
+  reads: { has: [2, odd] },
+  stories: ALL.map((policy) => evictsEach(policy, ODD_KEYS)),
+});
 
 /** Fills the cache, replaces some values, then sets new keys. */
 export const replacements: fc.Arbitrary<Calls> = fc
@@ -50,10 +61,15 @@ export const replacements: fc.Arbitrary<Calls> = fc
   }));
 
 /** More than 256 entries, with a read and a delete now and then. */
-export function large(policy: Policy): fc.Arbitrary<Calls> {
+function large(policy: Policy): Calls {
   const steps = Array.from({ length: 500 }, (_, i) => [
     call("set", i, i),
     ...(i % 10 === 9 ? [call("delete", i >> 1), call("get", i >> 2)] : []),
   ]);
-  return fc.constant({ setup: { policy, capacity: 300 }, steps: steps.flat() });
+  return { setup: { policy, capacity: 300 }, steps: steps.flat() };
+}
+
+/** With room for one, each of the keys is a victim. */
+function evictsEach(policy: Policy, keys: readonly unknown[]): Calls {
+  return { setup: { policy, capacity: 1 }, steps: [...keys, "a"].map((it) => call("set", it, 0)) };
 }
