@@ -1,42 +1,55 @@
 /** Hierarchies and scripts of calls for `multi-level-cache`. */
 import fc from "fast-check";
-import { call, type Call, type Script } from "kata/harness";
-import type { MultiLevelOptions } from "../../../katas/caching/multi-level-cache/stub.ts";
+import {
+  arg,
+  call,
+  type Call,
+  type Domain,
+  type Script,
+  type ScriptOptions,
+  scripts,
+} from "kata/harness";
+import type { Level, MultiLevelOptions } from "../../../katas/caching/multi-level-cache/stub.ts";
 
-export type Calls = Script<MultiLevelOptions, Call>;
+type Calls = Script<MultiLevelOptions, Call>;
 
-const LETTERS = "abcdefghijkl".split("");
-const ODD_KEYS = [undefined, Number.NaN, 0, "0", null, "", "__proto__", 1n, 1, "1", true, "NaN"];
-type Op = "set" | "get" | "delete" | "levelOf" | "stats";
+const LETTERS = "abcdefg".split("");
+const ODD_KEYS = [undefined, Number.NaN, 0, "0", null, "__proto__", 1n, "1"];
+const LATENCIES_MS = [1, 2.5, 0, 0.0001];
 
-const level = fc.record(
-  { capacity: fc.integer({ min: 1, max: 3 }), latencyMs: fc.constantFrom(1, 10, 0, 0.0001, 2.5) },
-  { noNullPrototype: true },
-);
-
-/** Scripts over two more keys than fit. `ops` may repeat one to give it more weight. */
-export function scripts(ops: readonly Op[]): fc.Arbitrary<Calls> {
-  const plan = fc.tuple(fc.constantFrom(...ops), fc.nat(11), fc.constantFrom(1, 2, undefined, 0));
-  return fc
-    .record({
-      plans: fc.array(plan, { maxLength: 40, size: "max" }),
-      levels: fc.array(level, { minLength: 1, maxLength: 4 }),
-      missPenaltyMs: fc.constantFrom(100, 0, 0.5),
-      pool: fc.constantFrom<readonly unknown[]>(LETTERS, ODD_KEYS),
-    })
-    .map(({ plans, levels, missPenaltyMs, pool }) => {
-      const keyCount = levels.reduce((sum, { capacity }) => sum + capacity, 2);
-      const steps = plans.map(([op, index, value]) => {
-        const key = pool[index % keyCount];
-        return op === "stats" ? call(op) : op === "set" ? call(op, key, value) : call(op, key);
-      });
-      return { setup: { levels, missPenaltyMs }, steps };
-    });
+function levelsOf(capacities: readonly number[]): Level[] {
+  return capacities.map((capacity, i) => ({ capacity, latencyMs: LATENCIES_MS[i % 4]! }));
 }
+
+function callsOn(
+  key: Domain,
+): Required<Pick<ScriptOptions<MultiLevelOptions>, "writes" | "reads">> {
+  return {
+    writes: { set: [6, key, arg.value()], get: [5, key], delete: [2, key] },
+    reads: { levelOf: [2, key], stats: [1] },
+  };
+}
+
+export const mixed = scripts<MultiLevelOptions>({
+  setup: {
+    levels: arg.oneOf(
+      [[1, 1], [2, 2], [1], [1, 2, 1], [3, 1], [2, 1, 1, 2], [3, 1e6]].map(levelsOf),
+      [levelsOf(Array<number>(12).fill(1))],
+    ),
+    missPenaltyMs: [100, 0, 0.5],
+  },
+  ...callsOn(arg.key(LETTERS)),
+  maxSteps: 40,
+});
+
+/** For the properties that need no second sweep. */
+export const unswept = mixed.with({});
+
+export const oddKeys = mixed.with(callsOn(arg.key<unknown>(ODD_KEYS, [])));
 
 /** Three full levels of two. One key is set again, deleted, and looked for. */
 export const rewrites: fc.Arbitrary<Calls> = fc.constantFrom(...LETTERS.slice(0, 6)).map((key) => ({
-  setup: { levels: [1, 2, 3].map((latencyMs) => ({ capacity: 2, latencyMs })), missPenaltyMs: 9 },
+  setup: { levels: levelsOf([2, 2, 2]), missPenaltyMs: 9 },
   steps: [
     ...LETTERS.slice(0, 6).map((held) => call("set", held, 1)),
     call("set", key, 2),
@@ -47,7 +60,7 @@ export const rewrites: fc.Arbitrary<Calls> = fc.constantFrom(...LETTERS.slice(0,
 
 /** More than 256 entries in a level. */
 export const large: fc.Arbitrary<Calls> = fc.constant({
-  setup: { levels: [20, 260].map((capacity) => ({ capacity, latencyMs: 1 })), missPenaltyMs: 1 },
+  setup: { levels: levelsOf([20, 260]), missPenaltyMs: 1 },
   steps: [
     ...Array.from({ length: 300 }, (_, i) => call("set", i, i)),
     ...Array.from({ length: 300 }, (_, i) => call("get", i)),

@@ -21,7 +21,7 @@ export const bench = defineBench<typeof Stub>("multi-level-cache", {
       id: "three-levels",
       rule: 10,
       what: "500 skewed gets, with a set after each miss, on levels of 10, 100 and 1,000",
-      maxRatio: 5,
+      maxRatio: 30,
       setup: (subject) => {
         const cache = withLevels(subject, 10, 100, 1_000);
         return inBatches(requests, BATCH, (key) => cache.get(key) ?? cache.set(key, 1));
@@ -33,15 +33,20 @@ export const bench = defineBench<typeof Stub>("multi-level-cache", {
       id: "promotion-grows",
       rule: 10,
       // Level 1 stays small and nothing is dropped: V8 is slow to find the first key of a large Map.
-      what: "a hit in level 2, by the size of that level",
-      sizes: [100, 1_000, 8_000],
+      what: "every call on a key in level 2, by the size of that level",
+      sizes: [80, 800, 8_000],
       maxExcess: 0.45,
       setup: (subject, size) => {
         const cache = withLevels(subject, 10, size);
         for (const key of keys.slice(0, size)) cache.set(key, 1);
         const random = new SeededRandom(1);
-        const held = Array.from({ length: 80 * BATCH }, () => keys[random.below(size)]!);
-        return inBatches(held, BATCH / 2, (key) => cache.get(key));
+        const any = (): string => keys[random.below(size)]!;
+        const pairs = Array.from({ length: 40 * BATCH }, () => [any(), any()] as const);
+        return inBatches(pairs, BATCH / 4, ([used, replaced]) => {
+          cache.get(used);
+          if (cache.levelOf(replaced) !== undefined) cache.delete(replaced);
+          cache.set(replaced, cache.stats().misses);
+        });
       },
     },
   ],

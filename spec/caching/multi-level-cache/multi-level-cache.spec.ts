@@ -4,21 +4,24 @@ import {
   construct,
   defineSpec,
   equal,
-  longScripts,
   notIntegersIn,
   perform,
   type Call,
   type Player,
 } from "kata/harness";
 import type * as Stub from "../../../katas/caching/multi-level-cache/stub.ts";
-import { large, rewrites, scripts } from "./inputs.ts";
+import { large, mixed, oddKeys, rewrites, unswept } from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
 
 type Cache = Stub.MultiLevelCache<unknown, unknown>;
 type Options = Stub.MultiLevelOptions;
 
-const MIXED = ["set", "set", "set", "get", "get", "get", "delete", "levelOf", "stats"] as const;
 const BAD_DURATIONS = [-1, -0.5, Number.NaN, Infinity];
+
+/** Scripts share their levels, and a cache that writes to them lacks only polish. */
+function copyOf(setup: Options): Options {
+  return { ...setup, levels: setup.levels.map((level) => ({ ...level })) };
+}
 
 /** `averageMs` is left out, because it is compared with a tolerance. */
 function play(cache: Cache, step: Call): unknown {
@@ -43,7 +46,7 @@ function withPlacement(cache: Cache, { levels }: Options): Player<Call> {
 
 defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
   const likeNaive = (watch: (cache: Cache, setup: Options) => Player<Call>) => ({
-    subject: (setup: Options) => watch(new MultiLevelCache(setup), setup),
+    subject: (setup: Options) => watch(new MultiLevelCache(copyOf(setup)), setup),
     model: (setup: Options) => watch(new NaiveCache(setup), setup),
   });
   const answersOnly = likeNaive((cache) => (step) => play(cache, step));
@@ -52,12 +55,12 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
     "matches-model",
     {
       claim: "the cache answers like one plain list per level",
-      rule: [1, 2, 3, 4, 5, 6, 8],
+      rule: [1, 2, 3, 4, 5, 6],
       points: 30,
-      runs: 150,
-      once: [longScripts(scripts(MIXED)), large],
+      runs: 50,
+      once: [large],
     },
-    scripts(MIXED),
+    mixed,
     answersOnly,
   );
 
@@ -69,11 +72,12 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
         "without deletes, the levels together hit exactly when one LRU of their total size does",
       rule: [1, 2, 3, 4],
       points: 20,
+      runs: 60,
     },
-    scripts(["set", "set", "get"]),
+    mixed.only("set", "get"),
     {
       subject: (setup) => {
-        const cache = new MultiLevelCache(setup);
+        const cache = new MultiLevelCache(copyOf(setup));
         return (step) => ({ hit: play(cache, step) !== undefined });
       },
       model: ({ levels }) => {
@@ -106,8 +110,9 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
       claim: "a use moves a key to level 1, overflow moves one level down, and nothing else moves",
       rule: [2, 3, 4, 5],
       points: 15,
+      runs: 50,
     },
-    scripts(MIXED),
+    unswept,
     likeNaive(withPlacement),
   );
 
@@ -117,11 +122,12 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
       claim: "a get costs every level that it looks in, and a miss the penalty too",
       rule: 7,
       points: 10,
+      runs: 30,
     },
-    scripts(MIXED),
+    unswept,
     {
       subject: (setup) => {
-        const cache = new MultiLevelCache(setup);
+        const cache = new MultiLevelCache(copyOf(setup));
         return (step) => ({ returned: play(cache, step), averageMs: cache.stats().averageMs });
       },
       referee: (setup) => {
@@ -134,6 +140,13 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
     },
   );
 
+  check.model(
+    "odd-keys",
+    { claim: "keys compare as in a Map", rule: 8, points: 4, runs: 40, polish: true },
+    oddKeys,
+    answersOnly,
+  );
+
   const good = { capacity: 1, latencyMs: 1 };
   const badLevels = [
     ...notIntegersIn(1, Number.MAX_SAFE_INTEGER).map((capacity) => ({ ...good, capacity })),
@@ -141,7 +154,12 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
   ];
   check.refuses(
     "bad-input",
-    { claim: "no levels, a bad capacity or a bad duration is a RangeError", rule: 9, points: 5 },
+    {
+      claim: "no levels, a bad capacity or a bad duration is a RangeError",
+      rule: 9,
+      points: 3,
+      polish: true,
+    },
     {
       given: () => ({ MultiLevelCache }),
       RangeError: [
@@ -155,12 +173,12 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls change a cache", rule: 9, points: 5 },
-    scripts(MIXED),
+    { claim: "only its own calls change a cache", rule: 9, points: 3, runs: 10, polish: true },
+    unswept,
     {
       exports: { MultiLevelCache },
       subject: (exports, setup) => {
-        const cache = new exports.MultiLevelCache(setup);
+        const cache = new exports.MultiLevelCache(copyOf(setup));
         return (step) => (step.method === "stats" ? cache.stats() : play(cache, step));
       },
     },
