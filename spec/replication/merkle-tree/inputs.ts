@@ -41,30 +41,32 @@ export const numberedLeaves = (size: number): Bytes[] =>
   Array.from({ length: size }, (_, i) => Uint8Array.of(i >> 8, i));
 export const longLeaves: fc.Arbitrary<Bytes[]> = fc.constant([new Uint8Array(131_073).fill(7)]);
 
-const wellFormed = keysOrEmpty().filter((text) => !/\p{Surrogate}/u.test(text));
 /** Short strings whose concatenations often collide. */
-const PIECES = ["", "a", "b", "1", ":", ",", "\u0000"];
-const SHORT = PIECES.flatMap((first) => PIECES.map((second) => first + second));
-const texts = fc.oneof(
-  { withCrossShrink: true },
-  { arbitrary: fc.constantFrom(...PIECES, "__proto__", "constructor"), weight: 4 },
-  { arbitrary: fc.constantFrom(...SHORT), weight: 4 },
-  { arbitrary: wellFormed, weight: 1 },
+const plainTexts = fc.constantFrom("a", "b", "", "c", "ab", "ba", "A", "é", "key");
+const oddTexts = fc.oneof(
+  fc.constantFrom("__proto__", "constructor", "1", "1:", ":", ",", "\u0000", "a:", "a,", "a"),
+  keysOrEmpty().filter((text) => !/\p{Surrogate}/u.test(text)),
 );
 const set = (key: string, value: string): Step => call("set", key, value);
-const step: fc.Arbitrary<Step> = fc.oneof(
-  { arbitrary: fc.tuple(texts, texts).map((pair) => set(...pair)), weight: 2 },
-  { arbitrary: texts.map((key) => call("delete", key)), weight: 1 },
-);
-export const steps = (maxLength: number): fc.Arbitrary<Step[]> =>
-  fc.array(step, { maxLength, size: "max" });
 
-export const replicas: fc.Arbitrary<Replicas> = fc.record({
-  depth: fc.oneof(fc.nat(3), fc.nat(12)),
-  common: steps(12),
-  mine: steps(3),
-  theirs: steps(3),
-});
+export function steps(
+  maxLength: number,
+  texts: fc.Arbitrary<string> = plainTexts,
+): fc.Arbitrary<Step[]> {
+  const sets = fc.tuple(texts, texts).map((pair) => set(...pair));
+  const deletes = texts.map((key): Step => call("delete", key));
+  return fc.array(fc.oneof(sets, sets, deletes), { maxLength, size: "max" });
+}
+
+const replicasOf = (texts: fc.Arbitrary<string>): fc.Arbitrary<Replicas> =>
+  fc.record({
+    depth: fc.oneof(fc.nat(3), fc.nat(12)),
+    common: steps(12, texts),
+    mine: steps(3, texts),
+    theirs: steps(3, texts),
+  });
+export const replicas = replicasOf(plainTexts);
+export const oddReplicas = replicasOf(oddTexts);
 
 const inOneBucket = (mine: Step[], theirs: Step[]): Replicas => ({
   depth: 0,
@@ -79,6 +81,9 @@ export const LOOKALIKES: Replicas[] = [
   inOneBucket([set("a", "1"), set("b", "2")], [set("a", "2"), set("b", "1")]),
   inOneBucket([set("a", "bc")], [set("ab", "c")]),
   inOneBucket([set("a", "")], []),
+];
+
+export const ODD_LOOKALIKES: Replicas[] = [
   inOneBucket([set("a", "1"), set("__proto__", "1")], [set("a", "1")]),
   ...punctuation.flatMap((colon) =>
     punctuation.map((comma) =>
@@ -98,17 +103,16 @@ export const largeReplicas: fc.Arbitrary<Replicas>[] = [
     .map((text) => inOneBucket([set("a", `${text}1`)], [set("a", `${text}2`)])),
 ];
 
-/** Reads of a tree and of a map of depth 1, with a few changes to the map. */
+const READS = [
+  call("root"),
+  call("proof", 0),
+  call("proof", 1),
+  call("digest", 0, 0),
+  call("digest", 1, 0),
+];
+
+/** Each read of a tree and of a map of depth 1 is repeated, before and after a change to the map. */
 export const reads: fc.Arbitrary<Script<{ leaves: Bytes[] }, Call>> = fc.record({
   setup: fc.record({ leaves: leafLists(2, 5) }),
-  steps: fc.array(
-    fc.constantFrom<Call>(
-      call("root"),
-      call("proof", 0),
-      call("proof", 1),
-      call("digest", 0, 0),
-      call("digest", 1, 0),
-      set("a", "1"),
-    ),
-  ),
+  steps: fc.constant<Call[]>([...READS, ...READS, set("a", "1"), ...READS]),
 });

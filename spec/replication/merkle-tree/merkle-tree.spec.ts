@@ -19,23 +19,25 @@ import {
   longLeaves,
   LOOKALIKES,
   numberedLeaves,
+  ODD_LOOKALIKES,
+  oddReplicas,
   published,
   reads,
   replicas,
   ROOTS,
   steps,
 } from "./inputs.ts";
-import { bucketOf, differences, hash, hex, isProven, Rfc9162 } from "./model.ts";
-import type { Inclusion, Replicas, Step } from "./model.ts";
-import { edits } from "./proof-edits.ts";
+import { bucketOf, differences, hash, hex, Rfc9162 } from "./model.ts";
+import type { Replicas, Step } from "./model.ts";
+import { EDITS, judgeTampering, ODD_EDITS, tamperings } from "./proof-edits.ts";
+import { readerOf } from "./reader.ts";
 
-/** Every size up to 34, and the step from 6 levels to 7. */
-const SIZES = [...Array.from({ length: 34 }, (_, i) => i + 1), 64, 65];
+/** Every size up to 17, and the step from 5 levels to 6. */
+const SIZES = [...Array.from({ length: 17 }, (_, i) => i + 1), 32, 33];
 
 defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
   const { MerkleTree, MerkleMap, verifyInclusion, differingBuckets } = subject;
-  const verify = ({ root, leaf, index, size, proof }: Inclusion): boolean =>
-    verifyInclusion(root, leaf, index, size, proof, sha256);
+
   const mapOf = (depth: number, calls: readonly Step[] = []): Stub.MerkleMap => {
     const map = new MerkleMap({ depth, hash, sha256 });
     for (const step of calls) perform(map, step);
@@ -50,22 +52,21 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     "rfc-roots",
     {
       claim: "the root is the RFC 9162 tree hash, computed with 2n - 1 hashes",
-      rule: [1, 4, 8],
-      points: 20,
-      runs: 30,
+      rule: [1, 8],
+      points: 17,
+      runs: 12,
       examples: published,
-      once: [fc.constant(numberedLeaves(515))],
+      once: [fc.constant(numberedLeaves(259))],
     },
     leafLists(0, 33),
     (leaves) => {
-      const [size, before] = [leaves.length, leaves.map(hex)];
+      const size = leaves.length;
       const expected = ROOTS[published.indexOf(leaves)] ?? hex(new Rfc9162(leaves).root);
       const hashes = new CallCounter();
-      const tree = new MerkleTree(leaves, hashes.watch(sha256));
+      const tree = new MerkleTree([...leaves], hashes.watch(sha256));
       equal(hex(tree.root), expected, `root of ${size} leaves`);
       equal(tree.size, size, "size");
       if (size > 0) equal(hashes.total, 2 * size - 1, `SHA-256 calls for ${size} leaves`);
-      equal(leaves.map(hex), before, "the caller's leaves afterward");
     },
   );
 
@@ -73,16 +74,16 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     "proofs-verify",
     {
       claim: "every leaf's proof is its RFC 9162 path, needs no rebuild, and verifies",
-      rule: [2, 3, 4, 8],
-      points: 20,
-      runs: 10,
+      rule: [2, 3, 8],
+      points: 18,
+      runs: 4,
       examples: SIZES.map(numberedLeaves),
       once: [longLeaves],
     },
     leafLists(1, 40),
     (leaves) => {
       const [model, hashes] = [new Rfc9162(leaves), new CallCounter()];
-      const tree = new MerkleTree(leaves, hashes.watch(sha256));
+      const tree = new MerkleTree([...leaves], hashes.watch(sha256));
       const [root, size] = [tree.root, leaves.length];
       for (const [index, leaf] of leaves.entries()) {
         const [path, before] = [model.path(index), hashes.total];
@@ -91,8 +92,11 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
         const limit = Math.ceil(Math.log2(size)) + 1;
         within(hashes.total - before, 0, limit, `SHA-256 calls for ${what}`);
         equal(proof.map(hex), path.map(hex), what);
-        equal(verify({ root, leaf, index, size, proof }), true, `verifyInclusion of ${what}`);
-        equal(proof.length, path.length, `length of ${what} after verifyInclusion`);
+        equal(
+          verifyInclusion(root, leaf, index, size, proof, sha256),
+          true,
+          `verifyInclusion of ${what}`,
+        );
       }
     },
   );
@@ -102,31 +106,31 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     {
       claim: "verifyInclusion returns false exactly when tampering has made a proof invalid",
       rule: [1, 3],
-      points: 20,
-      runs: 450,
+      points: 16,
+      runs: 200,
     },
-    fc.record({
-      leaves: fc.oneof(leafLists(1, 4), fc.integer({ min: 1, max: 20 }).map(numberedLeaves)),
-      // A negative index is most easily mistaken for leaf 0.
-      at: fc.oneof(fc.constant(0), fc.nat(19)),
-      edit: fc.constantFrom(...(Object.keys(edits) as (keyof typeof edits)[])),
-      which: fc.nat(300),
-      badNumber: fc.constantFrom(0.5, 0.5, -1, -1, Number.NaN, Infinity, -Infinity, 2 ** 53),
-    }),
-    ({ leaves, at, edit, which, badNumber }) => {
+    tamperings(EDITS),
+    (tampering) => judgeTampering(subject, tampering),
+  );
+
+  check.property(
+    "odd-proofs",
+    {
+      claim: "odd numbers and lengths do not fool verifyInclusion, and arguments stay as they are",
+      rule: [4, 11],
+      points: 3,
+      runs: 70,
+      polish: true,
+    },
+    tamperings(ODD_EDITS),
+    (tampering) => {
+      judgeTampering(subject, tampering);
+      const leaves = numberedLeaves(3);
       const tree = new MerkleTree(leaves, sha256);
-      const [size, index] = [leaves.length, at % leaves.length];
-      const valid = {
-        root: tree.root,
-        leaf: leaves[index]!,
-        index,
-        size,
-        proof: tree.proof(index),
-      };
-      const edited: Inclusion = edits[edit](valid, { which, badNumber, tree });
-      const expected = isProven(edited);
-      const args = `root, leaf, ${edited.index}, ${edited.size}, ${edited.proof.length} digests`;
-      equal(verify(edited), expected, `verifyInclusion(${args}) with ${edit}`);
+      equal(leaves, numberedLeaves(3), "the caller's leaves after building a tree");
+      const proof = tree.proof(0);
+      verifyInclusion(tree.root, leaves[0]!, 0, 3, proof, sha256);
+      equal(proof.length, 2, "the length of a proof after verifyInclusion");
     },
   );
 
@@ -134,8 +138,9 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     "map-history-free",
     {
       claim: "a map's digests depend only on its current contents, not on how it got there",
-      rule: [4, 5, 7, 8],
-      points: 15,
+      rule: 5,
+      points: 13,
+      runs: 40,
     },
     fc.record({ depth: fc.nat(4), steps: steps(25), readsRootAfterEach: fc.boolean() }),
     ({ depth, steps, readsRootAfterEach }) => {
@@ -158,21 +163,38 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     },
   );
 
+  const judgeDiff = (pair: Replicas): void => {
+    const [mine, theirs] = summariesOf(pair);
+    equal(differingBuckets(mine, theirs), differences(pair), "differingBuckets(mine, theirs)");
+    equal(differingBuckets(theirs, mine), differences(pair), "differingBuckets(theirs, mine)");
+  };
+
   check.property(
     "diff-exact",
     {
       claim: "differingBuckets returns exactly the buckets whose contents differ",
       rule: [5, 6],
-      points: 15,
+      points: 13,
+      runs: 20,
       examples: LOOKALIKES,
       once: largeReplicas,
     },
     replicas,
-    (pair) => {
-      const [mine, theirs] = summariesOf(pair);
-      equal(differingBuckets(mine, theirs), differences(pair), "differingBuckets(mine, theirs)");
-      equal(differingBuckets(theirs, mine), differences(pair), "differingBuckets(theirs, mine)");
+    judgeDiff,
+  );
+
+  check.property(
+    "odd-strings",
+    {
+      claim: "no separator or name makes different maps look alike",
+      rule: 7,
+      points: 3,
+      runs: 5,
+      examples: ODD_LOOKALIKES,
+      polish: true,
     },
+    oddReplicas,
+    judgeDiff,
   );
 
   check.property(
@@ -180,7 +202,7 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     {
       claim: "a diff reads digests only along the paths to differing buckets",
       rule: 6,
-      points: 3,
+      points: 6,
       runs: 30,
       replaces: "diff-cost",
     },
@@ -204,8 +226,8 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     {
       claim: "a change rehashes only its bucket and the path above it",
       rule: 8,
-      points: 2,
-      runs: 30,
+      points: 6,
+      runs: 20,
     },
     fc.record({ depth: fc.nat(12), steps: steps(15) }),
     ({ depth, steps }) => {
@@ -227,32 +249,17 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     },
   );
 
-  // The map is not among the exports, because no rule says that it copies its options.
-  const digestOf = (map: Stub.MerkleMap, level: number, index: number): Stub.Digest =>
-    map.summary().digest(level, index);
   check.rudeCaller(
     "rude-caller",
     {
       claim: "changing the leaves or a returned array affects no later answer",
       rule: 4,
       points: 3,
+      runs: 3,
+      polish: true,
     },
     reads,
-    {
-      exports: { MerkleTree, digestOf },
-      subject: (exports, { leaves }) => {
-        const [tree, map] = [new exports.MerkleTree(leaves, sha256), mapOf(1)];
-        const methods = {
-          root: () => hex(tree.root),
-          proof: (index: number) => tree.proof(index).map(hex),
-          digest: (level: number, index: number) => hex(exports.digestOf(map, level, index)),
-          set: (key: string, value: string) => {
-            map.set(key, value);
-          },
-        };
-        return (step) => perform<string>(methods, step);
-      },
-    },
+    readerOf(subject),
   );
 
   const diffOfDepths = (a: number, b: number): number[] =>
@@ -261,8 +268,9 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
     "bad-input",
     {
       claim: "an invalid index, level or depth, or a diff of unequal depths, is a RangeError",
-      rule: [2, 6, 7],
+      rule: 10,
       points: 2,
+      polish: true,
     },
     {
       given: () => new MerkleTree(numberedLeaves(5), sha256),

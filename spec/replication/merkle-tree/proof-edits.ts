@@ -1,7 +1,12 @@
 /** Ways to tamper with a valid proof. Some leave it valid: the model decides. */
-import { joined, rootFrom, sides, type Bytes, type Inclusion } from "./model.ts";
+import fc from "fast-check";
+import { equal } from "kata/harness";
+import { sha256 } from "kata/kit";
+import type * as Stub from "../../../katas/replication/merkle-tree/stub.ts";
+import { leafLists, numberedLeaves } from "./inputs.ts";
+import { type Bytes, type Inclusion, isProven, joined, rootFrom, sides } from "./model.ts";
 
-export const edits = {
+export const EDITS: Record<string, Edit> = {
   "no change": (valid) => valid,
   "a bit of the proof flipped": (valid, { which }) => ({
     ...valid,
@@ -27,9 +32,6 @@ export const edits = {
     ...valid,
     proof: [...valid.proof, which % 2 === 0 ? valid.root : new Uint8Array(32)],
   }),
-  "a short digest": (valid) => ({ ...valid, proof: valid.proof.map((each) => each.slice(0, 31)) }),
-  "a longer root": (valid) => ({ ...valid, root: joined(valid.root, Uint8Array.of(0)) }),
-  "an empty root": (valid) => ({ ...valid, root: new Uint8Array() }),
   "the index and proof of another leaf": (valid, { which, tree }) => {
     const index = which % valid.size;
     return { ...valid, index, proof: tree.proof(index) };
@@ -42,6 +44,14 @@ export const edits = {
     const proof = tree.proof(left).slice(1);
     return { ...valid, leaf: joined(a, b), index: left / 2, size: valid.size / 2, proof };
   },
+  "a short proof, and a matching root": (valid) =>
+    withMatchingRoot({ ...valid, proof: valid.proof.slice(0, -1) }),
+};
+
+export const ODD_EDITS: Record<string, Edit> = {
+  "a short digest": (valid) => ({ ...valid, proof: valid.proof.map((each) => each.slice(0, 31)) }),
+  "a longer root": (valid) => ({ ...valid, root: joined(valid.root, Uint8Array.of(0)) }),
+  "an empty root": (valid) => ({ ...valid, root: new Uint8Array() }),
   "an invalid index": (valid, { badNumber }) => ({
     ...valid,
     index: badNumber === 0.5 ? valid.index + badNumber : badNumber,
@@ -62,9 +72,44 @@ export const edits = {
     const proof = valid.proof.map((each, i) => (i === which % valid.proof.length ? digest : each));
     return withMatchingRoot({ ...valid, proof });
   },
-  "a short proof, and a matching root": (valid) =>
-    withMatchingRoot({ ...valid, proof: valid.proof.slice(0, -1) }),
-} satisfies Record<string, Edit>;
+};
+
+interface Tampering extends Omit<Choices, "tree"> {
+  readonly leaves: readonly Bytes[];
+  readonly at: number;
+  readonly edit: string;
+}
+
+export function tamperings(edits: Record<string, Edit>): fc.Arbitrary<Tampering> {
+  return fc.record({
+    leaves: fc.oneof(leafLists(1, 4), fc.integer({ min: 1, max: 20 }).map(numberedLeaves)),
+    // A negative index is most easily mistaken for leaf 0.
+    at: fc.oneof(fc.constant(0), fc.nat(19)),
+    edit: fc.constantFrom(...Object.keys(edits)),
+    which: fc.nat(300),
+    badNumber: fc.constantFrom(0.5, 0.5, -1, -1, Number.NaN, Infinity, -Infinity, 2 ** 53),
+  });
+}
+
+export function judgeTampering(
+  subject: typeof Stub,
+  { leaves, at, edit, ...choices }: Tampering,
+): void {
+  const tree = new subject.MerkleTree([...leaves], sha256);
+  const i = at % leaves.length;
+  const valid = {
+    root: tree.root,
+    leaf: leaves[i]!,
+    index: i,
+    size: leaves.length,
+    proof: tree.proof(i),
+  };
+  const edited = (EDITS[edit] ?? ODD_EDITS[edit]!)(valid, { ...choices, tree });
+  const { root, leaf, index, size, proof } = edited;
+  const what = `verifyInclusion(root, leaf, ${index}, ${size}, ${proof.length} digests) with ${edit}`;
+  const expected = isProven(edited);
+  equal(subject.verifyInclusion(root, leaf, index, size, proof, sha256), expected, what);
+}
 
 interface Choices {
   readonly which: number;
