@@ -1,99 +1,52 @@
-/** Runs script steps on a breaker. */
-import type { Player } from "kata/harness";
-import { VirtualClock } from "kata/kit";
+/** Builds the breaker that a script is played on. */
+import type { Surroundings } from "kata/harness";
 import type * as Stub from "../../../katas/resilience/circuit-breaker/stub.ts";
 
-export type Outcome = "success" | "failure" | "ignore";
-type Callback = "only logs" | "throws" | "takes a permit" | "fails a call";
-export type Settings = Omit<Stub.BreakerOptions, "clock" | "onStateChange">;
-export type Setup = Settings & { readonly callback?: Callback };
-export type Build = (options: Stub.BreakerOptions) => Stub.CircuitBreaker;
+export type Outcome = keyof Stub.Permit;
+export interface Setup extends Omit<Stub.BreakerOptions, "clock" | "onStateChange"> {
+  readonly callback?: "logs" | "reads the state" | "throws" | "takes a permit" | "fails a call";
+}
 
-/** Each `tryAcquire` is numbered, and an outcome names the permit it settles. */
-export type Step =
-  | readonly ["tryAcquire" | Outcome | "wait", number]
-  | readonly ["state" | "alter the options object" | "open another breaker"];
+class CallbackError extends Error {
+  override readonly name = "CallbackError";
+}
 
-/**
- * Each step yields its result and the new state or, with a callback, the reported changes. The
- * state is not read after a `wait`, because reading it could change it.
- */
-export const play =
-  (build: Build) =>
-  ({ callback, ...settings }: Setup): Player<Step> => {
-    const clock = new VirtualClock();
-    const changes: string[] = [];
-    let depth = 0;
-    const onStateChange = (from: Stub.BreakerState, to: Stub.BreakerState): void => {
-      // A subject that changes state again and again inside its callback must not end the run.
-      if (depth > 3) return;
-      depth += 1;
-      try {
-        changes.push(`${from} -> ${to}, ${breaker.state} inside`);
-        if (callback === "throws") throw new Error("from the callback");
-        const permit = callback === "only logs" ? null : breaker.tryAcquire();
-        if (callback === "fails a call") permit?.failure();
-      } finally {
-        depth -= 1;
-      }
-    };
-    const options = { ...settings, clock, ...(callback === undefined ? {} : { onStateChange }) };
-    const breaker = build(options);
-    const permits = new Map<number, Stub.Permit | null>();
-    const act = ([kind, value = 0]: Step): string => {
-      if (kind === "state") return breaker.state;
-      if (kind === "wait") {
-        clock.advance(value);
-        return `now ${clock.now()} ms`;
-      }
-      if (kind === "tryAcquire") {
-        const permit = breaker.tryAcquire();
-        permits.set(value, permit);
-        return permit === null ? "refused" : "granted";
-      }
-      if (kind === "alter the options object") {
-        const others = { windowSize: 1, minimumCalls: 1, openMs: 1, halfOpenCalls: 9 };
-        Object.assign(options, { ...others, failureThreshold: 1 / 16 });
-        return "done";
-      }
-      if (kind === "open another breaker") {
-        const other = build({ ...settings, clock });
-        for (let i = 0; i < settings.windowSize; i += 1) other.tryAcquire()?.failure();
-        return `that one is ${other.state}`;
-      }
-      const permit = permits.get(value);
-      permit?.[kind]();
-      return permit ? "settled" : "no permit";
-    };
-    return (step) => {
-      changes.length = 0;
-      if (callback === undefined) {
-        const result = act(step);
-        return step[0] === "wait" || step[0] === "state" ? result : `${result}, ${breaker.state}`;
-      }
-      try {
-        return [act(step), ...changes];
-      } catch (error) {
-        return [`throws ${String(error)}`, ...changes];
-      }
-    };
+export function openBreaker(
+  { CircuitBreaker }: Pick<typeof Stub, "CircuitBreaker">,
+  { callback, ...settings }: Setup,
+  { clock, log }: Surroundings,
+): object {
+  let depth = 0;
+  const onStateChange = (from: Stub.BreakerState, to: Stub.BreakerState): void => {
+    log(`${from} -> ${to}`);
+    if (callback === "throws") throw new CallbackError();
+    // A subject that changes state again and again inside its callback must not end the run.
+    if (callback === "logs" || depth > 3) return;
+    depth += 1;
+    log(`${breaker.state} inside`);
+    const permit = callback === "reads the state" ? null : breaker.tryAcquire();
+    if (callback === "fails a call") permit?.failure();
+    depth -= 1;
   };
-
-/** A number of consecutive calls with the same outcome. */
-export type Run = readonly [Outcome, number];
-
-/** Each run yields the state after it, and stops early if the breaker opens. */
-export const playRuns =
-  (build: Build) =>
-  (settings: Settings): Player<Run> => {
-    const breaker = build({ ...settings, clock: new VirtualClock() });
-    return ([outcome, count]) => {
-      for (let i = 1; i <= count; i += 1) {
+  const breaker = new CircuitBreaker({ ...settings, clock, ...(callback && { onStateChange }) });
+  const permits = new Map<string, Stub.Permit | null>();
+  return {
+    calls(outcome: Outcome, count: number): string {
+      let granted = 0;
+      for (; granted < count; granted += 1) {
         const permit = breaker.tryAcquire();
-        if (permit === null) return "refused";
+        if (permit === null) break;
         permit[outcome]();
-        if (breaker.state !== "closed") return `${breaker.state} after ${i} of ${count}`;
       }
-      return "closed";
-    };
+      return `${granted} granted, then ${breaker.state}`;
+    },
+    tryAcquire(id: string): string {
+      permits.set(id, breaker.tryAcquire());
+      return permits.get(id) === null ? "refused" : "granted";
+    },
+    settle(id: string, outcome: Outcome): void {
+      permits.get(id)?.[outcome]();
+    },
+    state: () => breaker.state,
   };
+}

@@ -1,128 +1,155 @@
-/** Generates options and scripts. */
+/** Scripts of calls for `circuit-breaker`. */
 import fc from "fast-check";
-import type { Script } from "kata/harness";
-import type { Settings, Outcome, Run, Setup, Step } from "./driver.ts";
+import { arg, call, callAt, type Script, scripts, type Step } from "kata/harness";
+import type { Outcome, Setup } from "./driver.ts";
 
-export const OPEN_MS = 10;
-const upTo2 = fc.integer({ min: 1, max: 2 });
-const outcomes = fc.constantFrom<Outcome>("success", "failure", "ignore");
-export const mostlyFailures = fc.oneof(fc.constant<Outcome>("failure"), outcomes);
+type Story = Script<Setup, Step>;
+const outcome = arg.each(["failure", "success", "ignore"]);
 
-export function settings(maxWindow: number, maxProbes: number): fc.Arbitrary<Settings> {
-  return fc
-    .record({
-      windowSize: fc.integer({ min: 1, max: maxWindow }),
-      spare: fc.oneof(fc.constant(0), fc.nat(maxWindow)),
-      sixteenths: fc.oneof(fc.constantFrom(8, 16, 4), fc.integer({ min: 1, max: 16 })),
-      halfOpenCalls: fc.integer({ min: 1, max: maxProbes }),
-    })
-    .map(({ windowSize, spare, sixteenths, halfOpenCalls }) => ({
-      windowSize,
-      minimumCalls: Math.max(1, windowSize - spare),
-      failureThreshold: sixteenths / 16,
-      openMs: OPEN_MS,
-      halfOpenCalls,
-    }));
-}
+export const mixed = scripts<Setup>({
+  setup: {
+    windowSize: [2, 1, 3, 4],
+    minimumCalls: [2, 1, 3, 4],
+    failureThreshold: [0.5, 1, 0.25, 0.75],
+    openMs: arg.oneOf([10], [1, 2 ** 32 + 5]),
+    halfOpenCalls: [2, 1, 3],
+  },
+  where: ({ minimumCalls, windowSize }) => minimumCalls <= windowSize,
+  writes: {
+    calls: [6, outcome, [1, 2, 3]],
+    tryAcquire: [3, arg.newId()],
+    settle: [5, arg.earlierId(5), outcome],
+  },
+  reads: { state: 2 },
+  gapsMs: [0, 0, 0, 1, 9, 10],
+  maxSteps: 40,
+  maxSize: 300,
+});
 
-function calls(outcome: Outcome, count: number): Step[] {
-  const call = (): Step[] => [
-    ["tryAcquire", 0],
-    [outcome, 0],
-  ];
-  return Array.from({ length: count }, call).flat();
-}
-
-/**
- * Short sequences of steps. Calls are numbered later: here an outcome names the n-th newest of the
- * unsettled ones (0, 1, 2), the n-th oldest (-1, -2), or else the one that was settled last.
- */
-const MOVES = {
-  hold: fc.constant<Step[]>([["tryAcquire", 0]]),
-  calls: fc
-    .tuple(mostlyFailures, fc.integer({ min: 1, max: 3 }))
-    .map(([outcome, count]) => calls(outcome, count)),
-  settle: fc.tuple(outcomes, fc.integer({ min: -2, max: 3 })).map((step): Step[] => [step]),
-  wait: fc.constantFrom(OPEN_MS, 1, OPEN_MS - 1, 2 * OPEN_MS).map((ms): Step[] => [["wait", ms]]),
-  outage: upTo2.map((count): Step[] => [...calls("failure", count), ["wait", OPEN_MS]]),
-  repair: upTo2.map((count) => calls("success", count)),
-  state: fc.constant<Step[]>([["state"]]),
-  outside: fc.constantFrom<Step[]>([["alter the options object"]], [["open another breaker"]]),
-};
-
-/** Weighted moves after a fixed beginning. */
-export function scripts(
-  setups: fc.Arbitrary<Setup>,
-  weights: Partial<Record<keyof typeof MOVES, number>>,
-  beginning: readonly Step[] = [],
-): fc.Arbitrary<Script<Setup, Step>> {
-  const moves = Object.entries(weights).map(([name, weight]) => {
-    return { arbitrary: MOVES[name as keyof typeof MOVES], weight };
-  });
-  return fc
-    .record({ setup: setups, moves: fc.array(fc.oneof(...moves), { maxLength: 25, size: "max" }) })
-    .map((made) => ({ setup: made.setup, steps: numbered([...beginning, ...made.moves.flat()]) }));
-}
-
-function numbered(steps: readonly Step[]): Step[] {
-  let calls = 0;
-  let settledLast = 0;
-  const unsettled: number[] = [];
-  return steps.flatMap((step): Step[] => {
-    if (step[0] === "tryAcquire") {
-      unsettled.push((calls += 1));
-      return [[step[0], calls]];
-    }
-    if (step.length === 1 || step[0] === "wait") return [step];
-    const call = unsettled.at(-1 - step[1]) ?? settledLast;
-    if (unsettled.includes(call)) unsettled.splice(unsettled.indexOf(call), 1);
-    settledLast = call;
-    return call === 0 ? [] : [[step[0], call]];
-  });
-}
-
-const hairTrigger: Settings = {
+export const SIMPLE: Setup = {
   windowSize: 1,
   minimumCalls: 1,
   failureThreshold: 1,
-  openMs: OPEN_MS,
+  openMs: 10,
   halfOpenCalls: 1,
 };
+const story = (setup: Partial<Setup>, ...steps: Step[]): Story => ({
+  setup: { ...SIMPLE, ...setup },
+  steps,
+});
+const calls = (end: Outcome, count = 1): Step => call("calls", end, count);
+const failAt = (atMs: number): Step => callAt(atMs, "calls", "failure", 1);
+const statesAt = (...timesMs: number[]): Step[] => timesMs.map((atMs) => callAt(atMs, "state"));
+const windowOf = (size: number, failureThreshold: number): Partial<Setup> => ({
+  windowSize: size,
+  minimumCalls: size,
+  failureThreshold,
+});
 
-/** A window of 600 stays one failure short of its threshold, recovers, and then reaches it. */
-export const largeWindow: Script<Settings, Run> = {
-  setup: { ...hairTrigger, windowSize: 600, minimumCalls: 600, failureThreshold: 0.5 },
-  steps: [
-    ["failure", 299],
-    ["success", 700],
-    ["failure", 300],
+const closed = mixed.only("calls").with({ gapsMs: [] });
+
+export const volumes = closed.with({
+  setup: { windowSize: [10], minimumCalls: [4, 2, 7, 10] },
+  // The fourth outcome completes the volume, and it is a success.
+  stories: [story(windowOf(4, 0.5), calls("failure", 2), calls("ignore"), calls("success", 2))],
+});
+
+export const windows = closed.with({
+  setup: { windowSize: [4, 7, 16, 40], minimumCalls: [4], failureThreshold: [0.5, 0.75, 15 / 16] },
+  writes: { calls: [1, ["success", "failure"], [1, 2, 3, 5, 9, 20]] },
+  stories: [
+    // 30/37 and 13/16 both round to 81%, but 30/37 is smaller.
+    story(windowOf(37, 13 / 16), calls("success", 7), calls("failure", 30), calls("failure")),
+    // One failure short of the threshold, a recovery, and then the threshold.
+    story(windowOf(600, 0.5), calls("failure", 299), calls("success", 700), calls("failure", 301)),
   ],
-};
+});
 
-/** After more than 32 bits of milliseconds, one caller too many asks for 300 probe slots. */
-export const manyProbes: Script<Setup, Step> = {
-  setup: { ...hairTrigger, openMs: 2 ** 32 + 5, halfOpenCalls: 300 },
-  steps: numbered([
-    ...calls("failure", 1),
-    ["wait", 2 ** 32 + 4],
-    ["state"],
-    ["wait", 1],
-    ["tryAcquire", 0],
-    ...calls("success", 300),
-    ["success", 0],
-  ]),
-};
+/** A slow call opens the breaker, and a late probe opens it again. */
+export const boundaries = fc.constantFrom(10, 1, 2 ** 32 + 5).map((openMs) => {
+  const againMs = 50 + openMs + 7;
+  return story(
+    { openMs },
+    callAt(0, "tryAcquire", "A"),
+    callAt(50, "settle", "A", "failure"),
+    ...statesAt(49 + openMs, 50 + openMs),
+    failAt(againMs),
+    ...statesAt(againMs + openMs - 1, againMs + openMs),
+  );
+});
 
-/** A permit is settled 256 outages after it was granted. */
-export const manyOutages: Script<Setup, Step> = {
-  setup: hairTrigger,
-  steps: numbered([
-    ["tryAcquire", 0],
-    ...Array.from({ length: 256 }, (): Step[] => [
-      ...calls("failure", 1),
-      ["wait", OPEN_MS],
-      ...calls("success", 1),
-    ]).flat(),
-    ["failure", 0],
-  ]),
-};
+/** A probe ends, even twice, and then one caller too many asks for the other slots. */
+export const probes = mixed.with({
+  setup: { windowSize: [1], minimumCalls: [1] },
+  stories: [2, 300].flatMap((halfOpenCalls) =>
+    outcome.usual.map((end) =>
+      story(
+        { halfOpenCalls },
+        failAt(0),
+        callAt(10, "tryAcquire", "A"),
+        call("tryAcquire", "B"),
+        call("settle", "A", end),
+        call("settle", "A", end),
+        calls("success", halfOpenCalls),
+        call("settle", "B", "success"),
+        call("state"),
+      ),
+    ),
+  ),
+});
+
+/** A permit is settled one or 256 outages later, on a breaker that is half-open or closed again. */
+export const lateResults = mixed.with({
+  stories: [1, 256].flatMap((outages) => {
+    const before = Array.from({ length: outages }, (_, i) => [
+      failAt(10 * i),
+      callAt(10 * i + 10, "calls", "success", 1),
+    ]).flat();
+    const halfOpen = [...before.slice(0, -1), callAt(10 * outages, "tryAcquire", "B")];
+    return [before, halfOpen].flatMap((steps) =>
+      outcome.usual.map((end) =>
+        story(
+          {},
+          callAt(0, "tryAcquire", "A"),
+          ...steps,
+          call("settle", "A", end),
+          calls("ignore"),
+        ),
+      ),
+    );
+  }),
+});
+
+export const logged = mixed.with({
+  setup: { callback: ["logs"] },
+  stories: [
+    story(
+      { callback: "logs" },
+      call("tryAcquire", "A"),
+      failAt(0),
+      callAt(10, "settle", "A", "success"),
+      call("state"),
+    ),
+  ],
+});
+
+const BUSY = ["reads the state", "throws", "takes a permit", "fails a call"] as const;
+export const busyCallbacks = mixed.with({
+  setup: { callback: BUSY },
+  stories: BUSY.map((callback) =>
+    story({ callback }, failAt(0), callAt(10, "tryAcquire", "A"), call("tryAcquire", "B")),
+  ),
+});
+
+/** The clock steps back right after the call that found the breaker due. */
+export const stepsBack = fc
+  .constantFrom(1, 50)
+  .map((backMs) =>
+    story(
+      {},
+      failAt(100),
+      callAt(110, "tryAcquire", "A"),
+      callAt(110 - backMs, "settle", "A", "failure"),
+      ...statesAt(119, 120),
+    ),
+  );

@@ -11,13 +11,14 @@ export class NaiveBreaker implements Stub.CircuitBreaker {
     ends: [] as (Outcome | undefined)[],
   };
   #log: Outcome[] = [];
+  #latestMs = 0;
 
   constructor(options: Stub.BreakerOptions) {
     this.#options = { ...options };
   }
 
   get state(): Stub.BreakerState {
-    const isDue = this.#options.clock.now() >= this.#period.fromMs + this.#options.openMs;
+    const isDue = this.#nowMs() >= this.#period.fromMs + this.#options.openMs;
     if (this.#period.state === "open" && isDue) this.#turn("half-open");
     return this.#period.state;
   }
@@ -50,9 +51,13 @@ export class NaiveBreaker implements Stub.CircuitBreaker {
     if (window.length >= minimumCalls && rate >= failureThreshold) this.#turn("open");
   }
 
+  #nowMs(): number {
+    return (this.#latestMs = Math.max(this.#latestMs, this.#options.clock.now()));
+  }
+
   #turn(to: Stub.BreakerState): void {
     const from = this.#period.state;
-    this.#period = { state: to, fromMs: this.#options.clock.now(), ends: [] };
+    this.#period = { state: to, fromMs: this.#nowMs(), ends: [] };
     this.#log = [];
     this.#options.onStateChange?.(from, to);
   }
