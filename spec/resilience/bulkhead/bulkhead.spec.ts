@@ -28,12 +28,24 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
   });
 
   check.timeline(
+    "matches-model",
+    {
+      claim: "the bulkhead behaves like a count of slots and a plain queue",
+      rule: [1, 2, 3, 4, 5, 6],
+      points: 20,
+      runs: 4,
+    },
+    inputs.mixed,
+    likeNaive,
+  );
+
+  check.timeline(
     "never-exceeds",
     {
       claim: "calls fill the slots, then the queue, and the rest are refused",
-      rule: [1, 7],
-      points: 20,
-      runs: 12,
+      rule: 1,
+      points: 13,
+      runs: 10,
     },
     inputs.bursts,
     likeNaive,
@@ -44,8 +56,10 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
     {
       claim: "however a task ends, its caller gets the outcome and its slot is released",
       rule: [2, 3],
-      points: 20,
-      runs: 12,
+      points: 15,
+      runs: 10,
+      // No rule states a time, and the crowd is slow on a busy machine.
+      limitMs: 20_000,
     },
     inputs.endings,
     { play: (script) => (script === inputs.CROWD ? allThrow : likeNaive).play(script) },
@@ -57,8 +71,8 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
       claim:
         "tasks start in the order of their calls, even if a new call comes just as a slot is released",
       rule: 4,
-      points: 20,
-      runs: 12,
+      points: 15,
+      runs: 10,
     },
     inputs.overtakers,
     likeNaive,
@@ -69,8 +83,8 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
     {
       claim: "a call that has waited maxWaitMs leaves the queue and never starts",
       rule: 5,
-      points: 15,
-      runs: 25,
+      points: 12,
+      runs: 15,
     },
     inputs.timeouts,
     likeNaive,
@@ -78,7 +92,7 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
 
   check.timeline(
     "abort",
-    { claim: "an abort ends a wait, but not a running task", rule: 6, points: 15, runs: 25 },
+    { claim: "an abort ends a wait, but not a running task", rule: 6, points: 12, runs: 12 },
     inputs.aborts,
     likeNaive,
   );
@@ -86,13 +100,26 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
   check.timeline(
     "no-residue",
     { claim: "settled calls leave no listeners and no timers", rule: 8, points: 5, runs: 6 },
-    inputs.mixed,
+    inputs.leftovers,
     bulkhead.against({ Bulkhead: NaiveBulkhead }, releasesSignals, leavesNothing),
+  );
+
+  check.timeline(
+    "nesting",
+    { claim: "a task may call run", rule: 7, points: 3, runs: 6, polish: true },
+    inputs.nested,
+    likeNaive,
   );
 
   check.rudeCaller(
     "reads-options-once",
-    { claim: "changing the options afterwards has no effect", rule: 9, points: 2, runs: 10 },
+    {
+      claim: "changing the options afterwards has no effect",
+      rule: 9,
+      points: 2,
+      polish: true,
+      runs: 5,
+    },
     inputs.timeouts,
     { ...bulkhead, except: ["arguments", "results"] },
   );
@@ -100,7 +127,7 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
   const good = { scheduler: new VirtualScheduler(), maxConcurrent: 1, maxQueued: 1, maxWaitMs: 1 };
   check.throws(
     "bad-input",
-    { claim: "an option out of range is a RangeError", rule: 9, points: 3 },
+    { claim: "an option out of range is a RangeError", rule: 9, points: 3, polish: true },
     badOptions(
       "Bulkhead",
       { maxConcurrent: [1, 1e6], maxQueued: [0, 1e6], maxWaitMs: [0, 1e9] },

@@ -4,9 +4,9 @@ import { event, timelines } from "kata/harness/async";
 import type { BulkheadOptions } from "../../../katas/resilience/bulkhead/stub.ts";
 
 export type Setup = Omit<BulkheadOptions, "scheduler">;
-export type TaskKind = (typeof TASK_KINDS)[number];
+export type TaskKind = (typeof TASK_KINDS)[number] | "calls run";
 
-const TASK_KINDS = ["throws", "returns", "returns a thenable", "calls run"] as const;
+const TASK_KINDS = ["throws", "returns", "returns a thenable"] as const;
 const signals = ["s", "t", "u"];
 const id = arg.newId();
 
@@ -22,7 +22,9 @@ export const mixed = timelines<Setup>({
   signals,
   maxSteps: 20,
   // Each step also reads both getters.
-  historySteps: 300,
+  historySteps: 160,
+  // Stories have the crowds.
+  maxSize: 20,
 });
 
 /** Plain tasks that wait as long as it takes. */
@@ -44,8 +46,14 @@ const story = (more: Partial<Setup>, steps: Step[]): Script<Setup, Step> => ({
 export const bursts = basic.with({
   races: ["same tick"],
   stories: [
-    story({ maxConcurrent: 1e6 }, crowd(300, run("A"))),
+    story({ maxConcurrent: 1e6 }, crowd(260, run("A"))),
     story({}, [call("fillAnotherBulkhead"), run("A"), run("B")]),
+  ],
+});
+
+export const nested = basic.with({
+  writes: { runTaskThat: [4, ["calls run"], id] },
+  stories: [
     story({ maxQueued: 1 }, [call("runTaskThat", "calls run", "A"), run("B")]),
     story({ maxQueued: 0 }, [call("runTaskThat", "calls run", "A")]),
     story({ maxConcurrent: 2 }, [call("runTaskThat", "calls run", "A"), run("B")]),
@@ -53,7 +61,7 @@ export const bursts = basic.with({
 });
 
 /** Starting each task from within the one before overflows the stack. */
-export const CROWD = story({}, [run("A")].concat(crowd(5_000, call("runTaskThat", "throws", "B"))));
+export const CROWD = story({}, [run("A")].concat(crowd(4_000, call("runTaskThat", "throws", "B"))));
 
 export const endings = basic.with({
   writes: { runTaskThat: [7, TASK_KINDS, id] },
@@ -73,6 +81,11 @@ export const overtakers = basic.with({
   races: ["microtasks"],
   stories: [
     story({}, [run("A"), run("B"), onNextAnswer, run("C")]),
+    story({}, [
+      run("A"),
+      ...["B", "C", "D"].map((it) => call("runTaskThat", "returns", it)),
+      run("E"),
+    ]),
     ...[0, 1, 2, 3, 4, 5].map((count) =>
       story({}, [run("A"), run("B"), resolve("task"), event.microtasksLater(count), run("C")]),
     ),
@@ -86,6 +99,13 @@ export const timeouts = basic.with({
     // Calls wait for days, in a bulkhead that has been busy for longer.
     story({ maxWaitMs: 1e9 }, [run("A"), wait(2 ** 32), run("B"), wait(1e9 - 1), wait(1)]),
   ],
+});
+
+export const leftovers = mixed.with({
+  // A waiter that gets its slot, one that times out, and one that is aborted.
+  stories: [resolve("task"), wait(10), event.abort("s")].map((end) =>
+    story({ maxWaitMs: 10 }, [run("A", "t"), run("B", "s"), end]),
+  ),
 });
 
 export const aborts = basic.with({

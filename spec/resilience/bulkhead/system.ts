@@ -12,8 +12,24 @@ export function openBulkhead(it: typeof Stub, setup: Setup, t: Timeline): object
   t.watch("running", () => bulkhead.running);
   t.watch("queued", () => bulkhead.queued);
 
+  let [callCount, latest] = [0, { id: "", order: 0 }];
+  /** Tasks that end at once never reach the port, so their order is checked here. */
+  const inTurn = (id: string, start: () => unknown): (() => unknown) => {
+    const order = (callCount += 1);
+    return () => {
+      const isOvertaken = setup.maxConcurrent === 1 && order < latest.order;
+      if (isOvertaken)
+        t.log(`the task of "${id}" starts after that of "${latest.id}", a later call`);
+      latest = { id, order };
+      return start();
+    };
+  };
+
   const run = (id: string, signal?: string): Promise<unknown> =>
-    bulkhead.run(() => task(id), signal === undefined ? undefined : t.signal(signal));
+    bulkhead.run(
+      inTurn(id, () => task(id)),
+      signal === undefined ? undefined : t.signal(signal),
+    );
 
   const tasks: Record<TaskKind, (id: string) => unknown> = {
     throws: (id) => {
@@ -37,7 +53,9 @@ export function openBulkhead(it: typeof Stub, setup: Setup, t: Timeline): object
   return {
     run,
     runTaskThat: (kind: TaskKind, id: string) =>
-      bulkhead.run(() => tasks[kind](id)).then((got) => (got === VALUE ? "the very value" : got)),
+      bulkhead
+        .run(inTurn(id, () => tasks[kind](id)))
+        .then((got) => (got === VALUE ? "the very value" : got)),
     fillAnotherBulkhead: () => {
       const other = new it.Bulkhead({ ...setup, scheduler });
       for (const id of ["X", "Y"]) void other.run(() => task(id));
