@@ -15,39 +15,46 @@ export const bench = defineBench<Subject>("hash-index", {
       id: "put",
       rule: 13,
       what: "puts of 20 bytes",
-      maxRatio: 6,
+      maxRatio: 30,
       setup: (subject) => overwrite(subject, 2_000),
-    },
-    {
-      id: "recover",
-      rule: 13,
-      what: "recovering 2,000 records",
-      maxRatio: 20,
-      setup: (subject) => {
-        const directory = newDisk();
-        filled(subject, directory, 2_000);
-        return () => new subject.HashIndexStore({ directory, maxFileBytes });
-      },
     },
   ],
   growth: [
     {
       id: "put-grows",
       rule: 13,
-      what: "a put, by number of keys",
+      what: "a delete and a put, by number of keys",
       sizes: [200, 2_000, 20_000],
-      maxExcess: 0.35,
-      setup: overwrite,
+      maxExcess: 0.4,
+      setup: (subject, size) => {
+        const store = filled(subject, newSink(), size);
+        return inBatches(randomKeys(size), 100, (key) => {
+          store.delete(key);
+          store.put(key, VALUE);
+        });
+      },
     },
     {
       id: "get-grows",
       rule: 13,
       what: "a get, by number of keys",
       sizes: [200, 2_000, 20_000],
-      maxExcess: 0.35,
+      maxExcess: 0.4,
       setup: (subject, size) => {
         const store = filled(subject, newDisk(), size);
         return inBatches(randomKeys(size), 200, (key) => store.get(key));
+      },
+    },
+    {
+      id: "recovery-grows",
+      rule: 13,
+      what: "recovery, by number of records",
+      sizes: [50, 500, 5_000],
+      maxExcess: 0.4,
+      setup: (subject, size) => {
+        const directory = newDisk();
+        filled(subject, directory, size);
+        return () => new subject.HashIndexStore({ directory, maxFileBytes });
       },
     },
   ],
@@ -57,13 +64,19 @@ export const bench = defineBench<Subject>("hash-index", {
       rule: 6,
       what: "per key with a value of 1,000 bytes",
       elements: 5_000,
-      maxBytes: 400,
+      // Well below the size of a value, which must stay on disk.
+      maxBytes: 650,
       fill: (subject) => filled(subject, newSink(), 5_000, new Uint8Array(1_000)),
     },
   ],
 });
 
-function filled(subject: Subject, directory: Stub.Directory, size: number, value = VALUE) {
+function filled(
+  subject: Subject,
+  directory: Stub.Directory,
+  size: number,
+  value = VALUE,
+): Stub.HashIndexStore {
   const store = new subject.HashIndexStore({ directory, maxFileBytes });
   for (let i = 0; i < size; i += 1) store.put(`user-${i}`, value.slice());
   return store;

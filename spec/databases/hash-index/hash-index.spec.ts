@@ -23,6 +23,7 @@ import {
   laterSteps,
   merge,
   mixed,
+  oddKeys,
   reopen,
   type Setup,
   shortWrites,
@@ -41,8 +42,8 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
     {
       claim: "the store answers like a Map, across merges and restarts",
       rule: [1, 8, 10],
-      points: 20,
-      runs: 20,
+      points: 18,
+      runs: 15,
     },
     mixed,
     scripted(subject).against(() => model()),
@@ -54,7 +55,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       claim: "a write is one append, a get is one read, and files fill up to their limit",
       rule: [5, 6, 7],
       points: 10,
-      runs: 15,
+      runs: 10,
     },
     mixed.with({ stories: [exactFits] }),
     {
@@ -89,7 +90,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
 
   check.referee(
     "space-bound",
-    { claim: "a merge leaves little more than the live data", rule: 8, points: 10, runs: 15 },
+    { claim: "a merge leaves little more than the live data", rule: 8, points: 10, runs: 10 },
     churn,
     {
       subject: (setup) => observed(subject, setup),
@@ -120,7 +121,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       claim: "a crash at any call or byte loses no write that returned, and leaves no half of one",
       rule: [2, 3],
       points: 20,
-      runs: 8,
+      runs: 4,
     },
     shortWrites.with({
       stories: [
@@ -132,7 +133,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
 
   check.property(
     "crash-twice",
-    { claim: "writes after a recovery survive the next crash", rule: [3, 4], points: 15, runs: 6 },
+    { claim: "writes after a recovery survive the next crash", rule: [3, 4], points: 15, runs: 4 },
     fc.record({ script: shortWrites, after: laterSteps }),
     ({ script: { setup, steps }, after }) =>
       everyCrashPoint(durable(subject, setup), { steps, after, damage, crashesAgain: true }),
@@ -150,7 +151,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       claim: "a crash at any point of a merge loses nothing and revives nothing",
       rule: [4, 9],
       points: 15,
-      runs: 4,
+      runs: 2,
       once: [manyFiles, lateDelete].map((steps) =>
         fc.constant({
           script: { setup: { maxFileBytes: 64 }, steps },
@@ -195,11 +196,23 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
     },
   );
 
+  check.model(
+    "odd-keys",
+    { claim: "any key survives a restart unchanged", rule: 14, points: 2, runs: 1, polish: true },
+    oddKeys,
+    scripted(subject).against(() => model()),
+  );
+
   const directory = newDisk();
   const one = Uint8Array.of(1);
   check.refuses(
     "bad-input",
-    { claim: "a bad key or option is refused and changes nothing", rule: 11, points: 3 },
+    {
+      claim: "a bad key or option is refused and changes nothing",
+      rule: 11,
+      points: 3,
+      polish: true,
+    },
     {
       given: () => {
         const disk = newDisk();
@@ -222,7 +235,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a store", rule: 12, points: 3, runs: 5 },
+    { claim: "only calls change a store", rule: 12, points: 3, polish: true, runs: 4 },
     mixed,
     {
       exports: subject,

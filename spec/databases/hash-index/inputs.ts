@@ -11,10 +11,7 @@ export const merge = call("merge");
 const SHORT_VALUES = ["1", "22", "333", "", "\0".repeat(14), "\xff\n\0\xc3"];
 /** Two of these never share a small file, and the last ones do not even fit alone. */
 const LONG_VALUES = [30, 45, 57, 90, 140].map((length) => "x".repeat(length));
-const key = arg.key(
-  ["a", "b", "c"],
-  ["", "A", "é", "e\u0301", "\ufeffa", "😀", "__proto__", "\0\n"],
-);
+const key = arg.key(["a", "b", "c"], ["", "A", "é", "😀", "\0\n"]);
 
 export const mixed = scripts<Setup>({
   setup: { maxFileBytes: [64, 65, 100, 512] },
@@ -26,7 +23,10 @@ export const mixed = scripts<Setup>({
   },
   reads: { get: [10, key], keys: [1], size: 1 },
   maxSteps: 40,
-  maxSize: 12_000,
+  maxSize: 10_500,
+  historySteps: 500,
+  // The sequences with restarts go deeper.
+  depth: 3,
 });
 
 /** Whatever the format, some pair of these records fills a file exactly. */
@@ -36,6 +36,17 @@ export const exactFits = {
     [100, 0, length].map((bytes) => call("put", "a", "x".repeat(bytes))),
   ).flat(),
 };
+
+export const oddKeys = mixed.with({
+  stories: [["\ufeffa"], ["__proto__", "constructor"], ["é", "e\u0301"]].map((keys) => {
+    const look = [call("keys"), ...keys.map((it) => call("get", it))];
+    const puts = keys.map((it, i) => call("put", it, `${i}`));
+    return {
+      setup: { maxFileBytes: 64 },
+      steps: [...look, ...puts, reopen, ...look, merge, ...look],
+    };
+  }),
+});
 
 const writes = mixed.only("put", "delete", "reopen", "merge");
 
