@@ -1,20 +1,20 @@
 /** Inputs for `ip-hash`: addresses, their spellings, malformed text and pools of backends. */
 import fc from "fast-check";
-import { call, names, type Call, type Script } from "kata/harness";
+import { backendLists } from "../pools/backend-ids.ts";
 
 /** Eight groups of 16 bits; IPv4 is mapped into IPv6. */
 export type Address = readonly number[];
 
 const mapped = (high: number, low: number): Address => [0, 0, 0, 0, 0, 0xffff, high, low];
+const isMapped = (address: Address): boolean => address.slice(0, 6).join() === "0,0,0,0,0,65535";
 const group = fc.oneof(
   { arbitrary: fc.constant(0), weight: 3 },
   fc.constantFrom(1, 0xa, 0xff, 0x100, 0xffff),
   fc.integer({ min: 0, max: 0xffff }),
 );
-const addresses: fc.Arbitrary<Address> = fc.oneof(
-  fc.tuple(group, group).map(([high, low]) => mapped(high, low)),
-  fc.array(group, { minLength: 8, maxLength: 8 }),
-);
+const ipv4 = fc.tuple(group, group).map(([high, low]) => mapped(high, low));
+const ipv6 = fc.array(group, { minLength: 8, maxLength: 8 }).filter((it) => !isMapped(it));
+const addresses: fc.Arbitrary<Address> = fc.oneof(ipv4, ipv6);
 
 /** How an address is written. */
 const styles = fc.record({
@@ -28,8 +28,25 @@ const styles = fc.record({
   gapLength: fc.integer({ min: 1, max: 8 }),
 });
 type Style = typeof styles extends fc.Arbitrary<infer T> ? T : never;
+const PLAIN: Style = {
+  asIpv4: true,
+  dottedEnd: false,
+  upperCase: false,
+  digits: [],
+  gapAt: 8,
+  gapLength: 8,
+};
 
-/** Two spellings of one address. */
+/** Spellings that logs and sockets produce: only `::ffff:` has a dotted tail, and it always has one. */
+export const usualSpellings: fc.Arbitrary<{ one: string; other: string }> = fc.oneof(
+  ipv4.map((address) => spell(address, PLAIN)).map((one) => ({ one, other: `::ffff:${one}` })),
+  fc.tuple(ipv6, styles).map(([address, style]) => ({
+    one: spell(address, PLAIN),
+    other: spell(address, { ...style, dottedEnd: false }),
+  })),
+);
+
+/** Any two spellings of one address. */
 export const spellings: fc.Arbitrary<{ one: string; other: string }> = fc
   .tuple(addresses, styles, styles)
   .map(([address, one, other]) => ({ one: spell(address, one), other: spell(address, other) }));
@@ -37,10 +54,9 @@ export const spellings: fc.Arbitrary<{ one: string; other: string }> = fc
 function spell(address: Address, style: Style): string {
   const [high, low] = [address[6]!, address[7]!];
   const dotted = [high >> 8, high & 255, low >> 8, low & 255].join(".");
-  const isMapped = address.slice(0, 5).every((each) => each === 0) && address[5] === 0xffff;
-  if (isMapped && style.asIpv4) return dotted;
+  if (isMapped(address) && style.asIpv4) return dotted;
   const parts = address.map((each, i) => {
-    const digits = each.toString(16).padStart(style.digits[i]!, "0");
+    const digits = each.toString(16).padStart(style.digits[i] ?? 1, "0");
     return style.upperCase ? digits.toUpperCase() : digits;
   });
   const count = style.dottedEnd ? 6 : 8;
@@ -50,16 +66,6 @@ function spell(address: Address, style: Style): string {
   if (end <= style.gapAt) return parts.join(":");
   return `${parts.slice(0, style.gapAt).join(":")}::${parts.slice(end).join(":")}`;
 }
-
-/** Addresses in one spelling each. */
-export const clients: fc.Arbitrary<string[]> = fc.array(
-  addresses.map((address) => {
-    const digits = address.map(() => 1);
-    const style = { asIpv4: true, dottedEnd: false, upperCase: false, gapAt: 8, gapLength: 1 };
-    return spell(address, { ...style, digits });
-  }),
-  { minLength: 1, maxLength: 60, size: "max" },
-);
 
 const range = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
 /** 20,000 distinct addresses in realistic patterns: runs, strides, shared prefixes and suffixes. */
@@ -73,6 +79,13 @@ export const CORPUS: readonly string[] = [
   ...range(1_500).map((i) => `2001:db8:${(i + 1).toString(16)}::ffff:a00:1`),
   ...range(1_500).map((i) => `::${(i + 1).toString(16)}:a00:1`),
 ];
+
+const EXTREMES = ["0.0.0.0", "255.255.255.255", "::", "ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff"];
+
+export const clients: fc.Arbitrary<string[]> = fc.array(
+  fc.nat(CORPUS.length - 1).map((i) => EXTREMES[i % 50] ?? CORPUS[i]!),
+  { minLength: 1, maxLength: 30, size: "max" },
+);
 
 /** What is not an address (rule 3). */
 export const MALFORMED: readonly string[] = [
@@ -93,46 +106,30 @@ export const MALFORMED: readonly string[] = [
 ];
 
 /** Backends, and the outages and recoveries that precede the first pick. */
-export const pools: fc.Arbitrary<Pool> = fc.record({
-  // Distinct IDs that `localeCompare` considers equal.
-  ids: fc.oneof(
-    { arbitrary: names(1, 6), weight: 9 },
-    { arbitrary: fc.constant<string[]>(["e\u0301", "b", "\u00e9"]), weight: 1 },
-    // These have the same hash.
-    { arbitrary: fc.constant<string[]>(["\ud800", "\ufffd"]), weight: 1 },
-  ),
-  toggles: fc.array(fc.record({ who: fc.nat({ max: 5 }), up: fc.boolean() }), { maxLength: 10 }),
-});
-
 export interface Pool {
-  readonly ids: string[];
+  readonly ids: readonly string[];
   readonly toggles: readonly { who: number; up: boolean }[];
 }
 
-/** Calls to `setUp`, some with an unknown ID. */
-export const outages: fc.Arbitrary<Script<string[], Call<"setUp">>> = fc
-  .record({
-    ids: names(1, 3),
-    moves: fc.array(fc.tuple(fc.nat({ max: 3 }), fc.boolean()), { maxLength: 15 }),
-  })
-  .map(({ ids, moves }) => ({
-    setup: ids,
-    steps: moves.map(([who, up]) => call("setUp", ids[who] ?? "not configured", up)),
-  }));
+export const pools: fc.Arbitrary<Pool> = fc.record({
+  ids: backendLists(1, 6),
+  toggles: fc.array(fc.record({ who: fc.nat({ max: 5 }), up: fc.boolean() }), { maxLength: 10 }),
+});
+
+export const ODD_LISTS: readonly (readonly string[])[] = [
+  ["__proto__", "constructor", "a:b"],
+  // Distinct IDs that `localeCompare` considers equal.
+  ["e\u0301", "b", "\u00e9"],
+  // These have the same hash.
+  ["\ud800", "\ufffd"],
+];
 
 /** `::` at every position and length, with and without a dotted tail, next to the full spelling. */
 export const EVERY_GAP: readonly { one: string; other: string }[] = range(8).flatMap((gapAt) =>
   range(8 - gapAt).flatMap((extra) => {
     const address = range(8).map((i) => (i >= gapAt && i <= gapAt + extra ? 0 : i + 1));
-    const style = {
-      asIpv4: false,
-      upperCase: false,
-      digits: address.map(() => 1),
-      gapAt,
-      gapLength: 8,
-    };
     return [false, true].map((dottedEnd) => ({
-      one: spell(address, { ...style, dottedEnd }),
+      one: spell(address, { ...PLAIN, gapAt, dottedEnd }),
       other: address.join(":"),
     }));
   }),

@@ -1,95 +1,118 @@
-/** Judges `ip-hash`. Rules are those of katas/load-balancing/ip-hash/README.md. */
+/** Judges `ip-hash` by the rules in katas/load-balancing/ip-hash/README.md. */
 import fc from "fast-check";
 import {
+  arg,
   call,
   construct,
   defineSpec,
   equal,
-  holds,
-  perform,
+  fail,
+  scripts,
   stringify,
+  system,
   within,
 } from "kata/harness";
-import { hash32 } from "kata/kit";
+import { hash32, type Hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/load-balancing/ip-hash/stub.ts";
+import { backendId, numberedIds } from "../pools/backend-ids.ts";
+import { judgePicks, unlessAmong } from "../pools/picks.ts";
 import {
   clients,
   CORPUS,
   EVERY_GAP,
   MALFORMED,
-  outages,
+  ODD_LISTS,
   pools,
   spellings,
+  usualSpellings,
   type Pool,
 } from "./inputs.ts";
 
 const EIGHT = Array.from({ length: 8 }, (_, i) => `backend-${i + 1}`);
+const FIFTY = numberedIds(50);
+const FEW_CLIENTS = CORPUS.slice(0, 20);
+
+interface Setup {
+  readonly backends: readonly string[];
+  readonly hash: keyof typeof HASHES;
+}
+const HASHES = {
+  usual: hash32,
+  "often 0 or 2^32 - 1": (text, seed) =>
+    [0, 2 ** 32 - 1][hash32(text, seed + 1) % 4] ?? hash32(text, seed),
+} satisfies Record<string, Hash32>;
+
+const outages = scripts<Setup>({
+  setup: { backends: [["a", "b"], ["a"], ["c", "a", "b"]], hash: ["usual", "often 0 or 2^32 - 1"] },
+  writes: { setUp: [1, backendId(3), arg.each([false, true])] },
+  reads: { pick: [1, FEW_CLIENTS] },
+  // No call adds a backend.
+  maxSize: 1,
+});
 
 defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
-  const build = (backends: readonly string[]): Stub.IpHash =>
-    new IpHash({ backends, hash: hash32 });
+  const build = (backends: readonly string[], down: readonly string[] = []): Stub.IpHash => {
+    const built = new IpHash({ backends: [...backends], hash: hash32 });
+    for (const id of down) built.setUp(id, false);
+    return built;
+  };
   /** A balancer with that history, and the backends that are up after it. */
-  const prepare = ({ ids, toggles }: Pool) => {
-    const balancer = build(ids);
-    const up = new Set(ids);
-    for (const { who, up: isUp } of toggles) {
-      const id = ids[who % ids.length]!;
-      balancer.setUp(id, isUp);
-      if (isUp) up.add(id);
-      else up.delete(id);
-    }
-    return { balancer, up };
+  const prepare = ({ ids, toggles }: Pool): { built: Stub.IpHash; up: string[] } => {
+    const built = build(ids);
+    const changes = toggles.map(({ who, up }) => [ids[who % ids.length]!, up] as const);
+    for (const [id, up] of changes) built.setUp(id, up);
+    return { built, up: ids.filter((id) => new Map(changes).get(id) !== false) };
   };
-  const checkIsUp = (id: string | undefined, up: ReadonlySet<string>, client: string): void => {
-    const expected = up.size === 0 ? "undefined" : `one of ${stringify([...up])}, which are up`;
-    const fits = up.size === 0 ? id === undefined : up.has(id as string);
-    holds(fits, `pick(${stringify(client)})`, expected, stringify(id));
-  };
+  const pickAll = (built: Stub.IpHash, from: readonly string[], up: readonly string[]): unknown[] =>
+    from.map((client) => {
+      const picked = built.pick(client);
+      const expected = unlessAmong(up, picked);
+      if (expected !== undefined) fail(`pick("${client}")`, expected, stringify(picked));
+      return picked;
+    });
 
+  const checkStable = ({ pool, from }: { pool: Pool; from: readonly string[] }): void => {
+    const { built, up } = prepare(pool);
+    const reversed = pool.ids.toReversed();
+    const twin = build(
+      reversed,
+      pool.ids.filter((id) => !up.includes(id)),
+    );
+    const first = pickAll(built, from, up);
+    // In reverse, so each pick has a different history.
+    for (const [i, client] of [...from.entries()].reverse()) {
+      equal(built.pick(client), first[i], `pick("${client}"), asked again after others`);
+      equal(twin.pick(client), first[i], `pick("${client}") of a balancer with the reversed list`);
+    }
+  };
+  const lastOneUp = { ids: FIFTY, toggles: FIFTY.slice(1).map((_, who) => ({ who, up: false })) };
   check.property(
     "same-client-same-backend",
     {
       claim: "a client gets the same live backend, whatever the list order or earlier calls",
       rule: [1, 4],
       points: 20,
+      runs: 40,
+      once: [fc.constant({ pool: lastOneUp, from: FEW_CLIENTS })],
     },
-    fc.record({ pool: pools, clients }).chain(({ pool, clients }) =>
-      fc.record({
-        pool: fc.constant(pool),
-        clients: fc.constant(clients),
-        shuffled: fc.shuffledSubarray(pool.ids, { minLength: pool.ids.length }),
-      }),
-    ),
-    ({ pool, clients, shuffled }) => {
-      const { balancer, up } = prepare(pool);
-      const twin = build(shuffled);
-      for (const id of pool.ids) if (!up.has(id)) twin.setUp(id, false);
-      const first = clients.map((client) => balancer.pick(client));
-      clients.forEach((client, i) => checkIsUp(first[i], up, client));
-      // In reverse, so each pick has a different history.
-      for (const i of [...clients.keys()].reverse()) {
-        const what = `pick(${stringify(clients[i])})`;
-        equal(balancer.pick(clients[i]!), first[i], `${what}, asked again after others`);
-        const state = `built as ${stringify(shuffled)} with ${stringify([...up])} up`;
-        equal(twin.pick(clients[i]!), first[i], `${what} of another balancer, ${state}`);
-      }
-    },
+    fc.record({ pool: pools, from: clients }),
+    checkStable,
   );
 
+  const checkSameClient = ({ one, other }: { one: string; other: string }): void => {
+    const built = build(FIFTY);
+    equal(built.pick(other), built.pick(one), `pick("${other}"), against pick("${one}")`);
+  };
   check.property(
     "spelling-does-not-matter",
     {
-      claim: "all spellings of an address go to the same backend",
+      claim: "the usual spellings of an address go to the same backend",
       rule: 2,
-      points: 20,
-      examples: EVERY_GAP,
+      points: 12,
+      runs: 40,
     },
-    spellings,
-    ({ one, other }) => {
-      const balancer = build(Array.from({ length: 50 }, (_, i) => `backend-${i}`));
-      const what = `pick(${stringify(one)}), against pick(${stringify(other)}), which is the same address`;
-      equal(balancer.pick(one), balancer.pick(other), what);
-    },
+    usualSpellings,
+    checkSameClient,
   );
 
   check.property(
@@ -98,50 +121,40 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
       claim: "an outage moves only that backend's clients, and recovery brings them back",
       rule: [4, 5],
       points: 25,
+      runs: 40,
     },
-    fc.record({ pool: pools, clients }),
-    ({ pool, clients }) => {
-      const { balancer, up } = prepare(pool);
-      const pickAll = () => clients.map((client) => balancer.pick(client));
-      const before = pickAll();
+    fc.record({ pool: pools, from: clients }),
+    ({ pool, from }) => {
+      const { built, up } = prepare(pool);
+      const before = pickAll(built, from, up);
       for (const id of up) {
-        const rest = new Set([...up].filter((other) => other !== id));
-        balancer.setUp(id, false);
-        const during = pickAll();
-        clients.forEach((client, i) => {
-          checkIsUp(during[i], rest, client);
-          if (before[i] === id) return;
-          const what = `pick(${stringify(client)}) while ${stringify(id)} is down, which was not its backend`;
-          equal(during[i], before[i], what);
-        });
-        balancer.setUp(id, true);
-        const after = pickAll();
-        clients.forEach((client, i) => {
-          equal(
-            after[i],
-            before[i],
-            `pick(${stringify(client)}) when ${stringify(id)} is up again`,
-          );
-        });
+        built.setUp(id, false);
+        const during = pickAll(
+          built,
+          from,
+          up.filter((other) => other !== id),
+        );
+        built.setUp(id, true);
+        for (const [i, client] of from.entries()) {
+          if (before[i] !== id)
+            equal(during[i], before[i], `pick("${client}") while "${id}" is down`);
+          equal(built.pick(client), before[i], `pick("${client}") when "${id}" is up again`);
+        }
       }
     },
   );
 
-  let homes: (string | undefined)[] | undefined;
+  let homes: unknown[] | undefined;
   /** The clients that go to a backend while all eight are up. */
   const clientsOf = (id: string): string[] => {
-    const balancer = build(EIGHT);
-    const picked = (homes ??= CORPUS.map((client) => balancer.pick(client)));
+    const picked = (homes ??= pickAll(build(EIGHT), CORPUS, EIGHT));
     return CORPUS.filter((_, i) => picked[i] === id);
   };
-
-  const counts = (balancer: Stub.IpHash, from: readonly string[]): Map<string, number> => {
-    const all = new Map<string, number>();
-    for (const client of from) {
-      const id = balancer.pick(client)!;
-      all.set(id, (all.get(id) ?? 0) + 1);
-    }
-    return all;
+  /** For each backend that stays up, how many clients it takes over. */
+  const inherited = (down: readonly string[]): [string, number][] => {
+    const up = EIGHT.filter((id) => !down.includes(id));
+    const picked = pickAll(build(EIGHT, down), down.flatMap(clientsOf), up);
+    return up.map((id) => [id, picked.filter((each) => each === id).length]);
   };
 
   // At least 8 standard deviations for a uniform hash: false alarm < 1e-13. The corpus is fixed, so
@@ -156,14 +169,10 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
     },
     [[], ["backend-3"], ["backend-1", "backend-6", "backend-8"]],
     (down) => {
-      const balancer = build(EIGHT);
-      for (const id of down) balancer.setUp(id, false);
       const share = CORPUS.length / (EIGHT.length - down.length);
-      // By rule 5, only displaced clients need another pick.
-      const gained = counts(balancer, down.flatMap(clientsOf));
-      for (const id of EIGHT.filter((each) => !down.includes(each))) {
+      for (const [id, gained] of inherited(down)) {
         const what = `clients of ${id}, of ${CORPUS.length} and with ${stringify(down)} down`;
-        within(clientsOf(id).length + (gained.get(id) ?? 0), 0.85 * share, 1.15 * share, what);
+        within(clientsOf(id).length + gained, 0.85 * share, 1.15 * share, what);
       }
     },
   );
@@ -178,64 +187,76 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
     },
     EIGHT,
     (lost) => {
-      const balancer = build(EIGHT);
-      const displaced = clientsOf(lost);
-      balancer.setUp(lost, false);
-      const share = displaced.length / (EIGHT.length - 1);
-      for (const [id, clients] of counts(balancer, displaced)) {
-        const what = `clients that ${id} takes over from ${lost}, of ${displaced.length}`;
-        within(clients, 0, 1.5 * share, what);
+      const displaced = clientsOf(lost).length;
+      for (const [id, gained] of inherited([lost])) {
+        const what = `clients that ${id} takes over from ${lost}, of ${displaced}`;
+        within(gained, 0, (1.5 * displaced) / (EIGHT.length - 1), what);
       }
     },
   );
 
-  check.model(
+  const balancer = system(
+    { IpHash },
+    (it, { backends, hash }: Setup) =>
+      new it.IpHash({ backends: [...backends], hash: HASHES[hash] }),
+  );
+  check.referee(
     "up-and-down",
     {
       claim: "setUp reports whether it changed anything, and pick succeeds while any backend is up",
       rule: 4,
-      points: 5,
+      points: 6,
+      runs: 40,
     },
     outages,
+    balancer.refereedBy(({ backends }) => {
+      const isUp = new Map(backends.map((id) => [id, true]));
+      return (step, answer) => {
+        const [id, up] = step.args as [string, boolean];
+        judgePicks(step, answer, (picked) =>
+          unlessAmong(
+            backends.filter((it) => isUp.get(it)),
+            picked,
+          ),
+        );
+        if (step.method === "setUp") equal(answer, isUp.get(id) === !up, "");
+        if (isUp.has(id)) isUp.set(id, up);
+      };
+    }),
+  );
+
+  check.property(
+    "rare-spellings",
     {
-      subject: (ids) => {
-        const balancer = build(ids);
-        return (step) => {
-          const answer = perform(balancer, step);
-          return { answer, isAnyUp: balancer.pick("192.0.2.1") !== undefined };
-        };
-      },
-      model: (ids) => {
-        const up = new Map(ids.map((id) => [id, true]));
-        return ({ args }) => {
-          const [id, isUp] = args as [string, boolean];
-          const answer = up.has(id) && up.get(id) !== isUp;
-          if (up.has(id)) up.set(id, isUp);
-          return { answer, isAnyUp: [...up.values()].includes(true) };
-        };
-      },
+      claim: "every valid spelling of an address goes to the same backend",
+      rule: 3,
+      points: 4,
+      runs: 40,
+      examples: EVERY_GAP,
+      polish: true,
     },
+    spellings,
+    checkSameClient,
+  );
+
+  check.vector(
+    "odd-ids",
+    { claim: "an ID may contain any characters", rule: 7, points: 2, polish: true },
+    ODD_LISTS,
+    (ids) => checkStable({ pool: { ids, toggles: [] }, from: FEW_CLIENTS }),
   );
 
   check.rudeCaller(
     "rude-caller",
     {
       claim: "a balancer is not affected by other balancers or by later changes to its list",
-      rule: 1,
+      rule: [1, 7],
       points: 2,
+      runs: 15,
+      polish: true,
     },
     outages,
-    {
-      exports: { IpHash },
-      subject: (exports, ids) => {
-        const balancer = new exports.IpHash({ backends: [...ids], hash: hash32 });
-        return (step) => ({
-          changed: perform(balancer, step),
-          nextPick: balancer.pick("192.0.2.1"),
-        });
-      },
-      except: ["arguments", "results"],
-    },
+    { ...balancer, except: ["arguments", "results"] },
   );
 
   const badPicks = MALFORMED.map((text) => call("pick", text));
@@ -244,14 +265,12 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
     {
       claim: "bad lists and malformed addresses are refused, even with all backends down",
       rule: [3, 7],
-      points: 3,
+      points: 4,
       replaces: "malformed-is-rejected",
+      polish: true,
     },
     { given: () => build(["a"]), TypeError: badPicks },
-    {
-      given: () => prepare({ ids: ["a"], toggles: [{ who: 0, up: false }] }).balancer,
-      TypeError: badPicks,
-    },
+    { given: () => build(["a"], ["a"]), TypeError: badPicks },
     {
       given: () => ({ IpHash }),
       TypeError: [[], [""], ["a", ""], ["a", "a"], ["a", "b", "a"]].map((backends) =>
