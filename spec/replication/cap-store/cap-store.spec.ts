@@ -1,4 +1,5 @@
 /** Grades cap-store on what clients see in each mode: in a partition, without one, and after it. */
+import fc from "fast-check";
 import { afterPause, defineSpec, quietAfter, type Run } from "kata/harness";
 import type * as Stub from "../../../katas/replication/cap-store/stub.ts";
 import { CLIENT_TIMEOUT_MS, GOSSIP_MS, optionsOf, type StoreScenario } from "./cluster.ts";
@@ -112,7 +113,7 @@ defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
     {
       claim: "after a partition, every PA node's own copy ends at the highest version",
       rule: [1, 6, 7, 9],
-      points: 17,
+      points: 14,
       runs: 15,
       stories: inputs.hardHealing,
     },
@@ -137,5 +138,19 @@ defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
     },
     inputs.idling(["PA/EL", "PA/EC"]),
     { ...judgedBy(), invariants: [quietAfter(inputs.IDLE_MS, GOSSIP_MS)] },
+  );
+
+  check.simulation(
+    "odd-keys",
+    {
+      claim: "a key may contain any characters",
+      rule: 11,
+      points: 3,
+      runs: 1,
+      stories: inputs.oddKeys,
+      polish: true,
+    },
+    fc.constant<StoreScenario>(inputs.oddKeys[0]!),
+    judgedBy(finalGetsAgree, neverGoesBack),
   );
 });

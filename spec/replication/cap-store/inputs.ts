@@ -93,6 +93,7 @@ export const rareRaces = [
   ...[107, 112].map(stories.splitDuringPut),
   stories.staleNeighbor,
   stories.straggler,
+  stories.putsThenGets(["x", "", "0", "é"]),
 ];
 
 export const splitPc = split("PC/EC");
@@ -150,12 +151,19 @@ export const hardHealing = [
     stories.bothSidesWrite(mode, 2),
     stories.writerDies(mode, 3),
     stories.writerDies(mode, 5),
-    stories.backlog(mode, ["x", "__proto__", "boot", "", "a b", "a:b", "data x"]),
+    stories.backlog(mode, ["x", "", "0", "é"]),
   ]),
   stories.backlog(
     "PA/EC",
     Array.from({ length: 300 }, (_, i) => `k${i}`),
   ),
+];
+
+/** Names that objects inherit, that a node may use in its own storage, or that contain a separator. */
+const ODD_KEYS = ["x", "__proto__", "constructor", "boot", "a b", "a:b", "data x"];
+export const oddKeys = [
+  stories.putsThenGets(ODD_KEYS),
+  ...PA.map((mode) => stories.backlog(mode, ODD_KEYS)),
 ];
 
 /** From here on, the scenarios of `idling` have nothing left to do. */

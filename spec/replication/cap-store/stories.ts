@@ -135,12 +135,25 @@ export function writerDies(mode: Mode, nodes: number): Story {
   return withIsolatedGets(dies, 1_000);
 }
 
+/** The first value is the empty string. */
+const putsOf = (keys: readonly string[]): Request[] =>
+  keys.map((key, i) => put(i === 0 ? "" : `v${i}`, key));
+
+export const putsThenGets = (keys: readonly string[]): Story =>
+  story("PC/EC")
+    .requests(10, "n0", putsOf(keys))
+    .crash("all", { at: 100, forMs: 10 })
+    .requests(
+      200,
+      "all",
+      keys.map((key) => get(key)),
+    );
+
 /** Many requests are open at once on a node that is cut off, and then restarts. */
 export function backlog(mode: Mode, keys: readonly string[]): Story {
-  const puts = keys.map((key, i) => put(i === 0 ? "" : `v${i}`, key));
   const restarts = story(mode)
     .partition("n0", { forMs: 600 })
-    .requests(10, "n0", puts)
+    .requests(10, "n0", putsOf(keys))
     .crash("n0", { at: 500, forMs: 50 });
   return withIsolatedGets(restarts, 600);
 }
