@@ -1,18 +1,6 @@
 /** The rules, as checks on a simulated run. */
-import {
-  equal,
-  type Invariant,
-  type Run,
-  type Scenario,
-  type TraceEvent,
-  type World,
-} from "kata/harness";
-import type {
-  Answer,
-  Options,
-  Output,
-  Request,
-} from "../../../katas/consensus/leader-election/stub.ts";
+import type { Invariant, TraceEvent, World } from "kata/harness";
+import type { Answer, Options, Output } from "../../../katas/consensus/leader-election/stub.ts";
 
 export const options: Options = { maxDelay: 40, heartbeatEvery: 100 };
 
@@ -81,12 +69,13 @@ export const staysSilent: Invariant = {
 };
 
 export const neverLower: Invariant = {
-  name: "nobody follows a node with a lower id",
+  name: "an output names a node, and never a lower one",
   on: ["emit"],
   start:
     () =>
-    ({ node, data }) => {
+    ({ node, data }, { nodeIds }) => {
       const { leader } = data as Output;
+      if (!nodeIds.includes(leader)) return `${node} emits leader ${leader}, which is no node`;
       return leader < node ? `${node} follows ${leader}, which is lower` : undefined;
     },
 };
@@ -189,14 +178,19 @@ class Tally {
   }
 }
 
-/** Only a crash or the end of the run may leave a request unanswered. */
-export function answersAtOnce<Setup>(
-  { history }: Run,
-  { healAt, settle }: Scenario<Request, Setup>,
-): void {
-  const lastMs = healAt + settle - 2 * options.maxDelay;
-  for (const { node, status, calledAt, reason } of history) {
-    if (calledAt < healAt || calledAt >= lastMs || status === "fail") continue;
-    equal(reason ?? status, "ok", `the result of the request to ${node} at ${calledAt} ms`);
-  }
-}
+export const answersAtOnce: Invariant = {
+  name: "a node that stays up replies in the millisecond in which it is asked",
+  on: ["request", "reply", "crash", "send", "timer", "give-up"],
+  start: () => {
+    const open = new Map<string | undefined, { node: string; at: number }>();
+    return ({ kind, node, note: ticket, at }) => {
+      for (const [name, asked] of open) {
+        if (at > asked.at) return `${asked.node} has not answered the request of ${asked.at} ms`;
+        if (kind === "crash" && asked.node === node) open.delete(name);
+      }
+      if (kind === "request") open.set(ticket, { node, at });
+      if (kind === "reply") open.delete(ticket);
+      return undefined;
+    };
+  },
+};

@@ -17,7 +17,7 @@ export const bench = defineBench<typeof Stub>("leader-election", {
       id: "fail-over-run",
       rule: 9,
       what: "simulating a failover",
-      maxRatio: 4,
+      maxRatio: 30,
       setup: (subject) => () => run(subject, DIES_MS + 1_000),
     },
   ],

@@ -93,7 +93,7 @@ defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
       stories: stories.questions,
     },
     inputs.requestsDuringCrashes,
-    { createNode, options, invariants: [answersAgree], live: answersAtOnce },
+    { createNode, options, invariants: [answersAgree, answersAtOnce] },
   );
 
   check.simulation(
