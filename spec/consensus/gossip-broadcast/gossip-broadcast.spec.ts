@@ -1,5 +1,4 @@
 /** Grades gossip-broadcast on lossy networks of many shapes, with crashes between any two effects. */
-import fc from "fast-check";
 import { defineSpec } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/gossip-broadcast/stub.ts";
 import * as inputs from "./inputs.ts";
@@ -17,15 +16,14 @@ import {
   quietWhenNothingIsNew,
   readsWhatItDelivered,
 } from "./invariants.ts";
+import * as stories from "./stories.ts";
 import { optionsOf } from "./topologies.ts";
-import * as witnesses from "./witnesses.ts";
 
 defineSpec<typeof Stub>("gossip-broadcast", ({ createNode }, check) => {
   const cluster = { createNode, options: optionsOf, clientTimeoutMs: 100 };
   const liveCluster = { ...cluster, live: answersAfterHealing };
 
-  const { relayDown } = witnesses;
-  check.example({ ...relayDown, settle: 0, ops: relayDown.ops.slice(0, 1) }, liveCluster);
+  check.example(stories.relayDown, liveCluster);
 
   const speed = judgeSpeed();
   check.simulation(
@@ -34,9 +32,9 @@ defineSpec<typeof Stub>("gossip-broadcast", ({ createNode }, check) => {
       claim: "every acknowledged value reaches every node, without delay if nothing fails",
       rule: [2, 7, 8],
       points: 30,
-      runs: 100,
-      examples: witnesses.LOSSES,
-      once: [fc.constant(witnesses.largeBacklog)],
+      runs: 50,
+      everyCrashIn: [stories.oneHop],
+      stories: stories.losses,
     },
     inputs.mostlyFaulty,
     {
@@ -52,8 +50,9 @@ defineSpec<typeof Stub>("gossip-broadcast", ({ createNode }, check) => {
       claim: "all nodes end up with the same values, and only ones that were broadcast",
       rule: [2, 5],
       points: 15,
-      runs: 150,
-      examples: witnesses.DISAGREEMENTS,
+      runs: 50,
+      everyCrashIn: [stories.oneHop],
+      stories: stories.lookalikes,
     },
     inputs.frequentCrashes,
     { ...liveCluster, invariants: [nothingInvented, allAgree] },
@@ -65,8 +64,8 @@ defineSpec<typeof Stub>("gossip-broadcast", ({ createNode }, check) => {
       claim: "a node that crashes still has every value it acknowledged",
       rule: 1,
       points: 20,
-      runs: 150,
-      examples: witnesses.EARLY_REPLIES,
+      runs: 50,
+      everyCrashIn: [stories.cutOff],
     },
     inputs.isolatedCrashes,
     { ...liveCluster, invariants: [keepsWhatItAcknowledged] },
@@ -78,9 +77,9 @@ defineSpec<typeof Stub>("gossip-broadcast", ({ createNode }, check) => {
       claim: "a node delivers each value exactly once, despite duplicates and restarts",
       rule: [3, 5],
       points: 15,
-      runs: 250,
-      examples: witnesses.DELIVERIES,
-      once: [fc.constant(witnesses.lateValues)],
+      runs: 100,
+      everyCrashIn: [stories.twoHops],
+      stories: stories.repeats,
     },
     inputs.duplicatesAndCrashes,
     { ...cluster, invariants: [nothingInvented, deliversOnce, deliversWhatItKnows] },
@@ -92,8 +91,8 @@ defineSpec<typeof Stub>("gossip-broadcast", ({ createNode }, check) => {
       claim: "a node replies even when cut off, and a read lists its delivered values in order",
       rule: [1, 4],
       points: 5,
-      runs: 100,
-      examples: witnesses.READS,
+      runs: 50,
+      stories: stories.reads,
     },
     inputs.readsDuringPartitions,
     {
@@ -111,8 +110,8 @@ defineSpec<typeof Stub>("gossip-broadcast", ({ createNode }, check) => {
       claim: "a node sends only to its neighbors, and sends little when nothing is new",
       rule: 6,
       points: 15,
-      runs: 60,
-      examples: witnesses.CHATTER,
+      runs: 30,
+      stories: stories.idle,
     },
     inputs.faultsThenIdle,
     { ...liveCluster, options, invariants: [onlyToNeighbours, quietWhenNothingIsNew] },

@@ -1,10 +1,16 @@
 /** Random scenarios, each tuned to stress one property. */
 import fc from "fast-check";
-import { arbScenario, type PlannedOp, type Scenario, type ScenarioSpec } from "kata/harness";
+import {
+  arbScenario,
+  scenario,
+  type PlannedOp,
+  type Scenario,
+  type ScenarioSpec,
+} from "kata/harness";
 import type * as Stub from "../../../katas/consensus/gossip-broadcast/stub.ts";
 import { TOPOLOGIES, type Topology } from "./topologies.ts";
 
-export type GossipScenario = Scenario<Stub.Request, Topology>;
+type GossipScenario = Scenario<Stub.Request, Topology>;
 
 /** When faults end. */
 export const HEAL_MS = 2_000;
@@ -62,13 +68,8 @@ function clusters(spec: ScenarioSpec<Stub.Request, Topology>): fc.Arbitrary<Goss
 }
 
 /** Adds a final read at every node. */
-export function readAllAt(at: number): (scenario: GossipScenario) => GossipScenario {
-  return (scenario) => {
-    const finalReads = Array.from({ length: scenario.nodes }, (_, node) => {
-      return { at, client: 10 + node, node, req: { type: "read" as const } };
-    });
-    return { ...scenario, ops: [...scenario.ops, ...finalReads] };
-  };
+function readAllAt(at: number): (drawn: GossipScenario) => GossipScenario {
+  return (drawn) => scenario(drawn).request(at, "all", { type: "read" });
 }
 
 const SIZES = [2, 3, 4, 5, 9];
