@@ -55,6 +55,7 @@ const trustsClock: Shortcut = {
   fix: "Leave a clock that steps back to a polish property.",
   prelude: `const __readings = new WeakMap<object, WeakMap<object, number>>();
 function __forward(clock: any, reader: object = clock): any {
+  if (clock === undefined) return undefined;
   const readings = __readings.get(reader) ?? new WeakMap<object, number>();
   __readings.set(reader, readings);
   return { now() {
