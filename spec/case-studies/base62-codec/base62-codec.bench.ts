@@ -8,28 +8,30 @@ const SECRET = 0x9e37_79b9_7f4a_7c15n;
 export const bench = defineBench<typeof Stub>("base62-codec", {
   workloads: [
     {
-      id: "encode-decode",
-      rule: 9,
-      what: "encoding and decoding 500 keys of 7 digits",
-      maxRatio: 8,
-      setup: ({ encode, decode }) => inBatches(keyNumbers(), 500, (value) => decode(encode(value))),
-    },
-    {
-      id: "big-values",
-      rule: 9,
-      what: "encoding and decoding a value of 4,096 bits",
-      maxRatio: 8,
-      setup: ({ encode, decode }) => {
-        const value = 3n ** 2_584n;
-        return () => decode(encode(value));
-      },
-    },
-    {
       id: "scramble-hot",
       rule: 9,
-      what: "scrambling 500 values at width 7",
-      maxRatio: 20,
-      setup: ({ scramble }) => inBatches(keyNumbers(), 500, (value) => scramble(value, 7, SECRET)),
+      what: "500 numbers to scrambled keys of 7 digits, and back",
+      // A round function that hashes text takes many times as long as one that multiplies.
+      maxRatio: 50,
+      setup: ({ decode, encodeFixed, scramble, unscramble }) =>
+        inBatches(keyNumbers(), 500, (value) => {
+          const key = encodeFixed(scramble(value, 7, SECRET), 7);
+          return unscramble(decode(key), 7, SECRET);
+        }),
+    },
+  ],
+  growth: [
+    {
+      id: "digits-grow",
+      rule: 9,
+      what: "encoding and decoding, by number of digits",
+      sizes: [60, 190, 600],
+      // At these sizes the reference is still almost linear, and the rule allows n².
+      maxExcess: 0.8,
+      setup: ({ encode, decode }, size) => {
+        const values = [3n, 7n].map((divisor) => 62n ** BigInt(size) / divisor);
+        return inBatches(values, 2, (value) => decode(encode(value)));
+      },
     },
   ],
 });

@@ -36,7 +36,7 @@ defineSpec<typeof Stub>("base62-codec", (subject, check) => {
     {
       claim: "text decodes to its exact value, which encodes to that text without leading zeros",
       rule: [1, 2],
-      points: 20,
+      points: 22,
       runs: 200,
       examples: [DIGITS, ...carries],
       // 62^687 is just below 2^4096.
@@ -70,7 +70,7 @@ defineSpec<typeof Stub>("base62-codec", (subject, check) => {
   const strangers = "/:@[`{ \n\0-+_.=é\u00b0\u0130\u017f\u212a\uff11\ud800".split("");
   check.refuses(
     "strict-decode",
-    { claim: "text that is not base 62 is a TypeError", rule: 7, points: 10 },
+    { claim: "text that is not base 62 is a TypeError", rule: 7, points: 6, polish: true },
     {
       given: () => subject,
       TypeError: [
@@ -83,7 +83,12 @@ defineSpec<typeof Stub>("base62-codec", (subject, check) => {
 
   check.refuses(
     "bad-input",
-    { claim: "a value, width or secret outside its range is a RangeError", rule: 8, points: 5 },
+    {
+      claim: "a value, width or secret outside its range is a RangeError",
+      rule: 8,
+      points: 5,
+      polish: true,
+    },
     {
       given: () => subject,
       RangeError: [
@@ -109,7 +114,7 @@ defineSpec<typeof Stub>("base62-codec", (subject, check) => {
     {
       claim: "a scrambled value stays in the keyspace, and unscramble always gets it back",
       rule: 4,
-      points: 25,
+      points: 27,
       runs: 300,
       examples: Array.from({ length: 62 }, (_, i) => ({ value: BigInt(i), width: 1, secret: 42n })),
     },
@@ -131,8 +136,12 @@ defineSpec<typeof Stub>("base62-codec", (subject, check) => {
 
       const hidden = scramble(value, width, secret);
       fits(hidden, `scramble${args(value)}`);
-      scramble(0n, (width % 11) + 1, secret ^ 1n);
-      const what = `unscramble${args(hidden)}, after scramble${args(value)} and a call with another width and secret`;
+      // These would mislead a cache that is keyed by the width or the secret alone.
+      const otherWidth = (width % 11) + 1;
+      const zero = unscramble(scramble(0n, otherWidth, secret), otherWidth, secret);
+      equal(zero, 0n, `0n, scrambled and unscrambled at width ${otherWidth} with the same secret`);
+      scramble(0n, otherWidth, secret ^ 1n);
+      const what = `unscramble${args(hidden)}, after scramble${args(value)} and calls with another width and secret`;
       equal(unscramble(hidden, width, secret), value, what);
     },
   );
