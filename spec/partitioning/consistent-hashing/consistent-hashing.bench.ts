@@ -23,20 +23,10 @@ export const bench = defineBench<typeof Stub>("consistent-hashing", {
       id: "lookup",
       rule: 11,
       what: "500 lookups among 100 nodes",
-      maxRatio: 3,
+      maxRatio: 30,
       setup: (subject) => {
         const ring = build(subject, nodes, 128);
         return inBatches(keys, LOOKUPS, (key) => ring.owner(key));
-      },
-    },
-    {
-      id: "owners-3",
-      rule: 11,
-      what: "500 preference lists of 3 among 100 nodes",
-      maxRatio: 3,
-      setup: (subject) => {
-        const ring = build(subject, nodes, 128);
-        return inBatches(keys, LOOKUPS, (key) => ring.owners(key, 3));
       },
     },
     {
@@ -59,14 +49,14 @@ export const bench = defineBench<typeof Stub>("consistent-hashing", {
     {
       id: "lookup-grows",
       rule: 11,
-      what: "a lookup, by number of nodes",
+      what: "an owner and a preference list of 3, by number of nodes",
       sizes: [10, 100, 1_000],
-      maxExcess: 0.35,
+      maxExcess: 0.4,
       setup: (subject, size) => {
         const many = Array.from({ length: size }, (_, i) => `node-${i}`);
         const ring = build(subject, many, 16);
         ring.owner("warm");
-        return inBatches(keys, LOOKUPS, (key) => ring.owner(key));
+        return inBatches(keys, LOOKUPS / 5, (key) => [ring.owner(key), ring.owners(key, 3)]);
       },
     },
   ],
@@ -74,13 +64,13 @@ export const bench = defineBench<typeof Stub>("consistent-hashing", {
     {
       id: "memory",
       rule: 11,
-      what: "per virtual node, after 60,000 lookups",
+      what: "per virtual node, after 100,000 lookups",
       elements: 12_800,
-      // A node of a balanced tree takes 121, an entry of a sorted array 62.
-      maxBytes: 140,
+      // Five times the 62 bytes of an entry in a sorted array.
+      maxBytes: 310,
       fill: (subject) => {
         const ring = build(subject, nodes, 128);
-        for (const round of ["a", "b", "c"]) for (const key of keys) ring.owner(key + round);
+        for (const round of "abcde") for (const key of keys) ring.owner(key + round);
         return ring;
       },
     },

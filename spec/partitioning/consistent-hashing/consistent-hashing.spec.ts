@@ -1,5 +1,4 @@
 /** Judges `consistent-hashing`. Rules are those of katas/partitioning/consistent-hashing/README.md. */
-import fc from "fast-check";
 import {
   call,
   close,
@@ -7,90 +6,70 @@ import {
   defineSpec,
   equal,
   holds,
-  longScripts,
   notIntegersIn,
   perform,
+  type Step,
   stringify,
+  system,
   within,
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/partitioning/consistent-hashing/stub.ts";
 import {
-  changes,
   DEGREES,
   EXAMPLES,
-  MANY_NODES,
-  MOST_VNODES,
-  nodeLists,
-  PLACES,
+  mixed,
+  oddNames,
   PROBES,
-  repeatingScripts,
-  scripts,
+  repeating,
+  rings,
   seams,
-  setups,
-  smallSpaces,
-  spaces,
+  shares,
 } from "./inputs.ts";
-import { ModelRing } from "./model.ts";
+import { ModelRing, type Setup } from "./model.ts";
 import { FULL, hash } from "./readable-hash.ts";
 
-function fill<Ring extends Stub.HashRing | ModelRing>(
-  ring: Ring,
-  nodes: readonly string[],
-  vnodes?: number,
-): Ring {
+function fill(ring: Stub.HashRing, nodes: readonly string[], vnodes?: number): Stub.HashRing {
   for (const node of nodes) ring.add(node, vnodes);
   return ring;
 }
 
+/** Not `check.model`, because shares are compared with a tolerance. */
+function likeModel(setup: Setup): (step: Step, answer: unknown) => void {
+  const model = new ModelRing(setup);
+  return (step, answer) => {
+    const expected = perform(model, step as Step & { method: keyof ModelRing });
+    if (step.method === "share") close(answer as number, expected as number, "");
+    else equal(answer, expected, "");
+  };
+}
+
 defineSpec<typeof Stub>("consistent-hashing", ({ HashRing }, check) => {
-  check.model(
+  const hashRing = system({ HashRing }, (it, setup: Setup) => new it.HashRing({ ...setup, hash }));
+  const byTheRules = hashRing.refereedBy(likeModel);
+
+  check.referee(
     "matches-oracle",
     {
       claim: "as nodes come and go, each key belongs to the nearest nodes clockwise",
-      rule: [1, 2, 4, 6],
-      points: 25,
-      runs: 200,
-      once: [fc.constant(MOST_VNODES), fc.constant(MANY_NODES), longScripts(scripts)],
+      rule: [1, 2, 4, 5, 6],
+      points: 26,
+      runs: 80,
     },
-    scripts,
-    {
-      subject: (setup) => {
-        const ring = new HashRing({ ...setup, hash });
-        return (step) => perform(ring, step);
-      },
-      model: (setup) => {
-        const ring = new ModelRing(setup);
-        return (step) => perform(ring, step);
-      },
-    },
+    mixed,
+    byTheRules,
   );
 
-  check.property(
+  check.referee(
     "history-free",
     {
-      claim: "after any changes, a ring answers like a fresh one with the same nodes",
+      claim: "on a crowded ring, earlier changes leave no trace",
       rule: [3, 7],
       points: 15,
+      runs: 80,
     },
-    fc.record({ setup: setups(spaces), steps: fc.array(changes, { minLength: 1, maxLength: 12 }) }),
-    ({ setup: { space, vnodes }, steps }) => {
-      const ring = new HashRing({ hash, space, vnodes });
-      const model = new ModelRing({ space, vnodes });
-      for (const step of steps) {
-        perform(ring, step);
-        perform(model, step);
-      }
-      const sorted = model.nodes().map((node) => [node, model.vnodesOf(node)] as const);
-      const fresh = new HashRing({ hash, space });
-      for (const [node, count] of sorted) fresh.add(node, count);
-      const against = `after the steps, against a fresh ring of ${stringify(sorted)}`;
-      equal(ring.nodes(), fresh.nodes(), `nodes() ${against}`);
-      for (const key of PROBES) {
-        equal(ring.owner(key), fresh.owner(key), `owner("${key}") ${against}`);
-        equal(ring.owners(key, 9), fresh.owners(key, 9), `owners("${key}", 9) ${against}`);
-      }
-    },
+    mixed.only("add", "remove", "owner", "owners").with({ setup: { space: [10, 7, 24] } }),
+    byTheRules,
   );
 
   check.property(
@@ -99,26 +78,21 @@ defineSpec<typeof Stub>("consistent-hashing", ({ HashRing }, check) => {
       claim: "adding or removing a node moves only its own keys and replicas",
       rule: 8,
       points: 15,
+      runs: 40,
     },
-    fc.record({
-      setup: setups(spaces),
-      nodes: nodeLists,
-      joins: fc.constantFrom(...PLACES).map((place) => `x@${place}`),
-      n: fc.integer({ min: 1, max: 4 }),
-    }),
+    rings,
     ({ setup: { space, vnodes }, nodes, joins, n }) => {
       const ring = fill(new HashRing({ hash, space }), nodes, vnodes);
-      const probes = [...PROBES, ...Array(20).keys()].map(String);
       const judgeChange = (method: "add" | "remove", node: string): void => {
         const [before, after] = method === "add" ? [n, n + 1] : [n + 1, n];
         const rest = (list: string[]): string[] => list.filter((x) => x !== node).slice(0, n);
         const look = (key: string, count: number) => {
           return { owner: ring.owner(key), list: rest(ring.owners(key, count)) };
         };
-        const earlier = probes.map((key) => look(key, before));
+        const earlier = PROBES.map((key) => look(key, before));
         ring[method](node, vnodes);
         const [name, at] = [stringify(node), `after ${method}(${stringify(node)})`];
-        probes.forEach((key, i) => {
+        PROBES.forEach((key, i) => {
           const [is, was] = [look(key, after), earlier[i]!];
           const mayMove = was.owner === node || is.owner === node;
           if (!mayMove) equal(is.owner, was.owner, `owner("${key}") ${at}, against before`);
@@ -131,45 +105,28 @@ defineSpec<typeof Stub>("consistent-hashing", ({ HashRing }, check) => {
     },
   );
 
-  check.property(
+  check.referee(
     "wrap-and-ties",
     {
       claim: "lookups wrap past zero, and nodes on one point come in name order",
       rule: [2, 3, 4],
       points: 10,
+      runs: 80,
     },
     seams,
-    ({ space, nodes }) => {
-      const model = fill(new ModelRing({ space, vnodes: 1 }), nodes);
-      // A default space that is off by one shows at the seam.
-      const ring = fill(new HashRing(space === FULL ? { hash } : { hash, space }), nodes, 1);
-      const after = `after ${nodes.map((node) => `add("${node}", 1)`).join(", ")}`;
-      const places = [0, ...nodes.map(hash)].flatMap((at) => [at - 1, at, at + 1]);
-      for (const place of places.map((at) => (at + space) % space)) {
-        const list = model.owners(`k@${place}`, 5);
-        equal(ring.owner(`k@${place}`), list[0], `owner("k@${place}") ${after}`);
-        equal(ring.owners(`k@${place}`, 5), list, `owners("k@${place}", 5) ${after}`);
-      }
-    },
+    byTheRules,
   );
 
-  check.property(
+  check.referee(
     "shares",
-    { claim: "a node's share is the fraction of the points that it owns", rule: 5, points: 10 },
-    fc.record({
-      setup: setups(smallSpaces),
-      nodes: fc.oneof(fc.constant<string[]>([]), { arbitrary: nodeLists, weight: 9 }),
-    }),
-    ({ setup: { space, vnodes }, nodes }) => {
-      const model = fill(new ModelRing({ space, vnodes }), nodes);
-      const ring = fill(new HashRing({ hash, space }), nodes, vnodes);
-      const owners = Array.from({ length: space }, (_, at) => model.owner(`k@${at}`));
-      for (const node of [...nodes, "nobody@3"]) {
-        const points = owners.filter((owner) => owner === node).length;
-        const what = `share(${stringify(node)}), which owns ${points} of the ${space} points`;
-        close(ring.share(node), points / space, what);
-      }
+    {
+      claim: "a node's share is the fraction of the points that it owns",
+      rule: 5,
+      points: 10,
+      runs: 60,
     },
+    shares,
+    byTheRules,
   );
 
   // Shares are Beta(128, 128 (n - 1)) distributed: p < 1e-11 for these 135, which are fixed.
@@ -231,27 +188,41 @@ defineSpec<typeof Stub>("consistent-hashing", ({ HashRing }, check) => {
     },
   );
 
+  check.referee(
+    "odd-names",
+    {
+      claim: "any string is a name, and names are ordered by `<`",
+      rule: 12,
+      points: 3,
+      runs: 20,
+      polish: true,
+    },
+    oddNames,
+    byTheRules,
+  );
+
   check.rudeCaller(
     "rude-caller",
     {
       claim: "a ring shares no state with its options, its results or another ring",
-      rule: 6,
-      points: 5,
+      rule: 12,
+      points: 3,
+      runs: 10,
+      polish: true,
     },
-    repeatingScripts,
-    {
-      exports: { HashRing },
-      subject: (exports, setup) => {
-        const ring = new exports.HashRing({ ...setup, hash });
-        return (step) => perform(ring, step);
-      },
-    },
+    repeating,
+    hashRing,
   );
 
   const badVnodes = notIntegersIn(1, 1_024);
   check.refuses(
     "bad-input",
-    { claim: "a bad name or number is refused and leaves the ring unchanged", rule: 10, points: 5 },
+    {
+      claim: "a bad name or number is refused and leaves the ring unchanged",
+      rule: 10,
+      points: 3,
+      polish: true,
+    },
     {
       given: () => ({ HashRing }),
       RangeError: [

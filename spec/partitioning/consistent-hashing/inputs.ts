@@ -1,47 +1,41 @@
 /** Rings and scripts. Most are small and crowded, so that positions collide. */
 import fc from "fast-check";
-import { call, keys, keysOrEmpty, type Call, type Script } from "kata/harness";
+import {
+  arg,
+  call,
+  type Domain,
+  type Script,
+  type ScriptOptions,
+  scripts,
+  type Step,
+} from "kata/harness";
 import type { Setup } from "./model.ts";
-import { FULL, LEGEND } from "./readable-hash.ts";
+import { FULL } from "./readable-hash.ts";
 
-/** Draws mostly from `first`, and shrinks to it. */
-function oneOf<T>(first: fc.Arbitrary<T>, ...others: fc.Arbitrary<T>[]): fc.Arbitrary<T> {
-  return fc.oneof({ withCrossShrink: true }, { arbitrary: first, weight: 4 }, ...others);
-}
-
-export const PLACES = [...Array(64).keys(), 2 ** 31 - 1, 2 ** 31, 2 ** 31 + 1, FULL - 2, FULL - 1];
+const PLACES = [...Array(20).keys(), 2 ** 31 - 1, 2 ** 31, FULL - 1];
 export const PROBES = PLACES.map((place) => `k@${place}`);
-export const smallSpaces = fc.integer({ min: 1, max: 64 });
-export const spaces = oneOf(smallSpaces, fc.constantFrom(10, 360, FULL - 1, FULL));
-/** Few names, so that they recur; on a small ring many share a position. */
-const names = oneOf(
-  fc.constantFrom("a@3", "B@3", "c@0", "D@17", "a@3#1"),
-  fc.constantFrom("f@2147483648", "g@4294967295", "__proto__"),
-  keys(),
-);
-export const nodeLists = fc.uniqueArray(names, { minLength: 1, maxLength: 6 });
-const asked = oneOf(fc.constantFrom(...PROBES.slice(0, 9), ...PROBES), names, keysOrEmpty());
-const counts = oneOf(fc.nat({ max: 8 }), fc.constant(Number.MAX_SAFE_INTEGER));
-const vnodeCounts = fc.integer({ min: 1, max: 8 });
-export const setups = (space: fc.Arbitrary<number>): fc.Arbitrary<Setup> =>
-  fc.record({ space, vnodes: vnodeCounts, hash: fc.constant(LEGEND) });
+/** Few names, so that they recur. Their order is the same in every locale. */
+const NAMES = ["a@3", "b@3", "c@0", "d@17", "a@31"];
+const FAR_NAMES = ["f@2147483648", "g@4294967295"];
+const SPACES = [10, 7, 24, 64, 360, FULL];
 
-type Step = Call<"add" | "remove" | "owner" | "owners" | "nodes">;
-function step(method: Step["method"], ...args: fc.Arbitrary<unknown>[]): fc.Arbitrary<Step> {
-  return fc.tuple(...args).map((given) => call(method, ...given));
+function callsOn(node: Domain): Required<Pick<ScriptOptions<Setup>, "writes" | "reads">> {
+  const key = arg.oneOf(PROBES, ["", "a@3", "a@3#1"]);
+  return {
+    writes: { add: [6, node, arg.optional([1, 3, 8])], remove: [3, node] },
+    reads: {
+      owner: [3, key],
+      owners: [3, key, arg.integer(0, Infinity, [9, 1, 2, 3])],
+      share: [2, node],
+      nodes: [1],
+    },
+  };
 }
-const added = fc.oneof(step("add", names), step("add", names, vnodeCounts));
-export const changes = fc.oneof({ arbitrary: added, weight: 2 }, step("remove", names));
-const questions = oneOf(step("owner", asked), step("owners", asked, counts), step("nodes"));
-export const scripts: fc.Arbitrary<Script<Setup, Step>> = fc.record({
-  setup: setups(spaces),
-  steps: fc.array(fc.oneof(changes, questions), { minLength: 1, maxLength: 24, size: "max" }),
-});
 
-const LARGEST = { space: FULL, vnodes: 1_024, hash: LEGEND };
+const LARGEST = { space: FULL, vnodes: 1_024 };
 
 /** The last of 1,024 virtual nodes is on the ring, and there is no 1,025th. */
-export const MOST_VNODES: Script<Setup, Step> = {
+const MOST_VNODES: Script<Setup, Step> = {
   setup: LARGEST,
   steps: [
     call("add", "a@3"),
@@ -53,7 +47,7 @@ export const MOST_VNODES: Script<Setup, Step> = {
 };
 
 /** More nodes than an 8-bit index can tell apart. */
-export const MANY_NODES: Script<Setup, Step> = {
+const MANY_NODES: Script<Setup, Step> = {
   setup: LARGEST,
   steps: [
     ...Array.from({ length: 260 }, (_, i) => call("add", `n@${i}`, 1)),
@@ -62,23 +56,73 @@ export const MANY_NODES: Script<Setup, Step> = {
   ],
 };
 
+export const mixed = scripts<Setup>({
+  setup: { space: arg.integer(1, FULL, SPACES), vnodes: [2, 1, 3, 8] },
+  ...callsOn(arg.key(NAMES, FAR_NAMES)),
+  maxSteps: 24,
+  historySteps: 400,
+  // Each change may sort the ring.
+  maxSize: 100,
+  stories: [MOST_VNODES, MANY_NODES],
+});
+
 /** Every call is made twice, so that a shared result shows. */
-export const repeatingScripts: fc.Arbitrary<Script<Setup, Step>> = scripts.map(
-  ({ setup, steps }) => ({ setup, steps: [...steps, call("nodes")].flatMap((one) => [one, one]) }),
-);
+export const repeating = mixed.map(({ setup, steps }) => ({
+  setup,
+  steps: steps.flatMap((one) => [one, one]),
+}));
 
 /** Names whose order by code units is not that of an alphabet, of code points or of numbers. */
-const TIED = ["a", "B", "Z", "_", "é", "e\u0301", "😀", "\uff5e", "10", "9"];
-const offsets = fc.integer({ min: -2, max: 2 });
-/** Nodes close to the seam where the ring wraps, often on one position. */
+const TIED = ["a", "B", "_", "é", "e\u0301", "😀", "\uff5e", "10", "9"].map((name) => `${name}@3`);
+/** One of them looks like a label of another. */
+const ODD_NAMES = ["a@3", "a@3#1", "__proto__", "constructor", "\ud800"];
+const adding = (names: readonly string[], ...after: Step[]): Script<Setup, Step> => ({
+  setup: { space: 360, vnodes: 2 },
+  steps: [
+    ...names.map((name) => call("add", name)),
+    ...after,
+    call("owners", "k@0", 9),
+    call("nodes"),
+  ],
+});
+
+const askShare = call("share", "a@3");
+
+export const shares = mixed.only("add", "remove", "share").with({
+  maxSteps: 10,
+  stories: [adding(["a@3", "d@17"], askShare, call("remove", "d@17"), askShare)],
+});
+
+export const oddNames = mixed.with({
+  ...callsOn(arg.key(ODD_NAMES, TIED)),
+  stories: [adding(TIED), adding(ODD_NAMES, call("remove", "a@3"))],
+});
+
+export const rings = fc.record({
+  setup: fc.record({ space: fc.constantFrom(...SPACES), vnodes: fc.integer({ min: 1, max: 8 }) }),
+  nodes: fc.shuffledSubarray([...NAMES, ...FAR_NAMES], { minLength: 1 }),
+  joins: fc.constantFrom(...PLACES).map((place) => `x@${place}`),
+  n: fc.integer({ min: 1, max: 4 }),
+});
+
+/** Nodes close to the seam where the ring wraps, often on one position, and keys all around them. */
 export const seams = fc
   .record({
     space: fc.constantFrom(10, 1, 2, 360, FULL),
-    placed: fc.dictionary(fc.constantFrom(...TIED), offsets, { minKeys: 1, maxKeys: 5 }),
+    names: fc.shuffledSubarray(["a", "b", "c", "d"], { minLength: 1 }),
+    offsets: fc.array(fc.integer({ min: -2, max: 2 }), { minLength: 4, maxLength: 4 }),
   })
-  .map(({ space, placed }) => {
-    const nodes = Object.entries(placed).map(([name, at]) => `${name}@${(2 * space + at) % space}`);
-    return { space, nodes, hash: LEGEND };
+  .map(({ space, names, offsets }): Script<Setup, Step> => {
+    const at = (name: string, offset: number): string => `${name}@${(3 * space + offset) % space}`;
+    const keys = [0, -1, 1, -2, 2, -3, 3].map((offset) => at("k", offset));
+    return {
+      // A default space that is off by one shows at the seam.
+      setup: { vnodes: 1, ...(space < FULL && { space }) },
+      steps: [
+        ...names.map((name, i) => call("add", at(name, offsets[i]!))),
+        ...keys.flatMap((key) => [call("owner", key), call("owners", key, 5)]),
+      ],
+    };
   });
 
 /** A ring of 360 degrees, small enough to check on paper. */

@@ -1,17 +1,17 @@
 /** The rules without a ring: each query sorts the nodes by their clockwise distance, then by name. */
-import { hash } from "./readable-hash.ts";
+import { FULL, hash } from "./readable-hash.ts";
 
 export interface Setup {
-  readonly space: number;
+  readonly space?: number;
   readonly vnodes: number;
 }
 
 export class ModelRing {
-  readonly #setup: Setup;
+  readonly #setup: Required<Setup>;
   readonly #positions = new Map<string, number[]>();
 
   constructor(setup: Setup) {
-    this.#setup = setup;
+    this.#setup = { space: FULL, ...setup };
   }
 
   add(node: string, vnodes: number = this.#setup.vnodes): boolean {
@@ -32,8 +32,14 @@ export class ModelRing {
     return [...this.#positions.keys()].sort();
   }
 
-  vnodesOf(node: string): number {
-    return this.#positions.get(node)!.length;
+  /** A position owns the points after the one before it. */
+  share(node: string): number {
+    const { space } = this.#setup;
+    const all = [...this.#positions.values()].flat();
+    const points = [...new Set(this.#positions.get(node))]
+      .filter((at) => this.owner(`k@${at}`) === node)
+      .map((at) => Math.min(...all.map((other) => (at - other + space) % space || space)));
+    return points.reduce((sum, count) => sum + count, 0) / space;
   }
 
   owner(key: string): string | undefined {

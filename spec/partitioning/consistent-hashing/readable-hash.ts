@@ -1,10 +1,7 @@
-/** A hash that spells out its result in the text, so a counterexample shows every position. */
+/** A hash that spells out its result in the text: a@7 is at 7, a@7#1 at 17, a@7#2 at 27. */
 import { hash32 } from "kata/kit";
 
 export const FULL = 2 ** 32;
-/** Shown with every counterexample. */
-export const LEGEND =
-  "a@7 is at 7, a@7#1 at 17, a@7#2 at 27 and so on; others at hash32(text, 0); all mod space";
 
 export function hash(text: string): number {
   const placed = /@(\d+)((?:#\d+)*)$/.exec(text);
