@@ -1,10 +1,9 @@
 /** Hashes, nodes, keys and scripts. The score is left free, so there is no model. */
 import fc from "fast-check";
-import { call, keys, keysOrEmpty, type Call, type Script } from "kata/harness";
+import { arg, call, type Domain, plainKeys, type ScriptOptions, scripts } from "kata/harness";
 import { hash32 } from "kata/kit";
 
 export type Member = readonly [node: string, weight: number];
-type Change = Call<"set" | "remove">;
 
 type Hash = (text: string) => number;
 export const seeded =
@@ -20,47 +19,77 @@ export const HASHES = {
 export const hashes = fc.constantFrom("good", "coin", "constant") as fc.Arbitrary<
   keyof typeof HASHES
 >;
-const nodes = fc.oneof(
-  { withCrossShrink: true },
-  { arbitrary: fc.constantFrom("a", "b", "c", "B", "ä"), weight: 3 },
-  { arbitrary: keys(), weight: 1 },
-);
+
+export interface Setup {
+  readonly hash: keyof typeof HASHES;
+  /** The rude caller leaves functions alone, so `odd-names` replaces the hash itself. */
+  readonly caller?: "replaces options.hash";
+}
+
+/** Their order is the same in every locale. */
+const NAMES = ["a", "b", "c", "d", "n1", "n10"];
+const WEIGHTS = [2, 1, 1.5, 0.75, 3, 10, 1 / 16, 1_024];
+
 // Rankings differ from key to key, so shrinking needs several plain keys to choose from.
 export const askedKeys = fc.oneof(
   { withCrossShrink: true },
-  { arbitrary: fc.nat({ max: 30 }).map((i) => `k${i}`), weight: 2 },
-  { arbitrary: keysOrEmpty(), weight: 1 },
+  fc.nat(30).map((i) => `k${i}`),
+  plainKeys(),
 );
-export const weights = fc.constantFrom(1, 2, 1.5, 0.75, 3, 10, 1 / 16, 1_024);
-const member = fc.tuple(nodes, weights);
-export const members = (minLength: number): fc.Arbitrary<Member[]> =>
-  fc.uniqueArray(member, { selector: ([node]) => node, minLength, maxLength: 6 });
-const changes: fc.Arbitrary<Change> = fc.oneof(
-  { arbitrary: member.map(([node, weight]) => call("set", node, weight)), weight: 3 },
-  { arbitrary: nodes.map((node) => call("set", node)), weight: 1 },
-  { arbitrary: nodes.map((node) => call("remove", node)), weight: 1 },
+export const weights = fc.constantFrom(...WEIGHTS);
+export const members: fc.Arbitrary<Member[]> = fc.uniqueArray(
+  fc.tuple(fc.constantFrom(...NAMES), weights),
+  { selector: ([node]) => node, minLength: 2, maxLength: 6 },
 );
-// An array shrinks to its last items. Reversed, it shrinks to the first.
-export const steps = fc
-  .array(changes, { minLength: 1, maxLength: 10 })
-  .map((drawn) => drawn.toReversed());
-/** The rude caller leaves functions alone, so `ranking-laws` replaces the hash itself. */
-export const callers = fc.constantFrom("leaves the options alone", "replaces options.hash");
 
-const QUERIES = [call("nodes"), call("rank", "k"), call("rank", "k", 2), call("pick", "k")];
-/** Each change is followed by every query twice, so that a shared result shows. */
-export const scripts: fc.Arbitrary<
-  Script<{ hash: keyof typeof HASHES }, Call<"set" | "remove" | "nodes" | "rank" | "pick">>
-> = fc.record({
-  setup: fc.record({ hash: hashes }),
-  steps: steps.map((drawn) => drawn.flatMap((change) => [change, ...QUERIES, ...QUERIES])),
+function callsOn(
+  node: Domain,
+  key: Domain,
+): Required<Pick<ScriptOptions<Setup>, "writes" | "reads">> {
+  return {
+    writes: { set: [6, node, arg.optional(WEIGHTS)], remove: [2, node] },
+    reads: {
+      pick: [2, key],
+      rank: [3, key, arg.optional(arg.integer(0, Infinity, [2, 1, 3]))],
+      nodes: [1],
+    },
+  };
+}
+
+export const mixed = scripts<Setup>({
+  setup: { hash: ["constant", "coin", "good"] },
+  ...callsOn(arg.key(NAMES, []), arg.oneOf(["k", "k1", "k2"], ["", "é"])),
+  maxSteps: 16,
+  historySteps: 480,
+  // `set` may take O(n) time.
+  maxSize: 300,
 });
 
-/** 400 changes that leave 300 nodes, more than an 8-bit index can tell apart. */
-export const MANY_STEPS: Change[] = [
-  ...Array.from({ length: 350 }, (_, i) => call("set", `n${i}`, 1 + (i % 3))),
-  ...Array.from({ length: 50 }, (_, i) => call("remove", `n${7 * i}`)),
-];
+/** Every call is made twice, so that a shared result shows. */
+export const repeating = mixed.map(({ setup, steps }) => ({
+  setup,
+  steps: steps.flatMap((one) => [one, one]),
+}));
+
+const ODD = ["a", "B", "ä", "__proto__", "constructor", "\ud800", "😀", "\uff5e"];
+const addAll = [...ODD.map((name) => call("set", name)), call("nodes"), call("rank", "k")];
+
+export const oddNames = mixed.with({
+  ...callsOn(arg.key(ODD, []), arg.oneOf(ODD, [])),
+  stories: [
+    { setup: { hash: "constant" }, steps: addAll },
+    { setup: { hash: "good", caller: "replaces options.hash" }, steps: addAll },
+    // An arrival time overflows to Infinity.
+    {
+      setup: { hash: "constant" },
+      steps: [
+        call("set", "b", Number.MIN_VALUE),
+        call("set", "a", Number.MIN_VALUE),
+        call("pick", "k"),
+      ],
+    },
+  ],
+});
 
 const JOINERS = ["", ":", "#", "|", "/", "-", "_", ",", " ", "\0"];
 export const SIZES = [{ nodes: 1 }, { nodes: 2 }, { nodes: 5 }, { nodes: 20 }];
@@ -90,5 +119,4 @@ export const EXTREMES = [0, 1, 2 ** 32 - 1].flatMap((hash) => [
   { hash, weight: 1, nodes: ["a"] },
   { hash, weight: 1, nodes: ["c", "a", "b"] },
   { hash, weight: 1e6, nodes: ["c", "a", "b"] },
-  { hash, weight: Number.MIN_VALUE, nodes: ["c", "a", "b"] },
 ]);

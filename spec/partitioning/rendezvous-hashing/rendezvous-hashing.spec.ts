@@ -6,31 +6,29 @@ import {
   defineSpec,
   equal,
   notIntegersIn,
-  perform,
+  type Step,
   stringify,
+  system,
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/partitioning/rendezvous-hashing/stub.ts";
 import { countAgreements, countPicks } from "./count-picks.ts";
 import {
   askedKeys,
-  callers,
   hashes,
   HASHES,
   EXTREMES,
   LOOKALIKES,
-  MANY_STEPS,
   members,
-  scripts,
+  mixed,
+  oddNames,
+  repeating,
+  type Setup,
   seeded,
   SIZES,
-  steps,
   weights,
   type Member,
 } from "./inputs.ts";
-
-/** Up to this many nodes, `ranking-laws` queries after every change and with every count. */
-const SMALL = 10;
 
 defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
   const build = (hash: (text: string) => number, list: Iterable<Member>): Stub.Rendezvous => {
@@ -40,67 +38,59 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
   };
   const without = (list: readonly string[], node: string) => list.filter((name) => name !== node);
 
-  check.property(
+  const servers = system(
+    { Rendezvous },
+    (it, { hash, caller }: Setup) => {
+      const options = { hash: HASHES[hash] };
+      const made = new it.Rendezvous(options);
+      if (caller === "replaces options.hash") options.hash = () => 1;
+      return made;
+    },
+    { ignores: ["set"] },
+  );
+  const likeFresh = servers.refereedBy(({ hash }) => {
+    const own = new Map<string, number>();
+    return ({ method, args }: Step, answer: unknown) => {
+      const [text, number] = args as [string, number?];
+      if (method === "set") return void own.set(text, number ?? 1);
+      if (method === "remove") return equal(answer, own.delete(text), "");
+      const names = [...own.keys()].sort();
+      if (method === "nodes") return equal(answer, names, "");
+      const all = build(
+        HASHES[hash],
+        names.map((name): Member => [name, own.get(name)!]),
+      ).rank(text);
+      const fresh = "the full ranking of a fresh instance with these nodes";
+      equal(all.toSorted(), names, `${fresh}, sorted`);
+      for (const weight of hash === "constant" ? new Set(own.values()) : []) {
+        const isTied = (name: string): boolean => own.get(name) === weight;
+        equal(all.filter(isTied), names.filter(isTied), `weight ${weight} in ${fresh}`);
+      }
+      equal(answer, method === "pick" ? all[0] : all.slice(0, number), `against ${fresh}`);
+    };
+  });
+
+  check.referee(
     "ranking-laws",
     {
       claim: "after any changes, rank and pick agree with each other and with a fresh instance",
       rule: [1, 2, 3, 7],
       points: 20,
-      once: [
-        fc.record({
-          hash: hashes,
-          steps: fc.constant(MANY_STEPS),
-          key: askedKeys,
-          caller: callers,
-        }),
-      ],
+      runs: 30,
     },
-    fc.record({ hash: hashes, steps, key: askedKeys, caller: callers }),
-    ({ hash, steps, key, caller }) => {
-      const options = { hash: HASHES[hash] };
-      const subject = new Rendezvous(options);
-      if (caller === "replaces options.hash") options.hash = () => 1;
-      const model = new Map<string, number>();
-      const rank = `rank(${stringify(key)})`;
-      for (const step of steps) {
-        const [node, weight = 1] = step.args as [string, number?];
-        const answer = perform(subject, step);
-        if (step.method === "set") model.set(node, weight);
-        else equal(answer, model.delete(node), step.text);
-        // Fills any cache that the next change has to invalidate.
-        if (model.size <= SMALL) {
-          subject.pick(key);
-          subject.rank(key);
-          subject.nodes();
-        }
-      }
-
-      const names = [...model.keys()].sort();
-      equal(subject.nodes(), names, "nodes() after the steps");
-      const all = subject.rank(key);
-      equal(all.toSorted(), names, `${rank} after the steps, sorted`);
-      equal(subject.pick(key), all[0], `pick(${stringify(key)}), against ${rank}[0]`);
-      const counts = all.length <= SMALL ? Array(all.length + 2).keys() : [3, all.length - 1];
-      for (const count of counts) {
-        const what = `rank(${stringify(key)}, ${count}), against the first ${count} of ${rank}`;
-        equal(subject.rank(key, count), all.slice(0, count), what);
-      }
-      const inOrder = names.map((name): Member => [name, model.get(name)!]);
-      const fresh = build(HASHES[hash], inOrder).rank(key);
-      equal(all, fresh, `${rank}, against a fresh one of ${stringify(inOrder)}`);
-      if (hash !== "constant") return;
-      for (const weight of new Set(model.values())) {
-        const tied = (name: string) => model.get(name) === weight;
-        const what = `the nodes of weight ${weight} in ${rank} under a constant hash`;
-        equal(all.filter(tied), names.filter(tied), what);
-      }
-    },
+    mixed,
+    likeFresh,
   );
 
   check.property(
     "minimal-disruption",
-    { claim: "removing a node and adding it back never reorders the others", rule: 4, points: 15 },
-    fc.record({ hash: hashes, nodes: members(2), key: askedKeys }),
+    {
+      claim: "removing a node and adding it back never reorders the others",
+      rule: 4,
+      points: 15,
+      runs: 40,
+    },
+    fc.record({ hash: hashes, nodes: members, key: askedKeys }),
     ({ hash, nodes, key }) => {
       const subject = build(HASHES[hash], nodes);
       const before = subject.rank(key);
@@ -123,11 +113,12 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
     {
       claim: "changing a weight moves only that node, and scaling all weights moves none",
       rule: 5,
-      points: 15,
+      points: 12,
+      runs: 80,
     },
     fc.record({
       hash: hashes,
-      nodes: members(2),
+      nodes: members,
       weight: weights,
       factor: fc.constantFrom(2, 4, 0.5),
       key: askedKeys,
@@ -163,6 +154,7 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
       claim: "names and keys that look alike, alone or concatenated, score independently",
       rule: 8,
       points: 5,
+      polish: true,
     },
     LOOKALIKES,
     ({ nodes: own, keys: asked }) => {
@@ -179,7 +171,7 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
 
   check.vector(
     "edge-cases",
-    { claim: "ties go by name even at extreme hashes and weights", rule: [1, 2, 7, 9], points: 5 },
+    { claim: "ties go by name even at extreme hashes and weights", rule: [1, 2, 7], points: 5 },
     EXTREMES,
     ({ hash, weight, nodes: names }) => {
       const subject = build(
@@ -216,22 +208,30 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
     },
   );
 
+  check.referee(
+    "odd-names",
+    {
+      claim: "rankings hold for any names, the smallest weight, and options that change later",
+      rule: 12,
+      points: 3,
+      runs: 10,
+      polish: true,
+    },
+    oddNames,
+    likeFresh,
+  );
+
   check.rudeCaller(
     "rude-caller",
     {
       claim: "an instance shares no state with its results or another instance",
-      rule: 7,
+      rule: 12,
       points: 2,
-      runs: 10,
+      runs: 6,
+      polish: true,
     },
-    scripts,
-    {
-      exports: { Rendezvous },
-      subject: (exports, { hash }) => {
-        const subject = new exports.Rendezvous({ hash: HASHES[hash] });
-        return (step) => perform(subject, step);
-      },
-    },
+    repeating,
+    servers,
   );
 
   check.refuses(
@@ -240,6 +240,7 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
       claim: "a bad name, weight or count is refused and changes nothing",
       rule: 9,
       points: 3,
+      polish: true,
       replaces: "bad-input",
     },
     {
