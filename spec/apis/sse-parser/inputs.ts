@@ -1,50 +1,31 @@
 /** Streams of `sse-parser`. In their text, `<ff>` stands for the raw byte 0xff. */
 import fc from "fast-check";
 
-const names = fc.oneof(
-  { withCrossShrink: true },
-  { weight: 4, arbitrary: fc.constant("data") },
-  { weight: 4, arbitrary: fc.constantFrom("id", "event", "retry") },
-  {
-    weight: 1,
-    arbitrary: fc.constantFrom("", "Data", "data ", " data", "datas", "\ufeffdata", "constructor"),
-  },
-);
-const values = fc.constantFrom(
-  "a",
-  "",
-  "7",
-  "30",
-  " b ",
-  "c: d",
-  "\ta",
-  "\0",
-  "é😀",
-  "\ufeff",
-  "\u2028",
-  "<ff>",
-  "<e2><82>",
-);
-const fields = fc.oneof(
-  {
-    weight: 6,
-    arbitrary: fc.tuple(names, fc.constantFrom(":", ": "), values).map((parts) => parts.join("")),
-  },
-  { weight: 1, arbitrary: names },
-  { weight: 3, arbitrary: fc.constant("") },
-);
+const NAMES = ["data", "data", "data", "data", "id", "id", "event", "event", "", "Data", "datas"];
+const VALUES = ["a", "", "7", " b ", "c: d", "\ta", "é😀"];
+const ODD_NAMES = ["data", "id", "event", "data ", " data", "\ufeffdata", "constructor"];
+const ODD_VALUES = ["a", "\0", "\ufeff", "\u2028", "<ff>", "<e2><82>"];
 
-export function streams(...endings: string[]): fc.Arbitrary<string> {
-  const lines = fc.tuple(fields, fc.constantFrom(...endings)).map((parts) => parts.join(""));
-  return fc
-    .tuple(
-      fc.constantFrom("", "", "\ufeff", "\ufeff\ufeff"),
-      fc.array(lines, { maxLength: 14, size: "max" }),
-    )
-    .map(([start, all]) => start + all.join(""));
+export function streams(endings: string[], names = NAMES, values = VALUES): fc.Arbitrary<string> {
+  const name = fc.constantFrom(...names);
+  const field = fc.tuple(name, fc.constantFrom(":", ": "), fc.constantFrom(...values));
+  const text = fc.oneof(
+    { weight: 6, arbitrary: field.map((parts) => parts.join("")) },
+    { weight: 3, arbitrary: fc.constant("") },
+    name,
+    fc.constantFrom("retry: 30", "retry:0"),
+  );
+  const line = fc.tuple(text, fc.constantFrom(...endings)).map((parts) => parts.join(""));
+  return fc.array(line, { maxLength: 14, size: "max" }).map((lines) => lines.join(""));
 }
 
-export const anyStreams = streams("\n", "\r\n", "\r");
+export const anyStreams = streams(["\n", "\r\n", "\r"]);
+export const oddStreams = fc
+  .tuple(
+    fc.constantFrom("", "\ufeff", "\ufeff\ufeff"),
+    streams(["\n", "\r"], ODD_NAMES, ODD_VALUES),
+  )
+  .map((parts) => parts.join(""));
 
 /** Used in turn, round and round. */
 export const chunkSizes = fc.oneof(
@@ -77,7 +58,7 @@ export function cut(bytes: Uint8Array, sizes: readonly number[]): Uint8Array[] {
   return chunks;
 }
 
-/** Like Node's `Buffer`, which specs cannot use: its `slice` does not copy. */
+/** Like Node's `Buffer`: its `slice` does not copy. */
 export class NodeBuffer extends Uint8Array {
   override slice(start?: number, end?: number): this {
     return this.subarray(start, end) as this;

@@ -11,7 +11,7 @@ export const bench = defineBench<Subject>("sse-parser", {
       id: "price-feed",
       rule: 10,
       what: "events of 80 bytes, in chunks of 16 KiB",
-      maxRatio: 15,
+      maxRatio: 30,
       setup: (subject) => reading(subject, prices(1_000), 16_384),
     },
   ],

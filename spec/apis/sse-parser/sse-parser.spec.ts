@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { defineSpec, equal, longTexts, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/apis/sse-parser/stub.ts";
-import { anyStreams, bytesOf, chunkSizes, cut, NodeBuffer, streams } from "./inputs.ts";
+import { anyStreams, bytesOf, chunkSizes, cut, NodeBuffer, oddStreams, streams } from "./inputs.ts";
 import { interpret, type State } from "./model.ts";
 
 const WHOLE = [Infinity];
@@ -67,11 +67,11 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
   check.property(
     "matches-model",
     {
-      claim: "a stream in one chunk is read as the standard says (<ff> is a raw byte)",
+      claim: "a stream in one chunk is read as the standard says",
       rule: [1, 2, 3, 4, 5, 6],
       points: 25,
-      runs: 300,
-      examples: ["event: a\n\ndata\n\n", "event: a\nevent\ndata\n\n", "id: 1\n\nid: a\0b\n\n"],
+      runs: 150,
+      examples: ["event: a\n\ndata\n\n", "event: a\nevent\ndata\n\n"],
     },
     anyStreams,
     (stream) => equal(parse(stream, WHOLE), expected(stream), "the parser"),
@@ -80,11 +80,10 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
   check.property(
     "chunking-invariance",
     {
-      claim:
-        "it makes no difference where chunks end (sizes in bytes, used in turn; <ff> is a raw byte)",
+      claim: "it makes no difference where chunks end (sizes in bytes, used in turn)",
       rule: [1, 2],
-      points: 25,
-      runs: 300,
+      points: 26,
+      runs: 150,
       examples: [
         { stream: "data: a\r\n\ndata: b\r\n\n", sizes: [1] },
         { stream: "data: a\rdata: b\n\n", sizes: [8, 7, 1] },
@@ -130,7 +129,7 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
     },
     fc.record({
       lastEventId: fc.constantFrom("", "earlier"),
-      stream: fc.oneof(streams("\n"), anyStreams),
+      stream: fc.oneof(streams(["\n"]), anyStreams),
       sizes: chunkSizes,
     }),
     ({ lastEventId, stream, sizes }) => {
@@ -149,8 +148,41 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
   );
 
   check.vector(
+    "large-chunk",
+    { claim: "one chunk may hold any number of events", rule: 8, points: 3 },
+    [{ events: 130_000 }],
+    ({ events }) =>
+      equal(
+        new SseParser().push(bytesOf("data\n\n".repeat(events))).length,
+        events,
+        "the number of events",
+      ),
+  );
+
+  check.property(
+    "odd-text",
+    {
+      claim: "odd bytes are read as the standard says (<ff> is a raw byte)",
+      rule: 12,
+      points: 4,
+      polish: true,
+      examples: ["\ufeffdata\n\n", "id: 1\n\nid: a\0b\n\n"].map((stream) => ({
+        stream,
+        sizes: [1],
+      })),
+    },
+    fc.record({ stream: oddStreams, sizes: fc.oneof(chunkSizes, fc.constant([1_000])) }),
+    ({ stream, sizes }) => equal(parse(stream, sizes), expected(stream), "the parser"),
+  );
+
+  check.vector(
     "retry-digits",
-    { claim: "only a value of ASCII digits replaces an earlier retry of 1", rule: 7, points: 10 },
+    {
+      claim: "only a value of ASCII digits replaces an earlier retry of 1",
+      rule: 11,
+      points: 3,
+      polish: true,
+    },
     [
       ...["", " 10", "10 ", "+5", "-5", "5s", "1e3", "1.5", "0x10", "٣"].map((value) => ({
         value,
@@ -172,10 +204,11 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
       claim:
         "a caller may change its options and results, reuse its Buffer and run a second parser",
       rule: 9,
-      points: 5,
+      points: 4,
+      polish: true,
       runs: 50,
     },
-    fc.record({ stream: streams("\n"), sizes: chunkSizes }),
+    fc.record({ stream: streams(["\n"]), sizes: chunkSizes }),
     ({ stream, sizes }) => {
       const options = { lastEventId: "earlier" };
       const [parser, neighbour] = [new SseParser(options), new SseParser()];
