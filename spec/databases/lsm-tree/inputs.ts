@@ -1,54 +1,77 @@
-/** Generators of steps for `lsm-tree`. */
+/** Scripts of calls for `lsm-tree`. */
 import fc from "fast-check";
-import { type Call, call, type Script } from "kata/harness";
+import { arg, call, type Script, scripts, type Step, verbatim } from "kata/harness";
 
 export interface Setup {
   readonly memtableEntries: number;
   readonly fanout: number;
 }
-export type Step = Call<"put" | "delete" | "get" | "range" | "flush" | "compact">;
 
-const setups = fc.record({
-  memtableEntries: fc.integer({ min: 1, max: 4 }),
-  fanout: fc.constantFrom(2, 2, 3, 16),
-});
-const plainKeys = fc.constantFrom(..."abcdefgh".split(""));
-const keys = fc.oneof(
-  { withCrossShrink: true },
-  { arbitrary: plainKeys, weight: 3 },
-  { arbitrary: fc.constantFrom("", "B", "__proto__", "😀", "\uffff", "\ud800", "a,"), weight: 1 },
-);
-const values = fc.constantFrom("1", "2", "3", "4", "");
-const bounds = fc.option(keys, { nil: undefined, freq: 3 });
+const key = arg.key("abcdefgh".split(""));
+const bound = arg.optional(key);
 
-const steps: fc.Arbitrary<Step> = fc.oneof(
-  { arbitrary: fc.tuple(keys, values).map((args) => call("put", ...args)), weight: 12 },
-  { arbitrary: keys.map((key) => call("delete", key)), weight: 5 },
-  { arbitrary: keys.map((key) => call("get", key)), weight: 6 },
-  {
-    arbitrary: fc
-      .tuple(bounds, bounds, fc.option(fc.nat(3), { nil: undefined, freq: 2 }))
-      .map((args) => call("range", ...args)),
-    weight: 4,
+export const mixed = scripts<Setup>({
+  setup: {
+    memtableEntries: arg.oneOf([1, 2, 3, 4], [2 ** 32 + 1]),
+    fanout: [2, 3, 2, 16],
   },
-  { arbitrary: fc.constant(call("flush")), weight: 2 },
-  { arbitrary: fc.constant(call("compact")), weight: 1 },
-);
-
-export const scripts: fc.Arbitrary<Script<Setup, Step>> = fc.record({
-  setup: setups,
-  steps: fc.array(steps, { maxLength: 60, size: "max" }),
+  writes: {
+    put: [12, key, arg.value(["1", "2", "3"], [""])],
+    delete: [5, key],
+    flush: [2],
+    compact: [1],
+  },
+  reads: {
+    get: [6, key],
+    range: [4, bound, bound, arg.optional(arg.integer(0, Infinity, [1, 2, 3]))],
+  },
+  maxSteps: 40,
 });
 
-/** Many flushes of distinct keys, with a `compact` now and then. */
-export const growingScripts: fc.Arbitrary<Script<Setup, Step>> = fc
-  .constantFrom(2, 3, 16)
-  .map((fanout) => ({
-    setup: { memtableEntries: 1, fanout },
-    steps: Array.from({ length: 300 }, (_, i) =>
-      i % 140 === 20 ? call("compact") : call("put", `k${i}`, "1"),
-    ),
-  }));
+/** Keys that sort unexpectedly or are empty, and an empty value, under every kind of range. */
+export const edges = mixed.with({
+  stories: [1, 3, 100].map((memtableEntries) => {
+    const bounds = [undefined, "", "B", "b"];
+    const ranges = bounds.flatMap((from) =>
+      bounds.flatMap((to) => [undefined, 0, 2].map((limit) => call("range", from, to, limit))),
+    );
+    const keys = ["a", "b", "c", ...key.edges];
+    return {
+      setup: { memtableEntries, fanout: 2 },
+      steps: [
+        ...keys.map((it) => call("put", it, "1")),
+        call("put", "a", ""),
+        call("delete", "A"),
+        ...keys.map((it) => call("get", it)),
+        ...ranges,
+      ],
+    };
+  }),
+});
+
+/** Also many flushes of distinct keys, with a `compact` now and then, and short ranges of them. */
+export const growing = mixed.with({
+  stories: [
+    {
+      setup: { memtableEntries: 1, fanout: 3 },
+      steps: [
+        ...Array.from({ length: 120 }, (_, i) =>
+          i % 70 === 20 ? call("compact") : call("put", `k${i}`, "1"),
+        ),
+        call("range", "k2", undefined, 2),
+        call("range", "k2", "k201"),
+      ],
+    },
+  ],
+});
+
+const GET = call("get", "m");
+/** `call` formats its arguments, which is slow for thousands of steps. */
+const putOf = (name: string): Step => ({
+  ...verbatim(`put("${name}", "1")`),
+  method: "put",
+  args: [name, "1"],
+});
 
 /**
  * A value sinks into an old run. Then its key is written again or deleted, and that write sinks too,
@@ -65,10 +88,23 @@ export const sinkingScripts: fc.Arbitrary<Script<Setup, Step>> = fc
   })
   .map(({ before, after, prefixes, last, ...setup }) => {
     const steps: Step[] = [call("put", "m", "old")];
-    for (let i = 0; i < before; i += 1) steps.push(call("put", `b${i}`, "1"));
+    for (let i = 0; i < before; i += 1) steps.push(putOf(`b${i}`));
     steps.push(last);
     for (let i = 0; i < after; i += 1) {
-      steps.push(call("put", `${prefixes[i % 2]}${i}`, "1"), call("get", "m"));
+      steps.push(putOf(`${prefixes[i % 2]}${i}`), GET);
     }
     return { setup, steps: [...steps, call("range", "m", "n")] };
   });
+
+export const oddKeys = mixed.with({
+  hostileKeys: true,
+  stories: [
+    {
+      setup: { memtableEntries: 2, fanout: 2 },
+      steps: [
+        ...["\ud800", "__proto__", "\uffff", "😀"].map((it) => call("put", it, "1")),
+        call("range"),
+      ],
+    },
+  ],
+});

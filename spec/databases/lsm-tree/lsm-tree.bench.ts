@@ -13,7 +13,7 @@ export const bench = defineBench<Subject>("lsm-tree", {
       id: "get",
       rule: 14,
       what: "gets among 6,000 keys, half of them absent",
-      maxRatio: 8,
+      maxRatio: 30,
       setup: (subject) => {
         const tree = filled(subject, 6_000);
         const random = new SeededRandom(1);

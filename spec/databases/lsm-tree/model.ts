@@ -1,7 +1,7 @@
 /** The map that `lsm-tree` is compared with. It also knows what the memtable must hold. */
-import type { Setup, Step } from "./inputs.ts";
+import type { Setup } from "./inputs.ts";
 
-export class Model {
+export class NaiveTree {
   readonly live = new Map<string, string>();
   readonly memtable = new Set<string>();
   flushes = 0;
@@ -11,27 +11,34 @@ export class Model {
     this.#memtableEntries = memtableEntries;
   }
 
-  perform({ method, args }: Step): unknown {
-    const [key, value] = args as [string, string];
-    if (method === "get") return this.live.get(key);
-    if (method === "range") return this.range(...(args as [string?, string?, number?]));
-    const isWrite = method === "put" || method === "delete";
-    const isFull = this.memtable.size === this.#memtableEntries && !this.memtable.has(key);
-    if (isWrite ? isFull : this.memtable.size > 0) {
-      this.flushes += 1;
-      this.memtable.clear();
-    }
-    if (isWrite) this.memtable.add(key);
-    if (method === "put") this.live.set(key, value);
-    if (method === "delete") this.live.delete(key);
-    return undefined;
+  put(key: string, value: string): void {
+    this.delete(key);
+    this.live.set(key, value);
+  }
+
+  delete(key: string): void {
+    if (this.memtable.size === this.#memtableEntries && !this.memtable.has(key)) this.flush();
+    this.memtable.add(key);
+    this.live.delete(key);
+  }
+
+  get(key: string): string | undefined {
+    return this.live.get(key);
   }
 
   range(from = "", to?: string, limit?: number): [string, string][] {
-    return [...this.live.keys()]
-      .filter((key) => key >= from && (to === undefined || key < to))
-      .sort()
-      .slice(0, limit)
-      .map((key) => [key, this.live.get(key)!]);
+    return [...this.live]
+      .filter(([key]) => key >= from && (to === undefined || key < to))
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .slice(0, limit);
+  }
+
+  flush(): void {
+    if (this.memtable.size > 0) this.flushes += 1;
+    this.memtable.clear();
+  }
+
+  compact(): void {
+    this.flush();
   }
 }
