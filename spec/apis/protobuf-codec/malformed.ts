@@ -123,4 +123,26 @@ export const nestedInputs: fc.Arbitrary<Encoded>[] = [
     [endsEarly, siblings(3), siblings(200)].map((bytes) => ({ type, bytes })),
   ),
   ...groups.map((bytes) => ({ type: one("int32"), bytes })),
+  // A varint of eleven bytes, and one with bits beyond the 64th.
+  ...[varint(1n, 11), varint(1n, 10, 63)].map((value) => ({
+    type: one("uint64"),
+    bytes: [8, ...value],
+  })),
 ].map((input) => fc.constant(input));
+
+/** A value that overruns the input or its record, in a known field and in an unknown one. */
+export const TRUNCATED: Encoded[] = [
+  ...(
+    [
+      ["int32", [...tag(1, 0), 0x80]],
+      ["string", [...tag(1, 2), 2, 97]],
+      ["bytes", [...tag(1, 2), 2, 97]],
+      ["fixed32", [...tag(1, 5), 1, 2, 3]],
+      ["double", [...tag(1, 1), 1, 2, 3, 4]],
+    ] as const
+  ).flatMap(([type, bytes]) =>
+    [one(type), { fields: [] }].map((known) => ({ type: known, bytes })),
+  ),
+  { type: one("int32", true), bytes: [...tag(1, 2), 1, 0x80, 1] },
+  { type: one(one("int32")), bytes: endsEarly },
+];

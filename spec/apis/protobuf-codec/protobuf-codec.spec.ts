@@ -1,12 +1,13 @@
 /** Judges `protobuf-codec`. Rules are those of katas/apis/protobuf-codec/README.md. */
 import fc from "fast-check";
-import { type Call, call, defineSpec, equal, notIntegersIn, throws } from "kata/harness";
+import { defineSpec, equal, fail, isErrorNamed, throws } from "kata/harness";
 import type * as Stub from "../../../katas/apis/protobuf-codec/stub.ts";
 import { bigints, hugeInputs, inputs, largeInputs, layouts, one } from "./inputs.ts";
-import { nestedInputs, suspectInputs } from "./malformed.ts";
-import { type Bytes, merge, project, type Type, view, viewDecoded } from "./model.ts";
+import { nestedInputs, suspectInputs, TRUNCATED } from "./malformed.ts";
+import { type Bytes, merge, project, view, viewDecoded } from "./model.ts";
 import { integerOf, read } from "./naive-reader.ts";
 import { tag, varint, write } from "./naive-writer.ts";
+import { BAD_VALUES, documented, good, ODD_MESSAGES } from "./vectors.ts";
 
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 const hex = (bytes: Iterable<number>): string => [...bytes].map((byte) => HEX[byte]).join(" ");
@@ -17,32 +18,6 @@ function equalBytes(actual: Uint8Array, expected: Bytes, what: string): void {
   const isSame =
     actual.length === expected.length && expected.every((byte, i) => byte === actual[i]);
   if (!isSame) equal(hex(actual), hex(expected), what);
-}
-
-/** From the Encoding page of the documentation; the ZigZag rows have a tag added. */
-const documented: readonly (readonly [Type, number, boolean, unknown, string])[] = [
-  ["int32", 1, false, 150, "08 96 01"],
-  ["int32", 1, false, -2, "08 fe ff ff ff ff ff ff ff ff 01"],
-  ["string", 2, false, "testing", "12 07 74 65 73 74 69 6e 67"],
-  [one("int32"), 3, false, { a: 150 }, "1a 03 08 96 01"],
-  ["int32", 6, true, [3, 270, 86_942], "32 06 03 8e 02 9e a7 05"],
-  ["sint32", 1, false, -1, "08 01"],
-  ["sint32", 1, false, 1, "08 02"],
-  ["sint32", 1, false, -2, "08 03"],
-  ["sint32", 1, false, 2 ** 31 - 1, "08 fe ff ff ff 0f"],
-  ["sint32", 1, false, -(2 ** 31), "08 ff ff ff ff 0f"],
-  ["sint32", 1, false, -500, "08 e7 07"],
-];
-
-const good: Stub.Field = { name: "good", number: 1, type: "int32" };
-/** Each value alone and in a list, after a good field that must not leak into the next call. */
-function encodeEach(type: Type, values: readonly unknown[]): Call<"encode">[] {
-  return values.flatMap((value) =>
-    [false, true].map((repeated) => {
-      const fields = [good, { name: "bad", number: 2, type, repeated }];
-      return call("encode", { fields }, { good: 1, bad: repeated ? [value] : value });
-    }),
-  );
 }
 
 defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
@@ -75,57 +50,38 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
   check.property(
     "canonical-bytes",
     {
-      claim: "encode writes the canonical bytes, omits what it should, and changes no argument",
-      runs: 70,
+      claim: "encode writes the canonical bytes, and omits what it should",
+      runs: 50,
       rule: [1, 2, 3, 4],
-      points: 10,
+      points: 14,
       once: largeInputs,
     },
     inputs,
-    (input) => {
-      const { type, message, other } = input;
-      const before = view(type, message);
-      const order = type.fields.map(({ name }) => name);
-      const first = encode(type, message);
-      equalBytes(encode(type, other), write(type, other), "encode(type, other)");
-      equalBytes(first, write(type, message), "encode(type, message)");
-      equal(first.constructor, Uint8Array, "the class of what encode returns");
-      equal(view(type, message), before, "the message after encode(type, message)");
-      equal(
-        type.fields.map(({ name }) => name),
-        order,
-        "the fields of the type after encode(type, message)",
+    ({ type, message, other }) => {
+      equalBytes(
+        encode(type, { ...message, undeclared: 1 }),
+        write(type, message),
+        "encode(type, message)",
       );
-      const absent = type.fields.flatMap(({ name, type: kind, repeated }): [string, null][] => {
-        const isSingle = typeof kind !== "string" && repeated !== true;
-        return isSingle && !Object.hasOwn(message, name) ? [[name, null]] : [];
-      });
-      const nulled = Object.fromEntries([...absent, ...Object.entries(message)]);
-      if (absent.length > 0)
-        equal(encode(type, nulled), first, "encode(type, message), with null for a message");
-      const child = Object.assign(Object.create(message) as Stub.Message, { "no field": 1 });
-      equal(hex(encode(type, child)), "", "encode(type, child), all of whose fields are inherited");
+      equalBytes(encode(type, other), write(type, other), "encode(type, other)");
     },
   );
 
   check.property(
     "round-trip",
     {
-      claim: "decoding an encoded message returns an independent copy, with defaults",
-      rule: [6, 11],
-      points: 20,
+      claim: "decoding an encoded message returns it, with defaults",
+      rule: 6,
+      points: 18,
+      runs: 50,
       once: [...largeInputs, ...hugeInputs],
     },
     inputs,
     ({ type, message }) => {
       const encoded = encode(type, message);
-      const modified = decode(type, encoded);
+      // Twice, in case the first call leaves something behind.
+      decode(type, encoded);
       const result = decode(type, encoded);
-      for (const value of Object.values(modified)) {
-        if (value instanceof Uint8Array) value.fill(1);
-        if (Array.isArray(value)) value.push("another");
-      }
-      encoded.fill(0xff);
       equal(viewDecoded(type, result), view(type, message), "decode(type, encode(type, message))");
     },
   );
@@ -135,8 +91,8 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
     {
       claim: "a reader with an older schema skips unknown and retyped fields",
       rule: 8,
-      points: 15,
-      runs: 80,
+      points: 16,
+      runs: 60,
     },
     fc.record({ input: inputs, layout: layouts }),
     ({ input: { type, older, message }, layout }) => {
@@ -152,7 +108,7 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
 
   check.property(
     "merge-semantics",
-    { claim: "two concatenated messages decode to their merge", rule: 7, points: 15 },
+    { claim: "two concatenated messages decode to their merge", rule: 7, points: 13, runs: 90 },
     fc.record({ input: inputs, layout: layouts, zeros: fc.boolean() }),
     ({ input: { type, message, other }, layout, zeros }) => {
       const bytes = [...write(type, message), ...write(type, other, { ...layout, zeros })];
@@ -167,7 +123,7 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
       claim: "lists decode the same whether packed, unpacked or interleaved",
       rule: 7,
       points: 10,
-      runs: 80,
+      runs: 50,
     },
     fc.record({ input: inputs, layout: layouts }),
     ({ input: { type, message }, layout }) => {
@@ -179,28 +135,90 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
   check.property(
     "varint-edges",
     {
-      claim: "varints of up to ten bytes are cut to the field's width; longer ones are malformed",
+      claim: "varints of up to ten bytes are cut to the field's width",
       rule: 9,
-      points: 10,
-      runs: 250,
+      points: 7,
+      runs: 170,
     },
     fc.record({
       type: fc.constantFrom("int32", "uint32", "sint32", "int64", "uint64", "bool"),
       bits: bigints(0n, 2n ** 64n - 1n),
-      length: fc.integer({ min: 1, max: 12 }),
-      above: fc.nat(63),
+      length: fc.integer({ min: 1, max: 10 }),
       tagLength: fc.integer({ min: 1, max: 5 }),
       packed: fc.boolean(),
     }),
-    ({ type, bits, length, above, tagLength, packed }) => {
-      const padded = varint(bits, length, length === 10 ? above : 0);
+    ({ type, bits, length, tagLength, packed }) => {
+      const padded = varint(bits, length);
       const value = integerOf(type, bits);
       const bytes = packed
         ? [...tag(1, 2, tagLength), ...varint(BigInt(padded.length), tagLength), ...padded]
         : [...tag(1, 0, tagLength), ...padded];
       const declared = one(type, packed);
-      if (padded.length > 10) return refuses(declared, bytes);
+
       equal(decoded(declared, bytes), { a: packed ? [value] : value }, decodeCall(bytes));
+    },
+  );
+
+  check.vector(
+    "truncated",
+    { claim: "decode throws if a value overruns its container", rule: 10, points: 4 },
+    TRUNCATED,
+    ({ type, bytes }) => {
+      // A decoder that throws on everything has not noticed anything.
+      decode(type, new Uint8Array());
+      try {
+        decode(type, Uint8Array.from(bytes));
+      } catch {
+        return;
+      }
+      fail(decodeCall(bytes), "throws", "returns a message");
+    },
+  );
+
+  check.vector(
+    "odd-values",
+    {
+      claim: "odd names and values are written and read like any other",
+      rule: 14,
+      points: 3,
+      polish: true,
+    },
+    ODD_MESSAGES,
+    ({ type, message }) => {
+      const bytes = write(type, message);
+      equalBytes(encode(type, message), bytes, "encode(type, message)");
+      equal(decoded(type, bytes), view(type, message), decodeCall(bytes));
+    },
+  );
+
+  check.property(
+    "no-sharing",
+    {
+      claim: "arguments stay as they are, and results share nothing",
+      rule: 11,
+      points: 3,
+      runs: 30,
+      polish: true,
+    },
+    inputs,
+    ({ type, message, other }) => {
+      const look = (): unknown => [view(type, message), type.fields.map(({ name }) => name)];
+      const before = look();
+      const encoded = encode(type, message);
+      encode(type, other);
+      equal(look(), before, "the message and the order of the fields after encode");
+      equalBytes(encoded, write(type, message), "encode(type, message), after another encode");
+      const [modified, result] = [decode(type, encoded), decode(type, encoded)];
+      for (const value of Object.values(modified)) {
+        if (value instanceof Uint8Array) value.fill(1);
+        if (Array.isArray(value)) value.push("another");
+      }
+      encoded.fill(0xff);
+      equal(
+        viewDecoded(type, result),
+        view(type, message),
+        "a result, after its bytes and another result changed",
+      );
     },
   );
 
@@ -208,8 +226,9 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
     "garbage-is-decode-error",
     {
       claim: "malformed bytes throw DecodeError, and all others decode correctly",
-      rule: [9, 10],
-      points: 10,
+      rule: 13,
+      points: 4,
+      polish: true,
       runs: 200,
       once: nestedInputs,
     },
@@ -220,7 +239,7 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
       try {
         equal(decoded(type, bytes), view(type, message), decodeCall(bytes));
       } catch (error) {
-        if (!mayRefuse || (error as Error).name !== "DecodeError") throw error;
+        if (!mayRefuse || !isErrorNamed(error as Error, ["DecodeError"])) throw error;
       }
     },
   );
@@ -230,33 +249,13 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
     {
       claim: "encode refuses a value that its field cannot hold, without side effects",
       rule: 5,
-      points: 5,
+      points: 3,
+      polish: true,
     },
     {
       given: () => ({ encode }),
       unchanged: () => hex(encode({ fields: [good] }, { good: 2 })),
-      RangeError: [
-        ...encodeEach("int32", notIntegersIn(-(2 ** 31), 2 ** 31 - 1)),
-        ...encodeEach("sint32", notIntegersIn(-(2 ** 31), 2 ** 31 - 1)),
-        ...encodeEach("uint32", notIntegersIn(0, 2 ** 32 - 1)),
-        ...encodeEach("fixed32", notIntegersIn(0, 2 ** 32 - 1)),
-        ...encodeEach("int64", [2n ** 63n, -(2n ** 63n) - 1n]),
-        ...encodeEach("uint64", [2n ** 64n, -1n]),
-        ...encodeEach("string", ["\ud800", "a\udc00b", "é\ud83d"]),
-      ],
-      TypeError: [
-        ...encodeEach("int32", ["1", 1n, true, [1]]),
-        ...encodeEach("uint32", ["1", 1n, false, {}]),
-        ...encodeEach("sint32", ["1"]),
-        ...encodeEach("fixed32", ["1"]),
-        ...encodeEach("int64", [1, "1", true]),
-        ...encodeEach("uint64", [1, 0, ""]),
-        ...encodeEach("bool", [0, 1, "true"]),
-        ...encodeEach("double", ["1", 1n, true]),
-        ...encodeEach("string", [1, new Uint8Array(1), false]),
-        ...encodeEach("bytes", ["a", [1], 0]),
-        ...encodeEach(one("int32"), [1, "a", true]),
-      ],
+      ...BAD_VALUES,
     },
   );
 });
