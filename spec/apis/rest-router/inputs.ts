@@ -1,10 +1,8 @@
 /** Routes, paths and scripts for `rest-router`. */
 import fc from "fast-check";
-import { type Call, call, keys, type Script } from "kata/harness";
+import { call, type Script, type Step } from "kata/harness";
 import type { Method } from "../../../katas/apis/rest-router/stub.ts";
 import { shapeOf } from "./model.ts";
-
-export type Step = Call<"add" | "match">;
 
 const some = <T>(first: T, ...others: T[]): fc.Arbitrary<T> => fc.constantFrom(first, ...others);
 const words = some("a", "b", "A", "", "a:b", "b*");
@@ -30,63 +28,74 @@ const paths: fc.Arbitrary<string> = fc
   .array(fc.oneof(words, some("%61", "a%2fb", "%2A", "%")), { minLength: 1, maxLength: 5 })
   .map((segments) => `/${segments.join("/")}`);
 
-interface Setup {
-  /** A handler is its route's pattern, or undefined. */
-  readonly handlers: "are texts" | "are undefined";
-  /** A caller who overwrites every answer asks once more, and that answer counts. */
-  readonly caller: "keeps answers" | "overwrites answers, asks again";
+const adds = fc.tuple(fewMethods, patterns).map(add);
+const matches = fc.tuple(fewMethods, paths).map((asked): Step => call("match", ...asked));
+
+/** Routes, then requests with a few routes in between, and then every request again. */
+export const scripts = fc
+  .tuple(
+    fc.array(adds, { maxLength: 25, size: "max" }),
+    fc.array(fc.oneof({ withCrossShrink: true }, { arbitrary: matches, weight: 4 }, adds), {
+      minLength: 1,
+      maxLength: 12,
+      size: "max",
+    }),
+  )
+  .map(([routes, rest]) =>
+    story(...routes, ...rest, ...rest.filter(({ method }) => method === "match")),
+  );
+
+function story(...steps: Step[]): Script<object, Step> {
+  return { setup: {}, steps };
 }
 
-/** Routes, then requests, with a few routes in between. */
-export const scripts = fc.record({
-  setup: fc.record({
-    handlers: some<Setup["handlers"]>("are texts", "are texts", "are texts", "are undefined"),
-    caller: some<Setup["caller"]>("keeps answers", "overwrites answers, asks again"),
-  }),
-  steps: fc
-    .tuple(
-      fc.array(fc.tuple(fewMethods, patterns), { maxLength: 25, size: "max" }),
-      fc.array(
-        fc.oneof(
-          { withCrossShrink: true },
-          {
-            arbitrary: fc.tuple(fewMethods, paths).map((asked) => call("match", ...asked)),
-            weight: 8,
-          },
-          { arbitrary: fc.tuple(fewMethods, patterns).map(add), weight: 2 },
-        ),
-        { minLength: 1, maxLength: 12, size: "max" },
-      ),
-    )
-    // Every request is repeated, since routes may have been added in between.
-    .map(([routes, rest]): Step[] => [
-      ...routes.map(add),
-      ...rest,
-      ...rest.filter(({ method }) => method === "match"),
-    ]),
-});
+export const STORIES = [
+  story(
+    ...["/users", "/users/:id", "/users/me"].map((pattern) => add(["GET", pattern])),
+    ...["/users/me", "/users/a%2Fb", "/users/%zz", "/users/"].map((path) =>
+      call("match", "GET", path),
+    ),
+  ),
+  // A route that is added after a request changes the answer, whatever its handler.
+  ...[0, "", null, undefined].map((handler) =>
+    story(
+      call("match", "GET", "/a"),
+      call("add", "GET", "/a", handler),
+      call("match", "GET", "/a"),
+    ),
+  ),
+];
 
 /** Hundreds of sibling routes, a pattern of 16 segments, and a wildcard that captures 300. */
-export const largeScript = fc.constant(320).map((count): Script<Setup, Step> => ({
-  setup: { handlers: "are texts", caller: "keeps answers" },
-  steps: [
-    ...Array.from({ length: count }, (_, i) => add(["GET", `/r${i}/*rest`])),
-    ...[0, 255, 256, count - 1].map((i) => call("match", "GET", `/r${i}/a`)),
-    add(["GET", Array.from({ length: 16 }, (_, i) => `/:p${i}`).join("")]),
-    call("match", "GET", "/a/b".repeat(8)),
-    call("match", "GET", `/r0${"/a/b".repeat(150)}`),
-  ],
-}));
+export const largeScript = fc
+  .constant(320)
+  .map((count) =>
+    story(
+      ...Array.from({ length: count }, (_, i) => add(["GET", `/r${i}/*rest`])),
+      ...[0, 255, 256, count - 1].map((i) => call("match", "GET", `/r${i}/a`)),
+      add(["GET", Array.from({ length: 16 }, (_, i) => `/:p${i}`).join("")]),
+      call("match", "GET", "/a/b".repeat(8)),
+      call("match", "GET", `/r0${"/a/b".repeat(150)}`),
+    ),
+  );
 
 function add([method, pattern]: [Method, string]): Step {
-  return call("add", method, pattern);
+  return call("add", method, pattern, pattern);
 }
 
-/** Text that can be sent: without unpaired surrogates. */
-export const text = fc.oneof(
-  { withCrossShrink: true },
-  { arbitrary: keys().filter((key) => !/\p{Surrogate}/u.test(key)), weight: 4 },
-  some("%41", "%2F", "a/b", "e\u0301", "a+b", "..", "a\nb"),
+export const text = some(
+  "a",
+  "%41",
+  "%2F",
+  "a/b",
+  "a+b",
+  "a b",
+  "..",
+  "100%",
+  "a?b#c",
+  "é",
+  "😀",
+  "Ab",
 );
 export const staticText = text.map((key) => key.replaceAll("/", "-").replace(/^[:*]/, "="));
 const ESCAPES = Array.from({ length: 256 }, (_, byte) => `%${byte.toString(16).padStart(2, "0")}`);
@@ -113,20 +122,8 @@ export const BAD_ESCAPES = [
   "%FF",
   "%E2%82",
 ];
-export const ODD_TEXT = [
-  "?",
-  "#",
-  "?a=1",
-  "%3F",
-  "%23",
-  "%2f",
-  "%00",
-  "%C3%A9",
-  "%EF%BB%BF",
-  "é",
-  "+",
-  "//",
-];
+/** These only look malformed. */
+export const ODD_TEXT = ["%3F", "%23", "%2f", "%00", "%C3%A9", "é", "+", "//"];
 export const NAMES = [
   "__proto__",
   "constructor",
@@ -163,13 +160,22 @@ export const overlapping = fc
     return { depth, patterns: [...new Set(all)] };
   });
 
-/** Text that a router might mistake for `fixed`. */
-export function lookalikes(fixed: string): string[] {
-  const plain = [fixed.trim(), fixed.replaceAll("+", " "), `\uFEFF${fixed}`];
-  const forms = [fixed.normalize("NFC"), fixed.normalize("NFD")];
-  const cases = [fixed.toUpperCase(), fixed.toLowerCase()];
-  return [...new Set([...plain, ...forms, ...cases])].filter((near) => near !== fixed);
-}
+/** Paths without their slash or with a query, and text that is easily taken for the static "/é". */
+export const ODD_PATHS = [
+  "",
+  "a",
+  "a/b",
+  "%2Fa",
+  "?/a",
+  "/a?",
+  "/a?b=1",
+  "/a#",
+  "/a/#b",
+  "/%EF%BB%BFé",
+  "/e\u0301",
+  "/é%20",
+  "/a%0Ab",
+];
 
 /** Patterns that nearly all match the same paths. */
 const dense = fc

@@ -1,6 +1,6 @@
 /** A router that keeps a list and scores every route. */
-import { stringify } from "kata/harness";
-import type { Match, Method } from "../../../katas/apis/rest-router/stub.ts";
+import { equal, stringify } from "kata/harness";
+import type { Match, Method, Router } from "../../../katas/apis/rest-router/stub.ts";
 
 export const METHODS = "DELETE GET HEAD OPTIONS PATCH POST PUT".split(" ") as Method[];
 
@@ -30,12 +30,11 @@ export class NaiveRouter {
   readonly #routes: { method: Method; wanted: string[]; handler: unknown }[] = [];
   readonly #shapes = new Set<string>();
 
-  add(method: Method, pattern: string, handler: unknown): string {
+  add(method: Method, pattern: string, handler: unknown): void {
     const shape = `${method} ${shapeOf(pattern)}`;
-    if (this.#shapes.has(shape)) return "throws RouteConflictError";
+    if (this.#shapes.has(shape)) throw new Error("the route is taken");
     this.#shapes.add(shape);
     this.#routes.push({ method, wanted: pattern.split("/").slice(1), handler });
-    return "added";
   }
 
   match(method: Method, path: string): string {
@@ -100,3 +99,24 @@ export function summarize(answer: Match<unknown>): string {
     return stringify(answer);
   return `405, allow ${answer.allow.join(", ")}`;
 }
+
+export type Route = readonly [method: Method, pattern: string];
+
+/** Each route's handler is its own method and pattern. */
+export const modelOf = (routes: readonly Route[]): NaiveRouter => {
+  const model = new NaiveRouter();
+  for (const [method, pattern] of routes) model.add(method, pattern, `${method} ${pattern}`);
+  return model;
+};
+
+export const compare = (
+  router: Router<string>,
+  model: NaiveRouter,
+  path: string,
+  all = METHODS,
+): void => {
+  for (const method of all) {
+    const what = `match("${method}", ${stringify(path)})`;
+    equal(summarize(router.match(method, path)), model.match(method, path), what);
+  }
+};

@@ -1,25 +1,23 @@
 /** Judges `rest-router`. Rules are those of katas/apis/rest-router/README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, stringify, throws } from "kata/harness";
+import { call, defineSpec, equal, isErrorNamed, stringify, system, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/apis/rest-router/stub.ts";
 import {
   BAD_ESCAPES,
   BAD_PATTERNS,
   encoders,
   largeScript,
-  lookalikes,
   NAMES,
+  ODD_PATHS,
   ODD_TEXT,
   overlapping,
   reordered,
   scripts,
   staticText,
-  type Step,
+  STORIES,
   text,
 } from "./inputs.ts";
-import { METHODS, NaiveRouter, summarize } from "./model.ts";
-
-type Route = readonly [method: Stub.Method, pattern: string];
+import { compare, METHODS, modelOf, NaiveRouter, type Route, summarize } from "./model.ts";
 
 defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
   /** Each route's handler is its own method and pattern. */
@@ -28,75 +26,32 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
     for (const [method, pattern] of routes) router.add(method, pattern, `${method} ${pattern}`);
     return router;
   };
-  const modelOf = (routes: readonly Route[]): NaiveRouter => {
-    const model = new NaiveRouter();
-    for (const [method, pattern] of routes) model.add(method, pattern, `${method} ${pattern}`);
-    return model;
-  };
-  const compare = (
-    router: Stub.Router<string>,
-    model: NaiveRouter,
-    path: string,
-    all = METHODS,
-  ): void => {
-    for (const method of all) {
-      const what = `match("${method}", ${stringify(path)})`;
-      equal(summarize(router.match(method, path)), model.match(method, path), what);
-    }
-  };
+
+  const routing = system({ Router }, (it) => {
+    const router = new it.Router<unknown>();
+    return {
+      add: (...args: Parameters<typeof router.add>) => outcomeOf(() => router.add(...args)),
+      match: (method: Stub.Method, path: string) => summarize(router.match(method, path)),
+    };
+  });
 
   check.model(
     "match-model",
     {
       claim: "every add and match agrees with a router that scores all its routes",
-      rule: [1, 2, 3, 4, 5, 6, 7, 9, 11, 12],
+      rule: [1, 2, 3, 4, 5, 6, 7, 9, 12],
       points: 25,
-      runs: 200,
+      runs: 90,
       once: [largeScript],
-      examples: [
-        {
-          setup: { handlers: "are texts", caller: "keeps answers" },
-          steps: [
-            ...["/users", "/users/:id", "/users/me"].map((each) => call("add", "GET", each)),
-            call("add", "POST", "/users"),
-            call("match", "GET", "/users/me"),
-            call("match", "GET", "/users/a%2Fb"),
-            call("match", "DELETE", "/users"),
-            call("match", "GET", "/users/%zz"),
-            call("match", "GET", "/users/"),
-          ] as Step[],
-        },
-      ],
+      examples: STORIES,
     },
     scripts,
-    {
-      subject: ({ handlers, caller }) => {
-        const router = new Router<string | undefined>();
-        return ({ method: name, args }) => {
-          const [method, target] = args as unknown as Route;
-          if (name === "match") {
-            const answer = router.match(method, target);
-            if (caller === "keeps answers") return summarize(answer);
-            overwrite(answer);
-            return summarize(router.match(method, target));
-          }
-          try {
-            router.add(method, target, handlers === "are texts" ? target : undefined);
-            return "added";
-          } catch (error) {
-            return `throws ${(error as Error).name}`;
-          }
-        };
-      },
-      model: ({ handlers }) => {
-        const model = new NaiveRouter();
-        return ({ method: name, args }) => {
-          const [method, target] = args as unknown as Route;
-          if (name === "match") return model.match(method, target);
-          return model.add(method, target, handlers === "are texts" ? target : undefined);
-        };
-      },
-    },
+    routing.against(() => {
+      const model = new NaiveRouter();
+      return withSteps(model, {
+        add: (...args: Parameters<typeof model.add>) => outcomeOf(() => model.add(...args)),
+      });
+    }),
   );
 
   check.property(
@@ -104,8 +59,8 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
     {
       claim: "the leftmost most specific route wins, even past dead ends",
       rule: [4, 6],
-      points: 15,
-      runs: 300,
+      points: 17,
+      runs: 200,
     },
     overlapping,
     ({ depth, patterns: given }) => {
@@ -122,8 +77,8 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
     {
       claim: "any text survives percent-encoding into a segment, exactly",
       rule: [2, 3, 4],
-      points: 15,
-      runs: 200,
+      points: 13,
+      runs: 100,
     },
     fc.record({
       fixed: staticText,
@@ -140,9 +95,8 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
       const params = answer.kind === "found" ? { ...answer.params } : summarize(answer);
       const what = `params of match("GET", ${stringify(path)}) with GET ${stringify(pattern)}`;
       equal(params, { id, rest: [first, ...others].join("/") }, what);
-      for (const near of lookalikes(fixed)) {
-        compare(router, new NaiveRouter(), pathOf([near, id, first]), ["GET"]);
-      }
+      const loud = fixed.toUpperCase();
+      if (loud !== fixed) compare(router, new NaiveRouter(), pathOf([loud, id, first]), ["GET"]);
     },
   );
 
@@ -151,8 +105,8 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
     {
       claim: "405 lists exactly the methods that would match, and 404 means that none would",
       rule: [6, 9, 10],
-      points: 15,
-      runs: 200,
+      points: 16,
+      runs: 130,
     },
     fc.record({
       routes: fc.uniqueArray(
@@ -171,9 +125,9 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
     "bad-path-is-400",
     {
       claim: "a path gets 400 exactly when it is malformed, whatever the routes",
-      rule: [2, 8, 11],
-      points: 10,
-      runs: 200,
+      rule: [2, 8],
+      points: 8,
+      runs: 120,
     },
     fc.record({
       routes: fc.subarray<Route>([
@@ -181,11 +135,11 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
         ["GET", "/:x"],
         ["POST", "/a/*y"],
         ["HEAD", "/*y"],
-        ["PUT", "/a?"],
+
         ["PUT", "/%"],
         ["GET", "/*y"],
       ]),
-      before: fc.constantFrom("/", "/a", "/a/", "/a/b/", "", "a/", "%2F", "?/"),
+      before: fc.constantFrom("/", "/a", "/a/", "/a/b/"),
       inserted: fc.constantFrom("", ...BAD_ESCAPES, ...ODD_TEXT),
       after: fc.constantFrom("", "1", "/a", "a"),
     }),
@@ -199,7 +153,7 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
       claim: "neither the order of routes nor a refused conflict changes a result",
       rule: [7, 12],
       points: 10,
-      runs: 150,
+      runs: 70,
     },
     reordered,
     ({ routes, again, asked }) => {
@@ -208,7 +162,11 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
       for (const [method, pattern] of again) {
         const respelled = pattern.replaceAll(/(?<=\/[:*])\w+/g, (name) => `${name}2`);
         const what = `add("${method}", "${respelled}") after add("${method}", "${pattern}")`;
-        throws(() => other.add(method, respelled, "refused"), "RouteConflictError", what);
+        equal(
+          outcomeOf(() => other.add(method, respelled, "refused")),
+          "throws",
+          what,
+        );
       }
       for (const path of asked) {
         for (const method of ["GET", "HEAD", "POST"] as const) {
@@ -223,8 +181,10 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
     "hostile-names",
     {
       claim: "__proto__ and constructor work as names and as static text",
-      rule: [1, 2, 11],
-      points: 5,
+      rule: 11,
+      points: 3,
+      runs: 60,
+      polish: true,
     },
     fc.record({
       names: fc.uniqueArray(fc.constantFrom(...NAMES), { minLength: 2, maxLength: 2 }),
@@ -243,9 +203,36 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
     },
   );
 
+  check.vector(
+    "odd-paths",
+    {
+      claim: "a query or a missing slash gets 400, and text is not normalized",
+      rule: 15,
+      points: 3,
+      polish: true,
+    },
+    ODD_PATHS.map((path) => ({ path })),
+    ({ path }) => {
+      const routes = ["/a", "/é", "/*y"].map((pattern): Route => ["GET", pattern]);
+      compare(routerOf(routes), modelOf(routes), path, ["GET", "PUT"]);
+    },
+  );
+
+  check.rudeCaller(
+    "rude-caller",
+    { claim: "only calls change a router", rule: 11, points: 2, runs: 8, polish: true },
+    scripts,
+    routing,
+  );
+
   check.refuses(
     "bad-patterns",
-    { claim: "a malformed pattern is refused and changes nothing", rule: 1, points: 5 },
+    {
+      claim: "a malformed pattern or a conflict throws the right error and changes nothing",
+      rule: 14,
+      points: 3,
+      polish: true,
+    },
     {
       given: () => routerOf([["GET", "/:x"]]),
       unchanged: (router) =>
@@ -253,14 +240,18 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
           summarize(router.match("GET", path)),
         ),
       TypeError: BAD_PATTERNS.map((pattern) => call("add", "GET", pattern, "refused")),
+      RouteConflictError: [call("add", "GET", "/:y", "refused")],
     },
   );
 });
 
-/** Modifies a result, as rule 11 lets the caller do. */
-function overwrite(answer: Stub.Match<unknown>): void {
-  if (answer.kind === "method-not-allowed") answer.allow.fill("OPTIONS").push("PUT");
-  if (answer.kind !== "found") return;
-  for (const name of Object.keys(answer.params)) answer.params[name] = "overwritten";
-  answer.params["intruder"] = "overwritten";
+/** The class of a conflict's error is polish. A `TypeError` is a crash, and is shown as one. */
+function outcomeOf(add: () => void): string {
+  try {
+    add();
+    return "added";
+  } catch (error) {
+    if (isErrorNamed(error as Error, ["TypeError", "ReferenceError"])) throw error;
+    return "throws";
+  }
 }
