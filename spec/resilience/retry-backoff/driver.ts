@@ -53,10 +53,14 @@ export async function record(
       return drawn;
     },
   };
-  const budget = scenario.budget && new RetryBudget(scenario.budget);
+  const limits = scenario.budget && { ...scenario.budget };
+  const budget = limits && new RetryBudget(limits);
   const options = { ...scenario.options, scheduler, random, ...(budget && { budget }) };
   const retrier = new Retrier(options);
-  if (scenario.caller) Object.assign(options, { maxAttempts: 1, baseMs: 77, capMs: 77 });
+  if (scenario.caller) {
+    Object.assign(options, { maxAttempts: 1, baseMs: 77, capMs: 77 });
+    Object.assign(limits ?? {}, { maxTokens: 77, creditMilli: 77 });
+  }
 
   const start = async ({ attempts, deadlineAtMs }: Run, run: number): Promise<void> => {
     const move = (text: string): void => {

@@ -1,24 +1,27 @@
 /** Generates scripted runs. Each property turns on only the features that it judges. */
 import fc from "fast-check";
+import { arg, scripts } from "kata/harness";
+import type { RetryBudgetOptions } from "../../../katas/resilience/retry-backoff/stub.ts";
 import type { Attempt, Run, Scenario } from "./driver.ts";
 
 interface Features {
   readonly ends: readonly Attempt["ends"][];
   readonly runs?: number;
   readonly hasDeadline?: boolean;
-  readonly hasHints?: boolean;
+  readonly hints?: readonly (number | undefined)[];
   readonly hasBudget?: boolean;
 }
 
-const hints = fc.constantFrom(3, undefined, 0, 0.2, 1, 7.5, 40, 5_000, -1, Number.NaN, Infinity);
+export const HINTS = [3, undefined, 0, 1, 40, 5_000, 2 ** 32];
+export const ODD_HINTS = [0.2, 7.5, -1, Number.NaN, Infinity];
 
 export function scenarios(features: Features): fc.Arbitrary<Scenario> {
-  const { ends, runs = 1, hasDeadline, hasHints, hasBudget } = features;
+  const { ends, runs = 1, hasDeadline, hints, hasBudget } = features;
   const attempt = fc.record({
     takesMs: fc.constantFrom(0, 1, 3),
     ends: fc.constantFrom(...ends),
     random: fc.constantFrom(0.5, 0, 0.25, 0.7, 0.999_999),
-    ...(hasHints && { retryAfterMs: hints }),
+    ...(hints && { retryAfterMs: fc.constantFrom(...hints) }),
   }) as fc.Arbitrary<Attempt>;
   const run = fc.record({
     atMs: fc.nat(10),
@@ -57,3 +60,35 @@ export const storm: Scenario = {
     attempts: [i < 250 || i % 40 === 0 ? fails : { ...fails, ends: "succeeds" }],
   })),
 };
+
+export const reports = scripts<RetryBudgetOptions>({
+  setup: {
+    maxTokens: arg.integer(1, 1_000, [2, 3, 4]),
+    creditMilli: arg.integer(1, 1_000, [500, 100, 333]),
+  },
+  writes: { onFailure: [1], onSuccess: [2] },
+  reads: { tokensMilli: 1, allowsRetry: 1 },
+  maxSize: 300,
+});
+
+/** A deadline, a hint and a permanent error in one run. */
+export const everyOption: Partial<Run> = {
+  deadlineAtMs: 1_000,
+  attempts: [
+    { ...fails, retryAfterMs: 40 },
+    { ...fails, ends: "fails for good" },
+  ],
+};
+
+/** So many attempts that a doubled ceiling becomes `Infinity`. */
+export const endless = outage(
+  { maxAttempts: 1_100, baseMs: 1, capMs: 1 },
+  { attempts: [{ ...fails, random: 0 }] },
+);
+
+/** Runs with 10 ms left, early and at the end of time. */
+export const lateRuns: Run[] = [10, 1e15].map((endMs) => ({
+  atMs: endMs - 10,
+  deadlineAtMs: endMs,
+  attempts: [fails],
+}));

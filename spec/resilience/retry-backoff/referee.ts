@@ -69,5 +69,5 @@ export function judge(scenario: Scenario, recording: Recording, story: string[])
 function describe({ ends, random, retryAfterMs }: Attempt): string {
   if (ends === "succeeds" || ends === "fails for good") return ends;
   const asks = retryAfterMs === undefined ? "" : `, retryAfterMs ${retryAfterMs}`;
-  return `${ends} (random ${random}${asks})`;
+  return `${ends === "throws" ? "throws synchronously" : ends} (random ${random}${asks})`;
 }

@@ -2,20 +2,31 @@
 import fc from "fast-check";
 import {
   call,
+  construct,
   defineSpec,
   equal,
   holds,
-  longScripts,
   notIntegersIn,
-  perform,
   stringify,
-  throws,
+  system,
   within,
 } from "kata/harness";
 import { play } from "kata/harness/async";
+import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/retry-backoff/stub.ts";
 import { record, type Scenario } from "./driver.ts";
-import { fails, outage, scenarios, storm } from "./inputs.ts";
+import {
+  endless,
+  everyOption,
+  HINTS,
+  lateRuns,
+  ODD_HINTS,
+  outage,
+  reports,
+  scenarios,
+  storm,
+} from "./inputs.ts";
+import { NaiveBudget } from "./model.ts";
 import { judge } from "./referee.ts";
 
 const limits = { maxAttempts: 3, baseMs: 10, capMs: 100 };
@@ -34,8 +45,8 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
     {
       claim: "a run ends with its first success, a permanent error or its last attempt",
       rule: [1, 2],
-      points: 15,
-      runs: 60,
+      points: 14,
+      runs: 50,
     },
     scenarios({ ends: ["fails", "throws", "throws", "succeeds", "fails for good"] }),
     followsRules,
@@ -46,18 +57,10 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
     {
       claim: "each retry waits its random share of a ceiling that doubles up to the cap",
       rule: 3,
-      points: 25,
-      runs: 60,
+      points: 20,
+      runs: 30,
       examples: [outage({ maxAttempts: 7, baseMs: 100, capMs: 1_000 })],
-      once: [
-        fc.constant(outage({ maxAttempts: 70, baseMs: 1, capMs: 1e9 })),
-        fc.constant(
-          outage(
-            { maxAttempts: 1_100, baseMs: 1, capMs: 1 },
-            { attempts: [{ ...fails, random: 0 }] },
-          ),
-        ),
-      ],
+      once: [fc.constant(outage({ maxAttempts: 70, baseMs: 1, capMs: 1e9 })), fc.constant(endless)],
     },
     scenarios({ ends: ["fails"] }),
     followsRules,
@@ -69,9 +72,9 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
       claim: "the server's hint can lengthen a wait, but never shorten it",
       rule: 4,
       points: 10,
-      runs: 60,
+      runs: 50,
     },
-    scenarios({ ends: ["fails"], hasHints: true }),
+    scenarios({ ends: ["fails"], hints: HINTS }),
     followsRules,
   );
 
@@ -80,66 +83,36 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
     {
       claim: "a run gives up as soon as its next retry would miss the deadline",
       rule: [4, 5],
-      points: 15,
+      points: 14,
       once: [
         fc.constant(outage(limits, { deadlineAtMs: 5 })),
         fc.constant(outage(limits, { deadlineAtMs: 0 })),
-        fc.constant({
-          options: limits,
-          runs: [10, 1e15].map((endMs) => ({
-            atMs: endMs - 10,
-            deadlineAtMs: endMs,
-            attempts: [fails],
-          })),
-        }),
+        fc.constant(outage(limits, everyOption)),
+        fc.constant({ options: limits, runs: lateRuns }),
       ],
     },
     fc.oneof(
       scenarios({ ends: ["fails", "fails", "succeeds"], hasDeadline: true }),
-      scenarios({ ends: ["fails"], hasDeadline: true, hasHints: true }),
+      scenarios({ ends: ["fails", "fails for good"], hasDeadline: true, hints: HINTS }),
     ),
     followsRules,
   );
 
-  const reports = fc.record({
-    setup: fc.record({
-      maxTokens: fc.constantFrom(2, 1, 3, 4, 1_000),
-      creditMilli: fc.constantFrom(1_000, 500, 100, 333, 1),
-    }),
-    steps: fc.array(fc.constantFrom(call("onFailure"), call("onSuccess"), call("onSuccess")), {
-      maxLength: 30,
-      size: "max",
-    }),
-  });
+  const budget = system(
+    { RetryBudget },
+    (it, setup: Stub.RetryBudgetOptions) => new it.RetryBudget({ ...setup }),
+    { ignores: ["onSuccess", "onFailure"] },
+  );
   check.model(
     "budget-model",
     {
       claim: "a budget allows retries while more than half of its tokens are left",
-      rule: [7, 9],
+      rule: 7,
       points: 10,
-      runs: 60,
-      once: [longScripts(reports)],
+      runs: 20,
     },
     reports,
-    {
-      subject: (setup) => {
-        const options = { ...setup };
-        const budget = new RetryBudget(options);
-        Object.assign(options, { maxTokens: 7, creditMilli: 7 });
-        return (step) => {
-          perform(budget, step);
-          return { tokensMilli: budget.tokensMilli, allowsRetry: budget.allowsRetry };
-        };
-      },
-      model: ({ maxTokens, creditMilli }) => {
-        let tokensMilli = maxTokens * 1_000;
-        return ({ method }) => {
-          const moved = tokensMilli + (method === "onSuccess" ? creditMilli : -1_000);
-          tokensMilli = [0, moved, maxTokens * 1_000].sort((a, b) => a - b)[1]!;
-          return { tokensMilli, allowsRetry: tokensMilli > maxTokens * 500 };
-        };
-      },
-    },
+    budget.against({ RetryBudget: NaiveBudget }),
   );
 
   check.property(
@@ -149,15 +122,43 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
       rule: [6, 7],
       points: 15,
       runs: 60,
-      once: [fc.constant(storm)],
+      once: [
+        fc.constant(storm),
+        // A failure that ends a run at its deadline is reported too.
+        fc.constant({ ...outage(limits, { deadlineAtMs: 1 }), budget: storm.budget! }),
+      ],
     },
     scenarios({ ends: ["fails", "fails", "succeeds", "fails for good"], runs: 5, hasBudget: true }),
     followsRules,
   );
 
   check.vector(
+    "any-result",
+    { claim: "whatever an operation returns is a success", rule: 1, points: 2 },
+    [0, "", false, null, undefined].map((result) => ({ result })),
+    async ({ result }) => {
+      const calls = await play(({ scheduler, calls }) => {
+        void calls.start("run", async () =>
+          equal(
+            await new Retrier({ ...limits, scheduler, random }).run(() => result),
+            result,
+            "the result",
+          ),
+        );
+      });
+      const { state, error } = calls.all[0]!;
+      if (state === "threw") throw error as Error;
+    },
+  );
+
+  check.vector(
     "error-identity",
-    { claim: "a run rejects with the very thing that was thrown", rule: [2, 8], points: 3 },
+    {
+      claim: "a run rejects with the very thing that was thrown",
+      rule: 8,
+      points: 3,
+      polish: true,
+    },
     [
       ...[new Error("down"), "down", 0, null, undefined].map((thrown) => ({
         by: "operation",
@@ -193,13 +194,12 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
     {
       claim: "overlapping runs are independent, draw once per failure and leave no timer",
       rule: [3, 9],
-      points: 4,
-      runs: 60,
+      points: 5,
+      runs: 30,
     },
     scenarios({ ends: ["fails", "fails", "succeeds"], runs: 4 }).map((scenario): Scenario => ({
       ...scenario,
       runs: scenario.runs.map((run) => ({ ...run, deadlineAtMs: 1_000_000 })),
-      caller: "overwrites its options after passing them",
     })),
     async (scenario) => {
       await play(async (stage) => {
@@ -215,45 +215,74 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
     },
   );
 
-  const bad = (name: string, min: number, max: number): Record<string, number>[] =>
+  check.property(
+    "odd-hints",
+    {
+      claim: "a hint is rounded up, or ignored if it is not finite",
+      rule: 11,
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    scenarios({ ends: ["fails"], hints: ODD_HINTS }),
+    followsRules,
+  );
+
+  check.property(
+    "rude-caller",
+    {
+      claim: "options may change once they are passed",
+      rule: 12,
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
+    scenarios({
+      ends: ["fails", "fails", "succeeds"],
+      runs: 3,
+      hasBudget: true,
+      hasDeadline: true,
+    }).map((scenario): Scenario => ({
+      ...scenario,
+      caller: "overwrites its options after passing them",
+    })),
+    followsRules,
+  );
+
+  const bad = (name: string, min: number, max: number): object[] =>
     notIntegersIn(min, max).map((value) => ({ [name]: value }));
-  check.vector(
+  const options = { ...limits, scheduler: new VirtualScheduler(), random };
+  check.rejects(
     "bad-input",
-    { claim: "a number out of range is a RangeError, and starts nothing", rule: 10, points: 3 },
-    [
-      ...bad("maxAttempts", 1, 10_000),
-      ...bad("baseMs", 1, limits.capMs),
-      ...bad("capMs", limits.baseMs, 1e9),
-      ...bad("maxTokens", 1, 1_000),
-      ...bad("creditMilli", 1, 1_000),
-      ...bad("deadlineAtMs", 0, 1e15),
-    ],
-    async (change) => {
-      await play(async ({ scheduler, calls }) => {
-        const options = {
-          ...limits,
-          maxAttempts: 10_000,
-          maxTokens: 1,
-          creditMilli: 1,
-          scheduler,
-          random,
+    {
+      claim: "a number out of range is a RangeError, and starts nothing",
+      rule: 10,
+      points: 3,
+      polish: true,
+    },
+    {
+      given: () => subject,
+      RangeError: [
+        ...[
+          ...bad("maxAttempts", 1, 10_000),
+          ...bad("baseMs", 1, limits.capMs),
+          ...bad("capMs", limits.baseMs, 1e9),
+        ].map((change) => construct("Retrier", { ...options, ...change })),
+        ...[...bad("maxTokens", 1, 1_000), ...bad("creditMilli", 1, 1_000)].map((change) =>
+          construct("RetryBudget", { maxTokens: 1, creditMilli: 1, ...change }),
+        ),
+      ],
+    },
+    {
+      given: () => {
+        const [retrier, seen] = [new Retrier({ ...options, maxAttempts: 1 }), { attempts: 0 }];
+        return {
+          seen,
+          run: (given: Stub.CallOptions) => retrier.run(() => (seen.attempts += 1), given),
         };
-        const retrier = new Retrier(options);
-        if (!("deadlineAtMs" in change)) {
-          const Class = "maxTokens" in change || "creditMilli" in change ? RetryBudget : Retrier;
-          const what = `new ${Class.name}(${stringify(change)})`;
-          return throws(() => new Class({ ...options, ...change }), "RangeError", what);
-        }
-        let attempts = 0;
-        void calls.start("run", () => retrier.run(() => (attempts += 1), change));
-        await scheduler.advance(0);
-        const error = (calls.all[0]?.error as Error | undefined)?.name;
-        equal(
-          { error, attempts },
-          { error: "RangeError", attempts: 0 },
-          `run(operation, ${stringify(change)})`,
-        );
-      });
+      },
+      unchanged: ({ seen }) => ({ ...seen }),
+      RangeError: bad("deadlineAtMs", 0, 1e15).map((change) => call("run", change)),
     },
   );
 });
