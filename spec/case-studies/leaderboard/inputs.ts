@@ -1,66 +1,13 @@
 /** Scripts for `leaderboard`. Few players and few scores make ties common. */
-import fc from "fast-check";
-import { type Call, call, names, type Script, verbatim } from "kata/harness";
+import { arg, call, type Script, scripts, type Step, verbatim } from "kata/harness";
 import { SeededRandom } from "kata/kit";
-import type { Leaderboard } from "../../../katas/case-studies/leaderboard/stub.ts";
-
-export type Step = Call<keyof Leaderboard>;
-export type Scripts = fc.Arbitrary<Script<object, Step>>;
 
 const MAX_SCORE = 1e12;
-const SIZE: Step = { ...call("size"), ...verbatim("size") };
-const PLAYERS = Array.from("fbdaec");
-
-interface Mix {
-  /** Repeats those that should be frequent. */
-  readonly methods: (keyof Leaderboard)[];
-  readonly scores: number[];
-  readonly points: number[];
-  readonly lengths: number[];
-  readonly players?: fc.Arbitrary<string[]>;
-}
-
-function scripts({ methods, scores, points, lengths, players }: Mix): Scripts {
-  const move = fc.record({ method: fc.constantFrom(...methods), who: fc.nat(59), n: fc.nat(419) });
-  return fc
-    .tuple(players ?? fc.constant(PLAYERS), fc.array(move, { maxLength: 30, size: "max" }))
-    .map(([all, moves]) => {
-      const steps = moves.map(({ method, who, n }): Step => {
-        const player = all[who % all.length]!;
-        const pick = (values: number[]): number => values[n % values.length]!;
-        if (method === "size") return SIZE;
-        if (method === "set") return call(method, player, pick(scores));
-        if (method === "add") return call(method, player, pick(points));
-        if (method === "top") return call(method, pick(lengths));
-        return method === "around" ? call(method, player, pick(lengths)) : call(method, player);
-      });
-      return { setup: {}, steps: [...steps, call("top", 10)] };
-    });
-}
-
-const MIXED: Mix = {
-  methods: ["set", "set", "set", "add", "add", "remove", "rank", "top", "around", "size"],
-  scores: [1, 2, 0, -1, 10, 9, 2 ** 32],
-  points: [1, -1, 0, 8],
-  lengths: [1, 2, 10],
-};
-
-export const mixedScripts = scripts(MIXED);
-export const oddNameScripts = scripts({ ...MIXED, players: names(2, 6) });
-export const tieScripts = scripts({
-  methods: ["set", "set", "set", "add", "rank", "top", "around"],
-  scores: [1, 2],
-  points: [0, 1, -1],
-  lengths: [1, 10],
-});
-export const listScripts = scripts({
-  ...MIXED,
-  methods: ["set", "set", "around", "around", "top"],
-  lengths: [0, 1, 2, 3, 5, 6, 1e9],
-});
+const player = arg.key(Array.from("fbdaec"), ["B", "10", "9", "é"]);
+const length = arg.integer(0, 1e9, [10, 1, 2]);
 
 /** Both ends of the range, where score and arrival no longer fit in one number. */
-export const extremeScript: Script<object, Step> = {
+const extremeScript: Script<object, Step> = {
   setup: {},
   steps: [
     call("set", "c", MAX_SCORE),
@@ -76,6 +23,34 @@ export const extremeScript: Script<object, Step> = {
   ],
 };
 
+export const mixed = scripts<object>({
+  writes: {
+    set: [6, player, arg.value([1, 2, 0, -1, 10, 9], [2 ** 32, -(2 ** 32)])],
+    add: [4, player, arg.oneOf([1, -1, 0, 8], [2 ** 31])],
+    remove: [2, player],
+  },
+  reads: { rank: [2, player], top: [2, length], around: [2, player, length], size: 1 },
+  historySteps: 120,
+  // The property launch-day has the large board.
+  maxSize: 40,
+  depth: 2,
+  stories: [extremeScript],
+});
+
+export const ties = mixed.with({
+  writes: { set: [6, player, [1, 2]], add: [2, player, [0, 1, -1]], remove: [0] },
+});
+
+const lengths = [0, 1, 2, 3, 5, 6, 1e9];
+export const lists = mixed
+  .only("set")
+  .with({ reads: { top: [2, lengths], around: [5, player, lengths] } });
+
+/** Like `call`, whose formatting is slow for thousands of steps. */
+function quick(method: string, ...args: unknown[]): Step {
+  return { ...verbatim(`${method}(${JSON.stringify(args).slice(1, -1)})`), method, args };
+}
+
 /** A board grows to `size` players, changes and empties, so that blocks split and trees rotate. */
 export function season(size: number, distinctScores: number, seed: number): Step[] {
   const random = new SeededRandom(seed);
@@ -87,10 +62,10 @@ export function season(size: number, distinctScores: number, seed: number): Step
       steps.push(change(i));
       if (i % (size / 4) === 0) steps.push(call("rank", anyone()), call("around", anyone(), 3));
     }
-    steps.push(SIZE, call("top", size), call("around", anyone(), size / 4));
+    steps.push(call("size"), call("top", size), call("around", anyone(), size / 4));
   };
-  phase((i) => call("set", `p${i}`, score()));
-  phase(() => call("set", anyone(), score()));
-  phase((i) => call("remove", `p${i}`));
+  phase((i) => quick("set", `p${i}`, score()));
+  phase(() => quick("set", anyone(), score()));
+  phase((i) => quick("remove", `p${i}`));
   return [...steps, call("add", "p0", 1), call("top", 10)];
 }

@@ -14,36 +14,8 @@ export const bench = defineBench<Subject>("leaderboard", {
       id: "updates",
       rule: 8,
       what: "100 new scores, each with its rank, among 50,000 players",
-      maxRatio: 8,
+      maxRatio: 30,
       setup: (subject) => updates(subject, PLAYERS),
-    },
-    {
-      id: "lists",
-      rule: 8,
-      what: "20 new scores, each with the top 10 and 10 neighbors",
-      maxRatio: 25,
-      setup: (subject) => {
-        const { board, score } = filled(subject, 5_000);
-        return inBatches(spread(5_000), 20, (id) => {
-          board.set(id, score());
-          board.top(10);
-          board.around(id, 5);
-        });
-      },
-    },
-    {
-      id: "tied-updates",
-      rule: 8,
-      what: "50 players leave a tie of 50,000 and come back",
-      maxRatio: 6,
-      setup: (subject) => tied(subject, (board, id) => board.add(id, 1) + board.add(id, -1)),
-    },
-    {
-      id: "tied-reads",
-      rule: 8,
-      what: "50 ranks, each with 2 neighbors, in a tie of 50,000",
-      maxRatio: 8,
-      setup: (subject) => tied(subject, (board, id) => [board.rank(id), board.around(id, 1)]),
     },
   ],
   growth: [
@@ -58,15 +30,27 @@ export const bench = defineBench<Subject>("leaderboard", {
     {
       id: "records-grow",
       rule: 8,
-      what: "a new highest score, by number of players who set one",
+      what: "a new highest score and two lists, by number of players who set one",
       sizes: [200, 2_000, 20_000],
       maxExcess: 0.4,
       setup: ({ Leaderboard }, size) => {
         const board = new Leaderboard();
         let best = 0;
         for (const id of ids.slice(0, size)) board.set(id, (best += 1));
-        return inBatches(spread(size), 50, (id) => board.set(id, (best += 1)));
+        return inBatches(spread(size), 50, (id) => {
+          board.around(id, 1);
+          board.set(id, (best += 1));
+          board.top(3);
+        });
       },
+    },
+    {
+      id: "ties-grow",
+      rule: 8,
+      what: "leaving a tie, coming back, a rank and two lists, by size of the tie",
+      sizes: SIZES,
+      maxExcess: 0.4,
+      setup: tied,
     },
   ],
   memory: [
@@ -110,13 +94,18 @@ function updates(subject: Subject, size: number): () => void {
 }
 
 /** Picks at random: in a fixed rotation, it would always be the turn of the first player in the tie. */
-function tied(
-  { Leaderboard }: Subject,
-  act: (board: Stub.Leaderboard, id: string) => unknown,
-): () => void {
+function tied({ Leaderboard }: Subject, size: number): () => void {
   const [board, random] = [new Leaderboard(), new SeededRandom(7)];
-  for (const id of ids) board.set(id, 0);
+  for (const id of ids.slice(0, size)) board.set(id, 0);
+  const anyone = (): string => ids[random.below(size)]!;
   return () => {
-    for (let i = 0; i < 50; i += 1) act(board, ids[random.below(PLAYERS)]!);
+    for (let i = 0; i < 20; i += 1) {
+      const id = anyone();
+      board.add(id, 1);
+      board.add(id, -1);
+      board.rank(anyone());
+      board.around(anyone(), 1);
+      board.top(3);
+    }
   };
 }

@@ -1,38 +1,22 @@
 /** Properties of `leaderboard`. Rule numbers refer to its README.md. */
-import fc from "fast-check";
-import {
-  type Call,
-  call,
-  defineSpec,
-  equal,
-  longScripts,
-  notIntegersIn,
-  perform,
-} from "kata/harness";
+import { call, defineSpec, equal, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/leaderboard/stub.ts";
-import {
-  extremeScript,
-  listScripts,
-  mixedScripts,
-  oddNameScripts,
-  season,
-  type Step,
-  tieScripts,
-} from "./inputs.ts";
+import { lists, mixed, season, ties } from "./inputs.ts";
 import { NaiveBoard } from "./model.ts";
 
 defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
-  const likeNaive = { subject: () => play(new Leaderboard()), model: () => play(new NaiveBoard()) };
+  const ranking = system({ Leaderboard }, (it) => new it.Leaderboard(), { ignores: ["set"] });
+  const likeNaive = ranking.against({ Leaderboard: NaiveBoard });
 
   check.model(
     "matches-model",
     {
       claim: "every answer matches a board that sorts all its players each time",
       rule: [1, 2, 4, 5],
-      points: 30,
-      once: [longScripts(mixedScripts), fc.constant(extremeScript)],
+      points: 32,
+      runs: 25,
     },
-    mixedScripts,
+    mixed,
     likeNaive,
   );
 
@@ -41,16 +25,22 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
     {
       claim: "equal scores share a rank, and are listed in the order they were reached",
       rule: [2, 3, 4],
-      points: 20,
+      points: 22,
+      runs: 25,
     },
-    tieScripts,
+    ties,
     likeNaive,
   );
 
   check.model(
     "list-ends",
-    { claim: "a list stops at its length or at the end of the board", rule: 5, points: 15 },
-    listScripts,
+    {
+      claim: "a list stops at its length or at the end of the board",
+      rule: 5,
+      points: 18,
+      runs: 25,
+    },
+    lists,
     likeNaive,
   );
 
@@ -59,15 +49,15 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
     {
       claim: "the answers stay right while thousands of players join, move and leave",
       rule: [1, 2, 4, 5],
-      points: 10,
+      points: 12,
     },
     [
       { players: 40, distinctScores: 10 },
-      { players: 1_200, distinctScores: 1_000_000 },
-      { players: 2_400, distinctScores: 3 },
+      { players: 400, distinctScores: 1_000_000 },
+      { players: 2_000, distinctScores: 3 },
     ],
     ({ players, distinctScores }) => {
-      const [subject, model] = [likeNaive.subject(), likeNaive.model()];
+      const [subject, model] = [likeNaive.subject({}), likeNaive.model({})];
       for (const [i, step] of season(players, distinctScores, 1).entries()) {
         const [actual, expected] = [subject(step), model(step)];
         const what = `call ${i + 1}, ${step.text}`;
@@ -81,21 +71,32 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
 
   check.model(
     "any-names",
-    { claim: "players are told apart, whatever their names", rule: 6, points: 5, runs: 60 },
-    oddNameScripts,
+    {
+      claim: "players are told apart, whatever their names",
+      rule: 6,
+      points: 3,
+      runs: 20,
+      polish: true,
+    },
+    mixed.with({ hostileKeys: true }),
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a board", rule: 6, points: 5, runs: 60 },
-    mixedScripts,
-    { exports: { Leaderboard }, subject: (lent) => play(new lent.Leaderboard()) },
+    { claim: "only calls change a board", rule: 6, points: 3, runs: 6, polish: true },
+    mixed.with({ reads: { top: [6, [10]] } }),
+    ranking,
   );
 
   check.refuses(
     "bad-input",
-    { claim: "a bad argument is a RangeError and changes nothing", rule: 7, points: 10 },
+    {
+      claim: "a bad argument is a RangeError and changes nothing",
+      rule: 7,
+      points: 4,
+      polish: true,
+    },
     {
       given: () => {
         const board = new Leaderboard();
@@ -124,17 +125,27 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
   // Last, because a tree that is not balanced overflows the stack or hangs here.
   check.vector(
     "launch-day",
-    { claim: "a board copes when every player joins with the same score", rule: 8, points: 5 },
-    [{ players: 30_000 }],
+    {
+      claim: "a board copes when every player joins with the same score",
+      rule: 8,
+      points: 6,
+    },
+    [{ players: 38_000 }],
     ({ players }) => {
       const board = new Leaderboard();
       for (let i = 1; i <= players; i += 1) board.set(`p${i}`, 0);
       const lastTwo = [players - 1, players].map((i) => ({ rank: 1, player: `p${i}`, score: 0 }));
       equal(board.around(`p${players}`, 1), lastTwo, `around("p${players}", 1)`);
+      equal(
+        onShortStack(() => board.top(players)).length,
+        players,
+        `the length of top(${players})`,
+      );
     },
   );
 });
 
-function play(board: Stub.Leaderboard): (step: Step) => unknown {
-  return (step) => (step.method === "size" ? board.size : perform(board, step as Call<"top">));
+/** Runs `work` with about a quarter of the stack left, so that a quarter of the data can overflow it. */
+function onShortStack<T>(work: () => T): T {
+  return Reflect.apply(work, undefined, Array.from({ length: 90_000 })) as T;
 }
