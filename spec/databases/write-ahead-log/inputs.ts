@@ -20,12 +20,16 @@ function scriptsOf(key: Domain<string>, value: Domain<string>): Scripts<object> 
     maxSteps: 40,
     // A larger transaction would use up the time of the whole spec.
     maxSize: 300,
+
+    // The sequences with restarts go deeper.
+    depth: 3,
   });
 }
 
+/** A log must frame any text, so line breaks, quotes and zeros are no trivia here. */
 export const mixed = scriptsOf(
-  arg.key(KEYS, ["B", "", "é", "e\u0301", "\ufeffa", "😀", "\uffff", "__proto__", "10", "9", "\n"]),
-  arg.value(VALUES, ["", "é€", "\ufeff", '"]]\n', "\0\0\0", "null", "\\"]),
+  arg.key(KEYS, ["B", "", "é", "😀", "10", "9", "\n"]),
+  arg.value(VALUES, ["", "é€", '"]]\n', "\0\0\0", "null", "\\"]),
 );
 export const plain = scriptsOf(arg.key(KEYS, []), arg.value(VALUES, [])).with({});
 
@@ -34,6 +38,16 @@ export function commitOf(values: Record<string, string>): Step[] {
   const sets = Object.entries(values).map(([key, value]) => call("set", t1, key, value));
   return [...sets, call("commit", t1)];
 }
+
+const ODD_TEXTS = ["\ufeffa", "\ufeff", "__proto__", "constructor", "e\u0301", "é", "\uffff", "😀"];
+
+export const oddTexts = plain.with({
+  stories: [ODD_TEXTS.slice(0, 1), ODD_TEXTS].map((texts) => {
+    const look = [call("keys"), ...texts.map((it) => call("get", it))];
+    const commit = commitOf(Object.fromEntries(texts.map((it) => [it, it])));
+    return { setup: {}, steps: [...look, ...commit, ...look, call("reopen"), ...look] };
+  }),
+});
 
 /** Few steps, because each of their bytes is a crash point. The last one commits a write. */
 export function sessions(maxSteps: number, lastKey = "c"): fc.Arbitrary<Step[]> {

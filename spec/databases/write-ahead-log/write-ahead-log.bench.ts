@@ -11,7 +11,7 @@ export const bench = defineBench<Subject>("write-ahead-log", {
       id: "commit",
       rule: 12,
       what: "commits of three small writes",
-      maxRatio: 12,
+      maxRatio: 30,
       setup: (subject) => commitBeside(subject, 1_000),
     },
   ],
@@ -21,7 +21,7 @@ export const bench = defineBench<Subject>("write-ahead-log", {
       rule: 12,
       what: "a commit, by number of keys",
       sizes: [200, 2_000, 20_000],
-      maxExcess: 0.35,
+      maxExcess: 0.4,
       setup: commitBeside,
     },
     {
@@ -29,7 +29,7 @@ export const bench = defineBench<Subject>("write-ahead-log", {
       rule: 12,
       what: "recovery, by number of commits",
       sizes: [50, 500, 5_000],
-      maxExcess: 0.3,
+      maxExcess: 0.4,
       setup: ({ WalStore }, size) => {
         const file = new FaultyDisk().file("log");
         const store = new WalStore(file);

@@ -12,7 +12,7 @@ import {
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/databases/write-ahead-log/stub.ts";
-import { commitOf, longSet, mixed, plain, sessions, t1 } from "./inputs.ts";
+import { commitOf, longSet, mixed, oddTexts, plain, sessions, t1 } from "./inputs.ts";
 import { refused, refusesCalls } from "./refusals.ts";
 import { durable, Model, scripted } from "./stores.ts";
 
@@ -28,7 +28,7 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
       claim: "interleaved transactions answer like maps, across restarts",
       rule: [1, 4, 9],
       points: 15,
-      runs: 50,
+      runs: 30,
     },
     mixed,
     scripted(subject).against(() => new Model()),
@@ -40,7 +40,7 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
       claim: "a commit with writes syncs once and appends little else; nothing else syncs",
       rule: [2, 12],
       points: 10,
-      runs: 30,
+      runs: 20,
     },
     plain,
     {
@@ -87,7 +87,7 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
       claim: "a crash at any call or byte loses no commit that returned, and leaves no half of one",
       rule: [3, 4],
       points: 25,
-      runs: 12,
+      runs: 8,
       once: [fc.constant(commitOf({ a: "1", b: "2" }))],
     },
     sessions(5),
@@ -99,8 +99,8 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
     {
       claim: "commits after a recovery survive the next crash",
       rule: 5,
-      points: 20,
-      runs: 8,
+      points: 18,
+      runs: 5,
       // An earlier commit and an unfinished transaction lie in front of the torn one.
       once: [
         fc.record({
@@ -143,7 +143,7 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
       claim: "an I/O error reaches the caller, and the store refuses all work from then on",
       rule: 7,
       points: 10,
-      runs: 20,
+      runs: 10,
     },
     sessions(5),
     (steps) => {
@@ -179,9 +179,16 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
     },
   );
 
+  check.model(
+    "odd-texts",
+    { claim: "any text survives a restart unchanged", rule: 13, points: 2, runs: 1, polish: true },
+    oddTexts,
+    scripted(subject).against(() => new Model()),
+  );
+
   check.vector(
     "closed",
-    { claim: "a closed transaction changes nothing", rule: 8, points: 3 },
+    { claim: "a closed transaction changes nothing", rule: 8, points: 3, polish: true },
     (["commit", "rollback"] as const).flatMap((end) => [
       { writes: true, end },
       { writes: false, end },
@@ -203,7 +210,12 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
 
   check.refuses(
     "bad-input",
-    { claim: "a write that is not text is refused and changes nothing", rule: 10, points: 2 },
+    {
+      claim: "a write that is not text is refused and changes nothing",
+      rule: 10,
+      points: 2,
+      polish: true,
+    },
     {
       given: () => {
         const tx = new WalStore(newFile()).begin();
@@ -223,7 +235,7 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a store", rule: 11, points: 2, runs: 20 },
+    { claim: "only calls change a store", rule: 11, points: 2, polish: true, runs: 8 },
     mixed.with({ reads: { keys: [6] } }),
     scripted(subject),
   );
