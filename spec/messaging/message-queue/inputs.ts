@@ -1,229 +1,182 @@
-/** Generates scripts whose calls cluster around deadlines. */
-import fc from "fast-check";
-import { stringify, verbatim, type Script } from "kata/harness";
-import type { Action, Limits, Setup, Step } from "./driver.ts";
+/** Scripts for `message-queue`. Their pauses add up to deadlines exactly, or miss them by 1 ms. */
+import { arg, call, callAt, type Script, scripts, type Step, verbatim } from "kata/harness";
 
-type On = keyof Setup;
-interface Context {
-  readonly visibilityMs: number;
-  readonly nextBody: () => unknown;
+interface Limits {
+  readonly visibilityMs?: number | undefined;
+  readonly maxReceives?: number | undefined;
+  readonly maxSize?: number | undefined;
 }
-type Move = (context: Context) => Step[];
+export type Setup = Limits & { readonly dlq?: Limits | undefined };
+/** One of the receipts that a queue has issued so far, or a made-up one. */
+export type Receipt = { readonly at: number } | string;
 
-/** More than a script sends. */
-const LETTERS = Array.from({ length: 100 }, (_, i) => {
-  return String.fromCharCode(65 + (i % 26)) + (i < 26 ? "" : String(Math.floor(i / 26)));
-});
-const ODD_BODIES = [undefined, null, "", 0, false, Number.NaN, ...LETTERS];
-const BEHIND = { queue: "dlq", dlq: "dlq2", dlq2: "dlq2" } as const;
+const nth = (at: number): Receipt => ({ ...verbatim(`receipts.at(${at})`), at });
+const [first, last] = [nth(0), nth(-1)];
+const receipt = arg.oneOf([last, last, nth(-2), nth(-3), first], ["", "1"]);
+const delayMs = arg.optional(arg.integer(0, 900_000, [5, 10, 1]));
+const rareDelayMs = arg.optional(arg.integer(0, 900_000, [5, 0, 0, 10]));
+const group = arg.optional(["g", "h"]);
+const max = arg.optional(arg.integer(1, 10, [2, 3, 10]));
+const id = arg.newId();
 
-/** A multiple of half the visibility timeout, give or take 1 ms. */
-const spans = fc
-  .tuple(fc.constantFrom(2, 1, 0, 4), fc.constantFrom(0, -1, 1))
-  .map(([halves, off]) => (visibilityMs: number): number => {
-    return Math.max(0, Math.ceil((halves * visibilityMs) / 2) + off);
-  });
-const upTo = (max: number): fc.Arbitrary<number> => fc.integer({ min: 1, max });
-const groups = fc.constantFrom("g", "h", "__proto__");
-
-function step(text: string, action: Action): Step {
-  return Object.assign(verbatim(text), action);
-}
-
-function send(on: On, body: unknown, options?: object): Step {
-  const args: [unknown, object?] = options === undefined ? [body] : [body, options];
-  const rest = options === undefined ? "" : `, ${JSON.stringify(options)}`;
-  return step(`${on}.send(${stringify(body)}${rest})`, { method: "send", on, args });
-}
-
-function receive(on: On, max?: number): Step {
-  const args: [number?] = max === undefined ? [] : [max];
-  return step(`${on}.receive(${args.join("")})`, { method: "receive", on, args });
-}
-
-function wait(ms: number): Step {
-  const text = ms < 0 ? `the clock steps back ${-ms} ms` : `${ms} ms pass`;
-  return step(text, { method: "wait", ms });
-}
-
-function counts(on: On): Step {
-  return step(`${on}.counts()`, { method: "counts", on });
-}
-
-/** `which` counts the receipts of the queue as `.at()` does. */
-function settle(
-  on: On,
-  method: "ack" | "nack" | "extend",
-  which: number | string,
-  ...args: [] | [number]
-): Step {
-  const name = typeof which === "string" ? JSON.stringify(which) : `receipts.at(${which})`;
-  return step(`${on}.${method}(${[name, ...args].join(", ")})`, { method, on, which, args });
-}
-
-const moves = (on: On) => {
-  const which = fc.oneof(
-    { withCrossShrink: true },
-    { arbitrary: fc.constantFrom<number | string>(-1, -2, -3, -4), weight: 8 },
-    { arbitrary: fc.constantFrom<number | string>(0, 1, "", "1", "__proto__"), weight: 1 },
-  );
-  const acks = which.map((which): Move => () => [settle(on, "ack", which)]);
-  return {
-    send: upTo(3).map(
-      (many): Move =>
-        ({ nextBody }) =>
-          Array.from({ length: many }, () => send(on, nextBody())),
-    ),
-    delay: spans.map((span): Move => ({ visibilityMs, nextBody }) => [
-      send(on, nextBody(), { delayMs: span(visibilityMs) }),
-    ]),
-    longest: fc.constantFrom<Move>(
-      ({ nextBody }) => [send(on, nextBody(), { delayMs: 900_000 }), wait(899_999), receive(on)],
-      () => [settle(on, "nack", -1, 900_000), wait(900_000), receive(on, 10)],
-    ),
-    group: fc.tuple(groups, upTo(3)).map(
-      ([group, many]): Move =>
-        ({ nextBody }) =>
-          Array.from({ length: many }, () => send(on, nextBody(), { group })),
-    ),
-    "group delay": fc
-      .tuple(groups, spans)
-      .map(([group, span]): Move => ({ visibilityMs, nextBody }) => [
-        send(on, nextBody(), { group, delayMs: span(visibilityMs) }),
-      ]),
-    receive: fc.constantFrom(undefined, 1, 2, 3, 10).map((max): Move => () => [receive(on, max)]),
-    ack: acks,
-    nack: fc.tuple(which, fc.option(spans, { nil: undefined })).map(
-      ([which, span]): Move =>
-        ({ visibilityMs }) =>
-          span === undefined
-            ? [settle(on, "nack", which)]
-            : [settle(on, "nack", which, span(visibilityMs))],
-    ),
-    extend: fc
-      .tuple(which, spans)
-      .map(([which, span]): Move => ({ visibilityMs }) => [
-        settle(on, "extend", which, Math.max(1, span(visibilityMs))),
-      ]),
-    wait: spans.map((span): Move => ({ visibilityMs }) => [wait(Math.max(1, span(visibilityMs)))]),
-    idle: fc.constantFrom(3 * 3_600_000, 2 ** 31, 2 ** 36).map((ms): Move => () => [wait(ms)]),
-    // Constructors need not read the clock, so call each queue before it steps back.
-    back: upTo(20).map((ms): Move => () => [
-      counts("queue"),
-      counts("dlq"),
-      counts("dlq2"),
-      wait(-ms),
-    ]),
-    // Everything in flight expires, one message at a different time.
-    storm: fc
-      .tuple(which, spans, fc.constantFrom(0, 3, 10))
-      .map(([which, span, max]): Move => ({ visibilityMs }) => [
-        receive(on, 10),
-        settle(on, "extend", which, Math.max(1, span(visibilityMs))),
-        wait(2 * visibilityMs + 1),
-        counts(on),
-        ...(max === 0 ? [] : [receive(BEHIND[on], max)]),
-      ]),
-    // Eight different deadlines; one message is acked, then time passes in small steps.
-    spread: fc
-      .tuple(fc.array(upTo(30), { minLength: 8, maxLength: 8 }), upTo(8))
-      .map(([deadlines, gone]): Move => ({ nextBody }) => [
-        ...deadlines.map(() => send(on, nextBody())),
-        receive(on, 10),
-        ...deadlines.map((ms, i) => settle(on, "extend", i - 8, ms)),
-        settle(on, "ack", -gone),
-        ...[3, 3, 3, 3, 3, 3, 3, 3, 3].flatMap((ms) => [wait(ms), counts(on)]),
-      ]),
-    counts: fc.constant<Move>(() => [counts(on)]),
-  };
-};
-type MoveName = keyof ReturnType<typeof moves>;
-type Weights = Partial<Record<MoveName, number>>;
-
-const optional = (numbers: fc.Arbitrary<number>) => fc.option(numbers, { nil: undefined });
-/** A queue's options, without the undefined ones. */
-export function numbers(limits: {
-  readonly [name in keyof Limits]: fc.Arbitrary<number | undefined>;
-}): fc.Arbitrary<Limits> {
-  return fc.record(limits).map((drawn) => {
-    return Object.fromEntries(Object.entries(drawn).filter(([, value]) => value !== undefined));
-  });
-}
-
-const visibilityMs = fc.constantFrom(10, 10, 3, 1, undefined);
-export const unlimited: fc.Arbitrary<Setup> = fc.record({ queue: numbers({ visibilityMs }) });
-export const any: fc.Arbitrary<Setup> = fc.oneof(
-  { withCrossShrink: true },
-  unlimited,
-  fc.record({ queue: numbers({ visibilityMs, maxSize: optional(upTo(5)) }) }),
-  fc.record({
-    queue: numbers({ visibilityMs, maxSize: optional(upTo(6)), maxReceives: upTo(3) }),
-    dlq: numbers({ visibilityMs: fc.constantFrom(10, 25), maxSize: optional(upTo(3)) }),
-  }),
-);
-/** A chain of three queues; the first two dead-letter quickly. */
-export const chain: fc.Arbitrary<Setup> = fc.record({
-  queue: numbers({ visibilityMs, maxReceives: upTo(3), maxSize: optional(upTo(6)) }),
-  dlq: numbers({
-    visibilityMs: fc.constantFrom(10, 4),
-    maxReceives: upTo(2),
-    maxSize: fc.constantFrom(undefined, undefined, 1, 2, 3),
-  }),
-  dlq2: numbers({ maxSize: fc.constantFrom(undefined, 1, 2) }),
+export const mixed = scripts<Setup>({
+  setup: {
+    visibilityMs: arg.oneOf([10, 10, 5], [1, undefined, 2 ** 32]),
+    maxReceives: arg.oneOf([2, 1, 3, undefined], [Infinity]),
+    maxSize: arg.oneOf([undefined, 4, 2, undefined], [1, Infinity]),
+    dlq: arg.optional([{ maxSize: 1 }, { maxSize: 2, maxReceives: 1 }]),
+  },
+  writes: {
+    send: [7, id, arg.options({ group, delayMs: rareDelayMs })],
+    receive: [8, max],
+    ack: [3, receipt],
+    nack: [3, receipt, delayMs],
+    extend: [2, receipt, arg.integer(1, 1e12, [10, 4, 20])],
+  },
+  reads: { counts: [2], "dlq.receive": [1, [10]] },
+  gapsMs: [0, 0, 0, 0, 0, 1, 4, 5, 10],
+  maxSteps: 40,
+  maxSize: 12_000,
+  historySteps: 800,
 });
 
-/** Weighted moves on the main queue and, by `deadWeights`, on its dead-letter queues. */
-export function scripts(
-  setups: fc.Arbitrary<Setup>,
-  weights: Weights,
-  deadWeights: Weights = {},
-): fc.Arbitrary<Script<Setup, Step>> {
-  const drawn = (on: On, weights: Weights) => {
-    const all = moves(on);
-    return Object.entries(weights).map(([name, weight]) => ({
-      arbitrary: all[name as MoveName],
-      weight,
-    }));
-  };
-  const choices = [
-    ...drawn("queue", weights),
-    ...drawn("dlq", deadWeights),
-    ...drawn("dlq2", deadWeights),
-  ];
-  return fc
-    .record({
-      setup: setups,
-      made: fc.array(fc.oneof(...choices), { maxLength: 30, size: "max" }),
-      bodies: fc.constantFrom(LETTERS, ODD_BODIES),
-    })
-    .map(({ setup, made, bodies }) => {
-      let sent = 0;
-      const nextBody = (): unknown => bodies[(sent += 1) - 1];
-      const context = { visibilityMs: setup.queue.visibilityMs ?? 30_000, nextBody };
-      const steps = made.flatMap((move) => move(context));
-      return { setup, steps: steps.filter((step) => !("on" in step) || step.on in setup) };
-    });
+/** A number among the steps is the time of those after it. */
+function story(setup: Setup, ...steps: (Step | number)[]): Script<Setup, Step> {
+  let atMs = 0;
+  const timed = steps.flatMap((step) => {
+    if (typeof step !== "number") return [callAt(atMs, step.method, ...step.args)];
+    atMs = step;
+    return [];
+  });
+  return { setup: { visibilityMs: 10, ...setup }, steps: timed };
 }
+const [A, B, C] = [call("send", "A"), call("send", "B"), call("send", "C")];
+const inGroup = (body: string, name = "g"): Step => call("send", body, { group: name });
+const [receive, counts, ack, nack] = [
+  call("receive", 10),
+  call("counts"),
+  call("ack", last),
+  call("nack", last),
+];
+const [receiveDead, once] = [call("dlq.receive", 10), { maxReceives: 1 }];
+const times = (count: number, step: Step): Step[] => Array<Step>(count).fill(step);
 
-const receiveAll = (on: On): Step[] => Array.from({ length: 27 }, () => receive(on, 10));
+/** One queue without limits. */
+export const basic = mixed
+  .only("send", "receive", "ack", "nack", "extend", "counts")
+  .with({ setup: { maxReceives: [undefined], maxSize: [undefined], dlq: [undefined] } });
 
-/** Near the end of the clock's range, 260 messages are in flight together and become dead letters. */
-export const largeBacklog: Script<Setup, Step> = {
-  setup: { queue: { visibilityMs: 2 ** 32, maxReceives: 1 }, dlq: {} },
-  steps: [
-    wait(2 ** 41),
-    ...Array.from({ length: 260 }, (_, i) => send("queue", i, { group: `g${i}` })),
-    send("queue", "blocked", { group: "g0" }),
-    ...receiveAll("queue"),
-    wait(2 ** 32 - 1),
-    settle("queue", "ack", 0),
-    wait(1),
-    ...receiveAll("queue"),
-    ...receiveAll("dlq"),
-    counts("dlq"),
-    send("queue", "last"),
-    receive("queue"),
-    settle("queue", "ack", -1),
-    counts("queue"),
+export const expiries = mixed.only("send", "receive", "counts", "dlq.receive").with({
+  stories: [
+    story({}, A, call("receive"), B, 9, counts, 10, counts, receive),
+    story({ visibilityMs: undefined }, A, receive, 29_999, receive, 30_000, receive),
+    story(
+      { ...once, dlq: { maxSize: 1 } },
+      A,
+      B,
+      receive,
+      10,
+      counts,
+      receiveDead,
+      call("dlq.ack", last),
+      receive,
+      receiveDead,
+    ),
+    story(
+      { maxReceives: 2 },
+      ...[undefined, null, "", 0, false].map((it) => call("send", it)),
+      receive,
+      10,
+      receive,
+      20,
+      counts,
+      receiveDead,
+    ),
   ],
-};
+});
+
+export const rivals = basic.only("send", "receive", "ack", "nack").with({
+  stories: [
+    story({}, A, receive, 10, receive, call("ack", first), call("nack", first), ack),
+    story({}, A, receive, nack, ack, receive),
+    story({}, A, receive, call("nack", last, 5), 4, receive, 5, receive),
+  ],
+});
+
+export const deadlines = basic.with({
+  writes: { extend: [6, receipt, [10, 4, 20]] },
+  stories: [
+    ...[ack, nack, call("extend", last, 5)].map((step) => story({}, A, receive, 10, step, counts)),
+    story({}, A, receive, 5, call("extend", last, 10), 14, ack),
+    story({}, A, receive, 5, call("extend", last, 10), 15, ack),
+    // The later message gets the earlier deadline.
+    story({}, A, B, receive, call("extend", last, 1), 1, receive),
+  ],
+});
+
+export const groups = basic.with({
+  writes: { send: [7, id, arg.options({ group: ["g", "g", "h"], delayMs })] },
+  stories: [
+    story({}, inGroup("A"), inGroup("B"), C, counts, receive, receive, call("ack", first), receive),
+    story({}, call("send", "A", { group: "g", delayMs: 5 }), inGroup("B"), C, receive),
+    story(
+      {},
+      inGroup("A"),
+      call("send", "B", { group: "g", delayMs: 5 }),
+      receive,
+      ack,
+      receive,
+      5,
+      receive,
+    ),
+  ],
+});
+
+export const deadLetters = mixed.with({
+  setup: { maxReceives: [1, 2] },
+  writes: { "dlq.ack": [2, receipt], "dlq.nack": [1, receipt], "dlq.send": [1, id] },
+  reads: { "dlq.receive": [3, max], "dlq.counts": [2], "dlq2.receive": [1, [10]] },
+  stories: [
+    story(once, A, receive, call("nack", last, 5), receiveDead, counts),
+    story(once, A, B, receive, call("extend", first, 11), 11, counts, receiveDead),
+    story(once, inGroup("A"), inGroup("B"), receive, 10, receive, receiveDead),
+    story({ ...once, maxSize: 1 }, A, receive, 10, B),
+    story(
+      { ...once, dlq: { maxSize: 1 } },
+      A,
+      inGroup("B"),
+      inGroup("C"),
+      receive,
+      10,
+      receive,
+      counts,
+    ),
+    // Near the end of the clock's range, 260 messages are in flight together and die together.
+    story(
+      { ...once, visibilityMs: 2 ** 32 },
+      2 ** 41,
+      ...Array.from({ length: 260 }, (_, i) => inGroup(`M${i}`, `g${i}`)),
+      inGroup("blocked", "g0"),
+      ...times(27, receive),
+      2 ** 41 + 2 ** 32,
+      receive,
+      ...times(27, receiveDead),
+    ),
+  ],
+});
+
+export const full = basic.with({
+  setup: { maxSize: [2, 1, 3] },
+  stories: [story({ maxSize: 2 }, A, receive, call("send", "B", { delayMs: 5 }), C, ack, C)],
+});
+
+export const backward = basic.with({
+  gapsMs: [0, 4, 10, -8],
+  stories: [story({}, 20, A, 5, receive, 29, counts)],
+});
+
+export const hostile = basic.with({
+  stories: ["__proto__", "constructor"].map((name) =>
+    story({}, inGroup("A", name), inGroup("B", name), receive, call("ack", name), ack, receive),
+  ),
+});

@@ -1,6 +1,6 @@
 /**
  * @bug Keeps all messages in one list and scans it on every call.
- * @killedBy budget:steady
+ * @killedBy budget:groups
  */
 import type {
   Clock,
