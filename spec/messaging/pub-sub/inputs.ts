@@ -1,202 +1,174 @@
-/** Scripts of calls for `pub-sub`: few clients, few topics, and callbacks that use the broker. */
-import fc from "fast-check";
-import { call, verbatim, type Script } from "kata/harness";
-import { CONDITIONS, type Reaction, type Setup, type Step } from "./driver.ts";
+/** Scripts for `pub-sub`: few clients, few topics, and callbacks that use the broker. */
+import { arg, call, type Script, scripts, type Step } from "kata/harness";
+import type { BrokerOptions } from "../../../katas/messaging/pub-sub/stub.ts";
 
-const CLIENTS = ["x", "y", "z", "__proto__"];
-const TOPICS = ["a", "a/b", "b", "a/b/c", "$x/b"];
-const FILTERS = ["a", "a/b", "a/+", "+", "a/#", "+/b", "$x/+"];
-/** Only callbacks subscribe to these, once per client: resubscribing mid-publish is unspecified. */
-const INNER_FILTERS = ["#", "+/#", "a/b/#", "+/+"];
+const CLIENTS = ["x", "y", "z"];
+const DURABLE = { durable: true };
+const client = arg.key(CLIENTS, ["X", "10", "9"]);
+const filter = ["a", "a/+", "+", "a/b", "a/#"];
+const options = arg.optional([DURABLE, DURABLE, { durable: false }]);
+const where = arg.optional(
+  ["seq is even", "topic is a", "payload is 1", "never", "throws"].map((it) => ({ where: it })),
+);
+const publishing = (weight: number) =>
+  [weight, ["a", "a/b", "b", "a"], arg.value([1, "text", { n: 1 }])] as const;
 
-const clients = fc.constantFrom(...CLIENTS);
-const topics = fc.constantFrom(...TOPICS);
-const payloads = fc.oneof(fc.nat(9), fc.constantFrom<unknown>("text", undefined, { n: 1 }, [1]));
-const durables = fc.constantFrom(undefined, { durable: true }, { durable: false });
-const wheres = fc.constantFrom(...Object.keys(CONDITIONS));
-const connect = (client: string, options: object | undefined): Step =>
-  options === undefined ? call("connect", client) : call("connect", client, options);
+const story = (...steps: Step[]): Script<BrokerOptions, Step> => ({ setup: {}, steps });
+const join = (name: string, to = "a"): Step => call("join", name, to);
+const publish = (topic = "a"): Step => call("publish", topic, 1);
+const on = (name: string, does: Step | "throw"): Step => call("onNextMessage", name, does);
+const [comesBack, dropped] = [call("connect", "x", DURABLE), call("dropped", "x")];
+const away = [call("join", "x", "a", DURABLE), call("disconnect", "x")];
+const missedTwo = [...away, publish(), publish()];
 
-const MOVES = {
-  arrive: fc
-    .tuple(clients, durables, fc.constantFrom(...FILTERS))
-    .map(([client, options, filter]) => [
-      connect(client, options),
-      call("subscribe", client, filter),
-    ]),
-  connect: fc.tuple(clients, durables).map(([client, options]) => [connect(client, options)]),
-  disconnect: clients.map((client) => [call("disconnect", client)]),
-  forget: clients.map((client) => [call("forget", client)]),
-  subscribe: fc
-    .tuple(clients, fc.constantFrom(...FILTERS))
-    .map(([client, filter]) => [call("subscribe", client, filter)]),
-  where: fc
-    .tuple(clients, fc.constantFrom(...FILTERS), wheres)
-    .map(([client, filter, where]) => [call("subscribe", client, filter, { where })]),
-  unsubscribe: fc
-    .tuple(clients, fc.constantFrom(...FILTERS))
-    .map(([client, filter]) => [call("unsubscribe", client, filter)]),
-  publish: fc.tuple(topics, payloads).map(([topic, payload]) => [call("publish", topic, payload)]),
-  dropped: clients.map((client) => [call("dropped", client)]),
-  /** Two filters of a client that match the same topic. */
-  twice: fc
-    .tuple(clients, wheres, fc.option(wheres, { nil: undefined }), payloads)
-    .map(([client, first, second, payload]) => [
-      call("connect", client),
-      call("subscribe", client, "a/b", { where: first }),
-      second === undefined
-        ? call("subscribe", client, "a/+")
-        : call("subscribe", client, "a/+", { where: second }),
-      call("publish", "a/b", payload),
-    ]),
-  /** Durable, and away while something is published. */
-  absence: fc
-    .tuple(clients, fc.array(topics, { minLength: 1, maxLength: 4 }), durables)
-    .map(([client, missed, options]) => [
-      connect(client, { durable: true }),
-      call("subscribe", client, "a/#"),
-      call("disconnect", client),
-      ...missed.map((topic, i) => call("publish", topic, i)),
-      connect(client, options ?? { durable: true }),
-    ]),
-};
-
-/** Before z's turn, y publishes and reconnects x, which has two messages queued. */
-export const nestedReconnect: Script<Setup, Step> = {
-  setup: {
-    reactions: [
-      { client: "y", at: 1, does: call("publish", "a", "answer") },
-      { client: "y", at: 1, does: connect("x", { durable: true }) },
-      { client: "y", at: 1, does: call("publish", "a", "another") },
-    ],
+export const mixed = scripts<BrokerOptions>({
+  setup: { maxQueued: arg.optional(arg.integer(0, Infinity, [1, 0, 2])) } as never,
+  writes: {
+    join: [5, client, filter, options],
+    publish: publishing(6),
+    subscribe: [4, client, filter, where],
+    unsubscribe: [2, client, filter],
+    disconnect: [2, client],
+    connect: [2, client, options],
+    forget: [1, client],
   },
-  steps: [
-    connect("x", { durable: true }),
-    call("subscribe", "x", "a"),
-    call("disconnect", "x"),
-    connect("y", undefined),
-    connect("z", undefined),
-    call("subscribe", "z", "a"),
-    call("publish", "a", "one"),
-    call("subscribe", "y", "a"),
-    call("publish", "a", "two"),
-  ],
-};
-
-/** Overflows the default `maxQueued` by one. */
-export const longAbsence: Script<Setup, Step> = {
-  setup: { reactions: [] },
-  steps: [
-    connect("x", { durable: true }),
-    call("subscribe", "x", "a"),
-    call("disconnect", "x"),
-    { ...call("publish", "a", 1, 1_000), ...verbatim('publish("a", 1), 1,000 times') },
-    call("dropped", "x"),
-    call("publish", "a", 2),
-    call("dropped", "x"),
-  ],
-};
-
-/** Filters that `crowd` subscribes to and callbacks unsubscribe from. */
-const CROWDED = ["a/#", "a", "+"];
-/** Connects every client with filters that match topic `a`. */
-export const crowd: fc.Arbitrary<Step[]> = fc
-  .tuple(
-    ...CLIENTS.map((client) =>
-      fc
-        .tuple(durables, fc.subarray(CROWDED, { minLength: 1 }))
-        .map(([options, filters]) => [
-          connect(client, options),
-          ...filters.map((filter) => call("subscribe", client, filter)),
-        ]),
+  reads: { publish: publishing(1), dropped: [1, client] },
+  maxSteps: 40,
+  maxSize: 12_000,
+  historySteps: 600,
+  stories: [
+    // One of two matching subscriptions is enough, whichever came first.
+    ...[
+      ["a", "+"],
+      ["+", "a"],
+    ].map(([first, second]) =>
+      story(
+        join("x", first),
+        call("subscribe", "x", first, { where: "never" }),
+        publish(),
+        call("subscribe", "x", second),
+        publish(),
+      ),
     ),
-  )
-  .map((all) => all.flat());
+    // The default limit overflows by one.
+    story(...away, ...Array<Step>(1_000).fill(publish()), dropped, publish(), dropped, comesBack),
+  ],
+});
 
-/** What a callback may do with the broker. */
-const inner: fc.Arbitrary<Step> = fc.oneof(
-  { withCrossShrink: true },
-  { arbitrary: fc.tuple(topics, payloads).map((args) => call("publish", ...args)), weight: 4 },
-  {
-    arbitrary: fc
-      .tuple(clients, fc.constantFrom(...CROWDED, ...CROWDED, ...INNER_FILTERS))
-      .map((args) => call("unsubscribe", ...args)),
-    weight: 4,
-  },
-  { arbitrary: clients.map((client) => call("disconnect", client)), weight: 2 },
-  { arbitrary: fc.tuple(clients, durables).map((args) => connect(...args)), weight: 2 },
-  {
-    arbitrary: fc
-      .tuple(clients, fc.constantFrom(...INNER_FILTERS))
-      .map((args) => call("subscribe", ...args)),
-    weight: 2,
-  },
-  { arbitrary: clients.map((client) => call("forget", client)), weight: 1 },
-);
-const at = fc.integer({ min: 1, max: 3 });
-const onOthers = fc.record({ client: clients, at, does: inner });
-const onItself = fc
-  .tuple(clients, at, fc.constantFrom("disconnect", "connect", "forget"), durables)
-  .map(([client, at, method, options]): { client: string; at: number; does: Step } => {
-    const does = method === "connect" ? connect(client, options) : call(method, client);
-    return { client, at, does };
-  });
-const once = {
-  maxLength: 5,
-  size: "max",
-  selector: ({ client, at, does }: { client: string; at: number; does: Step }) =>
-    does.method === "subscribe" ? does.text : `${client} ${at} ${does.text}`,
-} as const;
-export const reactions: fc.Arbitrary<Reaction[]> = fc.uniqueArray(onOthers, once);
-/** Clients often end or replace their own connection on receiving a message. */
-export const reconnecting: fc.Arbitrary<Reaction[]> = fc.uniqueArray(
-  fc.oneof({ withCrossShrink: true }, onItself, onOthers),
-  once,
-);
-export const throwing: fc.Arbitrary<Reaction[]> = fc.array(
-  fc.record({
-    client: clients,
-    at,
-    does: fc.constant<"throws">("throws"),
-  }),
-  { maxLength: 4 },
-);
-
-export const quiet = fc.constant<Reaction[]>([]);
-export const limits = fc.constantFrom(undefined, 0, 1, 2, 3);
-
-/** Weighted moves after a common beginning. */
-export function scripts(
-  reactions: fc.Arbitrary<Reaction[]>,
-  maxQueued: fc.Arbitrary<number | undefined>,
-  weights: Partial<Record<keyof typeof MOVES, number>>,
-  beginning: fc.Arbitrary<Step[]> = fc.constant([]),
-): fc.Arbitrary<Script<Setup, Step>> {
-  const choices = Object.entries(weights).map(([name, weight]) => {
-    return { arbitrary: MOVES[name as keyof typeof MOVES] as fc.Arbitrary<Step[]>, weight };
-  });
-  return fc
-    .record({
-      reactions,
-      maxQueued,
-      beginning,
-      moves: fc.array(fc.oneof(...choices), { maxLength: 20, size: "max" }),
-    })
-    .map(({ reactions, maxQueued, beginning, moves }) => ({
-      setup: maxQueued === undefined ? { reactions } : { maxQueued, reactions },
-      steps: [...beginning, ...moves.flat()],
-    }));
+/** Every sequence of one to three of these levels. */
+function pathsOf(...levels: string[]): string[] {
+  const longer = (paths: string[]): string[] =>
+    paths.flatMap((path) => levels.map((it) => `${path}/${it}`));
+  return [...levels, ...longer(levels), ...longer(longer(levels))];
 }
+const FILTERS = [
+  ...pathsOf("a", "+", "", "$x"),
+  "#",
+  ...pathsOf("a", "+", "$x").map((it) => `${it}/#`),
+];
+const EVERY_TOPIC = pathsOf("a", "b", "", "$x")
+  .filter(Boolean)
+  .map((it) => publish(it));
 
-/** 260 clients subscribe in the reverse of their connection order. */
-export const manyClients: fc.Arbitrary<Script<Setup, Step>> = fc.constant(260).map((length) => {
-  const names = Array.from({ length }, (_, i) => `c${i}`);
-  return {
-    setup: { reactions: [] },
-    steps: [
-      ...names.map((name) => call("connect", name)),
-      ...names.toReversed().map((name) => call("subscribe", name, "a")),
-      call("publish", "a", 1),
-    ],
-  };
+export const matching = mixed.only("subscribe", "unsubscribe", "publish", "join").with({
+  writes: { subscribe: [4, client, [...filter, "#", "+/b"]] },
+  stories: [
+    ...FILTERS.filter(Boolean).map((it) => story(join("x", it), ...EVERY_TOPIC)),
+    story(
+      join("x", "log/#"),
+      join("y", "a.b"),
+      ...["login", "Log", "log/a/b/c", "a-b", "a.b"].map((it) => publish(it)),
+    ),
+    story(join("x", "a/+/c/d/+/f"), publish("a/b/c/d/e/f"), publish("a/b/c/d/e/g")),
+    story(join("x", "a/b"), join("y"), call("unsubscribe", "y", "a"), publish("a/b")),
+    story(
+      join("x", "b"),
+      join("y"),
+      call("subscribe", "x", "a"),
+      call("subscribe", "x", "+"),
+      publish(),
+    ),
+  ],
+});
+
+/** Only callbacks subscribe to "#", and only once: a filter that returns during a publish is left open. */
+const REACTIONS = CLIENTS.flatMap((name) => [
+  publish(),
+  call("unsubscribe", name, "a"),
+  call("disconnect", name),
+  call("connect", name),
+  call("connect", name, DURABLE),
+  call("subscribe", name, "#"),
+  call("forget", name),
+]);
+
+export const absences = mixed.only("publish", "disconnect", "connect", "dropped", "join").with({
+  writes: {
+    join: [2, ["x", "y"], ["a"], [DURABLE]],
+    disconnect: [4, ["x", "y"]],
+    connect: [3, ["x", "y"], options],
+  },
+  stories: [
+    { setup: { maxQueued: 1 }, steps: [...missedTwo, comesBack, dropped] },
+    story(...missedTwo, call("connect", "x"), publish()),
+    story(
+      join("x"),
+      call("connect", "x"),
+      publish(),
+      call("subscribe", "x", "a"),
+      comesBack,
+      publish(),
+    ),
+    ...[publish(), call("disconnect", "x"), comesBack, call("forget", "x")].map((does) =>
+      story(...missedTwo, on("x", does), comesBack, comesBack),
+    ),
+    // Before z's turn, y publishes, and reconnects x, which has messages queued.
+    story(...missedTwo, join("y"), join("z"), on("y", publish()), on("y", comesBack), publish()),
+  ],
+});
+
+export const reentrant = mixed.with({
+  writes: { join: [6, client, ["a"], options], onNextMessage: [6, client, REACTIONS], forget: [0] },
+  stories: [
+    ...REACTIONS.map((does) =>
+      story(
+        join("x"),
+        call("join", "y", "a", DURABLE),
+        join("z", "b"),
+        on("x", does),
+        publish(),
+        publish(),
+      ),
+    ),
+    story(join("x", "+"), on("x", publish("b")), on("x", publish("c")), publish()),
+    story(
+      join("x"),
+      join("y", "+"),
+      call("subscribe", "x", "a", { where: "publishes to b, once" }),
+      publish(),
+    ),
+  ],
+});
+
+export const throwing = mixed.with({
+  writes: { onNextMessage: [4, client, ["throw"]] },
+  stories: [
+    story(join("x"), join("y"), on("x", "throw"), publish(), publish()),
+    story(...missedTwo, on("x", "throw"), comesBack),
+    story(join("x"), call("subscribe", "x", "a", { where: "throws" }), join("y"), publish()),
+  ],
+});
+
+export const hostile = mixed.with({
+  hostileKeys: true,
+  stories: ["__proto__", "constructor", "a\n"].map((name) =>
+    story(
+      call("dropped", name),
+      publish(name),
+      join(name, name),
+      join("x", "+"),
+      join("y", "#"),
+      publish(name),
+    ),
+  ),
 });

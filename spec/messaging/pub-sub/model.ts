@@ -2,7 +2,7 @@
 import type * as Stub from "../../../katas/messaging/pub-sub/stub.ts";
 
 /** MQTT 5.0, section 4.7, level by level. */
-export function matches(filter: string, topic: string): boolean {
+function matches(filter: string, topic: string): boolean {
   if (/^[+#]/.test(filter) && topic.startsWith("$")) return false;
   const levels = topic.split("/");
   for (const wanted of filter.split("/")) {

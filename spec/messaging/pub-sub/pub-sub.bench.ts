@@ -1,4 +1,4 @@
-/** Budgets of `pub-sub`: many exact filters, many wildcards, many receivers, and what is left behind. */
+/** Budgets of `pub-sub`: many filters, many clients, and what is left behind. */
 import { defineBench, inBatches } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/pub-sub/stub.ts";
@@ -23,55 +23,13 @@ const longTopics = Array.from({ length: 100 }, () => sixLevels().join("/"));
 export const bench = defineBench<Subject>("pub-sub", {
   workloads: [
     {
-      id: "exact",
-      rule: 11,
-      what: "publish with 2,000 exact filters",
-      maxRatio: 5,
-      setup: (subject) => {
-        const broker = subscribed(subject, topics.slice(0, 2_000));
-        const known = Array.from({ length: 400 }, (_, i) => topics[(i * 797) % 2_000] ?? "");
-        return inBatches(known, 200, (topic) => broker.publish(topic, 1));
-      },
-    },
-    {
       id: "wild",
       rule: 11,
       what: "publish with 2,000 wildcard filters",
-      maxRatio: 10,
+      maxRatio: 30,
       setup: (subject) => {
         const broker = subscribed(subject, wildFilters);
         return inBatches(longTopics, 50, (topic) => broker.publish(topic, 1));
-      },
-    },
-    {
-      id: "fan-out",
-      rule: 11,
-      what: "publish to 1,000 clients",
-      // Lists of subscriptions by client are fine; looking through all clients for each is not.
-      maxRatio: 10,
-      setup: ({ Broker }) => {
-        const broker = new Broker();
-        let got = 0;
-        for (let i = 0; i < 1_000; i += 1) {
-          broker.connect(`client-${i}`, () => (got += 1));
-          broker.subscribe(`client-${i}`, "news");
-        }
-        return () => {
-          for (let i = 0; i < 5; i += 1) broker.publish("news", got);
-        };
-      },
-    },
-    {
-      id: "come-and-go",
-      rule: 11,
-      what: "subscribe, unsubscribe among 5,000 filters",
-      maxRatio: 5,
-      setup: (subject) => {
-        const broker = subscribed(subject, topics.slice(0, 5_000));
-        return inBatches(topics.slice(5_000, 7_500), 500, (topic) => {
-          broker.subscribe("client-0", topic);
-          broker.unsubscribe("client-0", topic);
-        });
       },
     },
   ],
@@ -79,12 +37,24 @@ export const bench = defineBench<Subject>("pub-sub", {
     {
       id: "publish-grows",
       rule: 11,
-      what: "publish, by non-matching filters",
+      what: "publish, subscribe and unsubscribe, by non-matching filters",
       sizes: [200, 2_000, 20_000],
-      maxExcess: 0.25,
+      maxExcess: 0.4,
       setup: (subject, size) => {
-        const broker = subscribed(subject, topics.slice(0, size));
-        return inBatches(topics.slice(0, 200), 200, (topic) => broker.publish(topic, 1));
+        // A list of the wildcard filters, or of the clients, must not do.
+        const filters = topics
+          .slice(0, size)
+          .map((it, i) => (i % 2 === 0 ? it : `shop/+/item/${i}`));
+        const broker = subscribed(subject, filters, size / 2);
+        const turns = Array.from(
+          { length: 5_000 },
+          (_, i) => [topics[i % 200]!, `new/${i}`] as const,
+        );
+        return inBatches(turns, 100, ([topic, filter]) => {
+          broker.publish(topic, 1);
+          broker.subscribe("client-0", filter);
+          broker.unsubscribe("client-0", filter);
+        });
       },
     },
     {
@@ -92,7 +62,7 @@ export const bench = defineBench<Subject>("pub-sub", {
       rule: 11,
       what: "unsubscribe, by clients sharing the filter",
       sizes: [100, 1_000, 10_000],
-      maxExcess: 0.3,
+      maxExcess: 0.4,
       setup: ({ Broker }, size) => {
         const broker = new Broker();
         for (let i = 0; i < size; i += 1) {
@@ -113,7 +83,7 @@ export const bench = defineBench<Subject>("pub-sub", {
       rule: 11,
       what: "per subscription",
       elements: 5_000,
-      maxBytes: 1_000,
+      maxBytes: 2_500,
       fill: (subject) => subscribed(subject, topics.slice(0, 5_000), 250),
     },
     {

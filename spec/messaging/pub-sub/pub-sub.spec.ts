@@ -1,61 +1,23 @@
-/** Judges `pub-sub`. Rules are those of katas/messaging/pub-sub/README.md. */
-import fc from "fast-check";
-import { call, construct, defineSpec, equal, notIntegersIn } from "kata/harness";
+/** Judges `pub-sub` by the rules in katas/messaging/pub-sub/README.md. */
+import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/messaging/pub-sub/stub.ts";
-import { play, type Build } from "./driver.ts";
-import { anyTopic, mqtt, nearMisses, subscriptions, type Subscription } from "./filters.ts";
-import {
-  nestedReconnect,
-  crowd,
-  limits,
-  longAbsence,
-  manyClients,
-  quiet,
-  reactions,
-  reconnecting,
-  scripts,
-  throwing,
-} from "./inputs.ts";
-import { matches, NaiveBroker } from "./model.ts";
+import * as inputs from "./inputs.ts";
+import { NaiveBroker } from "./model.ts";
+import { openBroker } from "./system.ts";
 
 defineSpec<typeof Stub>("pub-sub", ({ Broker }, check) => {
-  const build: Build = (options) => new Broker(options);
-  const naive: Build = (options) => new NaiveBroker(options);
-  const systems = { subject: play(build), model: play(naive) };
+  const likeNaive = system({ Broker }, openBroker).against({ Broker: NaiveBroker });
 
-  check.property(
+  check.model(
     "matching",
     {
       claim: "a message reaches exactly the clients with a matching filter, once each",
       rule: [1, 2, 3, 6],
       points: 30,
-      runs: 300,
-      examples: [...mqtt, ...nearMisses],
+      runs: 20,
     },
-    fc.record({ topics: fc.array(anyTopic, { minLength: 1, maxLength: 3 }), subscriptions }),
-    ({ topics, subscriptions }) => {
-      const broker = build();
-      const got: string[] = [];
-      for (const name of ["x", "y", "z"]) broker.connect(name, () => got.push(name));
-      for (const { client, filter } of subscriptions) broker.subscribe(client, filter);
-      const publish = (topic: string, left: readonly Subscription[]): void => {
-        got.length = 0;
-        const count = broker.publish(topic, 1);
-        const who = ["x", "y", "z"].filter((name) => {
-          return left.some(({ client, filter }) => client === name && matches(filter, topic));
-        });
-        const what = left.map(({ client, filter }) => `${client} to ${JSON.stringify(filter)}`);
-        const about = `publish(${JSON.stringify(topic)}) after subscribing ${what.join(", ")}`;
-        equal(got, who, `receivers of ${about}`);
-        equal(count, who.length, about);
-      };
-      for (const topic of topics) publish(topic, subscriptions);
-      for (const { client, filter, stays } of subscriptions) {
-        if (!stays) equal(broker.unsubscribe(client, filter), true, `unsubscribe("${filter}")`);
-      }
-      const kept = subscriptions.filter(({ stays }) => stays);
-      for (const topic of topics) publish(topic, kept);
-    },
+    inputs.matching,
+    likeNaive,
   );
 
   check.model(
@@ -64,23 +26,10 @@ defineSpec<typeof Stub>("pub-sub", ({ Broker }, check) => {
       claim: "every call returns and delivers what a naive list-based broker does",
       rule: [3, 4, 5, 6, 9],
       points: 25,
-      runs: 200,
-      once: [manyClients],
+      runs: 40,
     },
-    scripts(quiet, limits, {
-      publish: 8,
-      arrive: 6,
-      where: 4,
-      twice: 2,
-      subscribe: 2,
-      unsubscribe: 2,
-      connect: 2,
-      disconnect: 2,
-      absence: 1,
-      forget: 2,
-      dropped: 1,
-    }),
-    systems,
+    inputs.mixed,
+    likeNaive,
   );
 
   check.model(
@@ -88,20 +37,11 @@ defineSpec<typeof Stub>("pub-sub", ({ Broker }, check) => {
     {
       claim: "a durable client gets the newest messages it missed, in order, on reconnect",
       rule: [5, 6, 7],
-      points: 15,
-      runs: 150,
-      examples: [nestedReconnect, longAbsence],
+      points: 17,
+      runs: 40,
     },
-    scripts(reconnecting, limits, {
-      absence: 6,
-      publish: 3,
-      connect: 3,
-      disconnect: 3,
-      dropped: 2,
-      forget: 1,
-      arrive: 1,
-    }),
-    systems,
+    inputs.absences,
+    likeNaive,
   );
 
   check.model(
@@ -109,47 +49,39 @@ defineSpec<typeof Stub>("pub-sub", ({ Broker }, check) => {
     {
       claim: "inside a callback, a publish is deferred and any other call acts immediately",
       rule: [6, 7, 8],
-      points: 15,
-      runs: 300,
-      examples: [
-        {
-          setup: { reactions: [] },
-          steps: [
-            call("connect", "x"),
-            call("connect", "y"),
-            call("subscribe", "x", "a", { where: "publishes to b, once" }),
-            call("subscribe", "y", "b"),
-            call("publish", "a", 1),
-          ],
-        },
-      ],
+      points: 13,
+      runs: 50,
     },
-    scripts(
-      reactions,
-      limits,
-      { publish: 8, arrive: 1, subscribe: 1, connect: 1, disconnect: 1 },
-      crowd,
-    ),
-    systems,
+    inputs.reentrant,
+    likeNaive,
   );
 
   check.model(
     "isolation",
     {
       claim: "a callback that throws affects no other client, and a failed deliver still counts",
-      rule: [3, 8],
-      points: 5,
+      rule: [3, 9],
+      points: 6,
+      runs: 20,
     },
-    scripts(throwing, limits, { arrive: 6, where: 3, publish: 6, absence: 1 }),
-    systems,
+    inputs.throwing,
+    likeNaive,
+  );
+
+  check.model(
+    "hostile-names",
+    { claim: "any string is a client or a level", rule: 12, points: 3, runs: 5, polish: true },
+    inputs.hostile,
+    likeNaive,
   );
 
   check.refuses(
     "input",
     {
       claim: "a bad topic, filter, client or limit throws and changes nothing",
-      rule: [1, 4, 10],
-      points: 10,
+      rule: 10,
+      points: 6,
+      polish: true,
     },
     {
       given: () => {

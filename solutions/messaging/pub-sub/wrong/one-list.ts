@@ -1,6 +1,6 @@
 /**
  * @bug Keeps all subscriptions in one list and matches each of them on every publish.
- * @killedBy budget:fan-out
+ * @killedBy budget:leaving-grows
  */
 import type {
   BrokerOptions,
