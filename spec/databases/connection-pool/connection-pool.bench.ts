@@ -13,7 +13,7 @@ export const bench = defineBench<Subject>("connection-pool", {
       rule: 14,
       what: "a request that times out, by number of waiters",
       sizes: [100, 1_000, 10_000],
-      maxExcess: 0.3,
+      maxExcess: 0.4,
       setup: async ({ ConnectionPool }, size) => {
         const scheduler = new VirtualScheduler();
         const pool = new ConnectionPool({

@@ -1,126 +1,163 @@
-/** Generators of timelines for `connection-pool`. */
-import fc from "fast-check";
-import type { Script } from "kata/harness";
-import type * as Stub from "../../../katas/databases/connection-pool/stub.ts";
+/** Timelines for `connection-pool`: one with everything, and one for each rule with its stories. */
+import { arg, call, type Script, type Step } from "kata/harness";
+import { event, timelines } from "kata/harness/async";
 
-export interface Setup extends Pick<
-  Stub.PoolOptions<unknown>,
-  "max" | "acquireTimeoutMs" | "idleTimeoutMs" | "maxLifetimeMs"
-> {
-  readonly validate?: "returns false" | "throws";
-  readonly destroy?: "throws";
+export interface Setup {
+  readonly max: number;
+  readonly acquireTimeoutMs: number;
+  readonly idleTimeoutMs?: number | undefined;
+  readonly maxLifetimeMs?: number | undefined;
+  readonly validate?: "returns false" | "throws" | undefined;
+  readonly destroy?: "throws" | undefined;
 }
 
-/**
- * The number picks among the leases, creates or connections that exist by then, and a step that finds
- * none is skipped. For `wait`, it is milliseconds. `same tick` lets no microtask run after the step.
- */
-export type Step = readonly [action: Action, pick: number, then?: "same tick"];
-export type Action =
-  | "acquire"
-  | "release"
-  | "release broken"
-  | "release again"
-  | "create resolves"
-  | "create rejects"
-  | "next create throws"
-  | "goes bad"
-  | "wait"
-  | "drain";
-export type Timelines = fc.Arbitrary<Script<Setup, Step>>;
+const [id, pick, broken] = [arg.newId(), [0, 1, 2], arg.optional([true, false])];
+const limit = (...usual: number[]) => arg.optional(arg.oneOf(usual, [1, Infinity, 2 ** 33]));
+const lifetimes = { idleTimeoutMs: limit(5, 10), maxLifetimeMs: limit(10, 20) };
+const limits = { max: arg.integer(1, 1_000, [1, 2, 3]), acquireTimeoutMs: [10] };
+const waitsMs = [10, 5, 1, 4, 9];
 
-const BASICS = { acquire: 5, release: 4, "create resolves": 4 };
-const WAITS_MS = [1, 4, 5, 9, 10, 20];
-
-function timelines(
-  options: fc.Arbitrary<Partial<Setup>>,
-  weights: Partial<Record<Action, number>>,
-  hasBursts = false,
-): Timelines {
-  const steps = Object.entries({ ...BASICS, ...weights }).flatMap(([name, weight]) => {
-    const action = name as Action;
-    const picks = action === "wait" ? WAITS_MS : [0, 1, 2, 0, 1, 2];
-    const mayBurst = hasBursts && /^(acquire|release|drain)/.test(action);
-    const variants = picks.map((pick, i): Step => {
-      const number = /^(acquire|drain|next)/.test(action) ? 0 : pick;
-      return mayBurst && i >= 3 ? [action, number, "same tick"] : [action, number];
-    });
-    return Array.from({ length: weight }, () => variants).flat();
-  });
-  return fc.record({
-    setup: fc
-      .tuple(fc.integer({ min: 1, max: 3 }), options)
-      .map(([max, rest]) => ({ max, acquireTimeoutMs: 10, ...rest })),
-    steps: fc.array(fc.constantFrom(...steps), { maxLength: 40, size: "max" }),
-  });
-}
-
-const plain = fc.constant({});
-const some = { requiredKeys: [], noNullPrototype: true };
-const faults = {
-  validate: fc.constantFrom("returns false", "throws"),
-  destroy: fc.constant("throws"),
-} as const;
-const limits = {
-  idleTimeoutMs: fc.constantFrom(5, 1, 10, Infinity),
-  maxLifetimeMs: fc.constantFrom(10, 1, 20, Infinity),
-};
-
-export const basicTimelines = timelines(plain, {});
-export const burstTimelines = timelines(plain, {}, true);
-export const timeoutTimelines = timelines(
-  fc.record({ acquireTimeoutMs: fc.constantFrom(10, 1, 5) }),
-  {
-    wait: 4,
+export const mixed = timelines<Setup>({
+  setup: {
+    ...limits,
+    ...lifetimes,
+    acquireTimeoutMs: arg.oneOf([10, 20], [1, 2 ** 32]),
+    validate: arg.optional(["returns false", "throws"] as const),
+    destroy: arg.optional(["throws"] as const),
   },
-);
-export const failureTimelines = timelines(plain, { "create rejects": 3, "next create throws": 1 });
-export const brokenTimelines = timelines(fc.record(faults, { requiredKeys: ["validate"] }), {
-  "release broken": 1,
-  "release again": 2,
-  "goes bad": 3,
+  writes: {
+    acquire: [7, id],
+    release: [5, pick, broken],
+    releaseAgain: [1, broken],
+    spoilIdle: [1, pick],
+  },
+  ports: { create: { weight: 5, throws: true } },
+  waitsMs,
+  historySteps: 300,
+  // A story has the large pool.
+  maxSize: 20,
 });
-export const expiryTimelines = timelines(fc.record(limits, some), { wait: 4, release: 6 });
-export const drainTimelines = timelines(
-  fc.record(limits, some),
-  { drain: 1, "create rejects": 1 },
-  true,
-);
-export const mixedTimelines = timelines(
-  fc.record({ ...faults, ...limits }, some),
-  {
-    wait: 2,
-    "release broken": 1,
-    "release again": 1,
-    "goes bad": 1,
-    "create rejects": 1,
-    "next create throws": 1,
-  },
-  true,
-);
 
-const times = (count: number, step: Step): Step[] => Array.from({ length: count }, () => step);
+const { wait, sameTick } = event;
+const [created, failed] = [event.resolve("create"), event.reject("create")];
+const [A, B, C] = [call("acquire", "A"), call("acquire", "B"), call("acquire", "C")];
+const [release, drain] = [call("release", 0), call("drain")];
+const story = (more: Partial<Setup>, ...steps: Step[]): Script<Setup, Step> => ({
+  setup: { max: 1, acquireTimeoutMs: 10, ...more },
+  steps,
+});
 
-/** Hundreds of connections and of waiters. */
-export const crowd: Timelines = fc.constant({
-  setup: { max: 1_000, acquireTimeoutMs: 10 },
-  steps: [
-    ...times(300, ["acquire", 0, "same tick"]),
-    ...times(300, ["create resolves", 0]),
-    ...times(300, ["release", 0, "same tick"]),
-    ...times(301, ["acquire", 0, "same tick"]),
+/** Nothing fails, and no time passes. */
+const basic = timelines<Setup>({
+  setup: limits,
+  maxSteps: 20,
+  writes: { acquire: [5, id], release: [4, pick] },
+  ports: { create: { rejects: false } },
+});
+
+const requests = Array.from({ length: 260 }, (_, i) => [sameTick, call("acquire", `R${i}`)]).flat();
+const releases = requests.map((step) => (step === sameTick ? step : release));
+
+export const reuses = basic.with({
+  stories: [
+    story({}, A, B),
+    story({ max: 2 }, A, B, created, created, release, release, C),
+    story({ max: 1_000 }, ...requests, event.finishAll, ...releases, ...requests),
   ],
 });
 
-/** Limits beyond 32 bits of milliseconds. */
-export const months: Timelines = fc.constant<Script<Setup, Step>>({
-  setup: { max: 1, acquireTimeoutMs: 2 ** 32, idleTimeoutMs: 2 ** 33, maxLifetimeMs: 2 ** 33 },
-  steps: [
-    ["acquire", 0],
-    ["create resolves", 0],
-    ["acquire", 0],
-    ["wait", 2 ** 32],
-    ["release", 0],
-    ["wait", 2 ** 32],
+/** No create throws here: a pool may notice that at once, or a microtask later. */
+export const bursts = basic.with({
+  races: ["same tick"],
+  stories: [story({}, A, created, B, release, sameTick, C)],
+});
+
+export const timeouts = basic.with({
+  waitsMs,
+  stories: [
+    story({}, A, wait(9), wait(1), created, B),
+    story({}, A, created, wait(5), B, wait(5), wait(5), release, C),
+  ],
+});
+
+export const failures = basic.with({
+  ports: { create: { throws: true } },
+  stories: [story({}, A, B, failed, created), story({}, event.throwNext("create"), A, B)],
+});
+
+export const breakages = mixed.with({
+  setup: {
+    idleTimeoutMs: [Infinity],
+    maxLifetimeMs: [Infinity],
+    validate: ["returns false", "throws"],
+  },
+  writes: { releaseAgain: [2, broken], spoilIdle: [3, pick] },
+  ports: { create: { rejects: false } },
+  stories: [
+    story({ destroy: "throws" }, A, created, B, call("release", 0, true)),
+    story({}, A, created, B, release, call("releaseAgain"), call("releaseAgain", true)),
+    // The newer of two idle connections has gone bad.
+    ...(["returns false", "throws"] as const).map((validate) =>
+      story(
+        { max: 2, validate },
+        A,
+        B,
+        created,
+        created,
+        release,
+        release,
+        call("spoilIdle", 1),
+        C,
+      ),
+    ),
+  ],
+});
+
+export const expiries = basic.with({
+  setup: lifetimes,
+  waitsMs,
+  stories: [
+    // With all three options, each in turn ends the connection.
+    ...[[wait(5)], [wait(4), B, wait(4), release, wait(2)], [call("spoilIdle", 0), B]].map((end) =>
+      story(
+        { idleTimeoutMs: 5, maxLifetimeMs: 10, validate: "returns false" },
+        A,
+        created,
+        release,
+        ...end,
+      ),
+    ),
+    story({ maxLifetimeMs: 5 }, A, wait(3), created, B, wait(5), release),
+    story(
+      { idleTimeoutMs: 5 },
+      A,
+      created,
+      release,
+      wait(4),
+      B,
+      wait(9),
+      release,
+      wait(4),
+      wait(1),
+    ),
+    story(
+      { idleTimeoutMs: 2 ** 33, maxLifetimeMs: 2 ** 33 },
+      A,
+      created,
+      wait(2 ** 32),
+      release,
+      wait(2 ** 32),
+    ),
+  ],
+});
+
+export const drains = basic.with({
+  setup: lifetimes,
+  writes: { drain: [1] },
+  ports: { create: {} },
+  races: ["same tick"],
+  stories: [
+    ...[created, failed].map((end) => story({}, A, drain, drain, B, end, drain)),
+    story({ max: 2, idleTimeoutMs: 5 }, A, B, created, created, release, drain, wait(5), release),
   ],
 });

@@ -1,116 +1,112 @@
-/** The naive pool that `connection-pool` is compared with. It has no promises and no timers. */
+/** A naive pool: two arrays, which it looks through after every change. It never cancels a timer. */
 import type * as Stub from "../../../katas/databases/connection-pool/stub.ts";
-import type { Setup } from "./inputs.ts";
 
-/** Requests and connections are numbered from 1. A connection has the number of its create. */
-export class Model {
-  /** What must have happened since this was last emptied. */
-  readonly events: string[] = [];
-  readonly creating: number[] = [];
-  readonly leases: { request: number; connection: number }[] = [];
-  idle: { connection: number; sinceMs: number }[] = [];
-  readonly bad = new Set<number>();
-  nextCreateThrows = false;
-  requests = 0;
-  readonly #setup: Setup;
-  readonly #queue: { request: number; sinceMs: number }[] = [];
-  readonly #bornMs = new Map<number, number>();
-  #creates = 0;
-  #nowMs = 0;
-  #isClosed = false;
-  #pendingDrains = 0;
+interface Waiter {
+  readonly resolve: (lease: Stub.Lease<unknown>) => void;
+  readonly reject: (error: unknown) => void;
+  readonly untilMs: number;
+}
 
-  constructor(setup: Setup) {
-    this.#setup = setup;
+const TIMEOUT = Object.assign(new Error(), { name: "AcquireTimeoutError" });
+const CLOSED = Object.assign(new Error(), { name: "PoolClosedError" });
+
+export class NaivePool {
+  readonly #options: Stub.PoolOptions<unknown>;
+  readonly #queue: Waiter[] = [];
+  #idle: { connection: unknown; diesMs: number; untilMs: number }[] = [];
+  #drains: (() => void)[] | undefined;
+  #busy = 0;
+  #creating = 0;
+
+  constructor(options: Stub.PoolOptions<unknown>) {
+    this.#options = options;
+  }
+
+  acquire(): Promise<Stub.Lease<unknown>> {
+    const { scheduler, acquireTimeoutMs } = this.#options;
+    return new Promise((resolve, reject) => {
+      this.#queue.push({ resolve, reject, untilMs: scheduler.now() + acquireTimeoutMs });
+      scheduler.after(acquireTimeoutMs, () => this.#settle());
+      this.#settle();
+    });
   }
 
   stats(): Stub.PoolStats {
-    const [idle, busy] = [this.idle.length, this.leases.length];
-    return { idle, busy, creating: this.creating.length, waiting: this.#queue.length };
+    return {
+      idle: this.#idle.length,
+      busy: this.#busy,
+      creating: this.#creating,
+      waiting: this.#queue.length,
+    };
   }
 
-  acquire(): void {
-    this.#queue.push({ request: ++this.requests, sinceMs: this.#nowMs });
-    this.#settle();
-  }
-
-  release(index: number, broken: boolean): void {
-    const { connection } = this.leases.splice(index, 1)[0]!;
-    if (broken) this.#note(`destroy(c${connection})`);
-    else this.idle.push({ connection, sinceMs: this.#nowMs });
-    this.#settle();
-  }
-
-  finishCreate(index: number, succeeds: boolean): void {
-    const connection = this.creating.splice(index, 1)[0]!;
-    this.#bornMs.set(connection, this.#nowMs);
-    if (succeeds) this.idle.push({ connection, sinceMs: this.#nowMs });
-    else this.#rejectOldest(`the error of create ${connection}`);
-    this.#settle();
-  }
-
-  drain(): void {
-    this.#isClosed = true;
-    this.#pendingDrains += 1;
-    this.#settle();
-  }
-
-  wait(ms: number): void {
-    const endMs = this.#nowMs + ms;
-    while (this.#nowMs < endMs) {
-      this.#nowMs = Math.min(
-        endMs,
-        this.#timeoutMs(),
-        ...this.idle.map((one) => this.#expiryMs(one)),
-      );
+  drain(): Promise<void> {
+    return new Promise((resolve) => {
+      (this.#drains ??= []).push(resolve);
       this.#settle();
-    }
-  }
-
-  #timeoutMs(): number {
-    return (this.#queue[0]?.sinceMs ?? Infinity) + this.#setup.acquireTimeoutMs;
-  }
-
-  #expiryMs({ connection, sinceMs }: Model["idle"][number]): number {
-    const { idleTimeoutMs = Infinity, maxLifetimeMs = Infinity } = this.#setup;
-    return Math.min(sinceMs + idleTimeoutMs, this.#bornMs.get(connection)! + maxLifetimeMs);
+    });
   }
 
   #settle(): void {
-    while (this.#isClosed && this.#queue.length > 0) this.#rejectOldest("PoolClosedError");
-    while (this.#timeoutMs() <= this.#nowMs) this.#rejectOldest("AcquireTimeoutError");
-    this.idle = this.idle.filter((one) => {
-      const stays = !this.#isClosed && this.#expiryMs(one) > this.#nowMs;
-      if (!stays) this.#note(`destroy(c${one.connection})`);
-      return stays;
-    });
-    while (this.#queue.length > 0 && this.idle.length > 0) {
-      const { connection } = this.idle.pop()!;
-      if (this.bad.has(connection)) {
-        this.#note(`destroy(c${connection})`);
-        continue;
-      }
-      const { request } = this.#queue.shift()!;
-      this.leases.push({ request, connection });
-      this.#note(`r${request} gets c${connection}`);
+    const { scheduler, max, validate = () => true } = this.#options;
+    const isOver = ({ untilMs }: { untilMs: number }): boolean =>
+      this.#drains !== undefined || untilMs <= scheduler.now();
+    while (this.#queue[0] && isOver(this.#queue[0]))
+      this.#queue.shift()!.reject(this.#drains ? CLOSED : TIMEOUT);
+    for (const { connection } of this.#idle.filter(isOver)) this.#destroy(connection);
+    this.#idle = this.#idle.filter((it) => !isOver(it));
+    while (this.#queue.length > 0 && this.#idle.length > 0) {
+      const { connection, diesMs } = this.#idle.pop()!;
+      if (quietly(() => validate(connection)))
+        this.#queue.shift()!.resolve(this.#lend(connection, diesMs));
+      else this.#destroy(connection);
     }
-    const slots = (): number => this.leases.length + this.creating.length;
-    while (this.#queue.length > this.creating.length && slots() < this.#setup.max) {
-      this.#note(`create ${++this.#creates} starts`);
-      if (this.nextCreateThrows) this.#rejectOldest(`the error of create ${this.#creates}`);
-      else this.creating.push(this.#creates);
-      this.nextCreateThrows = false;
-    }
-    for (; this.#pendingDrains > 0 && slots() === 0; this.#pendingDrains -= 1)
-      this.#note("drained");
+    while (this.#queue.length > this.#creating && this.#busy + this.#creating < max)
+      void this.#create();
+    if (this.#busy + this.#creating === 0) this.#drains?.forEach((resolve) => resolve());
   }
 
-  #rejectOldest(reason: string): void {
-    const oldest = this.#queue.shift();
-    if (oldest !== undefined) this.#note(`r${oldest.request} rejects with ${reason}`);
+  async #create(): Promise<void> {
+    const { create, scheduler, maxLifetimeMs = Infinity } = this.#options;
+    this.#creating += 1;
+    try {
+      this.#park(await create(), scheduler.now() + maxLifetimeMs);
+    } catch (error) {
+      this.#queue.shift()?.reject(error);
+    }
+    this.#creating -= 1;
+    this.#settle();
   }
 
-  #note(event: string): void {
-    this.events.push(`${event} at ${this.#nowMs} ms`);
+  #lend(connection: unknown, diesMs: number): Stub.Lease<unknown> {
+    let isReleased = false;
+    this.#busy += 1;
+    const release = (broken?: boolean): void => {
+      if (isReleased) return;
+      isReleased = true;
+      this.#busy -= 1;
+      this.#park(connection, broken ? 0 : diesMs);
+      this.#settle();
+    };
+    return { connection, release };
+  }
+
+  #park(connection: unknown, diesMs: number): void {
+    const { scheduler, idleTimeoutMs = Infinity } = this.#options;
+    const leftMs = Math.max(0, Math.min(idleTimeoutMs, diesMs - scheduler.now()));
+    this.#idle.push({ connection, diesMs, untilMs: scheduler.now() + leftMs });
+    if (leftMs < Infinity) scheduler.after(leftMs, () => this.#settle());
+  }
+
+  #destroy(connection: unknown): void {
+    quietly(() => this.#options.destroy(connection));
+  }
+}
+
+function quietly<T>(callback: () => T): T | false {
+  try {
+    return callback();
+  } catch {
+    return false;
   }
 }
