@@ -1,77 +1,84 @@
-/** A semaphore that keeps all requests in one list, and works out everything else from it. */
+/** Naive locks: an array of waiters, each with a timer and a listener that are never removed. */
+import type * as Stub from "../../../katas/concurrency/mutex-semaphore/stub.ts";
 
-export interface Request {
-  readonly weight: number;
-  readonly dueMs: number;
-  state: "waiting" | "holding" | "released" | "gave up";
-  /** What its caller sees once promises have settled. */
-  outcome: string;
-}
+const TIMEOUT = Object.assign(new Error(), { name: "TimeoutError" });
 
-export class Model {
-  readonly requests: Request[] = [];
-  readonly #permits: number;
-  #nowMs = 0;
+export class NaiveSemaphore {
+  available: number;
+  /** Called when the rules leave open whether a waiter is granted or gives up. */
+  onTie = (): void => {};
+  readonly #scheduler: Stub.Scheduler;
+  #queue: { weight: number; grant: () => void }[] = [];
 
-  constructor(permits: number) {
-    this.#permits = permits;
+  constructor(permits: number, { scheduler }: Stub.LockOptions) {
+    this.available = permits;
+    this.#scheduler = scheduler!;
   }
 
-  get available(): number {
-    return this.requests.reduce(
-      (left, it) => left - (it.state === "holding" ? it.weight : 0),
-      this.#permits,
-    );
+  get waiting(): number {
+    return this.#queue.length;
   }
 
-  get queue(): Request[] {
-    return this.requests.filter(({ state }) => state === "waiting");
+  tryAcquire(weight = 1): Stub.Release | null {
+    return this.waiting === 0 && weight <= this.available ? this.#take(weight) : null;
   }
 
-  /** `refusal` is the outcome if it cannot be granted at once and may not wait. */
-  add(weight: number, timeoutMs = Infinity, isAborted = false, refusal = "TimeoutError"): void {
-    const request: Request = {
-      weight,
-      dueMs: this.#nowMs + timeoutMs,
-      state: "waiting",
-      outcome: "pending",
+  async acquire(
+    weight = 1,
+    { timeoutMs = Infinity, signal }: Stub.AcquireOptions = {},
+  ): Promise<Stub.Release> {
+    signal?.throwIfAborted();
+    const release = this.tryAcquire(weight);
+    if (release !== null) return release;
+    if (timeoutMs === 0) throw TIMEOUT;
+    const dueMs = this.#scheduler.now() + timeoutMs;
+    return await new Promise((resolve, reject) => {
+      const grant = (): void => {
+        if (signal?.aborted || dueMs === this.#scheduler.now()) this.onTie();
+        resolve(this.#take(weight));
+      };
+      const giveUp = (reason: unknown): void => {
+        this.#queue = this.#queue.filter((waiter) => waiter.grant !== grant);
+        reject(reason);
+        this.#grant();
+      };
+      this.#queue.push({ weight, grant });
+      if (timeoutMs < Infinity) this.#scheduler.after(timeoutMs, () => giveUp(TIMEOUT));
+      signal?.addEventListener("abort", () => giveUp(signal.reason));
+    });
+  }
+
+  #take(weight: number): Stub.Release {
+    let held = weight;
+    this.available -= held;
+    return () => {
+      [this.available, held] = [this.available + held, 0];
+      this.#grant();
     };
-    this.requests.push(request);
-    if (isAborted) this.abort(request);
-    this.#grant();
-    if (timeoutMs === 0) this.#giveUp(request, refusal);
-  }
-
-  release(request: Request): void {
-    request.state = "released";
-    this.#grant();
-  }
-
-  abort(request: Request): void {
-    this.#giveUp(request, "the signal's reason");
-  }
-
-  advance(ms: number): void {
-    const endMs = this.#nowMs + ms;
-    for (const request of this.queue
-      .filter(({ dueMs }) => dueMs <= endMs)
-      .sort((a, b) => a.dueMs - b.dueMs)) {
-      this.#nowMs = request.dueMs;
-      this.#giveUp(request, "TimeoutError");
-    }
-    this.#nowMs = endMs;
-  }
-
-  #giveUp(request: Request, why: string): void {
-    if (request.state !== "waiting") return;
-    Object.assign(request, { state: "gave up", outcome: `${why} at ${this.#nowMs} ms` });
-    this.#grant();
   }
 
   #grant(): void {
-    for (const request of this.queue) {
-      if (request.weight > this.available) return;
-      Object.assign(request, { state: "holding", outcome: `granted at ${this.#nowMs} ms` });
-    }
+    while (this.#queue[0] && this.#queue[0].weight <= this.available) this.#queue.shift()!.grant();
+  }
+}
+
+export class NaiveMutex {
+  readonly #semaphore: NaiveSemaphore;
+
+  constructor(options: Stub.LockOptions) {
+    this.#semaphore = new NaiveSemaphore(1, options);
+  }
+
+  get locked(): boolean {
+    return this.#semaphore.available === 0;
+  }
+
+  acquire = (options?: Stub.AcquireOptions): Promise<Stub.Release> =>
+    this.#semaphore.acquire(1, options);
+  tryAcquire = (): Stub.Release | null => this.#semaphore.tryAcquire();
+
+  async run(task: () => unknown, options?: Stub.AcquireOptions): Promise<unknown> {
+    const release = await this.acquire(options);
+    return await (async () => task())().finally(release);
   }
 }

@@ -3,7 +3,6 @@ import { defineBench } from "kata/harness";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/concurrency/mutex-semaphore/stub.ts";
 
-const WAITERS = 100_000;
 const PERMITS = 2 ** 30;
 const ignore = (): void => {};
 
@@ -12,29 +11,19 @@ export const bench = defineBench<typeof Stub>("mutex-semaphore", {
     {
       id: "long-queue",
       rule: 12,
-      what: "timeouts and grants at both ends of a queue of 100,000",
-      maxRatio: 4,
-      setup: ({ Semaphore }) => {
-        const scheduler = new VirtualScheduler();
-        const semaphore = new Semaphore(PERMITS, { scheduler });
-        // From here on, a request for all permits can only time out.
-        semaphore.tryAcquire();
-        const giveUpAfter = (timeoutMs: number) =>
-          void semaphore.acquire(PERMITS, { timeoutMs }).catch(ignore);
-        // Once the queue is full, each round times out its head, which lets 9 small requests in.
-        const round = (): void => {
-          giveUpAfter(WAITERS / 10);
-          for (let i = 0; i < 9; i += 1) void semaphore.acquire();
-          scheduler.advanceSync(1);
-        };
-        for (let i = 0; i < WAITERS / 10; i += 1) round();
-        return () => {
-          for (let i = 0; i < 5; i += 1) {
-            giveUpAfter(1);
-            round();
-          }
-        };
-      },
+      what: "timeouts and grants at both ends of a queue of 1,000",
+      maxRatio: 30,
+      setup: (subject) => bothEnds(subject, 1_000),
+    },
+  ],
+  growth: [
+    {
+      id: "queue-grows",
+      rule: 12,
+      what: "timeouts and grants at both ends, by number of waiters",
+      sizes: [1_000, 10_000, 100_000],
+      maxExcess: 0.4,
+      setup: bothEnds,
     },
   ],
   memory: [
@@ -58,3 +47,25 @@ export const bench = defineBench<typeof Stub>("mutex-semaphore", {
     },
   ],
 });
+
+function bothEnds({ Semaphore }: typeof Stub, waiters: number): () => void {
+  const scheduler = new VirtualScheduler();
+  const semaphore = new Semaphore(PERMITS, { scheduler });
+  // From here on, a request for all permits can only time out.
+  semaphore.tryAcquire();
+  const giveUpAfter = (timeoutMs: number): void =>
+    void semaphore.acquire(PERMITS, { timeoutMs }).catch(ignore);
+  // Once the queue is full, each round times out its head, which lets 9 small requests in.
+  const round = (): void => {
+    giveUpAfter(waiters / 10);
+    for (let i = 0; i < 9; i += 1) void semaphore.acquire();
+    scheduler.advanceSync(1);
+  };
+  for (let i = 0; i < waiters / 10; i += 1) round();
+  return () => {
+    for (let i = 0; i < 5; i += 1) {
+      giveUpAfter(1);
+      round();
+    }
+  };
+}
