@@ -1,19 +1,26 @@
 /** Scenarios for a whole cluster. */
 import fc from "fast-check";
-import { arbScenario, calm, type PlannedOp, type Scenario, type ScenarioSpec } from "kata/harness";
+import {
+  arbScenario,
+  scenario,
+  type PlannedOp,
+  type Scenario,
+  type ScenarioBuilder,
+  type ScenarioSpec,
+} from "kata/harness";
 import type * as Stub from "../../../katas/transactions/two-phase-commit/stub.ts";
 
 export const VOTE_TIMEOUT_MS = 300;
 const RETRY_MS = 100;
 /** When faults end. */
-const HEAL_MS = 2_500;
+export const HEAL_MS = 2_500;
 /** When every node that voted must know the outcome. */
 const DECIDED_MS = HEAL_MS + 5_000;
 /** The transaction that begins at DECIDED_MS; every participant can commit it. */
 export const LAST = "last";
 
 /** Who cannot commit what: "t1 n2". */
-type Refusals = readonly string[];
+export type Refusals = readonly string[];
 export type CommitScenario = Scenario<Stub.Request, Refusals>;
 
 export function optionsOf({ setup = [] }: { readonly setup?: Refusals }): Stub.Options {
@@ -26,9 +33,8 @@ export function optionsOf({ setup = [] }: { readonly setup?: Refusals }): Stub.O
 }
 
 /** Begins one more transaction after the cluster has recovered. */
-function withLastBegin(scenario: CommitScenario): CommitScenario {
-  const last = { at: DECIDED_MS, client: 9, node: 0, req: { type: "begin" as const, tx: LAST } };
-  return { ...scenario, ops: [...scenario.ops, last] };
+export function withLastBegin(before: CommitScenario): ScenarioBuilder<Stub.Request, Refusals> {
+  return scenario(before).request(DECIDED_MS, "n0", { type: "begin", tx: LAST });
 }
 
 const tx = fc.integer({ min: 1, max: 6 }).map((i) => `t${i}`);
@@ -73,19 +79,7 @@ const HOSTILE = {
   drop: [0, 200],
   length: HEAL_MS,
 } as const;
-const HEALING = { length: HEAL_MS, settle: DECIDED_MS - HEAL_MS + 1_000 };
-
-/** n0 has written the commit and told n1. Then it is gone for 2 s, and n2 can only ask. */
-export const blocked: CommitScenario = withLastBegin({
-  ...calm<Stub.Request, Refusals>({
-    nodes: 3,
-    lengthMs: HEAL_MS,
-    ops: [{ at: 10, client: 0, node: 0, req: { type: "begin", tx: "t1" } }],
-    faults: [{ kind: "crashOn", node: 0, effect: "send", nth: 2, for: 2_000 }],
-    setup: [],
-  }),
-  settle: HEALING.settle,
-});
+export const HEALING = { length: HEAL_MS, settle: DECIDED_MS - HEAL_MS + 1_000 };
 
 export const faulty = fc.oneof(
   clusters({ profile: HOSTILE }),
@@ -109,21 +103,3 @@ export const healthy = clusters({
 export const faultsThenCalm = clusters({ profile: { like: "weather", ...HEALING } }).map(
   withLastBegin,
 );
-
-function begin(at: number, i: number): PlannedOp<Stub.Request> {
-  return { at, client: i, node: 0, req: { type: "begin", tx: `t${i}` } };
-}
-
-const burst = Array.from({ length: 300 }, (_, i) => begin(i % 20, i));
-
-/** 300 transactions overlap. A minute later, a client repeats the first and another begins a new one. */
-export const busyThenLate = fc.constant<CommitScenario>({
-  ...calm({
-    nodes: 3,
-    base: 20,
-    lengthMs: 61_000,
-    setup: [],
-    ops: [...burst, begin(60_000, 0), begin(60_000, 300)],
-  }),
-  limits: { events: 200_000 },
-});

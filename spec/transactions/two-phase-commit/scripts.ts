@@ -1,6 +1,6 @@
 /** Random scripts of messages, waits and crashes for a single node. */
 import fc from "fast-check";
-import { keys, type Script } from "kata/harness";
+import { plainKeys, type Script } from "kata/harness";
 import type { NodeId } from "kata/kit";
 import type { Outcome } from "../../../katas/transactions/two-phase-commit/stub.ts";
 import type { CrashEffect, Does, Setup, Step } from "./play-steps.ts";
@@ -41,7 +41,12 @@ const restarts = fc.constant<Draft>(() => ["crash and boot"]);
 function scripts(
   node: Setup["node"],
   draft: fc.Arbitrary<Draft>,
-  { dies, refuses, nodes }: { dies: boolean; refuses: boolean; nodes: readonly number[] },
+  {
+    dies,
+    refuses,
+    nodes,
+    names,
+  }: { dies: boolean; refuses: boolean; nodes: readonly number[]; names: fc.Arbitrary<string> },
 ): fc.Arbitrary<Script<Setup, Step>> {
   const lives = fc.constant(undefined);
   const dieAfter = dies ? fc.oneof(lives, lives, crashes) : lives;
@@ -52,7 +57,7 @@ function scripts(
         { voteTimeoutMs: 300, retryMs: 100 },
         { voteTimeoutMs: 500, retryMs: 70 },
       ),
-      txs: fc.uniqueArray(keys(), { minLength: 2, maxLength: 2 }),
+      txs: fc.uniqueArray(names, { minLength: 2, maxLength: 2 }),
       cannot: refuses ? fc.constantFrom(0, 1, 2) : fc.constant(0),
       begins: node === "n0" ? fc.boolean() : fc.constant(false),
       drafts: fc.array(fc.record({ draft, dieAfter }), {
@@ -73,7 +78,10 @@ function scripts(
 }
 
 /** n0 coordinates; the spec plays its participants and clients. */
-export function coordinatorScripts({ dies }: { dies: boolean }): fc.Arbitrary<Script<Setup, Step>> {
+export function coordinatorScripts(
+  { dies }: { dies: boolean },
+  names = plainKeys(),
+): fc.Arbitrary<Script<Setup, Step>> {
   const draft = fc.oneof(
     { weight: 4, arbitrary: ofTx("begin") },
     { weight: 2, arbitrary: ofTx("all vote yes") },
@@ -83,13 +91,14 @@ export function coordinatorScripts({ dies }: { dies: boolean }): fc.Arbitrary<Sc
     { weight: 2, arbitrary: waits("retryMs", 1, 299, 1_000) },
     ...(dies ? [{ weight: 2, arbitrary: restarts }] : []),
   );
-  return scripts("n0", draft, { dies, refuses: false, nodes: [3, 2, 4, 7] });
+  return scripts("n0", draft, { dies, refuses: false, nodes: [3, 2, 4, 7], names });
 }
 
 /** n1 is a participant; the spec plays its coordinator. */
 export function participantScripts(
   outcomes: readonly Outcome[],
   { refuses }: { refuses: boolean },
+  names = plainKeys(),
 ): fc.Arbitrary<Script<Setup, Step>> {
   const decisions = fc.tuple(which, fc.constantFrom(...outcomes)).map(([i, outcome]): Draft => {
     return ({ txs }) => ["decision", txs[i] ?? "", outcome];
@@ -100,5 +109,12 @@ export function participantScripts(
     { weight: 3, arbitrary: waits("retryMs", 10_000) },
     { weight: 2, arbitrary: restarts },
   );
-  return scripts("n1", draft, { dies: true, refuses, nodes: [3, 2] });
+  return scripts("n1", draft, { dies: true, refuses, nodes: [3, 2], names });
 }
+
+const oddNames = fc.constantFrom("constructor", "__proto__", "a", "a:b", "a b", "a/b", "\ud800");
+
+export const oddlyNamed = fc.oneof(
+  coordinatorScripts({ dies: true }, oddNames),
+  participantScripts(["commit", "abort"], { refuses: false }, oddNames),
+);

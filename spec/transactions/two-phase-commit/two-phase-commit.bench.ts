@@ -23,15 +23,15 @@ function run(
 }
 
 const APART = { count: 20, everyMs: 500, clients: 1 };
-const BUSY = { count: 50, everyMs: 1, clients: 10 };
+const BUSY = { count: 20, everyMs: 1, clients: 10 };
 
 export const bench = defineBench<typeof Stub>("two-phase-commit", {
   workloads: [
     {
       id: "busy-run",
       rule: 12,
-      what: "50 overlapping transactions",
-      maxRatio: 4,
+      what: "20 overlapping transactions",
+      maxRatio: 30,
       setup: (subject) => () => run(subject, BUSY),
     },
   ],

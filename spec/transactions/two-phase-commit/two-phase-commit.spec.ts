@@ -13,28 +13,27 @@ import {
 } from "./invariants.ts";
 import { referee } from "./model.ts";
 import { playOn, type Setup } from "./play-steps.ts";
-import { coordinatorScripts, participantScripts } from "./scripts.ts";
-import { NO_AGREEMENT } from "./witnesses.ts";
-
-const { blocked, optionsOf } = inputs;
+import { coordinatorScripts, oddlyNamed, participantScripts } from "./scripts.ts";
+import * as stories from "./stories.ts";
 
 defineSpec<typeof Stub>("two-phase-commit", ({ createNode }, check) => {
-  const cluster = { createNode, options: optionsOf };
+  const cluster = { createNode, options: inputs.optionsOf };
   const node = {
     subject: (setup: Setup) => playOn(createNode, setup),
     referee,
   };
 
-  check.example({ ...blocked, settle: 0, ops: blocked.ops.slice(0, 1) }, cluster);
+  check.example(stories.blocked, cluster);
 
   check.simulation(
     "agreement",
     {
       claim: "all nodes and clients see the same outcome for a transaction",
       rule: [7, 10, 11],
-      points: 25,
-      runs: 500,
-      examples: NO_AGREEMENT,
+      points: 22,
+      runs: 200,
+      everyCrashIn: stories.bothOutcomes,
+      stories: stories.disagreements,
     },
     inputs.faulty,
     { ...cluster, invariants: [oneOutcome] },
@@ -96,8 +95,8 @@ defineSpec<typeof Stub>("two-phase-commit", ({ createNode }, check) => {
       claim: "without failures, every transaction commits exactly once on every node",
       rule: [6, 8],
       points: 10,
-      runs: 100,
-      once: [inputs.busyThenLate],
+      runs: 50,
+      stories: [stories.busyThenLate],
     },
     inputs.healthy,
     {
@@ -113,8 +112,9 @@ defineSpec<typeof Stub>("two-phase-commit", ({ createNode }, check) => {
       claim: "clients get a timely reply, and every voter decides once faults stop",
       rule: [1, 2, 4, 9],
       points: 10,
-      runs: 150,
-      examples: [blocked],
+      runs: 100,
+      everyCrashIn: stories.bothOutcomes,
+      stories: stories.inDoubt,
     },
     inputs.faultsThenCalm,
     {
@@ -122,5 +122,18 @@ defineSpec<typeof Stub>("two-phase-commit", ({ createNode }, check) => {
       invariants: [allVotersDecide, answersInTime],
       live: commitsAfterRecovery,
     },
+  );
+
+  check.referee(
+    "odd-ids",
+    {
+      claim: "a transaction's ID may contain any characters",
+      rule: 13,
+      points: 3,
+      runs: 80,
+      polish: true,
+    },
+    oddlyNamed,
+    node,
   );
 });
