@@ -1,9 +1,9 @@
 /** Tasks and machines for `worker-scheduler`, valid and invalid. */
 import fc from "fast-check";
-import { keysOrEmpty, notIntegersIn } from "kata/harness";
+import { notIntegersIn, plainKeys } from "kata/harness";
 import type { Burst, Machine, Task } from "../../../katas/concurrency/worker-scheduler/stub.ts";
 
-interface Input {
+export interface Input {
   tasks: Task[];
   machine: Machine;
 }
@@ -24,7 +24,7 @@ export function taskLists(
   const names = fc.oneof(
     { withCrossShrink: true },
     fc.constant(["A", "B", "C", "D", "E", "F", "G", "H"]),
-    fc.uniqueArray(keysOrEmpty(), { minLength: 8, maxLength: 8 }),
+    fc.uniqueArray(plainKeys(), { minLength: 8, maxLength: 8 }),
   );
   const drafts = fc.array(fc.record({ arrive, bursts: bursts(kinds, 4) }), {
     maxLength: 8,
@@ -65,10 +65,7 @@ export const EDGE_CASES: Input[] = [
     ],
     machine: { cores: 1, quantum: Infinity },
   },
-  {
-    tasks: [{ id: "__proto__", arrive: 1, bursts: [{ io: 1 }] }],
-    machine: { cores: 1, quantum: 1 },
-  },
+  { tasks: [task({ id: "" }), task({ id: "0" })], machine: machine({ switchMs: 1 }) },
   // C's switch on core 1 is over at 7, when A comes back to core 0 without one.
   {
     tasks: [
@@ -90,6 +87,11 @@ export const largeInputs: fc.Arbitrary<Input>[] = [16, 260].map((cores) =>
     machine: machine({ cores, quantum: 2 }),
   }),
 );
+
+export const ODD_IDS: Input[] = ["__proto__", "constructor"].map((id) => ({
+  tasks: [task({ id }), task({})],
+  machine: machine({}),
+}));
 
 export const badTaskLists = (): Task[][] => [
   ...notIntegersIn(0, Number.MAX_SAFE_INTEGER).map((arrive) => [task({ arrive })]),

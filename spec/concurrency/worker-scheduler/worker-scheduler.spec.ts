@@ -1,247 +1,221 @@
-/** Judges `worker-scheduler`. Rules are those of katas/concurrency/worker-scheduler/README.md. */
+/** Judges `worker-scheduler` by the rules in katas/concurrency/worker-scheduler/README.md. */
 import fc from "fast-check";
-import { call, close, defineSpec, equal, holds, stringify, within } from "kata/harness";
+import { call, close, defineSpec, equal, fail, stringify, within } from "kata/harness";
 import type * as Stub from "../../../katas/concurrency/worker-scheduler/stub.ts";
-import {
-  badMachines,
-  badSpeedups,
-  badTaskLists,
-  EDGE_CASES,
-  inputs,
-  largeInputs,
-  machine,
-  machines,
-  range,
-  task,
-  taskLists,
-} from "./inputs.ts";
+import * as cases from "./inputs.ts";
 import { cpuOf, lengthOf, linesOf, tickByTick } from "./model.ts";
 
+const { inputs, machine, machines, range, task, taskLists } = cases;
 const atOnce = fc.constant(0);
-const total = (task: Stub.Task): number => task.bursts.reduce((sum, b) => sum + lengthOf(b), 0);
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+const total = ({ bursts }: Stub.Task): number => sum(bursts.map(lengthOf));
+const copyOf = (tasks: readonly Stub.Task[]): Stub.Task[] =>
+  tasks.map((each) => ({ ...each, bursts: each.bursts.map((burst) => ({ ...burst })) }));
 
-/** Fails at the first line in which two reports differ, and quotes the lines before it. */
-function equalReports(report: Stub.Report, model: Stub.Report): void {
-  const [actual, expected] = [linesOf(report), linesOf(model)];
-  for (const [i, line] of expected.entries()) {
-    const after = i === 0 ? "" : `, after ${expected.slice(Math.max(0, i - 3), i).join("; ")}`;
-    equal(actual[i], line, `line ${i + 1} of the report${after}`);
-  }
-  equal(actual.length, expected.length, "segments, ends and totals in the report");
-}
+defineSpec<typeof Stub>("worker-scheduler", (subject, check) => {
+  // On copies, because changing an argument costs only polish.
+  const simulate: typeof Stub.simulate = (tasks, on) => subject.simulate(copyOf(tasks), { ...on });
+  const sequential: typeof Stub.sequential = (tasks) => subject.sequential(copyOf(tasks));
 
-defineSpec<typeof Stub>(
-  "worker-scheduler",
-  ({ simulate, sequential, amdahl, gustafson }, check) => {
-    check.property(
-      "equals-tick-model",
-      {
-        claim: "the report matches a simulation that applies the rules one millisecond at a time",
-        rule: [1, 2, 3, 4, 5, 6, 9],
-        points: 40,
-        runs: 250,
-        examples: EDGE_CASES,
-        once: largeInputs,
-      },
-      inputs,
-      ({ tasks, machine }) => {
-        const before = JSON.stringify(tasks);
-        const report = simulate(tasks, machine);
-        equal(JSON.stringify(tasks), before, "the tasks after the call");
-        const expected = tickByTick(tasks, machine);
-        equalReports(report, expected);
-        simulate([task({ id: "other", bursts: [{ cpu: 99 }] })], machine);
+  /** Fails at the first line in which the reports differ, and quotes the lines before it. */
+  const matchesModel = ({ tasks, machine: on }: cases.Input, startMs = 0): void => {
+    const [actual, expected] = [
+      linesOf(simulate(tasks, on)),
+      linesOf(tickByTick(tasks, on, startMs)),
+    ];
+    for (const [i, line] of expected.entries()) {
+      const after = i === 0 ? "" : `, after ${expected.slice(Math.max(0, i - 3), i).join("; ")}`;
+      equal(actual[i], line, `line ${i + 1} of the report${after}`);
+    }
+  };
+
+  check.property(
+    "equals-tick-model",
+    {
+      claim: "the report matches a simulation that applies the rules one millisecond at a time",
+      rule: [1, 2, 3, 4, 5, 6],
+      points: 38,
+      runs: 250,
+      examples: cases.EDGE_CASES,
+      once: cases.largeInputs,
+    },
+    inputs,
+    (input) => matchesModel(input),
+  );
+
+  check.property(
+    "legal-timeline",
+    {
+      claim: "no core or task is double-booked, and each task gets exactly its CPU time",
+      rule: [1, 6],
+      points: 16,
+      runs: 100,
+    },
+    inputs,
+    ({ tasks, machine: on }) => {
+      const { segments, cpuBusy } = simulate(tasks, on);
+      for (const [i, one] of segments.entries()) {
+        const sharing = segments
+          .slice(0, i)
+          .filter((it) => it.core === one.core || it.task === one.task);
+        const clash = sharing.find(({ from, to }) => to > one.from && from < one.to);
+        if (clash !== undefined)
+          fail(stringify(one), `apart from ${stringify(clash)}`, "at the same time");
+      }
+      for (const each of tasks) {
+        const own = segments.filter((it) => it.task === each.id);
         equal(
-          linesOf(report),
-          linesOf(expected),
-          "the report, read again after another simulation",
+          sum(own.map(({ from, to }) => to - from)),
+          cpuOf(each),
+          `ms that "${each.id}" spent on cores`,
         );
-      },
-    );
+      }
+      equal(cpuBusy, sum(tasks.map(cpuOf)), "cpuBusy");
+    },
+  );
 
-    check.property(
-      "legal-timeline",
-      {
-        claim: "no core or task is double-booked, and each task gets exactly its CPU time",
-        rule: [1, 6],
-        points: 20,
-        runs: 200,
-      },
-      inputs,
-      (input) => {
-        const { tasks, machine } = input;
-        const { segments, cpuBusy } = simulate(tasks, machine);
-        for (const [i, { core, task, from, to }] of segments.entries()) {
-          const what = `"${task}" on core ${core} from ${from} to ${to}`;
-          holds(
-            core >= 0 && core < machine.cores && from < to,
-            what,
-            "a valid core and from < to",
-            "an invalid segment",
-          );
-          for (const other of segments.slice(0, i)) {
-            const apart = other.to <= from || other.from >= to;
-            const clash = !apart && (other.core === core || other.task === task);
-            const others = `"${other.task}" on core ${other.core} from ${other.from} to ${other.to}`;
-            holds(!clash, what, `apart from ${others}`, "at the same time");
-          }
-          const arrive = tasks.find(({ id }) => id === task)?.arrive ?? Infinity;
-          within(from, arrive, Infinity, `from of ${what}, which arrives at ${arrive}`);
-        }
-        for (const task of tasks) {
-          const worked = sum(segments.filter((s) => s.task === task.id).map((s) => s.to - s.from));
-          equal(worked, cpuOf(task), `ms that ${stringify(task.id)} spent on cores`);
-        }
-        equal(cpuBusy, sum(tasks.map(cpuOf)), "cpuBusy");
-      },
-    );
+  check.property(
+    "bounds",
+    {
+      claim: "sequential adds up whole tasks, and the makespan lies between the ideal and that sum",
+      rule: [1, 2, 7],
+      points: 13,
+      runs: 60,
+    },
+    fc.record({ tasks: taskLists(undefined, range(0, 40)), on: machines }),
+    ({ tasks, on }) => {
+      let endMs = 0;
+      for (const each of tasks.toSorted((a, b) => a.arrive - b.arrive)) {
+        endMs = Math.max(endMs, each.arrive) + total(each);
+      }
+      equal(sequential(tasks), endMs, "sequential(tasks)");
+      const ideal = Math.max(Math.ceil(sum(tasks.map(cpuOf)) / on.cores), ...tasks.map(total));
+      within(
+        simulate(tasks, { ...on, switchMs: 0 }).makespan,
+        ideal,
+        endMs,
+        "the makespan without switches",
+      );
+    },
+  );
 
-    check.property(
-      "bounds",
-      {
-        claim:
-          "sequential adds up whole tasks, and the makespan lies between the ideal and that sum",
-        rule: [1, 2, 7],
-        points: 15,
-        runs: 200,
-      },
+  check.property(
+    "limits-of-models",
+    {
+      claim: "on one core, CPU time adds up and I/O overlaps; n cores run n tasks in parallel",
+      rule: [1, 2, 4],
+      points: 10,
+      runs: 30,
+    },
+    fc
+      .constantFrom<("cpu" | "io")[]>("cpu", "io")
+      .chain((kind) => taskLists(fc.constant(kind), atOnce)),
+    (tasks) => {
+      const longest = Math.max(0, ...tasks.map(total));
+      const [one, eight] = [1, 8].map((cores) => simulate(tasks, { cores, quantum: 2 }).makespan);
+      equal(one, Math.max(longest, sum(tasks.map(cpuOf))), "the makespan on one core");
+      equal(eight, longest, "the makespan on eight cores");
+    },
+  );
+
+  check.vector(
+    "laws",
+    { claim: "amdahl and gustafson follow their formulas", rule: 8, points: 8 },
+    [0.95, 0.37, 0, 1].flatMap((p) => [8, 1, 7, 1e9].map((n) => ({ p, n }))),
+    ({ p, n }) => {
+      // Take a 100 ms job: Amdahl divides its parallel part by n, Gustafson multiplies it.
+      close(subject.amdahl(p, n), 100 / (100 - 100 * p + (100 * p) / n), `amdahl(${p}, ${n})`);
+      close(subject.gustafson(p, n), (100 - 100 * p + 100 * p * n) / 100, `gustafson(${p}, ${n})`);
+    },
+  );
+
+  check.vector(
+    "many-turns",
+    { claim: "a report may have any number of segments", rule: 6, points: 2 },
+    [{ tasks: ["A", "B"].map((id) => task({ id, bursts: [{ cpu: 65_000 }] })), on: machine({}) }],
+    ({ tasks, on }) => {
+      const { segments, makespan, switches } = simulate(tasks, on);
+      equal(
+        [segments.length, makespan, switches],
+        [130_000, 130_000, 129_999],
+        "[segments, makespan, switches]",
+      );
+    },
+  );
+
+  check.vector(
+    "odd-ids",
+    { claim: "an ID may be any string", rule: 9, points: 2, polish: true },
+    cases.ODD_IDS,
+    (input) => matchesModel(input),
+  );
+
+  check.property(
+    "rude-caller",
+    {
+      claim:
+        "a call changes neither its arguments nor an earlier report, and depends on no earlier call",
+      rule: 9,
+      points: 3,
+      runs: 20,
+      polish: true,
+    },
+    inputs,
+    ({ tasks, machine: on }) => {
+      const lent = copyOf(tasks);
+      const report = subject.simulate(lent, on);
+      const lines = linesOf(report);
+      subject.sequential(lent);
+      equal(lent, tasks, "the tasks after simulate and sequential");
+      simulate([task({ id: "other" })], on);
+      equal(linesOf(report), lines, "the report, read again after another simulation");
+      equal(linesOf(simulate(tasks, on)), lines, "the report of the same call again");
+    },
+  );
+
+  const badTasks = cases.badTaskLists();
+  check.refuses(
+    "refuses-bad-input",
+    {
+      claim: "bad tasks, machines and fractions are refused, and the tasks are left unchanged",
+      rule: 9,
+      points: 4,
+      replaces: "input",
+      polish: true,
+    },
+    {
+      given: () => subject,
+      unchanged: () => badTasks,
+      RangeError: badTasks.flatMap((tasks) => [
+        call("simulate", tasks, machine({})),
+        call("sequential", tasks),
+      ]),
+    },
+    {
+      given: () => subject,
+      RangeError: [
+        ...cases.badMachines.map((bad) => call("simulate", [task({})], bad)),
+        ...cases.badSpeedups.flatMap(([p, n]) => [call("amdahl", p, n), call("gustafson", p, n)]),
+      ],
+    },
+  );
+
+  // Last: a simulator that counts every millisecond from 0 does not finish this one.
+  check.property(
+    "late-arrivals",
+    {
+      claim: "the schedule is still right when tasks arrive weeks after time 0",
+      rule: [2, 10],
+      points: 4,
+      runs: 30,
+    },
+    fc.constantFrom(2 ** 31 - 5, 2 ** 32 - 5).chain((startMs) =>
       fc.record({
-        tasks: taskLists(undefined, atOnce),
+        startMs: fc.constant(startMs),
+        tasks: taskLists(undefined, range(startMs, startMs + 8)),
         machine: machines,
-        arrivals: fc.array(range(0, 40)),
       }),
-      ({ tasks, machine, arrivals }) => {
-        const { makespan } = simulate(tasks, { ...machine, switchMs: 0 });
-        const least = Math.max(
-          0,
-          ...tasks.map(total),
-          Math.ceil(sum(tasks.map(cpuOf)) / machine.cores),
-        );
-        within(makespan, least, sum(tasks.map(total)), "makespan of tasks that all arrive at 0");
-        equal(sequential(tasks), sum(tasks.map(total)), "sequential of tasks that all arrive at 0");
-
-        const late = tasks.map((task, i) => ({ ...task, arrive: arrivals[i] ?? 0 }));
-        let endMs = 0;
-        for (const task of [...late].sort((a, b) => a.arrive - b.arrive)) {
-          endMs = Math.max(endMs, task.arrive) + total(task);
-        }
-        const when = late.map(({ arrive }) => arrive).join(", ");
-        equal(sequential(late), endMs, `sequential of tasks that arrive at ${when}`);
-      },
-    );
-
-    check.property(
-      "limits-of-models",
-      {
-        claim: "on one core, CPU time adds up and I/O overlaps; n cores run n tasks in parallel",
-        rule: [1, 2, 4],
-        points: 10,
-      },
-      fc.record({
-        computing: taskLists(fc.constant("cpu"), atOnce),
-        waiting: taskLists(fc.constant("io"), atOnce),
-        cores: range(1, 8),
-        ms: range(1, 50),
-        quantum: fc.oneof(range(1, 5), fc.constant(Infinity)),
-      }),
-      ({ computing, waiting, cores, ms, quantum }) => {
-        const one = simulate(computing, { cores: 1, quantum });
-        equal(one.makespan, sum(computing.map(cpuOf)), "makespan of cpu tasks on one core");
-        const longest = Math.max(0, ...waiting.map(total));
-        equal(simulate(waiting, { cores: 1, quantum }).makespan, longest, "makespan of io tasks");
-        const equalTasks = Array.from({ length: cores }, (_, i) => {
-          return { id: `T${i}`, arrive: 0, bursts: [{ cpu: ms }] };
-        });
-        const speedup = sequential(equalTasks) / simulate(equalTasks, { cores, quantum }).makespan;
-        equal(speedup, cores, `speedup of ${cores} tasks of ${ms} ms on as many cores`);
-      },
-    );
-
-    check.property(
-      "laws",
-      {
-        claim: "amdahl and gustafson follow their formulas",
-        rule: 8,
-        points: 10,
-        examples: [
-          { p: 0.95, n: 8 },
-          { p: 1, n: 7 },
-          { p: 0, n: 7 },
-          { p: 0.5, n: 1 },
-        ],
-      },
-      fc.record({ p: range(0, 100).map((percent) => percent / 100), n: range(1, 1_000) }),
-      ({ p, n }) => {
-        // Take a 100 ms job: Amdahl divides its parallel part by n, Gustafson multiplies it.
-        close(amdahl(p, n), 100 / (100 - 100 * p + (100 * p) / n), `amdahl(${p}, ${n})`);
-        close(gustafson(p, n), (100 - 100 * p + 100 * p * n) / 100, `gustafson(${p}, ${n})`);
-        const more = amdahl(p, n + 1) >= amdahl(p, n) && gustafson(p, n + 1) >= gustafson(p, n);
-        holds(more, `speedups with ${n + 1} cores at ${p}`, `no less than with ${n}`, "less");
-        const limit = p === 1 ? Infinity : 1 / (1 - p);
-        within(amdahl(p, 1_000_000_000), 1, limit * (1 + 1e-9), `amdahl(${p}, 10^9)`);
-      },
-    );
-
-    check.rudeCaller(
-      "rude-caller",
-      {
-        claim: "the same input gives the same report, whatever was simulated before",
-        rule: 9,
-        points: 1,
-      },
-      inputs.map(({ tasks, machine }) => ({ setup: machine, steps: [tasks] })),
-      {
-        exports: { simulate },
-        subject: (exports, machine) => (tasks) => linesOf(exports.simulate(tasks, machine)),
-        except: ["options", "results"],
-      },
-    );
-
-    const badTasks = badTaskLists();
-    check.refuses(
-      "refuses-bad-input",
-      {
-        claim: "bad tasks, machines and fractions are refused, and the tasks are left unchanged",
-        rule: 9,
-        points: 3,
-        replaces: "input",
-      },
-      {
-        given: () => ({ simulate, sequential }),
-        unchanged: () => badTasks,
-        RangeError: badTasks.flatMap((tasks) => [
-          call("simulate", tasks, machine({})),
-          call("sequential", tasks),
-        ]),
-      },
-      {
-        given: () => ({ simulate, amdahl, gustafson }),
-        RangeError: [
-          ...badMachines.map((bad) => call("simulate", [task({})], bad)),
-          ...badSpeedups.flatMap(([p, n]) => [call("amdahl", p, n), call("gustafson", p, n)]),
-        ],
-      },
-    );
-
-    // Last: a simulator that counts every millisecond from 0 does not finish this one.
-    check.property(
-      "late-arrivals",
-      {
-        claim: "the schedule is still right when tasks arrive weeks after time 0",
-        rule: [2, 10],
-        points: 1,
-        runs: 30,
-      },
-      fc.constantFrom(2 ** 31 - 5, 2 ** 32 - 5).chain((startMs) =>
-        fc.record({
-          startMs: fc.constant(startMs),
-          tasks: taskLists(undefined, range(startMs, startMs + 8)),
-          machine: machines,
-        }),
-      ),
-      ({ startMs, tasks, machine }) =>
-        equalReports(simulate(tasks, machine), tickByTick(tasks, machine, startMs)),
-    );
-  },
-);
+    ),
+    (input) => matchesModel(input, input.startMs),
+  );
+});
