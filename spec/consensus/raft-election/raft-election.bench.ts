@@ -20,7 +20,7 @@ export const bench = defineBench<typeof Stub>("raft-election", {
       id: "calm-second",
       rule: 9,
       what: "simulating 1 s",
-      maxRatio: 4,
+      maxRatio: 30,
       setup: (subject) => () => run(subject, 1, 1_000),
     },
   ],

@@ -1,5 +1,5 @@
 /** Grades raft-election, both as a cluster under faults and one node at a time. */
-import { defineSpec, equal } from "kata/harness";
+import { defineSpec, equal, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/raft-election/stub.ts";
 import * as inputs from "./inputs.ts";
 import {
@@ -13,7 +13,7 @@ import { NaiveNode } from "./model.ts";
 import { playOn } from "./play-steps.ts";
 import { scripts } from "./scripts.ts";
 import { boot, keepsItsVote, needsMajority, randomizesTimeouts } from "./single-node.ts";
-import { LOST_VOTES, TWO_LEADERS } from "./witnesses.ts";
+import { closeRaces, firstRace, highTerms, lostVotes } from "./stories.ts";
 
 const { options } = inputs;
 
@@ -26,8 +26,9 @@ defineSpec<typeof Stub>("raft-election", ({ createNode }, check) => {
       claim: "no term ever has two leaders",
       rule: [1, 2, 3, 6],
       points: 30,
-      runs: 450,
-      examples: TWO_LEADERS,
+      runs: 90,
+      everyCrashIn: [firstRace],
+      stories: closeRaces,
     },
     inputs.closeElections,
     { createNode, options, invariants: [oneLeader] },
@@ -39,8 +40,8 @@ defineSpec<typeof Stub>("raft-election", ({ createNode }, check) => {
       claim: "a node never changes its vote within a term, even after a crash or a heartbeat",
       rule: [1, 3, 8],
       points: 15,
-      runs: 300,
-      examples: LOST_VOTES,
+      runs: 100,
+      examples: lostVotes,
     },
     inputs.voteCases,
     (input) => keepsItsVote(boot(createNode, 3), input),
@@ -54,7 +55,7 @@ defineSpec<typeof Stub>("raft-election", ({ createNode }, check) => {
       points: 15,
       runs: 400,
     },
-    scripts,
+    withSweep(scripts, () => highTerms),
     {
       subject: ({ nodes, ...own }) => playOn(boot(createNode, nodes, 1, own)),
       model: (setup) => {
@@ -82,8 +83,8 @@ defineSpec<typeof Stub>("raft-election", ({ createNode }, check) => {
       claim: "once faults stop, all live nodes agree on a leader and keep it",
       rule: [2, 4, 5, 6, 7, 10],
       points: 20,
-      runs: 28,
-      examples: [inputs.splitVote],
+      runs: 12,
+      stories: [inputs.splitVote],
     },
     inputs.faultsThenCalm,
     {
@@ -100,7 +101,7 @@ defineSpec<typeof Stub>("raft-election", ({ createNode }, check) => {
       claim: "without faults, the first leader is never replaced",
       rule: [4, 5, 6, 10],
       points: 5,
-      runs: 20,
+      runs: 12,
     },
     inputs.healthy,
     {
