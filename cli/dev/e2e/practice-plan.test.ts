@@ -12,11 +12,11 @@ test("a plan is begun, followed and caught up with", async () => {
   expect(await user.kata("plan")).toContain(", if you start today:");
   user.today = "2026-11-22";
   expect(await user.kata("plan", "--start", "2026-11-21")).toContain("day 2 of 35, Scaling");
-  expect(await user.kata("plan")).toMatch(/^ {4}kata start token-bucket \(about 30 min\)$/m);
+  expect(await user.kata("plan")).toMatch(/^ {4}kata start token-bucket \(about 35 min\)$/m);
 
   user.today = "2026-11-25";
   const missed = await user.kata("plan", "--minutes", "600");
-  expect(missed).toMatch(/^ {2}~ kata start token-bucket \(about 30 min, from day 1\.2\)$/m);
+  expect(missed).toMatch(/^ {2}~ kata start token-bucket \(about 35 min, from day 1\.2\)$/m);
   expect(missed).toMatch(/^ {2}~ kata start lru-cache \(about 30 min, from day 1\.4\)$/m);
   const moved = missed.match(/^ {2}~ kata start/gm) ?? [];
   expect(missed).toContain(`${moved.length} carried over from earlier days.`);

@@ -20,7 +20,10 @@ export function missedCases(failure: Failure | undefined): MissedCases[] {
       const texts = cases.map(({ what, actual = "" }) =>
         /^(returned|$)/.test(actual) ? what : `${what}: ${actual}`,
       );
-      return { label: withoutControls(`Should throw ${error}`), cases: texts.map(withoutControls) };
+      return {
+        label: withoutControls(`Should throw ${error.replace("or rejects", "or reject")}`),
+        cases: texts.map(withoutControls),
+      };
     }
     const [got, ...others] = new Set(cases.map(({ actual }) => actual));
     const isShared = others.length === 0 && got !== undefined;

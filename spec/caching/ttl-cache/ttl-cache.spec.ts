@@ -27,7 +27,12 @@ defineSpec<typeof Stub>("ttl-cache", ({ TtlCache }, check) => {
 
   check.model(
     "boundary",
-    { claim: "an entry is live in its last ms and gone at its deadline", rule: 1, points: 15, runs: 70 },
+    {
+      claim: "an entry is live in its last ms and gone at its deadline",
+      rule: 1,
+      points: 15,
+      runs: 70,
+    },
     atTheDeadline,
     likeNaive,
   );

@@ -265,12 +265,10 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a resolver", rule: 10, points: 2, runs: 3, polish: true },
-    fc
-      .noBias(fc.nat(255))
-      .map((n) => ({
-        setup: { records: [`a.com A 60 192.0.2.${n}`] },
-        steps: ["a.com A", "a.com A", "b.org A"],
-      })),
+    fc.noBias(fc.nat(255)).map((n) => ({
+      setup: { records: [`a.com A 60 192.0.2.${n}`] },
+      steps: ["a.com A", "a.com A", "b.org A"],
+    })),
     {
       exports: { Resolver },
       subject: ({ Resolver }, layout) => {
