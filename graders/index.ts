@@ -80,7 +80,7 @@ export { KataError } from "./content/model/kata-error.ts";
 export { KataManifest, type KataLevel } from "./content/model/kata-manifest.ts";
 export type { Kata, CatalogEntry, LibraryEntry } from "./content/model/kata.ts";
 export { oneLine } from "./content/model/one-line.ts";
-export type { DeclaredBudget } from "./content/model/outcome.ts";
+export type { DeclaredBudget, Failure } from "./content/model/outcome.ts";
 export type { Library, Pack } from "./content/model/pack.ts";
 export { plural } from "./content/model/plural.ts";
 export { isSlug, nameOf, slugIn } from "./content/model/slug.ts";

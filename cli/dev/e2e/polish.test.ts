@@ -1,9 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
-import { ideaHolds, polishLeft } from "../../../graders/grading/judge/idea.ts";
-import { GradeReport } from "../../../graders/index.ts";
+import { PACKAGE_ROOT, ideaHolds, polishLeft, GradeReport } from "../../../graders/index.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
 const REFERENCE = readFileSync(

@@ -1,5 +1,5 @@
-import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
 import {
+  ideaHolds,
   pathFrom,
   withoutControls,
   type GradeReport,

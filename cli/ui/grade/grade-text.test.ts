@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { Failure } from "../../../graders/content/model/outcome.ts";
+import type { Failure, BudgetResult, GradeReport, PropertyResult } from "../../../graders/index.ts";
 import { sampleReport } from "../../../graders/fixtures/sample-report.ts";
-import type { BudgetResult, GradeReport, PropertyResult } from "../../../graders/index.ts";
 import { rowsOf } from "../terminal/rows.ts";
 import { gradeHtml } from "./grade-html.ts";
 import { gradeText, type GradeTextOptions } from "./grade-text.ts";

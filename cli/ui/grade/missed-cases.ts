@@ -1,5 +1,4 @@
-import type { Failure } from "../../../graders/content/model/outcome.ts";
-import { withoutControls } from "../../../graders/index.ts";
+import { type Failure, withoutControls } from "../../../graders/index.ts";
 
 /** Cases that fail in the same way. */
 export interface MissedCases {

@@ -1,5 +1,4 @@
-import type { Failure } from "../../../graders/content/model/outcome.ts";
-import type { PropertyResult } from "../../../graders/index.ts";
+import type { Failure, PropertyResult } from "../../../graders/index.ts";
 
 /** An input of this many characters takes about as long to read as one step. */
 const CHARACTERS_PER_STEP = 80;

@@ -1,5 +1,4 @@
-import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
-import type { GradeReport } from "../../../graders/index.ts";
+import { ideaHolds, type GradeReport } from "../../../graders/index.ts";
 import { scopeOf } from "../../../graders/practice/record/grade.ts";
 
 /** Whether nothing that this grade judged is in the candidate's way. Polish may be left. */

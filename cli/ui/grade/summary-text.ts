@@ -1,5 +1,6 @@
-import { ideaHolds, polishLeft } from "../../../graders/grading/judge/idea.ts";
 import {
+  ideaHolds,
+  polishLeft,
   withoutControls,
   type GradeReport,
   BUDGET_POINTS,
