@@ -31,7 +31,7 @@ export function chapterTable(entries: readonly CatalogEntry[]): string {
     level,
     String(minutes),
   ]);
-  return table(["kata", "what you build", "level", "est. minutes"], rows);
+  return table(["kata", "what you build", "level", "minutes"], rows);
 }
 
 /** Every kata, chapter by chapter. */
@@ -48,7 +48,7 @@ export function catalogTable(entries: readonly CatalogEntry[], katasDir = "katas
       ],
     ),
   );
-  return table(["chapter", "kata", "what you build", "level", "est. minutes"], rows);
+  return table(["chapter", "kata", "what you build", "level", "minutes"], rows);
 }
 
 /** The limits of a kata. Growth is given as a factor over the whole range, not as an exponent. */
