@@ -33,6 +33,7 @@ const CASES: Record<string, Case> = {
   "test mine.test.ts -- --bail 1": { cwd: "attempts/lru-cache", exit: 1 },
   "watch bloom-filter": { until: /not implemented|not written|threw/i },
   "grade bloom-filter": { exit: 1 },
+  "grade bloom-filter --all": { exit: 1 },
   grade: { cwd: "attempts/bloom-filter", exit: 1 },
   "grade bloom-filter --only no-false-negatives": { exit: 1 },
   debug: { cwd: "attempts/lru-cache", until: /Debugger listening/ },

@@ -29,6 +29,7 @@ import { explainMissing } from "./missing-exports.ts";
 import {
   FRESH_SEED_SUBJECT,
   freshSeedOf,
+  hasFailure,
   judgeDoubt,
   judgeGradable,
   judgeStop,
@@ -107,6 +108,11 @@ async function gradeAgainst(
   } = await judgeCorrectness(request, requirements, plan, denials);
   throwIfInterrupted(request);
   const propertiesMs = performance.now() - started;
+  if (token?.path && token.specHash !== hash && !hasFailure(firstRun)) {
+    // In another spec, the path may lead to another input or to none, so the whole property runs.
+    const replay = encodeReplayToken({ ...token, specHash: hash, path: "" });
+    return await gradeAgainst({ ...request, replay }, requirements);
+  }
   checkReplayed(plan, firstRun);
   const { run, stops } = await runPastPolish(kata, plan, firstRun, signal);
   throwIfInterrupted(request);
