@@ -70,6 +70,7 @@ test("an attempt sees and is asked one level; passing it opens the next beside t
       { id: "rfc-roots", outcome: "violated" },
       { id: "proofs-verify" },
       { id: "proofs-reject" },
+      { id: "odd-proofs", polish: true },
     ],
   });
 });
