@@ -4,7 +4,7 @@ import type { ListRow } from "../../graders/practice/status/kata-list.ts";
 import { type NextKata, nextCommand } from "../../graders/practice/status/next-kata.ts";
 import type { CliContext } from "../context.ts";
 import { padEnd } from "./terminal/fit.ts";
-import { MARKS } from "./terminal/marks.ts";
+import { isPlain, MARKS } from "./terminal/marks.ts";
 import { type Style, createStyle, textWidth } from "./terminal/style.ts";
 import { wrap } from "./terminal/wrap.ts";
 
@@ -31,7 +31,8 @@ export function listTable(
       lines.push(style.dim(wrap(origin(row.pack), columns, "  ")));
     }
     previous = row;
-    const facts = `${row.level.padEnd(12)}  ${`~${row.minutes}`.padStart(4)} min  ${status(row, style)}`;
+    const minutes = `${isPlain() ? "" : "~"}${row.minutes}`;
+    const facts = `${row.level.padEnd(12)}  ${minutes.padStart(4)} min  ${status(row, style)}`;
     const title = showsTitles ? `  ${padEnd(row.title, titleWidth)}` : "";
     if (isNarrow) lines.push(`  ${row.slug}`, `    ${facts}`.trimEnd());
     else lines.push(`  ${row.slug.padEnd(slugWidth)}${title}  ${facts}`.trimEnd());
