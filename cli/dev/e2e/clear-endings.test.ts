@@ -45,7 +45,7 @@ test("an endless loop names its input and step, and its replay is that one run",
   expect(report.properties[0]).toMatchObject({ runs: 1, failure: { input: failure?.input } });
 });
 
-test("a token knows whether pins were on, and one that cannot be walked says so", async () => {
+test("a token knows whether pins were on, and one from an earlier spec still finds the bug", async () => {
   const { dir } = new TallyFolder();
   await runCli(dir, ["mistake", "lru-cache", "one-early", "--out", "a.ts"]);
   const grade = (...args: string[]) =>
@@ -60,12 +60,22 @@ test("a token knows whether pins were on, and one that cannot be walked says so"
     code: 2,
     stderr: expect.stringContaining("damaged"),
   });
-  const older = (path: string) =>
-    deflateRawSync(JSON.stringify([1, "lru-cache", "0", "matches-model", 1, path])).toString(
-      "base64url",
-    );
-  expect(await first("--replay", older("0"))).toMatchObject({ runs: 1, outcome: "violated" });
-  expect(await grade("--replay", older("9:9999:0"))).toMatchObject({
+  const token = (hash: string, property: string, path: string) =>
+    deflateRawSync(JSON.stringify([1, "lru-cache", hash, property, 1, path])).toString("base64url");
+  expect(await first("--replay", token("0", "matches-model", "0"))).toMatchObject({
+    runs: 1,
+    outcome: "violated",
+  });
+  expect(await first("--replay", token("0", "matches-model", "9:9999:0"))).toMatchObject({
+    outcome: "violated",
+  });
+  const { properties, specHash } = JSON.parse(
+    (await grade("--replay", token("0", "inclusion", "0"))).stdout,
+  );
+  expect(properties).toContainEqual(
+    expect.objectContaining({ id: "large-caches", outcome: "violated" }),
+  );
+  expect(await grade("--replay", token(specHash, "matches-model", "9:9999:0"))).toMatchObject({
     code: 2,
     stderr: expect.stringContaining("does not have the input"),
   });

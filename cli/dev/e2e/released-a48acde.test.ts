@@ -129,8 +129,7 @@ describe("what 0.2.0 stored", () => {
   test("a replay token, a drill's backup and an attempt in levels are graded as before", async () => {
     const home = new ReleasedHome(release);
     const token = home.read("replay-token.txt").trim();
-    // The property has new inputs, in which it takes a fourth call, an eviction, to show the bug.
-    const failure: unknown = expect.objectContaining({ steps: Array(4).fill(expect.anything()) });
+    const failure: unknown = expect.objectContaining({ steps: Array(3).fill(expect.anything()) });
     expect(await home.outcome("grade", "lru-cache", "--replay", token)).toMatchObject({
       code: 1,
       properties: including({ id: "update-is-use", outcome: "violated", failure }),

@@ -29,7 +29,6 @@ import { explainMissing } from "./missing-exports.ts";
 import {
   FRESH_SEED_SUBJECT,
   freshSeedOf,
-  hasFailure,
   judgeDoubt,
   judgeGradable,
   judgeStop,
@@ -38,6 +37,7 @@ import {
   stopLocation,
   withFreshSeedNote,
 } from "./read-run.ts";
+import { renewToken } from "./renew-token.ts";
 import { encodeReplayToken, type ReplayToken } from "./replay-token.ts";
 import { type Requirements, withRequirements } from "./requirements.ts";
 import { runPastPolish } from "./run-past-polish.ts";
@@ -108,10 +108,11 @@ async function gradeAgainst(
   } = await judgeCorrectness(request, requirements, plan, denials);
   throwIfInterrupted(request);
   const propertiesMs = performance.now() - started;
-  if (token?.path && token.specHash !== hash && !hasFailure(firstRun)) {
-    // In another spec, the path may lead to another input or to none, so the whole property runs.
-    const replay = encodeReplayToken({ ...token, specHash: hash, path: "" });
-    return await gradeAgainst({ ...request, replay }, requirements);
+  const renewed = token && renewToken(token, hash, firstRun);
+  if (renewed !== undefined) {
+    const replay = encodeReplayToken(renewed);
+    const only = request.only === undefined ? {} : { only: renewed.property };
+    return await gradeAgainst({ ...request, replay, ...only }, requirements);
   }
   checkReplayed(plan, firstRun);
   const { run, stops } = await runPastPolish(kata, plan, firstRun, signal);

@@ -16,14 +16,6 @@ export function attemptRuns({ subjects }: SpecRun): SubjectRun[] {
   return ["attempt", FRESH_SEED_SUBJECT].flatMap((name) => subjects.get(name) ?? []);
 }
 
-/** Whether a property failed, or the run did not get to its end. */
-export function hasFailure(run: SpecRun): boolean {
-  return attemptRuns(run).some(
-    ({ records, end }) =>
-      end.kind !== "complete" || records.some(({ outcome }) => outcome !== "held"),
-  );
-}
-
 export function freshSeedOf({ subjects }: SpecPlan): { freshSeed?: number } {
   const seed = subjects.find(({ name }) => name === FRESH_SEED_SUBJECT)?.seed;
   return seed === undefined ? {} : { freshSeed: seed };

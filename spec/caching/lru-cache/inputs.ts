@@ -6,6 +6,8 @@ export interface Setup {
   readonly capacity: number;
   /** Whether the cache gets an `onEvict`, and whether that throws. */
   readonly onEvict?: "returns" | "throws";
+  /** Whether each `set` is followed by `keys()`. */
+  readonly showsKeys?: boolean;
 }
 
 const LETTERS = "abcdefghijkl".split("");

@@ -8,6 +8,7 @@ import {
   stringify,
   system,
   within,
+  withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/caching/lru-cache/stub.ts";
 import { busyHooks, lookalikes, mixed, roomy, type Setup } from "./inputs.ts";
@@ -20,14 +21,18 @@ class HookError extends Error {
 defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
   const cache = system(
     { LruCache },
-    (it, { capacity, onEvict: hook }: Setup, { log }) => {
+    (it, { capacity, onEvict: hook, showsKeys }: Setup, { log }) => {
       const onEvict = (key: unknown, value: unknown): void => {
         const when = made.has(key) ? ", which is still there" : "";
         log(`onEvict(${stringify(key)}, ${stringify(value)})${when}`);
         if (hook === "throws") throw new HookError();
       };
       const made = new it.LruCache<unknown, unknown>({ capacity, ...(hook && { onEvict }) });
-      return made;
+      const set = (key: unknown, value: unknown): void => {
+        made.set(key, value);
+        log(`then keys() is ${stringify([...made.keys()])}`);
+      };
+      return showsKeys === true ? withSteps(made, { set }) : made;
     },
     { ignores: ["set", "clear"], throws: ["HookError"] },
   );
@@ -65,7 +70,9 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
       points: 10,
       runs: 40,
     },
-    mixed.only("set", "keys").with({ setup: { capacity: [2, 3], onEvict: ["returns"] } }),
+    mixed
+      .only("set")
+      .with({ setup: { capacity: [2, 3], onEvict: ["returns"], showsKeys: [true] } }),
     likeNaive,
   );
 

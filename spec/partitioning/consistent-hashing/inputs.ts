@@ -35,7 +35,7 @@ function callsOn(node: Domain): Required<Pick<ScriptOptions<Setup>, "writes" | "
 const LARGEST = { space: FULL, vnodes: 1_024 };
 
 /** The last of 1,024 virtual nodes is on the ring, and there is no 1,025th. */
-const MOST_VNODES: Script<Setup, Step> = {
+const MAX_VNODES: Script<Setup, Step> = {
   setup: LARGEST,
   steps: [
     call("add", "a@3"),
@@ -63,7 +63,7 @@ export const mixed = scripts<Setup>({
   historySteps: 400,
   // Each change may sort the ring.
   maxSize: 100,
-  stories: [MOST_VNODES, MANY_NODES],
+  stories: [MAX_VNODES, MANY_NODES],
 });
 
 /** Every call is made twice, so that a shared result shows. */
