@@ -7,7 +7,6 @@ type Subject = typeof Stub;
 const options = { limit: 1_000_000, windowMs: 1_000, onStoreError: "deny" } as const;
 
 export const bench = defineBench<Subject>("distributed-rate-limiter", {
-  workloads: [],
   counts: [
     {
       id: "store-calls",
@@ -35,14 +34,12 @@ export const bench = defineBench<Subject>("distributed-rate-limiter", {
       elements: 20_000,
       // A key that is kept takes 70 bytes.
       maxBytes: 25,
-      fill: ({ DistributedRateLimiter }) => {
+      fill: async ({ DistributedRateLimiter }) => {
         const clock = new VirtualClock();
         // It keeps nothing itself: the store is not what is weighed.
         const store = new ForgetfulStore();
         const limiter = new DistributedRateLimiter({ ...options, store, clock });
-        void (async () => {
-          for (let i = 0; i < 20_000; i += 1) await limiter.tryAcquire(`once-${i}`);
-        })();
+        for (let i = 0; i < 20_000; i += 1) await limiter.tryAcquire(`once-${i}`);
         return limiter;
       },
     },

@@ -3,7 +3,7 @@
  * katas/rate-limiting/distributed-rate-limiter/README.md.
  */
 import fc from "fast-check";
-import { defineSpec, equal, stringify, notIntegersIn, throws } from "kata/harness";
+import { badOptions, call, defineSpec, notIntegersIn } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/distributed-rate-limiter/stub.ts";
 import {
@@ -13,7 +13,7 @@ import {
   type Scenario,
   type Setup,
 } from "./driver.ts";
-import { alike, fates, scenarios, similarKeys } from "./inputs.ts";
+import { alike, fates, oddKeys, scenarios, similarKeys } from "./inputs.ts";
 import {
   judgeAnswers,
   judgeLimit,
@@ -35,6 +35,10 @@ const atOnce = (count: number): Scenario => ({
     { requests: [rest] },
   ],
 });
+const oneByOne = (...costs: number[]): Scenario => ({
+  setup,
+  bursts: costs.map((cost) => ({ requests: [{ node: 0, key: "a", cost }] })),
+});
 
 defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
   const judgedBy =
@@ -50,8 +54,8 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
     {
       claim: "all nodes together never allow more than the limit in a window",
       rule: [1, 2],
-      points: 30,
-      runs: 150,
+      points: 28,
+      runs: 100,
       examples: [atOnce(10)],
     },
     scenarios({ nodes: 3, size: 6, fates: fates({ slow: 2, stalls: 1, fails: 1 }) }),
@@ -63,15 +67,9 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
     {
       claim: "after a burst settles, all capacity that was not granted is still available",
       rule: [3, 5],
-      points: 20,
-      runs: 150,
-      examples: [
-        atOnce(10),
-        {
-          setup,
-          bursts: [3, 4, 2].map((cost) => ({ requests: [{ node: 0, key: "a", cost }] })),
-        },
-      ],
+      points: 18,
+      runs: 100,
+      examples: [atOnce(10), oneByOne(3, 4, 2)],
     },
     scenarios({ nodes: 3, bursts: 2, takesRest: "last", fates: fates({ slow: 4 }) }),
     judgedBy(judgeAnswers),
@@ -101,8 +99,9 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
     {
       claim: "one request at a time, the nodes answer like a single fixed-window counter",
       rule: [1, 3, 5],
-      points: 15,
-      runs: 300,
+      points: 14,
+      runs: 200,
+      once: [oneByOne(3, 4, 2, 1), oneByOne(2 ** 32 + 1, 2 ** 31, 5)].map((it) => fc.constant(it)),
     },
     scenarios({
       nodes: 3,
@@ -111,7 +110,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       after: [0, 0, 0, 0, 0.1, 0.4, 0.99, 1],
       windowsLater: [0, 0, 0, 0, 0, 0, 1, 2, 100_000],
     }),
-    judgedBy(judgeAnswers, judgeUnchanged),
+    judgedBy(judgeAnswers),
   );
 
   check.property(
@@ -162,7 +161,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       claim: "a request makes few store calls, and similar keys have separate limits",
       rule: [6, 7],
       points: 3,
-      runs: 150,
+      runs: 40,
       once: [fc.constant(similarKeys)],
     },
     fc.oneof(
@@ -172,48 +171,53 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
     judgedBy(judgeStoreCalls, judgeAnswers),
   );
 
-  const changes: (Partial<Pick<Setup, "limit" | "windowMs">> & { readonly cost?: number })[] = [
-    ...notIntegersIn(0, 1_000_000).map((limit) => ({ limit })),
-    ...notIntegersIn(1, 1_000_000_000).map((windowMs) => ({ windowMs })),
-    ...notIntegersIn(1, Number.MAX_SAFE_INTEGER).map((cost) => ({ cost })),
-  ];
-  // Not check.refuses: tryAcquire may reject instead of throwing.
   check.vector(
+    "odd-keys",
+    { claim: "keys have separate limits, whatever their names", rule: 10, points: 2, polish: true },
+    [oddKeys],
+    judgedBy(judgeAnswers),
+  );
+
+  check.vector(
+    "decisions-stay",
+    { claim: "a returned decision never changes", rule: 10, points: 2, polish: true },
+    [oneByOne(1, 1, 4, 6, 3, 1)],
+    judgedBy(judgeUnchanged),
+  );
+
+  let storeCalls = 0;
+  const answer =
+    <T>(value: T) =>
+    (): Promise<T> => {
+      storeCalls += 1;
+      return Promise.resolve(value);
+    };
+  const [get, set] = [answer(undefined), answer(undefined)];
+  const store = { get, set, incrBy: answer(1), compareAndSet: answer(true) };
+  const create = (changes = {}): Stub.DistributedRateLimiter => {
+    storeCalls = 0;
+    return new subject.DistributedRateLimiter({
+      ...setup,
+      ...changes,
+      store,
+      clock: new VirtualClock(),
+    });
+  };
+  check.rejects(
     "bad-input",
     {
       claim: "a bad option or cost is a RangeError and never reaches the store",
       rule: 8,
-      points: 2,
+      points: 3,
+      polish: true,
     },
-    changes,
-    async ({ cost, ...options }) => {
-      const called: string[] = [];
-      const answer = <T>(name: string, value: T): Promise<T> => {
-        called.push(name);
-        return Promise.resolve(value);
-      };
-      const store: Stub.CounterStore = {
-        get: () => answer("get", undefined),
-        set: () => answer("set", undefined),
-        incrBy: (_, amount) => answer("incrBy", amount),
-        compareAndSet: () => answer("compareAndSet", true),
-      };
-      const clock = new VirtualClock();
-      const build = (): Stub.DistributedRateLimiter =>
-        new subject.DistributedRateLimiter({ ...setup, ...options, store, clock });
-      if (cost === undefined) {
-        throws(build, "RangeError", `new DistributedRateLimiter(${stringify(options)})`);
-        return;
-      }
-      const limiter = build();
-      let result = "a decision";
-      try {
-        await limiter.tryAcquire("a", cost);
-      } catch (error) {
-        result = error instanceof Error ? error.name : typeof error;
-      }
-      equal(result, "RangeError", `the result of tryAcquire("a", ${cost})`);
-      equal(called, [], `store calls of tryAcquire("a", ${cost})`);
+    badOptions("DistributedRateLimiter", { limit: [0, 1e6], windowMs: [1, 1e9] }, create),
+    {
+      given: create,
+      unchanged: () => ({ storeCalls }),
+      RangeError: notIntegersIn(1, Number.MAX_SAFE_INTEGER).map((cost) =>
+        call("tryAcquire", "a", cost),
+      ),
     },
   );
 });

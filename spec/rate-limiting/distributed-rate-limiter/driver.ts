@@ -1,5 +1,5 @@
 /** Runs a scenario on nodes that share a simulated store, and records every request. */
-import { holds, stringify } from "kata/harness";
+import { call, holds, stringify } from "kata/harness";
 import { play, type Stage } from "kata/harness/async";
 import type * as Stub from "../../../katas/rate-limiting/distributed-rate-limiter/stub.ts";
 import { SimulatedStore, type Fate, type StoreCall } from "./store.ts";
@@ -69,7 +69,7 @@ export async function playOut(
     const nodeOf = (node: number): Stub.DistributedRateLimiter => {
       const known = nodes.get(node);
       if (known !== undefined) return known;
-      const seen = store.seenBy(`n${node}`, (call) => storeCallsOf.get(node)?.push(call));
+      const seen = store.seenBy(`n${node}`, (it) => storeCallsOf.get(node)?.push(it));
       const made = new DistributedRateLimiter({ store: seen, clock: scheduler, ...setup });
       nodes.set(node, made);
       return made;
@@ -83,13 +83,15 @@ export async function playOut(
       const fromMs = calledMs - (calledMs % windowMs);
       const before = answered.filter((one) => one.key === key && one.calledMs >= fromMs);
       const cost = wanted === "rest" ? Math.max(limit - costAllowed(before), 1) : wanted;
-      const text = `n${node} tryAcquire(${JSON.stringify(key)}, ${cost})`;
+      // Even nodes rely on the default cost.
+      const args: [string, number?] = cost === 1 && node % 2 === 0 ? [key] : [key, cost];
+      const text = `n${node} ${call("tryAcquire", ...args).text}`;
       const label = `${text} at ${calledMs} ms`;
       const storeCalls: StoreCall[] = [];
       storeCallsOf.set(node, storeCalls);
       const began = (moments += 1);
       story.push(`at ${calledMs} ms: ${text}`);
-      const made = await calls.start(label, () => nodeOf(node).tryAcquire(key, cost));
+      const made = await calls.start(label, () => nodeOf(node).tryAcquire(...args));
       const ended = (moments += 1);
       const answeredMs = scheduler.now();
       const result =

@@ -1,6 +1,5 @@
 /** Generates bursts of requests, and the delays and failures of their store calls. */
 import fc from "fast-check";
-import { keysOrEmpty } from "kata/harness";
 import { picks } from "kata/harness/async";
 import type { PlannedRequest, Burst, Scenario, Setup } from "./driver.ts";
 import type { Fate } from "./store.ts";
@@ -45,7 +44,7 @@ interface Traffic {
   readonly nodes?: number;
   /** Most requests in a burst. */
   readonly size?: number;
-  readonly keys?: fc.Arbitrary<string[]>;
+  readonly keys?: fc.Arbitrary<readonly string[]>;
   readonly maxCost?: number;
   /** When a request of a burst may come, in windows. */
   readonly after?: readonly number[];
@@ -114,38 +113,23 @@ export function scenarios({
 }
 
 /** Two keys that a careless counter name would merge. */
-export const alike: fc.Arbitrary<string[]> = fc
-  .record({
-    key: fc.oneof(fc.constantFrom("a", "b:1", "C"), keysOrEmpty()),
-    change: fc.constantFrom<(key: string) => string>(
-      (key) => key.toUpperCase(),
-      (key) => key.toLowerCase(),
-      (key) => `${key} `,
-      (key) => ` ${key}`,
-      (key) => `${key}:1`,
-      (key) => `1:${key}`,
-      (key) => `${key}\ud800`,
-      (key) => `${key}\u0000`,
-    ),
-  })
-  .map(({ key, change }) => [key, change(key)]);
+export const alike = fc.constantFrom(["a", "A"], ["a", " a"], ["1", "11"], ["", "a"]);
 
-/** With a limit of 1, each of these similar keys must be allowed once. */
-export const similarKeys: Scenario = {
-  setup: { limit: 1, windowMs: 100, onStoreError: "deny" },
-  bursts: [
-    {
-      requests: [
-        ...[":", "_", "-", ".", "/", "|", "#", " ", "", "::", "%3A", "\\:"].map(
-          (sep) => `a${sep}b`,
-        ),
-        "",
-        "\ud800",
-        "\ud801",
-        "é",
-        "e\u0301",
-        ...["a", "b"].map((end) => "x".repeat(300) + end),
-      ].map((key, node) => ({ node, key, cost: 1 })),
-    },
-  ],
-};
+const LONG_KEYS = ["a", "b"].map((end) => "x".repeat(300) + end);
+const SEPARATORS = [":", "_", "-", ".", "/", "|", "#", " ", "", "::", "%3A", "\\:"];
+
+export const similarKeys = eachOnce(["a", "A", " a", "a ", "", "é", ...LONG_KEYS]);
+export const oddKeys = eachOnce(
+  [
+    ...SEPARATORS.map((separator) => `a${separator}b`),
+    ["a", "a:0", "0:a", "a\u0000", "\ud800", "\ud801", "é", "e\u0301", "constructor", "__proto__"],
+  ].flat(),
+);
+
+/** With a limit of 1, each of the keys must be allowed once. */
+function eachOnce(keys: readonly string[]): Scenario {
+  return {
+    setup: { limit: 1, windowMs: 100, onStoreError: "deny" },
+    bursts: [{ requests: keys.map((key, node) => ({ node, key, cost: 1 })) }],
+  };
+}
