@@ -40,15 +40,11 @@ const clash = (one: Record<string, unknown>, other?: Record<string, unknown>): C
 /** One defect each, mostly after a field that could run. */
 export const INVALID: readonly Case[] = [
   query(field("count"), field("unknown")),
-  query(field("count"), field("toString")),
-  query(field("count"), field("all", [id, field("friend", [field("__proto__")])])),
+  query(field("count"), field("all", [id, field("friend", [field("unknown")])])),
   query(field("count"), field("count", [id])),
-  query(field("count", [])),
   query(field("count"), field("__typename", [id])),
   query(field("count"), field("getUser")),
-  query(field("count"), field("all", [])),
   query(field("count"), field("getUser", [id, field("friend")])),
-  query(field("getUser", [id]), field("getUser", [])),
   query(field("getUser", [id]), field("getUser")),
   query(field("count"), field("getUser", [id], { alias: "count" })),
   query(field("getUser", [id, field("name", undefined, { alias: "id" })])),
@@ -74,15 +70,24 @@ export const INVALID: readonly Case[] = [
   clash({ n: 1 }, { n: {} }),
   clash({ n: {} }, { n: 1 }),
   clash({ n: { a: 1, b: 1 } }, { n: { a: 1 } }),
-  clash({ n: 1 }, JSON.parse('{ "__proto__": {} }') as Record<string, unknown>),
-  query(),
   { ...query(field("count")), rootType: "Int" },
-  { ...query(field("count")), rootType: "constructor" },
   {
     ...query(field("count")),
     rootType: undefined,
     operation: { kind: "mutation", selections: [field("count")] },
   },
+];
+
+/** Empty lists, and names that every JavaScript object inherits. */
+export const ODDLY_INVALID: readonly Case[] = [
+  query(),
+  query(field("count", [])),
+  query(field("count"), field("all", [])),
+  query(field("getUser", [id]), field("getUser", [])),
+  query(field("count"), field("toString")),
+  query(field("count"), field("getUser", [field("__proto__")])),
+  clash({ n: 1 }, JSON.parse('{ "__proto__": {} }') as Record<string, unknown>),
+  { ...query(field("count")), rootType: "constructor" },
 ];
 
 const resolver = (type: string, gives: Gives): FieldCase => ({ type, gives, via: "resolver" });
@@ -93,6 +98,18 @@ const only = (
 ): fc.Arbitrary<Case> =>
   fc.constant(printable({ types, operation: { kind, selections }, root: "given" }));
 const failure: Gives = { fails: "e", isError: true };
+
+/** Each name as a field, as an alias and as a leaf type. */
+export const hostileNames = ["__proto__", "constructor", "toString"].flatMap((name) => [
+  only({ Root: { [name]: resolver("Int", 1) } }, [field(name), field(name)]),
+  only(USERS, [field("count", undefined, { alias: name })]),
+  only({ Root: { a: resolver(name, 1) } }, [field("a")]),
+]);
+
+const thrownText: Gives = { fails: "e", isError: false };
+export const thrownTexts = [thrownText, { after: 1, gives: thrownText }].map((gives) =>
+  only({ Root: { a: resolver("Int", gives) } }, [field("a")]),
+);
 
 /** One field fails at once and its sibling later, in either order. */
 export function mixedFailures(kind: "query" | "mutation"): fc.Arbitrary<Case>[] {
@@ -148,3 +165,8 @@ export const largeCases = [
 ];
 
 export const manyErrors = only({ Root: { a: resolver("[[Int]]", { list: many }) } }, [field("a")]);
+
+/** A number where a list is due, with a nullable and a non-null type. */
+export const notLists = ["[Int]", "[Int]!"].map((type) =>
+  only({ Root: { a: resolver(type, 1) } }, [field("a")]),
+);

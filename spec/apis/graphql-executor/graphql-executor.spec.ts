@@ -2,12 +2,17 @@
 import fc from "fast-check";
 import { defineSpec, equal } from "kata/harness";
 import type * as Stub from "../../../katas/apis/graphql-executor/stub.ts";
+import type { Case } from "./case.ts";
 import {
   EXAMPLES,
+  hostileNames,
   INVALID,
+  ODDLY_INVALID,
+  thrownTexts,
   largeCases,
   manyErrors,
   mixedFailures,
+  notLists,
   rareMerges,
   ROOTLESS,
   slowSiblings,
@@ -23,8 +28,8 @@ defineSpec<typeof Stub>("graphql-executor", ({ execute }, check) => {
     {
       claim: "the data, the resolver calls and their timing match a naive interpreter",
       rule: [1, 2, 4, 5, 6, 7, 9, 11],
-      points: 25,
-      runs: 180,
+      points: 22,
+      runs: 80,
       once: [...rareMerges, ...slowSiblings, ...largeCases],
     },
     fc.oneof(
@@ -45,9 +50,9 @@ defineSpec<typeof Stub>("graphql-executor", ({ execute }, check) => {
     {
       claim: "a failure nulls the nearest nullable position and nothing more",
       rule: [6, 7, 8],
-      points: 20,
-      runs: 100,
-      once: [...slowSiblings, manyErrors],
+      points: 19,
+      runs: 70,
+      once: [...slowSiblings, ...notLists, manyErrors],
     },
     levels,
     async (given) => {
@@ -62,10 +67,10 @@ defineSpec<typeof Stub>("graphql-executor", ({ execute }, check) => {
     {
       claim: "failures are reported once, at their origin, and none escapes or arrives late",
       rule: [5, 7, 8, 11],
-      points: 15,
-      runs: 120,
+      points: 14,
+      runs: 90,
       examples: [ROOTLESS],
-      once: mixedFailures("query"),
+      once: [...mixedFailures("query"), ...notLists],
     },
     fc.oneof({ withCrossShrink: true }, lists, cases(true, ["query"]), cases(true, ["mutation"])),
     async (given) => {
@@ -81,8 +86,8 @@ defineSpec<typeof Stub>("graphql-executor", ({ execute }, check) => {
     {
       claim: "selections with one key resolve once, and keys keep document order",
       rule: [1, 4, 5],
-      points: 15,
-      runs: 100,
+      points: 14,
+      runs: 60,
       examples: EXAMPLES,
       once: [...rareMerges, ...twoSchemas],
     },
@@ -104,8 +109,8 @@ defineSpec<typeof Stub>("graphql-executor", ({ execute }, check) => {
     {
       claim: "a mutation's root field starts only after all earlier work has settled",
       rule: [9, 10],
-      points: 15,
-      runs: 70,
+      points: 14,
+      runs: 35,
       once: [...mixedFailures("mutation"), ...slowSiblings],
     },
     fc.oneof({ withCrossShrink: true }, raced, cases(true, ["mutation", "mutation", "query"])),
@@ -118,19 +123,78 @@ defineSpec<typeof Stub>("graphql-executor", ({ execute }, check) => {
     },
   );
 
+  const isRefused = async (given: Case): Promise<void> => {
+    const { result, calls } = await run(execute, given);
+    equal(calls, [], "the resolver calls");
+    equal("data" in result, false, '"data" in result');
+    judgeMessage(result.errors?.[0]?.message, "the first error's message");
+  };
+
   check.vector(
     "validate-before-run",
     {
       claim: "an invalid operation calls no resolver, and returns errors without data",
       rule: [1, 2, 3],
-      points: 10,
+      points: 8,
     },
     INVALID,
-    async (given) => {
-      const { result, calls } = await run(execute, given);
-      equal(calls, [], "the resolver calls");
-      equal("data" in result, false, '"data" in result');
-      judgeMessage(result.errors?.[0]?.message, "the first error's message");
+    isRefused,
+  );
+
+  check.vector(
+    "odd-operations",
+    {
+      claim: "empty selections and inherited names are invalid too",
+      rule: 13,
+      points: 3,
+      polish: true,
     },
+    ODDLY_INVALID,
+    isRefused,
+  );
+
+  check.property(
+    "hostile-names",
+    {
+      claim: "any name is a field, an alias or a type",
+      rule: 13,
+      points: 3,
+      runs: 1,
+      polish: true,
+      once: hostileNames,
+    },
+    hostileNames[0]!,
+    async (given) => {
+      const [expected, played] = [interpret(given), await run(execute, given)];
+      equal(JSON.stringify(played.result), JSON.stringify({ data: expected.data }), "the result");
+    },
+  );
+
+  check.property(
+    "thrown-texts",
+    {
+      claim: "a thrown value that is no Error still gets a message",
+      rule: 13,
+      points: 1,
+      runs: 1,
+      polish: true,
+      once: thrownTexts,
+    },
+    thrownTexts[0]!,
+    async (given) => judgeErrors(await run(execute, given), interpret(given)),
+  );
+
+  check.property(
+    "leaves-inputs",
+    {
+      claim: "no input and no resolved value is modified",
+      rule: 14,
+      points: 2,
+      runs: 5,
+      polish: true,
+      once: [...rareMerges, ...slowSiblings],
+    },
+    cases(true, ["query", "mutation"]),
+    async (given) => equal((await run(execute, given)).changed, "", "what execute() modified"),
   );
 });

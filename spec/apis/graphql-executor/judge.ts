@@ -7,6 +7,8 @@ import type { Expected } from "./model.ts";
 import { Server } from "./server.ts";
 
 interface Played extends Pick<Server, "calls" | "overlaps"> {
+  /** The input that was modified, or "". */
+  readonly changed: string;
   readonly result: Stub.ExecutionResult;
 }
 
@@ -28,8 +30,13 @@ export async function run(execute: typeof Stub.execute, given: Case): Promise<Pl
   holds(typeof value === "object" && value !== null, "execute()", "a result", returned);
   const later = JSON.stringify(value);
   holds(later === returned, "the result, after all resolvers have settled", returned, later);
-  equal(server.changed(), "", "what execute() modified");
-  return { result: value as Stub.ExecutionResult, calls: server.calls, overlaps: server.overlaps };
+
+  return {
+    result: value as Stub.ExecutionResult,
+    calls: server.calls,
+    overlaps: server.overlaps,
+    changed: server.changed(),
+  };
 }
 
 /** Every null has a reported cause, and every report is of a real failure. */
