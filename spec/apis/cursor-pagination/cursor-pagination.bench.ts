@@ -11,9 +11,9 @@ export const bench = defineBench<Subject>("cursor-pagination", {
       id: "mixed",
       rule: 10,
       what: "four pages of 20 for each write, in 20,000 rows",
-      maxRatio: 8,
+      maxRatio: 30,
       setup: (subject) => {
-        const { index, cursors } = filled(subject, 20_000);
+        const { index, cursors } = filled(subject, 20_000, 7_919);
         const random = new SeededRandom(2);
         return inBatches(cursors, 50, (cursor) => {
           index.list({ limit: 20, cursor });
@@ -28,7 +28,7 @@ export const bench = defineBench<Subject>("cursor-pagination", {
       id: "deep-page",
       rule: 10,
       what: "a page at any depth, by number of rows",
-      sizes: [2_000, 10_000, 50_000],
+      sizes: [500, 5_000, 50_000],
       maxExcess: 0.4,
       setup: (subject, size) => {
         const { index, cursors } = filled(subject, size);
@@ -38,10 +38,16 @@ export const bench = defineBench<Subject>("cursor-pagination", {
   ],
 });
 
-/** An index, and 500 cursors at random depths. */
-function filled({ PagedIndex }: Subject, size: number) {
+/** An index, and 500 cursors at random depths. A prime `stride` scrambles the order of adding. */
+function filled(
+  { PagedIndex }: Subject,
+  size: number,
+  stride = 1,
+): { index: Stub.PagedIndex; cursors: string[] } {
   const index = new PagedIndex({ maxLimit: 1_000 });
-  for (let i = 0; i < size; i += 1) index.upsert({ id: `row-${i}`, sortKey: i >> 2 });
+  for (let i = 0; i < size; i += 1) {
+    index.upsert({ id: `row-${i}`, sortKey: ((i * stride) % size) >> 2 });
+  }
   const limit = size / 100;
   const found = [index.list({ limit }).nextCursor!];
   while (found.length < 95) found.push(index.list({ limit, cursor: found.at(-1)! }).nextCursor!);

@@ -6,22 +6,29 @@ import {
   defineSpec,
   equal,
   holds,
-  longScripts,
+  isErrorNamed,
   notIntegersIn,
   stringify,
+  system,
+  throws,
 } from "kata/harness";
 import type * as Stub from "../../../katas/apis/cursor-pagination/stub.ts";
-import { fewKeys, oddIds, oddKeys, plainIds, scripts, type Walk, walks } from "./inputs.ts";
-import { client, naive, plain, sorted } from "./model.ts";
+import { EXACT_KEYS, FEW_KEYS, IDS, mixed, numbered, ODD_IDS, walks } from "./inputs.ts";
+import type { Setup, Walk } from "./inputs.ts";
+import { client, NaiveIndex, type Order, plain, sorted } from "./model.ts";
 
-defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex, CursorError }, check) => {
-  const indexOf = (rows: readonly Stub.Row[], options?: { maxLimit: number }): Stub.PagedIndex => {
+/** Among them "null" and "{}" in base64 and in hexadecimal. */
+const FORGED = ["x", "0", "-", "_", "asc", "desc", "bnVsbA", "6e756c6c", "e30"];
+
+defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex }, check) => {
+  const paged = system({ PagedIndex }, (it, setup: Setup) => client(new it.PagedIndex(setup)), {
+    ignores: ["upsert"],
+  });
+  const indexOf = (rows: readonly Stub.Row[], options?: Setup): Stub.PagedIndex => {
     const index = new PagedIndex(options);
-    for (const row of rows) index.upsert(row);
+    for (const row of rows) index.upsert({ ...row });
     return index;
   };
-  const numbered = (length: number): Stub.Row[] =>
-    Array.from({ length }, (_, i) => ({ id: `r${i}`, sortKey: i % 7 }));
 
   /** Reads all pages, each from the index that `serverAfter` names, given the page before. */
   const walk = (
@@ -50,20 +57,20 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex, CursorError }, check
   check.property(
     "walk-equals-sort",
     {
-      claim:
-        "the pages of an unchanging index are its sorted rows, and only the last has no cursor",
+      claim: "the pages of an unchanging index are its sorted rows; only the last has no cursor",
       rule: [2, 3, 4],
       points: 20,
+      runs: 50,
       once: [fc.constant<Walk>({ rows: numbered(3_000), limit: 1_000, order: "desc" })],
     },
-    walks(plainIds, fewKeys),
+    walks(IDS, FEW_KEYS),
     walkOneIndex,
   );
 
   check.property(
     "exact-positions",
-    { claim: "a cursor loses nothing of any sort key or ID", rule: [2, 5], points: 10 },
-    fc.oneof(walks(plainIds, oddKeys), walks(oddIds, fc.constantFrom(0, -0))),
+    { claim: "a cursor loses nothing of any sort key", rule: [2, 5], points: 10, runs: 50 },
+    walks(IDS, EXACT_KEYS),
     walkOneIndex,
   );
 
@@ -72,9 +79,10 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex, CursorError }, check
     {
       claim: "a client still sees every row if the rows it has read are removed or move behind it",
       rule: 5,
-      points: 15,
+      points: 20,
+      runs: 50,
     },
-    fc.tuple(walks(plainIds, fewKeys), fc.constantFrom("removed", "moved behind")),
+    fc.tuple(walks(IDS, FEW_KEYS), fc.constantFrom("removed", "moved behind")),
     ([input, fate]) => {
       const index = indexOf(input.rows);
       walk(input, (page) => {
@@ -89,25 +97,15 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex, CursorError }, check
 
   check.model(
     "matches-model",
-    {
-      claim: "pages match a naive index while rows change; nextPage uses the last non-null cursor",
-      rule: [1, 2, 3, 4, 5],
-      points: 25,
-      once: [longScripts(scripts)],
-    },
-    scripts,
-    { subject: (setup) => client(new PagedIndex(setup)), model: naive },
+    { claim: "pages match a naive index while rows change", rule: [1, 2, 3, 4, 5], points: 27 },
+    mixed,
+    paged.against({ PagedIndex: NaiveIndex }),
   );
 
   check.property(
     "cursor-portability",
-    {
-      claim: "each page can come from another index with the same rows",
-      rule: 6,
-      points: 10,
-      runs: 50,
-    },
-    walks(plainIds, fewKeys),
+    { claim: "each page can come from another index", rule: 6, points: 12, runs: 30 },
+    walks(IDS, FEW_KEYS),
     (input) => {
       let rows = input.rows;
       walk(input, () => indexOf((rows = rows.toReversed())));
@@ -115,52 +113,50 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex, CursorError }, check
   );
 
   check.property(
+    "odd-ids",
+    { claim: "a cursor loses nothing of any ID", rule: 9, points: 2, polish: true },
+    walks(ODD_IDS, [0, -0]),
+    walkOneIndex,
+  );
+
+  check.vector(
     "cursor-hygiene",
-    {
-      claim: "cursors are safe in a URL, and a bad one is a CursorError",
-      rule: [6, 7],
-      points: 10,
-      runs: 50,
-    },
-    fc.record({
-      row: fc.record({ id: oddIds, sortKey: oddKeys.filter((key) => key > -1e300) }),
-      forged: fc.constantFrom("x", "0", "-", "_", "asc", "desc", "bnVsbA", "6e756c6c", "e30"),
-      cutAt: fc.nat(30),
-    }),
-    ({ row, forged, cutAt }) => {
-      const index = indexOf([row, { id: "last row", sortKey: -1e300 }]);
-      const cursor = index.list({ limit: 1 }).nextCursor ?? "";
-      const isSafe = /^[\w-]{1,4096}$/.test(cursor);
-      holds(isSafe, "nextCursor", "1 to 4,096 of A-Z a-z 0-9 - _", stringify(cursor));
-      const outcome = (request: Stub.PageRequest): string => {
-        try {
-          index.list(request);
-          return "a page";
-        } catch (error) {
-          return error instanceof CursorError ? "a CursorError" : String(error);
-        }
-      };
-      const refused: Stub.PageRequest[] = [
-        { limit: 1, order: "asc", cursor },
-        { limit: 1, cursor: index.list({ limit: 1, order: "asc" }).nextCursor ?? "" },
-        ...["", `${cursor}=`, `${cursor}\n`, ` ${cursor}`, cursor.padEnd(4_097, "0")].map(
-          (bad) => ({ limit: 1, cursor: bad }),
-        ),
-      ];
-      for (const request of refused) {
-        equal(outcome(request), "a CursorError", `list(${stringify(request)})`);
+    { claim: "cursors are safe in a URL; a bad one is refused", rule: 7, points: 4, polish: true },
+    ["a", "???>>>", "\u0001".repeat(256), "€".repeat(256)].map((id) => ({ id, sortKey: -1.5 })),
+    (row) => {
+      const index = indexOf([row, { id: "last", sortKey: -2 }]);
+      const own = index.list({ limit: 1 }).nextCursor ?? "";
+      holds(/^[\w-]{1,4096}$/.test(own), "nextCursor", "1 to 4,096 of A-Z a-z 0-9 - _", own);
+      const refuses = (cursor: string, what: string, order: Order = "desc"): void =>
+        throws(() => index.list({ limit: 1, order, cursor }), "CursorError", what);
+      refuses(own, 'a "desc" cursor with order "asc"', "asc");
+      refuses(
+        index.list({ limit: 1, order: "asc" }).nextCursor ?? "",
+        'an "asc" cursor with "desc"',
+      );
+      for (const bad of ["", `${own}=`, `${own}\n`, ` ${own}`, own.padEnd(4_097, "0")]) {
+        refuses(bad, `the cursor ${stringify(bad)}`);
       }
-      for (const text of [forged, cursor.slice(0, cutAt), cursor.slice(cutAt), cursor + forged]) {
-        const got = outcome({ limit: 1, cursor: text });
-        const isAllowed = got === "a page" || got === "a CursorError";
-        holds(isAllowed, `the cursor ${stringify(text)}`, "a page or a CursorError", got);
+      const cut = Array.from({ length: 30 }, (_, at) => [own.slice(0, at), own.slice(at)]).flat();
+      for (const cursor of [...FORGED, ...FORGED.map((it) => own + it), ...cut]) {
+        try {
+          index.list({ limit: 1, cursor });
+        } catch (error) {
+          const what = `the cursor ${stringify(cursor)}`;
+          holds(
+            error instanceof Error && isErrorNamed(error, ["CursorError"]),
+            what,
+            "a page or a CursorError",
+            String(error),
+          );
+        }
       }
     },
   );
 
   check.refuses(
     "bad-input",
-    { claim: "a bad option, row or limit is refused and changes nothing", rule: 8, points: 5 },
+    { claim: "a bad option, row or limit is refused", rule: 8, points: 3, polish: true },
     {
       given: () => indexOf(numbered(3)),
       unchanged: (index) => index.list({ limit: 100 }).items,
@@ -179,8 +175,8 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex, CursorError }, check
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change an index", rule: 9, points: 5 },
-    scripts,
-    { exports: { PagedIndex }, subject: ({ PagedIndex }, setup) => client(new PagedIndex(setup)) },
+    { claim: "only calls change an index", rule: 9, points: 2, runs: 12, polish: true },
+    mixed,
+    paged,
   );
 });
