@@ -1,4 +1,4 @@
-/** Budgets of `long-polling`. Only what a call does before it returns can be timed. */
+/** Budgets of `long-polling`. */
 import { defineBench } from "kata/harness";
 import type * as Stub from "../../../katas/apis/long-polling/stub.ts";
 
@@ -13,11 +13,11 @@ export const bench = defineBench<typeof Stub>("long-polling", {
       what: "publishing and catching up, by `retain`",
       sizes: [1_000, 10_000, 100_000],
       maxExcess: 0.65,
-      setup: ({ LongPollHub }, retain) => {
+      setup: async ({ LongPollHub }, retain) => {
         const hub = new LongPollHub({ scheduler, retain, maxBatch: 2 });
         for (let i = 0; i < retain; i += 1) hub.publish("old");
-        return () => {
-          for (let i = 0; i < 100; i += 1) void hub.poll("a", hub.publish("new") - retain / 2, 10);
+        return async () => {
+          for (let i = 0; i < 100; i += 1) await hub.poll("a", hub.publish("new") - retain / 2, 10);
         };
       },
     },
@@ -48,15 +48,13 @@ export const bench = defineBench<typeof Stub>("long-polling", {
       what: "each of 20,000 clients that waited for one message; 100 are retained",
       elements: 20_000,
       maxBytes: 20,
-      fill: ({ LongPollHub }) => {
+      fill: async ({ LongPollHub }) => {
         const hub = new LongPollHub({ scheduler, retain: 100, maxBatch: 10 });
-        void (async () => {
-          for (let i = 0; i < 20_000; i += 1) {
-            const held = hub.poll(`client-${i}`, i, 10);
-            hub.publish(`message number ${i}`);
-            await held;
-          }
-        })();
+        for (let i = 0; i < 20_000; i += 1) {
+          const held = hub.poll(`client-${i}`, i, 10);
+          hub.publish(`message number ${i}`);
+          await held;
+        }
         return hub;
       },
     },

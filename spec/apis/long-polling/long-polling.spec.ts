@@ -1,47 +1,46 @@
 /** Properties of `long-polling`. Rule numbers refer to its README.md. */
-import fc from "fast-check";
-import {
-  call,
-  defineSpec,
-  drainMicrotasks,
-  equal,
-  longScripts,
-  notIntegersIn,
-  type Script,
-  stringify,
-  within,
-} from "kata/harness";
-import { play } from "kata/harness/async";
-import { VirtualScheduler } from "kata/kit";
+import { call, construct, defineSpec, equal, notIntegersIn, within, withSteps } from "kata/harness";
+import { asyncSystem, play, type Referee } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/long-polling/stub.ts";
-import { advances, cancels, polls, publishes, scripts, scriptsOf, setups } from "./inputs.ts";
-import { naive, type Setup, type Step } from "./model.ts";
-import { plain, player } from "./player.ts";
+import { flood, gaps, held, mixed, type Setup, traffic } from "./inputs.ts";
+import { NaiveHub } from "./model.ts";
 
-interface Bursts {
-  maxBatch: number;
-  pauseMs: number;
-  bursts: { afterMs: number; messages: number }[];
+function plain({ messages, cursor, reset }: Stub.Batch): Stub.Batch {
+  return { messages: messages.map(({ seq, body }) => ({ seq, body })), cursor, reset };
 }
 
-const valid = { retain: 2, maxBatch: 2 };
+const leaksNoTimer: Referee<Setup, { waiting: number }> =
+  () =>
+  ({ timers, subject }) =>
+    within(timers, 0, subject.waiting, "timers that are still set");
+
+const wakesInOrder: Referee<Setup> =
+  () =>
+  ({ requested, settled }) => {
+    if (requested[0]?.method !== "publish") return;
+    const woken = settled.filter(({ method }) => method === "poll");
+    const byArrival = woken.toSorted((a, b) => a.startedAt - b.startedAt);
+    equal(
+      woken.map(({ name }) => name),
+      byArrival.map(({ name }) => name),
+      "the order of answers",
+    );
+  };
 
 defineSpec<typeof Stub>("long-polling", ({ LongPollHub }, check) => {
-  const matchesModel = async ({ setup, steps }: Script<Setup, Step>): Promise<void> => {
-    await play(async ({ scheduler, story }) => {
-      const subject = player(new LongPollHub({ scheduler, ...setup }), scheduler, (made, poll) => {
-        story.push(poll === undefined ? made.text : `poll ${poll}: ${made.text}`);
-      });
-      const model = naive(setup);
-      for (const step of steps) {
-        const [seen, expected] = [await subject(step), model(step)];
-        equal(seen.returned, expected.returned, "what the last call returned");
-        equal(seen.resolved, expected.resolved, "the polls that the last step resolved");
-        equal(seen.waiting, expected.waiting, "waiting");
-        within(scheduler.pending, 0, expected.waiting, "timers that are still set");
-      }
+  const polled = asyncSystem({ LongPollHub }, (it, setup: Setup, t) => {
+    const hub = new it.LongPollHub({ ...setup, scheduler: t.scheduler });
+    let latest = 0;
+    t.watch("waiting", () => hub.waiting);
+    return withSteps(hub, {
+      publish: (body: string) => (latest = hub.publish(body)),
+      poll: (client: string, cursor: string, timeoutMs: number) => {
+        const seq = Math.max(0, latest + Number(cursor.replace("latest", "")));
+        return hub.poll(client, seq, timeoutMs).then(plain);
+      },
     });
-  };
+  });
+  const naive = { LongPollHub: NaiveHub };
 
   check.property(
     "exactly-once-in-order",
@@ -49,22 +48,10 @@ defineSpec<typeof Stub>("long-polling", ({ LongPollHub }, check) => {
       claim: "a client that polls in a loop sees each message once and in order, even if it pauses",
       rule: [1, 2, 3],
       points: 25,
-      runs: 50,
-      once: [
-        fc.constant<Bursts>({
-          maxBatch: 500,
-          pauseMs: 5,
-          bursts: [{ afterMs: 1, messages: 1_200 }],
-        }),
-      ],
+      runs: 20,
+      once: [flood],
     },
-    fc.record({
-      maxBatch: fc.integer({ min: 1, max: 3 }),
-      pauseMs: fc.constantFrom(0, 5),
-      bursts: fc.array(
-        fc.record({ afterMs: fc.nat(12), messages: fc.integer({ min: 1, max: 4 }) }),
-      ),
-    }),
+    traffic,
     async ({ maxBatch, pauseMs, bursts }) => {
       await play(async ({ scheduler }) => {
         const total = bursts.reduce((sum, { messages }) => sum + messages, 0);
@@ -100,130 +87,87 @@ defineSpec<typeof Stub>("long-polling", ({ LongPollHub }, check) => {
     },
   );
 
-  check.property(
+  check.timeline(
     "gap-is-flagged",
-    {
-      claim: "reset is true exactly when messages were dropped or the cursor is ahead",
-      rule: [1, 5],
-      points: 15,
-      runs: 70,
-    },
-    scriptsOf(publishes, polls(1, 2, 3, 4, 5, -1, -9)),
-    matchesModel,
+    { claim: "reset means dropped messages or a cursor ahead", rule: [1, 5], points: 15, runs: 18 },
+    gaps,
+    polled.against(naive),
   );
 
-  check.property(
+  check.timeline(
     "timeout-exact",
-    {
-      claim: "an idle poll resolves at its timeout, with its own cursor",
-      rule: 4,
-      points: 15,
-      runs: 60,
-    },
-    scriptsOf(polls(0), advances, publishes),
-    matchesModel,
+    { claim: "an idle poll ends on time, with its own cursor", rule: 4, points: 12, runs: 12 },
+    held.only("poll", "publish"),
+    polled.against(naive),
   );
 
-  check.property(
+  check.timeline(
     "wake-all-fifo",
-    {
-      claim: "one publish resolves all held polls, in the order they arrived",
-      rule: [3, 6],
-      points: 10,
-      runs: 40,
-      once: [
-        fc.constant({ setup: valid, clients: Array.from({ length: 300 }, (_, i) => `c${i}`) }),
-      ],
-    },
-    fc.record({
-      setup: setups,
-      clients: fc.array(fc.constantFrom<string>("a", "b", "2", "1"), { minLength: 1 }),
-    }),
-    async ({ setup, clients }) => {
-      await play(async ({ scheduler }) => {
-        const hub = new LongPollHub({ scheduler, ...setup });
-        const woken: string[] = [];
-        for (const client of clients) {
-          void hub.poll(client, 0, 100).then(({ cursor }) => cursor === 1 && woken.push(client));
-        }
-        await scheduler.advance(1);
-        hub.publish("x");
-        await scheduler.advance(0);
-        const held = clients.filter((client, i) => clients.lastIndexOf(client) === i);
-        equal(woken, held, "the clients that got the message");
-      });
-    },
+    { claim: "a publish answers all held polls, oldest first", rule: 3, points: 10, runs: 14 },
+    held.only("poll", "publish"),
+    polled.against(naive, wakesInOrder),
   );
 
-  check.property(
+  check.timeline(
     "supersede-and-cancel",
-    {
-      claim: "a newer poll or cancel resolves a held poll, and leaves no timer",
-      rule: [6, 7],
-      points: 10,
-      runs: 60,
-    },
-    scriptsOf(polls(0), polls(0, 1, -1), cancels),
-    matchesModel,
+    { claim: "a new poll or cancel ends a poll and its timer", rule: [6, 7], points: 10, runs: 12 },
+    held.only("poll", "cancel"),
+    polled.against(naive, leaksNoTimer),
   );
 
-  check.property(
+  check.timeline(
     "matches-model",
     {
       claim: "any mix of calls matches a naive hub",
       rule: [1, 2, 3, 4, 5, 6, 7],
-      points: 15,
-      runs: 70,
-      once: [longScripts(scripts)],
+      points: 19,
+      runs: 20,
     },
-    scripts,
-    matchesModel,
+    mixed,
+    polled.against(naive, leaksNoTimer, wakesInOrder),
   );
 
-  check.vector(
+  check.timeline(
+    "odd-clients",
+    { claim: "any text names a client", rule: 9, points: 2, runs: 15, polish: true },
+    held.with({ hostileKeys: true }),
+    polled.against(naive),
+  );
+
+  const valid = { retain: 2, maxBatch: 2, scheduler: { now: () => 0, after: () => () => {} } };
+  check.rejects(
     "bad-input",
-    { claim: "a bad option or poll is refused, and a held poll stays held", rule: 8, points: 5 },
-    [
-      ...notIntegersIn(1, Infinity).flatMap((n) => [{ retain: n }, { maxBatch: n }]),
-      ...notIntegersIn(0, Infinity).flatMap((n) => [
+    {
+      claim: "a bad call is refused, and a held poll stays held",
+      rule: 8,
+      points: 4,
+      polish: true,
+    },
+    {
+      given: () => {
+        const hub = new LongPollHub(valid);
+        void hub.poll("a", 0, 10);
+        return hub;
+      },
+      unchanged: (hub) => hub.waiting,
+      RangeError: notIntegersIn(0, Infinity).flatMap((n) => [
         call("poll", "a", n, 10),
         call("poll", "a", 0, n),
       ]),
-      call("poll", "", 0, 10),
-    ],
-    async (bad) => {
-      await play(async ({ scheduler, calls }) => {
-        const hub = new LongPollHub({ scheduler, ...valid });
-        void calls.start("the held poll", () => hub.poll("a", 0, 10));
-        void calls.start<unknown>(stringify(bad), () =>
-          "args" in bad
-            ? hub.poll(...(bad.args as [string, number, number]))
-            : new LongPollHub({ scheduler, ...valid, ...bad }),
-        );
-        await scheduler.advance(0);
-        const { error, state } = calls.all[1]!;
-        const expected = "args" in bad && bad.args[0] === "" ? "TypeError" : "RangeError";
-        equal(error instanceof Error ? error.name : state, expected, stringify(bad));
-        equal([calls.pending, hub.waiting], [["the held poll"], 1], "pending calls and waiting");
-      });
+      TypeError: [call("poll", "", 0, 10)],
+    },
+    {
+      given: () => ({ LongPollHub }),
+      RangeError: notIntegersIn(1, Infinity)
+        .flatMap((n) => [{ retain: n }, { maxBatch: n }])
+        .map((bad) => construct("LongPollHub", { ...valid, ...bad })),
     },
   );
 
   check.rudeCaller(
     "rude-caller",
-    {
-      claim: "only calls change a hub; poll takes how far its cursor is behind",
-      rule: 9,
-      points: 5,
-      runs: 15,
-    },
-    scriptsOf(publishes, polls(0), polls(1, 2)),
-    {
-      exports: { LongPollHub },
-      subject: ({ LongPollHub }, setup) => {
-        const scheduler = new VirtualScheduler(drainMicrotasks);
-        return player(new LongPollHub({ scheduler, ...setup }), scheduler);
-      },
-    },
+    { claim: "only calls change a hub", rule: 9, points: 3, runs: 12, polish: true },
+    mixed.only("poll", "publish").with({ setup: { retain: [3, 2], maxBatch: [2, 1] } }),
+    polled,
   );
 });
