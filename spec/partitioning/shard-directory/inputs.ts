@@ -1,103 +1,96 @@
-/** Scripts of `shard-directory`. Intents are drawn, and the model turns them into calls that fit. */
+/** Scripts of `shard-directory`, in the steps of operator.ts. */
 import fc from "fast-check";
-import { call, perform, type Script } from "kata/harness";
-import type { ShardDirectoryOptions } from "../../../katas/partitioning/shard-directory/stub.ts";
-import { Model, type Step } from "./model.ts";
+import { arg, call, type Script, scripts, type Step } from "kata/harness";
+import type { ShardDirectoryOptions as Setup } from "../../../katas/partitioning/shard-directory/stub.ts";
 
-const KEYS = [
-  "a",
-  "b",
-  "c",
-  "d",
-  "e",
-  "f",
-  "B",
-  "",
-  "10",
-  "9",
-  "aa",
-  "__proto__",
-  "\u{1F600}",
-  "\uFFFF",
-];
-const SHARDS = ["s1", "s2", "__proto__", "s4"];
+const key = arg.key(["a", "b", "c", "d", "e", "f"]);
+const shard = ["s2", "s1", "s3"];
+const TWO_SHARDS: Setup = { shards: ["s1", "s2"], maxChunkKeys: 2 };
 
-const INTENTS = {
-  insert: (_, key) => [call("insert", key)],
-  remove: (_, key) => [call("remove", key)],
-  locate: (_, key) => [call("locate", key), call("version")],
-  chunks: () => [call("chunks")],
-  write: (_, key) => [call("writeTargets", key)],
-  begin(model, key, n) {
-    const { from: chunk, shard: from, movingTo } = model.chunkOf(key);
-    const others = [...model.active].filter((it) => it !== from);
-    if (movingTo !== null || others.length === 0) return [];
-    return [call("beginMove", { chunk, from, to: others[n % others.length] })];
+export const mixed = scripts<Setup>({
+  setup: {
+    shards: [["s1", "s2"], ["s1", "s2", "s3"], ["s1"]],
+    maxChunkKeys: arg.integer(2, Infinity, [2, 2, 3, 4]),
   },
-  commit: (model, _, n) => ending("commitMove", model, n),
-  abort: (model, _, n) => ending("abortMove", model, n),
-  move(model, key, n): Step[] {
-    const steps = INTENTS.begin(model, key, n);
-    return steps.flatMap((step) => [step, call("commitMove", model.chunkOf(key).from)]);
+  writes: {
+    insert: [10, key],
+    remove: [2, key],
+    begin: [4, key, shard],
+    commit: [3, key],
+    abort: [2, key],
+    move: [3, key, shard],
+    addShard: [2, shard],
+    drainShard: [1, shard],
   },
-  check(model, key, n) {
-    const shard = n % 4 === 3 ? "s1" : model.chunkOf(key).shard;
-    return [call("isCurrent", key, { shard, version: Math.max(1, model.version() - (n % 3)) })];
+  reads: {
+    locate: [1, key],
+    writeTargets: [2, key],
+    currentRoutes: [2, key],
+    chunks: [1],
+    version: 1,
   },
-  add: (model, _, n) => (model.active.has(SHARDS[n % 4]!) ? [] : [call("addShard", SHARDS[n % 4])]),
-  drain: (_, __, n) => [call("drainShard", SHARDS[n % 4])],
-  /** Often invalid, in one respect at a time. */
-  guess(model, key, n) {
-    const { from: chunk, shard: from } = model.chunkOf(key);
-    const [shard, to] = [SHARDS[n % 4], from === "s1" ? "s2" : "s1"];
-    const guesses: Step[] = [
-      call("beginMove", { chunk, from, to: shard }),
-      call("beginMove", { chunk: key, from, to }),
-      call("beginMove", { chunk, from: shard, to }),
-      call("commitMove", key),
-      call("abortMove", key),
-      call("addShard", shard),
-      call("drainShard", shard),
-    ];
-    return [guesses[n % 7]!];
-  },
-} satisfies Record<string, (model: Model, key: string, n: number) => Step[]>;
+  maxSteps: 40,
+});
 
-type Intent = keyof typeof INTENTS;
-type Drafts = fc.Arbitrary<Script<ShardDirectoryOptions, [Intent, string, number]>>;
-export type Scripts = fc.Arbitrary<Script<ShardDirectoryOptions, Step>>;
-
-function ending(method: "commitMove" | "abortMove", model: Model, n: number): Step[] {
-  const moving = model.chunks().filter(({ movingTo }) => movingTo !== null);
-  return moving.length === 0 ? [] : [call(method, moving[n % moving.length]!.from)];
+/** A story on two shards, followed by a split and by a look at both halves. */
+function thenSplit(...first: Step[]): Script<Setup, Step> {
+  const split = ["c", "a", "b"].map((it) => call("insert", it));
+  const look = ["writeTargets", "currentRoutes"].flatMap((it) => [call(it, "a"), call(it, "c")]);
+  return { setup: TWO_SHARDS, steps: [...first, ...split, ...look, call("commit", "a"), ...look] };
 }
 
-export function drafts(...intents: Intent[]): Drafts {
-  return fc.record({
-    setup: fc.record({
-      shards: fc.constantFrom(2, 3, 1).map((count) => SHARDS.slice(0, count)),
-      maxChunkKeys: fc.constantFrom(2, 2, 3, 4),
-    }),
-    steps: fc.array(fc.tuple(fc.constantFrom(...intents), fc.constantFrom(...KEYS), fc.nat(27)), {
-      maxLength: 30,
-      size: "max",
-    }),
-  });
+const scrambled = Array.from({ length: 310 }, (_, i) => call("insert", `k${(i * 7) % 310}`));
+export const splits = mixed.only("insert", "remove", "chunks").with({
+  stories: [
+    { setup: { shards: ["s1"], maxChunkKeys: 280 }, steps: [...scrambled, call("chunks")] },
+  ],
+});
+
+export const liveMoves = mixed
+  .only("insert", "begin", "commit", "abort", "writeTargets")
+  .with({ stories: [thenSplit(call("begin", "a", "s2"))] });
+
+export const routes = mixed
+  .only("insert", "move", "locate", "currentRoutes")
+  .with({ stories: [thenSplit(call("move", "a", "s2"), call("move", "a", "s1"))] });
+
+export const oddNames = mixed.only("insert", "remove", "chunks", "writeTargets").with({
+  hostileKeys: true,
+  setup: { shards: [["__proto__", "constructor"]] },
+  writes: { move: [3, key, ["constructor", "__proto__"]] },
+});
+
+export const histories = mixed.only("insert", "begin", "abort", "move", "addShard", "drainShard");
+
+interface Load {
+  /** Chunks that the shard owns and that are not moving. */
+  readonly resting: number;
+  /** Chunks that are moving to it. */
+  readonly incoming?: number;
+  readonly isDraining?: boolean;
 }
 
-/** Every script ends with a look at the chunks. */
-export function fitted(scripts: Drafts): Scripts {
-  return scripts.map(({ setup, steps }) => {
-    const model = new Model(setup);
-    const calls = steps.flatMap(([intent, key, n]) => {
-      const made: Step[] = INTENTS[intent](model, key, n);
-      for (const step of made) perform(model as never, step);
-      return made;
-    });
-    return { setup, steps: [...calls, call("chunks")] };
-  });
+/** Gives shards "s0", "s1" and so on these loads, from a shard "old" that is then drained. */
+export function loaded(loads: readonly Load[]): Script<Setup, Step> {
+  const places = loads
+    .flatMap(({ resting, incoming = 0 }, n) =>
+      Array.from({ length: resting + incoming }, (_, i) => ({ n, i, isResting: i < resting })),
+    )
+    .sort((a, b) => a.i - b.i);
+  // "Z" sorts before "a" with `<`, but not in a locale.
+  const keyAt = (i: number): string => `${i < 4 ? "Z" : "a"}${100 + i}`;
+  const steps = [
+    ...[...places.keys(), places.length].map((i) => call("insert", keyAt(i))),
+    ...places.map(({ n, isResting }, i) => call(isResting ? "move" : "begin", keyAt(i), `s${n}`)),
+    ...loads.flatMap(({ isDraining }, n) => (isDraining ? [call("drainShard", `s${n}`)] : [])),
+    call("drainShard", "old"),
+  ];
+  return { setup: { shards: ["old", ...loads.map((_, n) => `s${n}`)], maxChunkKeys: 2 }, steps };
 }
 
-export function scriptsOf(...intents: Intent[]): Scripts {
-  return fitted(drafts(...intents));
-}
+const load = fc.record({
+  resting: fc.nat(5),
+  incoming: fc.constantFrom(0, 0, 0, 0, 1, 2, 6),
+  isDraining: fc.constantFrom(false, false, false, true),
+});
+export const clusters = fc.array(load, { minLength: 1, maxLength: 4 }).map(loaded);

@@ -1,126 +1,78 @@
-/** A directory that keeps one list of keys, a list of cuts and a log of all commits. */
-import type { Call } from "kata/harness";
-import type {
-  Chunk,
-  Move,
-  Route,
-  ShardDirectory,
-  ShardDirectoryOptions,
-} from "../../../katas/partitioning/shard-directory/stub.ts";
+/** A directory that scans a list of chunks and trusts its caller. It does not plan. */
+import type * as Stub from "../../../katas/partitioning/shard-directory/stub.ts";
 
-export type Step = Call<keyof ShardDirectory>;
-export const REFUSED = "throws";
+interface Entry {
+  from: string;
+  keys: string[];
+  movingTo: string | null;
+  /** Every owner so far, with the version at which it took over. */
+  owners: readonly Stub.Route[];
+}
 
-export class Model {
-  readonly active: Set<string>;
-  readonly #known: Set<string>;
-  readonly #options: ShardDirectoryOptions;
-  readonly #keys = new Set<string>();
-  #cuts = [""];
-  /** Each covers the range that its chunk had at the time. */
-  readonly #events: { from: string; to: string | null; owner?: string; movingTo: string | null }[] =
-    [];
+export class NaiveDirectory {
+  version = 1;
+  readonly #maxChunkKeys: number;
+  readonly #entries: Entry[];
 
-  constructor(options: ShardDirectoryOptions) {
-    this.#options = options;
-    this.active = new Set(options.shards);
-    this.#known = new Set(options.shards);
+  constructor({ shards, maxChunkKeys }: Stub.ShardDirectoryOptions) {
+    this.#maxChunkKeys = maxChunkKeys;
+    const owners = [{ shard: shards[0]!, version: 1 }];
+    this.#entries = [{ from: "", keys: [], movingTo: null, owners }];
   }
 
-  version(): number {
-    return 1 + this.#commits().length;
-  }
-
-  chunks(): Chunk[] {
-    return this.#cuts.map((from) => this.chunkOf(from));
-  }
-
-  chunkOf(key: string): Chunk {
-    const range = {
-      from: this.#cuts.findLast((cut) => cut <= key)!,
-      to: this.#cuts.find((cut) => cut > key) ?? null,
-    };
-    const events = this.#events.filter((it) => covers(it, key));
-    return {
-      ...range,
-      shard: events.findLast((it) => it.owner !== undefined)?.owner ?? this.#options.shards[0]!,
-      keys: [...this.#keys].filter((it) => covers(range, it)).length,
-      movingTo: events.at(-1)?.movingTo ?? null,
-    };
+  chunks(): Stub.Chunk[] {
+    return this.#entries.map(({ from, keys, movingTo, owners }, i) => {
+      const to = this.#entries[i + 1]?.from ?? null;
+      return { from, to, shard: owners.at(-1)!.shard, keys: keys.length, movingTo };
+    });
   }
 
   insert(key: string): boolean {
-    if (this.#keys.has(key)) return false;
-    const chunk = this.chunkOf(key);
-    const inside = [...this.#keys.add(key)].filter((it) => covers(chunk, it));
-    if (inside.length > this.#options.maxChunkKeys) {
-      this.#cuts = [...this.#cuts, inside.sort()[Math.floor(inside.length / 2)]!].sort();
-    }
+    const entry = this.#at(key);
+    if (entry.keys.includes(key)) return false;
+    if (entry.keys.push(key) <= this.#maxChunkKeys) return true;
+    const keys = entry.keys.sort().splice(Math.floor(entry.keys.length / 2));
+    this.#entries.splice(this.#entries.indexOf(entry) + 1, 0, { ...entry, from: keys[0]!, keys });
     return true;
   }
 
   remove(key: string): boolean {
-    return this.#keys.delete(key);
+    const { keys } = this.#at(key);
+    return keys.includes(key) && keys.splice(keys.indexOf(key), 1).length > 0;
   }
 
-  locate(key: string): Route {
-    return { shard: this.chunkOf(key).shard, version: this.version() };
+  locate(key: string): Stub.Route {
+    return { shard: this.#at(key).owners.at(-1)!.shard, version: this.version };
   }
 
-  isCurrent(key: string, { shard, version }: Route): boolean {
-    return (
-      shard === this.chunkOf(key).shard &&
-      !this.#commits()
-        .slice(version - 1)
-        .some((it) => covers(it, key))
-    );
+  isCurrent(key: string, { shard, version }: Stub.Route): boolean {
+    const hasMoved = this.#at(key).owners.some((owner) => owner.version > version);
+    return shard === this.locate(key).shard && !hasMoved;
   }
 
   writeTargets(key: string): string[] {
-    const { shard, movingTo } = this.chunkOf(key);
-    return [shard, movingTo].filter((it) => it !== null);
+    return [this.locate(key).shard, this.#at(key).movingTo].filter((it) => it !== null);
   }
 
-  beginMove({ chunk: name, from, to }: Move): string | void {
-    const chunk = this.chunkOf(name);
-    const isValid =
-      chunk.from === name &&
-      chunk.shard === from &&
-      chunk.movingTo === null &&
-      from !== to &&
-      this.active.has(to);
-    if (!isValid) return REFUSED;
-    this.#events.push({ ...chunk, movingTo: to });
+  beginMove({ chunk, to }: Stub.Move): void {
+    this.#at(chunk).movingTo = to;
   }
 
-  commitMove(name: string): string | void {
-    const chunk = this.chunkOf(name);
-    if (chunk.from !== name || chunk.movingTo === null) return REFUSED;
-    this.#events.push({ ...chunk, owner: chunk.movingTo, movingTo: null });
+  commitMove(chunk: string): void {
+    const entry = this.#at(chunk);
+    entry.owners = [...entry.owners, { shard: entry.movingTo!, version: (this.version += 1) }];
+    entry.movingTo = null;
   }
 
-  abortMove(name: string): string | void {
-    const chunk = this.chunkOf(name);
-    if (chunk.from !== name || chunk.movingTo === null) return REFUSED;
-    this.#events.push({ ...chunk, movingTo: null });
+  abortMove(chunk: string): void {
+    this.#at(chunk).movingTo = null;
   }
 
-  addShard(shard: string): string | void {
-    if (this.active.has(shard)) return REFUSED;
-    this.#known.add(shard);
-    this.active.add(shard);
-  }
+  addShard(): void {}
 
-  drainShard(shard: string): string | void {
-    if (!this.#known.has(shard)) return REFUSED;
-    this.active.delete(shard);
-  }
+  drainShard(): void {}
 
-  #commits(): Pick<Chunk, "from" | "to">[] {
-    return this.#events.filter(({ owner }) => owner !== undefined);
+  #at(key: string): Entry {
+    return this.#entries.findLast(({ from }) => from <= key)!;
   }
-}
-
-function covers({ from, to }: Pick<Chunk, "from" | "to">, key: string): boolean {
-  return from <= key && (to === null || key < to);
 }

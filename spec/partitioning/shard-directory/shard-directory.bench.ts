@@ -8,7 +8,7 @@ export const bench = defineBench<typeof Stub>("shard-directory", {
     {
       id: "locate-grows",
       rule: 12,
-      what: "locating a key, inserting it again and checking its route, by number of chunks",
+      what: "every call that takes a key, by number of chunks",
       sizes: [100, 1_000, 10_000],
       maxExcess: 0.45,
       setup: (subject, chunks) => {
@@ -16,11 +16,12 @@ export const bench = defineBench<typeof Stub>("shard-directory", {
         const keys = Array.from({ length: 100 }, (_, i) =>
           keyOf((((i * 37) % 100) * chunks) / 100),
         );
-        return inBatches(
-          keys,
-          100,
-          (key) => directory.insert(key) || directory.isCurrent(key, directory.locate(key)),
-        );
+        return inBatches(keys, 100, (key) => {
+          directory.remove(key);
+          directory.insert(key);
+          directory.writeTargets(key);
+          directory.isCurrent(key, directory.locate(key));
+        });
       },
     },
     {

@@ -1,181 +1,137 @@
 /** Properties of `shard-directory`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  call,
-  construct,
-  defineSpec,
-  equal,
-  longScripts,
-  notIntegersIn,
-  perform,
-} from "kata/harness";
+import { call, defineSpec, notIntegersIn, perform, stringify, system } from "kata/harness";
+import type { Script, Step } from "kata/harness";
 import type * as Stub from "../../../katas/partitioning/shard-directory/stub.ts";
-import { clusters, judgePlan, type Shard } from "./balance.ts";
-import { drafts, fitted, scriptsOf } from "./inputs.ts";
-import { Model, REFUSED, type Step } from "./model.ts";
+import { judgePlan } from "./balance.ts";
+import * as inputs from "./inputs.ts";
+import { NaiveDirectory } from "./model.ts";
+import { operated, plainly, withPlainErrors } from "./operator.ts";
 
-const valid = { shards: ["s1", "s2"], maxChunkKeys: 2 };
-const COMMANDS = new Set(["beginMove", "commitMove", "abortMove", "addShard", "drainShard"]);
-const mixed = drafts(
-  "insert",
-  "insert",
-  "insert",
-  "remove",
-  "locate",
-  "chunks",
-  "begin",
-  "begin",
-  "commit",
-  "abort",
-  "write",
-  "check",
-  "add",
-  "drain",
-);
+type Setup = Stub.ShardDirectoryOptions;
 
-function player(directory: Stub.ShardDirectory): (step: Step) => unknown {
-  return (step) => {
-    if (step.method === "version") return directory.version;
-    if (!COMMANDS.has(step.method)) return perform(directory as never, step);
-    try {
-      return void perform(directory as never, step);
-    } catch (error) {
-      if (error instanceof Error) return REFUSED;
-      throw error;
-    }
-  };
-}
-
-function loaded(...loads: number[]): Shard[] {
-  return loads.map((resting, i) => ({ name: `s${i}`, resting, incoming: 0, isDraining: false }));
-}
+const knownLoads = [
+  [7, 1, 1],
+  [3, 3, 3, 0],
+  [1, 2, 2],
+  [1, 120],
+].map((loads) => fc.constant(inputs.loaded(loads.map((resting) => ({ resting })))));
 
 defineSpec<typeof Stub>("shard-directory", ({ ShardDirectory }, check) => {
-  const againstModel = {
-    subject: (options: Stub.ShardDirectoryOptions) => player(new ShardDirectory(options)),
-    model: (options: Stub.ShardDirectoryOptions) => {
-      const model = new Model(options);
-      return (step: Step) => perform(model as never, step);
-    },
+  const directory = system({ ShardDirectory }, (it, setup: Setup) =>
+    operated(new it.ShardDirectory(structuredClone(setup)), new Set(setup.shards)),
+  );
+  const likeNaive = directory.against({ ShardDirectory: NaiveDirectory });
+  const played = ({ setup, steps }: Script<Setup, Step>): [Stub.ShardDirectory, string[]] => {
+    const [made, active] = [new ShardDirectory(structuredClone(setup)), new Set(setup.shards)];
+    const operator = operated(made, active);
+    for (const step of steps) perform(operator as never, step);
+    return [made, [...active]];
   };
 
   check.model(
     "coverage",
-    {
-      claim: "chunks cover all keys, and a full one splits at its middle key",
-      rule: [1, 2],
-      points: 15,
-      once: [
-        fc.constant({
-          setup: { ...valid, maxChunkKeys: 280 },
-          steps: [
-            ...Array.from({ length: 310 }, (_, i) => call("insert", `k${(i * 7) % 310}`)),
-            call("chunks"),
-          ],
-        }),
-      ],
-    },
-    scriptsOf("insert", "insert", "insert", "insert", "remove", "chunks"),
-    againstModel,
+    { claim: "a full chunk splits at its middle key", rule: [1, 2], points: 15, runs: 30 },
+    inputs.splits,
+    likeNaive,
   );
 
   check.model(
     "writes-follow-moves",
-    {
-      claim: "writes go to both shards during a move, even if the chunk splits",
-      rule: [3, 4],
-      points: 17,
-    },
-    scriptsOf("insert", "insert", "insert", "begin", "write", "write", "commit", "abort"),
-    againstModel,
+    { claim: "during a move, writes go to both shards", rule: [3, 4], points: 17, runs: 40 },
+    inputs.liveMoves,
+    likeNaive,
   );
 
   check.model(
     "stale-routes",
-    {
-      claim: "a route is stale exactly if its key has changed owner since",
-      rule: [5, 6],
-      points: 20,
-      runs: 150,
-    },
-    scriptsOf("insert", "insert", "move", "check", "check", "locate"),
-    againstModel,
+    { claim: "a route is stale if its key has changed owner", rule: [5, 6], points: 20, runs: 40 },
+    inputs.routes,
+    likeNaive,
   );
 
   check.model(
     "matches-model",
     {
-      claim: "any mix of calls matches a naive directory",
-      rule: [1, 2, 3, 4, 5, 6, 7, 10],
+      claim: "any mix matches a naive directory",
+      rule: [1, 2, 3, 4, 5, 6, 7],
       points: 15,
-      once: [fitted(longScripts(mixed, 600))],
+      runs: 50,
     },
-    fitted(mixed),
-    againstModel,
+    inputs.mixed,
+    likeNaive,
   );
 
   check.property(
     "plan-balanced",
     {
-      claim: "the plan empties draining shards and evens out the rest in the fewest moves",
-      rule: [8, 9],
+      claim: "after these steps, the plan drains and evens out the shards in the fewest moves",
+      rule: [7, 8, 9],
       points: 22,
-      runs: 150,
-      examples: [loaded(7, 1, 1), loaded(3, 3, 3, 0), loaded(1, 2, 2)],
-      once: [fc.constant(loaded(1, 300))],
+      runs: 200,
+      once: knownLoads,
     },
-    clusters,
-    (shards) => judgePlan(ShardDirectory, shards),
+    fc.oneof(inputs.clusters, inputs.histories),
+    (script) => judgePlan(...played(script)),
   );
 
   check.model(
-    "bad-calls",
-    {
-      claim: "an invalid move or change of shards is refused, and changes nothing",
-      rule: [7, 10],
-      points: 6,
-      runs: 150,
-    },
-    scriptsOf("insert", "begin", "guess", "guess", "guess", "locate"),
-    againstModel,
+    "odd-names",
+    { claim: "any text is a key or a shard", rule: 11, points: 2, runs: 15, polish: true },
+    inputs.oddNames,
+    likeNaive,
   );
 
-  check.vector(
-    "bad-input",
-    { claim: "bad options and a route from the future are refused", rule: 10, points: 3 },
-    [
-      ...notIntegersIn(2, Infinity).map((maxChunkKeys) => ({
-        step: construct("ShardDirectory", { ...valid, maxChunkKeys }),
-        kind: "RangeError",
-      })),
-      ...[[], ["a", "b", "a"]].map((shards) => ({
-        step: construct("ShardDirectory", { ...valid, shards }),
-        kind: "Error",
-      })),
-      ...["s1", "s2"].map((shard) => ({
-        step: call("isCurrent", "a", { shard, version: 2 }),
-        kind: "RangeError",
-      })),
-    ],
-    ({ step, kind }) => {
-      const directory = new ShardDirectory(valid);
-      let outcome = "returns";
-      try {
-        perform((step.isNew ? { ShardDirectory } : directory) as never, step);
-      } catch (error) {
-        outcome = `throws ${error instanceof Error ? (kind === "Error" ? kind : error.name) : String(error)}`;
-      }
-      equal(outcome, `throws ${kind}`, step.text);
+  // The chunk "" rests on s1, "b" is moving to s2, s3 is draining, and s4 is idle.
+  const steps = [
+    ...["a", "b", "c"].map((key) => call("insert", key)),
+    call("begin", "b", "s2"),
+    call("drainShard", "s3"),
+  ];
+  const setup = { shards: ["s1", "s2", "s3", "s4"], maxChunkKeys: 2 };
+  const busy = (): Stub.ShardDirectory => played({ setup, steps })[0];
+  const stateOf = (it: Stub.ShardDirectory): unknown => [it.version, it.chunks()];
+  check.refuses(
+    "bad-calls",
+    { claim: "an invalid call is refused and changes nothing", rule: 10, points: 5, polish: true },
+    {
+      given: () => withPlainErrors(busy()),
+      unchanged: stateOf,
+      Error: [
+        ...["s1", "s3", "s9"].map((to) => call("beginMove", { chunk: "", from: "s1", to })),
+        ...["a", "b"].map((chunk) => call("beginMove", { chunk, from: "s1", to: "s4" })),
+        call("beginMove", { chunk: "", from: "s2", to: "s4" }),
+        ...["", "c"].flatMap((chunk) => [call("commitMove", chunk), call("abortMove", chunk)]),
+        call("addShard", "s2"),
+        call("drainShard", "s9"),
+      ],
     },
+    {
+      given: busy,
+      RangeError: ["s1", "s2"].map((shard) => call("isCurrent", "a", { shard, version: 2 })),
+    },
+  );
+
+  check.throws(
+    "bad-input",
+    { claim: "bad options are refused", rule: 10, points: 2, polish: true },
+    [
+      ...notIntegersIn(2, Infinity).map((maxChunkKeys) => ({ maxChunkKeys })),
+      { shards: [] },
+      { shards: ["a", "b", "a"] },
+    ].map((bad) => {
+      const run = (): unknown => new ShardDirectory({ ...setup, ...bad });
+      const text = `new ShardDirectory(${stringify({ ...setup, ...bad })})`;
+      return "shards" in bad
+        ? { call: text, error: "Error", run: () => plainly(run) }
+        : { call: text, error: "RangeError", run };
+    }),
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a directory", rule: 11, points: 2 },
-    scriptsOf("insert", "insert", "begin", "commit", "chunks", "locate", "write"),
-    {
-      exports: { ShardDirectory },
-      subject: ({ ShardDirectory }, options) => player(new ShardDirectory(options)),
-    },
+    { claim: "only calls change a directory", rule: 11, points: 2, runs: 15, polish: true },
+    inputs.mixed,
+    directory,
   );
 });
