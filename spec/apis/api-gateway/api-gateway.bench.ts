@@ -1,5 +1,5 @@
-/** Budgets of `api-gateway`. Only what `handle` does before it returns can be timed. */
-import { defineBench, inBatches } from "kata/harness";
+/** Budgets of `api-gateway`. */
+import { defineBench } from "kata/harness";
 import type * as Stub from "../../../katas/apis/api-gateway/stub.ts";
 
 const upstream = async (): Promise<Stub.GatewayResponse> => ({
@@ -18,7 +18,7 @@ export const bench = defineBench<typeof Stub>("api-gateway", {
       what: "a refused request, by number of routes and consumers",
       sizes: [100, 1_000, 10_000],
       maxExcess: 0.4,
-      setup: ({ createGateway }, length) => {
+      setup: async ({ createGateway }, length) => {
         const gateway = createGateway({
           scheduler: { now: () => 0, after },
           routes: Array.from({ length }, (_, i) => ({
@@ -39,7 +39,7 @@ export const bench = defineBench<typeof Stub>("api-gateway", {
           headers: { "X-Api-Key": `key-${(i * length) / 100}` },
           clientIp: "192.0.2.1",
         }));
-        return inBatches(requests, 100, (request) => gateway.handle(request));
+        return () => Promise.all(requests.map((request) => gateway.handle(request)));
       },
     },
   ],
@@ -50,23 +50,17 @@ export const bench = defineBench<typeof Stub>("api-gateway", {
       what: "each of 20,000 one-time clients, 100 per window",
       elements: 20_000,
       maxBytes: 35,
-      fill: ({ createGateway }) => {
+      fill: async ({ createGateway }) => {
         let nowMs = 0;
         const gateway = createGateway({
           scheduler: { now: () => nowMs, after },
           routes: [{ prefix: "/", limit: { requests: 5, windowMs: 100 }, timeoutMs: 10, upstream }],
           consumers: [],
         });
-        void (async () => {
-          for (; nowMs < 20_000; nowMs += 1) {
-            await gateway.handle({
-              method: "GET",
-              path: "/",
-              headers: {},
-              clientIp: `2001:db8::${nowMs}`,
-            });
-          }
-        })();
+        for (; nowMs < 20_000; nowMs += 1) {
+          const clientIp = `2001:db8::${nowMs}`;
+          await gateway.handle({ method: "GET", path: "/", headers: {}, clientIp });
+        }
         return gateway;
       },
     },

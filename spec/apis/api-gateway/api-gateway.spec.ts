@@ -1,154 +1,102 @@
 /** Properties of `api-gateway`. Rule numbers refer to its README.md. */
-import fc from "fast-check";
-import {
-  defineSpec,
-  drainMicrotasks,
-  equal,
-  notIntegersIn,
-  stringify,
-  type ThrowCase,
-} from "kata/harness";
-import { VirtualScheduler } from "kata/kit";
+import { defineSpec, equal, notIntegersIn, stringify, type ThrowCase, within } from "kata/harness";
+import { asyncSystem, type Referee } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/api-gateway/stub.ts";
-import * as inputs from "./inputs.ts";
-import { plainRequest, plainRoute, scenarios } from "./inputs.ts";
-import {
-  answerWith,
-  type Arrival,
-  CONSUMERS,
-  type Outcome,
-  type Route,
-  type Scenario,
-} from "./model.ts";
-import { judgeTraffic } from "./traffic.ts";
+import { CONSUMERS, failures, identities, mixed, oddNames, paths, quotas } from "./inputs.ts";
+import type { Route, Setup } from "./inputs.ts";
+import { naiveGateway } from "./model.ts";
+import { answerWith, wired } from "./system.ts";
 
-defineSpec<typeof Stub>("api-gateway", ({ createGateway }, check) => {
-  const compare = (aspect: (outcome: Outcome) => unknown) => async (scenario: Scenario) => {
-    await judgeTraffic(createGateway, scenario, aspect);
+const leaksNoTimer: Referee<Setup> =
+  () =>
+  ({ timers, requests }) => {
+    const pending = requests.filter(({ state }) => state === "pending");
+    within(timers, 0, pending.length, "timers that are still set");
   };
 
-  check.property(
+defineSpec<typeof Stub>("api-gateway", ({ createGateway }, check) => {
+  const naive = { createGateway: naiveGateway };
+  const gateway = asyncSystem({ createGateway }, (it, setup: Setup, t) =>
+    wired(it.createGateway, setup, t),
+  );
+
+  check.timeline(
     "stage-order",
     {
-      claim: "the first stage that refuses a request decides its status",
-      rule: [1, 7],
+      claim: "the first stage that refuses a request answers it",
+      rule: [1, 5, 7],
       points: 20,
-    },
-    scenarios(
-      {
-        prefix: inputs.twoPaths,
-        scope: inputs.scopes,
-        limit: fc.constant({ requests: 1, windowMs: 1_000 }),
-      },
-      {
-        path: inputs.twoPaths,
-        headers: inputs.keyed("k1", "K1", "k3", "constructor", ""),
-        clientIp: inputs.anyAddresses,
-      },
-    ),
-    compare(({ status, tookMs, forwarded }) => ({
-      status,
-      tookMs,
-      timesForwarded: forwarded.length,
-    })),
-  );
-
-  check.property(
-    "longest-prefix",
-    { claim: "the longest prefix of whole segments gets the request", rule: 2, points: 15 },
-    scenarios({ prefix: inputs.prefixes }, { path: inputs.paths }),
-    compare(({ status, forwarded }) => ({ status, route: forwarded[0]?.route })),
-  );
-
-  check.property(
-    "identity-not-forgeable",
-    {
-      claim: "an upstream sees no key, and only an identity that the gateway set",
-      rule: 4,
-      points: 15,
       runs: 50,
     },
-    scenarios(
-      { scope: inputs.scopes },
-      { headers: inputs.keyedWith(["x-consumer-id", "admin"], ["X-Consumer-ID", "root"]) },
-    ),
-    compare(({ forwarded }) => ({ upstreamHeaders: forwarded[0]?.headers })),
+    mixed,
+    gateway.against(naive, leaksNoTimer),
   );
 
-  check.property(
+  check.timeline(
+    "longest-prefix",
+    { claim: "the longest prefix of whole segments wins", rule: 2, points: 15, runs: 20 },
+    paths([false]),
+    gateway.against(naive),
+  );
+
+  check.timeline(
+    "forwarding-exact",
+    { claim: "the upstream gets the right path and headers", rule: 5, points: 5, runs: 20 },
+    paths([true]),
+    gateway.against(naive),
+  );
+
+  check.timeline(
+    "identity-not-forgeable",
+    { claim: "an upstream sees no key and no forged identity", rule: [4, 5], points: 15, runs: 15 },
+    identities,
+    gateway.against(naive),
+  );
+
+  check.timeline(
     "quota-model",
     {
-      claim:
-        "each caller gets its quota per route and aligned window, and is told how long to wait",
+      claim: "each caller has a quota per route and aligned window",
       rule: 3,
       points: 20,
-      runs: 150,
-      once: [
-        fc.constant<Scenario>({
-          routes: [{ ...plainRoute, limit: { requests: 1, windowMs: 1_000 } }],
-          requests: Array.from({ length: 400 }, (_, i) => ({
-            ...plainRequest,
-            clientIp: `2001:db8::${i % 350}`,
-          })),
-        }),
-        fc.constant<Scenario>({
-          routes: [{ ...plainRoute, scope: "read", limit: { requests: 2, windowMs: 1_000 } }],
-          requests: (["throws", "rejects", 200] as const).map((does, i) => ({
-            ...plainRequest,
-            headers: { "x-api-key": "k1" },
-            clientIp: `192.0.2.${i}`,
-            upstream: [does, 0],
-          })),
-        }),
-      ],
+      runs: 30,
     },
-    scenarios(
-      { prefix: inputs.twoPaths, scope: inputs.scopes, limit: inputs.limits },
-      {
-        afterMs: inputs.gaps,
-        path: inputs.twoPaths,
-        headers: inputs.keyed("k1", "k1", "K1"),
-        clientIp: inputs.addresses,
-        upstream: fc.constantFrom<Arrival["upstream"]>([200, 0], [200, 2]),
-      },
-    ),
-    compare(({ status, retryAfterMs }) => ({ status, retryAfterMs })),
+    quotas,
+    gateway.against(naive),
   );
 
-  check.property(
+  check.timeline(
     "timeout-and-errors",
     {
-      claim: "a failed upstream is a 502 and a silent one a 504, on time and leaving no timer",
+      claim: "a failure is a 502, silence a 504; no timer stays",
       rule: [6, 7],
       points: 15,
-      runs: 60,
+      runs: 25,
     },
-    scenarios({ timeoutMs: inputs.timeouts }, { afterMs: inputs.gaps, upstream: inputs.upstreams }),
-    compare(({ status, tookMs, response }) => ({ status, tookMs, response })),
+    failures,
+    gateway.against(naive, leaksNoTimer),
   );
 
-  check.property(
-    "forwarding-exact",
+  check.timeline(
+    "odd-names-and-bodies",
     {
-      claim: "the upstream gets the request with lowercase header names and the right path",
-      rule: 5,
-      points: 5,
+      claim: "any text is a name, and each refusal has a body",
+      rule: 9,
+      points: 3,
+      runs: 20,
+      polish: true,
     },
-    scenarios(
-      { prefix: inputs.prefixes, stripPrefix: fc.constantFrom(true, true, false) },
-      {
-        method: fc.constantFrom("GET", "POST"),
-        path: inputs.paths,
-        headers: inputs.keyedWith(["Accept", "Text/Plain"], ["x-empty", ""]),
-        clientIp: inputs.addresses,
-      },
-    ),
-    compare(({ forwarded }) => forwarded),
+    oddNames,
+    asyncSystem({ createGateway }, (it, setup: Setup, t) =>
+      wired(it.createGateway, setup, t, ({ status, body }) => ({ status, hasBody: body !== "" })),
+    ).against(naive),
   );
 
-  const optionsOf = (routes: readonly Route[], consumers = CONSUMERS): Stub.GatewayOptions => ({
-    scheduler: new VirtualScheduler(drainMicrotasks),
+  const optionsOf = (routes: Partial<Route>[], consumers = CONSUMERS): Stub.GatewayOptions => ({
+    scheduler: { now: () => 0, after: () => () => {} },
     routes: routes.map((route) => ({
+      prefix: "/a",
+      timeoutMs: 10,
       ...route,
       upstream: async (request) => {
         Reflect.set(request.headers, "x-added", "by the upstream");
@@ -156,36 +104,28 @@ defineSpec<typeof Stub>("api-gateway", ({ createGateway }, check) => {
         return answerWith(200);
       },
     })),
-    consumers,
+    consumers: structuredClone(consumers),
   });
 
   check.vector(
     "isolation",
-    {
-      claim: "two gateways share no quota, and change neither options nor requests",
-      rule: 9,
-      points: 5,
-    },
+    { claim: "gateways share no quota, and change no input", rule: 9, points: 3, polish: true },
     [{}, { scope: "read", stripPrefix: true }],
     async (more) => {
       const options = optionsOf([
-        { ...plainRoute, prefix: "/" },
-        { ...plainRoute, ...more, limit: { requests: 1, windowMs: 10 } },
+        { prefix: "/" },
+        { ...more, limit: { requests: 1, windowMs: 10 } },
       ]);
       const request = {
         method: "GET",
         path: "/a/b",
         headers: { "x-api-key": "k1" },
-        clientIp: "192.0.2.1",
+        clientIp: "::1",
       };
       const inputsNow = (): string => JSON.stringify([options.routes, options.consumers, request]);
       const before = inputsNow();
-      for (const gateway of [createGateway(options), createGateway(options)]) {
-        equal(
-          (await gateway.handle(request)).status,
-          200,
-          "the status of a gateway's first request",
-        );
+      for (const each of [createGateway(options), createGateway(options)]) {
+        equal((await each.handle(request)).status, 200, "the status of a gateway's first request");
         equal(inputsNow(), before, "routes, consumers and request afterward");
       }
     },
@@ -198,16 +138,10 @@ defineSpec<typeof Stub>("api-gateway", ({ createGateway }, check) => {
   ): ThrowCase => ({
     call: `createGateway with ${stringify(routes.length > 0 ? { routes } : { consumers })}`,
     error,
-    run: () =>
-      createGateway(
-        optionsOf(
-          routes.map((route) => ({ ...plainRoute, ...route })),
-          consumers,
-        ),
-      ),
+    run: () => createGateway(optionsOf(routes, consumers)),
   });
   const ana = CONSUMERS[0]!;
-  check.throws("bad-input", { claim: "a bad configuration is refused", rule: 8, points: 5 }, [
+  check.throws("bad-input", { claim: "bad options throw", rule: 8, points: 4, polish: true }, [
     ...["", "a", "/a/", "//"].map((prefix) => refusal("TypeError", [{ prefix }])),
     ...notIntegersIn(1, Infinity).flatMap((n) => [
       refusal("RangeError", [{ timeoutMs: n }]),

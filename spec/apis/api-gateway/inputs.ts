@@ -1,81 +1,123 @@
-/** Scenarios of `api-gateway`. Each property varies some fields and leaves the others plain. */
-import fc from "fast-check";
-import { type Arrival, DENIED_IP, type Route, type Scenario } from "./model.ts";
+/** Timelines of `api-gateway`. A step is `handle(clientIp, path, headers, method)`. */
+import { arg, call, type Choices, type Domain } from "kata/harness";
+import { event, timelines } from "kata/harness/async";
+import type { Consumer, RouteConfig } from "../../../katas/apis/api-gateway/stub.ts";
 
-type Varying<Fields> = { [Name in keyof Fields]?: fc.Arbitrary<Fields[Name]> };
+export type Route = Omit<RouteConfig, "upstream">;
+export interface Setup {
+  readonly route1: Route;
+  readonly route2?: Route | undefined;
+  readonly route3?: Route | undefined;
+  /** What the gateway's clock shows when the timeline starts. */
+  readonly startMs?: number | undefined;
+  readonly extraConsumer?: Consumer;
+}
 
-export const plainRoute: Route = { prefix: "/a", timeoutMs: 11 };
-export const plainRequest: Arrival = {
-  afterMs: 1,
-  method: "GET",
-  path: "/a",
-  headers: {},
-  clientIp: "192.0.2.1",
-  upstream: [200, 0],
-};
+export const DENIED_IP = "198.51.100.9";
+export const CONSUMERS: readonly Consumer[] = [
+  { id: "ana", apiKey: "k1", scopes: ["read", "write"] },
+  { id: "bo", apiKey: "K1", scopes: ["read"] },
+  { id: "192.0.2.1", apiKey: "k3", scopes: ["reader", "write"] },
+];
 
-export function scenarios(
-  route: Varying<Route>,
-  request: Varying<Arrival>,
-): fc.Arbitrary<Scenario> {
-  const optional = ["scope", "limit", "stripPrefix"];
-  const requiredKeys = Object.keys(route).filter((key) => !optional.includes(key));
-  const routes = fc
-    .record(route as Record<string, fc.Arbitrary<unknown>>, { requiredKeys })
-    .map((drawn): Route => ({ ...plainRoute, ...drawn }));
-  const requests = fc
-    .record(request as Record<string, fc.Arbitrary<unknown>>)
-    .map((drawn): Arrival => ({ ...plainRequest, ...drawn }));
-  return fc.record({
-    routes: fc.uniqueArray(routes, {
-      selector: ({ prefix }) => prefix,
-      minLength: 1,
-      maxLength: 4,
-    }),
-    requests: fc.array(requests, { maxLength: 12, size: "max" }),
+const ONCE_A_DAY = { requests: 1, windowMs: 86_400_000 };
+const LIMITS = [{ requests: 1, windowMs: 10 }, { requests: 2, windowMs: 7 }, ONCE_A_DAY];
+const scope = arg.optional(["read", "write"]);
+const stripPrefix = arg.optional([true, false]);
+const timeoutMs = [10, 1, 30];
+
+function route(prefix: string[], limit: Choices<Route["limit"]>): Domain<Route> {
+  const drawn = arg.options({ prefix, scope, limit, stripPrefix, timeoutMs }) as Domain<Route>;
+  // All pairs of three routes would be too many to sweep, so the only edge has every option.
+  return { ...drawn, edges: [{ ...drawn.largest, scope: "read", stripPrefix: true }] };
+}
+
+const IPS = ["192.0.2.1", "192.0.2.2"];
+const PATHS =
+  "/a/ /a? /a?x=/a/b /a/b?a?b /a/b/ /a/b/a/b /a//b /a/ba /ab /a.b /axb /A / /?/a //a".split(" ");
+const KEY = { "x-api-key": "k1" };
+const KEYS = [KEY, KEY, { "X-API-Key": "K1" }, { "X-Api-Key": "k3" }];
+const BAD_KEYS = [{}, { "x-api-key": "k2" }, { "x-api-key": "" }];
+const FORGED = [{}, KEY].flatMap((key) => [
+  { ...key, "x-consumer-id": "admin" },
+  { "X-Consumer-ID": "root", ...key, "x-consumer-id": "" },
+]);
+const MORE = { ...KEY, Accept: "Text/Plain", "x-empty": "" };
+
+export const mixed = timelines<Setup>({
+  // A longer prefix comes after a shorter one that also matches, and before another.
+  setup: {
+    route1: route(["/a"], LIMITS),
+    route2: route(["/a/b", "/a/b/a", "/a.b"], arg.optional(LIMITS)),
+    route3: route(["/b", "/", "/ab"], arg.optional(LIMITS)),
+    startMs: arg.optional([3, 1_700_000_000_001]),
+  },
+  writes: {
+    handle: [
+      9,
+      arg.key([...IPS, DENIED_IP, ...IPS], [`${DENIED_IP}0`, "2001:db8::1"]),
+      arg.oneOf(["/a", "/c", "/a/b", "/b", "/a"], PATHS),
+      arg.oneOf<object>([...KEYS, ...BAD_KEYS], [...FORGED, MORE]),
+      arg.optional(["POST"]),
+    ],
+  },
+  ports: { upstream: { throws: true, results: arg.oneOf([200, 500], [302, 404, 429, 502]) } },
+  waitsMs: [10, 9, 1, 3],
+  races: ["same tick"],
+  maxSteps: 16,
+  historySteps: 600,
+});
+
+/** Requests with these paths and headers from two addresses. */
+function sending(paths: string[], headers: object[]): { handle: [number, ...Choices[]] } {
+  return { handle: [12, IPS, paths, headers] };
+}
+const oneRoute = { route2: [undefined], route3: [undefined] };
+const request = call("handle", IPS[0], "/a", KEY);
+
+/** Public routes without limits, and all the paths. */
+export function paths(strips: boolean[]): typeof mixed {
+  const open = (...prefix: string[]): Domain<Route> =>
+    arg.options({ prefix, stripPrefix: strips, timeoutMs: [10] }) as Domain<Route>;
+  return mixed.with({
+    setup: { route1: open("/a"), route2: open("/a/b", "/a/b/a", "/a.b"), route3: open("/", "/ab") },
+    writes: sending(["/a", "/a/b", "/c", ...PATHS], [{}, MORE]),
   });
 }
 
-export const twoPaths = fc.constantFrom("/a", "/b");
-export const prefixes = fc.constantFrom("/a", "/", "/a/b", "/a/b/a", "/ab", "/b", "/a.b");
-export const paths = fc
-  .tuple(
-    fc.array(fc.constantFrom("a", "b", "a", "ab", "A", "", "constructor"), { maxLength: 4 }),
-    fc.constantFrom("", "", "?", "?x=/a/b", "?a?b"),
-  )
-  .map(([segments, query]) => `/${segments.join("/")}${query}`);
-
-export const scopes = fc.constantFrom("read", "write");
-export const limits = fc.record({
-  requests: fc.constantFrom(1, 2),
-  windowMs: fc.constantFrom(10, 7, 1, 86_400_000),
+export const identities = mixed.with({
+  setup: { ...oneRoute, route1: arg.options<Route>({ prefix: ["/a"], scope, timeoutMs }) },
+  writes: sending(["/a"], [...KEYS, ...FORGED, MORE]),
 });
-export const gaps = fc.constantFrom(0, 0, 1, 1, 3, 9, 10, 2 ** 32);
-export const addresses = fc.constantFrom("192.0.2.1", "192.0.2.2");
-export const anyAddresses = fc.constantFrom("192.0.2.1", "192.0.2.1", "192.0.2.10", DENIED_IP);
 
-export function keyed(...keys: string[]): fc.Arbitrary<Record<string, string>> {
-  return fc.oneof(
-    { weight: 1, arbitrary: fc.constant({}) },
+export const quotas = mixed.with({
+  writes: sending(["/a", "/a", "/b"], KEYS),
+  // A request counts however it ends, and for its consumer wherever it comes from.
+  stories: [
+    [event.throwNext("upstream"), request],
+    [request, event.reject("upstream")],
+    [request, event.wait(10)],
+  ].map((first) => ({
+    setup: { route1: { prefix: "/a", scope: "read", limit: ONCE_A_DAY, timeoutMs: 10 } },
+    steps: [...first, call("handle", IPS[1], "/a", KEY)],
+  })),
+});
+
+export const failures = mixed.with({
+  setup: { ...oneRoute, route1: arg.options<Route>({ prefix: ["/a"], timeoutMs }) },
+  writes: { handle: [4, IPS, ["/a"], [{}]] },
+  stories: [
     {
-      weight: 6,
-      arbitrary: fc
-        .tuple(fc.constantFrom("x-api-key", "X-API-Key"), fc.constantFrom(...keys))
-        .map(([name, key]) => ({ [name]: key })),
+      setup: { route1: { prefix: "/a", timeoutMs: 10 } },
+      steps: [event.throwNext("upstream"), request],
     },
-  );
-}
+  ],
+});
 
-/** A valid key, and some of these headers. */
-export function keyedWith(...headers: [string, string][]): fc.Arbitrary<Record<string, string>> {
-  return fc
-    .tuple(keyed("k1", "K1"), fc.subarray(headers))
-    .map(([key, more]) => ({ ...key, ...Object.fromEntries(more) }));
-}
-
-/** Timeouts are odd and answers even, so they never tie. */
-export const timeouts = fc.constantFrom(11, 1, 31);
-export const upstreams: fc.Arbitrary<Arrival["upstream"]> = fc.tuple(
-  fc.constantFrom<Arrival["upstream"][0]>(200, 500, "rejects", "throws", "hangs"),
-  fc.constantFrom(0, 2, 10, 12, 30, 32),
-);
+export const oddNames = mixed.with({
+  setup: { extraConsumer: [{ id: "__proto__", apiKey: "k4", scopes: ["read", "write"] }] },
+  writes: sending(
+    ["/a", "/constructor", "/a/__proto__"],
+    ["k4", "constructor"].map((key) => ({ "x-api-key": key })),
+  ),
+});
