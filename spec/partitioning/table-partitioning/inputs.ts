@@ -1,145 +1,158 @@
 /** Schemes, rows and predicates of `table-partitioning`, all from a few values. */
 import fc from "fast-check";
-import { call, type Script } from "kata/harness";
-import type {
-  Partition,
-  Predicate,
-  Row,
-  Scheme,
-  Value,
-} from "../../../katas/partitioning/table-partitioning/stub.ts";
-import { isUnder, leavesOf, type Step } from "./model.ts";
+import { call, type Script, type Step } from "kata/harness";
+import type * as Stub from "../../../katas/partitioning/table-partitioning/stub.ts";
+
+type Story = Script<Stub.Scheme, Step>;
 
 export const NUMBERS = [1, 0, 2, 1.5, 10, -1, 11];
 export const STRINGS = ["a", "1", "B", "b"];
-const NAMES = ["b", "a", "ab", "__proto__"];
-const RANGES = [
-  [0, 1],
-  [1, 2],
-  [2, 10],
-  [10, Infinity],
-  [-Infinity, 0],
-] as const;
-const LISTS: Value[][] = [[0], [1, "a"], ["1", null], ["B", 10]];
+const NAMES = ["b", "a", "ab", "1"];
+const RANGES = [0, 1, 2, 10, -Infinity].map((from, i) => ({
+  from,
+  to: [1, 2, 10, Infinity, 0][i],
+}));
+const LISTS = [[0], [1, "a"], ["1", null], ["B", 10, ""]].map((values) => ({ values }));
 
-const columns = fc.constantFrom("x", "x", "x", "y", "constructor");
+/** One level on the column "x". Its partitions are named "p0", "p1" and so on. */
+export function level(kind: string, details: object[], more: object = {}): Stub.Scheme {
+  const partitions = details.map((it, i) => ({ name: `p${i}`, ...it }));
+  return { kind, column: "x", partitions, ...more } as Stub.Scheme;
+}
 
-export function schemes(levels: number): fc.Arbitrary<Scheme> {
+export function ranges(...bounds: [number, number][]): Stub.Scheme {
+  return level(
+    "range",
+    bounds.map(([from, to]) => ({ from, to })),
+  );
+}
+
+function x(op: string, value: Stub.Operand): Stub.Predicate {
+  return { column: "x", op, value } as Stub.Predicate;
+}
+
+const column = fc.constantFrom("x", "x", "x", "y", "z");
+
+function schemes(levels: number): fc.Arbitrary<Stub.Scheme> {
   const sub =
     levels === 1
-      ? fc.constant(undefined)
-      : fc.option(schemes(levels - 1), { nil: undefined, freq: 2 });
-  const level = (
-    kind: Scheme["kind"],
-    details: fc.Arbitrary<object[]>,
-    others: fc.Arbitrary<boolean> = fc.constant(false),
-  ) =>
-    fc.tuple(columns, details, others, sub, sub).map(([column, drawn, hasOther, ...subs]) => {
-      const named = (name: string, i: number): Partition =>
-        subs[i] ? { name, sub: subs[i] } : { name };
-      const partitions = drawn.map((it, i) => ({ ...it, ...named(NAMES[i]!, i) }));
-      return { kind, column, partitions, ...(hasOther && { other: named("Rest", 1) }) } as Scheme;
-    });
-  const some = { minLength: 1, maxLength: 4 };
-  return fc.oneof(
-    { withCrossShrink: true },
-    level(
-      "range",
-      fc.shuffledSubarray(
-        RANGES.map(([from, to]) => ({ from, to })),
-        some,
-      ),
-    ),
-    level(
-      "list",
-      fc.shuffledSubarray(
-        LISTS.map((values) => ({ values })),
-        some,
-      ),
-      fc.boolean(),
-    ),
-    level("hash", fc.array(fc.constant({}), some)),
+      ? fc.constant({})
+      : fc.oneof(fc.constant({}), fc.record({ sub: schemes(levels - 1) }));
+  const kinds = Object.entries<object[]>({
+    range: RANGES,
+    list: LISTS,
+    hash: [{}, {}, {}, {}],
+  }).map(([kind, all]) =>
+    fc
+      .tuple(
+        column,
+        fc.shuffledSubarray(all, { minLength: 1, maxLength: 4 }),
+        fc.boolean(),
+        sub,
+        sub,
+      )
+      .map(([name, details, hasOther, ...subs]) => {
+        const other = kind === "list" && hasOther && { other: { name: "Rest", ...subs[1] } };
+        const named = details.map((it, i) => ({ name: NAMES[i], ...it, ...subs[i] }));
+        return level(kind, named, { column: name, ...other });
+      }),
   );
+  return fc.oneof({ withCrossShrink: true }, ...kinds);
 }
+const anyScheme = fc.oneof({ withCrossShrink: true }, schemes(1), schemes(2), schemes(3));
 
-export const anySchemes = fc.oneof({ withCrossShrink: true }, schemes(1), schemes(2), schemes(3));
+const OPERANDS = [...NUMBERS, ...NUMBERS, ...STRINGS];
+const operand = fc.constantFrom(...OPERANDS);
+const cell = fc.constantFrom(...OPERANDS, null, "");
+const row = fc.record({ x: cell, y: cell, z: cell }, { requiredKeys: [], noNullPrototype: true });
 
-const operands = fc.constantFrom<number | string>(...NUMBERS, ...NUMBERS, ...STRINGS);
-const cells = fc.oneof(
-  { weight: 6, arbitrary: operands },
-  { weight: 1, arbitrary: fc.constantFrom(null, "", -0) },
-  { weight: 1, arbitrary: fc.constant(undefined) },
-);
-const rows: fc.Arbitrary<Row> = fc
-  .tuple(cells, cells, fc.option(cells, { nil: undefined, freq: 2 }))
-  .map((values) =>
-    Object.fromEntries(
-      ["x", "y", "constructor"]
-        .map((column, i) => [column, values[i]])
-        .filter(([, value]) => value !== undefined),
-    ),
-  );
-
-const predicates: fc.Arbitrary<Predicate> = fc.oneof(
-  {
-    weight: 5,
-    arbitrary: fc
-      .tuple(columns, fc.constantFrom("=", "<", "<=", ">", ">="), operands)
-      .map(([column, op, value]) => ({ column, op, value })),
-  },
-  {
-    weight: 1,
-    arbitrary: fc
-      .tuple(columns, fc.array(operands, { maxLength: 4 }))
-      .map(([column, values]) => ({ column, op: "in" as const, values })),
-  },
+const bound = fc.constantFrom("<", "<=", ">", ">=");
+const predicate = fc.oneof(
+  { weight: 4, arbitrary: fc.record({ column, op: bound, value: operand }) },
+  fc.record({ column, op: fc.constant("="), value: operand }),
+  fc.record({ column, op: fc.constant("in"), values: fc.array(operand, { maxLength: 4 }) }),
 );
 /** Bounds of one type from both sides, often at the same value. */
-const intervals = fc.oneof(
-  ...[NUMBERS.slice(0, 3), STRINGS.slice(0, 3)].map((values) =>
-    fc.array(
-      fc
-        .tuple(fc.constantFrom("<", "<=", ">", ">="), fc.constantFrom<number | string>(...values))
-        .map(([op, value]): Predicate => ({ column: "x", op, value })),
-      { minLength: 1, maxLength: 3 },
-    ),
-  ),
-);
-export const wheres = fc.oneof(
-  fc.array(predicates, { maxLength: 1 }),
-  fc.array(predicates, { maxLength: 3 }),
-  intervals,
-);
-
-export const inserts = rows.map((row) => call("insert", row));
-export const oddInserts = fc
-  .tuple(rows, columns, fc.constantFrom(NaN, Infinity, -Infinity))
-  .map(([row, column, value]) =>
-    call("insert", column === "y" ? { ...row, y: value } : { ...row, x: value }),
+const intervals = [NUMBERS, STRINGS].map((values) => {
+  const side = fc.tuple(bound, fc.constantFrom<Stub.Operand>(...values.slice(0, 3)));
+  return fc.array(
+    side.map(([op, value]) => x(op, value)),
+    { minLength: 1, maxLength: 3 },
   );
-export const selects = wheres.map((where) => call("select", where));
-export const listings = fc.constant(call("partitions"));
-export const detaches = fc
-  .constantFrom("a", "b", "ab", "Rest", "b/a", "b/b", "a/b", "b/b/a", "", "b/")
-  .map((path) => call("detach", path));
+});
+const where = fc.oneof(
+  ...[1, 3].map((maxLength) => fc.array(predicate, { maxLength })),
+  ...intervals,
+);
+const path = fc.constantFrom("a", "b", "ab", "Rest", "b/a", "b/b", "a/b", "b/b/a");
 
-export function scriptsOf(...steps: fc.Arbitrary<Step>[]): fc.Arbitrary<Script<Scheme, Step>> {
-  return fc
-    .tuple(anySchemes, fc.array(fc.oneof(...steps), { maxLength: 20, size: "max" }))
-    .map(([setup, drawn]) => ({ setup, steps: withoutEmptiedParents(setup, drawn) }));
+const STEPS = {
+  insert: row.map((it) => call("insert", it)),
+  select: where.map((it) => call("select", it)),
+  all: fc.constant(call("select", [])),
+  prune: where.map((it) => call("prune", it)),
+  detach: path.map((it) => call("detach", it)),
+  partitions: fc.constant(call("partitions")),
+};
+
+/** A scheme and these steps. One that is named twice is twice as likely. */
+export function scriptsOf(...names: (keyof typeof STEPS)[]): fc.Arbitrary<Story> {
+  const step = fc.oneof(...names.map((name): fc.Arbitrary<Step> => STEPS[name]));
+  return fc.record({ setup: anyScheme, steps: fc.array(step, { maxLength: 20, size: "max" }) });
 }
 
-/** Detaching a partition after all of its leaves is left to the candidate. */
-function withoutEmptiedParents(scheme: Scheme, steps: Step[]): Step[] {
-  const leaves = leavesOf(scheme).map(({ path }) => path);
-  const detached: string[] = [];
-  return steps.filter(({ method, args }) => {
-    const path = args[0] as string;
-    if (method !== "detach") return true;
-    const own = leaves.filter((leaf) => isUnder(leaf, path));
-    const isGone = (it: string) => detached.some((gone) => isUnder(it, gone));
-    if (own.length > 0 && !isGone(path) && own.every(isGone)) return false;
-    detached.push(path);
-    return true;
-  });
+function story(setup: Stub.Scheme, ...steps: Step[]): fc.Arbitrary<Story> {
+  return fc.constant({ setup, steps });
 }
+
+const inserts = (...rows: object[]): Step[] => rows.map((it) => call("insert", it));
+const fiveWays = level("hash", [{}, {}, {}, {}, {}]);
+export const nulls = story(
+  fiveWays,
+  ...inserts({}, { x: null }, { x: "null" }, { x: 0 }, { x: "" }),
+);
+
+export const manyRanges = story(
+  ranges(...Array.from({ length: 300 }, (_, i): [number, number] => [299 - i, 300 - i])),
+  ...inserts(...Array.from({ length: 600 }, (_, y) => ({ x: y < 300 ? y : 7, y }))),
+  call("select", [x(">=", 2)]),
+);
+
+const siblings = level(
+  "list",
+  [
+    { name: "a", values: [1] },
+    { name: "ab", values: [2] },
+  ],
+  { other: { name: "Rest" } },
+);
+export const afterDetach = story(
+  siblings,
+  ...inserts({ x: 1 }, { x: 2 }),
+  call("detach", "a"),
+  ...inserts({ x: 1 }, { x: 2 }),
+);
+
+/** What random queries seldom hit: a range's start, a gap between integers, two types, "". */
+const RARE = [
+  [x("<=", 2)],
+  [x("=", 2)],
+  [x("=", "")],
+  [x(">", 1), x("<", 2)],
+  [x(">", 1), x(">", "1")],
+  [x("<", "a"), x("<", 2)],
+];
+export const rareQueries = [ranges([1, 2], [2, 10]), siblings, fiveWays].map((scheme) =>
+  story(scheme, ...RARE.map((it) => call("prune", it))),
+);
+
+export const oddNames = fc
+  .constantFrom("constructor", "__proto__")
+  .chain((name) =>
+    story(
+      level("hash", [{ name }, {}, {}], { column: name }),
+      ...inserts({}, { [name]: name }),
+      call("partitions"),
+      call("detach", name),
+    ),
+  );

@@ -1,19 +1,10 @@
 /** A table as a flat list of leaves, each with the conditions for getting there. */
-import type { Call } from "kata/harness";
 import { hash32 } from "kata/kit";
-import type {
-  Partition,
-  Predicate,
-  Row,
-  Scheme,
-  Value,
-} from "../../../katas/partitioning/table-partitioning/stub.ts";
-
-export type Step = Call<"insert" | "select" | "detach" | "partitions">;
+import type * as Stub from "../../../katas/partitioning/table-partitioning/stub.ts";
 
 interface Gate {
   readonly column: string;
-  readonly admits: (value: Value) => boolean;
+  readonly admits: (value: Stub.Value) => boolean;
   /** A hash partition or `other`: only `=` and `in` have to tell it from its siblings. */
   readonly isOpaque: boolean;
 }
@@ -22,14 +13,16 @@ export interface Leaf {
   readonly gates: Gate[];
 }
 
-export const REFUSED = "throws RangeError";
-
 export function hash(text: string): number {
   return hash32(text, 0);
 }
 
-export function leavesOf(scheme: Scheme): Leaf[] {
-  const below = ({ name, sub }: Partition, isOpaque: boolean, admits: Gate["admits"]): Leaf[] => {
+export function leavesOf(scheme: Stub.Scheme): Leaf[] {
+  const below = (
+    { name, sub }: Stub.Partition,
+    isOpaque: boolean,
+    admits: Gate["admits"],
+  ): Leaf[] => {
     const gate = { column: scheme.column, isOpaque, admits };
     if (sub === undefined) return [{ path: name, gates: [gate] }];
     return leavesOf(sub).map(({ path, gates }) => ({
@@ -43,7 +36,7 @@ export function leavesOf(scheme: Scheme): Leaf[] {
     );
   }
   if (scheme.kind === "hash") {
-    const code = (value: Value) =>
+    const code = (value: Stub.Value): number =>
       value === null ? 0 : hash((typeof value === "string" ? "s:" : "n:") + value);
     return scheme.partitions.flatMap((it, i, all) =>
       below(it, true, (value) => code(value) % all.length === i),
@@ -56,43 +49,49 @@ export function leavesOf(scheme: Scheme): Leaf[] {
   ];
 }
 
-export function satisfies(value: Value, predicate: Predicate): boolean {
+export function satisfies(value: Stub.Value, predicate: Stub.Predicate): boolean {
   if (predicate.op === "in") return predicate.values.some((it) => it === value);
   if (value === null || typeof value !== typeof predicate.value) return false;
   const relation = value === predicate.value ? "=" : value < predicate.value ? "<" : ">";
   return predicate.op.includes(relation);
 }
 
-function cell(row: Row, column: string): Value {
-  return new Map(Object.entries(row)).get(column) ?? null;
+function cell(row: Stub.Row, column: string): Stub.Value {
+  return Object.hasOwn(row, column) ? (row[column] as Stub.Value) : null;
 }
 
 export function isUnder(leaf: string, path: string): boolean {
   return leaf === path || leaf.startsWith(`${path}/`);
 }
 
-export function naive(scheme: Scheme): (step: Step) => unknown {
-  let leaves = leavesOf(scheme).map((leaf) => ({ ...leaf, rows: [] as Row[] }));
-  return ({ method, args: [argument] }) => {
-    if (method === "partitions") return leaves.map(({ path }) => path);
-    if (method === "select") {
-      const where = argument as Predicate[];
-      return leaves
-        .flatMap(({ rows }) => rows)
-        .filter((row) => where.every((it) => satisfies(cell(row, it.column), it)));
-    }
-    if (method === "detach") {
-      const gone = leaves.filter(({ path }) => isUnder(path, argument as string));
-      leaves = leaves.filter((leaf) => !gone.includes(leaf));
-      return gone.length === 0 ? REFUSED : gone.flatMap(({ rows }) => rows);
-    }
-    const row = argument as Row;
-    const passes = ({ column, admits }: Gate): boolean => {
-      const value = cell(row, column);
-      return (typeof value !== "number" || Number.isFinite(value)) && admits(value);
-    };
-    const leaf = leaves.find(({ gates }) => gates.every(passes));
-    leaf?.rows.push(row);
-    return leaf?.path ?? REFUSED;
-  };
+export class NaiveTable {
+  #leaves: (Leaf & { rows: Stub.Row[] })[];
+
+  constructor({ scheme }: Stub.PartitionedTableOptions) {
+    this.#leaves = leavesOf(scheme).map((leaf) => ({ ...leaf, rows: [] }));
+  }
+
+  get partitions(): string[] {
+    return this.#leaves.map(({ path }) => path);
+  }
+
+  insert(row: Stub.Row): string {
+    const leaf = this.#leaves.find(({ gates }) =>
+      gates.every((it) => it.admits(cell(row, it.column))),
+    );
+    if (leaf === undefined) throw new RangeError("no partition");
+    leaf.rows.push(row);
+    return leaf.path;
+  }
+
+  select(where: Stub.Predicate[]): Stub.Row[] {
+    const all = this.#leaves.flatMap(({ rows }) => rows);
+    return all.filter((row) => where.every((it) => satisfies(cell(row, it.column), it)));
+  }
+
+  detach(path: string): Stub.Row[] {
+    const gone = this.#leaves.filter((leaf) => isUnder(leaf.path, path));
+    this.#leaves = this.#leaves.filter((leaf) => !gone.includes(leaf));
+    return gone.flatMap(({ rows }) => rows);
+  }
 }

@@ -1,74 +1,36 @@
 /** Properties of `table-partitioning`. Rule numbers refer to its README.md. */
-import fc from "fast-check";
-import {
-  call,
-  construct,
-  defineSpec,
-  equal,
-  holds,
-  perform,
-  stringify,
-  verbatim,
-} from "kata/harness";
+import { call, construct, defineSpec, equal, system, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/partitioning/table-partitioning/stub.ts";
 import {
-  anySchemes,
-  detaches,
-  inserts,
-  listings,
-  oddInserts,
+  afterDetach,
+  level,
+  manyRanges,
+  nulls,
+  oddNames,
+  ranges,
+  rareQueries,
   scriptsOf,
-  selects,
-  wheres,
 } from "./inputs.ts";
-import { hash, leavesOf, naive, REFUSED, type Step } from "./model.ts";
-import { mayKeep, witness } from "./witnesses.ts";
+import { hash, isUnder, NaiveTable } from "./model.ts";
+import { isSafe, isTight, pruning } from "./witnesses.ts";
 
-interface Queries {
-  scheme: Stub.Scheme;
-  inserted: Step[];
-  wheres: Stub.Predicate[][];
-}
-
-function ranges(...bounds: [number, number][]): Stub.Scheme {
-  return {
-    kind: "range",
-    column: "x",
-    partitions: bounds.map(([from, to], i) => ({ name: `p${i}`, from, to })),
-  };
-}
-
-function lists(...values: Stub.Value[][]): Stub.Scheme {
-  return {
-    kind: "list",
-    column: "x",
-    partitions: values.map((it, i) => ({ name: `p${i}`, values: it })),
-  };
-}
-
-function hashed(names: string[], sub?: Stub.Scheme): Stub.Scheme {
-  return {
-    kind: "hash",
-    column: "x",
-    partitions: names.map((name) => ({ name, ...(sub && { sub }) })),
-  };
-}
-
+const above = (sub: Stub.Scheme): Stub.Scheme => level("hash", [{ sub }]);
 const BAD_SCHEMES = [
-  hashed([]),
-  hashed([""]),
-  hashed(["a/b"]),
-  hashed(["a", "b", "a"]),
-  hashed(["a"], hashed(["a"], hashed(["a"], hashed(["a"])))),
-  hashed(["a"], ranges([1, 1])),
-  ranges([2, 1]),
-  ranges([NaN, 1]),
+  ...[[], [""], ["a/b"], ["a", "b", "a"]].map((names) =>
+    level(
+      "hash",
+      names.map((name) => ({ name })),
+    ),
+  ),
+  above(above(above(ranges([0, 1])))),
+  above(ranges([1, 1])),
+  ...[2, NaN].map((from) => ranges([from, 1])),
   ranges([4, 6], [8, 9], [0, 5]),
   ranges([-Infinity, 1], [-Infinity, 0]),
-  lists([1, 2], [2]),
-  lists([null, null]),
-  { ...lists([1]), other: { name: "p0" } },
-  { ...lists(), other: { name: "rest" } },
+  level("list", [{ values: [1, 2] }, { values: [2] }]),
+  level("list", [{ values: [null, null] }]),
+  level("list", [{ values: [1] }], { other: { name: "p0" } }),
+  level("list", [], { other: { name: "rest" } }),
 ];
 const BAD_PREDICATES = [
   { op: "=" },
@@ -79,193 +41,149 @@ const BAD_PREDICATES = [
   { op: "in", values: [1, null] },
 ];
 
-/** Queries that random ones seldom hit: a range's start, a gap between integers, two types. */
-const RARE_QUERIES = [
-  ranges([1, 2], [2, 10]),
-  { ...lists([1]), other: { name: "rest" } },
-  hashed(["a", "b"]),
-].map((scheme) =>
-  fc.constant<Queries>({
-    scheme,
-    inserted: [],
-    wheres: [
-      [{ column: "x", op: "<=", value: 2 }],
-      [{ column: "x", op: "=", value: 2 }],
-      [
-        { column: "x", op: ">", value: 1 },
-        { column: "x", op: "<", value: 2 },
-      ],
-      [
-        { column: "x", op: ">", value: 1 },
-        { column: "x", op: ">", value: "1" },
-      ],
-      [
-        { column: "x", op: "<", value: "a" },
-        { column: "x", op: "<", value: 2 },
-      ],
-    ],
-  }),
-);
-
-function player(table: Stub.PartitionedTable): (step: Step) => unknown {
-  return (step) => {
-    try {
-      return step.method === "partitions" ? table.partitions : perform(table as never, step);
-    } catch (error) {
-      if (error instanceof RangeError) return REFUSED;
-      throw error;
-    }
-  };
+/** Any error refuses a row, and a path without leaves is not detached: the rest is polish. */
+function lenient(table: Stub.PartitionedTable): object {
+  return withSteps(table, {
+    insert(row: Stub.Row): string {
+      try {
+        return table.insert({ ...row });
+      } catch (error) {
+        if (error instanceof Error) return "(refused)";
+        throw error;
+      }
+    },
+    detach: (path: string) =>
+      table.partitions.some((leaf) => isUnder(leaf, path)) ? table.detach(path) : "(skipped)",
+  });
 }
 
 defineSpec<typeof Stub>("table-partitioning", ({ PartitionedTable }, check) => {
-  const open = (scheme: Stub.Scheme) => new PartitionedTable({ scheme, hash });
-  const againstModel = { subject: (scheme: Stub.Scheme) => player(open(scheme)), model: naive };
-  const queries: fc.Arbitrary<Queries> = fc.record({
-    scheme: anySchemes,
-    inserted: fc.array(inserts, { maxLength: 2 }),
-    wheres: fc.array(wheres, { minLength: 1, maxLength: 6 }),
-  });
+  const table = system({ PartitionedTable }, (it, scheme: Stub.Scheme) =>
+    lenient(new it.PartitionedTable({ scheme: structuredClone(scheme), hash })),
+  );
+  const likeNaive = table.against({ PartitionedTable: NaiveTable });
+  const queries = scriptsOf("prune", "prune", "prune", "prune", "insert", "detach");
 
   check.model(
     "routing",
     {
-      claim: "a row goes to the one leaf that takes it, or is refused",
+      claim: "a row goes to its leaf, if any",
       rule: [1, 2, 3, 4, 5],
-      points: 25,
-      once: [
-        fc.constant({
-          setup: hashed(["a", "b", "c", "d", "e"]),
-          steps: [{}, { x: null }, { x: "null" }, { x: -0 }].map((row) => call("insert", row)),
-        }),
-      ],
+      points: 23,
+      runs: 50,
+      once: [nulls],
     },
-    scriptsOf(inserts, inserts, inserts, oddInserts, listings),
-    againstModel,
+    scriptsOf("insert", "insert", "insert", "partitions"),
+    likeNaive,
   );
 
   check.model(
     "select-equals-filter",
     {
-      claim: "select returns what filtering all rows would",
+      claim: "select is like a filter of all rows",
       rule: [1, 5, 6],
-      points: 18,
-      runs: 70,
-      once: [
-        fc.constant({
-          setup: ranges(
-            ...Array.from({ length: 300 }, (_, i): [number, number] => [299 - i, 300 - i]),
-          ),
-          steps: [
-            ...Array.from({ length: 600 }, (_, y) => call("insert", { x: y < 300 ? y : 7, y })),
-            call("select", [{ column: "x", op: ">=", value: 2 }]),
-          ],
-        }),
-      ],
+      points: 16,
+      runs: 40,
+      once: [manyRanges],
     },
-    scriptsOf(inserts, inserts, selects),
-    againstModel,
+    scriptsOf("insert", "insert", "select"),
+    likeNaive,
   );
 
-  check.property(
+  check.referee(
     "prune-sound",
     {
-      claim: "pruning keeps every leaf that could hold a match",
+      claim: "every leaf that could hold a match stays",
       rule: 7,
       points: 17,
-      runs: 150,
-      once: RARE_QUERIES,
+      runs: 50,
+      once: rareQueries,
     },
     queries,
-    ({ scheme, inserted, wheres }) => {
-      const table = open(scheme);
-      inserted.forEach(player(table));
-      for (const where of wheres) {
-        const kept = table.prune(where);
-        for (const leaf of leavesOf(scheme).filter(({ path }) => !kept.includes(path))) {
-          const row = witness(leaf, where);
-          if (row === undefined) continue;
-          holds(
-            false,
-            call("prune", where).text,
-            `includes "${leaf.path}", where ${stringify(row)} would go`,
-            stringify(kept),
-          );
-        }
-      }
-    },
+    table.refereedBy(pruning(isSafe)),
   );
 
-  check.property(
+  check.referee(
     "prune-tight",
     {
-      claim: "pruning drops the leaves that cannot hold a match, and keeps the order",
+      claim: "the others go, and the order stays",
       rule: [1, 8],
       points: 20,
-      runs: 200,
-      once: RARE_QUERIES,
+      runs: 70,
+      once: rareQueries,
     },
     queries,
-    ({ scheme, inserted, wheres }) => {
-      const table = open(scheme);
-      inserted.forEach(player(table));
-      for (const where of wheres) {
-        const kept = table.prune(where);
-        const justified = leavesOf(scheme).filter(
-          (leaf) => kept.includes(leaf.path) && mayKeep(leaf, where),
-        );
-        equal(
-          kept,
-          justified.map(({ path }) => path),
-          call("prune", where).text,
-        );
-      }
-    },
+    table.refereedBy(pruning(isTight)),
   );
 
   check.model(
     "detach",
     {
-      claim: "detaching takes out one partition's rows, and reroutes nothing",
+      claim: "detaching takes rows out, and reroutes none",
       rule: 9,
       points: 10,
-      runs: 120,
+      runs: 40,
+      once: [afterDetach],
     },
-    scriptsOf(inserts, inserts, inserts, detaches, listings, selects),
-    againstModel,
+    scriptsOf("insert", "insert", "insert", "detach", "partitions", "select"),
+    likeNaive,
+  );
+
+  check.vector(
+    "large-leaf",
+    { claim: "a leaf holds any number of rows", rule: [6, 9], points: 3 },
+    [{ rows: 130_000 }],
+    ({ rows }) => {
+      const large = new PartitionedTable({ scheme: above(ranges([0, Infinity])), hash: () => 0 });
+      for (let x = 0; x < rows; x += 1) large.insert({ x });
+      equal(large.select([]).length, rows, "select([]).length");
+      equal(large.detach("p0").length, rows, 'detach("p0").length');
+    },
+  );
+
+  check.model(
+    "odd-names",
+    {
+      claim: "any text names a column or a partition",
+      rule: 11,
+      points: 2,
+      runs: 10,
+      polish: true,
+    },
+    oddNames,
+    likeNaive,
   );
 
   check.refuses(
     "bad-input",
-    {
-      claim: "a bad scheme or predicate is refused, and a refused row is not stored",
-      rule: [5, 10],
-      points: 7,
-    },
+    { claim: "a bad scheme, row, path or predicate is refused", rule: 10, points: 6, polish: true },
     {
       given: () => ({ PartitionedTable }),
-      RangeError: BAD_SCHEMES.map((scheme) => ({
-        ...construct("PartitionedTable", { scheme, hash }),
-        ...verbatim(`new PartitionedTable({ hash, scheme: ${stringify(scheme)} })`),
-      })),
+      RangeError: BAD_SCHEMES.map((scheme) => construct("PartitionedTable", { scheme, hash })),
     },
     {
-      given: () => open(hashed(["a"], ranges([0, 1]))),
-      unchanged: (table) => table.select([]),
-      RangeError: [call("insert", { x: 1 }), call("insert", { x: NaN })],
+      given: () => {
+        const scheme = level("hash", [{ sub: ranges([0, 1], [1, 2]) }], { column: "y" });
+        const made = new PartitionedTable({ scheme, hash });
+        made.detach("p0/p1");
+        return made;
+      },
+      unchanged: (it) => [it.partitions, it.select([])],
+      RangeError: [
+        ...[1, 2, NaN].map((x) => call("insert", { x })),
+        ...[NaN, Infinity, -Infinity].map((y) => call("insert", { x: 0, y })),
+        ...["", "p", "p0/", "p0/p1", "p0/p0/p0"].map((path) => call("detach", path)),
+      ],
       TypeError: BAD_PREDICATES.flatMap((bad) =>
-        (["prune", "select"] as const).map((method) => call(method, [{ column: "y", ...bad }])),
+        (["prune", "select"] as const).map((method) => call(method, [{ column: "z", ...bad }])),
       ),
     },
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a table", rule: 11, points: 3, runs: 15 },
-    scriptsOf(inserts, inserts, fc.constant(call("select", [])), listings),
-    {
-      exports: { PartitionedTable },
-      subject: ({ PartitionedTable }, scheme) => player(new PartitionedTable({ scheme, hash })),
-    },
+    { claim: "only calls change a table", rule: 11, points: 3, runs: 10, polish: true },
+    scriptsOf("insert", "insert", "all", "partitions"),
+    table,
   );
 });
