@@ -1,149 +1,105 @@
-/** Calls for `ip-routing-table`. Each starts as a number and is then spelled, so the model needs no parser. */
-import fc from "fast-check";
-import { type Call, call, type Script } from "kata/harness";
+/** Scripts of calls for `ip-routing-table`. The prefixes of a script nest, or nearly do. */
+import { arg, call, type CallTable, type Choices, scripts, type Step } from "kata/harness";
 
-export interface Network {
-  readonly width: 32 | 128;
-  readonly value: bigint;
-  readonly length: number;
-}
-export type Step = Call<"add" | "remove" | "lookup" | "trace" | "size"> & {
-  readonly network?: Network;
-};
-type Spelling = (width: number, value: bigint) => string;
+const words = (text: string): string[] => text.trim().split(/\s+/);
 
-function pieces(value: bigint, count: number, bits: number): number[] {
-  return Array.from({ length: count }, (_, i) =>
-    Number(BigInt.asUintN(bits, value >> BigInt(bits * (count - 1 - i)))),
-  );
-}
-
-/** `gap` picks one of the runs of zero groups for `::`, or with 0, none. */
-function spelling({ gap = 0, isUpper = false, isPadded = false, isDotted = false }): Spelling {
-  return (width, value) => {
-    const dotted = pieces(value, 4, 8).join(".");
-    if (width === 32) return dotted;
-    const groups = pieces(value, 8, 16).slice(0, isDotted ? 6 : 8);
-    const texts = groups.map((group) => group.toString(16).padStart(isPadded ? 4 : 1, "0"));
-    if (isDotted) texts.push(dotted);
-    const runs = groups.flatMap((_, from) =>
-      groups
-        .map((__, last) => [from, last + 1])
-        .filter(([, to]) => to! > from && groups.slice(from, to).every((group) => group === 0)),
-    );
-    const run = gap === 0 ? undefined : runs[(gap - 1) % runs.length];
-    const text = run
-      ? `${texts.slice(0, run[0]).join(":")}::${texts.slice(run[1]).join(":")}`
-      : texts.join(":");
-    return isUpper ? text.toUpperCase() : text;
+function calls(prefix: Choices, address: Choices): { writes: CallTable; reads: CallTable } {
+  return {
+    writes: { add: [6, prefix, arg.value(["A", "B", "C", "D"], [""])], remove: [3, prefix] },
+    reads: { lookup: [2, address], trace: [3, address], size: 1 },
   };
 }
 
-const inFull = fc.constant(spelling({}));
-const anySpelling = fc
-  .record({
-    gap: fc.nat(36),
-    isUpper: fc.boolean(),
-    isPadded: fc.boolean(),
-    isDotted: fc.boolean(),
-  })
-  .map(spelling);
+const NESTED = words("10.1.0.0/16 10.0.0.0/8 10.1.2.0/24");
+const PREFIXES = words(`0.0.0.0/0 0.0.0.0/1 128.0.0.0/1 10.0.0.0/9 10.0.0.0/16 10.1.2.0/23
+  10.1.3.0/24 10.1.2.2/31 10.1.2.3/32 0.0.0.0/32 255.255.255.255/32`);
+const ADDRESSES = words("10.1.2.3 10.1.2.2 10.1.3.3 10.0.0.0 10.128.0.0 0.0.0.0 255.255.255.255");
 
-interface Family {
-  readonly width: 32 | 128;
-  /** A script keeps to one of these and its near misses, so that prefixes nest. */
-  readonly anchors: readonly bigint[];
-  readonly lengths: readonly number[];
-}
-
-const IPV4: Family = {
-  width: 32,
-  anchors: [0x0a_01_02_03n, 0n, 0xff_ff_ff_ffn, 0xc0_a8_64_c7n, 0x80_00_f9_00n],
-  lengths: [8, 24, 0, 32, 1, 9, 23, 31],
-};
-const IPV6: Family = {
-  width: 128,
-  anchors: [
-    0x2001_0db8_0000_0000_0000_0000_0000_0001n,
-    0n,
-    2n ** 128n - 1n,
-    0xfe80_0000_00ab_0000_0000_0cde_0000_0000n,
-    0x0000_0000_0000_0000_0000_ffff_c0a8_0001n,
-  ],
-  lengths: [32, 64, 0, 128, 1, 47, 65, 127],
-};
-
-interface Style {
-  readonly families: readonly Family[];
-  readonly spellings?: fc.Arbitrary<Spelling>;
-  readonly keepsHostBits?: boolean;
-  readonly removes?: boolean;
-}
-
-function scripts({
-  families,
-  spellings = inFull,
-  keepsHostBits = false,
-  removes = true,
-}: Style): fc.Arbitrary<Script<null, Step>> {
-  const move = fc.record({
-    method: fc.constantFrom(
-      "trace",
-      "lookup",
-      "add",
-      "add",
-      "add",
-      ...(removes ? (["remove", "remove", "size"] as const) : []),
-    ),
-    family: fc.constantFrom(...families),
-    length: fc.nat(7),
-    // Flips the bit just before or just after one of the lengths.
-    flip: fc.option(fc.tuple(fc.nat(7), fc.nat(1)), { freq: 2 }),
-    nextHop: fc.constantFrom("A", "B", "C", "D", "E", ""),
-    spell: spellings,
-  });
-  return fc
-    .tuple(fc.nat(4), fc.array(move, { maxLength: 24, size: "max" }))
-    .map(([anchor, moves]) => ({
-      setup: null,
-      steps: moves.map(
-        ({ method, family: { width, anchors, lengths }, flip, nextHop, spell, ...drawn }): Step => {
-          if (method === "size") return call(method);
-          const flipped = flip === null ? 0n : 1n << BigInt(width - lengths[flip[0]]! - flip[1]);
-          const address = BigInt.asUintN(width, anchors[anchor]! ^ flipped);
-          const isPrefix = method === "add" || method === "remove";
-          const length = isPrefix ? lengths[drawn.length]! : width;
-          const hostBits = BigInt(keepsHostBits ? 0 : width - length);
-          const value = (address >> hostBits) << hostBits;
-          const text = spell(width, value) + (isPrefix ? `/${length}` : "");
-          return {
-            ...call(method, text, ...(method === "add" ? [nextHop] : [])),
-            network: { width, value, length },
-          };
-        },
-      ),
-    }));
-}
-
-export const lookupScripts = scripts({ families: [IPV4], removes: false });
-export const ipv4Scripts = scripts({ families: [IPV4] });
-export const ipv6Scripts = scripts({ families: [IPV6] });
-export const spellingScripts = scripts({
-  families: [IPV6, IPV4, IPV6],
-  spellings: anySpelling,
-  keepsHostBits: true,
+export const mixed = scripts<object>({
+  ...calls({ ...arg.each(NESTED), edges: PREFIXES }, ADDRESSES),
+  // The sweep cannot make up prefixes, so `everyLength` fills the large tables.
+  maxSize: 10,
+  // An answer that was remembered must not outlive a change.
+  stories: ["lookup", "trace"].map((read) => ({
+    setup: {},
+    steps: [
+      ...NESTED.map((it) => call("add", it, it)),
+      ...NESTED.toReversed().map((it) => call("remove", it)),
+    ].flatMap((change) => [change, call(read, "10.1.2.3")]),
+  })),
 });
+
+export const ipv4 = mixed.with(calls([...NESTED, ...PREFIXES], ADDRESSES));
+
+export const ipv6 = mixed.with(
+  calls(
+    words(`2001:db8::/32 ::/0 8000::/1 2001:db8::/64 2001:db8:0:0:8000::/65 2001:db8::/127
+      2001:db8::1/128 2001:db8::2/128`),
+    words("2001:db8::1 2001:db8::2 2001:db8:: 2001:db8:0:0:8000::1 2001:db9::1 :: fe80::1"),
+  ),
+);
 
 /** The same bits as IPv4, and at the start and the end of an IPv6 address. */
-export const familyScripts = scripts({
-  families: [
-    IPV4,
-    { ...IPV4, width: 128, anchors: IPV4.anchors.map((value) => value << 96n) },
-    ...[0n, 0xffffn << 32n].map((mapped): Family => ({
-      width: 128,
-      anchors: IPV4.anchors.map((value) => mapped | value),
-      lengths: IPV4.lengths.map((length) => 96 + length),
-    })),
-  ],
-  spellings: fc.constant(spelling({ gap: 5, isDotted: true })),
+export const families = mixed.with(
+  calls(
+    words(
+      "10.0.0.0/8 a00::/8 0.0.0.0/0 ::/0 10.1.2.3/32 a01:203::/32 ::10.0.0.0/104 ::ffff:0:0/96",
+    ),
+    words("10.1.2.3 a01:203:: ::10.1.2.3 ::ffff:10.1.2.3"),
+  ),
+);
+
+/** Adds an address whose groups from `from` to `to` are zero, and asks for it in other spellings. */
+function respelled(from: number, to: number): Step[] {
+  const groups = words("a b0 c00 d000 e 6f 102 304").fill("0", from, to);
+  const short = `${groups.slice(0, from).join(":")}::${groups.slice(to).join(":")}`;
+  const padded = groups.map((group) => group.padStart(4, "0").toUpperCase()).join(":");
+  const texts = [
+    short,
+    padded,
+    ...[short, groups.join(":")].map((it) => it.replace("102:304", "1.2.3.4")),
+  ];
+  const asked = texts.flatMap((text) => [call("lookup", text), call("add", `${text}/128`, text)]);
+  return [call("add", `${groups.join(":")}/128`, "A"), ...asked];
+}
+
+export const spellings = mixed.with({
+  ...calls(
+    words("10.0.0.0/8 10.1.2.3/8 10.255.0.0/9 1.2.3.4/0 0.0.0.0/0 fe80::/10 FEBF::1/10 ::1/0 ::/0"),
+    words("10.9.9.9 10.128.0.0 fe80::1 0:0:0:0:0:0:0:0"),
+  ),
+  stories: Array.from({ length: 64 }, (_, i) => [i >> 3, (i % 8) + 1] as const)
+    .filter(([from, to]) => from < to)
+    .map(([from, to]) => ({ setup: {}, steps: respelled(from, to) })),
 });
+
+/** A prefix of every length, hundreds beside them, and each address that is one bit off. */
+export function everyLength(address: string): { setup: object; steps: Step[] } {
+  const [separator, radix, width] = address.includes(":") ? [":", 16, 16] : [".", 10, 8];
+  const numbers = address.split(separator).map((it) => parseInt(it, radix));
+  const misses = Array.from({ length: numbers.length * width }, (_, bit) =>
+    numbers
+      .map((n, i) => (i === Math.floor(bit / width) ? n ^ (1 << (bit % width)) : n).toString(radix))
+      .join(separator),
+  );
+  const hosts = Array.from({ length: 300 }, (_, i) => `10.${i >> 8}.${i % 256}.0`);
+  const steps = [
+    ...[...misses.keys(), misses.length].map((n) => call("add", `${address}/${n}`, `${n}`)),
+    ...hosts.map((host) => call("add", `${host}/24`, host)),
+    ...[address, ...hosts.filter((_, i) => i % 23 === 0)].map((it) => call("trace", it)),
+    ...misses.map((miss) => call("lookup", miss)),
+  ];
+  return { setup: {}, steps };
+}
+
+export const BAD_ADDRESSES = [
+  ...words(`1.2.3 1.2.3.4.5 1.2.3. 1..3.4 256.0.0.0 1.2.3.256 01.2.3.4 1.2.3.00 1.2.3.-4 1.2.3.+4
+    1.2.3.4x 1.2.3.1e1 0x1.2.3.4 1,2,3,4 16909060`),
+  ...words(`: ::: 1::2::3 1:::2 :1::2 1::2: 1:2:3:4:5:6:7 1:2:3:4:5:6:7:8:9 1:2:3:4:5:6:7:
+    :2:3:4:5:6:7:8 1:2:3:4::5:6:7:8 1:2:3:4:5:6:7:8:: 1:2:3:4:5::6:7:8:9 12345:: ::00001 ::g ::1g
+    ::-1 ::0x1 fe80::1%eth0 [::1] 1.2.3.4:: ::1.2.3.4:5 ::1.2.3 ::01.2.3.4 ::1.2.3.256
+    1:2:3:4:5:6:7:1.2.3.4 1:2:3:4:5:1.2.3.4 1:2:3:4:5:6::1.2.3.4`),
+  ...["1.2.3.4", "::1"].flatMap((it) => [` ${it}`, `${it} `, `${it}\n`]),
+  "",
+];
+export const BAD_LENGTHS = ["", "/ 8", "/8 ", ...words("/ /-1 /+8 /08 /00 /8.5 /8x /1e1 /8/8")];

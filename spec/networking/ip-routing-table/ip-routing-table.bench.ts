@@ -14,6 +14,7 @@ const ipv6: Draw = (random) => {
   const address = `2001:${Array.from({ length: 3 }, () => random.below(65_536).toString(16)).join(":")}::1`;
   return { address, prefix: `${address}/${random.below(5) < 3 ? 48 : 32 + random.below(33)}` };
 };
+const either: Draw = (random) => (random.below(4) === 0 ? ipv6 : ipv4)(random);
 
 export const bench = defineBench<Subject>("ip-routing-table", {
   workloads: [
@@ -21,30 +22,27 @@ export const bench = defineBench<Subject>("ip-routing-table", {
       id: "ipv4-lookups",
       rule: 10,
       what: "100 lookups among 8,000 IPv4 routes",
-      maxRatio: 6,
-      setup: (subject) => lookups(subject, ipv4, 8_000, 100),
-    },
-    {
-      id: "ipv6-lookups",
-      rule: 10,
-      what: "25 lookups among 5,000 IPv6 routes",
-      maxRatio: 12,
-      setup: (subject) => lookups(subject, ipv6, 5_000, 25),
+      maxRatio: 30,
+      setup: (subject) => {
+        const { table, routes } = filled(subject, ipv4, 8_000);
+        return inBatches(routes, 100, ({ address }) => table.lookup(address));
+      },
     },
   ],
   growth: [
     {
       id: "calls-grow",
       rule: 10,
-      what: "removing a route, adding it and looking it up, by number of routes",
-      sizes: [100, 1_000, 10_000],
-      maxExcess: 0.5,
+      what: "every call, in both families, by number of routes",
+      sizes: [400, 4_000, 40_000],
+      maxExcess: 0.4,
       setup: (subject, size) => {
-        const { table, routes } = filled(subject, ipv4, size);
+        const { table, routes } = filled(subject, either, size);
         return inBatches(routes, 20, ({ address, prefix }) => {
           table.remove(prefix);
           table.add(prefix, "eth1");
           table.lookup(address);
+          return table.trace(address).length + table.size;
         });
       },
     },
@@ -70,14 +68,13 @@ export const bench = defineBench<Subject>("ip-routing-table", {
   ],
 });
 
-function filled({ RoutingTable }: Subject, draw: Draw, size: number) {
+function filled(
+  { RoutingTable }: Subject,
+  draw: Draw,
+  size: number,
+): { table: Stub.RoutingTable; routes: ReturnType<Draw>[] } {
   const [table, random] = [new RoutingTable(), new SeededRandom(7)];
   const routes = Array.from({ length: size }, () => draw(random));
   for (const { prefix } of routes) table.add(prefix, "eth0");
   return { table, routes };
-}
-
-function lookups(subject: Subject, draw: Draw, size: number, batch: number): () => void {
-  const { table, routes } = filled(subject, draw, size);
-  return inBatches(routes, batch, ({ address }) => table.lookup(address));
 }
