@@ -1,131 +1,133 @@
 /** Rules and requests of `reverse-proxy`. A request lists only what differs from a plain GET of "/". */
 import fc from "fast-check";
-import { call, type Call, type Script } from "kata/harness";
-import type { Header, ProxyRequest, Rule } from "../../../katas/networking/reverse-proxy/stub.ts";
+import { call, type Script, type Step } from "kata/harness";
+import type { ProxyRequest, Rule } from "../../../katas/networking/reverse-proxy/stub.ts";
 import { HOP_BY_HOP } from "./model.ts";
 
-export type Conditions = Omit<Rule, "id" | "upstream">;
-export type Step = Call<"route">;
-type Varying<Fields> = { [Name in keyof Fields]?: fc.Arbitrary<Fields[Name]> };
+type Conditions = Omit<Rule, "id" | "upstream">;
+type Varying = Record<string, fc.Arbitrary<unknown>>;
+type Routing = Script<Rule[], Step>;
 
-export function numbered(rules: readonly Conditions[]): Rule[] {
-  return rules.map((rule, i) => ({
-    id: `r${i}`,
-    upstream: `u${i % 2}`,
-    ...rule,
-    ...(rule.match === "exact" && rule.stripPrefix && { stripPrefix: false }),
-  }));
+function story(rules: Conditions[], ...requests: Partial<ProxyRequest>[]): Routing {
+  const setup = rules.map((rule, i) => ({ id: `r${i}`, upstream: `u${i % 2}`, ...rule }));
+  return { setup, steps: requests.map((request) => call("route", request)) };
 }
 
-export function requestOf({ args }: Step): ProxyRequest {
-  const plain = { method: "GET", host: "a.shop.io", target: "/", clientIp: "192.0.2.1" };
-  return { ...plain, headers: [], scheme: "https", ...(args[0] as Partial<ProxyRequest>) };
-}
-
-/** Each rule has some of the varying fields, and each request all of them. */
-export function scriptsOf(
-  rule: Varying<Conditions>,
-  request: Varying<ProxyRequest>,
-  maxRules = 5,
-): fc.Arbitrary<Script<Rule[], Step>> {
-  type Fields = Record<string, fc.Arbitrary<unknown>>;
-  const some = fc.record(rule as Fields, { requiredKeys: [], noNullPrototype: true });
+/** Each rule has a few of the varying fields, and each request all of them. */
+function varying(rule: Varying, request: Varying, maxLength = 5): fc.Arbitrary<Routing> {
   const rules = fc
-    .tuple(some, fc.subarray(Object.keys(rule)), fc.boolean())
-    .map(([drawn, few, isFull]) =>
-      isFull
-        ? drawn
-        : Object.fromEntries(Object.entries(drawn).filter(([key]) => few.includes(key))),
-    );
-  const requests = fc.record(request as Fields, { noNullPrototype: true });
-  return fc.record({
-    setup: fc.array(rules, { minLength: 1, maxLength: maxRules, size: "max" }).map(numbered),
-    steps: fc.array(
-      requests.map((it) => call("route", it)),
-      { minLength: 1, maxLength: 6 },
-    ),
+    .tuple(fc.record(rule), fc.subarray(Object.keys(rule)))
+    .map(([all, few]): Conditions => Object.fromEntries(few.map((name) => [name, all[name]])))
+    .filter(({ match, stripPrefix }) => !(match === "exact" && stripPrefix));
+  const requests = fc.array(fc.record(request, { noNullPrototype: true }), {
+    minLength: 1,
+    maxLength: 6,
   });
+  return fc
+    .tuple(fc.array(rules, { minLength: 1, maxLength, size: "max" }), requests)
+    .map(([setup, sent]) => story(setup, ...sent));
 }
 
-export const ruleHosts = fc.constantFrom(
-  "a.shop.io",
-  "*.shop.io",
-  "*.IO",
-  "Shop.io",
-  "*.a.shop.io",
-  "[::1]",
-  "io",
-);
-export const hosts = fc
-  .tuple(
-    fc.constantFrom(
-      "a.shop.io",
-      "shop.io",
-      "A.SHOP.io",
-      "b.a.shop.io",
-      "myshop.io",
-      "io",
-      "constructor",
-      "[::1]",
-    ),
-    fc.constantFrom("", ":8080", ".", ".:443"),
-  )
-  .map((parts) => parts.join(""));
+/** One of the words. "-" stands for the empty text. */
+function any(words: string): fc.Arbitrary<string> {
+  return fc.constantFrom(...words.split(" ").map((word) => (word === "-" ? "" : word)));
+}
 
-export const rulePaths = fc.constantFrom("/a", "/a/", "/", "/a/b", "/a/b/", "/ab", "/b");
-export const matches = fc.constantFrom<"prefix" | "exact">("prefix", "exact");
-
-export function targets(segments: string[], queries = [""]): fc.Arbitrary<string> {
+function targets(segments: string, queries = "-"): fc.Arbitrary<string> {
   return fc
-    .tuple(fc.array(fc.constantFrom(...segments), { maxLength: 4 }), fc.constantFrom(...queries))
+    .tuple(fc.array(any(segments), { maxLength: 4 }), any(queries))
     .map(([path, query]) => `/${path.join("/")}${query}`);
 }
 
-export const methods = fc.constantFrom("GET", "GET", "POST", "get");
-export const ruleHeaders = fc.constantFrom<Record<string, string>>(
-  { "X-A": "v" },
-  { "x-a": "v", TE: "w" },
-  {},
-  { "x-a": "" },
-);
-export const ruleQueries = fc.constantFrom<Record<string, string>>(
-  { q: "1" },
-  { q: "1", r: "" },
-  {},
-);
-export const conditionHeaders = fc.shuffledSubarray<Header>([
-  ["x-A", "v"],
-  ["X-A", "V"],
-  ["te", "w"],
-  ["x-a", ""],
-  ["x-b", "v"],
-]);
+/** A list of headers, each written as "Name:value". */
+function headers(...lines: string[]): fc.Arbitrary<string[][]> {
+  return fc.array(fc.constantFrom(...lines).map((line) => line.split(":")));
+}
 
-const plainHeaders = fc.tuple(
-  fc.constantFrom("Accept", "X-Secret", "x-secret", "Cookie", "Tea", "constructor"),
-  fc.constantFrom("1", "Accept"),
+const host = any("a.shop.io *.shop.io *.IO Shop.io *.a.shop.io [::1] io");
+const sentHost = fc
+  .tuple(any("a.shop.io shop.io A.SHOP.io b.a.shop.io myshop.io io [::1]"), any("- :8080 . .:443"))
+  .map((parts) => parts.join(""));
+const path = any("/a /a/ / /a/b /a/b/ /ab /b");
+const match = any("prefix exact");
+const stripPrefix = fc.constantFrom(true, true, false);
+const conditions = {
+  method: any("GET GET POST get"),
+  headers: fc.constantFrom({ "X-A": "v" }, { "x-a": "v", TE: "w" }, {}, { "x-a": "" }),
+  query: fc.constantFrom({ q: "1" }, { q: "1", r: "" }, {}),
+};
+const request = {
+  method: conditions.method,
+  target: targets("a b a b ..", "?q=1&r - ?q=1 ?r=&q=2"),
+  headers: headers("x-A:v", "X-A:V", "te:w", "x-a:", "x-b:v"),
+};
+
+export const paths = varying({ path, match }, { target: targets("a b ab A -", "- ?/b") });
+export const hosts = varying({ host }, { host: sentHost });
+export const conditional = varying(conditions, request, 8);
+export const mixed = fc.oneof(
+  varying({ ...conditions, host, path, match, stripPrefix }, { ...request, host: sentHost }, 12),
+  conditional,
 );
-export const hopHeaders: fc.Arbitrary<Header[]> = fc.array(
-  fc.oneof(
-    plainHeaders,
-    fc.tuple(
-      fc.constantFrom(...HOP_BY_HOP.flatMap((name) => [name, name.toUpperCase()])),
-      fc.constant("1"),
-    ),
-    fc.tuple(
-      fc.constantFrom("Connection", "connection"),
-      fc.constantFrom("", "close, X-SECRET", "cookie ,\taccept", "te,Tea"),
-    ),
+export const dotted = varying(
+  { path },
+  { target: targets("a b .. . - %2e %2E%2e .%2E ... a%2e ..%2Fa %252e %61") },
+);
+export const stripped = varying(
+  { path, stripPrefix },
+  { target: targets("a a b - .", "- ? ?q=%2e+/../?") },
+);
+
+const hops = HOP_BY_HOP.flatMap((name) => [`${name}:1`, `${name.toUpperCase()}:1`]);
+const named = ["Accept:1", "X-Secret:Accept", "x-secret:", "Cookie:1", "Tea:1"];
+const lists = ["Connection:", "Connection:close, X-SECRET", "connection:cookie ,\taccept,te,Tea"];
+export const hopping = varying(
+  {},
+  { headers: fc.oneof(headers(...hops, ...named), headers(...lists, ...named)) },
+  1,
+);
+
+const forwarded = headers(
+  "X-Forwarded-For:198.51.100.7",
+  "x-forwarded-for:203.0.113.1,203.0.113.2",
+  "X-FORWARDED-HOST:other.example",
+  "X-Forwarded-Proto:ftp",
+  "X-Forwarded-Port:1",
+  "Connection:X-Forwarded-For, X-Forwarded-Host",
+);
+export const chains = varying(
+  {},
+  { headers: forwarded, host: sentHost, scheme: any("http https") },
+  1,
+);
+
+const inherited = any("constructor __proto__");
+export const oddNames = inherited.map((name) =>
+  story(
+    [{}, { query: { [name]: "1" } }, { headers: { [name]: "1" } }],
+    { host: name, target: `/${name}` },
+    { target: `/?${name}=1` },
+    { headers: [[name, "1"]] },
   ),
 );
-export const forwardingHeaders: fc.Arbitrary<Header[]> = fc.array(
-  fc.constantFrom<Header>(
-    ["X-Forwarded-For", "198.51.100.7"],
-    ["x-forwarded-for", "203.0.113.1,203.0.113.2"],
-    ["X-FORWARDED-HOST", "other.example"],
-    ["X-Forwarded-Proto", "ftp"],
-    ["X-Forwarded-Port", "1"],
-    ["Connection", "X-Forwarded-For, X-Forwarded-Host"],
-  ),
-  { maxLength: 5 },
+
+const NEAR_A = ["/a", "/a?q", "/a/", "/a/b", "/ab"].map((target) => ({ target }));
+export const nearMisses = ["/a", "/a/"].map((it) =>
+  fc.constant(story([{ path: it, stripPrefix: true }], ...NEAR_A)),
 );
+
+const many = Array.from({ length: 300 }, (_, i) => [{ host: `h${i}` }, { path: `/p${i}` }]).flat();
+/** Ties that chance rarely draws, in both orders; a fallback; a repeated header; many rules. */
+export const rankings = [
+  [
+    { path: "/a", method: "GET" },
+    { path: "/a", match: "exact" as const },
+  ],
+  [{ path: "/a" }, { path: "/a/" }],
+  [{ path: "/a" }, { host: "*.io" }],
+]
+  .flatMap((rules) => [rules, rules.toReversed()].map((it) => story(it, { target: "/a" })))
+  .concat(story([{ host: "a.shop.io", path: "/b" }, { host: "*.io" }], {}))
+  .concat(story([{ headers: { a: "2" } }], { headers: ["1", "2", "3"].map((it) => ["A", it]) }))
+  .concat(story(many, { host: "h0" }, { host: "h299" }, { target: "/p0" }, { target: "/p299" }))
+  .map((it) => fc.constant(it));

@@ -6,23 +6,13 @@ import type {
   Rule,
 } from "../../../katas/networking/reverse-proxy/stub.ts";
 
-export const HOP_BY_HOP =
-  "Connection Keep-Alive Proxy-Connection Proxy-Authenticate Proxy-Authorization TE Trailer Transfer-Encoding Upgrade".split(
-    " ",
-  );
+export const HOP_BY_HOP = `Connection Keep-Alive Proxy-Connection Proxy-Authenticate
+  Proxy-Authorization TE Trailer Transfer-Encoding Upgrade`.split(/\s+/);
 
-/** Filled from the end, so that the first of a repeated name stays. */
-function parametersOf(query: string): Map<string, string> {
-  const parts = query
-    .slice(1)
-    .split("&")
-    .filter((part) => part !== "");
-  return new Map(
-    parts.toReversed().map((part) => {
-      const [, name = "", value = ""] = /^([^=]*)=?(.*)$/.exec(part.replaceAll("+", " "))!;
-      return [decoded(name), decoded(value)];
-    }),
-  );
+function parameter(query: string, name: string): string | undefined {
+  const parts = query.slice(1).replaceAll("+", " ").split("&");
+  const pairs = parts.map((part) => /^([^=]*)=?(.*)$/.exec(part)!.slice(1).map(decoded));
+  return pairs.find((pair) => pair[0] === name)?.[1];
 }
 
 function decoded(text: string): string {
@@ -37,7 +27,6 @@ export function naiveRoute(rules: readonly Rule[], request: ProxyRequest): Forwa
   const [, rawPath = "", query = ""] = /^([^?]*)(.*)$/.exec(request.target)!;
   const path = removeDotSegments(rawPath);
   const host = /^(.*?)\.?(:\d+)?$/.exec(request.host.toLowerCase())![1]!;
-  const parameters = parametersOf(query);
   const [rule] = rules
     .filter(
       (it) =>
@@ -51,27 +40,23 @@ export function naiveRoute(rules: readonly Rule[], request: ProxyRequest): Forwa
         Object.entries(it.headers ?? {}).every(([name, value]) =>
           request.headers.some((sent) => same(sent[0], name) && sent[1] === value),
         ) &&
-        Object.entries(it.query ?? {}).every(([name, value]) => parameters.get(name) === value),
+        Object.entries(it.query ?? {}).every(([name, value]) => parameter(query, name) === value),
     )
-    .sort(
-      (a, b) =>
-        rankOf(b)
-          .map((n, i) => n - rankOf(a)[i]!)
-          .find((n) => n !== 0) ?? 0,
-    );
+    .sort((a, b) => rankOf(b) - rankOf(a));
   if (rule === undefined) return undefined;
   const target = (path.slice(rule.stripPrefix ? prefixOf(rule).length : 0) || "/") + query;
   return { ruleId: rule.id, upstream: rule.upstream, target, headers: headersOf(request) };
 }
 
-function rankOf(rule: Rule): number[] {
+/** The criteria of rule 6 as the digits of a number in base 100. */
+function rankOf(rule: Rule): number {
   return [
-    rule.host === undefined ? 0 : rule.host[0] === "*" ? rule.host.length : 1e6,
-    rule.match === "exact" ? 1e6 : prefixOf(rule).length,
+    rule.host === undefined ? 0 : rule.host[0] === "*" ? rule.host.length : 99,
+    rule.match === "exact" ? 99 : prefixOf(rule).length,
     rule.method === undefined ? 0 : 1,
     Object.keys(rule.headers ?? {}).length,
     Object.keys(rule.query ?? {}).length,
-  ];
+  ].reduce((rank, digit) => 100 * rank + digit);
 }
 
 function prefixOf({ path = "/" }: Rule): string {

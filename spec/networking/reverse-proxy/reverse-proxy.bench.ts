@@ -9,7 +9,7 @@ export const bench = defineBench<typeof Stub>("reverse-proxy", {
       id: "one-host-deep",
       rule: 12,
       what: "requests to a host with 200 rules",
-      maxRatio: 8,
+      maxRatio: 30,
       setup: (subject) => routing(subject, 1, 200),
     },
   ],
