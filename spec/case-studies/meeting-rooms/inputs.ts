@@ -1,109 +1,83 @@
-/** Generators of scripts for `meeting-rooms`. Meetings are short and crowded, so most of them touch or overlap. */
-import fc from "fast-check";
-import { call, names, type Script } from "kata/harness";
-import type { Method, Setup, Step } from "./player.ts";
+/** Scripts of calls for `meeting-rooms`. Meetings are short and crowded, so most of them touch or overlap. */
+import { arg, call, scripts } from "kata/harness";
+import type { Room } from "../../../katas/case-studies/meeting-rooms/stub.ts";
+import type { Setup } from "./player.ts";
 
-type Scripts = fc.Arbitrary<Script<Setup, Step>>;
+const times = <Item>(length: number, make: (i: number) => Item): Item[] =>
+  Array.from({ length }, (_, i) => make(i));
+/** The IDs descend, so that sorting by ID shows. */
+const roomsOf = (...sizes: number[]): Room[] =>
+  sizes.map((seats, i) => ({ id: "zyxwv"[i]!, seats }));
 
-interface Mix {
-  /** Repeats those that should be frequent. */
-  readonly methods: Method[];
-  readonly seats: number[][];
-  /** Meetings start within this many minutes. */
-  readonly span: number;
-  /** Also used as room IDs, unless they are left out. */
-  readonly people?: fc.Arbitrary<string[]>;
-  /** Every meeting has its own attendees, so that only rooms collide. */
-  readonly hasStrangers?: true;
-}
+// As the key, it lets the sweep fill a calendar in ascending and in descending order.
+const start = arg.key(times(14, Number), [95, 99, 1e9 - 8]);
+const minutes = [1, 2, 3, 4, 8, 2];
+const groups = [["ana"], ["ben"], ["cy", "ana"], ["di"], ["ben", "cy"], ["di", "ben", "ana"]];
 
-const moves = fc.record({
-  method: fc.nat(999),
-  start: fc.nat(59),
-  length: fc.nat(59),
-  who: fc.nat(59),
-});
-const LENGTHS = [1, 2, 2, 3, 4, 8];
-
-function scripts({ methods, seats, span, people, hasStrangers }: Mix): Scripts {
-  const drawnMoves = fc.array(moves, { maxLength: 30, size: "max" });
-  const staff = people ?? fc.constant(["ana", "ben", "cy", "di"]);
-  const origins = fc.constantFrom(0, 0, 95, 1e9 - span - 7);
-  return fc
-    .tuple(fc.constantFrom(...seats), staff, origins, drawnMoves)
-    .map(([sizes, everyone, origin, drawn]) => {
-      const setup = sizes.map((size, i) => ({
-        id: people ? everyone[i]! : "zyxwv"[i]!,
-        seats: size,
-      }));
-      let tried = 0;
-      const steps = drawn.map(({ method: pick, start, length, who }): Step => {
-        const method = methods[pick % methods.length]!;
-        const [from, minutes] = [origin + (start % span), LENGTHS[length % LENGTHS.length]!];
-        const group = Array.from({ length: [1, 2, 1, 3, 2][who % 5]! }, (_, i) =>
-          hasStrangers ? `p${tried}-${i}` : everyone[(who + 3 * i) % everyone.length]!,
-        );
-        if (method === "agenda") return call(method, group[0]);
-        if (method === "cancel")
-          return call(method, `#${1 + (start % Math.ceil((tried + 1) / 2))}`);
-        if (method === "nextSlot") return call(method, minutes, group, origin + (start % 4));
-        tried += 1;
-        return call(method, from, from + minutes, group);
-      });
-      const agendas = methods.includes("agenda")
-        ? everyone.map((person) => call("agenda", person))
-        : [];
-      return { setup, steps: [...steps, ...agendas] };
-    });
-}
-
-const BOOK: Method[] = ["book", "book", "book", "book"];
-
-export const crowdedScripts = scripts({
-  methods: [...BOOK, "cancel", "agenda"],
-  seats: [[3], [3, 3], [3, 3, 3]],
-  span: 12,
-});
-export const touchingScripts = scripts({ methods: BOOK, seats: [[3], [3, 4, 5, 6]], span: 20 });
-export const choiceScripts = scripts({
-  methods: [...BOOK, "cancel"],
-  seats: [
-    [3, 3],
-    [10, 2, 2],
-    [2, 3, 2, 3, 1],
-    [3, 3, 3],
-  ],
-  span: 20,
-  hasStrangers: true,
-});
-export const searchScripts = scripts({
-  methods: [...BOOK, "nextSlot", "nextSlot"],
-  seats: [[3], [2, 2], [3, 1, 3], [1, 2]],
-  span: 15,
-});
-export const mixedScripts = scripts({
-  methods: [...BOOK, "cancel", "cancel", "agenda", "nextSlot"],
-  seats: [[3, 2], [], [2], [2, 3, 2]],
-  span: 20,
-  people: names(4, 4),
-});
-
-/** 300 bookings, rooms and attendees, then the ends of every range. Built on demand. */
-export const largeOffice: Scripts = fc.constant(300).map((size) => {
-  const each = <Item>(make: (i: number) => Item): Item[] =>
-    Array.from({ length: size }, (_, i) => make(i));
-  const crowd = each((i) => `person-${i}`);
-  const setup = [{ id: "arena", seats: 10_000 }, ...each((i) => ({ id: `room-${i}`, seats: 1 }))];
-  const steps = [
-    ...each((i) => call("book", ((i * 7) % size) * 2, ((i * 7) % size) * 2 + 1, ["ana", crowd[i]])),
+const crowd = times(300, (i) => `person-${i}`);
+/** 300 rooms and attendees, and the ends of every range. */
+const largeOffice = {
+  setup: {
+    rooms: [{ id: "arena", seats: 10_000 }, ...times(300, (i) => ({ id: `room-${i}`, seats: 1 }))],
+  },
+  steps: [
+    ...crowd.map((person, i) => call("bookFor", ((i * 7) % 300) * 2, 1, ["ana", person])),
     call("nextSlot", 2, crowd, 0),
     call("cancel", "#2"),
     call("nextSlot", 3, ["ana"], 0),
     call("agenda", "ana"),
-    call("book", 1_000, 1e9, crowd),
-    call("book", 0, 1e9, ["ben"]),
-    call("book", 1e9 - 1, 1e9, [crowd[0]]),
+    call("bookFor", 1_000, 1e9 - 1_000, crowd),
+    call("bookFor", 0, 1e9, ["ben"]),
+    call("bookFor", 1e9 - 1, 1, [crowd[0]]),
     call("nextSlot", 1e9, ["ben"], 1e9),
-  ];
-  return { setup, steps };
+  ],
+};
+
+export const mixed = scripts<Setup>({
+  setup: { rooms: arg.oneOf([roomsOf(3, 2), roomsOf(2), roomsOf(2, 3, 2)], [[]]) },
+  writes: { bookFor: [8, start, minutes, groups], cancel: [3, times(6, (i) => `#${i + 1}`)] },
+  reads: { agenda: [2, ["ana", "ben", "cy", "di"]], nextSlot: [2, minutes, groups, start] },
+  historySteps: 400,
+  stories: [largeOffice],
+});
+
+export const crowded = mixed
+  .only("bookFor", "cancel", "agenda")
+  .with({ setup: { rooms: [roomsOf(3), roomsOf(3, 4, 5)] } });
+
+export const touching = crowded.only("bookFor");
+
+const strangers = times(20, (i) => times(1 + (i % 2), (j) => `p${i + 20 * j}`));
+/** Attendees seldom collide, so the rooms decide. */
+export const choices = mixed.only("bookFor", "cancel").with({
+  setup: { rooms: [roomsOf(3, 3), roomsOf(10, 2, 2), roomsOf(2, 3, 2, 3, 1), roomsOf(3, 3, 3)] },
+  writes: { bookFor: [12, start, minutes, strangers] },
+  stories: [
+    {
+      // After the cancellation, "y" was last used at 1, not at 3.
+      setup: { rooms: roomsOf(2, 2) },
+      steps: [
+        call("bookFor", 0, 2, ["ana"]),
+        call("bookFor", 0, 1, ["ben"]),
+        call("bookFor", 1, 2, ["ben"]),
+        call("cancel", "#3"),
+        call("bookFor", 5, 1, ["cy"]),
+      ],
+    },
+  ],
+});
+
+export const searches = mixed.only("bookFor", "nextSlot").with({
+  setup: { rooms: [roomsOf(3), roomsOf(2, 2), roomsOf(3, 1, 3), roomsOf(1, 2)] },
+  reads: { nextSlot: [5, minutes, groups, [0, 1, 2, 3]] },
+});
+
+const ODD_NAMES = ["__proto__", "constructor", "a:b", "a", "A", "\ud800"];
+export const oddNames = mixed.with({
+  setup: { rooms: [ODD_NAMES.slice(0, 4).map((id) => ({ id, seats: 2 }))] },
+  writes: {
+    bookFor: [8, start, minutes, [...ODD_NAMES.map((name) => [name]), ["a", "b"]]],
+    cancel: [2, ["#1", "#2", "constructor", ""]],
+  },
+  reads: { agenda: [2, ODD_NAMES] },
 });

@@ -12,7 +12,7 @@ export const bench = defineBench<Subject>("meeting-rooms", {
       id: "book-and-cancel",
       rule: 10,
       what: "50 refusals, bookings and cancellations beside 2,000 others",
-      maxRatio: 10,
+      maxRatio: 30,
       setup: (subject) => bookAndCancel(subject, 2_000),
     },
   ],

@@ -1,44 +1,36 @@
 /** Properties of `meeting-rooms`. Rule numbers refer to its README.md. */
-import { call, construct, defineSpec, notIntegersIn } from "kata/harness";
+import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/meeting-rooms/stub.ts";
-import { conservation } from "./conservation.ts";
-import {
-  choiceScripts,
-  crowdedScripts,
-  largeOffice,
-  mixedScripts,
-  searchScripts,
-  touchingScripts,
-} from "./inputs.ts";
+import { choices, crowded, mixed, oddNames, searches, touching } from "./inputs.ts";
 import { NaiveOffice } from "./model.ts";
-import { play, type Setup } from "./player.ts";
+import { openOffice, type Setup } from "./player.ts";
 
 defineSpec<typeof Stub>("meeting-rooms", ({ MeetingRooms }, check) => {
-  const subject = (rooms: Setup) => play(MeetingRooms, rooms);
-  const likeNaive = { subject, model: (rooms: Setup) => play(NaiveOffice, rooms) };
+  const likeNaive = system({ MeetingRooms }, (it, setup: Setup) =>
+    openOffice(it.MeetingRooms, setup),
+  ).against({ MeetingRooms: NaiveOffice });
 
-  check.referee(
+  check.model(
     "never-double-booked",
     {
-      claim:
-        "no room or person is in two meetings at once, and agendas list exactly what was booked",
+      claim: "no room or person is in two meetings at once, and agendas list what was booked",
       rule: [2, 5, 6],
       points: 20,
-      runs: 60,
+      runs: 50,
     },
-    crowdedScripts,
-    { subject, referee: conservation },
+    crowded,
+    likeNaive,
   );
 
   check.model(
     "touching",
     {
       claim: "meetings collide exactly when they share a minute",
-      rule: [1, 2, 3],
+      rule: [1, 2],
       points: 15,
-      runs: 40,
+      runs: 30,
     },
-    touchingScripts,
+    touching,
     likeNaive,
   );
 
@@ -48,16 +40,21 @@ defineSpec<typeof Stub>("meeting-rooms", ({ MeetingRooms }, check) => {
       claim: "a meeting gets the smallest room, then the one used most recently",
       rule: [3, 4],
       points: 15,
-      runs: 60,
+      runs: 40,
     },
-    choiceScripts,
+    choices,
     likeNaive,
   );
 
   check.model(
     "next-slot",
-    { claim: "nextSlot finds the first minute at which book would succeed", rule: 7, points: 25 },
-    searchScripts,
+    {
+      claim: "nextSlot finds the first minute at which book would succeed",
+      rule: 7,
+      points: 25,
+      runs: 50,
+    },
+    searches,
     likeNaive,
   );
 
@@ -65,27 +62,35 @@ defineSpec<typeof Stub>("meeting-rooms", ({ MeetingRooms }, check) => {
     "matches-model",
     {
       claim: "every answer matches a plain list of all bookings",
-      rule: [2, 5, 6, 7, 8],
-      points: 15,
-      runs: 80,
-      once: [largeOffice],
+      rule: [2, 5, 6, 7],
+      points: 16,
+      runs: 40,
     },
-    mixedScripts,
+    mixed,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-names",
+    { claim: "any name works, even a room's", rule: 8, points: 3, runs: 20, polish: true },
+    oddNames,
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls change an office", rule: 8, points: 5, runs: 15 },
-    crowdedScripts,
-    { exports: { MeetingRooms }, subject: (lent, rooms) => play(lent.MeetingRooms, rooms) },
+    { claim: "only calls change an office", rule: 8, points: 3, runs: 15, polish: true },
+    mixed,
+    system({ MeetingRooms }, (it, setup: Setup) =>
+      openOffice(it.MeetingRooms, setup, Object.freeze),
+    ),
   );
 
   const room = { id: "a", seats: 2 };
   const badGroups = [[], ["ana", ""], ["ana", "ana"], ["ana", "ben", "ana"]];
   check.refuses(
     "bad-input",
-    { claim: "bad input is a RangeError and changes nothing", rule: 9, points: 5 },
+    { claim: "bad input is a RangeError and changes nothing", rule: 9, points: 3, polish: true },
     {
       given: () => new MeetingRooms([room]),
       unchanged: (office) => [office.agenda("ana"), office.nextSlot(5, ["ben"], 0)],

@@ -1,4 +1,4 @@
-/** The naive office that `meeting-rooms` is compared with: one list of bookings, searched minute by minute. */
+/** The naive office that `meeting-rooms` is compared with: one list of bookings. */
 import type * as Stub from "../../../katas/case-studies/meeting-rooms/stub.ts";
 
 export class NaiveOffice implements Stub.MeetingRooms {
@@ -30,15 +30,17 @@ export class NaiveOffice implements Stub.MeetingRooms {
   }
 
   nextSlot(minutes: number, people: readonly string[], notBefore: number): Stub.Slot | null {
-    if (this.#rooms.every(({ seats }) => seats < people.length)) return null;
-    for (let from = notBefore; ; from += 1) {
+    // Nothing becomes free except when a meeting ends.
+    const ends = this.#bookings.map(({ to }) => to).filter((to) => to > notBefore);
+    for (const from of [notBefore, ...ends.sort((a, b) => a - b)]) {
       const room = this.#choose(from, from + minutes, people);
       if (room !== undefined) return { room, from, to: from + minutes };
     }
+    return null;
   }
 
   #choose(from: number, to: number, people: readonly string[]): string | undefined {
-    const clashes = this.#bookings.filter((it) => overlap(it, { from, to }));
+    const clashes = this.#bookings.filter((it) => it.from < to && from < it.to);
     if (clashes.some((it) => it.people.some((person) => people.includes(person)))) return undefined;
     const lastEnd = ({ id }: Stub.Room): number =>
       Math.max(
@@ -49,10 +51,4 @@ export class NaiveOffice implements Stub.MeetingRooms {
       .filter(({ id, seats }) => seats >= people.length && !clashes.some(({ room }) => room === id))
       .sort((a, b) => a.seats - b.seats || lastEnd(b) - lastEnd(a))[0]?.id;
   }
-}
-
-type Span = Pick<Stub.Slot, "from" | "to">;
-
-export function overlap(a: Span, b: Span): boolean {
-  return Math.max(a.from, b.from) < Math.min(a.to, b.to);
 }

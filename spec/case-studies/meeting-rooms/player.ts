@@ -1,46 +1,46 @@
-/** Plays a script of `meeting-rooms`. Bookings are named "#1", "#2", … in the order in which they were made. */
-import { type Call, equal, holds, type Player, stringify } from "kata/harness";
+/** Opens an office for scripts, which name bookings "#1", "#2", … in the order in which they were made. */
+import { holds, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/meeting-rooms/stub.ts";
 
-export type Method = keyof Stub.MeetingRooms;
-export type Step = Call<Method>;
-export type Setup = readonly Stub.Room[];
+export interface Setup {
+  readonly rooms: readonly Stub.Room[];
+}
 
-export function play(Office: new (rooms: Setup) => Stub.MeetingRooms, rooms: Setup): Player<Step> {
-  const lent = rooms.map((room) => ({ ...room }));
-  const office = new Office(lent);
-  const ids: string[] = [];
-  const named = ({ id, room, from, to, people }: Stub.Booking): Stub.Booking => ({
-    id: `#${ids.indexOf(id) + 1}`,
+/** @param lend prepares each array and object before the office gets it */
+export function openOffice(
+  Office: typeof Stub.MeetingRooms,
+  { rooms }: Setup,
+  lend: <Data>(data: Data) => Data = (data) => data,
+): object {
+  const office = new Office(lend(rooms.map((room) => lend({ ...room }))));
+  const [names, ids] = [new Map<string, string>(), new Map<string, string>()];
+  const shown = ({ id, room, from, to, people }: Stub.Booking): Stub.Booking => ({
+    id: names.get(id) ?? id,
     room,
     from,
     to,
     people: [...people],
   });
-
-  return ({ method, args }) => {
-    equal(lent, rooms, "the caller's list of rooms");
-    if (method === "agenda") return office.agenda(args[0] as string).map(named);
-    if (method === "cancel")
-      return office.cancel(ids[Number(String(args[0]).slice(1)) - 1] ?? "no such booking");
-    const given = args.find(Array.isArray) as string[];
-    const people = [...given];
-    const [first, second] = args.filter((it) => it !== given) as [number, number];
-    const slot =
-      method === "book"
-        ? office.book(first, second, people)
-        : office.nextSlot(first, people, second);
-    equal(people, given, "the caller's list of people");
-    if (!slot) return slot;
-    if (method === "nextSlot") return { room: slot.room, from: slot.from, to: slot.to };
-    const { id } = slot as Stub.Booking;
-    holds(
-      typeof id === "string" && !ids.includes(id),
-      "the booking's ID",
-      "a new string",
-      stringify(id),
-    );
-    ids.push(id);
-    return named(slot as Stub.Booking);
+  return {
+    bookFor(from: number, minutes: number, people: string[]): unknown {
+      const booking = office.book(from, from + minutes, lend([...people]));
+      if (!booking) return booking;
+      const { id } = booking;
+      holds(
+        typeof id === "string" && !names.has(id),
+        "the booking's ID",
+        "a new string",
+        stringify(id),
+      );
+      names.set(id, `#${names.size + 1}`);
+      ids.set(`#${names.size}`, id);
+      return shown(booking);
+    },
+    cancel: (name: string) => office.cancel(ids.get(name) ?? name.replace("#", "no booking ")),
+    agenda: (person: string) => office.agenda(person).map(shown),
+    nextSlot(minutes: number, people: string[], notBefore: number): unknown {
+      const slot = office.nextSlot(minutes, lend([...people]), notBefore);
+      return slot && { room: slot.room, from: slot.from, to: slot.to };
+    },
   };
 }
