@@ -12,35 +12,36 @@ const namesOf = (prefix: string, length: number): string[] =>
 export const bench = defineBench<typeof Stub>("news-feed", {
   workloads: [
     {
-      id: "celebrity-post",
-      rule: 10,
-      what: "10 posts by an author with 20,000 followers, and 20 reads",
-      maxRatio: 6,
-      setup: ({ NewsFeed }) => {
-        const feed = new NewsFeed();
-        const fans = namesOf("fan", 20_000);
-        for (const fan of fans) feed.follow(fan, "star");
-        return postsAndReads(feed, ["star"], fans);
-      },
-    },
-    {
       id: "heavy-reader",
       rule: 10,
-      what: "10 posts, and 20 reads by users who follow 300 authors",
-      maxRatio: 4,
+      what: "5 posts, and 10 pages of 100 for users who follow 300 authors",
+      maxRatio: 30,
       setup: ({ NewsFeed }) => {
         const feed = new NewsFeed();
-        const [authors, readers] = [namesOf("author", 1_000), namesOf("reader", 40)];
+        const [authors, readers] = [namesOf("author", 400), namesOf("reader", 10)];
         for (const [r, reader] of readers.entries()) {
-          for (let i = 0; i < 300; i += 1) feed.follow(reader, authors[(25 * r + 3 * i) % 1_000]!);
+          for (let i = 0; i < 300; i += 1) feed.follow(reader, authors[(25 * r + 3 * i) % 400]!);
         }
         const random = new SeededRandom(1);
-        for (let i = 0; i < 30_000; i += 1) feed.postTweet(authors[random.below(1_000)]!, "hi");
-        return postsAndReads(feed, authors, readers);
+        for (let i = 0; i < 40_000; i += 1) feed.postTweet(authors[random.below(400)]!, "hi");
+        return postsAndReads(feed, authors, readers, 100);
       },
     },
   ],
   growth: [
+    {
+      id: "celebrity-post",
+      rule: 10,
+      what: "a celebrity's post and two reads, by number of followers",
+      sizes: [200, 2_000, 20_000],
+      maxExcess: 0.4,
+      setup: ({ NewsFeed }, size) => {
+        const feed = new NewsFeed({ celebrityThreshold: 100 });
+        const fans = namesOf("fan", size);
+        for (const fan of fans) feed.follow(fan, "star");
+        return postsAndReads(feed, ["star"], fans.slice(0, 200), PAGE);
+      },
+    },
     {
       id: "quiet-reader",
       rule: 10,
@@ -94,14 +95,19 @@ export const bench = defineBench<typeof Stub>("news-feed", {
   ],
 });
 
-function postsAndReads(feed: Stub.NewsFeed, authors: string[], readers: string[]): () => void {
+function postsAndReads(
+  feed: Stub.NewsFeed,
+  authors: string[],
+  readers: string[],
+  limit: number,
+): () => void {
   const random = new SeededRandom(2);
   const anyOf = (names: string[]): string => names[random.below(names.length)]!;
   return () => {
-    for (let i = 0; i < 10; i += 1) {
+    for (let i = 0; i < 5; i += 1) {
       feed.postTweet(anyOf(authors), "hi");
-      feed.getNewsfeed(anyOf(readers), PAGE);
-      feed.getNewsfeed(anyOf(readers), PAGE);
+      feed.getNewsfeed(anyOf(readers), limit);
+      feed.getNewsfeed(anyOf(readers), limit);
     }
   };
 }

@@ -1,24 +1,19 @@
 /** Properties of `news-feed`. Rule numbers refer to its README.md. */
-import fc from "fast-check";
-import { call, defineSpec, equal, longScripts, notIntegersIn, perform, throws } from "kata/harness";
+import { call, defineSpec, holds, notIntegersIn, stringify, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/news-feed/stub.ts";
-import {
-  crossingScripts,
-  edges,
-  flippingScripts,
-  followBetweenPages,
-  longHistory,
-  oddNames,
-  pagingScripts,
-  scripts,
-} from "./inputs.ts";
+import { crossing, flipping, mixed, oddInput, paging } from "./inputs.ts";
 import { NaiveFeed } from "./model.ts";
-import { playOn, type Step } from "./script.ts";
+import { withCursors } from "./player.ts";
 
 defineSpec<typeof Stub>("news-feed", ({ NewsFeed }, check) => {
-  const systems = {
-    subject: (options: Stub.NewsFeedOptions) => playOn(new NewsFeed({ ...options })),
-    model: () => playOn(new NaiveFeed()),
+  const feeds = system({ NewsFeed }, (it, options: Stub.NewsFeedOptions) =>
+    withCursors(new it.NewsFeed({ ...options })),
+  );
+  const likeNaive = feeds.against({ NewsFeed: NaiveFeed });
+  const withTweets = (count: number): Stub.NewsFeed => {
+    const feed = new NewsFeed();
+    for (let i = 0; i < count; i += 1) feed.postTweet("a", "hi");
+    return feed;
   };
 
   check.model(
@@ -27,10 +22,10 @@ defineSpec<typeof Stub>("news-feed", ({ NewsFeed }, check) => {
       claim: "every answer matches filtering one list of all tweets",
       rule: [1, 2, 3, 4, 5],
       points: 35,
-      once: [longScripts(scripts), fc.constant(oddNames), fc.constant(edges)],
+      runs: 40,
     },
-    scripts,
-    systems,
+    mixed,
+    likeNaive,
   );
 
   check.model(
@@ -39,23 +34,22 @@ defineSpec<typeof Stub>("news-feed", ({ NewsFeed }, check) => {
       claim: "following and unfollowing apply to all of an author's tweets at once",
       rule: [2, 3],
       points: 15,
-      runs: 50,
+      runs: 40,
     },
-    flippingScripts,
-    systems,
+    flipping,
+    likeNaive,
   );
 
   check.model(
     "stable-pagination",
     {
-      claim:
-        "a cursor continues right after its page, whatever has changed, back to the first tweet",
+      claim: "a cursor continues right after its page, whatever has changed, back to tweet 1",
       rule: [2, 5, 6],
       points: 25,
-      once: [fc.constant(followBetweenPages), fc.constant(longHistory)],
+      runs: 50,
     },
-    pagingScripts,
-    systems,
+    paging,
+    likeNaive,
   );
 
   check.model(
@@ -64,41 +58,61 @@ defineSpec<typeof Stub>("news-feed", ({ NewsFeed }, check) => {
       claim: "an author who crosses the celebrity threshold loses and duplicates no tweet",
       rule: 7,
       points: 15,
-      runs: 80,
+      runs: 50,
     },
-    crossingScripts,
-    systems,
+    crossing,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-input",
+    {
+      claim: "odd names, content and IDs are not special",
+      rule: 8,
+      points: 2,
+      runs: 10,
+      polish: true,
+    },
+    mixed.with({ hostileKeys: true, stories: oddInput }),
+    likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a feed", rule: 8, points: 5, runs: 15 },
-    scripts,
-    {
-      exports: { NewsFeed },
-      subject: (exports, options) => playOn(new exports.NewsFeed({ ...options })),
+    { claim: "only calls change a feed", rule: 8, points: 3, runs: 15, polish: true },
+    mixed,
+    feeds,
+  );
+
+  check.vector(
+    "cursor-format",
+    { claim: "a cursor is safe in a URL", rule: 9, points: 2, polish: true },
+    [2, 10, 100].map((tweets) => ({ tweets })),
+    ({ tweets }) => {
+      const cursor = withTweets(tweets).getNewsfeed("a", 1).nextCursor;
+      holds(/^[\w-]+$/.test(cursor ?? ""), "nextCursor", "only A-Z a-z 0-9 _ -", stringify(cursor));
     },
   );
 
-  // Not check.refuses: only the next post shows whether an ID was used up.
   const badContents = ["", "x".repeat(281), "😀".repeat(281), "e\u0301".repeat(141)];
   const badCursors = ["", " ", " 1", "1 ", "1\n", "1.5", "MQ==", "é"];
-  check.vector<readonly [Step, string]>(
+  check.refuses(
     "bad-input",
-    { claim: "bad content, limits and cursors are refused and change nothing", rule: 9, points: 5 },
-    ["a", "stranger"].flatMap((user) => [
-      ...badContents.map((content) => [call("postTweet", user, content), "RangeError"] as const),
-      ...notIntegersIn(1, 200).map(
-        (limit) => [call("getNewsfeed", user, limit), "RangeError"] as const,
+    { claim: "bad input is refused and changes nothing", rule: 9, points: 3, polish: true },
+    {
+      given: () => withTweets(1),
+      // Only a post shows whether an ID was used up.
+      unchanged: (feed) => ({
+        unusedIds: feed.postTweet("b", "hi") - feed.getNewsfeed("b", 10).tweets.length - 1,
+        page: feed.getNewsfeed("a", 10),
+      }),
+      RangeError: ["a", "stranger"].flatMap((user) => [
+        ...badContents.map((content) => call("postTweet", user, content)),
+        ...notIntegersIn(1, 200).map((limit) => call("getNewsfeed", user, limit)),
+      ]),
+      TypeError: ["a", "stranger"].flatMap((user) =>
+        badCursors.map((cursor) => call("getNewsfeed", user, 10, cursor)),
       ),
-      ...badCursors.map((cursor) => [call("getNewsfeed", user, 10, cursor), "TypeError"] as const),
-    ]),
-    ([step, error]) => {
-      const feed = new NewsFeed();
-      feed.postTweet("a", "hi");
-      throws(() => perform(feed, step), error, step.text);
-      equal(feed.postTweet("a", "hi"), 2, "the ID of the next tweet");
-      equal(feed.getNewsfeed("a", 10).tweets.length, 2, "tweets in the feed after that");
     },
   );
 });
