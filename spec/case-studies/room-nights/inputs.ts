@@ -1,190 +1,138 @@
-/** Generators of scripts for `room-nights`. They follow the model, to aim at real holds and their deadlines. */
-import fc from "fast-check";
-import { callAt, names, type Script } from "kata/harness";
-import type * as Stub from "../../../katas/case-studies/room-nights/stub.ts";
-import { DAY_MS, NaiveHotel } from "./model.ts";
-import { type Method, play, type Setup, type Step } from "./player.ts";
+/** Scripts of calls for `room-nights`. */
+import { arg, callAt, scripts } from "kata/harness";
+import type { NightRule, RoomType } from "../../../katas/case-studies/room-nights/stub.ts";
+import { DAY_MS, days, FIRST, LATEST, PREVIOUS, type Setup } from "./player.ts";
 
-type Scripts = fc.Arbitrary<Script<Setup, Step>>;
-
-interface Mix {
-  /** Repeats those that should be frequent. "fill" holds all that is available, or one room more. */
-  readonly methods: (Method | "fill")[];
-  /** Rooms and overbooking percentage. */
-  readonly stocks: (readonly [number, number?])[];
-  readonly rules?: Stub.NightRule[];
-  readonly types?: fc.Arbitrary<string[]>;
-  /** How many steps in 20 wait for a deadline, and how many for midnight. */
-  readonly waits: readonly [deadline: number, midnight: number];
-}
-
-const moves = fc.record({
-  method: fc.nat(999),
-  a: fc.nat(59),
-  b: fc.nat(59),
-  c: fc.nat(59),
-  wait: fc.nat(19),
-});
-
-function setups({ stocks, types = fc.constant(["twin"]) }: Mix): fc.Arbitrary<Setup> {
-  const overbookDays = stocks.some((stock) => stock.length > 1)
-    ? [undefined, 0, 1, 2, 3]
-    : [undefined];
-  return fc
-    .tuple(
-      types,
-      fc.nat(stocks.length - 1),
-      fc.constantFrom(10, 1, 600_000, 3 * DAY_MS),
-      fc.constantFrom(...overbookDays),
-    )
-    .map(([typeNames, first, holdMs, days]) => ({
-      types: typeNames.map((name, i) => {
-        const [rooms, overbookPercent] = stocks[(first + i) % stocks.length]!;
-        return { name, rooms, ...(overbookPercent !== undefined && { overbookPercent }) };
-      }),
-      holdMs,
-      ...(days !== undefined && { overbookDays: days }),
-    }));
-}
-
-function scripts(mix: Mix): Scripts {
-  const { methods, rules = [{}], waits } = mix;
-  const drawnMoves = fc.array(moves, { maxLength: 30, size: "max" });
-  return fc
-    .tuple(setups(mix), fc.constantFrom(0, 20_000), drawnMoves)
-    .map(([setup, firstDay, drawn]) => {
-      const model = play(NaiveHotel, setup);
-      const granted: (Stub.Hold & { stay: unknown[] })[] = [];
-      const steps: Step[] = [];
-      let nowMs = firstDay * DAY_MS;
-      let wasGranted = false;
-      for (const { method: pick, a, b, c, wait } of drawn) {
-        const aim = granted.at(-1 - (a % Math.min(3, granted.length)));
-        const midnightMs = (Math.floor(nowMs / DAY_MS) + 1) * DAY_MS;
-        if (wait >= 20 - waits[0]) nowMs = Math.max(nowMs, (aim?.expiresAtMs ?? nowMs) - (c % 2));
-        else if (wait >= 20 - waits[0] - waits[1]) nowMs = midnightMs - (c % 2);
-        else if (wait === 1) nowMs += 1;
-
-        const today = Math.floor(nowMs / DAY_MS);
-        const type = setup.types[c % setup.types.length]!.name;
-        const arrival = Math.max(0, b > 55 ? today - 1 : today + (b % 4));
-        const stay = pick % 5 === 4 && aim ? aim.stay : [type, arrival, arrival + 1 + (a % 4)];
-        const move = methods[Math.floor(pick / 5) % methods.length]!;
-        const isBehind = wasGranted && wait >= 2 && wait <= 6;
-        const atMs = isBehind ? Math.max(0, nowMs - (c % 2 === 0 ? 7 : DAY_MS)) : nowMs;
-        const left = move === "fill" ? Number(model(callAt(atMs, "available", ...stay))) : 0;
-        const args = {
-          hold: c > 44 ? [...stay, 2] : stay,
-          fill: [...stay, Math.max(1, left + Number(c > 39))],
-          available: stay,
-          confirm: [a === 59 ? "unknown" : (aim?.id ?? "unknown")],
-          cancel: [a === 59 ? "unknown" : (aim?.id ?? "unknown")],
-          setNight: [type, arrival, rules[a % rules.length]],
-        }[move];
-        const step: Step = callAt(atMs, move === "fill" ? "hold" : move, ...args);
-        const answer = model(step);
-        steps.push(step);
-        wasGranted = typeof answer === "object";
-        if (wasGranted) granted.push({ ...(answer as Stub.Hold), stay });
-      }
-      const looks = granted.slice(-2).map(({ stay }) => callAt(nowMs, "available", ...stay));
-      return { setup, steps: [...steps, ...looks] };
-    });
-}
-
-const BOOKING: Method[] = ["hold", "hold", "hold", "available", "confirm", "cancel"];
-const PLAIN = [[2], [1], [3]] as const;
-const STOCKS: Stub.NightRule[] = [{ rooms: 1 }, { rooms: 0 }, { rooms: 7 }, { rooms: 100 }, {}];
-const RESTRICTIONS: Stub.NightRule[] = [
-  { closedToArrival: true },
-  { minStay: 2 },
-  { minStay: 3 },
-  { minStay: 3, closedToArrival: true },
-  { minStay: 2, rooms: 0 },
-  { closedToArrival: false, minStay: 1 },
-  {},
+const twins = (rooms: number, overbookPercent?: number): RoomType[] => [
+  { name: "twin", rooms, ...(overbookPercent !== undefined && { overbookPercent }) },
+  { name: "suite", rooms: 1 },
 ];
 
-export const raceScripts = scripts({ methods: BOOKING, stocks: [...PLAIN], waits: [4, 0] });
-export const overlapScripts = scripts({
-  methods: ["hold", "available"],
-  stocks: [[3], [5], [8]],
-  waits: [0, 0],
+const type = ["twin", "twin", "twin", "suite", "twin"];
+const stay = [days(1, 3), days(0, 1), days(0, 2), days(1, 2), days(2, 4), days(3, 4), days(0, 4)];
+const night = [days(1), days(0), days(2), days(3)];
+const which = [LATEST, LATEST, PREVIOUS, FIRST];
+const STOCKS: NightRule[] = [{ rooms: 1 }, { rooms: 0 }, { rooms: 7 }, { rooms: 100 }, {}];
+const RESTRICTIONS: NightRule[] = [
+  { closedToArrival: true },
+  { minStay: 2 },
+  { minStay: 3, closedToArrival: true },
+  { minStay: 3, rooms: 0 },
+  { minStay: 1, closedToArrival: false },
+  {},
+];
+const LAST_DAY_MS = 1e7 * DAY_MS;
+
+export const mixed = scripts<Setup>({
+  setup: {
+    types: arg.oneOf([twins(2), twins(3, 50), twins(4, 0), twins(10_000, 100)], [twins(0, 100)]),
+    holdMs: arg.integer(1, 1e12, [10, 600_000]),
+    overbookDays: arg.optional(arg.integer(0, 10_000, [2, 1])),
+  },
+  writes: {
+    hold: [6, type, stay, arg.optional(arg.integer(1, 1e6, [1, 2]))],
+    confirm: [2, which],
+    cancel: [2, which],
+    setNight: [2, type, night, [...STOCKS, ...RESTRICTIONS]],
+  },
+  reads: { available: [3, type, stay] },
+  gapsMs: [0, 0, 0, 0, 1, 4, 10],
+  historySteps: 600,
+  stories: [
+    {
+      // 300 stays and rules at once, then the ends of every range.
+      setup: { types: twins(2, 100), holdMs: 1e12, overbookDays: 10_000 },
+      steps: [
+        ...Array.from({ length: 300 }, (_, i) => [
+          callAt(i, "setNight", "twin", days(i), { rooms: 3 }),
+          callAt(i, "hold", "twin", days(i, i + 1)),
+        ]).flat(),
+        callAt(300, "confirm", FIRST),
+        ...[0, 299, 9_999, 10_000].map((n) => callAt(300, "available", "twin", days(n, n + 1))),
+        callAt(LAST_DAY_MS, "cancel", FIRST),
+        callAt(LAST_DAY_MS, "setNight", "twin", days(0), { rooms: 10_000, minStay: 1_000 }),
+        ...[999, 1_000].map((n) => callAt(LAST_DAY_MS, "hold", "twin", days(0, n))),
+      ],
+    },
+  ],
 });
-export const deadlineScripts = scripts({
-  methods: [...BOOKING, "confirm", "cancel"],
-  stocks: [...PLAIN],
-  waits: [7, 0],
+
+const plain = mixed.with({ setup: { types: [twins(2), twins(3)], holdMs: [10] } });
+
+export const races = plain.only("hold", "confirm", "cancel", "available");
+
+export const overlaps = plain
+  .only("hold", "available")
+  .with({ setup: { types: [twins(3), twins(8)] }, gapsMs: [0] });
+
+export const deadlines = races.with({
+  gapsMs: [0, 1, 9, 10],
+  // Each call is the first to run just before a deadline, or at it.
+  stories: ["confirm", "cancel"].flatMap((method) =>
+    [9, 10].map((atMs) => ({
+      setup: { types: twins(1), holdMs: 10 },
+      steps: [
+        callAt(0, "hold", "twin", days(0, 1)),
+        callAt(atMs, method, LATEST),
+        callAt(20, "available", "twin", days(0, 1)),
+      ],
+    })),
+  ),
 });
-export const mixedScripts = scripts({
-  methods: [...BOOKING, ...BOOKING, "fill", "setNight", "setNight", "setNight"],
-  stocks: [[2], [3, 50], [1], [0, 100], [4, 0]],
-  rules: [...STOCKS, ...RESTRICTIONS],
-  types: names(1, 2),
-  waits: [2, 1],
-});
+
 /** In floating point, 100 × 0.29 and 50 × 0.58 are just below 29, and 100 × 1.15 is just below 115. */
-export const limitScripts = scripts({
-  methods: ["available", "available", "available", "fill", "fill", "setNight", "confirm", "cancel"],
-  stocks: [
-    [10, 25],
-    [3, 50],
-    [100, 29],
-    [50, 58],
-    [100, 15],
-    [10_000, 100],
+const OVERBOOKED = [twins(10, 25), twins(3, 50), twins(100, 29), twins(50, 58), twins(100, 15)];
+const overDays = mixed.with({
+  setup: { holdMs: [3 * DAY_MS] },
+  gapsMs: [0, 0, 0, 0, 0, 1, DAY_MS - 1],
+});
+
+export const limits = overDays.with({
+  setup: { types: OVERBOOKED },
+  writes: { setNight: [3, type, night, STOCKS] },
+  // The stay begins too soon to overbook, and its fuller night is far enough away until midnight.
+  stories: OVERBOOKED.map((types) => ({
+    setup: { types, holdMs: 3 * DAY_MS, overbookDays: 3 },
+    steps: [
+      callAt(0, "hold", "twin", days(3, 4), 3),
+      ...[days(2, 4), days(3, 4)].map((it) => callAt(DAY_MS - 1, "available", "twin", it)),
+      callAt(DAY_MS, "available", "twin", days(2, 3)),
+    ],
+  })),
+});
+
+export const restrictions = overDays.only("hold", "setNight", "confirm", "available").with({
+  writes: { setNight: [5, type, night, RESTRICTIONS] },
+  stories: [
+    {
+      // An arrival is open until midnight, and then closed before it is too short.
+      setup: { types: twins(2), holdMs: 10 },
+      steps: [
+        callAt(0, "setNight", "twin", days(0), { minStay: 2 }),
+        callAt(DAY_MS - 1, "hold", "twin", days(0, 2)),
+        callAt(DAY_MS, "hold", "twin", days(-1, 0)),
+        callAt(DAY_MS, "available", "twin", days(-1, 2)),
+      ],
+    },
   ],
-  rules: STOCKS,
-  waits: [0, 3],
-});
-export const restrictionScripts = scripts({
-  methods: ["setNight", "setNight", "hold", "hold", "hold", "available", "confirm"],
-  stocks: [[2], [9]],
-  rules: RESTRICTIONS,
-  waits: [0, 2],
 });
 
-/** 300 stays and rules at once, then the ends of every range. Built on demand. */
-export const longSeason: Scripts = fc
-  .constant({
-    types: [{ name: "twin", rooms: 2, overbookPercent: 100 }],
-    holdMs: 1e12,
-    overbookDays: 10_000,
-  })
-  .map((setup) => {
-    const each = (make: (i: number) => Step): Step[] =>
-      Array.from({ length: 300 }, (_, i) => make(i));
-    const lateMs = 1e7 * DAY_MS;
-    const steps = [
-      ...each((i) => callAt(i, "setNight", "twin", i, { rooms: 3 })),
-      ...each((i) => callAt(300 + i, "hold", "twin", i, i + 1)),
-      ...["#1", "#300"].map((id) => callAt(600, "confirm", id)),
-      ...[0, 1, 299, 9_999, 10_000].map((night) =>
-        callAt(600, "available", "twin", night, night + 1),
-      ),
-      ...["#2", "#299"].map((id) => callAt(1e12 + 400, "confirm", id)),
-      callAt(lateMs, "cancel", "#1"),
-      callAt(lateMs, "setNight", "twin", 1e7, { rooms: 10_000, minStay: 1_000 }),
-      callAt(lateMs, "hold", "twin", 1e7, 1e7 + 999),
-      callAt(lateMs, "hold", "twin", 1e7, 1e7 + 1_000, 1e6),
-      callAt(lateMs, "hold", "twin", 1e7, 1e7 + 1_000),
-      callAt(lateMs, "available", "twin", 1e7, 1e7 + 1_000),
-    ];
-    return { setup, steps };
-  });
-
-/** A stay that begins too soon to overbook, and whose fuller second night is far enough away. */
-export const acrossTheCutoff: Scripts = fc.constant({
-  setup: { types: [{ name: "twin", rooms: 10, overbookPercent: 25 }], holdMs: 10, overbookDays: 3 },
-  steps: [callAt(0, "hold", "twin", 3, 4, 5), callAt(0, "available", "twin", 2, 4)],
-});
-
-/** Types and nights that read the same when they are written together. */
-export const lookalikeNights: Scripts = fc.constant({
-  setup: { types: ["a", "a1", "1a"].map((name) => ({ name, rooms: 1 })), holdMs: 10 },
-  steps: [
-    callAt(0, "hold", "a", 11, 12),
-    callAt(0, "hold", "a1", 1, 2),
-    callAt(0, "hold", "1a", 1, 2),
+/** Every hold succeeds, so the clock may step back after each. */
+export const backward = mixed.only("hold").with({
+  setup: { types: [twins(100)] },
+  writes: { hold: [1, ["twin"], stay] },
+  gapsMs: [4, -8],
+  stories: [
+    {
+      setup: { types: twins(2), holdMs: 10 },
+      steps: [DAY_MS, DAY_MS - 1].map((atMs) => callAt(atMs, "hold", "twin", days(0, 1))),
+    },
   ],
+});
+
+/** "a" in night 11 reads like "a1" in night 1, when they are written together. */
+const NAMES = ["a", "a1", "1a", "A", "__proto__", "constructor"];
+export const oddNames = mixed.only("hold").with({
+  setup: { types: [NAMES.map((name) => ({ name, rooms: 1 }))] },
+  writes: { hold: [1, NAMES, [days(1, 2), days(11, 12)]] },
 });

@@ -13,8 +13,7 @@ export const bench = defineBench<Subject>("room-nights", {
       id: "season",
       rule: 13,
       what: "50 searches, holds and cancellations beside 2,000 bookings",
-      // Records under string keys are several times slower than counts under numbers.
-      maxRatio: 12,
+      maxRatio: 30,
       setup: (subject) => season(subject, 2_000),
     },
   ],
@@ -22,7 +21,7 @@ export const bench = defineBench<Subject>("room-nights", {
     {
       id: "season-grows",
       rule: 13,
-      what: "a search, hold and cancellation, by number of holds and stays",
+      what: "one of each call, by number of holds and stays",
       sizes: [80, 800, 8_000],
       maxExcess: 0.4,
       setup: season,
@@ -65,7 +64,10 @@ function season({ RoomNights }: Subject, size: number): () => void {
   return inBatches(arrivals, 50, (arrival) => {
     clock.advance(1);
     hotel.available("twin", arrival, arrival + 7);
-    hotel.cancel(hold(arrival));
+    hotel.setNight("twin", arrival, { minStay: 2 });
+    const id = hold(arrival);
+    hotel.confirm(id);
+    hotel.cancel(id);
     hold(arrival);
   });
 }

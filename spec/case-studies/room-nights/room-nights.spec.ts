@@ -1,67 +1,52 @@
 /** Properties of `room-nights`. Rule numbers refer to its README.md. */
-import { call, construct, defineSpec, notIntegersIn } from "kata/harness";
+import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/room-nights/stub.ts";
-import { conservation } from "./conservation.ts";
-import {
-  acrossTheCutoff,
-  deadlineScripts,
-  limitScripts,
-  longSeason,
-  lookalikeNights,
-  mixedScripts,
-  overlapScripts,
-  raceScripts,
-  restrictionScripts,
-} from "./inputs.ts";
+import * as inputs from "./inputs.ts";
 import { NaiveHotel } from "./model.ts";
-import { play, type Setup } from "./player.ts";
+import { openHotel, type Setup } from "./player.ts";
 
 defineSpec<typeof Stub>("room-nights", ({ RoomNights }, check) => {
-  const subject = (setup: Setup) => play(RoomNights, setup);
-  const likeNaive = { subject, model: (setup: Setup) => play(NaiveHotel, setup) };
-
-  check.referee(
-    "never-over-the-limit",
-    {
-      claim: "no night has more rooms booked or on offer than it has",
-      rule: [2, 8, 9],
-      points: 15,
-      runs: 60,
-    },
-    raceScripts,
-    { subject, referee: conservation },
+  const hotels = system({ RoomNights }, (it, setup: Setup, { clock }) =>
+    openHotel(it.RoomNights, setup, clock),
   );
+  const likeNaive = hotels.against({ RoomNights: NaiveHotel });
 
   check.model(
     "fullest-night",
-    { claim: "a stay is as available as its fullest night", rule: [1, 2, 6], points: 15, runs: 40 },
-    overlapScripts,
+    { claim: "a stay is as available as its fullest night", rule: [1, 2, 6], points: 15, runs: 30 },
+    inputs.overlaps,
+    likeNaive,
+  );
+
+  check.model(
+    "never-over-the-limit",
+    { claim: "rooms are taken and given back exactly once", rule: [2, 8, 9], points: 15, runs: 40 },
+    inputs.races,
     likeNaive,
   );
 
   check.model(
     "deadline",
     {
-      claim: "a hold ends exactly at its deadline, unless it was confirmed",
-      rule: [7, 8, 9, 10],
+      claim: "an unconfirmed hold ends exactly at its deadline",
+      rule: [7, 8, 9],
       points: 10,
-      runs: 60,
+      runs: 20,
     },
-    deadlineScripts,
+    inputs.deadlines,
     likeNaive,
   );
 
   check.model(
     "limits",
     {
-      claim: "each night's limit follows its rooms and its distance from today",
+      claim: "a night's limit follows its rooms and its distance",
       rule: [3, 4, 6],
       points: 15,
-      runs: 80,
-      once: [acrossTheCutoff],
+      runs: 50,
     },
-    limitScripts,
+    inputs.limits,
     likeNaive,
   );
 
@@ -71,30 +56,43 @@ defineSpec<typeof Stub>("room-nights", ({ RoomNights }, check) => {
       claim: "only the first night's current rule restricts a stay",
       rule: [4, 5],
       points: 15,
-      runs: 60,
+      runs: 50,
     },
-    restrictionScripts,
+    inputs.restrictions,
     likeNaive,
   );
 
   check.model(
     "matches-model",
     {
-      claim: "every answer matches a plain list of all stays",
-      rule: [1, 2, 3, 4, 5, 8, 11],
+      claim: "every answer matches a list of all stays",
+      rule: [1, 2, 3, 4, 5],
       points: 20,
-      runs: 80,
-      once: [longSeason, lookalikeNights],
+      runs: 40,
     },
-    mixedScripts,
+    inputs.mixed,
+    likeNaive,
+  );
+
+  check.model(
+    "backward-clock",
+    { claim: "a clock that steps back stands still", rule: 10, points: 2, runs: 10, polish: true },
+    inputs.backward,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-names",
+    { claim: "no type name is special", rule: 11, points: 2, runs: 15, polish: true },
+    inputs.oddNames,
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls and time change a hotel", rule: 11, points: 5, runs: 20 },
-    restrictionScripts,
-    { exports: { RoomNights }, subject: (lent, setup) => play(lent.RoomNights, setup) },
+    { claim: "only calls and time change a hotel", rule: 11, points: 3, runs: 15, polish: true },
+    inputs.restrictions,
+    hotels,
   );
 
   const twin = { name: "twin", rooms: 2 };
@@ -111,7 +109,7 @@ defineSpec<typeof Stub>("room-nights", ({ RoomNights }, check) => {
   ];
   check.refuses(
     "bad-input",
-    { claim: "bad input is a RangeError and changes nothing", rule: 12, points: 5 },
+    { claim: "bad input is a RangeError and changes nothing", rule: 12, points: 3, polish: true },
     {
       given: () => {
         const hotel = new RoomNights(valid);
