@@ -31,24 +31,19 @@ export class NaiveMap implements Stub.SeatMap {
 
   /** Draws each row as text, such as "..x..." for two runs. */
   holdTogether(buyer: string, count: number): Stub.Hold | null {
-    const pictures = this.#options.rows.map((length) => Array.from({ length }, () => "."));
+    const pictures = this.#options.rows.map((length) => Array<string>(length).fill("."));
     for (const { row, seat } of this.#counting().flatMap(({ seats }) => seats))
       pictures[row]![seat] = "x";
     const [run] = pictures
-      .flatMap((picture, row) =>
-        [...picture.join("").matchAll(/\.+/g)].map(({ 0: { length }, index }) => ({
-          row,
-          index,
-          length,
-        })),
-      )
-      .filter(({ length }) => length >= count)
-      .sort((a, b) => a.length - b.length || a.row - b.row || a.index - b.index);
+      .flatMap((it, row) => [...it.join("").matchAll(/\.+/g)].map((free) => ({ row, free })))
+      .filter(({ free }) => free[0].length >= count)
+      .sort((a, b) => a.free[0].length - b.free[0].length);
     if (run === undefined) return null;
-    return this.hold(
-      buyer,
-      Array.from({ length: count }, (_, i) => ({ row: run.row, seat: run.index + i })),
-    );
+    const seats = Array.from({ length: count }, (_, i) => ({
+      row: run.row,
+      seat: run.free.index + i,
+    }));
+    return this.hold(buyer, seats);
   }
 
   confirm(holdId: string, orderId: string): Stub.Sale | null {

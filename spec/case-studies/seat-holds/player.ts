@@ -1,23 +1,25 @@
-/** Plays a script of `seat-holds`. Holds are named "#1", "#2", … in the order in which they were granted. */
-import { equal, holds, type Player, stringify, type TimedCall } from "kata/harness";
-import { VirtualClock } from "kata/kit";
+/** Opens a seat map for scripts, which refer to holds by position. */
+import { holds, stringify, verbatim } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/seat-holds/stub.ts";
 
-export type Method = keyof Stub.SeatMap;
-export type Step = TimedCall<Method>;
 export type Setup = Omit<Stub.SeatMapOptions, "clock">;
+type Which = { readonly at: number };
+
+export const LATEST = { ...verbatim("latest hold"), at: -1 };
+export const PREVIOUS = { ...verbatim("previous hold"), at: -2 };
+export const FIRST = { ...verbatim("first hold"), at: 0 };
 
 const copyOf = (seats: readonly Stub.Seat[]): Stub.Seat[] =>
   seats.map(({ row, seat }) => ({ row, seat }));
 
-export function play(
-  SeatMap: new (options: Stub.SeatMapOptions) => Stub.SeatMap,
-  setup: Setup,
-): Player<Step> {
-  const clock = new VirtualClock();
-  const map = new SeatMap({ ...setup, rows: [...setup.rows], clock });
+/** @param lend prepares each array and object before the map gets it */
+export function openMap(
+  SeatMap: typeof Stub.SeatMap,
+  options: Stub.SeatMapOptions,
+  lend: <Data>(data: Data) => Data = (data) => data,
+): object {
+  const map = new SeatMap({ ...options, rows: lend([...options.rows]) });
   const ids: string[] = [];
-  const idOf = (name: string): string => ids[Number(name.slice(1)) - 1] ?? "no such hold";
   const named = (hold: Stub.Hold | null): Stub.Hold | null => {
     if (!hold) return hold;
     const { id, seats, expiresAtMs } = hold;
@@ -29,31 +31,21 @@ export function play(
     );
     return { id: `#${ids.push(id)}`, seats: copyOf(seats), expiresAtMs };
   };
-
-  return ({ atMs, method, args }) => {
-    clock.set(atMs);
-    const [name, argument] = args as [string, never];
-    if (method === "hold") {
-      const seats = copyOf(argument);
-      const hold = named(map.hold(name, seats));
-      equal(seats, argument, "the caller's list of seats after hold");
-      return hold;
-    }
-    if (method === "holdTogether") return named(map.holdTogether(name, argument));
-    if (method === "release") return map.release(idOf(name));
-    if (method === "state") return map.state({ ...(args[0] as Stub.Seat) });
-    if (method === "counts") {
+  return {
+    hold: (buyer: string, seats: Stub.Seat[]) =>
+      named(map.hold(buyer, lend(copyOf(seats).map(lend)))),
+    holdTogether: (buyer: string, count: number) => named(map.holdTogether(buyer, count)),
+    release: ({ at }: Which) => map.release(ids.at(at) ?? "no such hold"),
+    state: (seat: Stub.Seat) => map.state({ ...seat }),
+    confirm({ at }: Which, order: string): unknown {
+      const sale = map.confirm(ids.at(at) ?? "no such hold", order);
+      if (!sale) return sale;
+      const { orderId, buyer, seats, soldAtMs } = sale;
+      return { orderId, buyer, seats: copyOf(seats), soldAtMs };
+    },
+    counts(): unknown {
       const { free, held, sold } = map.counts();
       return { free, held, sold };
-    }
-    const sale = map.confirm(idOf(name), argument);
-    return (
-      sale && {
-        orderId: sale.orderId,
-        buyer: sale.buyer,
-        seats: copyOf(sale.seats),
-        soldAtMs: sale.soldAtMs,
-      }
-    );
+    },
   };
 }

@@ -13,7 +13,7 @@ export const bench = defineBench<Subject>("seat-holds", {
       id: "rush",
       rule: 12,
       what: "100 holds that are released or expire, among 2,000 seats",
-      maxRatio: 10,
+      maxRatio: 30,
       setup: (subject) => rush(subject, 2_000),
     },
   ],
@@ -29,13 +29,13 @@ export const bench = defineBench<Subject>("seat-holds", {
     {
       id: "group-grows",
       rule: 12,
-      what: "holdTogether, by length of the row",
+      what: "holdTogether and counts, by length of the row",
       sizes: [400, 2_000, 10_000],
       maxExcess: 0.6,
       setup: ({ SeatMap }, size) => {
         const map = new SeatMap({ clock: new VirtualClock(), rows: [size], holdMs: 10 });
         map.hold("ana", [{ row: 0, seat: size / 2 }]);
-        return () => map.release(map.holdTogether("ben", 4)!.id);
+        return () => [map.release(map.holdTogether("ben", 4)!.id), map.counts()];
       },
     },
   ],

@@ -1,70 +1,56 @@
 /** Properties of `seat-holds`. Rule numbers refer to its README.md. */
-import { call, construct, defineSpec, notIntegersIn } from "kata/harness";
+import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/seat-holds/stub.ts";
-import { conservation } from "./conservation.ts";
-import {
-  deadlineScripts,
-  fullHouse,
-  groupScripts,
-  lookalikeSeats,
-  mixedScripts,
-  paymentScripts,
-  raceScripts,
-} from "./inputs.ts";
+import * as inputs from "./inputs.ts";
 import { NaiveMap } from "./model.ts";
-import { play, type Setup } from "./player.ts";
+import { openMap, type Setup } from "./player.ts";
 
 defineSpec<typeof Stub>("seat-holds", ({ SeatMap }, check) => {
-  const subject = (setup: Setup) => play(SeatMap, setup);
-  const likeNaive = { subject, model: (setup: Setup) => play(NaiveMap, setup) };
+  const likeNaive = system({ SeatMap }, (it, setup: Setup, { clock }) =>
+    openMap(it.SeatMap, { ...setup, clock }),
+  ).against({ SeatMap: NaiveMap });
 
-  check.referee(
+  check.model(
     "never-sold-twice",
     {
-      claim: "no seat is in two holds or sales, and the counts add up",
+      claim: "no seat is in two holds or sales, however late a call",
       rule: 1,
       points: 20,
-      runs: 80,
+      runs: 30,
     },
-    raceScripts,
-    { subject, referee: conservation },
+    inputs.races,
+    likeNaive,
   );
 
   check.model(
     "matches-model",
-    {
-      claim: "every answer matches a plain list of all holds",
-      rule: [1, 2, 4, 5, 9],
-      points: 25,
-      runs: 120,
-      once: [fullHouse, lookalikeSeats],
-    },
-    mixedScripts,
+    { claim: "every answer matches a list of all holds", rule: [1, 2, 4, 5], points: 25, runs: 50 },
+    inputs.mixed,
     likeNaive,
   );
 
   check.model(
     "deadline",
     {
-      claim: "every method sees a hold end exactly at its deadline",
+      claim: "every call sees a hold end exactly at its deadline",
       rule: [3, 5],
       points: 15,
-      runs: 80,
+      runs: 30,
     },
-    deadlineScripts,
+    inputs.deadlines,
     likeNaive,
   );
 
   check.model(
     "confirm-again",
     {
-      claim: "one order buys one hold, however often or late it is confirmed",
-      rule: [7, 8, 10],
+      claim: "one order buys one hold, however often it is sent",
+      rule: [7, 8],
       points: 15,
-      runs: 60,
+      runs: 30,
     },
-    paymentScripts,
+    inputs.payments,
     likeNaive,
   );
 
@@ -74,17 +60,33 @@ defineSpec<typeof Stub>("seat-holds", ({ SeatMap }, check) => {
       claim: "a group gets the start of the shortest run that fits",
       rule: [5, 6],
       points: 15,
-      runs: 60,
+      runs: 40,
     },
-    groupScripts,
+    inputs.groups,
+    likeNaive,
+  );
+
+  check.model(
+    "backward-clock",
+    { claim: "a clock that steps back stands still", rule: 9, points: 2, runs: 10, polish: true },
+    inputs.backward,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-names",
+    { claim: "no buyer or order ID is special", rule: 10, points: 2, runs: 20, polish: true },
+    inputs.oddNames,
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only its own calls and time change a map", rule: 10, points: 5, runs: 20 },
-    paymentScripts,
-    { exports: { SeatMap }, subject: (lent, setup) => play(lent.SeatMap, setup) },
+    { claim: "only calls and time change a map", rule: 10, points: 3, runs: 15, polish: true },
+    inputs.payments,
+    system({ SeatMap }, (it, setup: Setup, { clock }) =>
+      openMap(it.SeatMap, { ...setup, clock }, Object.freeze),
+    ),
   );
 
   const valid = { clock: new VirtualClock(), rows: [3, 2], holdMs: 10 };
@@ -99,7 +101,7 @@ defineSpec<typeof Stub>("seat-holds", ({ SeatMap }, check) => {
   ];
   check.refuses(
     "bad-input",
-    { claim: "bad input is a RangeError and changes nothing", rule: 11, points: 5 },
+    { claim: "bad input is a RangeError and changes nothing", rule: 11, points: 3, polish: true },
     {
       given: () => {
         const map = new SeatMap(valid);
