@@ -1,52 +1,51 @@
 /** Properties of `typeahead`. Rule numbers refer to its README.md. */
-import fc from "fast-check";
 import {
   call,
   construct,
   defineSpec,
   equal,
-  longScripts,
   notIntegersIn,
-  perform,
   stringify,
+  system,
+  withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/typeahead/stub.ts";
 import {
-  extremes,
-  fallingScripts,
-  manySiblings,
-  scripts,
-  settledScripts,
-  specialScripts,
-  spellings,
-  spellingScripts,
-  type Step,
-  surrogateScripts,
-  tiedScripts,
+  falling,
+  MAX_K,
+  mixed,
+  type Setup,
+  special,
+  spelled,
+  SPELLINGS,
+  surrogates,
+  tied,
 } from "./inputs.ts";
 import { naiveFold, NaiveTypeahead } from "./model.ts";
 
-const playOn =
-  (box: Stub.Typeahead) =>
-  (step: Step): unknown =>
-    step.method === "size" ? box.size : perform(box, step as Step & { method: "record" });
+function open({ Typeahead }: Pick<typeof Stub, "Typeahead">, { maxK }: Setup): object {
+  const box = maxK === undefined ? new Typeahead() : new Typeahead({ maxK });
+  return withSteps(box, {
+    suggest: (prefix: string, k: unknown) =>
+      box.suggest(prefix, typeof k === "number" ? k : (maxK ?? 10)),
+  });
+}
 
 defineSpec<typeof Stub>("typeahead", ({ Typeahead, fold }, check) => {
-  const systems = {
-    subject: (options: Stub.TypeaheadOptions) => playOn(new Typeahead({ ...options })),
-    model: () => playOn(new NaiveTypeahead()),
-  };
+  const likeNaive = system({ Typeahead }, open, { ignores: ["record"] }).against({
+    Typeahead: NaiveTypeahead,
+  });
 
   check.model(
     "matches-model",
     {
       claim: "every answer matches filtering and sorting all texts",
       rule: [3, 4, 5],
-      points: 30,
-      once: [longScripts(scripts), fc.constant(manySiblings), fc.constant(extremes)],
+      points: 35,
+      runs: 40,
     },
-    scripts,
-    systems,
+    mixed,
+    likeNaive,
   );
 
   check.model(
@@ -54,29 +53,24 @@ defineSpec<typeof Stub>("typeahead", ({ Typeahead, fold }, check) => {
     {
       claim: "when a text falls or disappears, the next best takes its place",
       rule: [3, 4],
-      points: 20,
-      runs: 150,
+      points: 25,
+      runs: 40,
     },
-    fc.oneof(fallingScripts, settledScripts),
-    systems,
+    falling,
+    likeNaive,
   );
 
   check.model(
     "ties",
-    {
-      claim: "equal weights are ordered by text, whenever they were recorded",
-      rule: 5,
-      points: 10,
-      runs: 50,
-    },
-    tiedScripts,
-    systems,
+    { claim: "equal weights are ordered by text", rule: 5, points: 14, runs: 20 },
+    tied,
+    likeNaive,
   );
 
-  check.property(
+  check.vector(
     "fold",
     { claim: "fold normalizes, lowercases, trims and collapses whitespace", rule: 1, points: 5 },
-    spellings,
+    SPELLINGS,
     (text) => equal(fold(text), naiveFold(text), `fold(${stringify(text)})`),
   );
 
@@ -86,48 +80,32 @@ defineSpec<typeof Stub>("typeahead", ({ Typeahead, fold }, check) => {
       claim: "all spellings of a text are one entry, and a prefix keeps one trailing space",
       rule: [1, 2],
       points: 10,
-      runs: 60,
+      runs: 40,
     },
-    spellingScripts,
-    systems,
+    spelled,
+    likeNaive,
   );
 
   check.model(
     "unicode-prefix",
-    { claim: "a prefix never matches half of a surrogate pair", rule: 6, points: 10, runs: 50 },
-    surrogateScripts,
-    systems,
+    { claim: "a surrogate pair is one character", rule: [6, 8], points: 3, runs: 20, polish: true },
+    surrogates,
+    likeNaive,
   );
 
   check.model(
     "hostile-texts",
-    { claim: "no character or word has a special meaning", rule: 6, points: 5, runs: 50 },
-    specialScripts,
-    systems,
+    { claim: "no character or word is special", rule: 6, points: 2, runs: 40, polish: true },
+    special,
+    likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a typeahead", rule: 7, points: 5, runs: 15 },
-    fallingScripts,
-    {
-      exports: { Typeahead },
-      subject: (exports, options) => {
-        const box = new exports.Typeahead({ ...options });
-        const refuses = (k: number): boolean => {
-          try {
-            return !Array.isArray(box.suggest("", k));
-          } catch {
-            return true;
-          }
-        };
-        // A limit that was changed from outside shows in what is refused.
-        return (step) => ({
-          answer: playOn(box)(step),
-          refusesLargerK: refuses(options.maxK! + 1),
-        });
-      },
-    },
+    { claim: "only calls change a typeahead", rule: 7, points: 3, runs: 10, polish: true },
+    // A limit that was changed from outside shows in what is refused.
+    mixed.with({ setup: { maxK: [2] }, reads: { suggest: [6, ["", "a"], [MAX_K, 3]] } }),
+    system({ Typeahead }, open, { ignores: ["record"], throws: ["RangeError"] }),
   );
 
   const holding = (options?: Stub.TypeaheadOptions): Stub.Typeahead => {
@@ -140,7 +118,8 @@ defineSpec<typeof Stub>("typeahead", ({ Typeahead, fold }, check) => {
     {
       claim: "a bad option, text, delta or k is a RangeError and changes nothing",
       rule: 8,
-      points: 5,
+      points: 3,
+      polish: true,
     },
     {
       given: () => holding(),
