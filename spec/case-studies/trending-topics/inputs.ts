@@ -1,130 +1,109 @@
-/** Generators of scripts for `trending-topics`. */
+/** Scripts of calls for `trending-topics`. */
 import fc from "fast-check";
-import { callAt, type Script } from "kata/harness";
-import type { Setup, Step } from "./model.ts";
-import { TOPIC_OF } from "./spellings.ts";
+import { arg, callAt, type Scripts, scripts } from "kata/harness";
+import type { TrendingOptions } from "../../../katas/case-studies/trending-topics/stub.ts";
 
-type Scripts = fc.Arbitrary<Script<Setup, Step>>;
-/** From the time of the last step to the next. */
-type Wait = (nowMs: number, setup: Setup) => number;
+export type Setup = Omit<TrendingOptions, "clock">;
 
-const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
+export const USUAL: Setup = { windowMs: 30, refreshMs: 10, k: 9, minCount: 1 };
+const topic = arg.key();
+const names = Array.from({ length: 600 }, (_, i) => `t${i}`);
 
-function setups(
-  slots: fc.Arbitrary<number>,
-  k = range(1, 6),
-  minCount = range(1, 3),
-): fc.Arbitrary<Setup> {
-  return fc
-    .record({ slots, refreshMs: fc.constantFrom(10, 1, 7, 60_000), k, minCount })
-    .map(({ slots: count, ...rest }) => ({ windowMs: count * rest.refreshMs, ...rest }));
+export const mixed = scripts<Setup>({
+  setup: {
+    windowMs: arg.oneOf([20, 10, 30, 14, 60], [3_600, 6e9]),
+    refreshMs: arg.oneOf([10, 1, 7, 10], [3e9]),
+    k: arg.integer(1, 1_000_000, [3, 1, 2]),
+    minCount: [1, 2, 3, 1],
+  },
+  where: ({ windowMs, refreshMs }) => windowMs % refreshMs === 0 && windowMs / refreshMs <= 3_600,
+  writes: { record: [6, topic, arg.optional(arg.integer(1, 2 ** 40, [1, 2, 3]))] },
+  reads: { top: [2], countOf: [2, topic] },
+  gapsMs: [0, 0, 0, 1, 4, 9, 10],
+  maxSteps: 40,
+  historySteps: 400,
+  // The sweep's crowd would stay in the running slot. `many-topics` takes its place.
+  maxSize: 300,
+  stories: [
+    {
+      // Many topics in one slot, then one mention in each of many slots.
+      setup: { ...USUAL, windowMs: 7_000, k: 500 },
+      steps: [
+        ...names.map((name, i) => callAt(0, "record", name, 1 + ((i * 5) % 17))),
+        ...names.map((name, i) => callAt(10 * (i + 1), "record", name)),
+        ...[6_010, 7_010, 7_020].map((atMs) => callAt(atMs, "top")),
+      ],
+    },
+  ],
+});
+
+function over(topics: string[]): Scripts<Setup> {
+  const any = arg.key(topics, []);
+  return mixed.with({
+    setup: { windowMs: [30, 10, 60], refreshMs: [10], k: [9, 2], minCount: [1] },
+    writes: { record: [6, any] },
+    reads: { countOf: [2, any] },
+  });
 }
 
-const stay: Wait = (nowMs) => nowMs;
-const tick: Wait = (nowMs) => nowMs + 1;
-const lastMs: Wait = (nowMs, { refreshMs }) => nowMs - (nowMs % refreshMs) + refreshMs - 1;
-const nextSlot: Wait = (nowMs, setup) => lastMs(nowMs, setup) + 1;
-const twoSlots: Wait = (nowMs, { refreshMs }) => nowMs + 2 * refreshMs;
-const aboutAWindow = [-1, 0, 1, 2].map((slots): Wait => {
-  return (nowMs, { windowMs, refreshMs }) => nowMs + windowMs + slots * refreshMs;
-});
-const ages: Wait = (nowMs) => nowMs + 1e12;
-const BUSY = [stay, stay, stay, stay, tick, lastMs, nextSlot, nextSlot, twoSlots];
+export const borders = over(["a"])
+  .only("record", "countOf")
+  .with({ gapsMs: [0, 1, 9, 10] });
 
-interface Mix {
-  readonly setups: fc.Arbitrary<Setup>;
-  /** In these lists, what should be frequent is repeated. */
-  readonly methods?: Step["method"][];
-  readonly waits?: Wait[];
-  readonly topics?: string[];
-  readonly times?: number[][];
-  readonly stepsBack?: boolean;
-}
+/** Neither alphabetical nor numeric order agrees with `<` here. */
+export const tied = over(["a", "b", "z", "é", "10", "9"]).only("record", "top");
 
-/** Every script ends with `top` in the next slot. */
-function scripts(mix: Mix): Scripts {
-  const { methods = ["record", "record", "record", "top", "countOf"], waits = BUSY } = mix;
-  const { topics = ["a", "b", "c", "d"], times = [[], [], [2], [3], [2 ** 32]] } = mix;
-  const moves = fc.tuple(
-    fc.constantFrom(...methods),
-    fc.constantFrom(...waits),
-    fc.constantFrom(...topics),
-    fc.constantFrom(...times),
-    range(0, mix.stepsBack === true ? 5 : 0),
-  );
-  const starts = fc.constantFrom(0, 3, 1_700_000_000_003, 9e14);
-  return fc
-    .tuple(mix.setups, starts, fc.array(moves, { maxLength: 40, size: "max" }))
-    .map(([setup, startMs, drawn]) => {
-      let nowMs: number = startMs;
-      let hasRead = false;
-      const steps = drawn.map(([method, wait, topic, count, dice]): Step => {
-        // The clock steps back only right after a call that must have read it.
-        const isBack = hasRead && dice === 5;
-        hasRead = method === "record";
-        if (!isBack) nowMs = wait(nowMs, setup);
-        const atMs = isBack ? Math.max(0, nowMs - 2 * setup.refreshMs) : nowMs;
-        return callAt(
-          atMs,
-          method,
-          ...{ record: [topic, ...count], countOf: [topic], top: [] }[method],
-        );
-      });
-      return { setup, steps: [...steps, callAt(nextSlot(nowMs, setup), "top")] };
-    });
-}
+export const spelled = over(["a", "#A", " ａ ", "##a", "é", "E\u0301", "e", "null", "", " # "]);
 
-export const anyScripts = scripts({
-  setups: setups(range(1, 6)),
-  waits: [...BUSY, ...BUSY, ...aboutAWindow],
-  stepsBack: true,
+export const oddTopics = over([
+  "__proto__",
+  "__PROTO__",
+  "constructor",
+  "\u0000",
+  "\ud800",
+  "😀",
+  "\ufffd",
+]);
+
+export const pauses = mixed.only("record", "top").with({
+  setup: { windowMs: [20, 10, 30, 50], refreshMs: [10] },
+  writes: { record: [4, ["a", "b"]] },
+  gapsMs: [0, 0, 0, 10, 10, 10, 20, 20, 30, 40, 60, 1e13],
+  // Asks only in the window's last slot, or one or two after it, when a ring has turned once.
+  stories: [36_000, 36_010, 36_020].map((atMs) => ({
+    setup: { ...USUAL, windowMs: 36_000 },
+    steps: [...[0, 10, 20].map((ms) => callAt(ms, "record", "a")), callAt(atMs, "top")],
+  })),
 });
 
-/** One setup, so that scripts can be joined. */
-export const busyScripts = scripts({
-  setups: fc.constant({ windowMs: 50, refreshMs: 10, k: 3, minCount: 1 }),
-  times: [[], [2]],
-});
+/** The clock steps back only at a `record`, since the one before it must have read the clock. */
+export const backward = fc.array(fc.nat(60), { maxLength: 8 }).map((times) => ({
+  setup: USUAL,
+  steps: [
+    ...times.flatMap((ms) => [callAt(ms, "record", "a"), callAt(ms, "top")]),
+    callAt(70, "top"),
+  ],
+}));
 
-export const borderScripts = scripts({
-  setups: setups(range(1, 3)),
-  methods: ["record", "countOf"],
-  waits: [stay, tick, lastMs, lastMs, nextSlot],
-  topics: ["a"],
-});
+/** Each spelling with its topic, worked out by hand. */
+export const SPELLINGS: [raw: string, topic: string | null][] = [
+  ["#Cats", "cats"],
+  [" #\t Big \r\n cats\u2028", "big cats"],
+  ["a\u00a0b\u3000c  d", "a b c d"],
+  ["＃Ａ𝐀ﬁ²ｶ", "aafi2カ"],
+  ["E\u0301Дẞ_😀", "éдß_😀"],
+  ["C＃", "c#"],
+  ["##", "#"],
+  ["# # a", "# a"],
+  ...["", " ", "#", " #\t", "＃"].map((raw): [string, null] => [raw, null]),
+];
 
-export const pauseScripts = scripts({
-  setups: setups(fc.constantFrom(2, 1, 3, 5, 300, 3_600)),
-  methods: ["record", "record", "top"],
-  waits: [stay, stay, nextSlot, nextSlot, twoSlots, ...aboutAWindow, ages],
-  topics: ["a", "b"],
-});
-
-export const tieScripts = scripts({
-  setups: setups(range(1, 4), range(1, 8), range(1, 2)),
-  methods: ["record", "record", "record", "record", "top"],
-  waits: [stay, stay, stay, stay, nextSlot],
-  // Neither alphabetical order nor code points agree with `<` here.
-  topics: ["a", "b", "z", "é", "10", "9", "😀", "\ufffd"],
-  times: [[]],
-});
-
-export const spellingScripts = scripts({
-  setups: setups(range(4, 6), range(9, 9), range(1, 1)),
-  topics: ["a", "é", "e", "__proto__", "constructor", "null", "\u0000", ...TOPIC_OF.keys()],
-  times: [[]],
-});
-
-/** Many topics in one slot, then one mention in each of many slots. */
-export const crowd: Scripts = range(1, 9).map((salt) => {
-  const names = Array.from({ length: 600 }, (_, i) => `t${i}`);
-  const steps = [
-    ...names.map((name, i) => callAt(0, "record", name, 1 + ((i * salt) % 17))),
-    ...names.map((name, i) => callAt(10 * (i + 1), "record", name)),
-    ...[6_010, 7_010, 7_020].flatMap((atMs) => [
-      callAt(atMs, "top"),
-      callAt(atMs, "countOf", "t0"),
-    ]),
-  ];
-  return { setup: { windowMs: 7_000, refreshMs: 10, k: 500, minCount: 1 }, steps };
-});
+export const LONG_SPELLINGS: typeof SPELLINGS = [
+  [` # ${"X".repeat(100)} `, "x".repeat(100)],
+  ["x".repeat(101), null],
+  ["😀".repeat(100), "😀".repeat(100)],
+  ["😀".repeat(101), null],
+  ["e\u0301".repeat(100), "é".repeat(100)],
+  ["ﬁ".repeat(51), null],
+  [`a${" ".repeat(500)}b`, "a b"],
+];

@@ -1,41 +1,50 @@
 /** The naive counter that `trending-topics` is compared with: it keeps every mention. */
-import type { Player, TimedCall } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/trending-topics/stub.ts";
-import { TOPIC_OF } from "./spellings.ts";
 
-export type Setup = Omit<Stub.TrendingOptions, "clock">;
-export type Step = TimedCall<"record" | "top" | "countOf">;
+function topicOf(raw: string): string | null {
+  const text = raw.normalize("NFKC").trim().split(/\s+/).join(" ").toLowerCase();
+  const topic = text.startsWith("#") ? text.slice(1).trim() : text;
+  return topic !== "" && Array.from(topic).length <= 100 ? topic : null;
+}
 
-export function naive({ windowMs, refreshMs, k, minCount }: Setup): Player<Step> {
-  const mentions: { topic: string; times: number; atMs: number }[] = [];
-  const countsUntil = (endMs: number): Map<string | null, number> => {
-    const counts = new Map<string | null, number>();
-    for (const { topic, times, atMs } of mentions) {
-      if (atMs >= endMs - windowMs && atMs < endMs)
-        counts.set(topic, (counts.get(topic) ?? 0) + times);
+export class NaiveTrends {
+  readonly #options: Stub.TrendingOptions;
+  readonly #mentions: { topic: string; times: number; slot: number }[] = [];
+  #slot = 0;
+
+  constructor(options: Stub.TrendingOptions) {
+    this.#options = options;
+  }
+
+  record(raw: string, times = 1): void {
+    const topic = topicOf(raw);
+    if (topic !== null) this.#mentions.push({ topic, times, slot: this.#now() });
+  }
+
+  countOf(raw: string): number {
+    return this.#countsDuring(this.#now()).get(topicOf(raw) ?? "") ?? 0;
+  }
+
+  top(): Stub.Trend[] {
+    const before = this.#countsDuring(this.#now() - 1);
+    return [...this.#countsDuring(this.#now())]
+      .map(([topic, count]) => ({ topic, count, previous: before.get(topic) ?? 0 }))
+      .filter(({ count }) => count >= this.#options.minCount)
+      .sort((a, b) => b.count - a.count || a.previous - b.previous || (a.topic < b.topic ? -1 : 1))
+      .slice(0, this.#options.k);
+  }
+
+  #now(): number {
+    const { clock, refreshMs } = this.#options;
+    return (this.#slot = Math.max(this.#slot, Math.floor(clock.now() / refreshMs)));
+  }
+
+  #countsDuring(now: number): Map<string, number> {
+    const first = now - this.#options.windowMs / this.#options.refreshMs;
+    const counts = new Map<string, number>();
+    for (const { topic, times, slot } of this.#mentions) {
+      if (slot >= first && slot < now) counts.set(topic, (counts.get(topic) ?? 0) + times);
     }
     return counts;
-  };
-  let nowMs = 0;
-  return ({ atMs, method, args }) => {
-    nowMs = Math.max(nowMs, atMs);
-    const [raw = "", times = 1] = args as [string?, number?];
-    const topic = TOPIC_OF.has(raw) ? (TOPIC_OF.get(raw) ?? null) : raw;
-    if (method === "record") {
-      if (topic !== null) mentions.push({ topic, times, atMs: nowMs });
-      return undefined;
-    }
-    const endMs = nowMs - (nowMs % refreshMs);
-    const counts = countsUntil(endMs);
-    if (method === "countOf") return counts.get(topic) ?? 0;
-    const before = countsUntil(endMs - refreshMs);
-    // Sorts are stable, so the last one decides first.
-    return [...(counts.keys() as Iterable<string>)]
-      .sort()
-      .map((name) => ({ topic: name, count: counts.get(name)!, previous: before.get(name) ?? 0 }))
-      .sort((a, b) => a.previous - b.previous)
-      .sort((a, b) => b.count - a.count)
-      .filter(({ count }) => count >= minCount)
-      .slice(0, k);
-  };
+  }
 }

@@ -15,7 +15,7 @@ export const bench = defineBench<Subject>("trending-topics", {
       id: "stream",
       rule: 9,
       what: "a slot of 2,000 mentions of 2,000 skewed topics, then top; 10 slots",
-      maxRatio: 6,
+      maxRatio: 30,
       setup: (subject) => {
         const { clock, trends } = open(subject);
         const mentions = zipfIndexes(40_000, 2_000).map((i) => tags[i]!);

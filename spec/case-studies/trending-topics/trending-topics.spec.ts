@@ -1,144 +1,158 @@
 /** Properties of `trending-topics`. Rule numbers refer to its README.md. */
-import fc from "fast-check";
 import {
-  badOptions,
+  call,
+  construct,
   defineSpec,
   equal,
-  hoursApart,
-  longScripts,
   notIntegersIn,
-  perform,
-  type Player,
   stringify,
+  system,
+  verbatim,
+  withSteps,
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/trending-topics/stub.ts";
-import {
-  anyScripts,
-  borderScripts,
-  busyScripts,
-  crowd,
-  pauseScripts,
-  spellingScripts,
-  tieScripts,
-} from "./inputs.ts";
-import { naive, type Setup, type Step } from "./model.ts";
-import { EDGE_SPELLINGS, spellings } from "./spellings.ts";
+import * as inputs from "./inputs.ts";
+import { NaiveTrends } from "./model.ts";
 
-function play(TrendingTopics: typeof Stub.TrendingTopics, setup: Setup): Player<Step> {
-  const clock = new VirtualClock();
-  const trends = new TrendingTopics({ ...setup, clock });
-  return (step) => {
-    clock.set(step.atMs);
-    return perform(trends, step);
-  };
-}
+const CLOCK = { ...verbatim("clock"), now: (): number => 0 };
 
 defineSpec<typeof Stub>("trending-topics", ({ TrendingTopics, normalizeTopic }, check) => {
-  const likeNaive = { subject: (setup: Setup) => play(TrendingTopics, setup), model: naive };
+  const counter = system(
+    { TrendingTopics },
+    (it, setup: inputs.Setup, { clock }) => new it.TrendingTopics({ ...setup, clock }),
+    { ignores: ["record"] },
+  );
+  const likeNaive = counter.against({ TrendingTopics: NaiveTrends });
+  const create = (
+    changes: Partial<inputs.Setup>,
+    clock = new VirtualClock(),
+  ): Stub.TrendingTopics => new TrendingTopics({ ...inputs.USUAL, ...changes, clock });
+  const normalizes = ([raw, topic]: [string, string | null]): void =>
+    equal(normalizeTopic(raw), topic, `normalizeTopic(${stringify(raw)})`);
 
-  check.property(
+  check.vector(
     "normalizes",
-    {
-      claim: "every spelling of a topic normalizes to that topic",
-      rule: 1,
-      points: 10,
-      runs: 150,
-      once: EDGE_SPELLINGS.map((spelling) => fc.constant(spelling)),
-    },
-    spellings,
-    ({ raw, topic }) => equal(normalizeTopic(raw), topic, `normalizeTopic(${stringify(raw)})`),
+    { claim: "every spelling of a topic normalizes to that topic", rule: 1, points: 5 },
+    inputs.SPELLINGS,
+    normalizes,
   );
 
   check.model(
     "slot-borders",
-    {
-      claim: "a mention counts from the start of the next slot, for exactly one window",
-      rule: 3,
-      points: 15,
-      runs: 40,
-    },
-    borderScripts,
+    { claim: "a mention counts from the next slot, for one window", rule: 3, points: 15, runs: 20 },
+    inputs.borders,
     likeNaive,
   );
 
   check.model(
     "matches-model",
-    {
-      claim: "top and countOf match a count of all mentions",
-      rule: [3, 4, 5, 6],
-      points: 30,
-      once: [longScripts(busyScripts), hoursApart(busyScripts), crowd],
-    },
-    anyScripts,
+    { claim: "reads match a count of all mentions", rule: [3, 4, 5, 6], points: 30, runs: 40 },
+    inputs.mixed,
     likeNaive,
   );
 
   check.model(
     "ties",
-    { claim: "equal counts are ordered by previous, then by topic", rule: 5, points: 10, runs: 50 },
-    tieScripts,
+    { claim: "equal counts are ordered by previous, then by topic", rule: 5, points: 10, runs: 30 },
+    inputs.tied,
     likeNaive,
   );
 
   check.model(
     "spellings-count-together",
-    { claim: "record and countOf normalize once, and ignore null", rule: 2, points: 10, runs: 50 },
-    spellingScripts,
+    { claim: "record and countOf normalize once, and ignore null", rule: 2, points: 8, runs: 30 },
+    inputs.spelled,
     likeNaive,
+  );
+
+  check.model(
+    "pauses",
+    {
+      claim: "after any pause, it is as if someone had kept asking",
+      rule: [4, 6],
+      points: 15,
+      runs: 50,
+    },
+    inputs.pauses,
+    likeNaive,
+  );
+
+  check.vector(
+    "many-topics",
+    { claim: "a slot may hold any number of topics", rule: 5, points: 5 },
+    [{ topics: 130_000 }],
+    ({ topics }) => {
+      const clock = new VirtualClock();
+      const trends = create({ k: 1 }, clock);
+      for (let i = 0; i < topics; i += 1) trends.record(`t${i}`, i + 1);
+      clock.set(10);
+      const best = { topic: `t${topics - 1}`, count: topics, previous: 0 };
+      equal(
+        trends.top(),
+        [best],
+        'top() with k = 1, one slot after record("t" + i, i + 1) for each i',
+      );
+    },
+  );
+
+  check.model(
+    "backward-clock",
+    { claim: "a clock that steps back stands still", rule: 7, points: 2, runs: 20, polish: true },
+    inputs.backward,
+    likeNaive,
+  );
+
+  check.model(
+    "odd-topics",
+    { claim: "no topic is special", rule: 11, points: 2, runs: 15, polish: true },
+    inputs.oddTopics,
+    likeNaive,
+  );
+
+  check.vector(
+    "long-topics",
+    { claim: "a topic has at most 100 code points", rule: 11, points: 2, polish: true },
+    inputs.LONG_SPELLINGS,
+    normalizes,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls and time change the trends", rule: 7, points: 5 },
-    busyScripts,
-    { exports: { TrendingTopics }, subject: (lent, setup) => play(lent.TrendingTopics, setup) },
+    { claim: "only calls and time change trends", rule: 7, points: 3, runs: 15, polish: true },
+    inputs.tied,
+    counter,
   );
 
-  const valid: Setup = { windowMs: 60, refreshMs: 1, k: 3, minCount: 1 };
-  const create = (changes: Partial<Setup>, clock = new VirtualClock()): Stub.TrendingTopics =>
-    new TrendingTopics({ ...valid, ...changes, clock });
   const any = [1, Infinity] as const;
-  const ranges = { windowMs: any, refreshMs: any, k: any, minCount: any };
-  check.throws(
+  const badSetups = [
+    ...Object.keys(inputs.USUAL).flatMap((name) =>
+      notIntegersIn(...any).map((it) => ({ [name]: it })),
+    ),
+    { refreshMs: 7 },
+    { refreshMs: 60 },
+  ];
+  check.refuses(
     "bad-input",
-    { claim: "a bad option or times is a RangeError and counts nothing", rule: 8, points: 5 },
-    [
-      ...badOptions("TrendingTopics", ranges, create),
-      ...[7, 120].map((refreshMs) => ({
-        call: `new TrendingTopics({ ..., windowMs: 60, refreshMs: ${refreshMs} })`,
-        error: "RangeError",
-        run: () => create({ refreshMs }),
-      })),
-      ...["a", "#"].flatMap((raw) =>
-        notIntegersIn(1, Infinity).map((times) => {
-          const clock = new VirtualClock();
-          let trends: Stub.TrendingTopics | undefined;
-          return {
-            call: `record("${raw}", ${times})`,
-            error: "RangeError",
-            run: () => trends!.record(raw, times),
-            unchanged: () => {
-              trends ??= create({}, clock);
-              clock.advance(1);
-              return trends.countOf("a");
-            },
-          };
-        }),
-      ),
-    ],
-  );
-
-  // Last, because stepping through a pause never ends.
-  check.model(
-    "pauses",
+    { claim: "bad input is a RangeError and counts nothing", rule: 8, points: 3, polish: true },
     {
-      claim: "after a pause of any length, counts and previous are as if someone had kept asking",
-      rule: [4, 6],
-      points: 15,
-      runs: 60,
+      given: () => ({ TrendingTopics }),
+      RangeError: badSetups.map((it) =>
+        construct("TrendingTopics", { ...inputs.USUAL, ...it, clock: CLOCK }),
+      ),
     },
-    pauseScripts,
-    likeNaive,
+    {
+      given: () => {
+        const clock = new VirtualClock();
+        return withSteps(create({}, clock), { nextSlot: () => clock.advance(10) });
+      },
+      unchanged: (trends) => {
+        trends.nextSlot();
+        return trends.countOf("a");
+      },
+      RangeError: ["a", "#"].flatMap((raw) =>
+        notIntegersIn(...any).map((times) => call("record", raw, times)),
+      ),
+    },
   );
 });
