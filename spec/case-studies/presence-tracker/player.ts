@@ -1,94 +1,86 @@
-/** Plays a script of `presence-tracker`, and reports what the calls return and the listeners hear. */
-import { type Call, perform, type Player, stringify, type TimedCall } from "kata/harness";
+/** Opens a tracker for scripts. The answer to a step includes what the listeners have heard. */
+import { type Call, perform, stringify, type Surroundings } from "kata/harness";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/presence-tracker/stub.ts";
 
-/**
- * `subscribe(watcher, user, "L1")` names its listener, and `unsubscribe("L1")` calls what it returned.
- * `onNextCall("L1", action)` makes that listener do something, once.
- */
-export type Method = keyof Stub.PresenceTracker | "unsubscribe" | "onNextCall" | "throw" | "wait";
-export type Step = TimedCall<Method> & { readonly isEarly?: true };
-export type Setup = Omit<Stub.PresenceOptions, "scheduler">;
-export type Create = new (options: Stub.PresenceOptions) => Stub.PresenceTracker;
-
-interface Line {
-  readonly atMs: number;
-  readonly userId: string;
-  text: string;
+export interface Setup extends Omit<Stub.PresenceOptions, "scheduler"> {
+  /** They subscribe to "ana" at the start. */
+  readonly watchers?: readonly string[];
+  /** Every step but `wait` runs ahead of the timers of its millisecond. */
+  readonly beforeTimers?: true;
 }
 
-export function play(
-  Tracker: Create,
-  setup: Setup,
-  scheduler = new VirtualScheduler(),
-): Player<Step> {
-  const tracker = new Tracker({ ...setup, scheduler });
-  const unsubscribes = new Map<unknown, () => void>();
-  const actions = new Map<unknown, Call<Method>[]>();
-  const lines: Line[] = [];
-  let running = 0;
+export function openTracker(
+  { PresenceTracker }: Pick<typeof Stub, "PresenceTracker">,
+  { ttlMs, graceMs, watchers = [], beforeTimers }: Setup,
+  { clock, log }: Surroundings,
+): object {
+  const scheduler = new VirtualScheduler();
+  const tracker = new PresenceTracker({ ttlMs, graceMs, scheduler });
+  const unsubscribes = new Map<string, () => void>();
+  const actions = new Map<string, Call[]>();
+  const heard: { atMs: number; userId: string; text: string }[] = [];
+  let listening: Stub.Presence | undefined;
 
-  const listenerNamed = (name: string): Stub.Listener => {
-    return (userId, presence) => {
-      const atMs = scheduler.now();
-      const state = `${presence.online ? "online" : "offline"}, last seen ${presence.lastSeen}`;
-      const line = { atMs, userId, text: `${atMs} ms, ${name}: ${userId} is ${state}` };
-      if (running > 0) line.text += ", inside another listener";
-      lines.push(line);
-      // The next listener must not see this.
-      Reflect.set(presence, "lastSeen", "(changed by an earlier listener)");
-      running += 1;
-      try {
-        for (const action of actions.get(name)?.splice(0) ?? []) {
-          const answer = act(action);
-          if (answer !== undefined) line.text += `; ${action.text} -> ${stringify(answer)}`;
-        }
-      } finally {
-        running -= 1;
+  function listen(name: string, userId: string, presence: Stub.Presence): void {
+    const [atMs, outer] = [scheduler.now(), listening];
+    const state = `${presence.online ? "online" : "offline"}, last seen ${presence.lastSeen}`;
+    const line = { atMs, userId, text: `${name} hears at ${atMs} ms: ${userId} is ${state}` };
+    if (outer !== undefined) line.text += ", inside another listener";
+    heard.push(line);
+    listening = presence;
+    try {
+      for (const action of actions.get(name)?.splice(0) ?? []) {
+        const answer = perform(steps, action as Call<"get">);
+        if (action.method === "get") line.text += `, and ${action.text} is ${stringify(answer)}`;
       }
-    };
-  };
-
-  function act(step: Call<Method>): unknown {
-    const { method, args } = step;
-    if (method === "throw") throw new Error("a listener's own error");
-    if (method === "subscribe") {
-      const [watcherId, userId, name] = args as [string, string, string];
-      unsubscribes.set(name, tracker.subscribe(watcherId, userId, listenerNamed(name)));
-    } else if (method === "unsubscribe") {
-      unsubscribes.get(args[0])?.();
-    } else if (method === "onNextCall") {
-      actions.set(args[0], [...(actions.get(args[0]) ?? []), args[1] as Call<Method>]);
-    } else if (method === "get") {
-      const presence = tracker.get(args[0] as string);
-      return { online: presence.online, lastSeen: presence.lastSeen };
-    } else if (method !== "wait") {
-      return perform(tracker, step as Call<"heartbeat">);
+    } finally {
+      listening = outer;
     }
-    return undefined;
   }
 
-  return (step) => {
-    const gapMs = step.atMs - scheduler.now();
-    if (!step.isEarly) {
-      scheduler.advanceSync(gapMs);
-    } else if (gapMs > 0) {
-      scheduler.advanceSync(gapMs - 1);
-      scheduler.stall(1);
-    }
-    const returned = act(step);
-    const answer = returned === undefined ? {} : { returned };
-    if (step.isEarly) return answer;
-    scheduler.advanceSync(0);
-    const heard = lines
-      .splice(0)
-      .sort(byTimeAndUser)
-      .map(({ text }) => text);
-    return heard.length === 0 ? answer : { ...answer, heard };
+  const steps = {
+    heartbeat: (user: string, device: string) => tracker.heartbeat(user, device),
+    disconnect: (user: string, device: string) => tracker.disconnect(user, device),
+    onlineCount: () => tracker.onlineCount(),
+    get(user: string): Stub.Presence {
+      const { online, lastSeen } = tracker.get(user);
+      return { online, lastSeen };
+    },
+    subscribe(watcher: string, user: string): string {
+      const name = `L${unsubscribes.size + 1}`;
+      unsubscribes.set(
+        name,
+        tracker.subscribe(watcher, user, (id, it) => listen(name, id, it)),
+      );
+      return name;
+    },
+    unsubscribe: (name: string) => unsubscribes.get(name)?.(),
+    onNextCall: (name: string, action: Call) =>
+      void actions.set(name, [...(actions.get(name) ?? []), action]),
+    changeItsArgument: () => void Reflect.set(listening!, "lastSeen", "changed by a listener"),
+    throw(): never {
+      throw new Error("a listener's own error");
+    },
+    pendingTimers: () => scheduler.pending,
+    wait: () => undefined,
   };
-}
+  for (const watcher of watchers) steps.subscribe(watcher, "ana");
 
-function byTimeAndUser(a: Line, b: Line): number {
-  return a.atMs - b.atMs || Number(a.userId > b.userId) - Number(a.userId < b.userId);
+  function play(method: string, args: unknown[]): unknown {
+    const [gapMs, isEarly] = [clock.now() - scheduler.now(), beforeTimers && method !== "wait"];
+    if (gapMs > 0) scheduler.advanceSync(isEarly ? gapMs - 1 : gapMs);
+    if (gapMs > 0 && isEarly) scheduler.stall(1);
+    const answer = perform(steps, { method, args } as unknown as Call<"get">);
+    if (isEarly) return answer;
+    scheduler.advanceSync(0);
+    heard.sort(
+      (a, b) => a.atMs - b.atMs || Number(a.userId > b.userId) - Number(a.userId < b.userId),
+    );
+    for (const { text } of heard.splice(0)) log(text);
+    return answer;
+  }
+  return Object.fromEntries(
+    Object.keys(steps).map((method) => [method, (...args: unknown[]) => play(method, args)]),
+  );
 }

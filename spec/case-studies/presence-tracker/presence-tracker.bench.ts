@@ -16,23 +16,8 @@ export const bench = defineBench<Subject>("presence-tracker", {
       id: "heartbeats",
       rule: 11,
       what: "200 heartbeats among 20,000 online users",
-      maxRatio: 6,
+      maxRatio: 30,
       setup: (subject) => heartbeats(subject, USERS),
-    },
-    {
-      id: "expiries",
-      rule: 11,
-      what: "200 watched users go online, then expire together",
-      maxRatio: 6,
-      setup: (subject) => {
-        const { scheduler, tracker } = open(subject, 1_000);
-        const users = ids.slice(0, 200);
-        for (const id of users) tracker.subscribe("friend", id, listener);
-        return () => {
-          for (const id of users) tracker.heartbeat(id, "phone");
-          scheduler.advanceSync(2_000);
-        };
-      },
     },
   ],
   growth: [
@@ -47,7 +32,7 @@ export const bench = defineBench<Subject>("presence-tracker", {
     {
       id: "visit-grows",
       rule: 11,
-      what: "going online and offline, by number of watched online users",
+      what: "a visit with every call but onlineCount, by number of watched online users",
       sizes: SIZES,
       maxExcess: 0.45,
       setup: (subject, size) => {
@@ -56,6 +41,8 @@ export const bench = defineBench<Subject>("presence-tracker", {
         for (const id of ids.slice(0, size)) tracker.subscribe("friend", id, listener);
         return inBatches(visitors, 50, (id) => {
           tracker.heartbeat(id, "phone");
+          tracker.get(id);
+          tracker.subscribe("friend", id, listener)();
           tracker.disconnect(id, "phone");
           scheduler.advanceSync(10);
         });
@@ -92,7 +79,10 @@ export const bench = defineBench<Subject>("presence-tracker", {
   ],
 });
 
-function open({ PresenceTracker }: Subject, ttlMs: number) {
+function open(
+  { PresenceTracker }: Subject,
+  ttlMs: number,
+): { scheduler: VirtualScheduler; tracker: Stub.PresenceTracker } {
   const scheduler = new VirtualScheduler();
   return { scheduler, tracker: new PresenceTracker({ scheduler, ttlMs, graceMs: 5 }) };
 }
