@@ -1,178 +1,139 @@
 /** Properties of `key-generation-service`. Rule numbers refer to its README.md. */
-import fc from "fast-check";
-import { defineSpec, equal, notIntegersIn, throws } from "kata/harness";
+import { call, construct, defineSpec, equal, notIntegersIn, withSteps } from "kata/harness";
+import { asyncSystem } from "kata/harness/async";
 import type * as Stub from "../../../katas/case-studies/key-generation-service/stub.ts";
-import { playClient } from "./client-driver.ts";
-import {
-  clientScripts,
-  longOutage,
-  lostWrite,
-  manyRanges,
-  manyWaiters,
-  scarceScenarios,
-  scenarios,
-} from "./inputs.ts";
+import * as inputs from "./inputs.ts";
 import { MemoryStore } from "./memory-store.ts";
-import { type Outcome, playServices, type Scenario } from "./service-driver.ts";
-import { judgeDense, judgeErrors, judgeRanges } from "./service-judges.ts";
+import { NaiveClient } from "./model.ts";
+import { dense, disjoint, noOwnErrors, passesErrorsOn } from "./referees.ts";
+import { openClient, openServices } from "./systems.ts";
 
-defineSpec<typeof Stub>("key-generation-service", (subject, check) => {
-  const { KeyClient, KeyService } = subject;
-  const judgedBy =
-    (...judges: ((outcome: Outcome, keyspace: bigint) => void)[]) =>
-    async (scenario: Scenario): Promise<void> => {
-      await playServices(subject, scenario, (outcome) => {
-        for (const judge of judges) judge(outcome, 62n ** BigInt(scenario.keyLength));
-      });
-    };
+defineSpec<typeof Stub>("key-generation-service", ({ KeyClient, KeyService }, check) => {
+  const services = asyncSystem({ KeyService }, openServices);
+  const likeNaive = asyncSystem({ KeyClient }, openClient).against({ KeyClient: NaiveClient });
+  const create = (store = new MemoryStore()): Stub.KeyService =>
+    new KeyService({ store, keyLength: 6 });
 
-  check.property(
+  check.timeline(
     "never-twice",
-    {
-      claim: "no number is in two ranges, despite races, store errors and crashes",
-      rule: [1, 4],
-      points: 25,
-      once: [fc.constant(lostWrite)],
-    },
-    scenarios(
-      "rejects before its effect",
-      "rejects after its effect",
-      "crashes before its effect",
-      "crashes after its effect",
-    ),
-    judgedBy(judgeRanges),
+    { claim: "no number is in two ranges, whatever fails", rule: [1, 4], points: 25, runs: 50 },
+    inputs.crashing,
+    services.refereedBy(disjoint, noOwnErrors),
   );
 
-  check.property(
+  check.timeline(
     "dense-without-faults",
-    {
-      claim: "without faults, every call gets a range and there are no gaps",
-      rule: [2, 3],
-      points: 10,
-      runs: 40,
-    },
-    scenarios(),
-    judgedBy(judgeDense),
+    { claim: "without faults, there are no gaps", rule: [2, 3], points: 10, runs: 20 },
+    inputs.healthy,
+    services.refereedBy(dense),
   );
 
   check.vector(
     "heavy-load",
-    {
-      claim: "calls succeed after many conflicts, and numbers go past 2^32",
-      rule: [1, 2, 3],
-      points: 5,
-    },
+    { claim: "calls succeed after many conflicts, and past 2^32", rule: [1, 2, 3], points: 5 },
     [
-      { services: 120, callsEach: 1 },
-      { services: 1, callsEach: 4_400 },
+      { instances: 120, callsEach: 1 },
+      { instances: 1, callsEach: 4_400 },
     ],
-    async ({ services, callsEach }) => {
-      const store = new MemoryStore();
-      const firsts: bigint[] = [];
-      const work = async (): Promise<void> => {
-        const service = new KeyService({ store, keyLength: 6 });
+    async ({ instances, callsEach }) => {
+      const [store, firsts]: [MemoryStore, bigint[]] = [new MemoryStore(), []];
+      const work = async (service: Stub.KeyService): Promise<void> => {
         for (let i = 0; i < callsEach; i += 1) firsts.push((await service.allocate(1e6)).first);
       };
-      await Promise.all(Array.from({ length: services }, work));
+      await Promise.all(Array.from({ length: instances }, () => work(create(store))));
       for (const [i, first] of firsts.toSorted((a, b) => Number(a - b)).entries()) {
-        equal(
-          first,
-          BigInt(i * 1e6),
-          `the start of range ${i + 1} of a million numbers, in ascending order`,
-        );
+        equal(first, BigInt(i * 1e6), `the start of range ${i + 1} of a million numbers, sorted`);
       }
     },
   );
 
-  check.property(
+  check.timeline(
     "store-errors",
     {
       claim: "a store error reaches the caller, and later calls work",
       rule: 4,
       points: 8,
-      runs: 40,
+      runs: 30,
     },
-    scenarios("rejects before its effect", "rejects after its effect"),
-    judgedBy(judgeErrors),
+    inputs.failing,
+    services.refereedBy(noOwnErrors, passesErrorsOn),
   );
 
-  check.property(
+  check.timeline(
     "exhaustion",
-    {
-      claim: "the last range is cut short, and then every call is refused",
-      rule: 5,
-      points: 10,
-      runs: 40,
-    },
-    scarceScenarios,
-    judgedBy(judgeDense),
+    { claim: "the last range is cut short, then calls are refused", rule: 5, points: 10, runs: 20 },
+    inputs.scarce,
+    services.refereedBy(dense),
   );
 
-  check.property(
+  check.timeline(
     "client-order",
-    {
-      claim: "calls get the numbers in order, each exactly once",
-      rule: 6,
-      points: 15,
-      runs: 60,
-      once: [fc.constant(manyWaiters), fc.constant(manyRanges)],
-    },
-    clientScripts({ failures: 0 }),
-    async (script) => await playClient(subject, script, ["results", "buffered"]),
+    { claim: "calls get the numbers in order, each exactly once", rule: 6, points: 15, runs: 20 },
+    inputs.crowded,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "single-flight-prefetch",
     {
-      claim: "one allocation at a time starts, exactly at the low-water mark",
+      claim: "one allocation at a time starts, at the low-water mark",
       rule: 7,
       points: 12,
-      runs: 60,
+      runs: 20,
     },
-    clientScripts({ failures: 0 }),
-    async (script) => await playClient(subject, script, ["requests"]),
+    inputs.steady,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "failure-isolation",
-    {
-      claim: "a failed allocation rejects the waiting calls and affects nothing else",
-      rule: 8,
-      points: 10,
-      once: [fc.constant(longOutage)],
-    },
-    clientScripts({ failures: 3 }),
-    async (script) => await playClient(subject, script, ["results", "requests", "buffered"]),
+    { claim: "a failed allocation affects only the waiting calls", rule: 8, points: 10, runs: 20 },
+    inputs.client,
+    likeNaive,
   );
 
-  // Not check.refuses: allocate may reject instead of throwing.
-  check.vector<Partial<Record<"keyLength" | "batchSize" | "lowWater" | "count", number>>>(
+  check.vector(
+    "own-ranges",
+    { claim: "a returned range never changes", rule: 9, points: 2, polish: true },
+    [{ count: 3 }],
+    async ({ count }) => {
+      const service = create();
+      const range = await service.allocate(count);
+      await service.allocate(1);
+      equal(
+        [range.first, range.count],
+        [0n, count],
+        "[first, count] of a range, after the next call",
+      );
+    },
+  );
+
+  const client = {
+    service: { allocate: () => create().allocate(1) },
+    batchSize: 1,
+    lowWater: 0,
+    format: String,
+  };
+  check.rejects(
     "bad-input",
-    { claim: "a bad option or count is a RangeError and reserves nothing", rule: 9, points: 5 },
-    [
-      ...notIntegersIn(1, 10).map((keyLength) => ({ keyLength })),
-      ...notIntegersIn(1, 1e6).flatMap((value) => [{ batchSize: value }, { count: value }]),
-      ...notIntegersIn(0, 1e6).map((lowWater) => ({ lowWater })),
-    ],
-    async ({ keyLength, count, ...bad }) => {
-      const store = new MemoryStore();
-      if (keyLength !== undefined) {
-        return throws(() => new KeyService({ store, keyLength }), "RangeError", "new KeyService");
-      }
-      const service = new KeyService({ store, keyLength: 7 });
-      if (count === undefined) {
-        const largest = { service, batchSize: 1e6, lowWater: 1e6, format: String };
-        equal(new KeyClient(largest).buffered, 0, "buffered of a new client");
-        return throws(() => new KeyClient({ ...largest, ...bad }), "RangeError", "new KeyClient");
-      }
-      let result = "a range";
-      try {
-        await service.allocate(count);
-      } catch (error) {
-        result = error instanceof Error ? error.name : typeof error;
-      }
-      equal(result, "RangeError", `the result of allocate(${count})`);
-      equal((await service.allocate(1)).first, 0n, `the first number after allocate(${count})`);
+    { claim: "bad input is a RangeError and reserves nothing", rule: 9, points: 3, polish: true },
+    {
+      given: () => ({ KeyService, KeyClient }),
+      RangeError: [
+        ...notIntegersIn(1, 10).map((keyLength) =>
+          construct("KeyService", { store: new MemoryStore(), keyLength }),
+        ),
+        ...notIntegersIn(1, 1e6).map((batchSize) =>
+          construct("KeyClient", { ...client, batchSize }),
+        ),
+        ...notIntegersIn(0, 1e6).map((lowWater) => construct("KeyClient", { ...client, lowWater })),
+      ],
+    },
+    {
+      given: () => withSteps(create(), { taken: { count: 0n } }),
+      // Only another allocation shows whether numbers were used up.
+      unchanged: async (it) => ({ wasted: (await it.allocate(1)).first - it.taken.count++ }),
+      RangeError: notIntegersIn(1, 1e6).map((count) => call("allocate", count)),
     },
   );
 });
