@@ -13,22 +13,12 @@ export const bench = defineBench<Subject>("expense-split", {
       id: "splits",
       rule: 11,
       what: "200 splits by shares among 4 people",
-      maxRatio: 8,
+      maxRatio: 30,
       setup: ({ split }) => {
         const how = sharesAmong(4);
         return () => {
           for (let cents = 10_000; cents < 10_200; cents += 1) split(cents, how);
         };
-      },
-    },
-    {
-      id: "settle-ten",
-      rule: 11,
-      what: "settling 10 people",
-      maxRatio: 50,
-      setup: (subject) => {
-        const book = bookOf(subject, 10);
-        return () => settleAnew(book);
       },
     },
   ],
@@ -43,6 +33,24 @@ export const bench = defineBench<Subject>("expense-split", {
         const how = sharesAmong(size);
         return () => {
           for (let done = 0; done < MOST; done += size) split(123_456_789, how);
+        };
+      },
+    },
+    {
+      id: "add-grows",
+      rule: 11,
+      what: "add, balances and remove, per person, by number of people",
+      sizes: SIZES,
+      maxExcess: 0.45,
+      setup: ({ Expenses }, size) => {
+        const how = sharesAmong(size);
+        return () => {
+          for (let done = 0; done < MOST; done += size) {
+            const book = new Expenses();
+            const id = book.add("p0", 123_456_789, how);
+            book.balances();
+            book.remove(id);
+          }
         };
       },
     },

@@ -1,95 +1,94 @@
 /** Splits, scripts and balances for `expense-split`. */
 import fc from "fast-check";
-import { type Call, call, type Script, verbatim } from "kata/harness";
+import { arg, call, scripts, verbatim } from "kata/harness";
 import type { Split } from "../../../katas/case-studies/expense-split/stub.ts";
 
-export interface Bill {
-  readonly cents: number;
-  readonly how: Split;
-}
-/** `remove` takes a string, or the number of an earlier entry. */
-export type Step = Call<"add" | "pay" | "remove" | "balances" | "settle">;
-
 /** Not in alphabetical order, so that ties by name and by position differ. */
-export const PEOPLE = ["b", "a", "d", "c", "f", "e"];
+const nameAt = (i: number): string => "badcfe"[i] ?? `p${i}`;
+
+export function by(kind: Split["kind"], ...values: number[]): Split {
+  if (kind === "equal") return { kind, among: values.map((_, i) => nameAt(i)) };
+  return { kind, parts: values.map((value, i) => [nameAt(i), value]) };
+}
 
 const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
 const amounts = fc.oneof({ withCrossShrink: true }, range(1, 30), range(1, 10_000), range(1, 1e11));
-const drawnBills = fc.record({
-  kind: fc.constantFrom("equal", "shares", "shares", "percent", "exact"),
-  cents: amounts,
-  values: fc.oneof(
-    { withCrossShrink: true },
-    ...[7, 7, 10_000].map((max) => fc.array(range(0, max), { minLength: 1, maxLength: 6 })),
-  ),
-  first: fc.nat(5),
-});
+const weights = fc
+  .oneof(...[7, 7, 10_000].map((max) => fc.array(range(0, max), { maxLength: 6 })))
+  .filter((values) => values.some((value) => value > 0));
 
-type Drawn = typeof drawnBills extends fc.Arbitrary<infer T> ? T : never;
+export const bills = fc
+  .tuple(amounts, fc.constantFrom("equal", "shares", "percent", "exact"), weights)
+  .map(([cents, kind, values]) => {
+    if (kind === "equal" || kind === "shares") return { cents, how: by(kind, ...values) };
+    const [whole, sum] = [kind === "exact" ? cents : 10_000, values.reduce((a, b) => a + b)];
+    const rest = values.slice(1).map((value) => Math.floor((whole * value) / sum));
+    return {
+      cents,
+      how: by(
+        kind,
+        rest.reduce((left, part) => left - part, whole),
+        ...rest,
+      ),
+    };
+  });
 
-function billOf({ kind, cents, values, first }: Drawn, people: readonly string[]): Bill {
-  const among = values.slice(0, people.length).map((_, i) => people[(first + i) % people.length]!);
-  if (kind === "equal") return { cents, how: { kind, among } };
-  let shares = values.slice(0, among.length);
-  if (Math.max(...shares) === 0) shares[0] = 1;
-  if (kind !== "shares") shares = scaled(shares, kind === "exact" ? cents : 10_000);
-  return { cents, how: { kind, parts: among.map((person, i) => [person, shares[i]!]) } };
-}
-
-/** Integers that add up to `whole`, in roughly these proportions. */
-function scaled(shares: readonly number[], whole: number): number[] {
-  const sum = shares.reduce((a, b) => a + b);
-  const rest = shares.slice(1).map((share) => Math.floor((whole * share) / sum));
-  return [rest.reduce((left, part) => left - part, whole), ...rest];
-}
-
-export const bills: fc.Arbitrary<Bill> = drawnBills.map((drawn) => billOf(drawn, PEOPLE));
+export const LARGE_BILLS = [
+  { cents: 1e11, how: by("shares", 10_000, 9_999, 0) },
+  { cents: 1e11, how: by("exact", 1e11, 0) },
+  { cents: 899, how: by("shares", ...Array<number>(300).fill(3)) },
+];
 
 /** Different dues with the same fraction, which floating point tells apart. */
-export const tiedBills: fc.Arbitrary<Bill> = fc
-  .tuple(amounts, fc.shuffledSubarray([1, 4, 7, 10, 13], { minLength: 3, maxLength: 3 }))
-  .map(([cents, values]) => billOf({ kind: "shares", cents, values, first: 0 }, PEOPLE));
+export const TIED_BILLS = [4, 10, 100].flatMap((cents) =>
+  [by("shares", 4, 1, 7), by("shares", 1, 10, 4)].map((how) => ({ cents, how })),
+);
 
-export function scripts(
-  methods: Step["method"][],
-  people: fc.Arbitrary<string[]> = fc.constant(PEOPLE.slice(0, 4)),
-): fc.Arbitrary<Script<object, Step>> {
-  const move = fc.record({ method: fc.constantFrom(...methods), bill: drawnBills, n: fc.nat(59) });
-  return fc.tuple(people, fc.array(move, { maxLength: 16, size: "max" })).map(([all, moves]) => {
-    let entries = 0;
-    const steps = moves.map(({ method, bill, n }): Step => {
-      const [person, next] = [all[n % all.length]!, all[(n + 1) % all.length]!];
-      if (method === "remove") {
-        if (entries === 0 || n >= 54) return call(method, ["unknown", "", "__proto__"][n % 3]);
-        const entry = 1 + (n % entries);
-        return { ...call(method, entry), ...verbatim(`remove(entry ${entry})`) };
-      }
-      if (method === "balances" || method === "settle") return call(method);
-      entries += 1;
-      if (method === "pay") return call(method, person, next, bill.cents);
-      return call(method, person, bill.cents, billOf(bill, all).how);
-    });
-    return { setup: {}, steps: [...steps, call("balances")] };
-  });
-}
+const cents = arg.integer(1, 1e11, [100, 1, 7, 29]);
+const hows = [by("equal", 1, 1, 1), by("shares", 1, 0, 2, 4), by("percent", 3_333, 6_667)];
+const entry = (n: number): object => ({ ...verbatim(`entry ${n}`), n });
+
+export const mixed = scripts({
+  writes: {
+    add: [4, arg.key(["a", "b", "c", "e"], []), cents, hows],
+    pay: [2, ["a", "d"], ["b", "c"], cents],
+    remove: [3, arg.oneOf<unknown>([1, 2, 3, 5].map(entry), [""])],
+  },
+  reads: { balances: [2], settle: [1] },
+  historySteps: 400,
+  depth: 4,
+  maxSize: 12_000,
+  stories: [
+    {
+      setup: {},
+      steps: [call("add", "a", 7, by("exact", 7, 0)), call("pay", "b", "a", 7), call("balances")],
+    },
+  ],
+});
+
+const oddName = ["B", "a", "é", "z", "__proto__", "constructor", "10", "9"];
+export const oddNames = mixed.with({
+  writes: { add: [8, oddName, cents, hows], remove: [1, [entry(1), "__proto__"]] },
+});
 
 const shuffled = (balances: number[]): fc.Arbitrary<number[]> =>
   fc.shuffledSubarray(balances, { minLength: balances.length });
 
-/** Groups of these sizes that each add up to 0, mixed together. Some balances may be 0. */
-export function balancesIn(groups: fc.Arbitrary<number[]>): fc.Arbitrary<number[]> {
+/** Groups of the sizes in one of these lists, each adding up to 0, mixed together. Some balances may be 0. */
+export function balancesIn(...lists: number[][]): fc.Arbitrary<number[]> {
   const groupOf = (size: number, most: number): fc.Arbitrary<number[]> =>
     fc
       .array(range(-most, most), { minLength: size - 1, maxLength: size - 1 })
-      .map((some) => [...some, some.reduce((left, cents) => left - cents, 0)]);
+      .map((some) => [...some, some.reduce((left, it) => left - it, 0)]);
   return fc
-    .tuple(groups, fc.constantFrom(9, 50, 1e9))
+    .tuple(fc.constantFrom(...lists), fc.constantFrom(9, 50, 1e9))
     .chain(([sizes, most]) => fc.tuple(...sizes.map((size) => groupOf(size, most))))
     .chain((all) => shuffled(all.flat()));
 }
 
 /**
  * Three groups of three. 1, 20 and -21 add up to 0 too, but taking them first leaves six people who
- * cannot be divided.
+ * cannot be divided. They come first, last and anywhere.
  */
-export const decoyBalances = shuffled([1, 100, -101, 20, 300, -320, -21, 721, -700]);
+const DECOY = [1, 20, -21, 100, -101, 300, -320, 721, -700];
+export const decoys = [fc.constant(DECOY), fc.constant(DECOY.toReversed()), shuffled(DECOY)];

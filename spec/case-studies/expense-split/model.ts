@@ -1,13 +1,9 @@
 /** Naive answers for `expense-split`: exact fractions, a list of entries, and every partition. */
 import type { Amount, Parts, Split } from "../../../katas/case-studies/expense-split/stub.ts";
 
-export function partsOf(how: Split): Parts {
-  return how.kind === "equal" ? how.among.map((person) => [person, 1]) : how.parts;
-}
-
 /** Hands each missing cent to whoever is furthest below their due. */
 export function naiveSplit(cents: number, how: Split): Amount[] {
-  const parts = partsOf(how);
+  const parts: Parts = how.kind === "equal" ? how.among.map((person) => [person, 1]) : how.parts;
   const sum = BigInt(sumOf(parts));
   const dues = parts.map(([, value]) => BigInt(cents) * BigInt(value));
   const amounts = parts.map(([person], i): Amount => [person, Number(dues[i]! / sum)]);
@@ -23,12 +19,13 @@ export function sumOf(parts: Parts): number {
 }
 
 export class NaiveExpenses {
-  readonly #entries = new Map<string, { payer: string; owed: Amount[] }>();
+  readonly #entries = new Map<string, Amount[]>();
   #ids = 0;
 
   add(payer: string, cents: number, how: Split): string {
     const id = `entry ${(this.#ids += 1)}`;
-    this.#entries.set(id, { payer, owed: naiveSplit(cents, how) });
+    const debts = naiveSplit(cents, how).map(([person, owed]): Amount => [person, -owed]);
+    this.#entries.set(id, [[payer, cents], ...debts]);
     return id;
   }
 
@@ -41,15 +38,15 @@ export class NaiveExpenses {
   }
 
   balances(): Amount[] {
-    const lines = [...this.#entries.values()].flatMap(({ payer, owed }): Amount[] => [
-      [payer, sumOf(owed)],
-      ...owed.map(([person, cents]): Amount => [person, -cents]),
-    ]);
+    const lines = [...this.#entries.values()].flat();
     return [...new Set(lines.map(([person]) => person))]
       .sort()
       .map((person): Amount => [person, sumOf(lines.filter(([name]) => name === person))])
       .filter(([, cents]) => cents !== 0);
   }
+
+  /** Changes nothing. Other properties judge the transfers. */
+  settle(): void {}
 }
 
 /**
