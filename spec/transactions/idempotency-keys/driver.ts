@@ -1,5 +1,5 @@
 /** Plays a scenario on two servers, tells its timeline, and has it judged after every millisecond. */
-import { holds, stringify } from "kata/harness";
+import { holds, isErrorNamed, stringify } from "kata/harness";
 import type { Stage } from "kata/harness/async";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";
 import { Referee } from "./referee.ts";
@@ -73,16 +73,21 @@ export async function drive(
     if (error instanceof subject.InFlightError) return IN_FLIGHT;
     if (error instanceof subject.KeyReuseError) return KEY_REUSE;
     if (error instanceof subject.RetryableError) return "rejects with RetryableError";
-    return `rejects with ${error instanceof Error ? `${error.name}: ${error.message}` : stringify(error)}`;
+    if (!(error instanceof Error)) return `rejects with ${stringify(error)}`;
+    if (!error.message.startsWith("#")) return `rejects with ${String(error)}`;
+    return `rejects with ${isErrorNamed(error, ["CardError"]) ? "CardError" : "Error"}: ${error.message}`;
   };
   let early: string | undefined;
   const send = async (seen: Seen): Promise<void> => {
     const { server: name, key, fingerprint, takesMs, work: kind } = seen.request;
     const finish = (): Stub.Json => {
       tell(`the work of #${seen.id} ${kind}`);
-      if (kind === "fails retryably") throw new subject.RetryableError("busy");
-      if (kind === "succeeds" || kind === "returns null") return resultOf(seen);
-      throw Object.assign(new Error(`#${seen.id}`), { name: "CardError" });
+      if (kind === "fails retryably") throw retryableError(subject);
+      if (kind === "succeeds" || kind.startsWith("returns")) return resultOf(seen);
+      throw Object.assign(
+        new Error(`#${seen.id}`),
+        kind.endsWith("CardError") && { name: "CardError" },
+      );
     };
     const work = (): Promise<Stub.Json> => {
       tell(`the work of #${seen.id} starts`);
@@ -130,6 +135,15 @@ export async function drive(
     holds(told === faults, "calls that reject with the store's error", `${faults}`, `${told}`);
     const workers = all.filter(({ hasWorked }) => hasWorked).length;
     holds(works === workers, "calls of work", "at most one per request", `${works} for ${workers}`);
+  }
+}
+
+/** An attempt may give its error class a constructor that takes something else than a message. */
+function retryableError({ RetryableError }: typeof Stub): Error {
+  try {
+    return new RetryableError("busy");
+  } catch {
+    return Reflect.construct(Error, ["busy"], RetryableError) as Error;
   }
 }
 

@@ -33,17 +33,15 @@ export const bench = defineBench<typeof Stub>("idempotency-keys", {
       what: "per settled call, outside the store",
       elements: 10_000,
       maxBytes: 25,
-      fill: ({ Idempotency }) => {
+      fill: async ({ Idempotency }) => {
         const fresh = (): Stub.KeyStore => openStore(async (_, effect) => effect());
         // Emptied after each call, so that only the server is weighed.
         const store = fresh();
         const server = new Idempotency({ ...times, store, clock: new VirtualClock() });
-        void (async () => {
-          for (let i = 0; i < 10_000; i += 1) {
-            await server.run(`key-${i}`, "pay", async () => ({ receipt: i }));
-            Object.assign(store, fresh());
-          }
-        })();
+        for (let i = 0; i < 10_000; i += 1) {
+          await server.run(`key-${i}`, "pay", async () => ({ receipt: i }));
+          Object.assign(store, fresh());
+        }
         return server;
       },
     },

@@ -1,71 +1,13 @@
 /** Judges `idempotency-keys`. Rules are those of katas/transactions/idempotency-keys/README.md. */
 import fc from "fast-check";
-import { badOptions, defineSpec, equal } from "kata/harness";
+import { badOptions, call, defineSpec } from "kata/harness";
 import { picks, play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";
 import { drive } from "./driver.ts";
-import type { Request, Scenario } from "./scenario.ts";
+import { NAMED_ERROR, RACES, REPLAYS, scenarios, TAKEOVERS } from "./inputs.ts";
+import type { Scenario } from "./scenario.ts";
 import { openStore } from "./store.ts";
-
-interface Mix {
-  /** Between two arrivals. */
-  readonly gapsMs: readonly number[];
-  readonly takesMs: readonly number[];
-  readonly work?: readonly Request["work"][];
-  readonly keys?: readonly string[];
-  readonly fingerprints?: readonly string[];
-}
-
-/** Claims last 100 ms, and outcomes 1,000 ms. */
-function scenarios(
-  mix: Mix,
-  more: Partial<Record<keyof Scenario, fc.Arbitrary<unknown>>> = {},
-): fc.Arbitrary<Scenario> {
-  const request = fc.record({
-    gapMs: fc.constantFrom(...mix.gapsMs),
-    server: fc.constantFrom("A", "B"),
-    key: fc.constantFrom(...(mix.keys ?? ["k"])),
-    fingerprint: fc.constantFrom(...(mix.fingerprints ?? ["pay $5"])),
-    takesMs: fc.constantFrom(...mix.takesMs),
-    work: fc.constantFrom(...(mix.work ?? ["succeeds"])),
-  });
-  const requests = fc.array(request, { minLength: 1, maxLength: 6, size: "max" }).map((drawn) => {
-    let atMs = -drawn[0]!.gapMs;
-    return drawn.map(({ gapMs, ...rest }) => ({
-      atMs: (atMs += gapMs),
-      ...rest,
-      ...(rest.work === "throws at once" && { takesMs: 0 }),
-    }));
-  });
-  return fc.record({
-    ttlMs: fc.constant(1_000),
-    lockMs: fc.constant(100),
-    requests,
-    ...more,
-  }) as fc.Arbitrary<Scenario>;
-}
-
-const usual = {
-  server: "A",
-  key: "k",
-  fingerprint: "pay $5",
-  takesMs: 0,
-  work: "succeeds",
-} as const;
-const manyKeys: Scenario = {
-  ttlMs: 1_000,
-  lockMs: 1,
-  requests: Array.from({ length: 330 }, (_, i) => ({ ...usual, atMs: i, key: `k${i % 310}` })),
-};
-const months: Scenario = {
-  ttlMs: 1e10,
-  lockMs: 1e10,
-  requests: [
-    { ...usual, atMs: 0, takesMs: 5e10 },
-    ...[1e10 - 1, 1e10, 2e10 - 1, 2e10].map((atMs) => ({ ...usual, atMs })),
-  ],
-};
 
 defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
   const judge = async (scenario: Scenario): Promise<void> => {
@@ -78,13 +20,14 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       claim: "a key's first result is replayed until it expires",
       rule: [1, 2, 7],
       points: 20,
-      once: [fc.constant(manyKeys)],
+      runs: 30,
+      once: REPLAYS,
     },
     scenarios({
       gapsMs: [20, 1_000, 999, 1_009, 1_010],
       takesMs: [0, 10],
       work: ["succeeds", "succeeds", "returns null"],
-      keys: ["k", "k", "k", "k", "K", "__proto__", "x".repeat(255)],
+      keys: ["k", "k", "k", "k", "K", "x".repeat(255)],
     }),
     judge,
   );
@@ -95,6 +38,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       claim: "a claimed key refuses its twin, and a known key refuses any other request",
       rule: [3, 4, 7],
       points: 12,
+      runs: 50,
     },
     scenarios({
       gapsMs: [20, 101, 1_100],
@@ -109,7 +53,9 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
     {
       claim: "of simultaneous calls for a new or expired key, exactly one does the work",
       rule: [1, 8],
-      points: 25,
+      points: 23,
+      runs: 40,
+      once: RACES,
     },
     scenarios(
       {
@@ -128,8 +74,8 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       claim: "one call takes over an old claim, and the former owner no longer changes the key",
       rule: [6, 8],
       points: 20,
-      runs: 150,
-      once: [fc.constant(months)],
+      runs: 60,
+      once: TAKEOVERS,
     },
     scenarios(
       {
@@ -148,7 +94,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       claim: "a retryable error frees the key, and any other error is replayed",
       rule: [1, 2, 5],
       points: 10,
-      runs: 60,
+      runs: 50,
     },
     scenarios(
       {
@@ -163,7 +109,12 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
 
   check.property(
     "store-faults",
-    { claim: "a store error reaches the caller, and the claim stays", rule: 9, points: 8 },
+    {
+      claim: "a store error reaches the caller, and the claim stays",
+      rule: 9,
+      points: 8,
+      runs: 60,
+    },
     scenarios(
       {
         gapsMs: [20, 20, 100],
@@ -181,48 +132,59 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
   );
 
   check.property(
+    "error-names",
+    { claim: "a replayed error keeps its name", rule: 12, points: 2, runs: 1, polish: true },
+    NAMED_ERROR,
+    judge,
+  );
+
+  check.property(
     "own-options",
     {
       claim: "servers depend on nothing but their store and the options they were given",
-      rule: 10,
+      rule: [10, 12],
       points: 2,
+      polish: true,
       runs: 20,
     },
     scenarios(
-      { gapsMs: [20], takesMs: [30] },
+      { gapsMs: [20], takesMs: [30], keys: ["k", "k", "__proto__", "constructor"] },
       { caller: fc.constant("overwrites its options after passing them") },
     ),
     judge,
   );
 
-  check.vector(
+  check.rejects(
     "bad-key",
     {
       claim: "a key of the wrong length is refused before anything is called",
       rule: 11,
       points: 2,
+      polish: true,
     },
-    [0, 256].map((keyLength) => ({ keyLength })),
-    async ({ keyLength }) => {
-      await play(async ({ scheduler: clock, calls }) => {
-        let made = 0;
-        const store = openStore(async (_, effect) => {
-          made += 1;
+    {
+      given: () => {
+        const made: string[] = [];
+        const store = openStore(async (method, effect) => {
+          made.push(`store.${method}`);
           return effect();
         });
-        const server = new subject.Idempotency({ store, clock, ttlMs: 1, lockMs: 1 });
-        const { error } = await calls.start("run", () =>
-          server.run("x".repeat(keyLength), "", async () => (made += 1)),
-        );
-        equal((error as Error | undefined)?.name, "RangeError", "the error");
-        equal(made, 0, "calls of the store and of work");
-      });
+        const server = new subject.Idempotency({
+          store,
+          clock: new VirtualClock(),
+          ttlMs: 1,
+          lockMs: 1,
+        });
+        return { made, run: (key: string) => server.run(key, "", async () => made.push("work")) };
+      },
+      unchanged: ({ made }) => made,
+      RangeError: [call("run", ""), call("run", "x".repeat(256))],
     },
   );
 
   check.throws(
     "bad-input",
-    { claim: "a bad time is a RangeError", rule: 11, points: 1 },
+    { claim: "a bad time is a RangeError", rule: 11, points: 1, polish: true },
     badOptions("Idempotency", { ttlMs: [1, 1e10], lockMs: [1, 1e10] }, (changes) => {
       const store = openStore(async (_, effect) => effect());
       return new subject.Idempotency({

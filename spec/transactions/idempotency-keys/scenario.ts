@@ -8,7 +8,14 @@ export interface Request {
   readonly key: string;
   readonly fingerprint: string;
   readonly takesMs: number;
-  readonly work: "succeeds" | "returns null" | "fails" | "throws at once" | "fails retryably";
+  readonly work:
+    | "succeeds"
+    | "returns null"
+    | "returns 0"
+    | "fails"
+    | "fails with a CardError"
+    | "throws at once"
+    | "fails retryably";
 }
 
 export interface Scenario {
@@ -37,13 +44,15 @@ export const KEY_REUSE = "rejects with KeyReuseError";
 export const STORE_ERROR = "rejects with the store's error";
 
 export function resultOf({ id, request }: Seen): Json {
+  if (request.work === "returns 0") return 0;
   return request.work === "returns null" ? null : { receipt: id, error: null };
 }
 
 /** How a request ends if it does the work itself. */
 export function ownEnding(seen: Seen): string {
   if (seen.request.work === "fails retryably") return "rejects with RetryableError";
+  if (seen.request.work === "fails with a CardError") return `rejects with CardError: #${seen.id}`;
   if (["fails", "throws at once"].includes(seen.request.work))
-    return `rejects with CardError: #${seen.id}`;
+    return `rejects with Error: #${seen.id}`;
   return `resolves with ${stringify(resultOf(seen))}`;
 }
