@@ -34,7 +34,7 @@ export const bench = defineBench<typeof Stub>("fallback-chain", {
       what: "per settled run",
       elements: 10_000,
       maxBytes: 40,
-      fill: ({ FallbackChain }) => {
+      fill: async ({ FallbackChain }) => {
         const scheduler = new VirtualScheduler(drainMicrotasks);
         const stages = [{ name: "ranker", timeoutMs: 100, call: () => [1, 2, 3] }];
         const chain = new FallbackChain({
@@ -43,9 +43,7 @@ export const bench = defineBench<typeof Stub>("fallback-chain", {
           totalMs: 150,
           lastGoodMaxAgeMs: 1_000,
         });
-        void (async () => {
-          for (let i = 0; i < 10_000; i += 1) await chain.run();
-        })();
+        for (let i = 0; i < 10_000; i += 1) await chain.run();
         return chain;
       },
     },

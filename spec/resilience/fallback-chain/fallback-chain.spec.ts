@@ -1,133 +1,106 @@
-/** Judges `fallback-chain`. Rules are those of katas/resilience/fallback-chain/README.md. */
-import fc from "fast-check";
-import { badOptions, defineSpec, drainMicrotasks } from "kata/harness";
-import { play } from "kata/harness/async";
+/** Judges `fallback-chain` by the rules in its README.md. */
+import { badOptions, defineSpec, equal } from "kata/harness";
+import { asyncSystem, leavesNothing } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/fallback-chain/stub.ts";
-import { record } from "./driver.ts";
-import { longChain, recurringOutage, scenarios } from "./inputs.ts";
-import { predict } from "./model.ts";
-import type { Scenario } from "./scenario.ts";
-import { compare, type Line } from "./timeline.ts";
-
-const ABORTS = / is aborted$/;
-const TIMERS = /leftover timer/;
+import { AGES, lateError, lateValue, mixed, stoppers } from "./inputs.ts";
+import { naiveChain } from "./model.ts";
+import { openChain } from "./stages.ts";
 
 defineSpec<typeof Stub>("fallback-chain", (subject, check) => {
-  /** Signals and timers have their own properties, so that one slip does not cost all points. */
-  const matchesModel =
-    (ignored: readonly RegExp[] = [ABORTS, TIMERS]) =>
-    async (scenario: Scenario): Promise<void> => {
-      const counts = ({ text }: Line): boolean => !ignored.some((kind) => kind.test(text));
-      await play(async (stage) => {
-        const lines = await record(subject, scenario, stage);
-        compare(lines.filter(counts), predict(scenario).lines.filter(counts), stage.story);
-      });
-    };
+  const chain = asyncSystem(
+    { build: (options: Stub.FallbackOptions<unknown>) => new subject.FallbackChain(options) },
+    openChain,
+  );
+  const likeNaive = chain.against({ build: naiveChain });
 
-  check.property(
+  check.timeline(
     "matches-model",
     {
       claim: "stages are tried one after another until one gives an accepted value",
       rule: [1, 2, 3, 8],
-      points: 30,
-      once: [fc.constant(longChain)],
+      points: 28,
+      runs: 20,
     },
-    scenarios({
-      answers: ["fails", "fine", "unusable", "garbled", "fails", "unusable", 0, null, undefined],
-      has: ["hasAccepts"],
-    }),
-    matchesModel(),
+    mixed,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "total-cap",
     {
-      claim: "a stage gets its timeout, but never more than what is left of totalMs",
+      claim: "a stage gets its timeout, or what is left of totalMs",
       rule: 4,
-      points: 20,
+      points: 18,
+      runs: 40,
     },
-    scenarios({ answers: ["hangs", "fails", "fine"], totalMs: [15, 10, 1, 11, 20, 30, 61] }),
-    matchesModel(),
+    mixed.with({ setup: { totalMs: [15, 10, 1, 20, 21] }, ports: { call: { weight: 2 } } }),
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "late-results-ignored",
     {
       claim: "only a call that times out is aborted, and nothing it does afterward counts",
       rule: 5,
       points: 15,
-      runs: 80,
+      runs: 40,
     },
-    scenarios({
-      answers: ["fine", "fails", "hangs"],
-      stages: 2,
-      totalMs: [1_000, 15],
-      gapsMs: [100],
-      lastGoodMaxAgeMs: [1_000],
-      reactsToAbort: true,
+    mixed.with({
+      setup: { onAbort: ["works on", "rejects", "resolves"] },
+      stories: [lateValue, lateError],
     }),
-    matchesModel([TIMERS]),
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "stop-errors",
-    {
-      claim: "an error that a stage does not handle ends the run with that very error",
-      rule: 6,
-      points: 10,
-      runs: 80,
-    },
-    scenarios({
-      answers: ["fails for good", "fails", "fails oddly", "garbled", "unusable", "hangs", "fine"],
-      has: ["hasAccepts", "hasHandles"],
-      stages: 2,
-      gapsMs: [200],
-      lastGoodMaxAgeMs: [1_000],
-    }),
-    matchesModel(),
+    { claim: "an error that a stage does not handle ends the run", rule: 6, points: 10, runs: 50 },
+    mixed.with({ setup: { stages: stoppers, lastGoodMaxAgeMs: [100] } }),
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "last-good-age",
     {
-      claim: "the first stage's latest value stands in while it is fresh enough",
-      rule: [7, 8],
+      claim: "the first stage's latest value stands in while fresh",
+      rule: 7,
       points: 15,
-      once: [fc.constant(recurringOutage(110, 100)), fc.constant(recurringOutage(2, 1e9))],
+      runs: 20,
     },
-    fc.oneof(
-      scenarios({
-        answers: ["fine", "fails", "fails", undefined],
-        stages: 2,
-        gapsMs: [100, 99, 3],
-        lastGoodMaxAgeMs: [100, 200, 1],
-      }),
-      scenarios({ answers: ["fine", "fails"], stages: 1, gapsMs: [100] }),
-    ),
-    matchesModel(),
+    mixed.with({ setup: { lastGoodMaxAgeMs: [20, 30] }, stories: AGES }),
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "clean-exit",
-    {
-      claim:
-        "overlapping runs are independent of each other and of the options object, and leave no timer",
-      rule: 9,
-      points: 7,
-      runs: 50,
+    { claim: "a settled run leaves no timer", rule: 9, points: 6, runs: 30 },
+    mixed.with({ setup: { stages: stoppers } }),
+    chain.refereedBy(leavesNothing),
+  );
+
+  check.timeline(
+    "rude-caller",
+    { claim: "only calls change a chain", rule: 11, points: 3, runs: 15, polish: true },
+    mixed.with({ setup: { isRude: [true] } }),
+    likeNaive,
+  );
+
+  check.vector(
+    "same-values",
+    { claim: "values and errors are not copied", rule: 11, points: 1, polish: true },
+    [{ error: new Error("down"), value: { id: 1 } }],
+    async ({ error, value }) => {
+      const calls = [() => Promise.reject(error), () => value];
+      const stages = calls.map((call, i) => ({ name: `s${i}`, timeoutMs: 10, call }));
+      const options = { scheduler: new VirtualScheduler(), stages, totalMs: 10 };
+      const outcome = await new subject.FallbackChain<object>(options).run();
+      equal(
+        [outcome.value === value, outcome.failures[0]?.error === error],
+        [true, true],
+        "whether they are the very objects",
+      );
     },
-    scenarios({
-      answers: ["fails", "fine", "hangs"],
-      stages: 3,
-      totalMs: [1_000, 31],
-      gapsMs: [3, 7, 100],
-      lastGoodMaxAgeMs: [1_000],
-    }).map((scenario): Scenario => ({
-      ...scenario,
-      caller: "overwrites its options after passing them",
-    })),
-    matchesModel([ABORTS]),
   );
 
   const build = ({ timeoutMs = 10, names = ["a", "b"], ...limits }): unknown => {
@@ -136,12 +109,12 @@ defineSpec<typeof Stub>("fallback-chain", (subject, check) => {
       timeoutMs: i === 1 ? timeoutMs : 10,
       call: () => 1,
     }));
-    const scheduler = new VirtualScheduler(drainMicrotasks);
+    const scheduler = new VirtualScheduler();
     return new subject.FallbackChain({ scheduler, stages, totalMs: 100, ...limits });
   };
   check.throws(
     "bad-input",
-    { claim: "a bad time or list of stages is a RangeError", rule: 10, points: 3 },
+    { claim: "a bad time or list of stages is a RangeError", rule: 10, points: 4, polish: true },
     [
       ...badOptions(
         "FallbackChain",

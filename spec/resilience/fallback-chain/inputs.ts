@@ -1,71 +1,80 @@
-/** Generates scenarios in which no two things fall in the same millisecond by chance. */
-import fc from "fast-check";
-import { predict } from "./model.ts";
-import type { Scenario, StageCall } from "./scenario.ts";
+/** Timelines for `fallback-chain`. */
+import { arg, call, type Script, type Step } from "kata/harness";
+import { event, timelines } from "kata/harness/async";
 
-interface Mix {
-  readonly answers: readonly StageCall["answer"][];
-  readonly stages?: number;
-  readonly totalMs?: readonly number[];
-  /** Between the starts of two runs. Without it, there is one run. */
-  readonly gapsMs?: readonly number[];
-  readonly lastGoodMaxAgeMs?: readonly number[];
-  readonly has?: readonly ("hasAccepts" | "hasHandles")[];
-  readonly reactsToAbort?: boolean;
+export interface StageSetup {
+  readonly timeoutMs: number;
+  /** Its `accepts` refuses "unusable", and throws on "garbled". */
+  readonly isPicky?: boolean;
+  readonly handles?: "all" | "nothing" | "throws";
+  /** What it returns without a promise. */
+  readonly atOnce?: string;
 }
 
-const NAMES = ["ranker", "cache", "popular", "__proto__"];
-
-export function scenarios(mix: Mix): fc.Arbitrary<Scenario> {
-  const { answers, stages = 4, totalMs = [1_000], gapsMs, lastGoodMaxAgeMs, has = [] } = mix;
-  const call = fc.record({
-    takesMs: fc.constantFrom(0, 4, 8, 36),
-    answer: fc.constantFrom(...answers),
-    ...(mix.reactsToAbort && { onAbort: fc.constantFrom("rejects", "resolves", undefined) }),
-  });
-  const stage = fc.record({
-    timeoutMs: fc.constantFrom(10, 20, 50, 1),
-    ...Object.fromEntries(has.map((flag) => [flag, fc.constantFrom(true, true, false)])),
-    calls: fc.array(call, { minLength: 1, maxLength: gapsMs ? 4 : 1 }),
-  });
-  const starts = (gaps: readonly number[]): number[] =>
-    gaps.reduce((times, gapMs) => [...times, times.at(-1)! + gapMs], [0]);
-  const drawn = fc.record({
-    totalMs: fc.constantFrom(...totalMs),
-    ...(lastGoodMaxAgeMs && { lastGoodMaxAgeMs: fc.constantFrom(...lastGoodMaxAgeMs) }),
-    stages: fc
-      .array(stage, { minLength: 1, maxLength: stages })
-      .map((list) => list.map((one, i) => ({ name: NAMES[i]!, ...one }))),
-    runsAtMs: gapsMs
-      ? fc.array(fc.constantFrom(...gapsMs), { minLength: 1, maxLength: 4 }).map(starts)
-      : fc.constant([0]),
-  }) as fc.Arbitrary<Scenario>;
-  return drawn.filter((scenario) => !predict(scenario).hasTie);
+export interface Setup {
+  readonly stages: readonly StageSetup[];
+  readonly totalMs: number;
+  readonly lastGoodMaxAgeMs?: number;
+  /** What a call does when its signal aborts. Without it, signals are not judged. */
+  readonly onAbort?: "works on" | "rejects" | "resolves";
+  /** The caller overwrites its options and the outcomes. */
+  readonly isRude?: boolean;
 }
 
-const fine: StageCall = { takesMs: 4, answer: "fine" };
-const fails: StageCall = { takesMs: 4, answer: "fails" };
+const [plain, picky] = [{ timeoutMs: 10 }, { timeoutMs: 20, isPicky: true }];
+const [run, succeed, fail] = [call("run"), event.resolve("call"), event.reject("call")];
+const single = { stages: [plain], totalMs: 100, lastGoodMaxAgeMs: 100 };
+const repeat = (count: number, ...steps: Step[]): Step[] => Array<Step[]>(count).fill(steps).flat();
 
-export const longChain: Scenario = {
-  totalMs: 1e9,
-  stages: Array.from({ length: 300 }, (_, i) => ({
-    name: `s${i}`,
-    timeoutMs: 1e9,
-    calls: [fails],
-  })),
-  runsAtMs: [0],
+export const mixed = timelines<Setup>({
+  setup: {
+    stages: arg.oneOf<Setup["stages"]>(
+      [[picky, plain], [plain], [plain, picky, plain], [picky, { ...plain, atOnce: "default" }]],
+      [[{ timeoutMs: 1 }, { timeoutMs: 1e9 }]],
+    ),
+    totalMs: arg.integer(1, 1e9, [100, 25, 20]),
+    lastGoodMaxAgeMs: arg.optional(arg.integer(1, 1e9, [20, 100])),
+  },
+  writes: { run: [4] },
+  ports: {
+    call: { throws: true, results: arg.optional(arg.value(["unusable", "garbled"])) },
+  },
+  waitsMs: [20, 10, 9, 1],
+  maxSteps: 14,
+  maxSize: 10,
+  historySteps: 40,
+  stories: [
+    { setup: single, steps: repeat(155, run, succeed, run, fail) },
+    { setup: { stages: Array(260).fill(plain), totalMs: 1e9 }, steps: [run, ...repeat(260, fail)] },
+  ],
+});
+
+export const stoppers = (["nothing", "throws", "all"] as const).flatMap((handles) => [
+  [{ ...picky, handles }, plain],
+  [plain, { ...picky, handles }],
+]);
+
+export const lateValue: Script<Setup, Step> = {
+  setup: { ...single, onAbort: "works on" },
+  steps: [run, event.wait(10), succeed, run, fail],
 };
 
-/** One success and two failures in turn, of which the first is just in time for the last good value. */
-export function recurringOutage(count: number, ageMs: number): Scenario {
-  return {
-    totalMs: 100,
-    lastGoodMaxAgeMs: ageMs,
-    stages: [{ name: "ranker", timeoutMs: 10, calls: [fine, fails, fails] }],
-    runsAtMs: Array.from({ length: count }, (_, i) => 3 * ageMs * i).flatMap((atMs) => [
-      atMs,
-      atMs + ageMs,
-      atMs + ageMs + 1,
-    ]),
-  };
-}
+export const lateError: Script<Setup, Step> = {
+  setup: { stages: [plain, plain], totalMs: 100, onAbort: "works on" },
+  steps: [run, event.wait(10), fail],
+};
+
+export const AGES: Script<Setup, Step>[] = [
+  // The age counts from the arrival, and serving the value does not renew it.
+  ...[100, 1e9].map((ms) => ({
+    setup: { ...single, lastGoodMaxAgeMs: ms },
+    steps: [run, event.wait(9), succeed, event.wait(ms), run, fail, event.wait(1), run, fail],
+  })),
+  ...[0, "", null, undefined].map((value) => ({
+    setup: single,
+    steps: [run, event.resolve("call", 0, value), run, fail],
+  })),
+  // A value that arrives while a run is under way counts for it.
+  { setup: single, steps: [run, run, event.resolve("call", 1), fail] },
+  { setup: { ...single, stages: [plain, plain] }, steps: [run, fail, succeed, run, fail, fail] },
+];
