@@ -1,80 +1,74 @@
-/** Generators of steps for `transaction-states`. */
-import fc from "fast-check";
-import { call, type Script } from "kata/harness";
-import { type Setup, type Step, TABLE } from "./model.ts";
+/** Scripts of calls for `transaction-states`. */
+import { arg, call, scripts, type Script, type Step } from "kata/harness";
+import { TABLE } from "./model.ts";
 
-type Scripts = fc.Arbitrary<Script<Setup, Step>>;
+export interface Setup {
+  readonly initial?: readonly (readonly [string, string])[];
+}
 
-/** What one of three clients does next. A client's new transaction begins when it needs one. */
-type Move = readonly [
-  client: number,
-  action: "write" | "read" | "commit" | "fail" | "rollback" | "finish" | "restart",
-  key: string,
-  value: string | undefined,
+const initial = [["a", "1"]] as const;
+const key = arg.key(["a", "b"], ["", "B", "a!", "10", "9"]);
+const value = arg.value(["2", "3", undefined], [""]);
+const client = { ...arg.each(["A", "B"]), largest: "A" };
+
+export const mixed = scripts<Setup>({
+  setup: { initial: arg.oneOf<Setup["initial"]>([initial, undefined], [[["", ""]]]) },
+  writes: {
+    write: [10, client, key, value],
+    commit: [2, client],
+    rollback: [2, client],
+    finish: [1, client],
+    fail: [1, client],
+    restart: [1, client],
+    kill: [1, client],
+  },
+  reads: { read: [4, client, key], history: [1, client], committed: [2] },
+  maxSize: 12_000,
+  historySteps: 600,
+  stories: [
+    { setup: { initial }, steps: [call("write", "A", "a!", "2"), call("commit", "A")] },
+    // The lock has a new holder by the time the old one is terminated.
+    ...["commit", "rollback"].flatMap((end) =>
+      ["kill", "restart"].map((terminate) => ({
+        setup: { initial },
+        steps: [
+          call("write", "A", "a", "2"),
+          call(end, "A"),
+          call("write", "B", "a", "3"),
+          call(terminate, "A"),
+          call("write", "A", "a", "4"),
+        ],
+      })),
+    ),
+  ],
+});
+
+const PATHS = [
+  [],
+  ["finish"],
+  ["finish", "commit"],
+  ["finish", "commit", "kill"],
+  ["fail"],
+  ["finish", "fail"],
+  ["fail", "rollback"],
+  ["fail", "rollback", "restart"],
 ];
 
-/** Turns moves into calls that are mostly legal, since random calls would mostly be refused. */
-function toSteps(moves: readonly Move[]): Step[] {
-  const steps: Step[] = [];
-  const clients = new Map<number, { tx: number; state: string }>();
-  let last = 0;
-  for (const [client, action, key, value] of moves) {
-    if (!clients.has(client)) {
-      steps.push(call("begin"));
-      clients.set(client, { tx: ++last, state: "active" });
-    }
-    const own = clients.get(client)!;
-    const advance = (method: Step["method"]): boolean => {
-      const next = TABLE.find((row) => row[0] === method && row[1] === own.state)?.[2];
-      if (next !== undefined) {
-        steps.push(call(method, own.tx));
-        own.state = next;
-      }
-      return next !== undefined;
-    };
-    if (action === "write") steps.push(call("write", own.tx, key, value), call("state", own.tx));
-    else if (action === "read") steps.push(call("read", own.tx, key));
-    else if (action === "fail" || action === "finish") advance(action);
-    else {
-      advance(action === "commit" ? "finish" : "fail");
-      if (!advance(action === "commit" ? "commit" : "rollback")) advance("rollback");
-      if (action === "restart" && advance("restart"))
-        clients.set(client, { tx: ++last, state: "active" });
-      else clients.delete(client);
-    }
-    if (action !== "read") steps.push(call("committed"));
-  }
-  return steps;
-}
-
-function scriptsOf(keys: string[], clients: number, actions: Move[1][], minLength = 0): Scripts {
-  const move: fc.Arbitrary<Move> = fc.tuple(
-    fc.nat(clients - 1),
-    fc.constantFrom(...actions),
-    fc.constantFrom(...keys),
-    fc.constantFrom("2", "3", undefined, ""),
-  );
-  return fc.record({
-    setup: fc.subarray(keys).map((known) => ({ initial: known.map((key) => [key, "1"] as const) })),
-    steps: fc.array(move, { minLength, maxLength: minLength + 20, size: "max" }).map(toSteps),
-  });
-}
-
-const WRITES = ["write", "write", "write", "write", "read"] as const;
-const ALL = [
-  ...WRITES,
-  "write",
-  "read",
-  "commit",
-  "rollback",
-  "fail",
-  "finish",
-  "restart",
-] as const;
-const ODD_KEYS = ["", "__proto__", "a", "B", "a!", "10", "9", "😀", "\uffff"];
-
-export const commitScripts = scriptsOf(["a", "b"], 1, [...WRITES, "commit"]);
-export const rollbackScripts = scriptsOf(["a", "b"], 1, [...WRITES, "rollback", "restart"]);
-export const lockScripts = scriptsOf(["a", "b"], 3, [...ALL, "fail"]);
-export const mixedScripts = scriptsOf(ODD_KEYS, 3, [...ALL]);
-export const longScript = scriptsOf(["a", "b", "c"], 3, [...ALL], 300);
+/** Each action in each state, followed by a look at everything that it might have changed. */
+export const everyTransition = PATHS.flatMap((path) =>
+  Object.keys(TABLE).map((action): Script<Setup, Step> => ({
+    setup: { initial },
+    steps: [
+      call("begin"),
+      call("write", 1, "a", "2"),
+      ...path.map((method) => call(method, 1)),
+      call(action, 1, ...(action === "write" ? ["b", "3"] : action === "read" ? ["a"] : [])),
+      call("state", 1),
+      call("history", 1),
+      call("committed"),
+      call("begin"),
+      call("write", 2, "a", "4"),
+      call("write", 2, "b", "4"),
+    ],
+  })),
+);

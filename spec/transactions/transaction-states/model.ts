@@ -1,61 +1,50 @@
-/** The naive manager that `transaction-states` is compared with. It keeps one list of all writes. */
-import { type Call, verbatim } from "kata/harness";
-import type * as Stub from "../../../katas/transactions/transaction-states/stub.ts";
+/** A naive manager, which keeps one list of all writes. */
+import type { TxState } from "../../../katas/transactions/transaction-states/stub.ts";
 
-export type Step = Call<keyof Stub.TransactionManager>;
-export interface Setup {
-  readonly initial: readonly (readonly [string, string])[];
+/** Rule 1: for each action, the states that allow it and where it leads. */
+export const TABLE = {
+  read: { active: "active" },
+  write: { active: "active" },
+  finish: { active: "partially-committed" },
+  commit: { "partially-committed": "committed" },
+  fail: { active: "failed", "partially-committed": "failed" },
+  rollback: { failed: "aborted" },
+  kill: { committed: "terminated", aborted: "terminated" },
+  restart: { aborted: "terminated" },
+} as const;
+export type Action = keyof typeof TABLE;
+
+export function naiveManager(initial: readonly (readonly [string, string])[] = []): object {
+  const histories: TxState[][] = [];
+  const data = new Map<string, string | undefined>(initial);
+  let writes: { tx: number; key: string; value: string | undefined }[] = [];
+  const begin = (): number => histories.push(["active"]);
+  const state = (tx: number): TxState => histories[tx - 1]!.at(-1)!;
+
+  const act = (action: Action, tx: number, key: string, value?: string): unknown => {
+    const next = (TABLE[action] as Partial<Record<TxState, TxState>>)[state(tx)];
+    if (next === undefined) refuse({ name: "IllegalTransitionError", state: state(tx), action });
+    const last = writes.findLast((it) => it.key === key);
+    if (action === "read") return last?.tx === tx ? last.value : data.get(key);
+    if (action === "write") {
+      if (last && last.tx !== tx) refuse({ name: "ConflictError", holder: last.tx });
+      return void writes.push({ tx, key, value });
+    }
+    histories[tx - 1]!.push(next);
+    if (action === "commit") for (const it of writes) if (it.tx === tx) data.set(it.key, it.value);
+    if (action === "commit" || action === "rollback") writes = writes.filter((it) => it.tx !== tx);
+    return action === "restart" ? begin() : undefined;
+  };
+  return {
+    ...Object.fromEntries(Object.keys(TABLE).map((it) => [it, act.bind(null, it as Action)])),
+    begin,
+    state,
+    history: (tx: number) => [...histories[tx - 1]!],
+    committed: () =>
+      [...data].filter(([, value]) => value !== undefined).sort(([a], [b]) => (a < b ? -1 : 1)),
+  };
 }
 
-/** Rule 1, row by row. */
-export const TABLE: readonly [action: Step["method"], from: Stub.TxState, to: Stub.TxState][] = [
-  ["read", "active", "active"],
-  ["write", "active", "active"],
-  ["finish", "active", "partially-committed"],
-  ["commit", "partially-committed", "committed"],
-  ["fail", "active", "failed"],
-  ["fail", "partially-committed", "failed"],
-  ["rollback", "failed", "aborted"],
-  ["kill", "committed", "terminated"],
-  ["kill", "aborted", "terminated"],
-  ["restart", "aborted", "terminated"],
-];
-
-export function model({ initial }: Setup): (step: Step) => unknown {
-  const histories: Stub.TxState[][] = [];
-  const writes: { tx: number; key: string; value: string | undefined }[] = [];
-  const data = new Map<string, string | undefined>(initial);
-  const holdsLocks = (tx: number): boolean =>
-    !histories[tx - 1]!.some((state) => state === "committed" || state === "aborted");
-
-  return ({ method, args }) => {
-    if (method === "begin") return histories.push(["active"]);
-    if (method === "committed") {
-      return [...data]
-        .filter(([, value]) => value !== undefined)
-        .sort(([a], [b]) => (a < b ? -1 : 1));
-    }
-    const [tx, key, value] = args as [number, string, string?];
-    const history = histories[tx - 1];
-    if (history === undefined) return verbatim("throws RangeError");
-    const state = history.at(-1)!;
-    if (method === "state") return state;
-    if (method === "history") return [...history];
-    const next = TABLE.find(([action, from]) => action === method && from === state)?.[2];
-    if (next === undefined) return verbatim(`throws IllegalTransitionError(${state}, ${method})`);
-    const own = writes.filter((write) => write.tx === tx);
-    if (method === "read")
-      return (own.findLast((write) => write.key === key) ?? { value: data.get(key) }).value;
-    if (method === "write") {
-      const other = writes.find(
-        (write) => write.key === key && write.tx !== tx && holdsLocks(write.tx),
-      );
-      if (other !== undefined) return verbatim(`throws ConflictError(${other.tx})`);
-      writes.push({ tx, key, value });
-      return undefined;
-    }
-    history.push(next);
-    if (method === "commit") for (const write of own) data.set(write.key, write.value);
-    return method === "restart" ? histories.push(["active"]) : undefined;
-  };
+function refuse(fields: object): never {
+  throw Object.assign(new Error(), fields);
 }

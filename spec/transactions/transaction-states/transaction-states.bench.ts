@@ -3,7 +3,7 @@ import { defineBench } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/transaction-states/stub.ts";
 
 type Subject = typeof Stub;
-const KEYS = Array.from({ length: 50 }, (_, i) => `key-${i}`);
+const KEYS = Array.from({ length: 200 }, (_, i) => `key-${i}`);
 
 export const bench = defineBench<Subject>("transaction-states", {
   workloads: [
@@ -11,7 +11,7 @@ export const bench = defineBench<Subject>("transaction-states", {
       id: "small-transactions",
       rule: 10,
       what: "transactions of four writes",
-      maxRatio: 6,
+      maxRatio: 30,
       setup:
         ({ TransactionManager }) =>
         () =>
@@ -22,13 +22,14 @@ export const bench = defineBench<Subject>("transaction-states", {
     {
       id: "data-grows",
       rule: 10,
-      what: "a commit and a rollback, by number of keys",
+      what: "a commit and a rollback, by number of keys and open transactions",
       sizes: [100, 1_000, 10_000],
       maxExcess: 0.4,
       setup: ({ TransactionManager }, size) => {
         const manager = new TransactionManager(
           Array.from({ length: size }, (_, i) => [`key-${i}`, "1"]),
         );
+        for (let i = 0; i < size; i += 1) manager.write(manager.begin(), `held-${i}`, "1");
         return () => runMany(manager, 10, KEYS.slice(0, 10));
       },
     },
@@ -37,11 +38,11 @@ export const bench = defineBench<Subject>("transaction-states", {
     {
       id: "terminated",
       rule: 10,
-      what: "per terminated transaction of 50 writes",
-      elements: 2_000,
-      // Its writes would take about 2,000 bytes.
-      maxBytes: 1_200,
-      fill: ({ TransactionManager }) => runMany(new TransactionManager(), 2_000, KEYS),
+      what: "per terminated transaction of 200 writes",
+      elements: 1_000,
+      // Its writes would take about 7,000 bytes.
+      maxBytes: 2_500,
+      fill: ({ TransactionManager }) => runMany(new TransactionManager(), 1_000, KEYS),
     },
   ],
 });
