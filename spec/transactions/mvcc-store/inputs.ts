@@ -1,147 +1,94 @@
-/** Generators of interleaved transactions for `mvcc-store`. */
-import fc from "fast-check";
-import { type Call, call, type Script, verbatim } from "kata/harness";
+/** Interleaved transactions for `mvcc-store`. */
+import { arg, call, scripts, type Script, type Step } from "kata/harness";
 
-type TxMethod = "get" | "has" | "set" | "delete" | "scan" | "commit" | "rollback";
-
-/** A call on transaction `tx`, or on the store if that is 0. */
-export interface Step extends Call<TxMethod | "begin" | "status" | "vacuum" | "versionCount"> {
-  readonly tx: number;
-}
-export type Scripts = fc.Arbitrary<Script<object, Step>>;
-
-export function on(tx: number, method: Step["method"], ...args: unknown[]): Step {
-  const made = call(method, ...args);
-  const text = method === "status" ? `T${tx}.status` : `T${tx}.${made.text}`;
-  return {
-    ...made,
-    ...verbatim(tx === 0 ? made.text : method === "begin" ? `T${tx} = begin()` : text),
-    tx,
-  };
+export interface Setup {
+  /** Whether answers show the key of a conflict. */
+  readonly namesKey?: boolean;
 }
 
-/** `put` and `drop` are whole transactions that only write. `update` reads a key, then writes it. */
-type Action = TxMethod | "begin" | "put" | "drop" | "update" | "vacuum";
-type Move = readonly [client: number, action: Action, key: string, other: string, value: unknown];
+const key = arg.key(["x", "y"]);
+const value = arg.value([1, 2]);
+const client = { ...arg.each(["A", "B", "C"]), enumerated: 1, largest: "A" };
+const bound = arg.optional(arg.oneOf(["x", "y"], ["", "B", "z"]));
 
-/** A client begins a transaction when it needs one. At the end, all commit and one more reads. */
-function toSteps(moves: readonly Move[], keys: readonly string[], isTraced: boolean): Step[] {
-  const steps: Step[] = [];
-  const open = new Map<number, number>();
-  const written = new Set<string>();
-  let last = 0;
-  const begin = (): number => {
-    steps.push(on(++last, "begin"));
-    return last;
-  };
-  for (const [client, action, key, other, value] of moves) {
-    if (action === "vacuum") {
-      steps.push(on(0, "versionCount"), on(0, "vacuum"), on(0, "versionCount"));
-      continue;
-    }
-    if (action === "put" || action === "drop") {
-      const tx = begin();
-      if (isTraced)
-        steps.push(...[...new Set([key, other])].map((one) => on(tx, "set", one, `v${tx}`)));
-      else steps.push(action === "put" ? on(tx, "set", key, value) : on(tx, "delete", key));
-      steps.push(on(tx, "commit"));
-      continue;
-    }
-    const tx = open.get(client) ?? begin();
-    open.set(client, tx);
-    if (action === "commit" || action === "rollback") {
-      steps.push(on(tx, action), ...(isTraced ? [] : [on(tx, "status")]));
-      open.delete(client);
-    } else if (isTraced) {
-      // A value names its writer, so each transaction writes a key once, and not before it reads it.
-      if (written.has(`${tx}/${key}`)) continue;
-      if (action === "get" || action === "update") steps.push(on(tx, "get", key));
-      if (action !== "set" && action !== "update") continue;
-      steps.push(on(tx, "set", key, `v${tx}`));
-      written.add(`${tx}/${key}`);
-    } else if (action === "scan") {
-      steps.push(on(tx, "scan", ...[key, other].slice(0, client % 3)));
-    } else if (action === "set") {
-      steps.push(on(tx, "set", key, value));
-    } else if (action !== "begin" && action !== "update") {
-      steps.push(on(tx, action, key));
-    }
-  }
-  for (const tx of open.values()) steps.push(on(tx, "commit"));
-  const reader = begin();
-  return [
-    ...steps,
-    ...(isTraced ? keys.map((key) => on(reader, "get", key)) : [on(reader, "scan")]),
-    on(reader, "commit"),
-  ];
-}
-
-function scriptsOf(
-  keys: string[],
-  actions: Action[],
-  { isTraced = false, minLength = 0 } = {},
-): Scripts {
-  const move: fc.Arbitrary<Move> = fc.tuple(
-    fc.nat(2),
-    fc.constantFrom(...actions),
-    fc.constantFrom(...keys),
-    fc.constantFrom(...keys),
-    fc.constantFrom<unknown>(1, 2, 1, undefined, null),
-  );
-  return fc
-    .array(move, { minLength, maxLength: minLength + 20, size: "max" })
-    .map((moves) => ({ setup: {}, steps: toSteps(moves, keys, isTraced) }));
-}
-
-const READS = ["get", "has", "scan", "scan"] as const;
-const WRITES = ["set", "set", "delete", "put", "drop", "commit", "commit", "rollback"] as const;
-const ODD_KEYS = ["", "__proto__", "a", "B", "10", "9", "😀", "\uffff"];
-const traced = { isTraced: true };
-
-export const snapshotScripts = scriptsOf(
-  ["x", "y"],
-  ["get", "get", "get", "get", "set", "set", "set", "put", "put", "commit", "rollback"],
-  traced,
+/** A commit that fails on its second key must not leave its first. */
+const halfCommit = story(
+  call("set", "A", "x", 1),
+  call("set", "A", "y", 1),
+  call("setAndCommit", "y", 2),
+  call("commit", "A"),
+  call("scan", "B"),
 );
-export const updateScripts = scriptsOf(["x", "y"], ["update", "update", "begin", "commit"], traced);
-export const mixedScripts = scriptsOf(["x", "y", "z"], [...READS, ...WRITES]);
-export const conflictScripts = scriptsOf(["x", "y"], [...WRITES, "put", "get"]);
-export const oddKeyScripts = scriptsOf(ODD_KEYS, [...READS, ...WRITES, "set", "set", "put", "put"]);
-const VACUUMS = ["put", "put", "drop", "drop", "begin", "vacuum", "vacuum"] as const;
-export const vacuumScripts = scriptsOf(
-  ["x", "y"],
-  [...VACUUMS, "scan", "scan", "set", "delete", "commit", "rollback"],
-);
-export const longScript = scriptsOf(["x", "y", "z"], [...READS, ...WRITES, ...VACUUMS], {
-  minLength: 400,
+
+export const mixed = scripts<Setup>({
+  writes: {
+    set: [5, client, key, value],
+    delete: [2, client, key],
+    commit: [4, client],
+    setAndCommit: [4, key, value],
+    deleteAndCommit: [2, key],
+    rollback: [1, client],
+    vacuum: [2],
+    begin: [2, client],
+  },
+  reads: { get: [3, client, key], has: [1, client, key], scan: [2, client, bound, bound] },
+  stories: [
+    halfCommit,
+    story(call("set", "A", "a", 1), call("set", "A", "B", 1), call("scan", "A")),
+  ],
 });
 
-const pinned = (...steps: Step[]): Scripts => fc.constant({ setup: {}, steps });
+function story(...steps: Step[]): Script<Setup, Step> {
+  return { setup: {}, steps };
+}
 
 /** Each of two doctors sees that the other is on call, and goes off duty. */
-export const doctors = (read: (tx: number, other: string) => Step): Scripts =>
-  pinned(
-    on(1, "begin"),
-    on(1, "set", "alice", "on call"),
-    on(1, "set", "bob", "on call"),
-    on(1, "commit"),
-    on(2, "begin"),
-    on(3, "begin"),
-    read(2, "bob"),
-    read(3, "alice"),
-    on(2, "set", "alice", "off"),
-    on(3, "set", "bob", "off"),
-    on(2, "commit"),
-    on(3, "commit"),
-  );
+export const doctors = ["get", "scan"].map((read) =>
+  story(
+    ...["alice", "bob"].map((name) => call("setAndCommit", name, "on call")),
+    call(read, "A", "bob"),
+    call(read, "B", "alice"),
+    call("set", "A", "alice", "off"),
+    call("set", "B", "bob", "off"),
+    ...["A", "B"].map((name) => call("commit", name)),
+  ),
+);
 
-/** The key has no version left when the old transaction commits. */
-export const vanishedKey = pinned(
-  on(1, "begin"),
-  on(2, "begin"),
-  on(2, "delete", "x"),
-  on(2, "commit"),
-  on(0, "vacuum"),
-  on(1, "set", "x", 1),
-  on(1, "commit"),
+/** Others write to a key and leave it as it was. Then an old transaction writes to it. */
+export function unseenWrites(...between: Step[]): Script<Setup, Step>[] {
+  const [put, drop] = [call("setAndCommit", "x", 1), call("deleteAndCommit", "x")];
+  const begin = call("begin", "A");
+  const starts = [
+    [begin, drop],
+    [begin, put, drop],
+    [put, begin, put],
+  ];
+  return starts.flatMap((start) =>
+    [call("set", "A", "x", 2), call("delete", "A", "x")].map((write) =>
+      story(...start, ...between, write, call("commit", "A")),
+    ),
+  );
+}
+
+export const twoConflicts = {
+  setup: { namesKey: true },
+  steps: [
+    ...["y", "x", "z"].flatMap((it) => [call("set", "A", it, 1), call("setAndCommit", it, 2)]),
+    call("commit", "A"),
+  ],
+};
+
+/** The loser of a conflict must no longer hold its snapshot. */
+export const lostConflicts = unseenWrites().map(({ steps }) => story(...steps, call("vacuum")));
+
+const readers = Array.from({ length: 300 }, (_, i) => `T${i}`);
+export const manySnapshots = story(
+  ...readers.flatMap((name, i) => [call("setAndCommit", "x", i), call("begin", name)]),
+  call("vacuum"),
+  ...readers.map((name) => call("get", name, "x")),
+  ...readers.map((name) => call("set", "T299", name, 1)),
+  call("get", "T299", "T299"),
+  call("commit", "T299"),
+  call("commit", "T0"),
+  call("vacuum"),
 );

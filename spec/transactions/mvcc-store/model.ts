@@ -1,124 +1,73 @@
-/** Plays steps on a store, and on a naive one that copies everything at `begin`. */
-import { stringify, verbatim } from "kata/harness";
-import type * as Stub from "../../../katas/transactions/mvcc-store/stub.ts";
-import type { Step } from "./inputs.ts";
+/** A naive store, which copies all data at `begin`. */
+import type { Tx } from "../../../katas/transactions/mvcc-store/stub.ts";
 
-const conflictOn = (key: string): unknown =>
-  verbatim(`throws WriteConflictError(${stringify(key)})`);
+/** Each `set` makes a box, whose identity is that of the version. */
+type State = Map<string, { readonly value: unknown }>;
 
-/** A conflict is an answer. */
-export function player({ MvccStore }: Pick<typeof Stub, "MvccStore">): (step: Step) => unknown {
-  const store = new MvccStore();
-  const txs = new Map<number, Stub.Tx<unknown>>();
-  return ({ tx: id, method, args }) => {
-    if (method === "vacuum" || method === "versionCount") return store[method]();
-    if (method === "begin") return void txs.set(id, store.begin());
-    const tx = txs.get(id)!;
-    if (method === "status") return tx.status;
-    try {
-      return tx[method](...(args as [string, string]));
-    } catch (error) {
-      const { name, key } = error as Stub.WriteConflictError;
-      if (method === "commit" && name === "WriteConflictError") return conflictOn(key);
-      throw error;
-    }
-  };
-}
-
-/** Writes to a second store before each step, and spoils a first result of each scan. */
-export function rudePlayer(exports: Pick<typeof Stub, "MvccStore">): (step: Step) => unknown {
-  const perform = player(exports);
-  const neighbor = new exports.MvccStore();
-  return (step) => {
-    const tx = neighbor.begin();
-    tx.set("x", "from the second store");
-    tx.commit();
-    if (step.method === "scan") {
-      const pairs = perform(step) as unknown[][];
-      for (const pair of pairs) Reflect.set(pair, 1, "changed by the caller");
-      Reflect.set(pairs, pairs.length, ["added by the caller"]);
-    }
-    return perform(step);
-  };
-}
-
-/** One `set`. Its identity is the version's. */
-interface Version {
-  readonly value: unknown;
-}
-type State = Map<string, Version>;
-
-interface Transaction {
-  status: Stub.TxStatus;
-  readonly snapshot: State;
-  readonly view: State;
-  readonly written: Set<string>;
-  /** The keys that others have committed since it began. */
-  readonly taken: Set<string>;
-}
-
-export class Model {
-  /** Rule 5 leaves some markers optional. */
-  versions = { min: 0, max: 0 };
+export class NaiveStore {
   readonly #state: State = new Map();
-  readonly #txs = new Map<number, Transaction>();
+  /** `taken` holds the keys that others have committed since the snapshot. */
+  readonly #active = new Set<{ snapshot: State; taken: Set<string> }>();
+  #versions = { min: 0, max: 0 };
 
-  perform({ tx: id, method, args }: Step): unknown {
-    if (method === "vacuum") this.#vacuum();
-    if (id === 0) return undefined;
-    if (method === "begin") {
-      const [snapshot, view] = [new Map(this.#state), new Map(this.#state)];
-      this.#txs.set(id, { status: "active", snapshot, view, written: new Set(), taken: new Set() });
-      return undefined;
-    }
-    const tx = this.#txs.get(id)!;
-    const [key, value] = args as [string, unknown];
-    if (method === "status") return tx.status;
-    if (method === "get") return tx.view.get(key)?.value;
-    if (method === "has") return tx.view.has(key);
-    if (method === "commit") return this.#commit(tx);
-    if (method === "scan") {
-      const [from = "", to] = args as [string?, string?];
-      const keys = [...tx.view.keys()].filter(
-        (one) => one >= from && (to === undefined || one < to),
-      );
-      return keys.sort().map((one) => [one, tx.view.get(one)!.value]);
-    }
-    if (method === "rollback") tx.status = "aborted";
-    else tx.written.add(key);
-    if (method === "set") tx.view.set(key, { value });
-    return method === "delete" ? tx.view.delete(key) : undefined;
+  begin(): Omit<Tx<unknown>, "status"> {
+    const own = { snapshot: new Map(this.#state), taken: new Set<string>() };
+    const [view, written] = [new Map(this.#state), new Set<string>()];
+    const end = (status: string): void => {
+      tx.status = status;
+      this.#active.delete(own);
+    };
+    const tx = {
+      status: "active",
+      get: (key: string) => view.get(key)?.value,
+      has: (key: string) => view.has(key),
+      set(key: string, value: unknown) {
+        written.add(key);
+        view.set(key, { value });
+      },
+      delete(key: string) {
+        written.add(key);
+        return view.delete(key);
+      },
+      scan: (from = "", to?: string) =>
+        [...view.keys()]
+          .filter((key) => key >= from && (to === undefined || key < to))
+          .sort()
+          .map((key): [string, unknown] => [key, tx.get(key)]),
+      rollback: () => end("aborted"),
+      commit: () => {
+        const key = [...written].sort().find((it) => own.taken.has(it));
+        end(key === undefined ? "committed" : "aborted");
+        if (key !== undefined)
+          throw Object.assign(new Error(), { name: "WriteConflictError", key });
+        for (const it of written) this.#apply(it, view);
+      },
+    };
+    this.#active.add(own);
+    return tx;
   }
 
-  #active(): Transaction[] {
-    return [...this.#txs.values()].filter(({ status }) => status === "active");
-  }
-
-  #commit(tx: Transaction): unknown {
-    const conflict = [...tx.written].sort().find((key) => tx.taken.has(key));
-    tx.status = conflict === undefined ? "committed" : "aborted";
-    if (conflict !== undefined) return conflictOn(conflict);
-    for (const key of tx.written) {
-      const version = tx.view.get(key);
-      this.versions.max += 1;
-      if (version !== undefined || this.#state.has(key)) this.versions.min += 1;
-      if (version === undefined) this.#state.delete(key);
-      else this.#state.set(key, version);
-      for (const other of this.#active()) other.taken.add(key);
-    }
-    return undefined;
+  /** A range, because rule 5 leaves some markers optional. */
+  versionCount(): { min: number; max: number } {
+    return { ...this.#versions };
   }
 
   /** One version is needed for each change between a snapshot and the next. */
-  #vacuum(): void {
-    let before: State = new Map();
-    let count = 0;
-    for (const state of [...this.#active().map(({ snapshot }) => snapshot), this.#state]) {
-      for (const key of new Set([...before.keys(), ...state.keys()])) {
-        if (before.get(key) !== state.get(key)) count += 1;
-      }
+  vacuum(): void {
+    let [before, count]: [State, number] = [new Map(), 0];
+    for (const state of [...Array.from(this.#active, (it) => it.snapshot), this.#state]) {
+      const keys = [...new Set([...before.keys(), ...state.keys()])];
+      count += keys.filter((key) => before.get(key) !== state.get(key)).length;
       before = state;
     }
-    this.versions = { min: count, max: count };
+    this.#versions = { min: count, max: count };
+  }
+
+  #apply(key: string, view: State): void {
+    this.#versions.max += 1;
+    if (view.has(key) || this.#state.has(key)) this.#versions.min += 1;
+    if (view.has(key)) this.#state.set(key, view.get(key)!);
+    else this.#state.delete(key);
+    for (const { taken } of this.#active) taken.add(key);
   }
 }

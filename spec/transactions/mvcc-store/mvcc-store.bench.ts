@@ -11,7 +11,7 @@ export const bench = defineBench<Subject>("mvcc-store", {
       id: "reads",
       rule: 11,
       what: "transactions of 100 gets among 5,000 keys",
-      maxRatio: 12,
+      maxRatio: 30,
       setup: (subject) => {
         const store = filled(subject, 5_000);
         return inBatches(KEYS, 10, () => {

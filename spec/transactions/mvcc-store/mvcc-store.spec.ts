@@ -1,209 +1,181 @@
-/** Properties of `mvcc-store`. Rule numbers refer to its README.md. */
-import { defineSpec, equal, holds, stringify, within } from "kata/harness";
+/** Judges `mvcc-store` by the rules in its README.md. */
+import fc from "fast-check";
+import { call, defineSpec, equal, system, throws, within, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/mvcc-store/stub.ts";
-import { judgeHistory } from "./anomalies.ts";
+import { Clients } from "./clients.ts";
 import {
-  conflictScripts,
   doctors,
-  longScript,
-  mixedScripts,
-  oddKeyScripts,
-  on,
-  snapshotScripts,
-  type Step,
-  updateScripts,
-  vacuumScripts,
-  vanishedKey,
+  lostConflicts,
+  manySnapshots,
+  mixed,
+  type Setup,
+  twoConflicts,
+  unseenWrites,
 } from "./inputs.ts";
-import { Model, player, rudePlayer } from "./model.ts";
+import { NaiveStore } from "./model.ts";
+
+type Counts<T> = Record<"before" | "removed" | "after", T>;
 
 defineSpec<typeof Stub>("mvcc-store", ({ MvccStore }, check) => {
-  const subject = (): ((step: Step) => unknown) => player({ MvccStore });
-  /** Judges every answer but the counts. */
-  const byModel = {
-    subject,
-    referee: () => {
-      const model = new Model();
-      return (step: Step, answer: unknown): void => {
-        const expected = model.perform(step);
-        if (step.tx > 0) equal(answer, expected, "");
-      };
-    },
-  };
-  const byChecker = {
-    subject,
-    referee: () => {
-      const steps: Step[] = [];
-      const answers: unknown[] = [];
-      let open = 0;
-      return (step: Step, answer: unknown): void => {
-        steps.push(step);
-        answers.push(answer);
-        if (step.method === "begin") open += 1;
-        if (step.method !== "commit" && step.method !== "rollback") return;
-        open -= 1;
-        if (open === 0) judgeHistory(steps, answers);
-      };
-    },
-  };
+  // `Clients` counts as an export, so that the rude caller gets at the results of transactions.
+  const exports = { MvccStore, Clients };
+  const naive = { ...exports, MvccStore: NaiveStore as never };
+  const open = (it: typeof exports, { namesKey }: Setup): Clients =>
+    new it.Clients(new it.MvccStore(), namesKey);
+  const store = system(exports, open, { ignores: ["vacuum"] });
+  const likeNaive = store.against(naive);
+  const counting = system(exports, open);
+  const noVacuum = mixed.with({ writes: { vacuum: 0 } });
 
-  check.referee(
+  check.model(
     "consistent-snapshots",
     {
       claim: "no transaction sees aborted writes, half a commit or a changing value",
       rule: [1, 2],
       points: 15,
+      runs: 50,
     },
-    snapshotScripts,
-    byChecker,
+    mixed.only("set", "setAndCommit", "get", "commit", "rollback"),
+    likeNaive,
   );
 
-  check.referee(
+  check.model(
     "no-lost-update",
-    { claim: "no commit overwrites a value that it has not seen", rule: 3, points: 10, runs: 50 },
-    updateScripts,
-    byChecker,
+    { claim: "no commit overwrites a value that it has not seen", rule: 3, points: 10, runs: 30 },
+    mixed.only("set", "commit"),
+    likeNaive,
   );
 
-  check.referee(
+  check.model(
     "matches-model",
     {
       claim: "every answer matches a store that copies all data at begin",
-      rule: [1, 2, 3],
-      points: 20,
-      once: [longScript],
+      rule: [1, 2, 3, 9],
+      points: 18,
+      runs: 40,
     },
-    mixedScripts,
-    byModel,
+    mixed,
+    likeNaive,
   );
 
-  check.referee(
+  check.model(
     "conflict-exact",
-    { claim: "a commit fails exactly when rule 3 says so", rule: [3, 4], points: 10 },
-    conflictScripts,
-    byModel,
+    { claim: "a commit fails exactly when rule 3 says so", rule: [3, 4], points: 10, runs: 30 },
+    noVacuum.with({ stories: unseenWrites() }),
+    likeNaive,
   );
 
-  check.referee(
+  check.model(
     "write-skew-allowed",
-    {
-      claim: "transactions that write different keys both commit",
-      rule: 4,
-      points: 5,
-      runs: 1,
-      once: [doctors((tx) => on(tx, "scan"))],
-    },
-    doctors((tx, other) => on(tx, "get", other)),
-    byModel,
+    { claim: "transactions that write different keys both commit", rule: 4, points: 5, runs: 1 },
+    withSweep(fc.constant(doctors[0]!), () => doctors),
+    likeNaive,
   );
 
-  check.referee(
+  check.model(
     "vacuum-invisible",
-    { claim: "a vacuum changes no answer", rule: 7, points: 15, once: [vanishedKey, longScript] },
-    vacuumScripts,
-    byModel,
+    { claim: "a vacuum changes no answer", rule: 7, points: 15, runs: 50 },
+    mixed.with({ writes: { vacuum: [8] }, stories: unseenWrites(call("vacuum")) }),
+    likeNaive,
   );
 
   check.referee(
     "vacuum-exact",
-    {
-      claim: "a vacuum keeps exactly the versions that can be read",
-      rule: [5, 6],
-      points: 10,
-      once: [longScript],
-    },
-    vacuumScripts,
-    {
-      subject,
-      referee: () => {
-        const model = new Model();
-        return (step, answer) => {
-          const before = model.versions.min;
-          model.perform(step);
-          const { min, max } = model.versions;
-          // Scripts ask for the count just before each vacuum, so `before` is exact.
-          if (step.method === "vacuum") equal(answer, before - min, "");
-          if (step.method !== "versionCount") return;
-          if (min === max) equal(answer, min, "");
-          else within(answer as number, min, max, "");
-          model.versions = { min: answer as number, max: answer as number };
-        };
-      },
-    },
+    { claim: "a vacuum keeps exactly what can be read", rule: [5, 6], points: 12, runs: 50 },
+    mixed.with({
+      writes: { vacuum: [6] },
+      maxSteps: 60,
+      stories: [...lostConflicts, manySnapshots],
+    }),
+    counting.refereedBy((setup) => {
+      const model = counting.subject(naive, setup);
+      return (step, answer: Counts<number>) => {
+        const expected = model(step) as Counts<{ min: number; max: number }>;
+        if (step.method !== "vacuum") return;
+        within(answer.before, expected.before.min, expected.before.max, "versionCount() before");
+        equal(answer.after, expected.after.min, "versionCount() after");
+        equal(answer.removed, answer.before - answer.after, "its result");
+      };
+    }),
   );
 
-  check.referee(
-    "edge-keys",
-    { claim: "any string is a key, in code unit order", rule: 9, points: 4, runs: 40 },
-    oddKeyScripts,
-    byModel,
-  );
-
-  check.vector(
+  check.model(
     "many-snapshots",
-    { claim: "hundreds of open snapshots each keep their own version", rule: [1, 6, 9], points: 4 },
-    [{ snapshots: 300 }],
-    ({ snapshots }) => {
-      const store = new MvccStore<object>();
-      const values = Array.from({ length: snapshots }, (_, commit) => ({ commit }));
-      const readers = values.map((value, i) => {
-        const tx = store.begin();
-        tx.set("x", value);
-        if (i === 0) for (let n = 0; n < 300; n += 1) tx.set(`k${n}`, value);
-        tx.commit();
-        return store.begin();
-      });
-      equal(store.vacuum(), 0, "vacuum()");
-      equal(store.versionCount(), snapshots + 300, "versionCount()");
-      for (const [i, reader] of readers.entries()) {
-        const [found, expected] = [reader.get("x"), `the very object ${stringify(values[i])}`];
-        holds(found === values[i], `get("x") in snapshot ${i}`, expected, stringify(found));
-      }
+    { claim: "hundreds of snapshots each keep their version", rule: [1, 6], points: 4, runs: 1 },
+    fc.constant(manySnapshots),
+    likeNaive,
+  );
+
+  check.model(
+    "edge-keys",
+    {
+      claim: "any string is a key, and a conflict names the smallest",
+      rule: 10,
+      points: 4,
+      runs: 40,
+      polish: true,
     },
+    noVacuum.with({
+      hostileKeys: true,
+      setup: { namesKey: [true] },
+      maxSteps: 60,
+      stories: [twoConflicts],
+    }),
+    likeNaive,
   );
 
   check.vector(
     "ended",
-    { claim: "an ended transaction refuses work and changes nothing", rule: 8, points: 4 },
-    ["commit", "rollback", "conflict"]
-      .flatMap((end) => [true, false].map((writes) => ({ end, writes })))
-      .slice(0, -1),
-    ({ end, writes }) => {
-      const store = new MvccStore<number>();
-      const [tx, rival] = [store.begin(), store.begin()];
-      if (writes) tx.set("x", 1);
+    { claim: "an ended transaction refuses work", rule: 8, points: 4, polish: true },
+    ["commit", "rollback", "conflict", "commit without writes", "rollback without writes"],
+    (end) => {
+      const db = new MvccStore<number>();
+      const [tx, rival] = [db.begin(), db.begin()];
+      if (!end.endsWith("writes")) tx.set("x", 1);
       if (end === "conflict") rival.set("x", 2);
       rival.commit();
-      if (end === "conflict") refused("commit()", () => tx.commit());
-      else tx[end as "commit" | "rollback"]();
-      const data = store.begin().scan();
+      if (end === "conflict") throws(() => tx.commit(), "WriteConflictError", "commit()");
+      else tx[end.startsWith("commit") ? "commit" : "rollback"]();
+      const data = db.begin().scan();
       for (const method of ["get", "has", "set", "delete", "scan", "commit"] as const) {
-        refused(`${method} after the ${end}`, () => tx[method]("x", undefined as never));
+        equal(
+          isRefused(() => tx[method]("x", undefined as never)),
+          true,
+          `whether ${method} throws an Error`,
+        );
       }
       tx.rollback();
-      equal(tx.status, end === "commit" ? "committed" : "aborted", "status");
-      equal(store.begin().scan(), data, "the committed data");
+      equal(tx.status, end.startsWith("commit") ? "committed" : "aborted", "status");
+      equal(db.begin().scan(), data, "the committed data");
     },
   );
 
-  check.referee(
-    "rude-caller",
-    {
-      claim: "changing the result of a scan, or writing to a second store, changes nothing",
-      rule: 10,
-      points: 3,
-      runs: 30,
+  check.vector(
+    "same-values",
+    { claim: "values are not copied", rule: 10, points: 1, polish: true },
+    [{ name: "Ada" }],
+    (value) => {
+      const db = new MvccStore<object>();
+      const tx = db.begin();
+      tx.set("x", value);
+      tx.commit();
+      equal(db.begin().get("x") === value, true, "whether get returns the very object");
     },
-    mixedScripts,
-    { ...byModel, subject: () => rudePlayer({ MvccStore }) },
+  );
+
+  check.rudeCaller(
+    "rude-caller",
+    { claim: "only calls change a store", rule: 10, points: 2, runs: 15, polish: true },
+    mixed.only("setAndCommit", "commit", "scan").with({ reads: { scan: [6, ["A"]] } }),
+    store,
   );
 });
 
-function refused(what: string, run: () => unknown): void {
+function isRefused(run: () => unknown): boolean {
   try {
     run();
+    return false;
   } catch (error) {
-    if (error instanceof Error) return;
+    return error instanceof Error;
   }
-  holds(false, what, "throws an Error", "did not");
 }
