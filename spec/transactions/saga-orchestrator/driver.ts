@@ -5,6 +5,8 @@ import type * as Stub from "../../../katas/transactions/saga-orchestrator/stub.t
 import type { Scenario } from "./scenario.ts";
 import { World } from "./world.ts";
 
+type Watch = { readonly hasSettled: boolean };
+
 export async function drive(
   subject: typeof Stub,
   scenario: Scenario,
@@ -16,67 +18,46 @@ export async function drive(
   const times = scenario.caller === "calls everything twice" ? 2 : 1;
   let process = world.boot();
 
-  const start = (
-    label: string,
-    call: () => Promise<unknown>,
-    then: (ending: Call) => void,
-  ): { ending?: Call } => {
-    const watched: { ending?: Call } = {};
+  /** Makes a call, and judges how it ends. The result tells whether it has. */
+  const start = (label: string, call: () => Promise<unknown>, judge: (it: Call) => void): Watch => {
+    const watch = { hasSettled: false };
     world.tell(`${label} is called`);
     void stage.calls.start(label, call).then((ending) => {
-      watched.ending = ending;
-      world.tell(
-        `${label} ${ending.state === "threw" ? `rejects with ${String(ending.error)}` : `-> ${stringify(ending.value)}`}`,
-      );
+      const { state, error, value } = ending;
+      watch.hasSettled = true;
+      world.tell(`${label} -> ${state === "threw" ? String(error) : stringify(value)}`);
       try {
-        if (ending.state === "threw" && ending.error !== world.logError) throw ending.error;
-        then(ending);
-      } catch (error) {
-        world.broken ??= { error };
+        if (state === "threw" && error !== world.logError) throw error;
+        judge(ending);
+      } catch (broken) {
+        world.broken ??= { error: broken };
       }
     });
-    return watched;
+    return watch;
   };
-  const run = (id: string): { ending?: Call } => {
-    const { services, calls } = sagas.get(id)!;
-    const input = log.lengthOf(id) > 0 ? "another input" : services.input;
-    return start(
-      `run(${stringify(id)})`,
-      () => process.orchestrator.run(id, input),
-      ({ state, value, settledMs }) => {
-        equal(
-          state === "threw",
-          sagas.get(id)!.isStopped,
-          `whether run(${stringify(id)}) rejects with the log's error`,
-        );
-        if (state === "threw") return;
-        holds(log.isClosed(id), `the log when ${id} resolves`, "closed", "not closed");
-        services.judge(value as Stub.SagaResult);
-        if (results.has(id)) equal(value, results.get(id), "the result of a repeated run");
-        else calls.push(`the end at ${settledMs} ms`);
-        results.set(id, value);
-      },
-    );
+  const run = (id: string): Watch => {
+    const [saga, label] = [sagas.get(id)!, `run(${stringify(id)})`];
+    const input = log.lengthOf(id) > 0 ? "another input" : saga.services.input;
+    const judge = ({ state, value, settledMs }: Call): void => {
+      equal(state === "threw", saga.isStopped, `whether ${label} rejects with the log's error`);
+      if (state === "threw") return;
+      holds(log.isClosed(id), `the log when ${id} resolves`, "closed", "not closed");
+      saga.services.judge(value as Stub.SagaResult);
+      if (results.has(id)) equal(value, results.get(id), "the result of a repeated run");
+      else saga.calls.push(`the end at ${settledMs} ms`);
+      results.set(id, value);
+    };
+    return start(label, () => process.orchestrator.run(id, input), judge);
   };
-  const recover = (): { ending?: Call } => {
+  const recover = (): Watch => {
     const ids = log.open();
-    return start(
-      "recover()",
-      () => process.orchestrator.recover(),
-      ({ state }) => {
-        equal(
-          state === "threw",
-          ids.some((id) => sagas.get(id)!.isStopped),
-          "whether recover rejects with the log's error",
-        );
-        if (state !== "threw")
-          equal(
-            ids.filter((id) => !log.isClosed(id)),
-            [],
-            "open sagas when recover resolves",
-          );
-      },
-    );
+    const judge = ({ state }: Call): void => {
+      const hasStopped = ids.some((id) => sagas.get(id)!.isStopped);
+      equal(state === "threw", hasStopped, "whether recover rejects with the log's error");
+      const open = ids.filter((id) => !log.isClosed(id));
+      if (!hasStopped) equal(open, [], "open sagas when recover resolves");
+    };
+    return start("recover()", () => process.orchestrator.recover(), judge);
   };
 
   // After two clean rounds, every result has also been read back from the log.
@@ -87,7 +68,7 @@ export async function drive(
     const known = scenario.sagas.filter((id) => log.lengthOf(id) > 0);
     const ids = isRecovery ? known : scenario.sagas;
     const live = ids.filter((id) => id !== scenario.stuck);
-    const watched: { ending?: Call }[] = [];
+    const watched: Watch[] = [];
     if (isRecovery) {
       const recovery = recover();
       if (!known.includes(scenario.stuck!)) watched.push(recovery);
@@ -100,12 +81,8 @@ export async function drive(
     if (!process.isAlive) continue;
     const open = live.filter((id) => !log.isClosed(id) && !sagas.get(id)!.isStopped);
     equal(open, [], "sagas that are not closed when nothing more can happen");
-    holds(
-      watched.every(({ ending }) => ending),
-      "the calls when nothing more can happen",
-      "all have settled",
-      "one is pending",
-    );
+    const areSettled = watched.every(({ hasSettled }) => hasSettled);
+    holds(areSettled, "calls when nothing more can happen", "all have settled", "one is pending");
   }
   return world;
 }

@@ -31,21 +31,19 @@ export const bench = defineBench<typeof Stub>("saga-orchestrator", {
       what: "per closed saga, outside the log",
       elements: 10_000,
       maxBytes: 30,
-      fill: (subject) => {
+      fill: async (subject) => {
         let records = new MemoryLog();
         const orchestrator = boot(
           subject,
           () => records,
-          new VirtualScheduler(drainMicrotasks),
+          new VirtualScheduler(),
           async () => null,
           1,
         );
-        void (async () => {
-          for (let i = 0; i < 10_000; i += 1) {
-            await orchestrator.run(`order-${i}`, i);
-            records = new MemoryLog();
-          }
-        })();
+        for (let i = 0; i < 10_000; i += 1) {
+          await orchestrator.run(`order-${i}`, i);
+          records = new MemoryLog();
+        }
         return orchestrator;
       },
     },

@@ -14,7 +14,7 @@ export class Services {
   #isCompensating = false;
 
   constructor(id: string, steps: readonly ScriptedStep[]) {
-    this.input = { order: id };
+    this.input = id === "order-2" ? 0 : id === "Order-1" ? null : { order: id };
     this.#id = id;
     this.#steps = steps;
     this.#states = steps.map(() => ({ actions: 0, undos: 0, hasEffect: false, isAnswered: false }));
@@ -32,19 +32,9 @@ export class Services {
     const state = this.#states[index]!;
     equal(key, `${this.#id}/${name}/do`, "the key");
     equal(input, this.input, "the input");
-    holds(
-      !this.#isCompensating,
-      `the action ${name}`,
-      "not called once compensation has begun",
-      "called",
-    );
+    holds(!this.#isCompensating, name, "not called once compensation has begun", "called");
     const isInTurn = index >= this.#lastStarted && (this.#states[index - 1]?.isAnswered ?? true);
-    holds(
-      isInTurn,
-      `the action ${name}`,
-      "called after the step before it, and before the next",
-      "out of turn",
-    );
+    holds(isInTurn, name, "called after the step before it, and before the next", "out of turn");
     equal(outputs, this.#outputsBefore(index), "the earlier outputs");
     let attempt = attempts[state.actions++] ?? attempts.at(-1)!;
     if (state.hasEffect && attempt === "is refused") attempt = "succeeds";
@@ -59,12 +49,7 @@ export class Services {
     const state = this.#states[index]!;
     equal(key, `${this.#id}/${name}/undo`, "the key");
     equal(input, this.input, "the input");
-    holds(
-      index <= this.#lastInDoubt,
-      `undo ${name}`,
-      "not called, as the step cannot have started",
-      "called",
-    );
+    holds(index <= this.#lastInDoubt, `undo ${name}`, "not called: it never started", "called");
     equal(this.#effects(index + 1), [], `later steps that are still in effect at undo ${name}`);
     const mayBeUnknown = !state.isAnswered || (this.isInterrupted && index === this.#lastStarted);
     if (output !== undefined || !mayBeUnknown) {
@@ -79,19 +64,9 @@ export class Services {
   judge(result: SagaResult): void {
     const names = this.#steps.map(({ name }) => name);
     const isCompleted = result?.status === "completed";
-    equal(
-      this.#effects(0),
-      isCompleted ? names : [],
-      `steps in effect when ${this.#id} is ${result?.status}`,
-    );
-    if (isCompleted) {
-      equal(
-        result,
-        { status: "completed", outputs: this.#outputsBefore(names.length) },
-        "the result",
-      );
-      return;
-    }
+    equal(this.#effects(0), isCompleted ? names : [], `steps in effect when ${this.#id} resolves`);
+    const outputs = this.#outputsBefore(names.length);
+    if (isCompleted) return equal(result, { status: "completed", outputs }, "the result");
     const candidates = names.slice(Math.max(0, this.#lastStarted), this.#lastInDoubt + 1);
     const failedStep = candidates.find((name) => name === result?.failedStep) ?? candidates[0];
     equal(result, { status: "compensated", failedStep }, "the result");

@@ -123,12 +123,7 @@ export class World {
     const saga = this.sagas.get(id);
     const effect = (): void => {
       this.tell(`${id}: the log accepts ${text.length > 70 ? `${text.slice(0, 70)}…` : text}`);
-      holds(
-        !this.log.isClosed(id),
-        `the log of ${id}`,
-        "nothing after the closing record",
-        "another record",
-      );
+      holds(!this.log.isClosed(id), `the log of ${id}`, "nothing after it is closed", "a record");
       this.log.append(id, text);
     };
     if (saga) saga.openCalls += 1;
@@ -155,29 +150,15 @@ export class World {
     const answer = await this.#send(process, () => {
       this.tell(`${id}: ${label} is called`);
       saga.calls.push(`${label} at ${this.#stage.scheduler.now()} ms`);
-      holds(
-        isAlone,
-        label,
-        "called when the saga's earlier calls and appends have settled",
-        "one is still open",
-      );
-      holds(
-        !saga.isStopped && !this.log.isClosed(id),
-        label,
-        "not called, as the saga has stopped",
-        "called",
-      );
+      holds(isAlone, label, "waits for the saga's earlier calls and appends", "one is still open");
+      const hasStopped = saga.isStopped || this.log.isClosed(id);
+      holds(!hasStopped, label, "not called, as the saga has stopped", "called");
       const isRetry = kind === "act" && index === saga.lastAction.index;
-      if (!isRetry && records <= saga.lastAction.records) {
-        const last = this.#scenario.steps[saga.lastAction.index]?.name;
-        const record = kind === "undo" ? "the decision to compensate" : `the output of ${last}`;
-        holds(
-          false,
-          `the log of ${id} before ${label}`,
-          `${label} waits until the log has accepted ${last ? record : "the input"}`,
-          `${label} is called with ${last ? `no new record since the call of ${last}` : "an empty log"}`,
-        );
-      }
+      const last = this.#scenario.steps[saga.lastAction.index]?.name;
+      const record = kind === "undo" ? "the decision to compensate" : `the output of ${last}`;
+      const expected = `it has accepted ${last ? record : "the input"}`;
+      const isLogged = isRetry || records > saga.lastAction.records;
+      holds(isLogged, `the log of ${id} before ${label}`, expected, "it has no new record");
       if (kind === "act") saga.lastAction = { index, records };
       return saga.services[kind](index, args);
     });
@@ -188,6 +169,15 @@ export class World {
     this.tell(`${id}: ${label} ${answer}`);
     if (answer === "succeeds") return saga.services.outputOf(index);
     const isDefinite = answer === "is refused" || (answer === "fails" && index % 2 === 0);
-    throw isDefinite ? new this.#subject.DefiniteFailure(answer) : new Error(answer);
+    throw isDefinite ? definiteFailure(this.#subject, answer) : new Error(answer);
+  }
+}
+
+/** An attempt may give its error class a constructor that takes something else than a message. */
+function definiteFailure({ DefiniteFailure }: typeof Stub, message: string): Error {
+  try {
+    return new DefiniteFailure(message);
+  } catch {
+    return Reflect.construct(Error, [message], DefiniteFailure) as Error;
   }
 }
