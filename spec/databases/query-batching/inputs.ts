@@ -1,117 +1,92 @@
-/** Generators of timelines for `query-batching`. */
-import fc from "fast-check";
-import type { Script } from "kata/harness";
+/** Timelines for `query-batching`. */
+import { arg, call, type Script, type Step } from "kata/harness";
+import { event, timelines } from "kata/harness/async";
 
 export interface Setup {
   readonly windowMs?: number;
   readonly maxBatchSize?: number;
   readonly cache?: boolean;
-  readonly cacheKey?: "lowercase";
+  /** Its `cacheKey` is the key in lower case. */
+  readonly ignoresCase?: boolean;
 }
 
-export const FAILURES = [
-  "an error",
-  "a rejection with text",
-  "too few values",
-  "too many values",
-  "text",
-  "null",
-] as const;
-export type Answer =
-  "values" | "falsy values" | "an Error first" | "an Error last" | (typeof FAILURES)[number];
+export const PARTIAL = ["an Error first", "an Error last"];
+const BROKEN = ["too few values", "too many values", "text", "null"];
+const key = arg.key<unknown>(["a", "b", "A", "c"], ["", 0]);
+const [load, end] = [call("load", "a"), event.resolve("batch")];
+const story = (setup: Setup, ...steps: Step[]): Script<Setup, Step> => ({ setup, steps });
+const inOneTick = (keys: unknown[]): Step[] =>
+  keys.flatMap((it) => [event.sameTick, call("load", it)]).slice(1);
+const crowd = inOneTick(Array.from({ length: 310 }, (_, i) => i));
 
-/**
- * Calls on the loader that follow each other share a tick. Microtasks and due timers run around every
- * other step. `answer` picks among the batches in flight, and is skipped if there are none.
- */
-export type Step =
-  | readonly ["load" | "clear", key: unknown]
-  | readonly ["prime", key: unknown, value: unknown]
-  | readonly ["loadMany", keys: readonly unknown[]]
-  | readonly ["clearAll" | "next batch throws"]
-  | readonly ["wait", ms: number]
-  | readonly ["answer", pick: number, answer: Answer];
-export type Timelines = fc.Arbitrary<Script<Setup, Step>>;
-
-const KEYS = ["a", "b", "c", "A"];
-const loads = (keys: unknown[]): Step[] => keys.map((key) => ["load", key]);
-const answers = (...kinds: Answer[]): Step[] =>
-  kinds.flatMap((kind) => [0, 1].map((pick): Step => ["answer", pick, kind]));
-const waits = [0, 1, 4, 5].map((ms): Step => ["wait", ms]);
-const basics = [...loads([...KEYS, ...KEYS]), ...waits, ...answers("values", "values")];
-const edits: Step[] = [
-  ["clear", "a"],
-  ["clear", "A"],
-  ["clearAll"],
-  ["prime", "a", "primed"],
-  ["prime", "A", undefined],
-];
-const partial = answers("an Error first", "an Error last");
-const total: Step[] = [...answers(...FAILURES), ["next batch throws"], ["next batch throws"]];
-const many = [[], ["a"], ["a", "b", "a"], ["c", "b", "A"]].map((keys): Step => ["loadMany", keys]);
-
-const optional = { requiredKeys: [], noNullPrototype: true };
-const sizes = { windowMs: fc.constantFrom(5, 0, 1), maxBatchSize: fc.constantFrom(2, 1, 3) };
-const setups = fc.record({ ...sizes, cacheKey: fc.constant("lowercase" as const) }, optional);
-
-function timelines(setup: fc.Arbitrary<Setup>, steps: Step[]): Timelines {
-  return fc.record({
-    setup,
-    steps: fc.array(fc.constantFrom(...steps), { maxLength: 30, size: "max" }),
-  });
-}
-
-export const planTimelines = timelines(setups, [...basics, ...loads(["d", "e", "f"])]);
-export const valueTimelines = timelines(fc.record(sizes, optional), [
-  ...loads([1, "1", Number.NaN, undefined, "__proto__", 1, Number.NaN]),
-  ...waits,
-  ...answers("values", "falsy values", "falsy values"),
-]);
-export const partialTimelines = timelines(setups, [...basics, ...partial]);
-export const failureTimelines = timelines(setups, [...basics, ...basics, ...total]);
-export const clearTimelines = timelines(setups, [
-  ...loads(["a", "a", "a", "a", "A", "b"]),
-  ...waits,
-  ...edits,
-  ...answers("values", "an error"),
-]);
-export const uncachedTimelines = timelines(
-  setups.map((setup) => ({ ...setup, cache: false })),
-  [...basics, ...edits, ...partial],
-);
-export const manyTimelines = timelines(setups, [
-  ...basics,
-  ...many,
-  ...many,
-  ...partial,
-  ...answers("a rejection with text"),
-]);
-
-/** More keys than fit in a batch of the default size, or in 8 bits. */
-export const crowds = [{}, { maxBatchSize: 1_000 }].map((setup): Timelines => {
-  const all = loads(Array.from({ length: 350 }, (_, i) => `k${i}`));
-  return fc.constant({ setup, steps: [...all, ...answers("values", "values"), ...all] });
+export const mixed = timelines<Setup>({
+  setup: {
+    windowMs: arg.oneOf([5, 0, 1], [2 ** 30]),
+    maxBatchSize: [2, 1, 3, 100],
+    cache: arg.optional([true]),
+    ignoresCase: arg.optional([true]),
+  },
+  writes: { load: [10, key], clear: [2, key], prime: [1, key, arg.value()], clearAll: [1] },
+  ports: { batch: { results: arg.optional(["falsy values", ...PARTIAL]) } },
+  waitsMs: [5, 4, 1],
+  races: ["same tick"],
+  maxSteps: 20,
+  maxSize: 20,
+  historySteps: 200,
+  stories: [
+    // New keys keep coming, each well within a window of the last.
+    story({ windowMs: 5 }, ...["a", "b", "c"].flatMap((it) => [call("load", it), event.wait(3)])),
+    ...[{}, { maxBatchSize: 1_000 }].map((setup) =>
+      story(setup, ...crowd, event.finishAll, ...crowd),
+    ),
+  ],
 });
 
-/** The first answer arrives when the key has been cleared and asked for again. */
-export const lateAnswers = (["values", "an error"] as const).map((late): Timelines =>
-  fc.constant<Script<Setup, Step>>({
-    setup: { maxBatchSize: 1 },
-    steps: [
-      ["load", "a"],
-      ["clear", "a"],
-      ["load", "a"],
-      ["answer", 0, late],
-      ["load", "a"],
-    ],
-  }),
-);
+const four = inOneTick(["a", "b", "c", "d"]);
+export const values = mixed.only("load").with({
+  stories: [
+    story({}, ...four, event.resolve("batch", 0, "falsy values"), ...four),
+    story({ maxBatchSize: 2 }, ...four, event.resolve("batch", 1), end),
+  ],
+});
 
-/** New keys keep coming, each well within a window of the last. */
-export const trickle: Timelines = fc.constant({
-  setup: { windowMs: 5 },
-  steps: ["a", "b", "c", "d"].flatMap((key): Step[] => [
-    ["load", key],
-    ["wait", 3],
+export const failures = mixed.only("load").with({
+  ports: { batch: { throws: true, results: arg.optional(["a rejection with text"]) } },
+  // What is known in the tick in which `batch` throws is free.
+  races: [],
+  stories: [{}, { maxBatchSize: 1 }].flatMap((setup) => [
+    story(setup, event.throwNext("batch"), load, load),
+    story(setup, load, event.reject("batch"), load),
   ]),
 });
+
+export const badAnswers = mixed.only("load").with({
+  ports: { batch: { results: arg.optional(BROKEN) } },
+  stories: BROKEN.map((kind) => story({}, load, event.resolve("batch", 0, kind), load)),
+});
+
+/** The first answer arrives when the key has been cleared, and perhaps become known again. */
+export const lateAnswers = [call("clear", "a"), call("clearAll")].flatMap((clear) =>
+  [[], [load], [call("prime", "a", 0)]].flatMap((again) =>
+    [end, event.reject("batch")].flatMap((late) =>
+      [0, 5].map((windowMs) =>
+        story({ windowMs }, load, clear, ...again, event.wait(5), late, load),
+      ),
+    ),
+  ),
+);
+
+export const many = mixed.with({
+  writes: { loadMany: [10, [["a", "b", "a"], [], ["a"], ["c", "b", "A"]]] },
+  ports: {
+    batch: { results: arg.optional([...PARTIAL, "a rejection with text", "falsy values"]) },
+  },
+});
+
+const LOOKALIKES = [1, "1", Number.NaN, undefined, null, "undefined", "__proto__", "constructor"];
+export const lookalikes = story(
+  {},
+  ...inOneTick([...LOOKALIKES, Number.NaN]),
+  end,
+  ...inOneTick(LOOKALIKES),
+);

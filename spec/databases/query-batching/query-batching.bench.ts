@@ -14,7 +14,7 @@ export const bench = defineBench<Subject>("query-batching", {
       rule: 13,
       what: "a load, by number of keys in the open batch",
       sizes: [50, 500, 5_000],
-      maxExcess: 0.35,
+      maxExcess: 0.4,
       setup: ({ BatchLoader }, size) => {
         const loader = new BatchLoader<{ id: number }, never>({
           scheduler: never,

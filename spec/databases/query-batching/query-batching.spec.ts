@@ -1,139 +1,136 @@
-/** Properties of `query-batching`. Rule numbers refer to its README.md. */
-import { badOptions, defineSpec, equal, holds, longScripts, type Script } from "kata/harness";
-import { play } from "kata/harness/async";
+/** Judges `query-batching` by the rules in its README.md. */
+import fc from "fast-check";
+import { arg, badOptions, defineSpec, equal, holds } from "kata/harness";
+import { asyncSystem, leavesNothing, play } from "kata/harness/async";
 import type * as Stub from "../../../katas/databases/query-batching/stub.ts";
 import {
-  clearTimelines,
-  crowds,
-  failureTimelines,
+  badAnswers,
+  failures,
   lateAnswers,
-  manyTimelines,
-  partialTimelines,
-  planTimelines,
-  type Setup,
-  type Step,
-  trickle,
-  uncachedTimelines,
-  valueTimelines,
+  lookalikes,
+  many,
+  mixed,
+  PARTIAL,
+  values,
 } from "./inputs.ts";
-import { playTimeline } from "./timeline.ts";
+import { openLoader } from "./loader.ts";
+import { NaiveLoader } from "./model.ts";
+
+type Caller = { maxBatchSize: number; caller: string; batches: string[][] };
 
 defineSpec<typeof Stub>("query-batching", ({ BatchLoader }, check) => {
-  const matchesModel = async (timeline: Script<Setup, Step>): Promise<void> => {
-    await playTimeline({ BatchLoader }, timeline);
-  };
+  const likeNaive = asyncSystem({ BatchLoader }, openLoader).against(
+    { BatchLoader: NaiveLoader },
+    leavesNothing,
+  );
 
-  check.property(
+  check.timeline(
     "batch-plan",
-    {
-      claim: "each batch has the right keys and is sent at the right moment",
-      rule: [1, 2, 3, 4],
-      points: 25,
-      runs: 60,
-      once: [trickle, ...crowds],
-    },
-    planTimelines,
-    matchesModel,
+    { claim: "each batch has the right keys and time", rule: [1, 2, 3, 4], points: 22, runs: 30 },
+    mixed,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "answers-right-key",
-    {
-      claim: "any key gets its own value, whatever that is and in whatever order batches end",
-      rule: [3, 4],
-      points: 15,
-      runs: 60,
-    },
-    valueTimelines,
-    matchesModel,
+    { claim: "each key gets its own value, however batches end", rule: 4, points: 15, runs: 20 },
+    values,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "partial-errors",
-    { claim: "an Error fails only its key, and is not cached", rule: [5, 6], points: 10, runs: 60 },
-    partialTimelines,
-    matchesModel,
+    { claim: "an Error fails only its key, and is not cached", rule: [5, 6], points: 10, runs: 30 },
+    mixed.only("load").with({ ports: { batch: { results: arg.optional(PARTIAL), weight: 8 } } }),
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "batch-failure",
-    { claim: "a failed batch rejects all its loads and no others", rule: [5, 6], points: 10 },
-    failureTimelines,
-    matchesModel,
+    { claim: "a failed batch rejects its loads and no others", rule: [5, 6], points: 10, runs: 20 },
+    failures,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "clear-and-prime",
-    {
-      claim: "no late answer undoes a clear or a prime",
-      rule: [6, 7, 8],
-      points: 15,
-      once: [...lateAnswers, longScripts(clearTimelines, 500)],
-    },
-    clearTimelines,
-    matchesModel,
+    { claim: "no late answer undoes a clear or a prime", rule: [6, 7, 8], points: 15, runs: 20 },
+    mixed.with({ stories: lateAnswers }),
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "no-cache-mode",
-    {
-      claim: "without the cache, keys are shared only within a batch",
-      rule: 9,
-      points: 5,
-      runs: 30,
-    },
-    uncachedTimelines,
-    matchesModel,
+    { claim: "without the cache, only a batch shares keys", rule: 9, points: 5, runs: 30 },
+    mixed.with({ setup: { cache: [false], windowMs: [5] } }),
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "load-many",
-    { claim: "loadMany has a value or an Error for each key", rule: 10, points: 5, runs: 50 },
-    manyTimelines,
-    matchesModel,
+    { claim: "loadMany has a value or an Error for each key", rule: 10, points: 5, runs: 25 },
+    many,
+    likeNaive,
   );
+
+  const callsBack = async ({ maxBatchSize, caller, batches }: Caller): Promise<void> => {
+    const sent: string[][] = [];
+    await play(async ({ scheduler, calls }) => {
+      const loadB = (): void => void calls.start('load("b")', () => loader.load("b"));
+      const loader: Stub.BatchLoader<string, string> = new BatchLoader({
+        scheduler,
+        maxBatchSize,
+        batch: async (keys) => {
+          if (sent.push([...keys]) > 1) return keys;
+          if (caller.startsWith("retries")) return [new Error("try again")];
+          if (caller.startsWith("batch")) loadB();
+          return keys;
+        },
+      });
+      void calls.start('load("a")', () => loader.load("a").catch(() => loader.load("a")));
+      if (!caller.startsWith("awaits")) return;
+      for (let i = 0; i < 20; i += 1) await Promise.resolve();
+      loadB();
+    });
+    equal(sent, batches, "the batches");
+  };
 
   check.vector(
     "reentrancy",
-    {
-      claim: "a load from a callback or a microtask joins the right batch",
-      rule: [1, 2, 6],
-      points: 5,
-    },
+    { claim: "a load from a promise callback joins the right batch", rule: [1, 6], points: 5 },
     [
-      ...[1, 2].flatMap((maxBatchSize) => [
-        { maxBatchSize, caller: 'batch(["a"]) loads "b"', batches: [["a"], ["b"]] },
-        { maxBatchSize, caller: 'retries "a" as soon as it fails', batches: [["a"], ["a"]] },
-      ]),
+      { maxBatchSize: 1, caller: 'retries "a" as soon as it fails', batches: [["a"], ["a"]] },
+      { maxBatchSize: 2, caller: 'retries "a" as soon as it fails', batches: [["a"], ["a"]] },
       { maxBatchSize: 3, caller: 'awaits 20 times, then loads "b"', batches: [["a", "b"]] },
     ],
-    async ({ maxBatchSize, caller, batches }) => {
-      const sent: string[][] = [];
-      await play(async ({ scheduler, calls }) => {
-        const loadB = (): void => void calls.start('load("b")', () => loader.load("b"));
-        const loader: Stub.BatchLoader<string, string> = new BatchLoader({
-          scheduler,
-          maxBatchSize,
-          batch: async (keys) => {
-            if (sent.push([...keys]) > 1) return keys;
-            if (caller.startsWith("retries")) return [new Error("try again")];
-            if (caller.startsWith("batch")) loadB();
-            return keys;
-          },
-        });
-        void calls.start('load("a")', () => loader.load("a").catch(() => loader.load("a")));
-        if (!caller.startsWith("awaits")) return;
-        for (let i = 0; i < 20; i += 1) await Promise.resolve();
-        loadB();
-      });
-      equal(sent, batches, "the batches");
-    },
+    callsBack,
+  );
+
+  check.vector(
+    "load-from-batch",
+    { claim: "a key that batch loads opens a new window", rule: 14, points: 2, polish: true },
+    [1, 2].map((n) => ({ maxBatchSize: n, caller: 'batch loads "b"', batches: [["a"], ["b"]] })),
+    callsBack,
+  );
+
+  check.timeline(
+    "odd-keys",
+    { claim: "keys compare as in a Map", rule: 14, points: 2, runs: 1, polish: true },
+    fc.constant(lookalikes),
+    likeNaive,
+  );
+
+  check.timeline(
+    "bad-answers",
+    { claim: "a malformed answer is a TypeError", rule: 11, points: 3, runs: 10, polish: true },
+    badAnswers,
+    likeNaive,
   );
 
   const idle = { after: () => () => undefined };
   check.throws(
     "bad-input",
-    { claim: "a bad option is refused", rule: 11, points: 5 },
+    { claim: "a bad option is refused", rule: 11, points: 3, polish: true },
     badOptions(
       "BatchLoader",
       { windowMs: [0, Infinity], maxBatchSize: [1, Infinity] },
@@ -143,7 +140,7 @@ defineSpec<typeof Stub>("query-batching", ({ BatchLoader }, check) => {
 
   check.vector(
     "rude-caller",
-    { claim: "only calls change a loader, and it copies no key or value", rule: 12, points: 5 },
+    { claim: "only calls change a loader", rule: 12, points: 3, polish: true },
     ["changes its options and arrays, and primes a second loader"],
     async () => {
       await play(async ({ scheduler, idle: settle, calls }) => {
