@@ -1,6 +1,5 @@
 /** Random histories, recorded from simulated processes on a real object. */
 import fc from "fast-check";
-import { keysOrEmpty } from "kata/harness";
 import { historyOf, type History } from "./history.ts";
 import {
   APPLY,
@@ -160,18 +159,10 @@ export const mixed: fc.Arbitrary<History> = fc.oneof(
   ),
 );
 
-/** Keys that break a plain object. Histories of more than 7 operations are legal. */
-export const keyed: fc.Arbitrary<History> = fc
-  .tuple(
-    fc.constantFrom<Kind>("register", "queue"),
-    fc.uniqueArray(keysOrEmpty(), { maxLength: 2 }),
-    fc.boolean(),
-  )
-  .chain(([kind, more, isLying]) => {
-    const keys = ["10", "2", "__proto__", ...more];
-    return histories(
-      kind,
-      { most: isLying ? 7 : 24, processes: 3, info: 1, values: 2, keys },
-      isLying,
+/** Histories on these keys. Those of more than 7 operations are legal. */
+export const keyed = (keys: readonly string[]): fc.Arbitrary<History> =>
+  fc
+    .tuple(fc.constantFrom<Kind>("register", "queue"), fc.boolean())
+    .chain(([kind, isLying]) =>
+      histories(kind, { most: isLying ? 7 : 24, processes: 3, info: 1, values: 2, keys }, isLying),
     );
-  });

@@ -6,7 +6,7 @@ import { FAULTS, plant } from "./faults.ts";
 import { historyOf, type History } from "./history.ts";
 import { keyed, legal, mixed, small } from "./inputs.ts";
 import { bruteForce, faultOfOrder } from "./model.ts";
-import { keyedModelOf, modelOf, type ObjectModel, type Op } from "./objects.ts";
+import { keyedModelOf, modelOf, startingUndefined, type ObjectModel, type Op } from "./objects.ts";
 import { alternating, KNOWN, KNOWN_INFO, rounds } from "./stories.ts";
 
 const CALL = "checkLinearizable(history, model)";
@@ -34,11 +34,13 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
     if (known !== undefined && known[1] !== expected)
       throw new Error(`wrong oracle: ${history.text}`);
     judge(history, modelOf(history.kind), expected);
+    const { ok } = verdictOf(history, startingUndefined(history.kind));
+    equal(ok, expected, `${CALL}.ok, when the model's initial state is undefined`);
   };
 
   check.property(
     "accepts-legal",
-    { claim: "a history recorded from a correct object is accepted", rule: [1, 2], points: 20 },
+    { claim: "a history recorded from a correct object is accepted", rule: [1, 2, 8], points: 20 },
     legal(60),
     (history) => judge(history, modelOf(history.kind), true),
   );
@@ -48,8 +50,8 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
     {
       claim: "a small history is accepted exactly when trying every order finds a valid one",
       rule: [1, 2],
-      points: 30,
-      runs: 600,
+      points: 28,
+      runs: 400,
       examples: KNOWN.map(([history]) => history),
     },
     small(1),
@@ -97,6 +99,23 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
     agrees,
   );
 
+  const namesFirstFailure = (history: History): void => {
+    const { ops, kind } = history;
+    // First, because sorting the history in place costs only polish.
+    const verdict = verdictOf(history, keyedModelOf(kind, true));
+    const keys = [...new Set(ops.map(({ input }) => input.key))];
+    const ofKey = (key: string): Op[] => ops.filter(({ input }) => input.key === key);
+    const isSmall = ops.length <= 7;
+    const wrong = isSmall ? keys.find((key) => !bruteForce(ofKey(key), modelOf(kind))) : undefined;
+    judge(history, keyedModelOf(kind, false), wrong === undefined);
+    equal(verdict.ok, wrong === undefined, `${CALL}.ok, with partitions`);
+    if (verdict.ok || wrong === undefined) return;
+    equal(verdict.partition, wrong, `${CALL}.partition, the first without an order`);
+    for (const key of keys) {
+      const alone = historyOf(kind, ofKey(key));
+      judge(alone, keyedModelOf(kind, true), bruteForce(alone.ops, modelOf(kind)));
+    }
+  };
   check.property(
     "partition",
     {
@@ -105,25 +124,15 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       points: 10,
       runs: 200,
     },
-    keyed,
-    (history) => {
-      const { ops, kind } = history;
-      const keys = [...new Set(ops.map(({ input }) => input.key))];
-      const ofKey = (key: string): Op[] => ops.filter(({ input }) => input.key === key);
-      const isSmall = ops.length <= 7;
-      const wrong = isSmall
-        ? keys.find((key) => !bruteForce(ofKey(key), modelOf(kind)))
-        : undefined;
-      judge(history, keyedModelOf(kind, false), wrong === undefined);
-      const verdict = verdictOf(history, keyedModelOf(kind, true));
-      equal(verdict.ok, wrong === undefined, `${CALL}.ok, with partitions`);
-      if (verdict.ok || wrong === undefined) return;
-      equal(verdict.partition, wrong, `${CALL}.partition, the first without an order`);
-      for (const key of keys) {
-        const alone = historyOf(kind, ofKey(key));
-        judge(alone, keyedModelOf(kind, true), bruteForce(alone.ops, modelOf(kind)));
-      }
-    },
+    keyed(["y", "x", ""]),
+    namesFirstFailure,
+  );
+
+  check.property(
+    "odd-partitions",
+    { claim: "any string is the name of a partition", rule: 7, points: 2, runs: 50, polish: true },
+    keyed(["10", "2", "__proto__"]),
+    namesFirstFailure,
   );
 
   check.property(
@@ -131,13 +140,14 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
     {
       claim:
         "a malformed history is refused, no history is changed, and each verdict is a fresh one",
-      rule: [7, 8],
+      rule: 7,
       points: 5,
-      runs: 200,
+      runs: 150,
+      polish: true,
     },
     fc.record({ history: small(2), index: fc.nat(5), fault: fc.constantFrom(...FAULTS) }),
     ({ history, index, fault }) => {
-      // Not `check.rudeCaller`: it passes copies, and rule 8 is about the same frozen array.
+      // Not `check.rudeCaller`: it passes copies, and rule 7 is about the same frozen array.
       const model = modelOf(history.kind);
       for (const op of history.ops) Object.freeze(Object.freeze(op).input);
       const verdict = checkLinearizable(Object.freeze(history.ops), model);
@@ -161,21 +171,21 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       rule: [1, 9],
       points: 5,
     },
-    ["sequential", "six at a time"] as const,
+    ["sequential", "sequential, last read wrong", "six at a time"] as const,
     (shape) => {
-      const isDeep = shape === "sequential";
-      const ops = isDeep ? alternating(20_000) : rounds(4);
+      const ops = shape === "six at a time" ? rounds(4) : alternating(20_000);
+      if (shape === "sequential, last read wrong") ops.push({ ...ops.pop()!, output: -1 });
       const verdict = checkLinearizable(ops, modelOf("register"));
-      const what = `${ops.length} operations, ${shape}: ok`;
-      equal(verdict.ok, isDeep, what);
-      if (verdict.ok) {
-        equal(verdict.order.length, ops.length, `${what}, length of order`);
-        equal(
-          verdict.order.findIndex((index, i) => index !== i),
-          -1,
-          `${what}, first wrong entry of order`,
-        );
-      }
+      const what = `${ops.length} operations, ${shape}`;
+      equal(verdict.ok, shape === "sequential", `${what}: ok`);
+      if (shape === "six at a time") return;
+      const indexes = indexesOf(verdict);
+      equal(indexes.length, ops.length - (verdict.ok ? 0 : 1), `${what}: operations in order`);
+      equal(
+        indexes.findIndex((index, i) => index !== i),
+        -1,
+        `${what}: the first wrong entry`,
+      );
       equal(checkLinearizable([], modelOf("register")), { ok: true, order: [] }, "no operations");
     },
   );

@@ -48,6 +48,19 @@ export function modelOf(kind: Kind): ObjectModel<State> {
   };
 }
 
+/** The same object, with `undefined` for its initial state. */
+export function startingUndefined(kind: Kind): ObjectModel<State | undefined> {
+  const one = modelOf(kind);
+  return {
+    init: () => undefined,
+    step(state, input, output) {
+      const after = one.step(state ?? one.init(), input, output);
+      return after === one.init() ? undefined : after;
+    },
+    key: (state) => `${state}`,
+  };
+}
+
 /** One object per key; with `isPartitioned`, each key is also a partition. */
 export function keyedModelOf(
   kind: Kind,
