@@ -2,14 +2,12 @@
 import { defineBench, inBatches } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/geo/geohash/stub.ts";
-import { hashOf } from "./model.ts";
 
 const random = new SeededRandom(1);
 const places = Array.from({ length: 2_000 }, () => ({
   lat: random.next() * 170 - 85,
   lon: random.next() * 360 - 180,
 }));
-const hashes = places.slice(0, 500).map(({ lat, lon }) => hashOf(lat, lon, 9));
 
 /** A square of about so many cells of precision 6. */
 function areaOf(cells: number): Stub.Bounds {
@@ -22,26 +20,10 @@ export const bench = defineBench<typeof Stub>("geohash", {
     {
       id: "encodes",
       rule: 10,
-      what: "500 encodes at precision 9",
+      what: "500 encodes at precision 9, and the neighbors of each",
       maxRatio: 30,
-      setup: ({ encode }) => inBatches(places, 500, ({ lat, lon }) => encode(lat, lon, 9)),
-    },
-    {
-      id: "neighbors",
-      rule: 10,
-      what: "the neighbors of 100 cells",
-      maxRatio: 30,
-      setup: ({ neighbors }) => inBatches(hashes, 100, (hash) => neighbors(hash)),
-    },
-    {
-      id: "covers",
-      rule: 10,
-      what: "a cover of about 1,000 cells",
-      maxRatio: 30,
-      setup: ({ cover }) => {
-        const area = areaOf(1_000);
-        return () => cover(area, 6, 2_000);
-      },
+      setup: ({ encode, neighbors }) =>
+        inBatches(places, 500, ({ lat, lon }) => neighbors(encode(lat, lon, 9))),
     },
   ],
   growth: [

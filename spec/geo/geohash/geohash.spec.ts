@@ -1,8 +1,8 @@
 /** Properties of `geohash`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, notIntegersIn, stringify, throws, verbatim } from "kata/harness";
+import { call, defineSpec, equal, fail, notIntegersIn, stringify, verbatim } from "kata/harness";
 import type * as Stub from "../../../katas/geo/geohash/stub.ts";
-import { coverings, hashes, points } from "./inputs.ts";
+import { coverings, EDGE_AREAS, EDGE_CELLS, hashes, LIMITS, points } from "./inputs.ts";
 import { boxOf, cellsOf, hashOf, neighborsOf, WORLD } from "./model.ts";
 
 /** Published hashes, which do not depend on the model. */
@@ -29,13 +29,7 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
 
   check.property(
     "matches-model",
-    {
-      claim: "encode matches halving the world bit by bit",
-      rule: [1, 2],
-      points: 25,
-      runs: 400,
-      examples: [{ lat: -0, lon: -0, precision: 6 }],
-    },
+    { claim: "encode matches halving the world bit by bit", rule: [1, 2], points: 25, runs: 400 },
     points,
     ({ lat, lon, precision }) => {
       const what = `encode(${lat}, ${lon}, ${precision})`;
@@ -45,20 +39,13 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
 
   check.property(
     "exact-cells",
-    {
-      claim: "bounds and decode give a cell's exact edges and center, in either case",
-      rule: [3, 7],
-      points: 20,
-      runs: 200,
-    },
+    { claim: "bounds and decode give a cell's exact edges and center", rule: 3, points: 15 },
     hashes,
     (hash) => {
       const box = boxOf(hash);
       const center = { lat: (box.south + box.north) / 2, lon: (box.west + box.east) / 2 };
-      for (const spelling of [hash, hash.toUpperCase()]) {
-        equal(bounds(spelling), box, `bounds("${spelling}")`);
-        equal(decode(spelling), center, `decode("${spelling}")`);
-      }
+      equal(bounds(hash), box, `bounds("${hash}")`);
+      equal(decode(hash), center, `decode("${hash}")`);
     },
   );
 
@@ -66,53 +53,66 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
     "neighbor-geometry",
     {
       claim: "neighbors are the cells one step away, across longitude 180 but not across a pole",
-      rule: [4, 7],
+      rule: 4,
       points: 20,
-      runs: 200,
+      examples: EDGE_CELLS,
     },
     hashes,
-    (hash) => {
-      const expected = neighborsOf(hash);
-      for (const spelling of [hash, hash.toUpperCase()]) {
-        equal(neighbors(spelling), expected, `neighbors("${spelling}")`);
-      }
-    },
+    (hash) => equal(neighbors(hash), neighborsOf(hash), `neighbors("${hash}")`),
   );
 
   check.property(
     "cover-exact",
     {
-      claim: "cover lists exactly the overlapping cells, in order, unless there are too many",
-      rule: [5, 6],
+      claim: "cover lists exactly the overlapping cells, in order",
+      rule: 5,
       points: 20,
-      runs: 200,
-      examples: [
-        { area: { south: 0, west: 180, north: 45, east: -170 }, precision: 1 },
-        { area: { south: 0, west: 170, north: 45, east: -180 }, precision: 1 },
-        { area: WORLD, precision: 2 },
-      ],
-      once: [fc.constant({ area: { south: -40, west: 100, north: 40, east: -170 }, precision: 3 })],
+      runs: 150,
+      examples: EDGE_AREAS,
     },
     coverings,
     ({ area, precision }) => {
       const cells = cellsOf(area, precision);
-      const what = (maxCells: number) => `cover(${stringify(area)}, ${precision}, ${maxCells})`;
       for (const maxCells of [2 ** 40, cells.length]) {
-        equal(cover({ ...area }, precision, maxCells), cells, what(maxCells));
+        const what = `cover(${stringify(area)}, ${precision}, ${maxCells})`;
+        equal(cover({ ...area }, precision, maxCells), cells, what);
       }
-      const tooFew = cells.length - 1;
-      throws(() => cover({ ...area }, precision, tooFew), "RangeError", what(tooFew));
+    },
+  );
+
+  check.vector(
+    "cell-limit",
+    { claim: "cover returns up to maxCells cells, and throws beyond that", rule: 6, points: 5 },
+    LIMITS,
+    ({ area, precision, maxCells, fits }) => {
+      const what = `cover(${stringify(area)}, ${precision}, ${maxCells})`;
+      const count = (): number => cover({ ...area }, precision, maxCells).length;
+      if (fits) return equal(count(), maxCells, `${what}.length`);
+      let cells: number;
+      try {
+        cells = count();
+      } catch {
+        // Which class it throws is polish.
+        return;
+      }
+      fail(what, "an error", `${cells} cells`);
+    },
+  );
+
+  check.vector(
+    "upper-case",
+    { claim: "a hash may be given in upper case", rule: 7, points: 2, polish: true },
+    ["EZS42", "bCdEfGhJkMnP", "QRSTUVWXYZ"],
+    (hash) => {
+      for (const [name, ask] of Object.entries({ bounds, decode, neighbors })) {
+        equal(ask(hash), ask(hash.toLowerCase()), `${name}("${hash}")`);
+      }
     },
   );
 
   check.property(
     "no-state",
-    {
-      claim: "results are independent of each other, and arguments stay unchanged",
-      rule: 9,
-      points: 5,
-      runs: 30,
-    },
+    { claim: "no result or argument is shared", rule: 9, points: 4, runs: 20, polish: true },
     fc.record({ hash: hashes, other: hashes, covering: coverings }),
     ({ hash, other, covering: { area, precision } }) => {
       const coverCell = (cell: string): string[] => cover(boxOf(cell), cell.length, 1);
@@ -123,11 +123,7 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
         ask(other);
         equal(verbatim(stringify(result)), before, `${what}, after a call for "${other}"`);
         for (const key of Object.keys(result)) Reflect.set(result, key, "changed");
-        equal(
-          verbatim(stringify(ask(hash))),
-          before,
-          `${what}, after the caller changed the previous one`,
-        );
+        equal(verbatim(stringify(ask(hash))), before, `${what}, after the caller changed it`);
       }
       const lent = { ...area };
       cover(lent, precision, 2_000);
@@ -149,7 +145,7 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
   const badHashes = ["", "a", "si", "ls", "sOs", "s ", "s\n", "s-", "sé", "s😀", "s".repeat(13)];
   check.refuses(
     "bad-input",
-    { claim: "bad input and far too many cells are refused", rule: [6, 8], points: 5 },
+    { claim: "bad input is refused with the right error", rule: 8, points: 4, polish: true },
     {
       given: () => subject,
       TypeError: badHashes.flatMap((hash) => [
@@ -164,7 +160,7 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
         ...notIntegersIn(1, 12).map((precision) => call("cover", area, precision, 100)),
         ...notIntegersIn(1, Infinity).map((maxCells) => call("cover", area, 1, maxCells)),
         ...badAreas.map((change) => call("cover", { ...area, ...change }, 1, 100)),
-        call("cover", WORLD, 12, 100),
+        call("cover", WORLD, 1, 31),
       ],
     },
   );

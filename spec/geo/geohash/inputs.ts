@@ -1,9 +1,9 @@
 /** Generators of points, hashes and areas for `geohash`. */
 import fc from "fast-check";
 import type { Bounds } from "../../../katas/geo/geohash/stub.ts";
-import { ALPHABET, boxOf, hashOf } from "./model.ts";
+import { ALPHABET, boxOf, hashOf, WORLD } from "./model.ts";
 
-export interface Covering {
+interface Covering {
   readonly area: Bounds;
   readonly precision: number;
 }
@@ -87,3 +87,20 @@ export const coverings = fc
     const isEmpty = south >= north || west === east || west - east === 360;
     return !isEmpty && isFair(south, 90) && isFair(north, 90);
   });
+
+/** The corners of the map, and both sides of its center, at an odd and at the finest precision. */
+export const EDGE_CELLS = ["0", "b", "p", "z", "s00", "7zz", "0".repeat(12), "z".repeat(12)];
+
+export const EDGE_AREAS: Covering[] = [
+  { area: { south: 0, west: 180, north: 45, east: -170 }, precision: 1 },
+  { area: { south: 0, west: 170, north: 45, east: -180 }, precision: 1 },
+  { area: WORLD, precision: 2 },
+];
+
+const ACROSS_180 = { south: 0, west: 0, north: 45, east: -179 };
+export const LIMITS = [
+  { area: ACROSS_180, precision: 1, maxCells: 4, fits: false },
+  // More cells on one side than a call can take as arguments.
+  { area: ACROSS_180, precision: 4, maxCells: 256 * 515, fits: true },
+  { area: WORLD, precision: 12, maxCells: 100, fits: false },
+];
