@@ -1,99 +1,80 @@
-/** A log that keeps every record in a list, and searches it. */
-import type {
-  Appended,
-  LogOptions,
-  LogRecord,
-  Producer,
-} from "../../../katas/messaging/partitioned-log/stub.ts";
+/** A log that keeps every record for ever, and searches them. */
+import type * as Stub from "../../../katas/messaging/partitioned-log/stub.ts";
 
-type Entry = LogRecord & { partition: number; producer: string | undefined; isExpired: boolean };
+class OffsetOutOfRangeError extends Error {
+  override readonly name = "OffsetOutOfRangeError";
+}
 
-export class NaiveLog {
-  readonly #options: LogOptions;
+class OutOfOrderSequenceError extends Error {
+  override readonly name = "OutOfOrderSequenceError";
+}
+
+export class NaiveLog implements Stub.PartitionedLog {
+  readonly #options: Stub.LogOptions;
   readonly #partitionOf: (key: string) => number;
-  readonly #entries: Entry[] = [];
-  readonly #commits: { group: string; partition: number; offset: number }[] = [];
+  readonly #logs: { begin: number; records: Stub.LogRecord[] }[];
+  /** By partition and name. */
+  readonly #sent = new Map<string, number[]>();
+  readonly #commits = new Map<string, number>();
+  #keyless = 0;
 
-  constructor(options: LogOptions, partitionOf: (key: string) => number) {
+  constructor(options: Stub.LogOptions, partitionOf: (key: string) => number) {
     this.#options = options;
     this.#partitionOf = partitionOf;
+    this.#logs = Array.from({ length: options.partitions }, () => ({ begin: 0, records: [] }));
   }
 
-  append(key: string | null, value: unknown, producer?: Producer): Appended | string {
-    const partition =
-      key === null
-        ? this.#entries.filter((it) => it.key === null).length % this.#options.partitions
-        : this.#partitionOf(key);
-    const all = this.#of(partition);
+  append(key: string | null, value: unknown, producer?: Stub.Producer): Stub.Appended {
+    const partition = key === null ? this.#keyless++ % this.#logs.length : this.#partitionOf(key);
+    const { records } = this.#logs[partition]!;
+    const offset = records.length;
     if (producer) {
-      const sent = all.filter((it) => it.producer === producer.id);
-      const original = sent[producer.sequence];
-      if (original && sent.slice(-5).includes(original))
-        return { partition, offset: original.offset, duplicate: true };
-      if (producer.sequence !== sent.length)
-        return `throws OutOfOrderSequenceError(${sent.length})`;
+      const sent = this.#sent.get(`${partition} ${producer.id}`) ?? [];
+      const behind = sent.length - producer.sequence;
+      if (behind < 0 || behind > 5) {
+        throw Object.assign(new OutOfOrderSequenceError(), { expected: sent.length });
+      }
+      if (behind > 0) return { partition, offset: sent.at(-behind)!, duplicate: true };
+      this.#sent.set(`${partition} ${producer.id}`, [...sent, offset]);
     }
-    const timestampMs = Math.max(this.#options.clock.now(), ...all.map((it) => it.timestampMs));
-    this.#entries.push({
-      partition,
-      offset: all.length,
-      key,
-      value,
-      timestampMs,
-      producer: producer?.id,
-      isExpired: false,
-    });
-    return { partition, offset: all.length, duplicate: false };
+    const timestampMs = Math.max(this.#options.clock.now(), records.at(-1)?.timestampMs ?? 0);
+    records.push({ offset, key, value, timestampMs });
+    return { partition, offset, duplicate: false };
   }
 
-  read(partition: number, from: number, max: number): LogRecord[] | string {
-    const { begin, end } = this.range(partition);
-    if (from < begin || from > end) return "throws OffsetOutOfRangeError";
-    return this.#of(partition)
-      .slice(from, from + max)
-      .map(({ offset, key, value, timestampMs }) => ({ offset, key, value, timestampMs }));
+  read(partition: number, from: number, max: number): Stub.LogRecord[] {
+    const { begin, records } = this.#logs[partition]!;
+    if (from < begin || from > records.length) throw new OffsetOutOfRangeError();
+    return records.slice(from, from + max);
   }
 
   range(partition: number): { begin: number; end: number } {
-    const all = this.#of(partition);
-    return { begin: all.filter((it) => it.isExpired).length, end: all.length };
+    const { begin, records } = this.#logs[partition]!;
+    return { begin, end: records.length };
   }
 
   offsetForTime(partition: number, timeMs: number): number {
-    const all = this.#of(partition);
-    return all.find((it) => !it.isExpired && it.timestampMs >= timeMs)?.offset ?? all.length;
+    const { begin, records } = this.#logs[partition]!;
+    return records.slice(begin).find((it) => it.timestampMs >= timeMs)?.offset ?? records.length;
   }
 
-  commit(group: string, partition: number, offset: number): string | undefined {
-    if (offset > this.range(partition).end) return "throws RangeError";
-    this.#commits.push({ group, partition, offset });
-    return undefined;
+  commit(group: string, partition: number, offset: number): void {
+    this.#commits.set(`${partition} ${group}`, offset);
   }
 
   committed(group: string, partition: number): number | null {
-    return (
-      this.#commits.findLast((it) => it.group === group && it.partition === partition)?.offset ??
-      null
-    );
+    return this.#commits.get(`${partition} ${group}`) ?? null;
   }
 
   expire(): number {
-    const { clock, partitions, segmentSize, retentionMs } = this.#options;
-    const logs = Array.from({ length: partitions }, (_, partition) => this.#of(partition));
-    const due = this.#entries.filter(({ partition, offset, isExpired }) => {
-      const nextSegment = offset - (offset % segmentSize) + segmentSize;
-      const all = logs[partition]!;
-      return (
-        !isExpired &&
-        nextSegment < all.length &&
-        clock.now() - all[nextSegment - 1]!.timestampMs >= retentionMs
-      );
-    });
-    for (const entry of due) entry.isExpired = true;
-    return due.length;
-  }
-
-  #of(partition: number): Entry[] {
-    return this.#entries.filter((it) => it.partition === partition);
+    const { clock, segmentSize, retentionMs } = this.#options;
+    let removed = 0;
+    for (const log of this.#logs) {
+      const isDue = (next: number): boolean =>
+        next < log.records.length &&
+        clock.now() - log.records[next - 1]!.timestampMs >= retentionMs;
+      for (; isDue(log.begin + segmentSize); log.begin += segmentSize) removed += segmentSize;
+    }
+    return removed;
   }
 }

@@ -2,24 +2,20 @@
 import fc from "fast-check";
 import {
   call,
-  callAt,
   construct,
   defineSpec,
   equal,
   holds,
-  hoursApart,
-  keysOrEmpty,
   notIntegersIn,
-  perform,
-  verbatim,
+  plainKeys,
+  system,
   within,
-  type Player,
-  type Script,
+  withSteps,
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/partitioned-log/stub.ts";
+import { commits, mixed, oddNames, producers, several, type Setup } from "./inputs.ts";
 import { NaiveLog } from "./model.ts";
-import { scripts, type Setup, type Step } from "./scripts.ts";
 
 const widest = { partitions: 1_024, segmentSize: 1e6, retentionMs: 1e12 };
 const KEY_FAMILIES: Record<string, (i: number) => string> = {
@@ -27,75 +23,68 @@ const KEY_FAMILIES: Record<string, (i: number) => string> = {
   "0@example.com, 16@example.com, …": (i) => `${16 * i}@example.com`,
 };
 
-/** 300 producers and groups, of which the first must still be known. */
-const crowd: Script<Setup, Step> = {
-  setup: { partitions: 1, segmentSize: 280, retentionMs: 1 },
-  steps: [
-    ...Array.from({ length: 300 }, (_, i): Step[] => [
-      callAt(i, "append", "a", i, { id: `p${i}`, sequence: 0 }),
-      callAt(i, "commit", `g${i}`, 0, i),
-    ]).flat(),
-    callAt(300, "read", 0, 0, 10_000),
-    callAt(300, "expire"),
-    callAt(300, "append", "a", 0, { id: "p0", sequence: 0 }),
-    callAt(300, "committed", "g0", 0),
-  ],
-};
+/** Adds the two steps that the statement's examples explain. */
+function playable(topic: Stub.PartitionedLog, log: (text: string) => void): object {
+  return withSteps(topic, {
+    produce(key: string, id: string, sequence: number): Stub.Appended {
+      try {
+        return topic.append(key, "sent", { id, sequence });
+      } catch (error) {
+        log(`expected: ${(error as Stub.OutOfOrderSequenceError).expected}`);
+        throw error;
+      }
+    },
+    commitUpTo: (group: string, partition: number, offset: number): void =>
+      topic.commit(group, partition, Math.min(offset, topic.range(partition).end)),
+  });
+}
 
 defineSpec<typeof Stub>("partitioned-log", (subject, check) => {
   const open = (setup: Partial<Setup>): Stub.PartitionedLog =>
     new subject.PartitionedLog({ ...widest, ...setup, clock: new VirtualClock() });
 
-  const player =
-    (log: Parameters<typeof perform<Step["method"]>>[0], clock: VirtualClock): Player<Step> =>
-    (step) => {
-      clock.set(step.atMs);
-      try {
-        const answer = perform(log, step);
-        return typeof answer === "string" ? verbatim(answer) : answer;
-      } catch (error) {
-        if (error instanceof subject.OutOfOrderSequenceError)
-          return verbatim(`throws OutOfOrderSequenceError(${error.expected})`);
-        if (error instanceof subject.OffsetOutOfRangeError)
-          return verbatim("throws OffsetOutOfRangeError");
-        if (error instanceof RangeError && step.method === "commit")
-          return verbatim("throws RangeError");
-        throw error;
-      }
-    };
-  const systems = {
-    subject: (setup: Setup): Player<Step> => {
-      const clock = new VirtualClock();
-      return player(new subject.PartitionedLog({ ...setup, clock }), clock);
-    },
-    model: (setup: Setup): Player<Step> => {
-      // The hash is free, so a second instance tells where each key belongs.
-      const [clock, probe] = [new VirtualClock(), open(setup)];
-      return player(
-        new NaiveLog({ ...setup, clock }, (key) => probe.append(key, null).partition),
-        clock,
-      );
-    },
-  };
+  const logs = system(
+    { ...subject },
+    (it, setup: Setup, { clock, log }) => playable(new it.PartitionedLog({ ...setup, clock }), log),
+    { ignores: ["commitUpTo"], throws: ["OutOfOrderSequenceError", "OffsetOutOfRangeError"] },
+  );
+  const likeNaive = logs.against((setup, { clock, log }) => {
+    // The hash is free, so a second instance tells where each key belongs.
+    const probe = open(setup);
+    const partitionOf = (key: string): number => probe.append(key, null).partition;
+    return playable(new NaiveLog({ ...setup, clock }, partitionOf), log);
+  });
 
   check.model(
     "matches-model",
     {
-      claim: "each partition numbers its records without gaps, and reads return them in order",
-      rule: [1, 2, 3],
-      points: 20,
-      runs: 60,
+      claim: "a partition is a list of records, numbered without gaps",
+      rule: [1, 3],
+      points: 15,
+      runs: 30,
     },
-    scripts(["append", "append", "read", "range"]),
-    systems,
+    mixed,
+    likeNaive,
+  );
+
+  check.model(
+    "partitions",
+    {
+      claim: "partitions are separate, and keyless records take turns",
+      rule: 2,
+      points: 8,
+      runs: 40,
+    },
+    several,
+    likeNaive,
   );
 
   check.property(
     "key-stability",
-    { claim: "a key's partition depends on nothing but the key", rule: 2, points: 10, runs: 25 },
+    { claim: "a key's partition depends on nothing but the key", rule: 2, points: 7, runs: 25 },
     fc.record({
       partitions: fc.constantFrom(3, 7, 16, 100),
-      keys: fc.array(keysOrEmpty(), { minLength: 2, maxLength: 8 }),
+      keys: fc.array(plainKeys(), { minLength: 2, maxLength: 8 }),
     }),
     ({ partitions, keys }) => {
       const [first, second] = [open({ partitions }), open({ partitions })];
@@ -121,74 +110,71 @@ defineSpec<typeof Stub>("partitioned-log", (subject, check) => {
 
   check.model(
     "idempotence",
-    { claim: "a producer's retry is recognized, and a gap is refused", rule: 5, points: 20 },
-    scripts(
-      ["produce", "produce", "produce", "produce", "produce", "produce", "append", "expire"],
-      [0, 100],
-    ),
-    systems,
+    {
+      claim: "a producer's retry is recognized, and a gap is refused",
+      rule: 5,
+      points: 20,
+      runs: 20,
+    },
+    producers,
+    likeNaive,
   );
 
-  const aging = scripts(
-    ["append", "append", "append", "expire", "expire", "read", "range"],
-    [0, 50, 100, 49, 0, -50],
-  );
   check.model(
     "retention",
     {
       claim: "expire removes old segments whole, but never the newest",
-      rule: [1, 3, 6],
-      points: 17,
-      once: [hoursApart(aging)],
+      rule: 6,
+      points: 16,
+      runs: 50,
     },
-    aging,
-    systems,
+    mixed.only("append", "expire", "read", "range"),
+    likeNaive,
   );
 
   check.model(
     "time-index",
     {
-      claim: "timestamps never go back, and offsetForTime finds the first that is late enough",
+      claim: "offsetForTime finds the first record that is late enough",
       rule: 4,
       points: 10,
-      runs: 60,
+      runs: 30,
     },
-    scripts(
-      ["append", "append", "append", "offsetForTime", "offsetForTime", "read", "expire"],
-      [0, 10, 10, 50, -20],
-    ),
-    systems,
+    mixed.only("append", "expire", "offsetForTime"),
+    likeNaive,
   );
 
   check.model(
     "commits",
-    {
-      claim: "each group keeps its own latest commit in each partition",
-      rule: [6, 7],
-      points: 8,
-      runs: 50,
-      once: [fc.constant(crowd)],
-    },
-    scripts(["append", "append", "commit", "commit", "committed", "committed", "expire"], [0, 100]),
-    systems,
+    { claim: "each group keeps its latest commit in each partition", rule: 7, points: 8, runs: 20 },
+    commits,
+    likeNaive,
+  );
+
+  check.model(
+    "backward-clock",
+    { claim: "timestamps never go back", rule: 10, points: 2, runs: 25, polish: true },
+    mixed.only("append", "expire", "read", "offsetForTime").with({ gapsMs: [50, 100, -50] }),
+    likeNaive,
+  );
+
+  check.model(
+    "odd-names",
+    { claim: "any string is a key or a name", rule: 8, points: 2, runs: 15, polish: true },
+    oddNames,
+    likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a log", rule: 8, points: 4, runs: 15 },
-    scripts(["append", "append", "produce", "read", "read", "range", "expire"], [0, 100]),
-    {
-      exports: { PartitionedLog: subject.PartitionedLog },
-      subject: ({ PartitionedLog }, setup) => {
-        const clock = new VirtualClock();
-        return player(new PartitionedLog({ ...setup, clock }), clock);
-      },
-    },
+    { claim: "only calls change a log", rule: 8, points: 3, runs: 15, polish: true },
+    mixed.with({}),
+    logs,
   );
 
   check.vector(
     "by-reference",
-    { claim: "a value is kept, not copied", rule: 8, points: 1 },
+    { claim: "a value is kept, not copied", rule: 8, points: 1, polish: true },
     [{ cart: [1] }],
     (value) => {
       const log = open({});
@@ -198,10 +184,9 @@ defineSpec<typeof Stub>("partitioned-log", (subject, check) => {
   );
 
   const naturals = [...notIntegersIn(0, Number.MAX_SAFE_INTEGER), 2 ** 53];
-  const ranges = { partitions: 1_024, segmentSize: 1e6, retentionMs: 1e12 };
   check.refuses(
     "bad-input",
-    { claim: "a bad argument is refused and changes nothing", rule: 9, points: 5 },
+    { claim: "a bad argument is refused and changes nothing", rule: 9, points: 3, polish: true },
     {
       given: () => {
         const log = open({ partitions: 2 });
@@ -228,13 +213,14 @@ defineSpec<typeof Stub>("partitioned-log", (subject, check) => {
           call("commit", "g", 0, bad),
           call("append", "a", 0, { id: "web", sequence: bad }),
         ]),
+        call("commit", "g", 0, 100),
         ...notIntegersIn(1, 10_000).map((max) => call("read", 0, 0, max)),
       ],
       TypeError: [call("append", null, 0, { id: "web", sequence: 0 })],
     },
     {
       given: () => ({ PartitionedLog: subject.PartitionedLog }),
-      RangeError: Object.entries(ranges).flatMap(([name, max]) =>
+      RangeError: Object.entries(widest).flatMap(([name, max]) =>
         notIntegersIn(1, max).map((bad) =>
           construct("PartitionedLog", { ...widest, clock: new VirtualClock(), [name]: bad }),
         ),
