@@ -1,114 +1,87 @@
-/** Logs of changes for `materialized-view`. Changes are drawn first and numbered afterward. */
-import fc from "fast-check";
-import { type Call, call, type Script } from "kata/harness";
+/** Scripts of changes and reads for `materialized-view`. The spec numbers the changes. */
+import { arg, call, scripts, type Script, type Step } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 
-export type Step = Call<"apply" | "get" | "rows" | "lsn">;
-type Log = Script<null, Step>;
-interface Unnumbered {
-  readonly op: string;
-  readonly row?: object;
-  readonly id?: string;
-}
-/** A number stands for the change that many places back, delivered once more. */
-type Draft = Unnumbered | Step | number;
-
-export const putSale = (id: string, store: string, amount: number): Unnumbered => ({
-  op: "putSale",
-  row: { id, store, amount },
-});
-export const putStore = (id: string, region: string): Unnumbered => ({
-  op: "putStore",
-  row: { id, region },
-});
-export const deleteSale = (id: string): Unnumbered => ({ op: "deleteSale", id });
-const deleteStore = (id: string): Unnumbered => ({ op: "deleteStore", id });
-
-export function numbered(drafts: readonly Draft[]): Log {
-  const changes: Step[] = [];
-  const steps = drafts.flatMap((draft): Step[] => {
-    if (typeof draft === "number")
-      return changes.length === 0 ? [] : [changes.at(-1 - (draft % changes.length))!];
-    if (!("op" in draft)) return [draft];
-    changes.push(call("apply", { lsn: changes.length + 1, ...draft }));
-    return [changes.at(-1)!];
-  });
-  return { setup: null, steps: [...steps, call("rows"), call("lsn")] };
+export interface Setup {
+  /** The region of each store that is put before the first step. */
+  readonly stores: Readonly<Record<string, string>>;
 }
 
-function moves(saleIds: string[], storeIds: string[], regionNames: string[], amounts: number[]) {
-  const [sale, store, region] = [
-    fc.constantFrom(...saleIds),
-    fc.constantFrom(...storeIds),
-    fc.constantFrom(...regionNames),
+const OPEN = { oslo: "north", rome: "south", lima: "north" };
+const sale = arg.key(["a", "b", "c", "d", "e"]);
+const store = arg.oneOf(["oslo", "rome", "lima"], ["", "a"]);
+const region = arg.oneOf(["north", "south"], ["", "oslo"]);
+const amount = arg.value([10, 30, 5, 0, -5, 9, 100], [1e9, -1e9]);
+
+export const mixed = scripts<Setup>({
+  setup: { stores: [OPEN, {}, OPEN] },
+  writes: {
+    putSale: [6, sale, store, amount],
+    deleteSale: [2, sale],
+    putStore: [3, store, region],
+    deleteStore: [2, store],
+  },
+  reads: { get: [3, region], rows: [2], lsn: 1 },
+});
+
+const times = (length: number, make: (i: number) => Step[]): Step[] =>
+  Array.from({ length }, (_, i) => make(i)).flat();
+const story = (...steps: Step[][]): Script<Setup, Step> => ({
+  setup: { stores: OPEN },
+  steps: steps.flat(),
+});
+const sell = (amounts: number[]): Step[] =>
+  amounts.map((it, i) => call("putSale", `s${i}`, "oslo", it));
+const remove = (i: number): Step[] => [call("deleteSale", `s${i}`), call("get", "north")];
+
+export const sales = mixed.only("putSale", "deleteSale", "get", "rows").with({
+  setup: { stores: [OPEN] },
+  stories: [story(sell([5, -5]), [call("rows")], times(2, remove), sell([1]))],
+});
+
+/** Deletes a third of the sales from anywhere, and the rest from the lowest or the highest on. */
+function drain(direction: number): Script<Setup, Step> {
+  const random = new SeededRandom(1);
+  const amounts = Array.from({ length: 150 }, () => random.below(200) - 50);
+  const rest = [...amounts.keys()]
+    .slice(50)
+    .sort((a, b) => direction * (amounts[a]! - amounts[b]!));
+  return story(sell(amounts), times(50, remove), rest.flatMap(remove));
+}
+
+export const extremes = sales.with({
+  writes: { putSale: [4, sale, ["oslo", "lima"], [1, 2, 3]] },
+  stories: [drain(1), drain(-1)],
+});
+
+export const replays = mixed.with({ writes: { replay: [6, [1, 2, 3, 8, 1_000]] } });
+
+/** Fills the tables, moves sales and stores around, and deletes every sale. */
+function busyYear(count: number, stores: number, regions: number): Script<Setup, Step> {
+  const random = new SeededRandom(count);
+  const place = (i: number): Step[] => [call("putStore", `t${i}`, `r${random.below(regions)}`)];
+  const put = (i: number): Step[] => [
+    call("putSale", `s${i}`, `t${random.below(stores)}`, random.below(1e9)),
   ];
-  const put = fc.tuple(sale, store, fc.constantFrom(...amounts)).map((row) => putSale(...row));
-  const move = fc.tuple(store, region).map((row) => putStore(...row));
-  const read = fc.oneof(
-    fc.constant(call("rows")),
-    region.map((name) => call("get", name)),
+  const read = (i: number): Step[] =>
+    i % 40 === 0 ? [call("get", `r${random.below(regions)}`)] : [];
+  return story(
+    times(stores, place),
+    times(count, put),
+    times(200, (i) => [
+      ...put(random.below(count)),
+      ...(i % 40 === 0 ? place(i % stores) : []),
+      ...read(i),
+    ]),
+    [call("rows"), call("replay", count)],
+    times(count, (i) => [call("deleteSale", `s${i}`), ...read(i)]),
   );
-  const ofSales: fc.Arbitrary<Draft>[] = [put, put, put, sale.map(deleteSale), read];
-  return { ofSales, all: [...ofSales, move, move, store.map(deleteStore), read] };
 }
 
-function logs(kinds: fc.Arbitrary<Draft>[], first: Draft[] = [], minLength = 0): fc.Arbitrary<Log> {
-  return fc
-    .array(fc.oneof(...kinds), { minLength, maxLength: minLength + 30, size: "max" })
-    .map((drafts) => numbered([...first, ...drafts]));
-}
+export const large = sales.with({ stories: [busyYear(700, 3, 2), busyYear(400, 300, 300)] });
 
-const plain = moves(
-  ["a", "b", "c", "d", "e"],
-  ["oslo", "rome", "lima"],
-  ["north", "south"],
-  [10, 30, 5, 0, -5, 9, 100, 1e9, -1e9],
-);
-const odd = ["", "__proto__", "constructor", "a", "A", "a:a"];
-
-export const saleLogs = logs(plain.ofSales, [
-  putStore("oslo", "north"),
-  putStore("rome", "south"),
-  putStore("lima", "north"),
-]);
-export const mixedLogs = logs(plain.all);
-export const longLog = logs([...plain.all, fc.nat(900)], [], 1_000);
-export const replayLogs = logs([...plain.all, fc.nat(30), fc.nat(2), fc.constant(call("lsn"))]);
-export const oddNameLogs = logs(moves(odd, odd, odd, [1, 2]).all);
-
-/** One store's sales are deleted from the lowest or the highest on, with a read after each. */
-export const drainLogs: fc.Arbitrary<Log> = fc
-  .array(fc.tuple(fc.integer({ min: -3, max: 12 }), fc.boolean()), { maxLength: 12, size: "max" })
-  .map((drawn) => {
-    const sales = drawn.map(([amount], i) => ({ id: `s${i}`, amount }));
-    const left = sales.toSorted((a, b) => a.amount - b.amount);
-    return numbered([
-      putStore("oslo", "north"),
-      ...sales.map(({ id, amount }) => putSale(id, "oslo", amount)),
-      ...drawn.flatMap(([, isHighest]) => [
-        deleteSale((isHighest ? left.pop() : left.shift())!.id),
-        call("get", "north"),
-      ]),
-    ]);
-  });
-
-/** Fills the tables, shuffles rows around and deletes every sale, with a read after every 50 changes. */
-export function busyYear(sales: number, stores: number, regions: number): readonly Step[] {
-  const random = new SeededRandom(sales);
-  const place = (i: number): Draft => putStore(`store-${i}`, `region-${random.below(regions)}`);
-  const sell = (i: number): Draft =>
-    putSale(`sale-${i}`, `store-${random.below(stores)}`, random.below(1e9));
-  const times = (length: number, make: (i: number) => Draft): Draft[] =>
-    Array.from({ length }, (_, i) => make(i));
-  const drafts = [
-    ...times(stores, place),
-    ...times(sales, sell),
-    ...times(200, (i) => (i % 40 === 0 ? place(random.below(stores)) : sell(random.below(sales)))),
-    ...times(sales, (i) => deleteSale(`sale-${i}`)),
-  ];
-  const read = (i: number): Draft[] =>
-    i % 50 === 0 ? [call("get", `region-${random.below(regions)}`)] : [];
-  return numbered(
-    drafts.flatMap((draft, i) => [draft, ...read(i)]).toSpliced(sales + stores, 0, call("rows")),
-  ).steps;
-}
+const odd = ["__proto__", "constructor", "a", "a:a"];
+export const oddNames = mixed.with({
+  writes: { putSale: [6, odd, odd, [1, 2]], putStore: [3, odd, odd] },
+  reads: { get: [3, odd] },
+});

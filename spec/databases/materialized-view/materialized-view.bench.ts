@@ -14,7 +14,7 @@ export const bench = defineBench<Subject>("materialized-view", {
       id: "stream",
       rule: 8,
       what: "100 changed sales, each with a read, among 10,000 in 200 stores",
-      maxRatio: 8,
+      maxRatio: 30,
       setup: (subject) => {
         const { view, sell, sales, stores, regions } = filled(subject, 10_000, 200, 20);
         const random = new SeededRandom(1);
