@@ -1,144 +1,103 @@
-/** Generators of scripts for `quadtree`. Points and rectangles share coordinates, so edges matter. */
-import fc from "fast-check";
-import { call, keysOrEmpty, type Script } from "kata/harness";
+/** Scripts of calls for `quadtree`. Points and rectangles share coordinates, so edges matter. */
+import { arg, call, scripts, type Script, type Step } from "kata/harness";
 import { SeededRandom } from "kata/kit";
-import type * as Stub from "../../../katas/geo/quadtree/stub.ts";
-import type { Step } from "./model.ts";
+import type { QuadTreeOptions, Rect } from "../../../katas/geo/quadtree/stub.ts";
 
-export type Scripts = fc.Arbitrary<Script<Stub.QuadTreeOptions, Step>>;
-/** A coordinate, given the bounds of its axis. */
-type Place = (min: number, max: number) => number;
+type Story = Script<QuadTreeOptions, Step>;
 
-const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
-
-export const SQUARE: Stub.Rect = { minX: 0, minY: 0, maxX: 64, maxY: 64 };
-const EVERYWHERE = { minX: -Infinity, minY: -Infinity, maxX: Infinity, maxY: Infinity };
-const anyBounds = fc.constantFrom(
-  SQUARE,
-  { minX: -180, minY: -90, maxX: 180, maxY: 90 },
-  { minX: 0.1, minY: -0.7, maxX: 0.7, maxY: 0.3 },
-  { minX: -122.52, minY: 37.7, maxX: -122.35, maxY: 37.83 },
-  { minX: -(2 ** 40), minY: 1, maxX: 2 ** 40, maxY: 1.000002 },
-  { minX: 2 ** 40 - 1, minY: -(2 ** 40), maxX: 2 ** 40, maxY: 0 },
-);
-
-/** A dividing line, rounded as halving rounds it; `share` is a multiple of a power of two. */
-function line(share: number): Place {
-  return (min, max) => {
-    if (share === 0 || share === 1) return share === 0 ? min : max;
-    const middle = (min + max) / 2;
-    return share < 0.5 ? line(2 * share)(min, middle) : line(2 * share - 1)(middle, max);
-  };
-}
-
-/** So many last bits away, give or take one. */
-function nudged(place: Place, bits: number): Place {
-  return (min, max) => {
-    const value = place(min, max);
-    return value + bits * Math.max(Math.abs(value) * Number.EPSILON, Number.MIN_VALUE);
-  };
-}
-
-const lines = range(0, 8).map((eighths) => line(eighths / 8));
-const inside = range(0, 640).map((n) => (min: number, max: number) => {
-  return Math.min(max, min + ((max - min) * n) / 640);
-});
-const outside = fc.constantFrom<Place>(
-  (min, max) => max + (max - min),
-  (min, max) => min - (max - min),
-);
-const beside = fc.tuple(lines, fc.constantFrom(-1, 1)).map(([at, bits]) => nudged(at, bits));
-const few = (places: fc.Arbitrary<Place>): fc.Arbitrary<Place[]> =>
-  fc.array(places, { minLength: 2, maxLength: 8, size: "max" });
-
-const IDS = "abcdefghijkl".split("");
-const INFINITE: Place[] = [() => -Infinity, () => Infinity];
-
-/** `methods` repeats those that should be frequent. Every script ends by listing all points. */
-function scripts(
-  methods: Step["method"][],
-  places: fc.Arbitrary<Place[]>,
-  {
-    bounds = anyBounds,
-    ids = fc.constant(IDS),
-  }: { bounds?: fc.Arbitrary<Stub.Rect>; ids?: fc.Arbitrary<string[]> } = {},
-): Scripts {
-  const pick = range(0, 839);
-  const moves = fc.tuple(fc.constantFrom(...methods), pick, pick, pick, pick);
-  const capacities = fc.constantFrom({ capacity: 1 }, { capacity: 2 }, { capacity: 3 }, {});
-  return fc
-    .tuple(bounds, capacities, ids, places, fc.array(moves, { maxLength: 40, size: "max" }))
-    .map(([box, capacity, names, pool, drawn]) => {
-      const edges = [...pool, ...INFINITE];
-      const xOf = (from: Place[], i: number): number => from[i % from.length]!(box.minX, box.maxX);
-      const yOf = (from: Place[], i: number): number => from[i % from.length]!(box.minY, box.maxY);
-      const steps = drawn.map(([method, a, b, c, d]): Step => {
-        const id = names[a % names.length];
-        if (method === "size") return call(method);
-        if (method === "get" || method === "remove") return call(method, id);
-        if (method === "insert") return call(method, id, xOf(pool, b), yOf(pool, c));
-        return call(method, between(xOf(edges, a), yOf(edges, b), xOf(edges, c), yOf(edges, d)));
-      });
-      const last = [call("query", EVERYWHERE), call("count", EVERYWHERE)];
-      return { setup: { bounds: box, ...capacity }, steps: [...steps, ...last] };
-    });
-}
-
-function between(x1: number, y1: number, x2: number, y2: number): Stub.Rect {
+function between(x1: number, y1: number, x2: number, y2: number): Rect {
   const [minX, minY] = [Math.min(x1, x2), Math.min(y1, y2)];
   return { minX, minY, maxX: Math.max(x1, x2), maxY: Math.max(y1, y2) };
 }
 
-const INSERTS = Array.from({ length: 5 }, () => "insert" as const);
-const SEARCHES: Step["method"][] = [...INSERTS, "query", "query", "count", "count"];
-const ALL: Step["method"][] = [...SEARCHES, "remove", "get", "size"];
-const ids = fc
-  .array(keysOrEmpty(), { maxLength: 6 })
-  .map((odd) => [...IDS.slice(0, 6), "B", ...odd]);
-
-export const anyScripts = scripts(ALL, few(fc.oneof(inside, inside, lines, outside)), { ids });
-export const squareScripts = scripts(ALL, few(inside), { bounds: fc.constant(SQUARE) });
-/** Halving these rounds in all directions. */
-const decimalBounds = fc
-  .tuple(range(-99, 0), range(-99, 0), range(1, 99), range(1, 99))
-  .map(([x1, y1, x2, y2]) => between(x1 / 10, y1 / 10, x2 / 10, y2 / 10));
-/** In the end, asks for the very position of the last few inserts. */
-export const edgeScripts: Scripts = scripts(
-  SEARCHES,
-  few(fc.oneof(lines, lines, beside)).map((places) => [...places, line(0), line(1)]),
-  { bounds: fc.oneof({ withCrossShrink: true }, anyBounds, decimalBounds) },
-).map(({ setup, steps }) => {
-  const inserts = steps.filter(({ method }) => method === "insert").slice(-6);
-  const probes = inserts.map(({ args }) => {
-    const [, x, y] = args as [string, number, number];
-    return call("query", between(x, y, x, y));
-  });
-  return { setup, steps: [...steps, ...probes] };
-});
-export const moveScripts = scripts(
-  [...INSERTS, "get", "count", "remove"],
-  few(fc.oneof(inside, inside, outside)),
-  { ids: fc.constant(IDS.slice(0, 4)) },
-);
-export const crowdScripts = scripts(
-  [...SEARCHES, "remove"],
-  fc.oneof(inside, lines).map((place) => [place, nudged(place, 1)]),
-);
-
-/** Fills the tree, searches it, and empties it again. A `spread` of 0 is one position. */
-export function tide(points: number, spread: number): Scripts {
-  return fc.nat().map((seed) => {
-    const random = new SeededRandom(seed);
-    const at = (): number => 21 + (spread * random.below(1_000)) / 1_000;
-    const names = Array.from({ length: points }, (_, i) => `p${i}`);
-    const search = (i: number): Step[] =>
-      i % 25 > 0 ? [] : [call(i % 2 === 0 ? "query" : "count", between(at(), at(), at(), at()))];
-    const steps = [
-      ...names.flatMap((id, i) => [call("insert", id, at(), at()), ...search(i)]),
-      call("query", SQUARE),
-      ...names.flatMap((id, i) => [call("remove", id), ...search(i)]),
-      call("count", SQUARE),
-    ];
-    return { setup: { bounds: SQUARE, capacity: 1 }, steps };
-  });
+/** So many last bits away, give or take one. */
+function nudged(value: number, bits: number): number {
+  return value + bits * Math.max(Math.abs(value) * Number.EPSILON, Number.MIN_VALUE);
 }
+
+export const SQUARE = between(0, 0, 64, 64);
+const EVERYWHERE = between(-Infinity, -Infinity, Infinity, Infinity);
+const id = arg.key("abcdefghijkl".split(""));
+
+/** Rectangles whose edges lie on these coordinates. */
+function rectsOn(places: readonly number[]): Rect[] {
+  const random = new SeededRandom(1);
+  const any = (): number => places[random.below(places.length)]!;
+  const some = Array.from({ length: 40 }, () => between(any(), any(), any(), any()));
+  return [SQUARE, ...some, EVERYWHERE];
+}
+
+const PLACES = [10, 50, 32, 20.5, 0, 64, 16, 41, 70];
+const rects = rectsOn([...PLACES, -Infinity, Infinity]);
+
+export const mixed = scripts<QuadTreeOptions>({
+  setup: { bounds: [SQUARE], capacity: arg.oneOf([1, 2, 3], [2 ** 32]) },
+  writes: { insert: [7, id, arg.value(PLACES, [-1]), arg.oneOf(PLACES, [-1])], remove: [2, id] },
+  reads: { query: [2, rects], count: [2, rects], get: [1, id], size: 1 },
+  maxSize: 5_000,
+});
+
+/** Fills a tree of the default capacity, searches it, and empties it again. */
+function tide(points: number, spread: number): Story {
+  const random = new SeededRandom(1);
+  const at = (): number => 21 + (spread * random.below(1_000)) / 1_000;
+  const names = Array.from({ length: points }, (_, i) => `p${i}`);
+  const search = (i: number): Step[] =>
+    i % 25 > 0 ? [] : [call(i % 2 === 0 ? "query" : "count", between(at(), at(), at(), at()))];
+  const steps = [
+    ...names.flatMap((name, i) => [call("insert", name, at(), at()), ...search(i)]),
+    call("query", SQUARE),
+    ...names.flatMap((name, i) => [call("remove", name), ...search(i)]),
+    call("count", SQUARE),
+  ];
+  return { setup: { bounds: SQUARE }, steps };
+}
+
+export const moves = mixed.with({
+  writes: { insert: [9, ["a", "b", "c"], [10, 50, 11, 70], [10, 50, -1]], remove: [1, ["a"]] },
+  stories: [tide(400, 40)],
+});
+
+const CLOSE = [21, nudged(21, 1), 64];
+export const crowds = mixed.with({
+  writes: { insert: [12, id, CLOSE, CLOSE] },
+  reads: { query: [2, rectsOn(CLOSE)], count: [2, rectsOn(CLOSE)] },
+  stories: [tide(100, 0)],
+});
+
+/** The inner dividing lines of an axis, rounded as halving rounds them. */
+function linesOf(min: number, max: number, depth: number): number[] {
+  if (depth === 0) return [];
+  const middle = (min + max) / 2;
+  return [...linesOf(min, middle, depth - 1), middle, ...linesOf(middle, max, depth - 1)];
+}
+
+/** Puts points on and beside every line, then searches from each to itself and to each side. */
+function onLines(bounds: Rect): Story {
+  const { minX, minY, maxX, maxY } = bounds;
+  const axis = (min: number, max: number): number[] =>
+    [min, ...linesOf(min, max, 3), max].flatMap((at) => [at, nudged(at, -1), nudged(at, 1)]);
+  const ys = axis(minY, maxY);
+  const points = axis(minX, maxX).map((x, i) => [x, ys[i]!] as const);
+  const searches = points.flatMap(([x, y]) => [
+    call("query", between(x, y, x, y)),
+    ...[minX, maxX].map((side) => call("count", between(side, minY, x, maxY))),
+    ...[minY, maxY].map((side) => call("count", between(minX, side, maxX, y))),
+  ]);
+  const inserts = points.map(([x, y], i) => call("insert", `p${i}`, x, y));
+  return { setup: { bounds, capacity: 1 }, steps: [...inserts, ...searches] };
+}
+
+const LINES = [32, 16, 48, 0, 64];
+export const edges = mixed.with({
+  writes: { insert: [9, id, LINES, LINES] },
+  reads: { query: [3, rectsOn(LINES)], count: [3, rectsOn(LINES)] },
+  stories: [
+    between(-180, -90, 180, 90),
+    between(-122.52, 37.7, -122.35, 37.83),
+    between(-(2 ** 40), 1, 2 ** 40, 1.000002),
+    between(2 ** 40 - 1, -(2 ** 40), 2 ** 40, 0),
+    // Halving these rounds in all directions.
+    ...[1, 3, 7, 13, 29, 47, 61, 83].map((n) => between(-n / 10, -0.7, 0.7, n / 10)),
+  ].map(onLines),
+});

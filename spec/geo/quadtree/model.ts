@@ -1,12 +1,5 @@
-/** The scan that `quadtree` is compared with, and how both are played. */
-import { type Call, perform, type Player } from "kata/harness";
+/** The scan that `quadtree` is compared with. */
 import type * as Stub from "../../../katas/geo/quadtree/stub.ts";
-
-export type Step = Call<"insert" | "remove" | "get" | "query" | "count" | "size">;
-
-export function play(tree: Stub.QuadTree): Player<Step> {
-  return (step) => (step.method === "size" ? tree.size : perform(tree, step as Call<"get">));
-}
 
 export class Scan implements Stub.QuadTree {
   readonly #bounds: Stub.Rect;

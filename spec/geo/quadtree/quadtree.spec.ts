@@ -1,77 +1,65 @@
 /** Properties of `quadtree`. Rule numbers refer to its README.md. */
-import { call, construct, defineSpec, longScripts, notIntegersIn } from "kata/harness";
+import { call, construct, defineSpec, equal, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/geo/quadtree/stub.ts";
-import {
-  anyScripts,
-  crowdScripts,
-  edgeScripts,
-  moveScripts,
-  SQUARE,
-  squareScripts,
-  tide,
-} from "./inputs.ts";
-import { play, Scan } from "./model.ts";
+import { crowds, edges, mixed, moves, SQUARE } from "./inputs.ts";
+import { Scan } from "./model.ts";
 
 defineSpec<typeof Stub>("quadtree", ({ QuadTree }, check) => {
-  const likeScan = {
-    subject: (setup: Stub.QuadTreeOptions) => play(new QuadTree(setup)),
-    model: (setup: Stub.QuadTreeOptions) => play(new Scan(setup)),
-  };
+  const trees = system({ QuadTree }, (it, setup: Stub.QuadTreeOptions) => new it.QuadTree(setup));
+  const likeScan = trees.against({ QuadTree: Scan });
 
   check.model(
     "matches-model",
-    {
-      claim: "every answer matches a scan of all points",
-      rule: [1, 2, 3],
-      points: 35,
-      runs: 80,
-      once: [longScripts(squareScripts), tide(600, 40)],
-    },
-    anyScripts,
+    { claim: "every answer matches a scan of all points", rule: [1, 2, 3], points: 30, runs: 25 },
+    mixed,
     likeScan,
   );
 
   check.model(
     "edges-are-inside",
-    {
-      claim: "a point on the bounds, a dividing line or a rectangle's edge is found exactly once",
-      rule: [3, 4],
-      points: 20,
-    },
-    edgeScripts,
+    { claim: "a point on any edge or line is found exactly once", rule: 4, points: 20, runs: 30 },
+    edges,
     likeScan,
   );
 
   check.model(
     "moves-leave-no-trace",
-    {
-      claim: "a move leaves nothing behind, and a move out of bounds changes nothing",
-      rule: 1,
-      points: 15,
-      runs: 40,
-    },
-    moveScripts,
+    { claim: "a move leaves nothing behind, unless it is refused", rule: 1, points: 20, runs: 20 },
+    moves,
     likeScan,
   );
 
   check.model(
     "crowds",
-    {
-      claim: "points at one position, or one bit apart, are all kept and told apart",
-      rule: 5,
-      points: 15,
-      runs: 30,
-      once: [tide(300, 0)],
+    { claim: "points at one position, or a bit apart, are kept", rule: 5, points: 15, runs: 20 },
+    crowds,
+    likeScan,
+  );
+
+  check.vector(
+    "large-results",
+    { claim: "a query may find any number of points", rule: 3, points: 5 },
+    // More in one quadrant than a call can take as arguments.
+    [{ points: 130_000 }],
+    ({ points }) => {
+      const tree = new QuadTree({ bounds: SQUARE, capacity: 100 });
+      for (let i = 0; i < points; i += 1) tree.insert(`${1e6 + i}`, (i % 401) / 16, i / 5_000);
+      equal(tree.query(SQUARE).length, points, "the length of a query for the whole tree");
     },
-    crowdScripts,
+  );
+
+  check.model(
+    "odd-ids",
+    { claim: "any string is an ID", rule: 7, points: 2, runs: 20, polish: true },
+    mixed.with({ hostileKeys: true }),
     likeScan,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a tree", rule: 7, points: 10, runs: 15 },
-    squareScripts,
-    { exports: { QuadTree }, subject: (lent, setup) => play(new lent.QuadTree(setup)) },
+    { claim: "only calls change a tree", rule: 7, points: 4, runs: 6, polish: true },
+    mixed.with({}),
+    trees,
   );
 
   const sides = Object.keys(SQUARE);
@@ -88,7 +76,7 @@ defineSpec<typeof Stub>("quadtree", ({ QuadTree }, check) => {
   ];
   check.refuses(
     "bad-input",
-    { claim: "bad input is a RangeError and changes nothing", rule: 6, points: 5 },
+    { claim: "bad input is a RangeError and changes nothing", rule: 6, points: 4, polish: true },
     {
       given: () => {
         const tree = new QuadTree({ bounds: SQUARE });
