@@ -38,11 +38,7 @@ function wrapped(lon: number): number {
 }
 
 /** Up to `degrees` north or south, and about as far east or west. */
-export function near(center: Place, degrees: number, north: number, east: number): Place {
-  const reach = Math.min(180, degrees / Math.cos(center.lat * RADIANS));
-  return moved(center, north * degrees, east * (degrees >= 90 ? 180 : reach));
-}
-
 export function scattered(center: Place, degrees: number, random: Random): Place {
-  return near(center, degrees, 2 * random.next() - 1, 2 * random.next() - 1);
+  const reach = degrees >= 90 ? 180 : Math.min(180, degrees / Math.cos(center.lat * RADIANS));
+  return moved(center, (2 * random.next() - 1) * degrees, (2 * random.next() - 1) * reach);
 }

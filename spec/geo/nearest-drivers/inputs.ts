@@ -1,148 +1,113 @@
-/** Generators of scripts for `nearest-drivers`. Drivers and searches share one region. */
+/** Scripts of calls for `nearest-drivers`. Drivers and searches share one region. */
 import fc from "fast-check";
-import { callAt, keysOrEmpty, type Script, type TimedCall } from "kata/harness";
+import { arg, call, callAt, scripts, type Script, type Step } from "kata/harness";
 import { SeededRandom } from "kata/kit";
-import { moved, near, type Place, scattered } from "./globe.ts";
+import { moved, type Place, scattered } from "./globe.ts";
 
-export type Step = TimedCall<"update" | "remove" | "nearest" | "size">;
-type Region = Place & { readonly degrees: number };
+type Fleet = Place & { readonly degrees: number; readonly drivers: number };
 
 export interface Setup {
   readonly staleMs: number;
-  /** Drivers who report just before the first step. */
-  readonly fleet: Region & { readonly drivers: number };
+  /** Drivers who report at time 0. */
+  readonly fleet?: Fleet;
+}
+
+function placesIn(fleet: Fleet, length: number, seed: number): Place[] {
+  const random = new SeededRandom(seed);
+  return Array.from({ length }, () => scattered(fleet, fleet.degrees, random));
 }
 
 export function fleetOf({ fleet }: Setup): [string, Place][] {
-  const random = new SeededRandom(1);
-  return Array.from({ length: fleet.drivers }, (_, i) => [
-    `d${i}`,
-    scattered(fleet, fleet.degrees, random),
-  ]);
+  return fleet ? placesIn(fleet, fleet.drivers, 1).map((place, i) => [`d${i}`, place]) : [];
+}
+
+const TOWN = { lat: 50, lon: 8, degrees: 0.1, drivers: 40 };
+const id = arg.key(["a", "b", "d0", "d1"]);
+const lat = arg.value([50, 50.01, 49.9], [0, 90, -90]);
+const lon = arg.oneOf([8, 8.02], [0, 180, -180]);
+const k = arg.integer(0, Infinity, [5, 1, 2, 3, 10, 20]);
+const meters = arg.oneOf([Infinity, 0, 2_000, 3e7], [0.5]);
+
+export const mixed = scripts<Setup>({
+  setup: { staleMs: arg.integer(1, 1e10, [10, 2, 100]), fleet: arg.optional([TOWN]) },
+  writes: { update: [5, id, lat, lon], remove: [1, id] },
+  reads: { nearest: [3, lat, lon, k, meters], size: 1 },
+  gapsMs: [0, 0, 0, 1, 4, 5, 9],
+  historySteps: 400,
+  maxSize: 5_000,
+});
+
+/** Calls in the region of a fleet, and searches from beside it and from the opposite side. */
+function around(fleet: Fleet): fc.Arbitrary<Script<Setup, Step>> {
+  const places = placesIn(fleet, 8, 2);
+  const riders = [...places, moved(fleet, 0, 3 * fleet.degrees), moved(fleet, -2 * fleet.lat, 180)];
+  const axes = (all: Place[]): number[][] => [all.map((it) => it.lat), all.map((it) => it.lon)];
+  const radii = [0, 0.3, 0.7, 1.5, 3].map((reach) => Math.round(reach * fleet.degrees * 111_000));
+  return mixed.with({
+    setup: { fleet: [fleet] },
+    writes: { update: [3, id, ...axes(places)] },
+    reads: { nearest: [6, ...axes(riders), k, [Infinity, 3e7, ...radii]] },
+    gapsMs: [],
+    maxSteps: 20,
+  });
 }
 
 const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
-const METERS_PER_DEGREE = 111_000;
-const degrees = fc.constantFrom(1, 0.1, 0.01, 0.0001, 10);
-const inland = fc.record({ lat: range(-75, 75), lon: range(-140, 140), degrees });
-const world = fc.constant({ lat: 0, lon: 0, degrees: 90 });
-const edges = fc.oneof(
-  fc.record({ lat: range(-75, 75), lon: fc.constantFrom(180, -180), degrees }),
-  fc.record({ lat: fc.constantFrom(90, -90, 89.99, -89.5, 85), lon: range(-180, 180), degrees }),
-);
+const sizes = { degrees: fc.constantFrom(1, 0.1, 0.01, 0.0001, 10), drivers: range(0, 120) };
 
-interface Mix {
-  /** Repeats those that should be frequent. */
-  readonly methods: Step["method"][];
-  readonly regions: fc.Arbitrary<Region>;
-  readonly drivers: fc.Arbitrary<number>;
-  readonly staleMs?: fc.Arbitrary<number>;
-  /** Steps lie on a grid with this many lines on each side of the center. */
-  readonly lines?: number;
-  readonly stepsBack?: boolean;
-}
+export const inland = fc
+  .record({ lat: range(-75, 75), lon: range(-140, 140), ...sizes })
+  .chain(around);
 
-function scripts(mix: Mix): fc.Arbitrary<Script<Setup, Step>> {
-  const { methods, regions, drivers, staleMs: spans, lines = 100, stepsBack = false } = mix;
-  const moves = fc.record({
-    method: fc.constantFrom(...methods),
-    who: range(0, 59),
-    north: range(-lines, lines),
-    east: range(-lines, lines),
-    k: fc.constantFrom(1, 2, 3, 5, 10, 20, 0, 1e9),
-    reach: fc.constantFrom(Infinity, Infinity, Infinity, 0, 0.1, 0.3, 0.7, 1.5, 3),
-    from: fc.constantFrom("here", "here", "here", "here", "here", "outside", "opposite"),
-    wait: range(0, spans === undefined ? 0 : 9),
-  });
-  const ids = fc
-    .array(keysOrEmpty(), { maxLength: 3 })
-    .map((odd) => ["a", "B", "d0", "d1", ...odd]);
-  const steps = fc.array(moves, { maxLength: 24, size: "max" });
-  return fc
-    .tuple(regions, drivers, spans ?? fc.constant(60_000), ids, fc.constantFrom(0, 1.7e12), steps)
-    .map(([region, count, staleMs, names, startMs, drawn]) => {
-      let nowMs = startMs;
-      let hasRead = false;
-      const played = drawn.map(({ method, who, north, east, k, reach, from, wait }): Step => {
-        // The clock steps back only right after an update, which must have read it.
-        const isBack = stepsBack && hasRead && wait === 9;
-        nowMs += [0, 0, 0, 0, 1, 1, Math.floor(staleMs / 2), staleMs - 1, staleMs, 0][wait]!;
-        hasRead = method === "update";
-        const atMs = isBack ? Math.max(0, nowMs - staleMs) : nowMs;
-        const id = names[who % names.length];
-        // Parked drivers report the same position again and again.
-        const isParked = spans !== undefined && method === "update" && k < 4;
-        const place = isParked ? region : near(region, region.degrees, north / lines, east / lines);
-        if (method === "size") return callAt(atMs, method);
-        if (method === "remove") return callAt(atMs, method, id);
-        if (method === "update") return callAt(atMs, method, id, place.lat, place.lon);
-        const { lat, lon } =
-          from === "here"
-            ? place
-            : from === "outside"
-              ? moved(place, 0, 3 * region.degrees)
-              : moved(place, -2 * place.lat, 180);
-        return callAt(
-          atMs,
-          method,
-          lat,
-          lon,
-          k,
-          Math.round(reach * (region.degrees * METERS_PER_DEGREE || 1)),
-        );
-      });
-      return { setup: { staleMs, fleet: { ...region, drivers: count } }, steps: played };
-    });
-}
+export const edges = fc
+  .oneof(
+    fc.record({ lat: range(-75, 75), lon: fc.constantFrom(180, -180), ...sizes }),
+    fc.record({ lat: fc.constantFrom(90, -90, 89.99, -89.5, 85), lon: range(-180, 180), ...sizes }),
+  )
+  .chain(around);
 
-const SEARCHES: Step["method"][] = ["nearest", "nearest", "update"];
-const ALL: Step["method"][] = [...SEARCHES, "update", "update", "remove", "size"];
-const fleets = fc.oneof({ withCrossShrink: true }, range(0, 5), range(0, 120), range(60, 120));
+const WORLD = { lat: 0, lon: 0, degrees: 90, drivers: 50 };
+export const crowdedWorld = around({ ...WORLD, drivers: 1_000 });
 
-export const inlandScripts = scripts({ methods: SEARCHES, regions: inland, drivers: fleets });
-export const largeScripts = scripts({
-  methods: SEARCHES,
-  regions: inland,
-  drivers: range(1_000, 1_000),
-})
-  .filter(({ steps }) => steps.length >= 8)
-  .map(({ setup, steps }) => ({ setup, steps: [callAt(steps[0]!.atMs, "size"), ...steps] }));
-export const edgeScripts = scripts({
-  methods: SEARCHES,
-  regions: fc.oneof(edges, edges, edges, world),
-  drivers: fleets,
-});
-/** Drivers and searches exactly on the poles and on both sides of longitude 180. */
-export const rimScripts: fc.Arbitrary<Script<Setup, Step>> = range(20, 60).map((drivers) => {
-  const rim = [-90, 0, 45, 90].flatMap((lat) => [-180, 0, 180].map((lon) => [lat, lon]));
-  const steps = [
-    ...rim.map((place, i) => callAt(0, "update", `rim${i}`, ...place)),
-    ...rim.flatMap((place) =>
-      [0, 10, Infinity].map((meters) => callAt(0, "nearest", ...place, 5, meters)),
-    ),
-  ];
-  return { setup: { staleMs: 10, fleet: { lat: 0, lon: 0, degrees: 90, drivers } }, steps };
-});
-export const moveScripts = scripts({ methods: ALL, regions: inland, drivers: range(0, 50) });
-/** Nine positions for the steps, and sometimes the whole fleet on the middle one. */
-export const tieScripts = scripts({
-  methods: [...SEARCHES, "update"],
-  regions: fc.oneof(
-    inland,
-    inland.map((region) => ({ ...region, degrees: 0 })),
-  ),
-  drivers: range(0, 80),
-  lines: 1,
+const RIM = [-90, 0, 45, 89.9, 90].flatMap((north) => [-180, 0, 180].map((east) => [north, east]));
+/** Drivers and searches on and beside the poles, and on both sides of longitude 180. */
+export const rim = fc.constant({
+  setup: { staleMs: 10, fleet: WORLD },
+  steps: [
+    ...RIM.map((place, i) => call("update", `rim${i}`, ...place)),
+    ...RIM.flatMap((place) => [0, 10, 3e4, Infinity].map((m) => call("nearest", ...place, 9, m))),
+  ],
 });
 
-const timed = { methods: ALL, regions: inland, drivers: range(0, 40) };
-export const staleScripts = scripts({
-  ...timed,
-  staleMs: fc.constantFrom(10, 1, 2, 30_000, 1e10),
-  stepsBack: true,
+/** The whole fleet waits at one position. */
+export const ties = mixed.with({
+  setup: { fleet: [0, 3, 80].map((drivers) => ({ ...TOWN, degrees: 0, drivers })) },
+  gapsMs: [],
 });
-/** One time span and no steps back, so that scripts can be joined. */
-export const busyScripts = scripts({ ...timed, drivers: range(0, 3), staleMs: fc.constant(100) });
+
+/** A parked driver reports again, and so outlives one who came later. */
+export const stale = mixed.with({
+  stories: [
+    {
+      setup: { staleMs: 10 },
+      steps: [
+        ...["a", "b", "a"].map((driver, ms) => callAt(ms, "update", driver, 50, 8)),
+        ...[10, 11, 12].map((ms) => callAt(ms, "nearest", 50, 8, 5, Infinity)),
+      ],
+    },
+  ],
+});
+
+/** The clock steps back only after an update, which must have read it. */
+export const steppingBack = fc.constant({
+  setup: { staleMs: 10 },
+  steps: [
+    callAt(90, "update", "a", 50, 8),
+    callAt(100, "update", "b", 50, 8),
+    callAt(95, "update", "c", 50, 8),
+    ...[95, 109, 110].map((ms) => callAt(ms, "nearest", 50, 8, 5, Infinity)),
+  ],
+});
 
 const anywhere = fc.record({
   lat: fc.oneof(

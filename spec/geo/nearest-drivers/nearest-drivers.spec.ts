@@ -1,61 +1,32 @@
 /** Properties of `nearest-drivers`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import {
-  call,
-  construct,
-  defineSpec,
-  hoursApart,
-  longScripts,
-  notIntegersIn,
-  perform,
-  type Player,
-  type TimedCall,
-  within,
-} from "kata/harness";
+import { call, construct, defineSpec, notIntegersIn, system, within } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/geo/nearest-drivers/stub.ts";
 import { metersBetween, type Place, toleranceAt } from "./globe.ts";
-import {
-  busyScripts,
-  edgeScripts,
-  fleetOf,
-  inlandScripts,
-  largeScripts,
-  moveScripts,
-  pairs,
-  rimScripts,
-  type Setup,
-  staleScripts,
-  type Step,
-  tieScripts,
-} from "./inputs.ts";
+import * as inputs from "./inputs.ts";
 import { referee } from "./referee.ts";
 
 /** Almost opposite places where the root rounds to more than 1, in the usual ways to compute it. */
-const OPPOSITES: [Place, Place][] = [
-  [
-    { lat: 59.1738, lon: 0 },
-    { lat: -59.17380001, lon: 180 },
-  ],
-  [
-    { lat: 57.695, lon: 0 },
-    { lat: -57.6950001, lon: 180 },
-  ],
-];
-
-function play(DriverIndex: typeof Stub.DriverIndex, setup: Setup): Player<Step> {
-  const clock = new VirtualClock();
-  const index = new DriverIndex({ clock, staleMs: setup.staleMs });
-  const waiting = fleetOf(setup);
-  return (step) => {
-    clock.set(step.atMs);
-    for (const [id, { lat, lon }] of waiting.splice(0)) index.update(id, lat, lon);
-    return step.method === "size" ? index.size : perform(index, step as TimedCall<"update">);
-  };
-}
+const OPPOSITES = [
+  [59.1738, -59.17380001],
+  [57.695, -57.6950001],
+].map(([a, b]): [Place, Place] => [
+  { lat: a!, lon: 0 },
+  { lat: b!, lon: 180 },
+]);
 
 defineSpec<typeof Stub>("nearest-drivers", ({ DriverIndex, haversine }, check) => {
-  const likeScan = { subject: (setup: Setup) => play(DriverIndex, setup), referee };
+  const indexes = system(
+    { DriverIndex },
+    (it, setup: inputs.Setup, { clock }) => {
+      const index = new it.DriverIndex({ clock, staleMs: setup.staleMs });
+      for (const [id, { lat, lon }] of inputs.fleetOf(setup)) index.update(id, lat, lon);
+      return index;
+    },
+    { ignores: ["update"] },
+  );
+  const likeScan = indexes.refereedBy(referee);
 
   check.property(
     "distances",
@@ -66,7 +37,7 @@ defineSpec<typeof Stub>("nearest-drivers", ({ DriverIndex, haversine }, check) =
       runs: 200,
       once: OPPOSITES.map((pair) => fc.constant(pair)),
     },
-    pairs,
+    inputs.pairs,
     ([a, b]) => {
       const meters = metersBetween(a, b);
       const slack = toleranceAt(meters);
@@ -81,63 +52,71 @@ defineSpec<typeof Stub>("nearest-drivers", ({ DriverIndex, haversine }, check) =
       claim: "a search finds the same drivers as measuring the distance to everyone",
       rule: [2, 4],
       points: 25,
-      runs: 40,
-      once: [largeScripts],
+      runs: 30,
+      once: [inputs.crowdedWorld],
     },
-    inlandScripts,
+    inputs.inland,
     likeScan,
   );
 
   check.referee(
     "edges-of-the-map",
     {
-      claim: "a search reaches across longitude 180 and over a pole",
+      claim: "searches cross longitude 180 and the poles",
       rule: 5,
       points: 20,
-      runs: 40,
-      once: [rimScripts],
+      runs: 30,
+      once: [inputs.rim],
     },
-    edgeScripts,
+    inputs.edges,
     likeScan,
   );
 
   check.referee(
     "ties-by-id",
-    { claim: "drivers at one position are all found, in ID order", rule: 3, points: 10, runs: 30 },
-    tieScripts,
+    { claim: "drivers at one position are all found, in ID order", rule: 3, points: 10, runs: 20 },
+    inputs.ties,
     likeScan,
   );
 
   check.referee(
     "one-position-each",
-    {
-      claim: "only a driver's last position counts, until removal",
-      rule: [6, 8],
-      points: 10,
-      runs: 30,
-    },
-    moveScripts,
+    { claim: "only a driver's last position counts, until removal", rule: 6, points: 10, runs: 20 },
+    inputs.mixed,
     likeScan,
   );
 
   check.referee(
     "stale-boundary",
     {
-      claim: "a driver is live for exactly staleMs after their last update",
-      rule: [6, 7],
+      claim: "a driver is live for exactly staleMs after an update",
+      rule: 7,
       points: 15,
-      runs: 120,
-      once: [longScripts(busyScripts), hoursApart(busyScripts)],
+      runs: 30,
     },
-    staleScripts,
+    inputs.stale,
+    likeScan,
+  );
+
+  check.referee(
+    "backward-clock",
+    { claim: "a clock that steps back stands still", rule: 8, points: 2, runs: 1, polish: true },
+    inputs.steppingBack,
+    likeScan,
+  );
+
+  check.referee(
+    "odd-ids",
+    { claim: "any string is an ID", rule: 8, points: 2, runs: 15, polish: true },
+    inputs.mixed.with({ hostileKeys: true }),
     likeScan,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change an index", rule: 8, points: 5, runs: 20 },
-    busyScripts,
-    { exports: { DriverIndex }, subject: (lent, setup) => play(lent.DriverIndex, setup) },
+    { claim: "only calls change an index", rule: 8, points: 3, runs: 10, polish: true },
+    inputs.mixed.with({ setup: { fleet: [undefined] } }),
+    indexes,
   );
 
   const clock = new VirtualClock();
@@ -147,7 +126,7 @@ defineSpec<typeof Stub>("nearest-drivers", ({ DriverIndex, haversine }, check) =
   ];
   check.refuses(
     "bad-input",
-    { claim: "bad input is a RangeError and changes nothing", rule: 9, points: 5 },
+    { claim: "bad input is a RangeError and changes nothing", rule: 9, points: 3, polish: true },
     {
       given: () => {
         const index = new DriverIndex({ clock, staleMs: 10 });

@@ -1,8 +1,8 @@
 /** Judges each answer of `nearest-drivers` against a scan, within the tolerance of rule 4. */
-import { equal, holds, stringify, within } from "kata/harness";
+import { equal, holds, type Step, stringify, within } from "kata/harness";
 import type { Hit } from "../../../katas/geo/nearest-drivers/stub.ts";
 import { metersBetween, type Place, toleranceAt } from "./globe.ts";
-import { fleetOf, type Setup, type Step } from "./inputs.ts";
+import { fleetOf, type Setup } from "./inputs.ts";
 
 interface Seen extends Place {
   readonly id: string;
@@ -10,12 +10,10 @@ interface Seen extends Place {
 }
 
 export function referee(setup: Setup): (step: Step, answer: unknown) => void {
-  const reports = new Map<string, { place: Place; atMs: number }>();
-  let nowMs: number | undefined;
-  return ({ atMs, method, args }, answer) => {
-    if (nowMs === undefined)
-      for (const [id, place] of fleetOf(setup)) reports.set(id, { place, atMs });
-    nowMs = Math.max(nowMs ?? 0, atMs);
+  const reports = new Map(fleetOf(setup).map(([id, place]) => [id, { place, atMs: 0 }]));
+  let nowMs = 0;
+  return ({ atMs = 0, method, args }, answer) => {
+    nowMs = Math.max(nowMs, atMs);
     for (const [id, report] of reports)
       if (report.atMs + setup.staleMs <= nowMs) reports.delete(id);
 
@@ -29,12 +27,8 @@ export function referee(setup: Setup): (step: Step, answer: unknown) => void {
     const [lat, lon, k, maxMeters] = args as [number, number, number, number];
     const live = new Map<string, Seen>();
     for (const [id, { place }] of reports) {
-      live.set(id, {
-        id,
-        lat: place.lat,
-        lon: place.lon,
-        meters: metersBetween({ lat, lon }, place),
-      });
+      const meters = metersBetween({ lat, lon }, place);
+      live.set(id, { id, lat: place.lat, lon: place.lon, meters });
     }
     judgeHits(answer as Hit[], live, { lat, lon }, k, maxMeters);
   };
