@@ -2,25 +2,14 @@
 import { equal, stringify, within } from "kata/harness";
 import type { Stage } from "kata/harness/async";
 import type * as Stub from "../../../katas/messaging/outbox-relay/stub.ts";
+import type { Delivery, Mail } from "./inputs.ts";
 import { Tables } from "./tables.ts";
-
-export interface Delivery {
-  readonly consumer: string;
-  readonly id: string;
-  /** How many arrive at the same time, each at an inbox of its own. */
-  readonly copies?: number;
-  readonly trouble?:
-    | "work throws"
-    | "rejects before the commit"
-    | "rejects after the commit"
-    | "only one transaction gets through"
-    | undefined;
-}
 
 export async function driveInboxes(
   { Inbox }: typeof Stub,
-  { keep, deliveries }: { keep: number; deliveries: readonly Delivery[] },
+  { keep, deliveries }: Mail,
   { calls, story }: Stage,
+  isRude: boolean,
 ): Promise<void> {
   const tables = new Tables();
   const handled = new Map<string, string[]>();
@@ -48,7 +37,7 @@ export async function driveInboxes(
   const inboxOf = (consumer: string, copy: number): Stub.Inbox => {
     const options = { db, consumer, keep };
     const inbox = inboxes.get(copy + consumer) ?? new Inbox(options);
-    Object.assign(options, { consumer: "overwritten", keep: 1e9 });
+    if (isRude) Object.assign(options, { consumer: "overwritten", keep: 1 });
     inboxes.set(copy + consumer, inbox);
     return inbox;
   };
@@ -76,18 +65,11 @@ export async function driveInboxes(
     const most = ids.slice(-keep).includes(id) || trouble === "work throws" ? 0 : 1;
     within(effects, hasFailed || ids.includes(id) ? 0 : 1, most, "how often work took effect");
     equal(answers.includes("rejects"), hasFailed, "whether handle rejects");
-    if (!hasFailed)
-      equal(
-        answers,
-        answers.map((_, i) => String(i >= copies - effects)),
-        "the answers",
-      );
+    const expected = answers.map((_, i) => String(i >= copies - effects));
+    if (!hasFailed) equal(answers, expected, "the answers");
     handled.set(consumer, effects > 0 ? [...ids, id] : ids);
     within(tables.count("inbox"), 0, handled.size * (4 * keep + 4), "the rows of the inbox");
   }
-  equal(
-    tables.count("") - tables.count("effects"),
-    tables.count("inbox") + tables.count("outbox"),
-    "the rows in all tables",
-  );
+  const own = tables.count("inbox") + tables.count("outbox");
+  equal(tables.count("") - tables.count("effects"), own, "the rows in all tables");
 }

@@ -1,7 +1,7 @@
 /** Judges every publish and every tick by what came before. */
-import { equal, holds } from "kata/harness";
+import { equal, fail, holds, within } from "kata/harness";
 import type { Message } from "../../../katas/messaging/outbox-relay/stub.ts";
-import type { Scenario } from "./scenario.ts";
+import type { Scenario } from "./inputs.ts";
 
 /** A tick, or several of one relay that overlap. */
 export interface Round {
@@ -72,18 +72,12 @@ export class Referee {
   publish(round: Round, message: Message, nowMs: number): Publish {
     const entry = this.#entries.get(message?.id);
     const what = `publish(${message?.id})`;
-    holds(
-      entry !== undefined,
-      what,
-      "only committed messages are published",
-      "it was never committed",
-    );
-    equal(message, entry!.message, "the message");
+    if (entry === undefined) fail(what, "a committed message", "one that was never committed");
+    equal(message, entry.message, "the message");
     for (const earlier of this.#entries.values()) {
       if (earlier === entry) break;
       if (earlier.message.key !== message.key || isConfirmed(earlier)) continue;
-      holds(
-        false,
+      fail(
         what,
         `after ${earlier.message.id}, which has the same key`,
         "before that has succeeded",
@@ -97,23 +91,17 @@ export class Referee {
           first.hasDbError ||
           this.#hasOverrun(first, nowMs) ||
           this.#hasOverrun(round, nowMs);
-    const first = entry!.publishes.find((earlier) => !mayRepeat(earlier))?.round;
+    const first = entry.publishes.find((earlier) => !mayRepeat(earlier))?.round;
     holds(
       !first,
       what,
       `left to the tick of ${first?.owner} at ${first?.startMs} ms`,
       `published again by ${round.owner}`,
     );
-    const publish: Publish = { entry: entry!, round, state: "open" };
-    entry!.publishes.push(publish);
+    const publish: Publish = { entry, round, state: "open" };
+    entry.publishes.push(publish);
     round.publishes.push(publish);
-    const most = this.#scenario.batch * round.ticks;
-    holds(
-      round.publishes.length <= most,
-      "calls of publish",
-      `at most ${most}`,
-      `${round.publishes.length}`,
-    );
+    within(round.publishes.length, 0, this.#scenario.batch * round.ticks, "calls of publish");
     return publish;
   }
 
@@ -125,11 +113,8 @@ export class Referee {
     const count = (wanted: string): number =>
       round.publishes.filter(({ state }) => state === wanted).length;
     equal(count("open"), 0, "calls of publish that are open when the tick resolves");
-    equal(
-      answers.reduce((sum, answer) => sum + answer, 0),
-      count("resolved"),
-      "the tick's result",
-    );
+    const total = answers.reduce((sum, answer) => sum + answer, 0);
+    equal(total, count("resolved"), "the tick's result");
 
     const { batch, leaseMs } = this.#scenario;
     const hasRival = this.#rounds.some(
@@ -143,12 +128,9 @@ export class Referee {
     );
     const skipped = round.backlog
       .slice(0, batch)
-      .filter((entry) => !isConfirmed(entry) && !failedKeys.has(entry.message.key));
-    equal(
-      skipped.map(({ message }) => message.id),
-      [],
-      "messages that the tick should have tried",
-    );
+      .filter((entry) => !isConfirmed(entry) && !failedKeys.has(entry.message.key))
+      .map(({ message }) => message.id);
+    equal(skipped, [], "messages that the tick should have tried");
   }
 
   #hasOverrun({ startMs, endMs }: Round, nowMs: number): boolean {

@@ -2,8 +2,8 @@
 import { equal, holds, stringify, within } from "kata/harness";
 import type { Stage } from "kata/harness/async";
 import type * as Stub from "../../../katas/messaging/outbox-relay/stub.ts";
+import type { Scenario } from "./inputs.ts";
 import { Referee, type Round } from "./referee.ts";
-import type { Scenario } from "./scenario.ts";
 import { Tables, type Write } from "./tables.ts";
 
 const never = (): Promise<never> => new Promise(() => {});
@@ -12,8 +12,9 @@ export async function driveRelays(
   subject: typeof Stub,
   scenario: Scenario,
   { scheduler: clock, interleaving, idle, story }: Stage,
+  isRude: boolean,
 ): Promise<void> {
-  const { batch, leaseMs, caller } = scenario;
+  const { batch, leaseMs } = scenario;
   const [tables, referee] = [new Tables(), new Referee(scenario)];
   const outage = new Error("unreachable");
   let faults = scenario.faults ?? [];
@@ -87,7 +88,7 @@ export async function driveRelays(
     };
     const options = { db, broker, clock, owner, batch, leaseMs };
     const relay = new subject.OutboxRelay(options);
-    if (caller) Object.assign(options, { batch: 1_000, leaseMs: 1 });
+    if (isRude) Object.assign(options, { batch: 1_000, leaseMs: 1 });
     const tick = async (publishMs: number): Promise<void> => {
       if (state.openTicks++ === 0) [round, state.answers] = [referee.begin(owner, clock.now()), []];
       round.ticks += 1;
@@ -111,7 +112,7 @@ export async function driveRelays(
     const list = keys.map((key) => ({
       id: `${key}${((messages += 1) * 7) % 1_009}`,
       key,
-      body: { n: messages },
+      body: [{ n: messages }, null, 0, ""][messages % 4] as Stub.Json,
     }));
     tell(
       `a transaction enqueues ${list.map(({ id }) => id).join(", ")} and ${rollsBack ? "rolls back" : "commits"}`,
