@@ -1,20 +1,13 @@
 /** Follows membership and commits exactly, and judges the owners by their laws. */
-import { equal, holds, stringify } from "kata/harness";
+import { type Call, equal, holds, stringify } from "kata/harness";
 import type { GroupOptions } from "../../../katas/messaging/consumer-groups/stub.ts";
 
 export type Setup = Omit<GroupOptions, "clock">;
-export type Method = "join" | "leave" | "heartbeat" | "sync" | "commit" | "committed" | "owners";
-export type Owners = readonly (string | null)[];
-export type Args = {
-  readonly member: string;
-  readonly generation: number;
-  readonly partition: number;
-  readonly offset: number;
-};
+type Owners = readonly (string | null)[];
 
 export class Referee {
   generation = 0;
-  owners: Owners;
+  #owners: Owners;
   readonly #setup: Setup;
   readonly #seenMs = new Map<string, number>();
   readonly #offsets = new Map<number, number>();
@@ -23,7 +16,7 @@ export class Referee {
 
   constructor(setup: Setup) {
     this.#setup = setup;
-    this.owners = Array.from({ length: setup.partitions }, () => null);
+    this.#owners = Array.from({ length: setup.partitions }, () => null);
   }
 
   /** What any call does first. */
@@ -37,10 +30,11 @@ export class Referee {
   }
 
   /** The right answer to a call, given the owners after it. */
-  answer(method: Method, { member, generation, partition, offset }: Args, owners: Owners): unknown {
+  answer({ method, args }: Call, owners: Owners): unknown {
+    const [member, generation, partition, offset] = args as [string, number, number, number];
     const isMember = this.#seenMs.has(member);
     if (method === "owners") return owners;
-    if (method === "committed") return this.#offsets.get(partition) ?? 0;
+    if (method === "committed") return this.#offsets.get(args[0] as number) ?? 0;
     if (method === "leave") {
       if (this.#seenMs.delete(member)) this.generation += 1;
       return isMember;
@@ -62,8 +56,8 @@ export class Referee {
   }
 
   judgeOwners(owners: Owners, { isSticky }: { isSticky: boolean }): void {
-    const [before, changes] = [this.owners, this.generation - this.#judgedGeneration];
-    [this.owners, this.#judgedGeneration] = [[...owners], this.generation];
+    const [before, changes] = [this.#owners, this.generation - this.#judgedGeneration];
+    [this.#owners, this.#judgedGeneration] = [[...owners], this.generation];
     if (changes === 0) return equal(owners, before, "owners(), when the group has not changed");
     const members = [...this.#seenMs.keys()];
     equal(owners.length, this.#setup.partitions, "the length of owners()");
