@@ -1,79 +1,102 @@
-/** Scripts of `service-registry`. */
-import fc from "fast-check";
-import { call, type Script } from "kata/harness";
+/** Scripts of calls for `service-registry`. */
+import { arg, call, scripts, type Script, type Step } from "kata/harness";
 import type { Instance } from "../../../katas/resilience/service-registry/stub.ts";
-import type { Step } from "./model.ts";
 
-export type Scripts = fc.Arbitrary<Script<null, Step>>;
-
-const services = fc.constantFrom("s", "s", "s", "__proto__");
-const ttls = fc.constantFrom(10, 10, 20, 1, 2 ** 32);
+export interface Setup {
+  readonly timersAreLate?: boolean;
+  /** The caller overwrites its options, and listeners their snapshots. */
+  readonly isRude?: boolean;
+}
 
 export const A: Instance = { service: "s", instanceId: "a", address: "x" };
-export const ids = fc.constantFrom("a", "b", "B", "10", "9", "__proto__");
-export const anyInstance: fc.Arbitrary<Instance> = fc.oneof(
-  {
-    weight: 9,
-    arbitrary: fc
-      .tuple(services, ids, fc.constantFrom("x", "y"))
-      .map(([service, instanceId, address]) => ({ service, instanceId, address })),
+const id = arg.key(["a", "b", "B"], ["10", "9", "é"]);
+const age = arg.optional([1]);
+const VARIANTS: Partial<Instance>[] = [
+  { address: "y" },
+  { metadata: {} },
+  { metadata: { zone: "" } },
+  { metadata: { zone: "1" } },
+  { metadata: { zone: "1", tier: "2" } },
+  { metadata: { tier: "2", zone: "1" } },
+];
+const ttlMs = arg.integer(1, 2 ** 40, [10, 20, 1]);
+const more = arg.optional(arg.oneOf([{ service: "t" }, { address: "y" }], [{ address: "" }]));
+const story = (...steps: Step[]): Script<Setup, Step> => ({ setup: {}, steps });
+
+export const mixed = scripts<Setup>({
+  writes: {
+    register: [6, id, ttlMs, more],
+    heartbeat: [4, id, age],
+    deregister: [2, id, age],
+    advance: [4, arg.oneOf([10, 9, 1, 5], [2 ** 32])],
+    watch: [2, ["w1", "w2"], ["s", "s", "t"]],
+    stop: [1, ["w1", "w2"]],
   },
-  // These collide if service and ID are joined into one key.
-  {
-    weight: 1,
-    arbitrary: fc.constantFrom(
-      ...["", ":", "/"].flatMap((glue) => [
-        { ...A, service: `s${glue}t`, instanceId: "u" },
-        { ...A, instanceId: `t${glue}u` },
-      ]),
+  reads: { resolve: [3, ["s", "t", "s"]] },
+  historySteps: 400,
+  maxSize: 10_500,
+});
+
+export const oneInstance = mixed.with({
+  writes: {
+    register: [3, ["a"], [10, 20]],
+    heartbeat: [5, ["a"], age],
+    deregister: [1, ["a"], age],
+  },
+});
+
+export const weeksLong = story(
+  call("register", "a", 2 ** 32),
+  ...[2 ** 32 - 1, 2 ** 32 - 1, 2 ** 32].flatMap((ms) => [
+    call("advance", ms),
+    call("heartbeat", "a"),
+  ]),
+);
+
+export const variants = mixed.only("register", "heartbeat", "resolve", "watch").with({
+  writes: { register: [9, ["a"], [10], arg.optional(VARIANTS)] },
+  stories: VARIANTS.flatMap((first) =>
+    VARIANTS.map((second) =>
+      story(...[first, second].map((it) => call("register", "a", 10, it)), call("resolve", "s")),
     ),
+  ),
+});
+
+export const late = mixed.with({
+  setup: { timersAreLate: [true] },
+  writes: { stall: [4, [10, 9, 20]], stop: 0 },
+  stories: ["heartbeat", "deregister", "register"].map((method) =>
+    story(
+      call("register", "a", 10),
+      call("stall", 10),
+      call(method, "a", ...(method === "register" ? [10] : [])),
+      call("resolve", "s"),
+    ),
+  ),
+});
+
+export const together = story(
+  call("watch", "w1", "s"),
+  call("register", "c", 20),
+  ...["b", "a", "B"].map((it) => call("register", it, 10)),
+  call("advance", 15),
+);
+
+/** These collide if service and ID are joined into one key. */
+export const collisions = story(
+  ...["", ":", "/"].flatMap((glue) => [
+    call("register", "u", 10, { service: `s${glue}t` }),
+    call("register", `t${glue}u`, 10),
+    call("heartbeat", "u"),
+  ]),
+  call("register", "a", 10, { service: "__proto__" }),
+  ...["__proto__", "constructor"].map((service) => call("resolve", service)),
+);
+
+export const churn = scripts<Setup>({
+  writes: {
+    next: [12],
+    publish: [5, [["a", "b", "c"], ["b", "c"], ["a", "c"], [], ["10", "9", "B", "a"]]],
+    closeAndReplace: [1],
   },
-);
-export const variants: fc.Arbitrary<Instance> = fc.constantFrom<Instance>(
-  A,
-  { ...A, address: "y" },
-  { ...A, metadata: {} },
-  { ...A, metadata: { zone: "1" } },
-  { ...A, metadata: { zone: "" } },
-  { ...A, metadata: { zone: "1", tier: "2" } },
-  { ...A, metadata: { tier: "2", zone: "1" } },
-);
-
-export function registers(instances: fc.Arbitrary<Instance>): fc.Arbitrary<Step> {
-  return fc.tuple(instances, ttls).map((args) => call("register", ...args));
-}
-
-/** These count back from the newest lease or watch, until `numbered` has seen them. */
-export const heartbeats = fc.nat(2).map((back) => call("heartbeat", back));
-export const deregisters = fc.nat(2).map((back) => call("deregister", back));
-export const stops = fc.nat(1).map((back) => call("stop", back));
-export const resolves = services.map((service) => call("resolve", service));
-export const watches = services.map((service) => call("watch", service));
-export const advances = fc.constantFrom(10, 9, 1, 5, 20).map((ms) => call("advance", ms));
-export const stalls = fc.constantFrom(10, 9, 20).map((ms) => call("stall", ms));
-
-export function drafts(...steps: fc.Arbitrary<Step>[]): Scripts {
-  return fc
-    .array(fc.oneof(...steps), { maxLength: 20, size: "max" })
-    .map((drawn) => ({ setup: null, steps: drawn }));
-}
-
-export function numbered(scripts: Scripts): Scripts {
-  return scripts.map(({ setup, steps }) => {
-    const counts = { register: 0, watch: 0 };
-    const renumber = (step: Step): Step => {
-      const { method, args } = step;
-      if (method === "register" || method === "watch") counts[method] += 1;
-      if (method !== "heartbeat" && method !== "deregister" && method !== "stop") return step;
-      return call(
-        method,
-        Math.max(0, counts[method === "stop" ? "watch" : "register"] - (args[0] as number)),
-      );
-    };
-    return { setup, steps: steps.map(renumber) };
-  });
-}
-
-export function scriptsOf(...steps: fc.Arbitrary<Step>[]): Scripts {
-  return numbered(drafts(...steps));
-}
+}).with({ stories: [story(...Array<Step>(400).fill(call("next")))] });

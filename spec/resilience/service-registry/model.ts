@@ -1,87 +1,98 @@
-/** A registry that scans one list, and the form in which answers are compared. */
-import type { Call } from "kata/harness";
-import type { Instance, Snapshot } from "../../../katas/resilience/service-registry/stub.ts";
+/** A naive registry, which scans one list of leases. */
+import type {
+  Instance,
+  RegistryOptions,
+  Scheduler,
+  Snapshot,
+} from "../../../katas/resilience/service-registry/stub.ts";
+import { describe } from "./steps.ts";
 
-/** Leases and watches are numbered from 1. */
-export type Step = Call<
-  "register" | "heartbeat" | "deregister" | "resolve" | "watch" | "stop" | "advance" | "stall"
->;
+export class NaiveRegistry {
+  readonly #scheduler: Scheduler;
+  readonly #versions = new Map<string, number>();
+  readonly #watches = new Set<{ service: string; listener: (snapshot: Snapshot) => void }>();
+  /** Ascending by instance ID. */
+  #leases: { id: string; instance: Instance; ttlMs: number; dueMs: number }[] = [];
+  #issued = 0;
 
-export interface Seen {
-  readonly returned: unknown;
-  /** What listeners got during the step, watch by watch. */
-  readonly heard: { watch: number; atMs: number; version: number; instances: string[] }[];
+  constructor({ scheduler }: RegistryOptions) {
+    this.#scheduler = scheduler;
+  }
+
+  register(given: Instance, ttlMs: number): string {
+    const instance = { ...given };
+    const { service, instanceId } = instance;
+    const old = this.resolve(service).instances.find((it) => it.instanceId === instanceId);
+    const lease = { id: `${(this.#issued += 1)}`, instance, ttlMs, dueMs: Infinity };
+    this.#leases = [...this.#leases.filter((it) => it.instance !== old), lease];
+    this.#leases.sort((a, b) => (a.instance.instanceId < b.instance.instanceId ? -1 : 1));
+    this.heartbeat(lease.id);
+    if (!old || describe(old) !== describe(instance)) this.#publish(service);
+    return lease.id;
+  }
+
+  heartbeat(id: string): boolean {
+    this.#expire();
+    const lease = this.#leases.find((it) => it.id === id);
+    if (lease === undefined) return false;
+    lease.dueMs = this.#scheduler.now() + lease.ttlMs;
+    this.#scheduler.after(lease.ttlMs, () => this.#expire());
+    return true;
+  }
+
+  deregister(id: string): boolean {
+    this.#expire();
+    return this.#remove(id);
+  }
+
+  resolve(service: string): Snapshot {
+    this.#expire();
+    return this.#snapshot(service);
+  }
+
+  watch(service: string, listener: (snapshot: Snapshot) => void): () => void {
+    const watch = { service, listener };
+    listener(this.resolve(service));
+    this.#watches.add(watch);
+    return () => void this.#watches.delete(watch);
+  }
+
+  #expire(): void {
+    const due = this.#leases.filter(({ dueMs }) => dueMs <= this.#scheduler.now());
+    for (const { id } of due.sort((a, b) => a.dueMs - b.dueMs)) this.#remove(id);
+  }
+
+  #remove(id: string): boolean {
+    const lease = this.#leases.find((it) => it.id === id);
+    this.#leases = this.#leases.filter((it) => it !== lease);
+    if (lease) this.#publish(lease.instance.service);
+    return lease !== undefined;
+  }
+
+  #publish(service: string): void {
+    this.#versions.set(service, (this.#versions.get(service) ?? 0) + 1);
+    for (const it of this.#watches)
+      if (it.service === service) it.listener(this.#snapshot(service));
+  }
+
+  #snapshot(service: string): Snapshot {
+    const instances = this.#leases.map((it) => it.instance).filter((it) => it.service === service);
+    return { version: this.#versions.get(service) ?? 0, instances };
+  }
 }
 
-export function describe({ service, instanceId, address, metadata = {} }: Instance): string {
-  const pairs = Object.entries(metadata).map(([key, value]) => ` ${key}=${value}`);
-  return `${service}/${instanceId} at ${address}${pairs.sort().join("")}`;
-}
+export class NaiveClient {
+  readonly close: () => void;
+  #instances: Instance[] = [];
+  #lastId = "";
 
-export function plain({ version, instances }: Snapshot): { version: number; instances: string[] } {
-  return { version, instances: instances.map(describe) };
-}
+  constructor(registry: Pick<NaiveRegistry, "watch">, service: string) {
+    this.close = registry.watch(service, ({ instances }) => (this.#instances = instances));
+  }
 
-export function naive(): (step: Step) => Seen {
-  const leases: { instance: Instance; ttlMs: number; dueMs: number; isLive: boolean }[] = [];
-  const watches: (string | undefined)[] = [];
-  const changes: string[] = [];
-  const heard: Seen["heard"] = [];
-  let nowMs = 0;
-  const live = () =>
-    leases
-      .filter((it) => it.isLive)
-      .sort((a, b) => (a.instance.instanceId < b.instance.instanceId ? -1 : 1));
-  const view = (service: string) =>
-    plain({
-      version: changes.filter((it) => it === service).length,
-      instances: live()
-        .map((it) => it.instance)
-        .filter((it) => it.service === service),
-    });
-  const change = ({ service }: Instance, atMs: number): void => {
-    changes.push(service);
-    for (const [i, watched] of watches.entries()) {
-      if (watched === service) heard.push({ watch: i + 1, atMs, ...view(service) });
-    }
-  };
-  const perform = ({ method, args }: Step): unknown => {
-    if (method === "register") {
-      const [instance, ttlMs] = args as [Instance, number];
-      const old = live().find(
-        ({ instance: it }) =>
-          it.service === instance.service && it.instanceId === instance.instanceId,
-      );
-      if (old) old.isLive = false;
-      leases.push({ instance, ttlMs, dueMs: nowMs + ttlMs, isLive: true });
-      if (!old || describe(old.instance) !== describe(instance)) change(instance, nowMs);
-      return "a new lease ID";
-    }
-    const [service, n] = [args[0] as string, args[0] as number];
-    if (method === "resolve") return view(service);
-    if (method === "watch")
-      heard.push({ watch: watches.push(service), atMs: nowMs, ...view(service) });
-    else if (method === "stop") watches[n - 1] = undefined;
-    else if (method === "advance" || method === "stall") {
-      nowMs += n;
-      for (const lease of live()
-        .filter((it) => it.dueMs <= nowMs)
-        .sort((a, b) => a.dueMs - b.dueMs)) {
-        lease.isLive = false;
-        change(lease.instance, lease.dueMs);
-      }
-    } else {
-      const lease = leases[n - 1];
-      if (!lease?.isLive) return false;
-      lease.dueMs = nowMs + lease.ttlMs;
-      lease.isLive = method === "heartbeat";
-      if (!lease.isLive) change(lease.instance, nowMs);
-      return true;
-    }
-    return undefined;
-  };
-  return (step) => ({
-    returned: perform(step),
-    heard: heard.splice(0).sort((a, b) => a.watch - b.watch),
-  });
+  next(): Instance | null {
+    const next = this.#instances.find((it) => it.instanceId > this.#lastId) ?? this.#instances[0];
+    this.#lastId = next?.instanceId ?? this.#lastId;
+    return next ?? null;
+  }
 }

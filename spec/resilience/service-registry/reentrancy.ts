@@ -3,8 +3,7 @@ import fc from "fast-check";
 import { equal } from "kata/harness";
 import type * as Stub from "../../../katas/resilience/service-registry/stub.ts";
 import { A } from "./inputs.ts";
-import { plain } from "./model.ts";
-import { Timers } from "./timers.ts";
+import { describe, tell, Timers } from "./steps.ts";
 
 const actions = fc.constantFrom(
   "nothing",
@@ -55,7 +54,7 @@ export function judgeListeners(
     const n = watches.push(own);
     let isRunning = false;
     own.stop = registry.watch("s", (snapshot) => {
-      const { version, instances } = plain(snapshot);
+      const [{ version }, instances] = [snapshot, snapshot.instances.map(describe)];
       const fault = (what: string) => faults.push(`listener ${n} got version ${version} ${what}`);
       if (isRunning) fault("while it was running");
       if (own.isStopped) fault("after it was stopped");
@@ -83,7 +82,7 @@ export function judgeListeners(
     ...plans.map((plan) => () => watch(plan)),
     register,
     register,
-    () => timers.advance(100),
+    () => timers.advanceSync(100),
   ];
   for (const step of steps) {
     step();
@@ -97,8 +96,8 @@ export function judgeListeners(
     );
   }
   equal(
-    plain(registry.resolve("s")),
-    { version: 2 * registered, instances: [] },
+    tell(registry.resolve("s")),
+    `version ${2 * registered} []`,
     "the service after all leases have expired",
   );
 }
