@@ -1,83 +1,82 @@
-/** Generators of scripts for `multi-leader`. */
-import fc from "fast-check";
-import { keysOrEmpty, names, type Script } from "kata/harness";
-import type { Step } from "./network.ts";
+/** Scripts of calls for `multi-leader`. */
+import { arg, call, type CallTable, scripts, type Script, type Step } from "kata/harness";
 
-export type Steps = Script<null, Step>;
-
-const HOUR_MS = 3_600_000;
-
-/** Readings that often tie; that differ in their number of digits; that lie days apart. */
-const CLOCKS = {
-  close: fc.nat(3),
-  stopped: fc.constant(7),
-  skewed: fc.nat(20_000),
-  distant: fc.nat(2_000).map((hours) => 1.7e12 + hours * HOUR_MS),
-  largest: fc.nat(3).map((ms) => 1e15 - ms),
-};
-
-function stepOf(
-  ids: readonly string[],
-  keys: readonly string[],
-  clockMs: fc.Arbitrary<number>,
-): fc.Arbitrary<Step> {
-  const node = fc.constantFrom(...ids);
-  const key = fc.constantFrom(...keys);
-  const value = fc.constantFrom("1", "2", "3", "4", "10", "a", "B", "", "null");
-  const back = fc.integer({ min: 1, max: 3 });
-  const steps: fc.WeightedArbitrary<Step>[] = [
-    { weight: 8, arbitrary: fc.record({ node, put: fc.tuple(key, value), clockMs }) },
-    { weight: 4, arbitrary: fc.record({ from: node, to: node }) },
-    { weight: 2, arbitrary: fc.record({ node, delete: key, clockMs }) },
-    { weight: 4, arbitrary: fc.record({ from: node, to: node, since: back, clockMs }) },
-    { weight: 1, arbitrary: fc.record({ from: node, to: node, lost: fc.constant(true as const) }) },
-    { weight: 2, arbitrary: fc.record({ to: node, again: fc.integer({ min: 1, max: 6 }) }) },
-  ];
-  return fc.oneof({ withCrossShrink: true }, ...steps).map((step) => ({ ...step }));
+export interface Setup {
+  /** The caller overwrites its options, and freezes its arguments. */
+  readonly isRude?: boolean;
 }
 
-/** Scripts are drawn over these names, which are then swapped for the drawn ones. */
-const IDS = ["a", "b", "c", "d"];
-const KEYS = ["x", "y", "z"];
+const key = arg.key(["x", "y"]);
+const value = arg.value(["1", "2", "10", "a", "B"], ["", "null"]);
 
-function renamed(step: Step, ids: readonly string[], keys: readonly string[]): Step {
-  const id = (name: string): string => ids[IDS.indexOf(name) % ids.length]!;
-  const key = (name: string): string => keys[KEYS.indexOf(name) % keys.length]!;
-  if ("put" in step) return { ...step, node: id(step.node), put: [key(step.put[0]), step.put[1]] };
-  if ("delete" in step) return { ...step, node: id(step.node), delete: key(step.delete) };
-  if ("again" in step) return { ...step, to: id(step.to) };
-  return { ...step, from: id(step.from), to: id(step.to) };
+export function writesAmong(...ids: string[]): CallTable {
+  const node = { ...arg.each(ids), enumerated: 2, largest: ids[0]! };
+  const receiver = [...ids.slice(1), ids[0]!, ids[1]!];
+  const since = arg.optional([1, 1, 2, 3]);
+  return {
+    put: [8, node, key, value],
+    ship: [8, node, receiver, since],
+    delete: [2, node, key],
+    setClock: [4, node, arg.integer(0, 1e15, [1, 0, 2, 9, 10])],
+    lose: [1, node, since],
+    again: [2, receiver, [1, 2, 3, 5]],
+    regroup: [1, receiver, ["backward", "in one list", "one by one"]],
+  };
 }
 
-export const scripts: fc.Arbitrary<Steps> = fc
-  .record({
-    steps: fc.oneof(
-      ...Object.values(CLOCKS).map((clock) =>
-        fc.array(stepOf(IDS, KEYS, clock), { maxLength: 40, size: "max" }),
-      ),
-    ),
-    ids: fc.oneof(
-      { withCrossShrink: true },
-      names(2, 4),
-      fc.constantFrom(["a", "B", "a1"], ["9", "10", "__proto__", "constructor"]),
-    ),
-    keys: fc.oneof(
-      { withCrossShrink: true },
-      fc.constantFrom(["x"], ["x", "y"], ["", "__proto__"]),
-      fc.uniqueArray(keysOrEmpty(), { minLength: 1, maxLength: 3 }),
-    ),
-  })
-  .map(({ steps, ids, keys }) => ({
-    setup: null,
-    steps: steps.map((step) => renamed(step, ids, keys)),
-  }));
+export const mixed = scripts<Setup>({
+  // Each call without a key multiplies the cost of the sweep.
+  writes: { ...writesAmong("a", "B", "a1"), lose: 0, regroup: 0 },
+  reads: { values: [4, key], get: [4, key] },
+  maxSteps: 40,
+  historySteps: 200,
+  maxSize: 10_500,
+});
 
-function long(ids: readonly string[], clock: fc.Arbitrary<number>): fc.Arbitrary<Steps> {
-  return fc
-    .array(stepOf(ids, KEYS, clock), { minLength: 200, maxLength: 200 })
-    .map((steps) => ({ setup: null, steps }));
-}
+export const lossy = mixed.with({ writes: writesAmong("a", "B", "a1") });
 
-/** Counts grow to several digits. */
-export const stoppedClocks = long(["a", "a1", "b"], CLOCKS.stopped);
-export const tenNodes = long(Array.from("abcdefghij"), CLOCKS.distant);
+const story = (...steps: Step[][]): Script<Setup, Step> => ({
+  setup: {},
+  steps: [...steps.flat(), call("ship", "a", "B"), call("values", "x"), call("get", "x")],
+});
+const put = (id: string, ms: number, text: string, on = "x"): Step[] => [
+  call("setClock", id, ms),
+  call("put", id, on, text),
+];
+const times = (count: number, steps: Step[]): Step[] => Array<Step[]>(count).fill(steps).flat();
+
+export const STAMPS = [
+  story(put("B", 3_600_000, "old"), [call("ship", "B", "a")], put("a", 0, "new")),
+  story(put("a", 0, "1"), put("a", 2 ** 32, "2"), put("B", 2 ** 32 - 1, "3")),
+  story(put("B", 1, "1"), [call("ship", "B", "a"), call("delete", "a", "x")]),
+  story(put("a", 9, "1"), put("B", 10, "")),
+  story(put("a", 0, "1"), put("B", 0, "2")),
+  story(put("a", 100, "1"), put("a", 90, "2"), put("B", 95, "3")),
+  story([call("setClock", "a", 200), call("delete", "a", "x")], put("B", 199, "4")),
+  // A stamp on another key lifts a's write to (105, 3), above B's (105, 2).
+  story(
+    put("a", 105, "1", "z"),
+    times(3, put("c", 105, "1", "y")),
+    [call("ship", "c", "a")],
+    put("a", 90, "2"),
+    times(3, put("B", 105, "3")),
+  ),
+  // Receiving makes no stamp, whatever the clock shows.
+  story(
+    put("B", 5, "1", "y"),
+    [call("setClock", "a", 50), call("ship", "B", "a")],
+    put("a", 6, "2"),
+    put("B", 7, "3"),
+  ),
+  // A count must not spill into the milliseconds, nor be lost beside them.
+  story(times(1_100, [call("put", "a", "x", "1")]), put("B", 1, "2")),
+  story(times(10, put("a", 1e15, "1")), times(11, put("B", 1e15, "2"))),
+];
+
+/** An old batch arrives after a newer one. */
+export const LATE_BATCHES = [call("put", "B", "x", "2"), call("delete", "B", "x")].flatMap(
+  (write) =>
+    [[call("again", "a", 1), call("again", "a", 2)], [call("regroup", "a", "backward")]].map(
+      (late) => story(put("B", 0, "1"), [call("lose", "B"), write, call("lose", "B")], late),
+    ),
+);

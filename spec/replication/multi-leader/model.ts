@@ -1,93 +1,66 @@
-/** The naive node that `multi-leader` is compared with: it keeps and ships every write ever made. */
-import type * as Stub from "../../../katas/replication/multi-leader/stub.ts";
+/** A naive node, which keeps and ships every write ever made. Its changes are not JSON. */
+import type { MultiLeaderOptions } from "../../../katas/replication/multi-leader/stub.ts";
 
 interface Write {
+  readonly key: string;
+  readonly value: string | undefined;
   readonly ms: number;
   readonly count: number;
   readonly id: string;
-  readonly value: string | undefined;
-}
-
-/** Never changed, so nodes can share it. */
-interface History {
-  readonly key: string;
-  readonly seen: ReadonlySet<Write>;
-  readonly replaced: ReadonlySet<Write>;
+  readonly replaces: readonly Write[];
 }
 
 export class NaiveNode {
-  readonly #options: Stub.MultiLeaderOptions;
-  readonly #histories = new Map<string, History>();
-  /** A key for each time that something new was seen. */
-  readonly #news: string[] = [];
+  readonly #options: MultiLeaderOptions;
+  readonly #seen = new Set<Write>();
+  #siblings: Write[] = [];
+  #latest: Write | undefined;
 
-  constructor(options: Stub.MultiLeaderOptions) {
+  constructor(options: MultiLeaderOptions) {
     this.#options = options;
   }
 
-  put(key: string, value: string | undefined): void {
+  put(key: string, value?: string): void {
     const { id, clock } = this.#options;
-    const nowMs = clock.now();
-    const last = largest([...this.#histories.values()].flatMap(({ seen }) => largest(seen) ?? []));
-    const write =
-      last === undefined || nowMs > last.ms
-        ? { ms: nowMs, count: 0, id, value }
-        : { ms: last.ms, count: last.count + 1, id, value };
-    const { seen } = this.#historyOf(key);
-    this.#learn({ key, seen: new Set([write]), replaced: seen });
+    const ms = Math.max(clock.now(), this.#latest?.ms ?? 0);
+    const count = ms === this.#latest?.ms ? this.#latest.count + 1 : 0;
+    this.apply([[{ key, value, ms, count, id, replaces: this.#siblingsOf(key) }]]);
   }
 
   delete(key: string): void {
-    this.put(key, undefined);
+    this.put(key);
   }
 
   values(key: string): string[] {
-    return [...new Set(this.#siblings(key).flatMap(({ value }) => value ?? []))].toSorted();
+    return [...new Set(this.#siblingsOf(key).flatMap(({ value }) => value ?? []))].sort();
   }
 
   get(key: string): string | undefined {
-    return largest(this.#siblings(key))?.value;
+    return this.#siblingsOf(key).sort(byStamp).at(-1)?.value;
   }
 
-  /** Its changes are not JSON, and must be handed over as they are. */
-  changesSince(cursor: Stub.Json = 0): Stub.Batch {
-    const keys = [...new Set(this.#news.slice(Number(cursor)))];
-    const changes: unknown = keys.map((key) => this.#historyOf(key));
-    return { changes: changes as Stub.Json[], cursor: this.#news.length };
+  changesSince(cursor = 0): { changes: Write[][]; cursor: number } {
+    const seen = [...this.#seen];
+    const keys = [...new Set(seen.slice(cursor).map(({ key }) => key))];
+    return { changes: keys.map((key) => seen.filter((it) => it.key === key)), cursor: seen.length };
   }
 
-  apply(changes: readonly unknown[]): void {
-    for (const history of changes) this.#learn(history as History);
+  /** A change lists each write after those that it replaces. */
+  apply(changes: readonly Write[][]): void {
+    for (const change of changes) {
+      for (const write of change.filter((it) => !this.#seen.has(it))) {
+        this.#seen.add(write);
+        this.#siblings = [...this.#siblings.filter((it) => !write.replaces.includes(it)), write];
+        if (!this.#latest || byStamp(write, this.#latest) > 0) this.#latest = write;
+      }
+    }
   }
 
-  #learn({ key, seen, replaced }: History): void {
-    const before = this.#historyOf(key);
-    const after = {
-      key,
-      seen: new Set([...before.seen, ...seen]),
-      replaced: new Set([...before.replaced, ...replaced]),
-    };
-    this.#histories.set(key, after);
-    if (after.seen.size > before.seen.size) this.#news.push(key);
-  }
-
-  #siblings(key: string): Write[] {
-    const { seen, replaced } = this.#historyOf(key);
-    return [...seen].filter((write) => !replaced.has(write));
-  }
-
-  #historyOf(key: string): History {
-    return this.#histories.get(key) ?? { key, seen: new Set(), replaced: new Set() };
+  #siblingsOf(key: string): Write[] {
+    return this.#siblings.filter((it) => it.key === key);
   }
 }
 
-function largest(writes: Iterable<Write>): Write | undefined {
-  let best: Write | undefined;
-  for (const write of writes) if (best === undefined || isAfter(write, best)) best = write;
-  return best;
-}
-
-function isAfter(a: Write, b: Write): boolean {
-  if (a.ms !== b.ms) return a.ms > b.ms;
-  return a.count === b.count ? a.id > b.id : a.count > b.count;
+function byStamp(a: Write, b: Write): number {
+  return a.ms - b.ms || a.count - b.count || (a.id > b.id ? 1 : -1);
 }
