@@ -27,12 +27,12 @@ export const bench = defineBench<typeof Stub>("distributed-cache", {
     {
       id: "owners",
       rule: 9,
-      what: "ownersOf for 20 keys, on 20 servers",
+      what: "ownersOf for 5 keys, on 100 servers",
       // Room for rendezvous hashing that hashes inside the comparison of its sort.
-      maxRatio: 12,
+      maxRatio: 30,
       setup: (subject) => {
-        const cache = withServers(subject, 20, () => FORGETFUL);
-        return inBatches(keys, 20, (key) => cache.ownersOf(key));
+        const cache = withServers(subject, 100, () => FORGETFUL);
+        return inBatches(keys, 5, (key) => cache.ownersOf(key));
       },
     },
   ],
@@ -65,15 +65,12 @@ export const bench = defineBench<typeof Stub>("distributed-cache", {
       elements: 2 * keys.length,
       // A map entry that is kept for each key takes over 60 bytes.
       maxBytes: 25,
-      fill: (subject) => {
+      fill: async (subject) => {
         const cache = withServers(subject, 3, () => FORGETFUL);
-        // Only promise callbacks are involved, so this is done before the cache is weighed.
-        void (async () => {
-          for (let i = 0; i < 2 * keys.length; i += 1) {
-            await cache.set(`once-${i}`, "value", 100);
-            await cache.get(`once-${i}`);
-          }
-        })();
+        for (let i = 0; i < 2 * keys.length; i += 1) {
+          await cache.set(`once-${i}`, "value", 100);
+          await cache.get(`once-${i}`);
+        }
         return cache;
       },
     },

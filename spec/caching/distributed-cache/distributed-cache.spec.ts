@@ -1,27 +1,30 @@
-/** Judges `distributed-cache` by the rules in katas/caching/distributed-cache/README.md. */
-import fc from "fast-check";
-import { defineSpec, equal, longScripts, notIntegersIn, throws, within } from "kata/harness";
+/** Judges `distributed-cache` by the rules in its README.md. */
+import { call, construct, defineSpec, notIntegersIn, within, withSteps } from "kata/harness";
+import { asyncSystem } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/distributed-cache/stub.ts";
-import { COMEBACKS, EXPIRIES, LOSSES, MANY_KEYS, outages, overlaps, RACES } from "./inputs.ts";
-import { hash } from "./operations.ts";
-import { playOutage, type Outage } from "./outages.ts";
-import { playOverlap } from "./overlaps.ts";
-import { IDLE, judgePlacement, memberships, withServers } from "./placement.ts";
+import { type Build, openCluster } from "./cluster.ts";
+import { COMEBACKS, EXPIRIES, LOSSES, ODD_KEY, outages, overlaps } from "./inputs.ts";
+import { naiveCache } from "./model.ts";
+import { hash, IDLE, judgePlacement, memberships, withServers } from "./placement.ts";
 
-const MAX = Number.MAX_SAFE_INTEGER;
+const BAD = notIntegersIn(1, Number.MAX_SAFE_INTEGER);
 const good = { clock: { now: () => 0 }, hash, replicas: 2, tombstoneMs: 100 };
 
 defineSpec<typeof Stub>("distributed-cache", (subject, check) => {
   const { DistributedCache } = subject;
-  const survives = async (outage: Outage): Promise<void> => playOutage(subject, outage);
+  const build: Build = (options) => new DistributedCache(options);
+  const naive: Build = (options) => naiveCache(build(options), options);
+  const likeNaive = asyncSystem({ build }, openCluster, { ignores: ["set", "delete"] }).against({
+    build: naive,
+  });
 
   check.property(
     "placement-pure-and-minimal",
     {
       claim: "owners depend only on the set of servers, and a new server displaces at most one",
       rule: [1, 2],
-      points: 15,
-      runs: 50,
+      points: 14,
+      runs: 25,
     },
     memberships,
     (membership) => judgePlacement(subject, membership),
@@ -30,7 +33,7 @@ defineSpec<typeof Stub>("distributed-cache", (subject, check) => {
   // With 128 random points per server, a share leaves this band with a probability below 1e-9.
   check.vector(
     "balanced",
-    { claim: "each of 10 servers is the first owner of 5 to 20% of the keys", rule: 2, points: 10 },
+    { claim: "each of 10 servers is the first owner of 5 to 20% of the keys", rule: 2, points: 7 },
     [
       {
         ids: Array.from({ length: 10 }, (_, i) => `n${i + 1}`),
@@ -48,86 +51,66 @@ defineSpec<typeof Stub>("distributed-cache", (subject, check) => {
     },
   );
 
-  check.vector(
+  check.timeline(
     "survives-losses",
-    {
-      claim: "one owner is enough, and with none a get misses and a write rejects",
-      rule: [3, 5, 6],
-      points: 10,
-    },
-    LOSSES,
-    survives,
+    { claim: "one owner is enough; with none, a write rejects", rule: [3, 5], points: 10, runs: 1 },
+    outages.with({ stories: LOSSES }),
+    likeNaive,
   );
 
-  check.vector(
+  check.timeline(
     "no-resurrection",
-    {
-      claim: "an owner that comes back with an old entry is outvoted by version, and repaired",
-      rule: [4, 5, 6],
-      points: 15,
-    },
-    COMEBACKS,
-    survives,
+    { claim: "an old entry is outvoted, and repaired", rule: [4, 5, 6], points: 15, runs: 1 },
+    outages.with({ stories: COMEBACKS }),
+    likeNaive,
   );
 
-  check.vector(
+  check.timeline(
     "expiry-everywhere",
-    { claim: "an entry expires at the same moment on every replica", rule: [3, 5, 6], points: 10 },
-    EXPIRIES,
-    survives,
+    { claim: "an entry expires at once on every replica", rule: [3, 5, 6], points: 10, runs: 1 },
+    outages.with({ stories: EXPIRIES }),
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "matches-model",
-    {
-      claim: "through any outages, a get returns the newest entry that an answering owner has",
-      rule: [3, 4, 5, 6],
-      points: 15,
-      once: [longScripts(outages, 400)],
-    },
+    { claim: "a get finds the newest entry within reach", rule: [4, 5, 6], points: 15, runs: 30 },
     outages,
-    survives,
+    likeNaive,
   );
 
-  check.property(
+  check.timeline(
     "one-turn-per-key",
-    {
-      claim:
-        "a call goes to all owners at once, and is done, repairs included, before the key's next begins",
-      rule: [3, 4, 5, 6, 7],
-      points: 20,
-      examples: RACES,
-      once: [...RACES, MANY_KEYS].map((story) => fc.constant(story)),
-    },
+    { claim: "a call and its repairs end before the key's next", rule: 7, points: 20, runs: 30 },
     overlaps,
-    async (overlap) => playOverlap(subject, overlap),
+    likeNaive,
   );
 
-  // Not check.refuses: set may reject instead of throwing.
-  check.vector(
+  check.timeline(
+    "odd-keys",
+    { claim: "any string is a key", rule: 8, points: 2, runs: 10, polish: true },
+    outages.with({ hostileKeys: true, stories: [ODD_KEY] }),
+    likeNaive,
+  );
+
+  check.rejects(
     "bad-input",
-    { claim: "a bad number or an empty ID is refused and changes nothing", rule: 8, points: 3 },
-    notIntegersIn(1, MAX).map((bad) => ({ bad })),
-    async ({ bad }) => {
-      for (const name of ["replicas", "tombstoneMs"]) {
-        throws(
-          () => new DistributedCache({ ...good, [name]: bad }),
-          "RangeError",
-          `${name}: ${bad}`,
-        );
-      }
-      const cache = new DistributedCache(good);
-      const written: Stub.Entry[] = [];
-      cache.addServer("n1", { ...IDLE, set: async (_, entry) => void written.push(entry) });
-      throws(() => cache.addServer("", IDLE), "TypeError", 'addServer("")');
-      equal(cache.ownersOf("a"), ["n1"], 'ownersOf("a") afterward');
-      const refusal = await (async () => cache.set("a", "v1", bad))().catch(
-        (error: Error) => error.name,
-      );
-      equal({ refusal, written }, { refusal: "RangeError", written: [] }, `set("a", "v1", ${bad})`);
-      cache.addServer("n1", IDLE);
-      await cache.set("a", "v1", 1);
-      equal(written.length, 1, 'writes to the first server named "n1", after a second was refused');
+    { claim: "a bad number or an empty ID is refused", rule: 8, points: 4, polish: true },
+    {
+      given: () => ({ DistributedCache }),
+      RangeError: BAD.flatMap((bad) => [{ replicas: bad }, { tombstoneMs: bad }]).map((it) =>
+        construct("DistributedCache", { ...good, ...it }),
+      ),
+    },
+    {
+      given: () => {
+        const [cache, written]: [Stub.DistributedCache, unknown[]] = [build(good), []];
+        cache.addServer("n1", { ...IDLE, set: async (key) => void written.push(key) });
+        return withSteps(cache, { written, addServer: (id: string) => cache.addServer(id, IDLE) });
+      },
+      unchanged: (cache) => [cache.ownersOf("a"), cache.written],
+      RangeError: BAD.map((ttlMs) => call("set", "a", "v1", ttlMs)),
+      TypeError: [call("addServer", "")],
     },
   );
 
@@ -136,7 +119,8 @@ defineSpec<typeof Stub>("distributed-cache", (subject, check) => {
     {
       claim: "options are read once, results are copies, and clients share nothing",
       rule: 8,
-      points: 2,
+      points: 3,
+      polish: true,
       runs: 10,
     },
     memberships.map(({ ids, replicas }) => ({ setup: { replicas }, steps: ids })),

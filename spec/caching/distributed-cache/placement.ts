@@ -1,8 +1,8 @@
 /** The laws of `ownersOf`, which hold for any scheme that the rules allow. */
 import fc from "fast-check";
-import { equal, holds, keys, stringify } from "kata/harness";
+import { equal, holds, plainKeys, stringify } from "kata/harness";
+import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/caching/distributed-cache/stub.ts";
-import { hash } from "./operations.ts";
 
 interface Membership {
   readonly ids: readonly string[];
@@ -10,15 +10,20 @@ interface Membership {
   readonly hash: keyof typeof HASHES;
 }
 
-const HASHES = { good: hash, "only 4 values": (text: string) => hash(text) % 4 };
-const KEYS = [...Array.from({ length: 12 }, (_, i) => `key-${i}`), "", "__proto__"];
+export const hash = (text: string): number => hash32(text, 0);
+const HASHES = {
+  good: hash,
+  "0 or the largest": (text: string) => (hash(text) % 2) * (2 ** 32 - 1),
+  "only 4 values": (text: string) => hash(text) % 4,
+};
+const KEYS = [...Array.from({ length: 12 }, (_, i) => `key-${i}`), ""];
 export const IDLE: Stub.CacheServer = { get: async () => undefined, set: async () => {} };
 
 export const memberships: fc.Arbitrary<Membership> = fc.record(
   {
-    ids: fc.uniqueArray(keys(), { minLength: 1, maxLength: 6 }),
+    ids: fc.uniqueArray(plainKeys(), { minLength: 1, maxLength: 6 }),
     replicas: fc.integer({ min: 1, max: 4 }),
-    hash: fc.constantFrom("good", "good", "only 4 values"),
+    hash: fc.constantFrom("good", "0 or the largest", "only 4 values"),
   },
   { noNullPrototype: true },
 );
@@ -80,4 +85,6 @@ export function judgePlacement(subject: typeof Stub, membership: Membership): vo
     equal(reversed.removeServer(id), false, `a second removeServer(${stringify(id)})`);
     same(place(reversed), history[i]!, `after removeServer(${stringify(id)})`);
   }
+  for (const id of ids) reversed.addServer(id, IDLE);
+  same(place(reversed), history.at(-1)!, "when all servers were removed and added again");
 }
