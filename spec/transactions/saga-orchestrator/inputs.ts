@@ -74,3 +74,9 @@ export const falsyInput = chain(2, ["is refused"], {
   sagas: ["order-2"],
   faults: [{ atCall: 4, kind: "crash", isAfterEffect: true }],
 });
+
+/** Calls must still join each other after a log error. */
+export const joinsAfterError = chain(2, ["succeeds"], {
+  caller: "calls everything twice",
+  faults: [{ atCall: 4, kind: "append rejects", isAfterEffect: false }],
+});

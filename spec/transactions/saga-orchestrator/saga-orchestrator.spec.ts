@@ -10,6 +10,7 @@ import {
   everyCrash,
   falsyInput,
   faults,
+  joinsAfterError,
   lateRefusal,
   longOutage,
   manySagas,
@@ -116,6 +117,7 @@ defineSpec<typeof Stub>("saga-orchestrator", (subject, check) => {
       rule: [8, 9],
       points: 8,
       runs: 40,
+      once: [fc.constant(joinsAfterError)],
     },
     scenarios(ANY, [0], {
       sagas: several,
