@@ -15,29 +15,35 @@ import { contentHash } from "./content-hash.ts";
 import { checkFiles, type Verification, type VerifyOptions } from "./verify-kata.ts";
 import { applyWaivers } from "./waivers.ts";
 
+let engineHash: string | undefined;
+
 /**
  * Hashes everything that determines a verification: the kata's content and the engine that judges
  * it.
  */
 export function verificationKey(kata: Kata): string {
-  const hash = createHash("sha256");
-  const runs = [
+  const parts = [
     packageVersion(),
     process.version,
     process.platform,
     specHash(kata),
     contentHash(kata),
     `${isStaticCheckEnabled()}`,
+    (engineHash ??= hashEngine()),
   ];
-  hash.update(runs.join(" "));
+  return createHash("sha256").update(parts.join(" ")).digest("hex").slice(0, 16);
+}
+
+function hashEngine(): string {
+  const hash = createHash("sha256");
   const engine = dirname(dirname(BUILT.harness));
   for (const file of filesUnder(engine).filter((each) => /(?<!\.test)\.js$/.test(each))) {
     hash.update(readFileSync(file));
   }
-  return hash.digest("hex").slice(0, 16);
+  return hash.digest("hex");
 }
 
-/** The proof cached in `folder` for exactly this kata and this engine, if any. */
+/** The result cached in `folder` for exactly this kata and this engine, if any. */
 export function readVerification(
   folder: string,
   kata: Kata,
@@ -45,12 +51,12 @@ export function readVerification(
   key: string,
 ): Verification | undefined {
   // The key does not cover the commit that IDs are compared against.
-  if (base !== undefined || depth === "quick") return undefined;
+  if (base !== undefined) return undefined;
   // It does not cover prose either, so the file checks run every time.
   const { findings } = applyWaivers(kata, checkFiles(kata), { isComplete: false });
   if (findings.length > 0) return undefined;
   try {
-    const text = readFileSync(verificationCacheFile(folder, kata.slug), "utf8");
+    const text = readFileSync(cacheFile(folder, kata.slug, depth), "utf8");
     const cached = JSON.parse(text) as { key: string; verification: Verification };
     const isEnough = depth !== "matrix" || cached.verification.depth === "matrix";
     return cached.key === key && isEnough ? cached.verification : undefined;
@@ -60,17 +66,26 @@ export function readVerification(
 }
 
 /** Whether a verification certifies its kata. */
-export function isProof({ depth, findings, notMeasured }: Verification): boolean {
-  return depth !== "quick" && findings.length + notMeasured.length === 0;
+export function isProof(verification: Verification): boolean {
+  return verification.depth !== "quick" && isClean(verification);
 }
 
-/** Caches a proof. Findings are never cached, so a kata that failed is always checked again. */
+/** Caches a clean result. Findings are never cached, so a kata that failed is always checked again. */
 export function cacheVerification(folder: string, key: string, verification: Verification): void {
-  if (!isProof(verification)) return;
-  const file = verificationCacheFile(folder, verification.kata);
+  if (!isClean(verification)) return;
+  const file = cacheFile(folder, verification.kata, verification.depth);
   try {
     replaceFile(file, JSON.stringify({ key, verification }));
   } catch {
     // A read-only collection is not cached.
   }
+}
+
+function isClean({ findings, notMeasured }: Verification): boolean {
+  return findings.length + notMeasured.length === 0;
+}
+
+/** A quick check has a file of its own, so that it neither replaces a proof nor passes for one. */
+function cacheFile(folder: string, slug: string, depth: VerifyOptions["depth"]): string {
+  return verificationCacheFile(folder, depth === "quick" ? `${slug}.quick` : slug);
 }

@@ -9,7 +9,8 @@ import { findingLines } from "./finding-lines.ts";
 export function verificationText(result: Verification, isCached: boolean, ctx: CliContext): string {
   const style = createStyle(ctx.color);
   const { kata, depth, findings, notMeasured, waived, matrix, properties, seconds } = result;
-  const time = isCached ? "proved before" : `${seconds} s${depth === "quick" ? " (quick)" : ""}`;
+  const before = depth === "quick" ? "checked before" : "proved before";
+  const time = `${isCached ? before : `${seconds} s`}${depth === "quick" ? " (quick)" : ""}`;
   const facts = `${properties.length} properties, ${Object.keys(matrix).length} wrong answers, ${time}`;
   const count = `${findings.length} ${plural(findings.length, "finding")}`;
   const [mark, state] =
