@@ -9,6 +9,5 @@ for (const stream of [process.stdout, process.stderr]) {
 }
 
 const exit = await runCommandLine(createContext(process), process.argv.slice(2));
-// The test runner sets its own exit code and may leave timers running, so exit explicitly once
-// stdout is flushed.
+// A library may leave timers running, so exit explicitly once stdout is flushed.
 process.stdout.write("", () => process.exit(exit));

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { loadKata, PACKAGE_ROOT } from "../graders/index.ts";
 import { awkwardFolder, spawnCli } from "./dev/e2e/run-cli.ts";
 import { isSupportedNode } from "./node-version.ts";
 
@@ -18,7 +19,7 @@ test("the supported range is ^20.19 || ^22.12 || >=24", () => {
 });
 
 test("outside the range kata warns, and refuses only what does not run", async () => {
-  // An older Node, which lacks a function that the grader's packages import.
+  // An older Node, which lacks a function that the bundler of budgets imports.
   const pretend = `import util from "node:util"; import { syncBuiltinESMExports } from "node:module";
     Object.defineProperty(process.versions, "node", { value: "21.7.3" });
     util.styleText = () => { throw new TypeError("too old"); }; syncBuiltinESMExports();`;
@@ -28,7 +29,9 @@ test("outside the range kata warns, and refuses only what does not run", async (
     code: 0,
     stderr: expect.stringContaining("Install Node 20.19+"),
   });
-  expect(await spawnCli(dir, ["grade"], env)).toMatchObject({
+  expect(await spawnCli(dir, ["grade"], env)).toMatchObject({ code: 1 });
+  const { reference } = loadKata({ root: PACKAGE_ROOT }, "lru-cache").paths;
+  expect(await spawnCli(dir, ["grade", "lru-cache", "--file", reference], env)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining("cannot run on Node 21.7.3"),
   });

@@ -39,9 +39,11 @@ const MAY_IMPORT = {
   "graders/compat/*": `${CATALOG} type:graders/*`,
   "graders/grading/judge/*": `${MODEL} ${engine("kit")}`,
   "graders/grading/run/spec-worker.ts":
-    "graders/grading/run/work-clock.ts graders/harness/* vitest fast-check",
-  "graders/grading/run/*": `${BELOW_RUN} type:vitest vitest/node vite tinybench rolldown rolldown/utils`,
-  "graders/grading/local/*": `${BELOW_RUN} graders/grading/run/served-modules.ts vitest type:vitest/config`,
+    "graders/grading/run/work-clock.ts graders/grading/run/spec-runner.ts fast-check",
+  "graders/grading/run/spec-runner.ts": `${MODEL} ${engine("kit", "harness")} vitest @vitest/runner fast-check
+    graders/grading/run/module-loader.ts graders/grading/run/test-results.ts`,
+  "graders/grading/run/*": `${BELOW_RUN} @vitest/runner tinybench rolldown rolldown/utils`,
+  "graders/grading/local/*": `${BELOW_RUN} vitest type:vitest/config`,
   "graders/grading/grade/*": `${BELOW_RUN} ${engine("grading/run")} zod`,
   "graders/grading/batch/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade")}`,
   "graders/verify/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade", "content/mistakes")} @stryker-mutator/*`,

@@ -12,11 +12,23 @@ import { notePrinted } from "./printed.ts";
 import { runProperty } from "./run-property.ts";
 import type { Runner } from "./runner.ts";
 import { captureConsole, emit, isChannelOpen, openChannel } from "./sink.ts";
+import { tryMutants } from "./try-mutants.ts";
 import { watchSubject } from "./watch-subject.ts";
 
 const { cpuUsage } = process;
 /** CPU time of this process only, so load on the machine does not count. */
 const harnessReady = cpuUsage();
+
+/** Imports a subject's file. Each `copy` is a separate instance of the module. */
+type ImportSubject = (file: string, copy: string) => Promise<object>;
+
+let importSubject: ImportSubject = (file, copy) =>
+  import(/* @vite-ignore */ file + copy) as Promise<object>;
+
+/** For the grader's worker, which does not load subjects from disk. */
+export function importSubjectsWith(importer: ImportSubject): void {
+  importSubject = importer;
+}
 
 /**
  * Defines the spec of a kata. A spec is a function of its subject, so the same file judges the
@@ -107,11 +119,9 @@ function defineMutation<Stub extends object>(
 ): void {
   const [{ name, file } = { name: "", file: "" }] = plan.subjects;
   test("mutants", { timeout: 0 }, async () => {
-    // Loaded lazily: grading does not need it.
-    const { tryMutants } = await import("./try-mutants.ts");
     await tryMutants(mutation, plan, async (mutant) => {
-      const version = mutant === undefined ? file : `${file}?mutant=${mutant}`;
-      return collect(define, await loadSubject<Stub>(name, version, plan.exports)).runners;
+      const copy = mutant === undefined ? "" : `?mutant=${mutant}`;
+      return collect(define, await loadSubject<Stub>(name, file, plan.exports, copy)).runners;
     });
   });
 }
@@ -166,9 +176,10 @@ async function loadSubject<Stub extends object>(
   name: string,
   file: string,
   exports: readonly string[],
+  copy = "",
 ): Promise<Stub> {
   try {
-    const module = (await import(/* @vite-ignore */ file)) as Stub;
+    const module = (await importSubject(file, copy)) as Stub;
     const missing = exports.filter((key) => !(key in module));
     nameErrorClasses(module, exports);
     if (missing.length === 0) return module;

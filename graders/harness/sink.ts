@@ -4,6 +4,7 @@ import { Writable } from "node:stream";
 import type { HuntPlan, HuntRecord } from "../content/model/hunt.ts";
 import type { MutationRecord } from "../content/model/mutation.ts";
 import type { BenchPlan, BenchRecord, SpecPlan, SpecRecord } from "../content/model/outcome.ts";
+import type { RunnerRecord } from "../content/model/spec-job.ts";
 
 /**
  * The private channel to the grader: one plan in, records out. It is opened, and the functions it
@@ -18,13 +19,16 @@ const { isArray } = Array;
 const { ownKeys } = Reflect;
 
 let nonce: string | undefined;
+let received: unknown;
 
 export function isChannelOpen(): boolean {
   return nonce !== undefined;
 }
 
 /** Sends a record to the grader. Without a grader (plain `vitest run`), this does nothing. */
-export function emit(record: SpecRecord | BenchRecord | MutationRecord | HuntRecord): void {
+export function emit(
+  record: SpecRecord | BenchRecord | MutationRecord | HuntRecord | RunnerRecord,
+): void {
   if (nonce === undefined) return;
   writeAll(CHANNEL_FD, `${nonce} ${serialize(record)}\n`);
 }
@@ -77,10 +81,13 @@ function writeAll(fd: number, text: string): void {
 export function openChannel<Plan extends SpecPlan | BenchPlan | HuntPlan = SpecPlan>(): Plan {
   const inline = process.env["KATA_PLAN"];
   if (inline !== undefined) return JSON.parse(inline) as Plan;
-  const line = readLine();
-  const space = line.indexOf(" ");
-  nonce = line.slice(0, space);
-  return JSON.parse(line.slice(space + 1)) as Plan;
+  if (nonce === undefined) {
+    const line = readLine();
+    const space = line.indexOf(" ");
+    nonce = line.slice(0, space);
+    received = JSON.parse(line.slice(space + 1));
+  }
+  return received as Plan;
 }
 
 function readLine(): string {

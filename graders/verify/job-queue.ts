@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 
-/** One process serves the modules of all workers, and each worker may take a gigabyte. */
+/** One process compiles for all workers and reads their records, and each worker may take a gigabyte. */
 const MAX_JOBS = 4;
 
 /** Runs jobs first in, first out, one per core. */

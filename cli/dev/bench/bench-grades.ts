@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { median } from "../../../graders/grading/judge/statistics.ts";
 import {
   BUILT,
   findKatas,
@@ -9,32 +10,52 @@ import {
   loadKataAt,
   PACKAGE_ROOT,
 } from "../../../graders/index.ts";
+import { timeExamples } from "./time-examples.ts";
 
-/* `npm run bench:grades [slug…]`: how long a user waits for a passing grade, kata by kata. */
+/*
+ * `npm run bench:grades [slug…]`: how long a user waits for a grade, as a multiple of `vitest run`
+ * on lru-cache's example tests. That is timed throughout the run, as a machine's speed drifts.
+ */
+const KATAS_PER_BASELINE = 5;
+
 const requested = process.argv.slice(2);
 const cwd = mkdtempSync(join(tmpdir(), "kata-bench-"));
-const seconds = (ms = 0): string => `${(ms / 1_000).toFixed(1)} s`;
+const seconds = (ms: number): string => `${(ms / 1_000).toFixed(2)} s`;
+
+function timeGrade(slug: string, file: string): { waitMs: number; report: GradeReport } {
+  const args = [BUILT.main, "grade", slug, "--file", file, "--json"];
+  const startedMs = performance.now();
+  const { stdout } = spawnSync(process.execPath, args, { cwd, env: {}, encoding: "utf8" });
+  return { waitMs: performance.now() - startedMs, report: JSON.parse(stdout) as GradeReport };
+}
+
 try {
-  const places = findKatas(PACKAGE_ROOT).filter(
-    ({ slug }) => requested.length === 0 || requested.includes(slug),
-  );
-  const waitsMs = places
-    .map((place) => {
-      const { slug, paths } = loadKataAt(PACKAGE_ROOT, place);
-      const args = [BUILT.main, "grade", slug, "--file", paths.reference, "--json"];
-      const startedMs = performance.now();
-      const { stdout } = spawnSync(process.execPath, args, { cwd, env: {}, encoding: "utf8" });
-      const waitMs = performance.now() - startedMs;
-      const { verdict, times } = JSON.parse(stdout) as GradeReport;
-      process.stdout.write(
-        `${slug.padEnd(26)}${seconds(waitMs)}  properties ${seconds(times.propertiesMs)}, budgets ${seconds(times.budgetsMs)}, ${verdict}\n`,
-      );
-      return waitMs;
-    })
-    .sort((a, b) => a - b);
-  process.stdout.write(
-    `median ${seconds(waitsMs[waitsMs.length >> 1])}, longest ${seconds(waitsMs.at(-1))}\n`,
-  );
+  const katas = findKatas(PACKAGE_ROOT)
+    .filter(({ slug }) => requested.length === 0 || requested.includes(slug))
+    .map((place) => loadKataAt(PACKAGE_ROOT, place));
+  const [baselinesMs, stubsMs, passesMs]: [number[], number[], number[]] = [[], [], []];
+  for (const [index, { slug, paths }] of katas.entries()) {
+    if (index % KATAS_PER_BASELINE === 0) baselinesMs.push(timeExamples());
+    const stub = timeGrade(slug, paths.stub);
+    const { waitMs, report } = timeGrade(slug, paths.reference);
+    stubsMs.push(stub.waitMs);
+    passesMs.push(waitMs);
+    const { propertiesMs, budgetsMs } = report.times;
+    const parts = `properties ${seconds(propertiesMs)}, budgets ${seconds(budgetsMs)}`;
+    process.stdout.write(
+      `${slug.padEnd(26)}stub ${seconds(stub.waitMs)}, ${report.verdict} ${seconds(waitMs)} (${parts})\n`,
+    );
+  }
+  const rows = {
+    "vitest run on example tests": median(baselinesMs),
+    "an untouched stub, median": median(stubsMs),
+    "a passing grade, median": median(passesMs),
+    "a passing grade, slowest": Math.max(...passesMs),
+  };
+  for (const [what, ms] of Object.entries(rows)) {
+    const multiple = (ms / median(baselinesMs)).toFixed(2);
+    process.stdout.write(`${what.padEnd(30)}${seconds(ms)}  ${multiple}x\n`);
+  }
 } finally {
   rmSync(cwd, { recursive: true, force: true });
 }

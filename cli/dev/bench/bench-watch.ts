@@ -9,6 +9,8 @@ import {
   mistakeAsModule,
   PACKAGE_ROOT,
 } from "../../../graders/index.ts";
+import { median } from "../../../graders/grading/judge/statistics.ts";
+import { timeExamples } from "./time-examples.ts";
 
 /*
  * `npm run bench:watch [saves]`: how long `kata watch bloom-filter` takes from a save to the
@@ -204,4 +206,8 @@ const passing = await watchWithKata(right, ["Checking…", "Timing…"]);
 const baseline = await watchWithVitest(right);
 process.stdout.write(
   `\nkata / vitest: ${(passing / baseline).toFixed(2)}x; a property fails: ${(failing / baseline).toFixed(2)}x\n`,
+);
+const examplesMs = median(Array.from({ length: 7 }, timeExamples));
+process.stdout.write(
+  `a property fails / vitest run on example tests: ${(failing / examplesMs).toFixed(2)}x\n`,
 );

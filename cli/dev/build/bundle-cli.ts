@@ -10,7 +10,7 @@ import { withSlashes } from "../../../graders/content/files/canonical-path.ts";
 
 /**
  * Packages whose code goes into the bundle. Users do not install them, so they are devDependencies.
- * The exception is commander, which is bundled only to start faster.
+ * The exceptions are commander and zod, which are bundled only to start faster.
  */
 const BUNDLED = [
   "@clack/prompts",
@@ -23,6 +23,7 @@ const BUNDLED = [
   "jsonc-parser",
   "marked",
   "ts-fsrs",
+  "zod",
 ];
 
 rmSync("dist/cli/chunks", { recursive: true, force: true });

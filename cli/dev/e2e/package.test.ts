@@ -113,17 +113,26 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
   });
 
   test("computes the same spec hashes as a clone", async () => {
-    const index = join(installed, "dist/catalog.json");
+    const indexes = ["catalog", "prebuilt"].map((name) => join(installed, `dist/${name}.json`));
     const list = () => kata(awkwardFolder(), "list", "--json");
     const prebuilt = await list();
     expect(prebuilt.stdout).toContain("specHash");
-    // Without the index that the clone built, the hashes come from the installed files.
-    renameSync(index, `${index}.off`);
+    // Without the indexes that the clone built, the hashes come from the installed files.
+    for (const index of indexes) renameSync(index, `${index}.off`);
     try {
       expect(await list()).toEqual(prebuilt);
     } finally {
-      renameSync(`${index}.off`, index);
+      for (const index of indexes) renameSync(`${index}.off`, index);
     }
+  });
+
+  test("can use what the build has prepared", async () => {
+    const script = `
+      import { loadKata } from "./dist/graders/content/catalog/catalog.js";
+      import { prebuilt } from "./dist/graders/content/catalog/prebuilt.js";
+      console.log(prebuilt(loadKata({ root: process.cwd() }, "lru-cache")));`;
+    const args = ["--input-type=module", "--eval", script];
+    expect((await run(process.execPath, args, { cwd: installed })).stdout).toContain("specHash");
   });
 
   test("reads a pack, with the hash that the first release gave it", async () => {
@@ -150,7 +159,7 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     const isShipped = (id: string, file: string): boolean =>
       existsSync(join(file, "..", file.endsWith(".d.ts") ? id.replace(/\.ts$/, ".d.ts") : id));
     const missing = filesUnder(join(installed, "dist"))
-      .filter((file) => /\.[jt]s$/.test(file))
+      .filter((file) => /\.m?[jt]s$/.test(file))
       .flatMap((file) =>
         importsOf(file)
           .filter((id) => !(id.startsWith(".") ? isShipped(id, file) : isProvidedBy(packages, id)))

@@ -12,7 +12,9 @@ test("a full proof is recorded, outlives a change of prose, and ends with one of
   const proven = () => isProven(loadKata({ root: place.pack }, "high-water-mark"));
   const quick = JSON.parse((await verify("--quick", "--json")).stdout).results[0];
   expect([quick.findings, quick.budgets, proven()]).toEqual([[], {}, false]);
-  expect(await verify("--unproven")).toMatchObject({ code: 0 });
+  expect((await verify("--quick")).stdout).toContain("checked before (quick)");
+  const full = await verify("--unproven");
+  expect(full).toMatchObject({ code: 0, stdout: expect.not.stringContaining("before") });
 
   place.edit(`solutions/${EXAMPLE}/NOTES.md`, "Walk-through", "Notes");
   place.edit(`solutions/${EXAMPLE}/MISTAKES.md`, ". Caught", ", sadly. Caught");
@@ -32,6 +34,8 @@ test("a full proof is recorded, outlives a change of prose, and ends with one of
     place.write(file, before.replaceAll("\n", "\r\n"));
     expect([file, proven()]).toEqual([file, true]);
   }
+  place.edit(`solutions/${EXAMPLE}/solution.ts`, "true", "false");
+  expect(await verify("--quick")).toMatchObject({ code: 1 });
 });
 
 test("nothing else is run after a reference that fails", async () => {
@@ -64,8 +68,10 @@ test("a fault in the engine that breaks one real kata turns CI red", () => {
     cpSync(join(PACKAGE_ROOT, path), join(clone, path), { recursive: true });
   }
   symlinkSync(join(PACKAGE_ROOT, "node_modules"), join(clone, "node_modules"), "junction");
-  const sha256 = join(clone, "dist/graders/kit/sha256.js");
-  writeFileSync(sha256, readFileSync(sha256, "utf8").replace("0x80", "0x81"));
+  // The byte that ends a message in the kit's SHA-256.
+  const runner = join(clone, "dist/graders/grading/run/spec-runner.js");
+  const code = readFileSync(runner, "utf8");
+  writeFileSync(runner, code.replace("blocksEnd] = 128", "blocksEnd] = 129"));
 
   const env = { PATH: process.env["PATH"] };
   const { status, stdout } = spawnSync("bash", [".ci/katas"], {

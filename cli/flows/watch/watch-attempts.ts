@@ -128,6 +128,6 @@ async function watchOne(
     process.stdout.removeListener("resize", redraw);
     await files.close();
     await session.stop();
-    await warm.close();
+    warm.close();
   }
 }

@@ -44,7 +44,7 @@ export function pathBelow(
     : relativePath;
 }
 
-/** A path with forward slashes, as imports, vite, stack traces and stored files use everywhere. */
+/** A path with forward slashes, as imports, stack traces and stored files use everywhere. */
 export function withSlashes(path: string, system: PlatformPath = nodePath): string {
   return path.replaceAll(system.sep, "/");
 }

@@ -289,6 +289,8 @@ export interface BenchPlan {
    * side.
    */
   readonly warmers: readonly string[];
+  /** Times each workload briefly, and weighs once what is far below its limit. */
+  readonly isFirstLook?: boolean;
   /** Makes the attempt exceed every budget, to check that each budget detects it. */
   readonly planted?: boolean;
   /** The IDs of the budgets to measure. Defaults to all. */

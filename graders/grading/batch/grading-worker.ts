@@ -16,8 +16,8 @@ export interface Sources {
 }
 
 /**
- * Grades attempts one at a time, each in a new process. They reuse one folder, so that the spec
- * stays loaded and an attempt never sees another student's files.
+ * Grades attempts one at a time, each in a new process. Its folder is emptied each time, so that
+ * an attempt never sees another student's files.
  */
 export class GradingWorker {
   readonly #folder: string;
@@ -49,8 +49,8 @@ export class GradingWorker {
   }
 
   /** Stops the spare process. The worker can still be used afterward. */
-  close(): Promise<void> {
-    return this.#warm.close();
+  close(): void {
+    this.#warm.close();
   }
 
   #writeSources({ kata, files }: Sources): string {

@@ -5,7 +5,6 @@ import type { Kata } from "../../content/model/kata.ts";
 import { areWithin, ideaHolds } from "../judge/idea.ts";
 import { BUDGET_POINTS, score } from "../judge/score.ts";
 import { judgeVerdict } from "../judge/verdict.ts";
-import { judgeBudgets } from "./judge-budgets.ts";
 
 export interface BudgetRequest {
   readonly kata: Kata;
@@ -26,6 +25,8 @@ export async function addBudgets(
   if (!ideaHolds(report)) return forfeitBudgets(report);
   const { properties, options, times } = report;
   const started = performance.now();
+  // Loaded on demand: it brings the bundler, which a grade whose idea fails does not need.
+  const { judgeBudgets } = await import("./judge-budgets.ts");
   const budgets = existsSync(kata.paths.bench)
     ? await judgeBudgets(kata, file, {
         hasSpareCore,

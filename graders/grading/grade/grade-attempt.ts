@@ -62,7 +62,7 @@ export interface GradeRequest {
   /** Judges only the levels up to this one. Budgets belong to the last. */
   readonly level?: number | undefined;
   readonly signal?: AbortSignal;
-  /** Caches state for the next grade of the same attempt. */
+  /** Keeps a worker ready for the next grade. */
   readonly warm?: WarmSpec;
   readonly onProgress?: (progress: GradeProgress) => void;
 }

@@ -5,7 +5,7 @@ import type { DeclaredBudget } from "../../content/model/outcome.ts";
 import { judgeCount } from "../judge/judge-count.ts";
 import { judgeGrowth } from "../judge/judge-growth.ts";
 import { judgeMemory } from "../judge/judge-memory.ts";
-import { confirmBudget, judgeRatio } from "../judge/judge-ratio.ts";
+import { confirmBudget, isClearlyWithin, judgeRatio } from "../judge/judge-ratio.ts";
 import {
   measureBudgets,
   type BudgetMeasurement,
@@ -80,7 +80,7 @@ async function judgeOnce(
   options: MeasureOptions,
 ): Promise<BudgetResult[]> {
   const measure = async (measures: "time" | "memory"): Promise<BudgetResult[]> =>
-    judge(kata, measures, await measureBudgets(kata, attemptFile, measures, options));
+    judge(kata, measures, await measureAsNeeded(kata, attemptFile, measures, options));
   const timed = await measure("time");
   return timed.some(isMemory) ? withMemoryResults(timed, await measure("memory")) : timed;
 }
@@ -101,20 +101,31 @@ async function judgeTwice(
   measures: "time" | "memory",
   options: MeasureOptions,
 ): Promise<BudgetResult[]> {
-  const measure = (): Promise<BudgetMeasurement> =>
-    measureBudgets(kata, attemptFile, measures, options);
-  const measurement = await measure();
+  const measurement = await measureAsNeeded(kata, attemptFile, measures, options);
   const first = judge(kata, measures, measurement);
   // Do not wait again for a process that already timed out on a busy machine.
   const givesUp = options.signal?.aborted === true || measurement.process.doubt !== undefined;
   if (givesUp || !first.some(needsConfirmation)) return first;
-  const second = new Map(
-    judge(kata, measures, await measure()).map((result) => [result.id, result]),
-  );
+  const repeated = await measureBudgets(kata, attemptFile, measures, options);
+  const second = new Map(judge(kata, measures, repeated).map((result) => [result.id, result]));
   return first.map((result) => {
     const again = second.get(result.id);
     return needsConfirmation(result) && again !== undefined ? confirmBudget(result, again) : result;
   });
+}
+
+/** Takes a first look, and measures in full only if that leaves a time budget in doubt. */
+async function measureAsNeeded(
+  kata: Kata,
+  attemptFile: string,
+  measures: "time" | "memory",
+  options: MeasureOptions,
+): Promise<BudgetMeasurement> {
+  const look = await measureBudgets(kata, attemptFile, measures, { ...options, isFirstLook: true });
+  const isInDoubt = judge(kata, measures, look).some(
+    (result) => result.kind === "time" && look.measured.has(result.id) && !isClearlyWithin(result),
+  );
+  return isInDoubt ? await measureBudgets(kata, attemptFile, measures, options) : look;
 }
 
 function needsConfirmation({ outcome }: BudgetResult): boolean {

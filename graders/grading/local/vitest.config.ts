@@ -2,7 +2,7 @@ import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ViteUserConfig } from "vitest/config";
 import { BUILT, kataModules } from "../../content/catalog/paths.ts";
-import { servedModules } from "../run/served-modules.ts";
+import { servedModules } from "./served-modules.ts";
 import { readLocalRun } from "./local-run.ts";
 
 /* The config for `kata test` and `kata debug`. It writes nothing to the attempt's folder. */

@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import { importedFamilies } from "../../content/catalog/families.ts";
 import { readCoachProof } from "../../content/catalog/packs/coach-proof.ts";
 import { kataFolders } from "../../content/catalog/paths.ts";
+import { PREBUILT_BENCHES, prebuilt } from "../../content/catalog/prebuilt.ts";
 import { canonicalPath, isInside } from "../../content/files/canonical-path.ts";
 import type { ReferenceCosts } from "../../content/model/coach-proof.ts";
 import { KataError } from "../../content/model/kata-error.ts";
@@ -17,9 +18,15 @@ import { bundle } from "./bundle.ts";
  */
 const WARMERS = 4;
 
+export interface BenchPlanOptions {
+  /** Measures against a stand-in with these costs instead of the reference. */
+  readonly figures?: ReferenceCosts;
+  /** Measures briefly and without warmers, which settles only the clear cases. */
+  readonly isFirstLook?: boolean;
+}
+
 /**
- * Bundles everything that a bench process loads into `dir`. With `figures`, no solution is
- * included.
+ * Bundles what a bench process loads into `dir`. With `figures`, no solution is included.
  * @throws KataError `content-broken` or `attempt-unreadable` when the bundler refuses a file.
  */
 export async function makeBenchPlan(
@@ -27,7 +34,7 @@ export async function makeBenchPlan(
   attemptFile: string,
   measures: BenchPlan["measures"],
   dir: string,
-  figures: ReferenceCosts | undefined = coachFigures(kata),
+  { figures = coachFigures(kata), isFirstLook = false }: BenchPlanOptions = {},
 ): Promise<BenchPlan> {
   const { slug, reference, alternatives, paths } = kata;
   const bundleKataFile = async (
@@ -42,7 +49,10 @@ export async function makeBenchPlan(
     );
     return join(dir, `${name}.mjs`);
   };
-  const bench = await bundleKataFile("bench", paths.bench, importedFamilies(paths));
+  const bench =
+    prebuilt(kata) === undefined
+      ? await bundleKataFile("bench", paths.bench, importedFamilies(paths))
+      : join(PREBUILT_BENCHES, `${slug}.mjs`);
   const baseline = figures ?? (await bundleKataFile("reference", reference.file));
   const { attempt } = await bundle(
     [{ name: "attempt", file: attemptFile }],
@@ -54,7 +64,7 @@ export async function makeBenchPlan(
   });
   const warmers: string[] = [];
   // Memory measurements need no warmers.
-  if (measures === "time") {
+  if (measures === "time" && !isFirstLook) {
     for (const { file } of figures === undefined ? alternatives : [])
       warmers.push(await bundleKataFile(`warmer-${warmers.length}`, file));
     while (warmers.length < WARMERS) {
@@ -63,7 +73,7 @@ export async function makeBenchPlan(
       warmers.push(copy);
     }
   }
-  return { slug, measures, bench, attempt, reference: baseline, warmers };
+  return { slug, measures, bench, attempt, reference: baseline, warmers, isFirstLook };
 }
 
 function coachFigures({ pack, slug }: Kata): ReferenceCosts | undefined {

@@ -7,7 +7,7 @@ import { captureConsole, emit, openChannel } from "../../harness/sink.ts";
 import { measureCount } from "./measure-count.ts";
 import { measureGrowth } from "./measure-growth.ts";
 import { measureMemory } from "./measure-memory.ts";
-import { measureWorkload, type Sides } from "./measure-workload.ts";
+import { lookAtWorkload, measureWorkload, type Sides } from "./measure-workload.ts";
 import { plantCost } from "./plant-cost.ts";
 import { STAND_IN, withStandIn } from "./stand-in.ts";
 import { runSteps } from "./steps.ts";
@@ -38,17 +38,18 @@ async function main(plan: BenchPlan): Promise<void> {
       await measure(id, async () => ({
         t: "weighed",
         id,
-        ...(await measureMemory(memory, sides, () => emit({ t: "alive" }))),
+        ...(await measureMemory(memory, sides, () => emit({ t: "alive" }), plan.isFirstLook)),
       }));
     }
     return;
   }
+  const timeWorkload = plan.isFirstLook === true ? lookAtWorkload : measureWorkload;
   for (const workload of bench.workloads ?? []) {
     const { id } = workload;
     await measure(id, async () => ({
       t: "measured",
       id,
-      ...(await runSteps(measureWorkload(workload, sides))),
+      ...(await runSteps(timeWorkload(workload, sides))),
     }));
   }
   for (const growth of bench.growth ?? []) {

@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { dirname, isAbsolute, join } from "node:path";
-import { rolldown, type Plugin } from "rolldown";
+import { type InputOptions, type Plugin, rolldown } from "rolldown";
 import { BUILT, kataModules } from "../../content/catalog/paths.ts";
 import { canonicalPath, isInside } from "../../content/files/canonical-path.ts";
 
@@ -39,9 +39,19 @@ async function bundleOne(
   outDir: string,
 ): Promise<string> {
   const output = join(outDir, `${name}.mjs`);
-  const build = await rolldown({
-    input: canonicalPath(file),
-    plugins: [bundleFence(within)],
+  const plugins = [bundleFence(within)];
+  const build = await rolldown({ ...bundlerOptions(), input: canonicalPath(file), plugins });
+  try {
+    await build.write({ file: output, format: "esm", codeSplitting: false });
+  } finally {
+    await build.close();
+  }
+  return output;
+}
+
+/** The settings of every bundle, also of those that the build makes. */
+export function bundlerOptions(): InputOptions {
+  return {
     platform: "node",
     tsconfig: false,
     logLevel: "silent",
@@ -49,13 +59,7 @@ async function bundleOne(
     // Importing the harness from a bench must not pull in the test runner.
     external: ["vitest", "fast-check"],
     treeshake: { moduleSideEffects: (id) => isAbsolute(id) && !isInside(GRADERS, id) },
-  });
-  try {
-    await build.write({ file: output, format: "esm", codeSplitting: false });
-  } finally {
-    await build.close();
-  }
-  return output;
+  };
 }
 
 /** Rejects imports from outside the kata, and of files other than JavaScript or TypeScript. */

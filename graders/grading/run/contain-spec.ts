@@ -1,60 +1,65 @@
 import type { Kata } from "../../content/model/kata.ts";
 import type { SpecPlan } from "../../content/model/outcome.ts";
+import { RunnerRecord, type TestResult } from "../../content/model/spec-job.ts";
+import { compileSpec } from "./compile-spec.ts";
 import type { ContainedProcess, ProcessEnd } from "./contained-process.ts";
 import { LIMITS } from "./limits.ts";
+import { SourceLocations } from "./source-locations.ts";
 import { SpareWorker } from "./spare-worker.ts";
-import { SpecHost } from "./spec-host.ts";
-import type { TestResult } from "./test-results.ts";
 import type { WarmSpec } from "./warm-spec.ts";
 
 export interface ContainSpecOptions {
   readonly signal?: AbortSignal;
   /** Replacement source text, by file. */
   readonly replaced?: ReadonlyMap<string, string>;
-  /** Caches state for the next run of the same spec. */
+  /** Has a worker ready for this run, and starts one for the next. */
   readonly warm?: WarmSpec;
-  /** Called for each record. It is expected to reset the worker's deadline. */
+  /** Called for each record of the spec. It is expected to reset the worker's deadline. */
   readonly onRecord: (json: unknown, worker: ContainedProcess) => void;
-  /** Whether all planned results have been reported. */
-  readonly isFinished: () => boolean;
 }
 
 /** How a spec's process ended. */
 export interface SpecEnd extends ProcessEnd {
-  /** Why the spec could not be loaded. */
+  /** What the test runner reports as wrong with the spec, or that it never got to report. */
   readonly problem: string | undefined;
   readonly tests: readonly TestResult[];
 }
 
 /** Runs a spec in one contained process, and resolves however the process ends. */
 export async function containSpec(
-  kata: Pick<Kata, "root" | "paths">,
+  { paths }: Pick<Kata, "paths">,
   plan: SpecPlan,
-  { signal, replaced, warm, onRecord, isFinished }: ContainSpecOptions,
+  { signal, replaced, warm, onRecord }: ContainSpecOptions,
 ): Promise<SpecEnd> {
+  // Started first, so that it boots while the code is compiled.
   const spare = warm?.takeWorker() ?? new SpareWorker();
-  const worker = spare.begin(plan, (json) => onRecord(json, worker));
+  const subjectFiles = plan.subjects.map(({ file }) => file);
+  const { code, sources } = compileSpec(paths, subjectFiles, replaced);
+  const locations = new SourceLocations(sources);
+  let result: Pick<SpecEnd, "problem" | "tests"> = { problem: undefined, tests: [] };
+  const worker = spare.begin({ ...plan, code }, (json) => {
+    const record = isFromRunner(json) ? RunnerRecord.safeParse(json).data : undefined;
+    if (record === undefined) return onRecord(locations.restore(json), worker);
+    if (record.t === "importing") {
+      result = { problem: "its process ended early", tests: [] };
+    } else {
+      result = { problem: record.problem, tests: record.tests };
+      // It has nothing to clean up, and an attempt may have left timers behind.
+      worker.kill("exited");
+    }
+  });
   const abort = (): void => worker.kill("aborted");
   signal?.addEventListener("abort", abort, { once: true });
   if (signal?.aborted === true) abort();
   worker.deadline(LIMITS.bootMs);
-  const subjectFiles = plan.subjects.map(({ file }) => file);
-  let host: SpecHost | undefined;
-  let problem: string | undefined;
-  try {
-    host = await (warm?.hostFor(kata, subjectFiles) ?? SpecHost.open(kata, subjectFiles, replaced));
-    problem = await host.run(worker);
-  } finally {
-    signal?.removeEventListener("abort", abort);
-    if (!isFinished()) await settle(worker);
-    worker.kill("exited");
-    if (warm === undefined) await host?.close();
-    else warm.prepareWorker();
-  }
-  return { ...(await worker.ended), problem, tests: host.tests };
+  const end = await worker.ended;
+  signal?.removeEventListener("abort", abort);
+  warm?.prepareWorker();
+  return { ...end, output: locations.restoreText(end.output), ...result };
 }
 
-/** Gives a worker that is about to exit time to do so, so that its real exit reason is recorded. */
-async function settle(worker: ContainedProcess): Promise<void> {
-  await Promise.race([worker.ended, new Promise((resolve) => setTimeout(resolve, 100))]);
+/** Cheaper than parsing, and a spec sends thousands of records. */
+function isFromRunner(json: unknown): boolean {
+  const { t } = (json ?? {}) as { t?: unknown };
+  return t === "importing" || t === "finished";
 }

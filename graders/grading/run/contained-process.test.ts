@@ -79,7 +79,7 @@ describe.skipIf(!isLinux)("nothing is left behind (Linux)", () => {
       const grader = writeScript(`
         import { ContainedProcess } from ${JSON.stringify(pathToFileURL(built).href)};
         new ContainedProcess({
-          args: [${JSON.stringify(loop.file)}], plan: {}, heapMb: 256, ipc: true,
+          args: [${JSON.stringify(loop.file)}], plan: {}, heapMb: 256,
           readable: { paths: [${JSON.stringify(loop.dir)}] },
           outputBytes: 1e6, onRecord: () => 0,
         });

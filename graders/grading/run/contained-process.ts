@@ -31,8 +31,6 @@ export interface ContainedOptions {
   readonly readable: View;
   /** The combined limit for stdout and stderr. */
   readonly outputBytes: number;
-  /** Opens node's IPC on fd 3, as vitest's protocol needs. */
-  readonly ipc: boolean;
   readonly onRecord: (record: unknown) => void;
 }
 
@@ -79,14 +77,13 @@ export class ContainedProcess {
 
   constructor(options: ContainedOptions) {
     this.#options = options;
-    const { heapMb, rssMb = 2 * heapMb, readable, ipc } = options;
+    const { heapMb, rssMb = 2 * heapMb, readable } = options;
     const nodeArgs = [`--max-old-space-size=${heapMb}`, ...NODE_FLAGS, ...options.args];
     // Twice the resident limit, because not all allocated memory is ever touched.
     const line = sandbox({ args: nodeArgs, readable, dataMb: 2 * rssMb });
     this.#turnsSignalsIntoCodes = line.turnsSignalsIntoCodes;
     this.child = spawn(line.command, line.args, {
-      stdio: ["ignore", "pipe", "pipe", ipc ? "ipc" : "ignore", "pipe"],
-      serialization: "advanced",
+      stdio: ["ignore", "pipe", "pipe", "ignore", "pipe"],
       // On Windows a detached child gets a console window, and outlives its parent.
       detached: process.platform !== "win32",
       windowsHide: true,

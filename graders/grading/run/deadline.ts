@@ -20,7 +20,7 @@ export type ThreadTimes = ReadonlyMap<string, ThreadTime>;
 export interface Scheduling {
   /** The threads of the process; empty if the system does not report them. */
   readonly own: () => ThreadTimes;
-  /** The threads of the grader, which serves the process its modules and reads its records. */
+  /** The threads of the grader, which sends the process its code and reads its records. */
   readonly grader: () => ThreadTimes;
   readonly coreShare: () => number;
 }

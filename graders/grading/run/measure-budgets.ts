@@ -1,11 +1,10 @@
 import { dirname } from "node:path";
 import { BUILT } from "../../content/catalog/paths.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../content/files/scratch-folder.ts";
-import type { ReferenceCosts } from "../../content/model/coach-proof.ts";
 import { KataError } from "../../content/model/kata-error.ts";
 import type { Kata } from "../../content/model/kata.ts";
 import { BenchRecord, type BenchPlan, type DeclaredBudget } from "../../content/model/outcome.ts";
-import { makeBenchPlan } from "./bench-plan.ts";
+import { type BenchPlanOptions, makeBenchPlan } from "./bench-plan.ts";
 import { withConfirmedTimeout } from "./confirm-timeout.ts";
 import { ContainedProcess, type ProcessEnd } from "./contained-process.ts";
 import { staticCheckSpec } from "./static-check.ts";
@@ -37,14 +36,12 @@ export type BudgetProgress =
   | { readonly kind: "started"; readonly budget: DeclaredBudget }
   | { readonly kind: "measured"; readonly measurement: Measurement };
 
-export interface MeasureOptions {
+export interface MeasureOptions extends BenchPlanOptions {
   readonly signal?: AbortSignal;
   /** Makes the attempt exceed every limit. */
   readonly planted?: boolean;
   /** The IDs of the budgets to measure. Defaults to all. */
   readonly only?: readonly string[];
-  /** Measures against a stand-in with these costs instead of the reference. */
-  readonly figures?: ReferenceCosts;
   readonly onProgress?: (progress: BudgetProgress) => void;
 }
 
@@ -62,7 +59,7 @@ export async function measureBudgets(
 ): Promise<BudgetMeasurement> {
   const dir = makeScratchFolder("bench");
   try {
-    const plan = await makeBenchPlan(kata, attemptFile, measures, dir, options.figures);
+    const plan = await makeBenchPlan(kata, attemptFile, measures, dir, options);
     shareWithWorker(dir);
     const { planted = false, only } = options;
     const chosen = only === undefined ? {} : { only };
@@ -101,9 +98,8 @@ async function runWorker(plan: BenchPlan, options: MeasureOptions): Promise<Budg
     args: [...(plan.measures === "memory" ? ["--expose-gc"] : []), BUILT.benchWorker],
     plan,
     heapMb: HEAP_MB,
-    readable: { paths: [dirname(plan.bench)] },
+    readable: { paths: [dirname(plan.attempt)] },
     outputBytes: OUTPUT_BYTES,
-    ipc: false,
     onRecord: (json) => {
       if (isInvalid) return;
       const { data, error } = BenchRecord.safeParse(json);

@@ -37,6 +37,24 @@ test("retained memory counts, and garbage does not", async () => {
   expect(usage.referenceBytes).toBeCloseTo(0, -1);
 });
 
+test.each([
+  ["far below its limit", 10 * ROW_BYTES, false, false],
+  ["above half of its limit", 1.5 * ROW_BYTES, false, true],
+  ["that its module keeps", 3 * ROW_BYTES, true, true],
+])("a first look at a structure %s", async (_, maxBytes, isKept, isWeighedInFull) => {
+  const [attempt, kept]: [number[], unknown[]] = [[], []];
+  const fill = (side: object): unknown => {
+    if (side !== attempt) return {};
+    attempt.push(1);
+    return isKept ? kept.push(rows()) : rows();
+  };
+  const sides = { attempt, reference: {}, warmers: [] };
+  const usage = await measureMemory({ ...memoryOf(fill), maxBytes }, sides, undefined, true);
+  expect(usage.attemptBytes).toBeCloseTo(ROW_BYTES, -2);
+  // In full, there are three warm-ups and three readings or more.
+  expect(attempt.length > 6).toBe(isWeighedInFull);
+});
+
 test("an async fill is weighed when it is done", async () => {
   const memory = memoryOf(async () => {
     for (let i = 0; i < 10; i += 1) await setImmediate();

@@ -3,6 +3,7 @@ import type { Memory } from "../../harness/define-bench.ts";
 import { median } from "../judge/statistics.ts";
 import type { Sides } from "./measure-workload.ts";
 
+const MAX_LOOKS = 4;
 const WARM_UPS = 3;
 const MIN_READINGS = 3;
 const MAX_READINGS = 10;
@@ -21,22 +22,52 @@ export interface MemoryUsage {
 }
 
 /**
- * Measures the memory that a filled structure retains. It takes the median of several readings,
- * because V8's own caches fluctuate, and subtracts the same measurement for an empty object.
- * `onRound` is called before each fill.
+ * Measures the memory that a filled structure retains. `onRound` is called before each fill.
+ * With `isFirstLook`, one clean reading settles an attempt that uses less than half of the limit.
  */
 export async function measureMemory(
   memory: Memory<object>,
   sides: Sides,
   onRound: () => void = () => {},
+  isFirstLook = false,
 ): Promise<MemoryUsage> {
-  const baseline = await bytesPerElement(() => ({}), memory, onRound);
-  const attempt = await bytesPerElement(() => memory.fill(sides.attempt), memory, onRound);
-  const reference = await bytesPerElement(() => memory.fill(sides.reference), memory, onRound);
-  return { attemptBytes: attempt - baseline, referenceBytes: reference - baseline };
+  const weigh = async (subject: object, clearBytes: number): Promise<number> => {
+    const fill = (): unknown => memory.fill(subject);
+    const bytes = isFirstLook ? await cleanReading(fill, memory, onRound) : undefined;
+    if (bytes !== undefined && bytes < clearBytes) return bytes;
+    const baseline = await medianReading(() => ({}), memory, onRound);
+    return (await medianReading(fill, memory, onRound)) - baseline;
+  };
+  return {
+    attemptBytes: await weigh(sides.attempt, memory.maxBytes / 2),
+    // No verdict depends on the reference's figure.
+    referenceBytes: await weigh(sides.reference, Infinity),
+  };
 }
 
-async function bytesPerElement(
+/**
+ * The first reading in which letting the structure go frees about what filling it took. V8's own
+ * caches spoil a reading by up to 250 KB, and so does whatever the subject keeps in its module.
+ */
+async function cleanReading(
+  fill: () => unknown,
+  { elements, maxBytes }: Memory<object>,
+  onRound: () => void,
+): Promise<number | undefined> {
+  let before = await retainedBytes();
+  for (let i = 0; i < MAX_LOOKS; i += 1) {
+    onRound();
+    const filled = await bytesWhileFilled(fill);
+    const after = await retainedBytes();
+    const [taken, freed] = [(filled - before) / elements, (filled - after) / elements];
+    if (Math.abs(taken - freed) <= MARGIN * maxBytes) return Math.max(taken, freed);
+    before = after;
+  }
+  return undefined;
+}
+
+/** The median of several readings, after a warm-up. */
+async function medianReading(
   fill: () => unknown,
   { elements, maxBytes }: Memory<object>,
   onRound: () => void,
@@ -49,14 +80,18 @@ async function bytesPerElement(
   while (readings.length < MAX_READINGS && !isSettled(readings, maxBytes)) {
     onRound();
     const before = await retainedBytes();
-    const retained: unknown[] = [];
-    await fillInto(retained, fill);
-    const after = await retainedBytes();
-    readings.push((after - before) / elements);
-    // Keeps it alive until here: the collector may free a value after its last use.
-    retained.length = 0;
+    readings.push(((await bytesWhileFilled(fill)) - before) / elements);
   }
   return median(readings);
+}
+
+async function bytesWhileFilled(fill: () => unknown): Promise<number> {
+  const retained: unknown[] = [];
+  await fillInto(retained, fill);
+  const bytes = await retainedBytes();
+  // Keeps it alive until here: the collector may free a value after its last use.
+  retained.length = 0;
+  return bytes;
 }
 
 /** A function of its own, because an async function may keep a value that it has awaited. */

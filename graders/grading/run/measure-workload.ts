@@ -21,6 +21,9 @@ const FIRST_CHECK_MS = 100;
 const BLOCKS_BETWEEN_CHECKS = 5;
 /** No new block starts after this long, unless there are too few for a verdict. */
 const CAP_MS = 3_000;
+const LOOK_WARM_UP_MS = 40;
+const LOOK_BLOCKS = 7;
+const LOOK_CAP_MS = 1_000;
 /** The clock's resolution. Using it as a minimum keeps ratios positive. */
 const CLOCK_RESOLUTION_MS = 1e-5;
 
@@ -53,29 +56,46 @@ export interface Pair<T> {
  * that a busy machine slows both sides alike. It stops as soon as the verdict is clear.
  */
 export function* measureWorkload(workload: Workload<object>, sides: Sides): Steps<RatioSample> {
-  const start = now();
   yield* pollute(workload, sides.warmers);
+  return yield* sample(workload, sides, WARM_UP_MS, (ratios, elapsedMs) => {
+    if (ratios.length >= MIN_BLOCKS && elapsedMs >= CAP_MS) return true;
+    if (!isCheckDue(ratios.length) || elapsedMs < FIRST_CHECK_MS) return false;
+    return judgeRatio({ ...workload, kind: "time" }, ratios).outcome !== "inconclusive";
+  });
+}
+
+/** A few blocks after a short warm-up: enough to see that an attempt is far below its limit. */
+export function lookAtWorkload(workload: Workload<object>, sides: Sides): Steps<RatioSample> {
+  return sample(
+    workload,
+    sides,
+    LOOK_WARM_UP_MS,
+    (ratios, elapsedMs) => ratios.length >= LOOK_BLOCKS || elapsedMs >= LOOK_CAP_MS,
+  );
+}
+
+function* sample(
+  workload: Workload<object>,
+  sides: Sides,
+  warmUpMs: number,
+  isEnough: (ratios: readonly number[], elapsedMs: number) => boolean,
+): Steps<RatioSample> {
+  const start = now();
   const calls: Pair<Call> = {
     attempt: yield* prepare(workload.setup, sides.attempt),
     reference: yield* prepare(workload.setup, sides.reference),
   };
-  const iterations = chooseIterations(yield* warmUp(calls, WARM_UP_MS));
+  const iterations = chooseIterations(yield* warmUp(calls, warmUpMs));
   const ratios: number[] = [];
   const attemptMs: number[] = [];
   const referenceMs: number[] = [];
   const blocksStart = now();
-  while (ratios.length < MIN_BLOCKS || now() - blocksStart < CAP_MS) {
+  do {
     const block = yield* timeBlock(calls, iterations, ratios.length % 2 === 1);
     attemptMs.push(block.attempt);
     referenceMs.push(block.reference);
     ratios.push(block.attempt / block.reference);
-    if (
-      isCheckDue(ratios.length) &&
-      now() - blocksStart >= FIRST_CHECK_MS &&
-      judgeRatio({ ...workload, kind: "time" }, ratios).outcome !== "inconclusive"
-    )
-      break;
-  }
+  } while (!isEnough(ratios, now() - blocksStart));
   const ms = now() - start;
   return { ratios, attemptMs: median(attemptMs), referenceMs: median(referenceMs), ms };
 }

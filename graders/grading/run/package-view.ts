@@ -5,7 +5,7 @@ import { canonicalPath, isInside, pathBelow } from "../../content/files/canonica
 import type { View } from "./wrap.ts";
 
 /** Packages that a worker loads. */
-export const LOADED = ["vitest", "fast-check", "tinybench", "zod"] as const;
+export const LOADED = ["vitest", "@vitest/runner", "fast-check", "tinybench", "zod"] as const;
 /** A worker loads only self-contained modules from these packages. */
 const WITHOUT_DEPENDENCIES = new Set(["vite"]);
 

@@ -76,9 +76,7 @@ export function permissionFlag(version: string): Layer {
 /** Starts a process that loads what a worker loads, and returns what is wrong, if anything. */
 function tryWorker(layers: Layers): string | undefined {
   const script = `
-    import { readFileSync } from "node:fs";
-    readFileSync(new URL("workers/forks.js", import.meta.resolve("vitest")));
-    await Promise.all(["fast-check", "tinybench", "zod"].map((name) => import(name)));`;
+    await Promise.all(["@vitest/runner", "fast-check", "tinybench"].map((name) => import(name)));`;
   const { command, args, cwd } = wrap(
     {
       args: ["--input-type=module", "--no-warnings", "--eval", script],

@@ -10,7 +10,7 @@ import { containSpec, type SpecEnd } from "./contain-spec.ts";
  * Runs a kata's example tests in one contained process, as one suite per subject, named after it.
  */
 export async function runExamples(
-  { slug, root, paths }: Kata,
+  { slug, paths }: Kata,
   subjects: readonly Subject[],
   signal: AbortSignal,
 ): Promise<SpecEnd> {
@@ -23,9 +23,9 @@ export async function runExamples(
     const spec = join(dir, "all.test.ts");
     writeFileSync(spec, ['import { describe } from "vitest";', ...suites].join("\n"));
     return await containSpec(
-      { root, paths: { ...paths, spec } },
+      { paths: { ...paths, spec } },
       { slug, seed: 0, exports: [], subjects },
-      { signal, onRecord: () => {}, isFinished: () => true },
+      { signal, onRecord: () => {} },
     );
   } finally {
     removeScratchFolder(dir);

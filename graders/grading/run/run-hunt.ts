@@ -74,7 +74,6 @@ async function contain(
     heapMb: LIMITS.heapMb,
     readable: { paths: [dirname(plan.subject)] },
     outputBytes: OUTPUT_BYTES,
-    ipc: false,
     onRecord: (json) => {
       const record = HuntRecord.parse(json);
       if (record.t === "hunting") {

@@ -11,7 +11,13 @@ vi.mock("./contain-spec.ts", () => ({ containSpec: async () => contained.end }))
 
 const tally = loadKata({ root: join(PACKAGE_ROOT, "graders/fixtures/root") }, "tally");
 const plan: SpecPlan = { slug: "tally", seed: 1, subjects: [], exports: [] };
-const ended = { code: null, signal: null, output: "", tests: [], problem: "the worker exited" };
+const ended = {
+  code: null,
+  signal: null,
+  output: "",
+  tests: [],
+  problem: "its process ended early",
+};
 
 test("a spec whose import hangs is reported as such, not with the runner's error", async () => {
   contained.end = { ...ended, reason: "timed-out" };
@@ -20,6 +26,6 @@ test("a spec whose import hangs is reported as such, not with the runner's error
   );
   contained.end = { ...ended, reason: "exited" };
   await expect(runSpec(tally, plan)).rejects.toThrow(
-    "its spec cannot be loaded: the worker exited",
+    "its spec cannot be loaded: its process ended early",
   );
 });

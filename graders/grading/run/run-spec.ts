@@ -64,7 +64,7 @@ export type SpecProgress =
  * @throws KataError `content-broken` when the spec itself cannot be defined.
  */
 export async function runSpec(
-  kata: Pick<Kata, "root" | "paths">,
+  kata: Pick<Kata, "paths">,
   plan: SpecPlan,
   {
     signal,
@@ -86,7 +86,6 @@ export async function runSpec(
   const end = await containSpec(kata, plan, {
     ...(signal === undefined ? {} : { signal }),
     ...(warm === undefined ? {} : { warm }),
-    isFinished: () => log.finished,
     onRecord: (json, worker) => {
       if (abortAfterMs !== undefined) {
         const scheduling = schedulingOf(worker.child.pid);
@@ -145,10 +144,6 @@ class SpecLog {
     for (const { name } of plan.subjects) {
       this.#subjects.set(name, { records: [], tampered: [], end: { kind: "not-reached" } });
     }
-  }
-
-  get finished(): boolean {
-    return [...this.#subjects.values()].every(({ end }) => end.kind !== "not-reached");
   }
 
   add(record: SpecRecord): void {

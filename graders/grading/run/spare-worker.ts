@@ -1,21 +1,20 @@
 import { BUILT } from "../../content/catalog/paths.ts";
-import type { SpecPlan } from "../../content/model/outcome.ts";
+import type { SpecJob } from "../../content/model/spec-job.ts";
 import { ContainedProcess } from "./contained-process.ts";
 import { LIMITS } from "./limits.ts";
 
-/** A contained spec process that has started and is waiting for its plan. */
+/** A contained spec process that has started and is waiting for its job. */
 export class SpareWorker {
   readonly #process: ContainedProcess;
   #onRecord: (json: unknown) => void = () => {};
 
   constructor() {
     this.#process = new ContainedProcess({
-      args: [BUILT.specWorker],
+      args: ["--experimental-vm-modules", BUILT.specWorker],
       heapMb: LIMITS.heapMb,
       rssMb: LIMITS.rssMb,
       readable: { paths: [] },
       outputBytes: LIMITS.outputBytes,
-      ipc: true,
       onRecord: (json) => this.#onRecord(json),
     });
   }
@@ -25,9 +24,9 @@ export class SpareWorker {
     return exitCode === null && signalCode === null;
   }
 
-  begin(plan: SpecPlan, onRecord: (json: unknown) => void): ContainedProcess {
+  begin(job: SpecJob, onRecord: (json: unknown) => void): ContainedProcess {
     this.#onRecord = onRecord;
-    this.#process.begin(plan);
+    this.#process.begin(job);
     return this.#process;
   }
 

@@ -1,8 +1,8 @@
 import { workClock } from "./work-clock.ts";
 
 /*
- * Entry point of the spec process: vitest's fork worker, on a clock that stops while the process
- * waits for a core. It preloads what the spec needs while the grader is still loading vitest.
+ * Entry point of the spec process: runs a spec on a clock that stops while the process waits for a
+ * core.
  */
 const now = workClock();
 const { floor } = Math;
@@ -19,9 +19,14 @@ Object.assign(globalThis, {
 await import("fast-check");
 Object.assign(globalThis, real);
 
-await import(new URL("workers/forks.js", import.meta.resolve("vitest")).href);
-await import("vitest");
-await Promise.all([import("../../harness/check.ts"), import("../../harness/async/index.ts")]);
+// The process lives as long as its grader, so a promise that never settles runs into a deadline.
+// oxlint-disable-next-line no-restricted-properties -- captured before the attempt can replace it
+const exit = process.exit.bind(process);
+const graderPid = process.ppid;
+setInterval(() => process.ppid === graderPid || exit(1), 1_000);
+
+const { runSpecJob } = await import("./spec-runner.ts");
+await runSpecJob();
 
 /** Like setTimeout, on this process's clock. Returns the function that cancels it. */
 function startTimer(callback: () => void, delayMs: number): () => void {

@@ -1,15 +1,8 @@
-import type { RunnerTask } from "vitest";
-
-export interface TestResult {
-  /** The outermost `describe`; empty when there is none. */
-  readonly suite: string;
-  readonly name: string;
-  /** Undefined when the test passed. */
-  readonly failure: string | undefined;
-}
+import type { Task } from "@vitest/runner";
+import type { TestResult } from "../../content/model/spec-job.ts";
 
 /** vitest's tree of suites and tests, as a list. */
-export function testResults(tasks: readonly RunnerTask[], suite = ""): TestResult[] {
+export function testResults(tasks: readonly Task[], suite = ""): TestResult[] {
   return tasks.flatMap((task) => {
     if (task.type === "suite") return testResults(task.tasks, suite || task.name);
     const { state, errors } = task.result ?? {};

@@ -23,8 +23,8 @@ beforeEach(() => {
   writeFileSync(file, CORRECT);
   warm = new WarmSpec();
 });
-afterEach(async () => {
-  await warm.close();
+afterEach(() => {
+  warm.close();
   rmSync(dir, { recursive: true, force: true });
 });
 
@@ -48,7 +48,6 @@ test("a run that is aborted midway does not block the next one", async () => {
   expect(endOf(await run())).toBe("complete");
 }, 60_000);
 
-// vitest waits forever for a process that is killed as it starts.
 test.each([0, 1, 5, 20, 60, 200])(
   "nor does one that is aborted after %i ms",
   async (afterMs) => {

@@ -32,7 +32,6 @@ export async function runMutants(
     const end = await containSpec(kata, planFor(kata, left, log.baseline), {
       ...(signal === undefined ? {} : { signal }),
       replaced: new Map([[kata.reference.file, text]]),
-      isFinished: () => log.isDone,
       onRecord: (json, worker) => {
         log.add(MutationRecord.or(SpecRecord).parse(json));
         worker.deadline(log.timeoutMs);

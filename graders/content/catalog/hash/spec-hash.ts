@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { createRequire } from "node:module";
 import { parseSync } from "rolldown/utils";
 import { HASHED_LINE_ENDINGS } from "../../../compat/crlf-hashes.ts";
 import { specHashOf1c3bc04 } from "../../../compat/spec-hash-1c3bc04.ts";
@@ -12,6 +11,7 @@ import { isOversized } from "../attempt-size.ts";
 import { specFiles } from "../families.ts";
 import { readCoachProof } from "../packs/coach-proof.ts";
 import { PACKAGE_ROOT, kataModules } from "../paths.ts";
+import { FAST_CHECK_VERSION, prebuilt } from "../prebuilt.ts";
 import { loadedCode } from "./loaded-code.ts";
 import { statementText } from "./statement-text.ts";
 
@@ -23,9 +23,6 @@ const JUDGE = 1;
 
 const DIGITS = 12;
 const PARSING = { preserveParens: false } as const;
-const { version } = createRequire(import.meta.url)("fast-check/package.json") as {
-  readonly version: string;
-};
 
 /**
  * A short hash of everything that determines a verdict; scores with equal hashes are comparable.
@@ -33,7 +30,7 @@ const { version } = createRequire(import.meta.url)("fast-check/package.json") as
  * covers their files and the harness version.
  */
 export function specHash(kata: Kata): string {
-  return isOurs(kata) ? loadedHash(kata) : filesHash(kata);
+  return isOurs(kata) ? (prebuilt(kata)?.specHash ?? loadedHash(kata)) : filesHash(kata);
 }
 
 /** Every spec version whose scores still count, oldest first. The current version is last. */
@@ -64,7 +61,7 @@ function loadedHash({ paths }: Kata): string {
   const code = loadedCode([paths.spec, paths.bench], kataModules());
   const { program } = parseSync("stub.ts", readFileSync(paths.stub, "utf8"), PARSING);
   const interfaces = program.body.map((statement) => statementText(statement).text);
-  return hashOf([...code, ...interfaces, version]);
+  return hashOf([...code, ...interfaces, FAST_CHECK_VERSION]);
 }
 
 /** A short hash of the code that a module loads, regardless of file location and formatting. */
@@ -73,9 +70,10 @@ export function codeHash(file: string, packageRoot: string = PACKAGE_ROOT): stri
 }
 
 /** A short hash of the reference that budgets are measured against. */
-export function referenceHash({ reference, pack }: Kata): string {
+export function referenceHash(kata: Kata): string {
+  const { reference, pack } = kata;
   if (pack?.isForStudents === true) return hashOf([readCoachProof(pack).fingerprint]);
-  return codeHash(reference.file);
+  return prebuilt(kata)?.referenceHash ?? codeHash(reference.file);
 }
 
 /** A short hash of one file. */
@@ -95,7 +93,11 @@ function isOurs({ root }: Kata): boolean {
 
 function filesHash({ paths }: Kata, lineEnds?: LineEndings): string {
   const files = [...specFiles(paths), paths.stub].filter((file) => existsSync(file));
-  return hashOf([...files.map((file) => bytesToHash(file, lineEnds)), `judge ${JUDGE}`, version]);
+  return hashOf([
+    ...files.map((file) => bytesToHash(file, lineEnds)),
+    `judge ${JUDGE}`,
+    FAST_CHECK_VERSION,
+  ]);
 }
 
 function hashOf(parts: readonly (string | Buffer)[]): string {

@@ -8,7 +8,7 @@ import { schedulingOf, startDeadline } from "../deadline.ts";
 export type Node = ESTree.Node;
 export type Program = ESTree.Program;
 
-/** vite's own parser, so what is checked is what will run. Types stay in the tree. */
+/** The compiler's own parser, so what is checked is what will run. Types stay in the tree. */
 const OPTIONS = { lang: "ts", sourceType: "module", preserveParens: false } as const;
 
 /**

@@ -5,7 +5,7 @@ import { canonicalPath, withSlashes } from "../../content/files/canonical-path.t
  * Node loads the harness and kit natively. vite would transform them each time and slow every call.
  */
 const NATIVE = "/dist/graders/(harness|kit|content/model)/";
-/** Except for the modules that import a subject, which is TypeScript and must pass the fence. */
+/** Except for the modules that import a subject, which is TypeScript. */
 const THROUGH_VITE =
   "/dist/graders/(harness/(index|define-spec)\\.js|(?!harness|kit|content/model))";
 

@@ -1,0 +1,33 @@
+import { rmSync, writeFileSync } from "node:fs";
+import { build } from "rolldown";
+import { findKatas, loadKataAt } from "../../../graders/content/catalog/catalog.ts";
+import { referenceHash, specHash } from "../../../graders/content/catalog/hash/spec-hash.ts";
+import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
+import {
+  PREBUILT_BENCHES,
+  PREBUILT_INDEX,
+  sourceKey,
+} from "../../../graders/content/catalog/prebuilt.ts";
+import { bundlerOptions } from "../../../graders/grading/run/bundle.ts";
+
+/*
+ * Build step: hashes each kata and bundles its bench. Both read the whole harness, which would
+ * otherwise be most of the time that a grade spends outside its workers.
+ */
+rmSync(PREBUILT_INDEX, { force: true });
+rmSync(PREBUILT_BENCHES, { recursive: true, force: true });
+const katas = findKatas(PACKAGE_ROOT).map((place) => loadKataAt(PACKAGE_ROOT, place));
+await build({
+  ...bundlerOptions(),
+  input: Object.fromEntries(katas.map(({ slug, paths }) => [slug, paths.bench])),
+  output: {
+    dir: PREBUILT_BENCHES,
+    entryFileNames: "[name].mjs",
+    chunkFileNames: "shared/[name].mjs",
+  },
+});
+const entries = katas.map((kata) => [
+  sourceKey(kata),
+  { specHash: specHash(kata), referenceHash: referenceHash(kata) },
+]);
+writeFileSync(PREBUILT_INDEX, `${JSON.stringify(Object.fromEntries(entries))}\n`);

@@ -1,0 +1,48 @@
+import { SourceMap, type SourceMapPayload } from "node:module";
+import { type Sources, toJavaScript } from "./compile-spec.ts";
+
+const MAY_HAVE_LOCATION = /s:\d+:\d+/;
+
+/** Turns the locations in a worker's stack traces into lines and columns of the TypeScript source. */
+export class SourceLocations {
+  readonly #sources: Sources;
+  /** Made on demand, because most runs have no stack trace. */
+  readonly #maps = new Map<string, SourceMap>();
+
+  constructor(sources: Sources) {
+    this.#sources = sources;
+  }
+
+  /** A copy of JSON data, with every location in every string corrected. */
+  restore(data: unknown): unknown {
+    if (typeof data === "string") return this.restoreText(data);
+    if (typeof data !== "object" || data === null) return data;
+    if (Array.isArray(data)) return data.map((item) => this.restore(item));
+    return Object.fromEntries(Object.entries(data).map(([key, it]) => [key, this.restore(it)]));
+  }
+
+  restoreText(text: string): string {
+    if (!MAY_HAVE_LOCATION.test(text)) return text;
+    return [...this.#sources.keys()].reduce((done, id) => this.#restoreModule(done, id), text);
+  }
+
+  #restoreModule(text: string, id: string): string {
+    const [before = "", ...after] = text.split(`${id}:`);
+    const restored = after.map((rest) =>
+      rest.replace(/^(\d+):(\d+)/, (same, line: string, column: string) => {
+        const entry = this.#mapOf(id).findEntry(Number(line) - 1, Number(column) - 1);
+        if (!("originalLine" in entry)) return same;
+        return `${entry.originalLine + 1}:${entry.originalColumn + 1}`;
+      }),
+    );
+    return [before, ...restored].join(`${id}:`);
+  }
+
+  #mapOf(id: string): SourceMap {
+    const map =
+      this.#maps.get(id) ??
+      new SourceMap(toJavaScript(id, this.#sources.get(id) ?? "", true).map as SourceMapPayload);
+    this.#maps.set(id, map);
+    return map;
+  }
+}
