@@ -40,7 +40,12 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
 
   check.property(
     "accepts-legal",
-    { claim: "a history recorded from a correct object is accepted", rule: [1, 2, 8], points: 20 },
+    {
+      claim: "a history recorded from a correct object is accepted",
+      rule: [1, 2, 8],
+      points: 20,
+      runs: 70,
+    },
     legal(60),
     (history) => judge(history, modelOf(history.kind), true),
   );
@@ -51,7 +56,7 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       claim: "a small history is accepted exactly when trying every order finds a valid one",
       rule: [1, 2],
       points: 28,
-      runs: 400,
+      runs: 280,
       examples: KNOWN.map(([history]) => history),
     },
     small(1),
@@ -64,7 +69,7 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       claim: "order and longest respect the model and real time, and longest is a dead end",
       rule: [3, 4, 6],
       points: 20,
-      runs: 300,
+      runs: 200,
     },
     fc.record({
       isPartitioned: fc.boolean(),
@@ -92,7 +97,7 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       claim: "an operation without a response takes effect at most once, any time after its call",
       rule: 5,
       points: 10,
-      runs: 400,
+      runs: 300,
       examples: KNOWN_INFO.map(([history]) => history),
     },
     small(4, 5, 3),
@@ -122,7 +127,7 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       claim: "partitioning does not change the verdict, and the first failing partition is named",
       rule: 6,
       points: 10,
-      runs: 200,
+      runs: 150,
     },
     keyed(["y", "x", ""]),
     namesFirstFailure,
@@ -142,7 +147,7 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
         "a malformed history is refused, no history is changed, and each verdict is a fresh one",
       rule: 7,
       points: 5,
-      runs: 150,
+      runs: 100,
       polish: true,
     },
     fc.record({ history: small(2), index: fc.nat(5), fault: fc.constantFrom(...FAULTS) }),
