@@ -53,6 +53,24 @@ export async function runOtherSeeds(
   return { importMs, second, seeds, matrix: wrongs.matrix };
 }
 
+/** Repeats both of a grade's runs on the reference with no other job running, to time them. */
+export async function retimeReference(
+  { kata, signal, job, onStep }: Trial,
+  { second, seeds }: Pick<Evidence, "second" | "seeds">,
+): Promise<Pick<Evidence, "second" | "seeds">> {
+  const { reference } = kata;
+  const seeded = CORRECT_SEEDS.slice(0, 3).map((seed) => ({ subject: reference, seed }));
+  const planned = [reference, ...seeded.map(({ seed }) => atSeed(reference, seed))];
+  const work = (): Promise<SubjectsRun> => {
+    onStep(`timing: ${reference.name}`);
+    return runSubjects(kata, planned, COMMON_SEED, { signal });
+  };
+  const { subjects } = await job(work, { alone: true });
+  if (!planned.every(({ name }) => holdsAll(subjects.get(name)))) return { second, seeds };
+  const again = seeded.map((it) => ({ ...it, run: subjects.get(atSeed(reference, it.seed).name) }));
+  return { second: new Map([...second, ...subjects]), seeds: [...seeds, ...again] };
+}
+
 /** Counts on how many of the author's seeds each random property catches a wrong answer again. */
 export async function runAuthorSeeds(
   trial: Trial,

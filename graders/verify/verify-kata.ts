@@ -49,7 +49,7 @@ import { budgetKills, killsOf, type Matrix } from "./matrix.ts";
 import { isMachineBusy, separateNoise } from "./noise.ts";
 import { separateRemarks } from "./remarks.ts";
 import { runBudgets } from "./run-budgets.ts";
-import { runCommonSeed, runOtherSeeds } from "./run-specs.ts";
+import { retimeReference, runCommonSeed, runOtherSeeds } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
 import { runUnpolished } from "./run-unpolished.ts";
 import { tryStockMistakes } from "./stock/try-stock-mistakes.ts";
@@ -233,10 +233,11 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
     ...seeded.matrix[name]!,
     ...budgetKills(measured.budgets[name]),
   ]);
-  return {
-    ...check(EVIDENCE_CHECKS, { ...quick, ...seeded, ...measured, stock, unpolished, matrix }),
-    isComplete: true,
-  };
+  const evidence = { ...quick, ...seeded, ...measured, stock, unpolished, matrix };
+  const isSlow =
+    specDuration.find(evidence).length > 0 && deterministic.find(evidence).length === 0;
+  const retimed = isSlow ? await retimeReference(trial, evidence) : {};
+  return { ...check(EVIDENCE_CHECKS, { ...evidence, ...retimed }), isComplete: true };
 }
 
 function check(checks: readonly EvidenceCheck[], evidence: Evidence): RunResult {
