@@ -32,11 +32,10 @@ test("a growth budget draws a bar for each doubling", () => {
   ];
   const budget = { ...base, kind: "growth", limit: 0.25, slope: 0.9, referenceSlope: 0.18, points };
   expect(text(budget as BudgetResult).split("\n")).toEqual([
-    "  ✓ get    slope 0.90, reference 0.18, limit 0.43; a get",
+    // 10^0.72 and 10^0.25.
+    "  ✓ get    5.2x the reference's growth, limit 1.8x; a get",
     "               1,000    1.0x  ref   1.0x  ▇",
     "              10,000    8.0x  ref   1.5x  ▇▇▇▇",
-    // 10^0.72 and 10^0.25.
-    "           5.2x the reference's growth, limit 1.8x",
   ]);
 });
 

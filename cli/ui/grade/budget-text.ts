@@ -25,7 +25,7 @@ export function budgetBlock(
     ...(hidden > 0 ? [`  ${markOf("within", style)} ${hidden} within the limit`] : []),
     ...shown.map((budget) => {
       const hasChart = layout === "all-charts" || budget === charted;
-      return budgetText(hasChart ? budget : { ...budget, points: [] }, idWidth, style, width);
+      return budgetText(budget, idWidth, style, width, hasChart);
     }),
     ...(advisory === true ? [wrap(ADVISORY, width, "  ")] : []),
   ].join("\n");
@@ -37,13 +37,14 @@ export function budgetText(
   nameWidth: number,
   style: Style,
   width: number,
+  hasChart = true,
 ): string {
   const { id, what, outcome } = budget;
   const note = outcome === "within" || outcome === "not-run" ? "" : ` (${outcome})`;
   const indent = " ".repeat(nameWidth + 6);
   const first = `  ${markOf(outcome, style)} ${padEnd(id, nameWidth)}  `;
   const line = wrap(`${measurementText(budget)}${note}; ${what}`, width, first, indent);
-  return [line, ...chartLines(budget, indent), ...factorLines(budget, indent)].join("\n");
+  return [line, ...(hasChart ? chartLines(budget, indent) : [])].join("\n");
 }
 
 /** A budget's measurements and limit, or why there are none. */
@@ -57,7 +58,7 @@ export function measurementText({ outcome, kind, limit, why, ...measured }: Budg
   }
   if (kind === "growth" && slope !== undefined) {
     const reason = why === undefined ? "" : `: ${why}`;
-    return `slope ${fixed(slope)}, reference ${fixed(referenceSlope ?? 0)}, limit ${fixed((referenceSlope ?? 0) + limit)}${reason}`;
+    return `${growthText(slope, referenceSlope ?? 0, limit, measured.points)}${reason}`;
   }
   if (kind === "count" && count !== undefined) {
     const times = ratio === undefined ? "" : ` (${fixed(ratio)}x)`;
@@ -85,15 +86,19 @@ function chartLines({ points = [] }: BudgetResult, indent: string): string[] {
   });
 }
 
-/** The slopes as factors over the measured sizes, which is how a statement gives the limit. */
-function factorLines(budget: BudgetResult, indent: string): string[] {
-  const { points = [], slope, referenceSlope = 0, limit } = budget;
+/** Growth as a factor over the measured sizes, which is how a statement gives the limit. */
+function growthText(
+  slope: number,
+  referenceSlope: number,
+  limit: number,
+  points: BudgetResult["points"] = [],
+): string {
   const range = (points.at(-1)?.size ?? 1) / (points[0]?.size ?? 1);
-  if (slope === undefined || range === 1) return [];
+  if (range === 1) {
+    return `slope ${fixed(slope)}, reference ${fixed(referenceSlope)}, limit ${fixed(referenceSlope + limit)}`;
+  }
   const factor = (excess: number): string => `${(range ** excess).toFixed(1)}x`;
-  return [
-    `${indent}${factor(slope - referenceSlope)} the reference's growth, limit ${factor(limit)}`,
-  ];
+  return `${factor(slope - referenceSlope)} the reference's growth, limit ${factor(limit)}`;
 }
 
 function markOf(outcome: BudgetResult["outcome"], style: Style): string {

@@ -63,7 +63,7 @@ export async function judgeRudeCaller<Exports extends object, Setup, Step>(
         return {
           ...soFar,
           what: `${soFar.what}, when the caller ${how}`,
-          expected: `${stringify(answers[i])}, as without that`,
+          expected: `${stringify(answers[i])}, as for a polite caller`,
         };
       };
       let answer: unknown;
