@@ -107,7 +107,6 @@ async function watchOne(
   const redraw = (): void => session.redraw();
   process.stdout.on("resize", redraw);
   try {
-    warm.prepareWorker();
     session.run();
     return await readKeys(hasKeys, async (key) => {
       if (isCovered && key !== "h") {
@@ -128,6 +127,6 @@ async function watchOne(
     process.stdout.removeListener("resize", redraw);
     await files.close();
     await session.stop();
-    warm.close();
+    await warm.close();
   }
 }

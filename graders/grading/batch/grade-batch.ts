@@ -67,7 +67,7 @@ async function runPass<Task extends { readonly slug: string }>(
     } catch (error) {
       failed.abort(error);
     } finally {
-      worker.close();
+      await worker.close();
     }
   };
   await Promise.all(

@@ -49,8 +49,8 @@ export class GradingWorker {
   }
 
   /** Stops the spare process. The worker can still be used afterward. */
-  close(): void {
-    this.#warm.close();
+  close(): Promise<void> {
+    return this.#warm.close();
   }
 
   #writeSources({ kata, files }: Sources): string {

@@ -5,6 +5,7 @@ import type { Kata } from "../../content/model/kata.ts";
 import { areWithin, ideaHolds } from "../judge/idea.ts";
 import { BUDGET_POINTS, score } from "../judge/score.ts";
 import { judgeVerdict } from "../judge/verdict.ts";
+import type { judgeBudgets as judgeBudgetsOf } from "./judge-budgets.ts";
 
 export interface BudgetRequest {
   readonly kata: Kata;
@@ -25,8 +26,7 @@ export async function addBudgets(
   if (!ideaHolds(report)) return forfeitBudgets(report);
   const { properties, options, times } = report;
   const started = performance.now();
-  // Loaded on demand: it brings the bundler, which a grade whose idea fails does not need.
-  const { judgeBudgets } = await import("./judge-budgets.ts");
+  const judgeBudgets = await loadBudgetJudge();
   const budgets = existsSync(kata.paths.bench)
     ? await judgeBudgets(kata, file, {
         hasSpareCore,
@@ -45,6 +45,11 @@ export async function addBudgets(
     solved: areWithin(budgets) && options.runs === undefined && options.pins !== false,
     times: { ...times, budgetsMs, totalMs: times.totalMs + budgetsMs },
   };
+}
+
+/** Loaded on demand: it brings the bundler, which a grade whose idea fails does not need. */
+export async function loadBudgetJudge(): Promise<typeof judgeBudgetsOf> {
+  return (await import("./judge-budgets.ts")).judgeBudgets;
 }
 
 /** The full grade of an attempt whose idea does not hold: its budgets earn no points. */

@@ -2,17 +2,15 @@ import { randomInt, randomUUID } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { fileHash, referenceHash, specHash } from "../../content/catalog/hash/spec-hash.ts";
-import { parseStatement } from "../../content/catalog/statement.ts";
 import { valueExports } from "../../content/catalog/stub-exports.ts";
 import { canonicalPath } from "../../content/files/canonical-path.ts";
 import type { ForbiddenUse } from "../../content/model/forbidden-use.ts";
-import type { GradeReport, PropertyResult } from "../../content/model/grade-report.ts";
+import type { GradeReport } from "../../content/model/grade-report.ts";
 import { KataError } from "../../content/model/kata-error.ts";
 import type { Kata } from "../../content/model/kata.ts";
 import type { SpecPlan } from "../../content/model/outcome.ts";
 import type { SubjectKind } from "../../content/model/subject.ts";
 import { ideaHolds } from "../judge/idea.ts";
-import { type StoppedAt, judgeProperties } from "../judge/judge-properties.ts";
 import { score } from "../judge/score.ts";
 import { judgeVerdict } from "../judge/verdict.ts";
 import { withConfirmedTimeout } from "../run/confirm-timeout.ts";
@@ -21,18 +19,18 @@ import { runSpec, type SpecProgress, type SpecRun } from "../run/run-spec.ts";
 import { isStaticCheckEnabled } from "../run/sandbox.ts";
 import { isOverLimit, staticCheck } from "../run/static-check.ts";
 import { typecheck, type TypeCheck } from "../run/typecheck.ts";
-import type { WarmSpec } from "../run/warm-spec.ts";
-import { addBudgets } from "./add-budgets.ts";
+import { WarmSpec } from "../run/warm-spec.ts";
+import { addBudgets, loadBudgetJudge } from "./add-budgets.ts";
 import { checkProperty, checkReadable, checkReplayed, readToken } from "./check-request.ts";
 import { environment } from "./environment.ts";
 import { explainMissing } from "./missing-exports.ts";
+import { propertyResults } from "./property-results.ts";
 import {
   FRESH_SEED_SUBJECT,
   freshSeedOf,
   judgeDoubt,
   judgeGradable,
   judgeStop,
-  attemptRuns,
   NOTHING_RAN,
   stopLocation,
   withFreshSeedNote,
@@ -78,10 +76,16 @@ export type GradeProgress =
  * A bad attempt is a verdict, not an error.
  * @throws KataError when there is nothing to grade, our content is broken, or it was aborted.
  */
-export function gradeAttempt(request: GradeRequest): Promise<GradeReport> {
-  return withRequirements(request.kata, request.level, (requirements) =>
-    gradeAgainst(request, requirements),
-  );
+export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> {
+  const { kata, level, warm = new WarmSpec() } = request;
+  // The worker boots while the attempt is read and checked.
+  warm.prepareWorker();
+  try {
+    return await withRequirements(kata, level, (it) => gradeAgainst({ ...request, warm }, it));
+  } finally {
+    if (request.warm === undefined) await warm.close();
+    else warm.prepareWorker();
+  }
 }
 
 async function gradeAgainst(
@@ -222,7 +226,13 @@ async function judgeCorrectness(
     if (types.problems.length > 0 || types.missing.length > 0) stopSpec.abort();
     return types;
   });
-  const options = { signal: either, ...(warm && { warm }), ...(onProgress && { onProgress }) };
+  const onSpecProgress = (progress: SpecProgress): void => {
+    // Budgets are likely to follow the fresh seed. A failure to load surfaces when they do.
+    const isFreshSeed = progress.kind === "started" && progress.subject === FRESH_SEED_SUBJECT;
+    if (isFreshSeed && request.budget) loadBudgetJudge().catch(() => {});
+    onProgress?.(progress);
+  };
+  const options = { signal: either, ...(warm && { warm }), onProgress: onSpecProgress };
   const ran =
     denials.length > 0
       ? Promise.resolve(NOTHING_RAN)
@@ -265,33 +275,6 @@ function specPlan(
     ...(token === undefined ? {} : { replay: { seed: token.seed, path: token.path } }),
     announces: "runs",
   };
-}
-
-function propertyResults(
-  kata: Kata,
-  run: SpecRun,
-  plan: SpecPlan,
-  hash: string,
-  stops: readonly StoppedAt[],
-): PropertyResult[] {
-  const { rules } = parseStatement(readFileSync(kata.paths.statement, "utf8"));
-  const records = attemptRuns(run).flatMap((seedRun) => seedRun.records);
-  const results = judgeProperties(run.declared, records, rules, stops, ({ runs }) =>
-    plan.replay?.path ? 1 : Math.min(runs, plan.runs ?? runs),
-  );
-  return results.map((result) => {
-    if (result.seed === undefined || result.outcome === "held") return result;
-    const { id: property, seed, path = "" } = result;
-    const token = {
-      kata: kata.slug,
-      specHash: hash,
-      property,
-      seed,
-      path,
-      pins: plan.subjects[0]?.unaided !== true,
-    };
-    return { ...result, replay: encodeReplayToken(token) };
-  });
 }
 
 function throwIfInterrupted({ signal, kata }: GradeRequest): void {

@@ -12,7 +12,7 @@ export interface ContainSpecOptions {
   readonly signal?: AbortSignal;
   /** Replacement source text, by file. */
   readonly replaced?: ReadonlyMap<string, string>;
-  /** Has a worker ready for this run, and starts one for the next. */
+  /** May have a worker ready for this run. */
   readonly warm?: WarmSpec;
   /** Called for each record of the spec. It is expected to reset the worker's deadline. */
   readonly onRecord: (json: unknown, worker: ContainedProcess) => void;
@@ -54,7 +54,6 @@ export async function containSpec(
   worker.deadline(LIMITS.bootMs);
   const end = await worker.ended;
   signal?.removeEventListener("abort", abort);
-  warm?.prepareWorker();
   return { ...end, output: locations.restoreText(end.output), ...result };
 }
 

@@ -30,7 +30,8 @@ export class SpareWorker {
     return this.#process;
   }
 
-  end(): void {
+  async end(): Promise<void> {
     this.#process.kill("exited");
+    await this.#process.ended;
   }
 }

@@ -23,14 +23,15 @@ beforeEach(() => {
   writeFileSync(file, CORRECT);
   warm = new WarmSpec();
 });
-afterEach(() => {
-  warm.close();
+afterEach(async () => {
+  await warm.close();
   rmSync(dir, { recursive: true, force: true });
 });
 
 function run(onStarted?: () => void, signal?: AbortSignal): Promise<SpecRun> {
   const subjects = [{ name: "attempt", file }];
   const plan = { slug: "tally", subjects, exports: ["Tally"], seed: 1 };
+  warm.prepareWorker();
   return runSpec(tally, plan, {
     warm,
     ...(signal === undefined ? {} : { signal }),

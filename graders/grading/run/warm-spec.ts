@@ -17,7 +17,7 @@ export class WarmSpec {
   }
 
   /** Stops the spare worker. */
-  close(): void {
-    this.takeWorker()?.end();
+  async close(): Promise<void> {
+    await this.takeWorker()?.end();
   }
 }
