@@ -289,7 +289,7 @@ export interface BenchPlan {
    * side.
    */
   readonly warmers: readonly string[];
-  /** Times each workload briefly, and weighs once what is far below its limit. */
+  /** Measures briefly, which settles only what is far below its limit. */
   readonly isFirstLook?: boolean;
   /** Makes the attempt exceed every budget, to check that each budget detects it. */
   readonly planted?: boolean;

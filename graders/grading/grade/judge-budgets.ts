@@ -2,10 +2,11 @@ import type { BudgetResult } from "../../content/model/grade-report.ts";
 import { KataError } from "../../content/model/kata-error.ts";
 import type { Kata } from "../../content/model/kata.ts";
 import type { DeclaredBudget } from "../../content/model/outcome.ts";
+import { isClearlyWithin } from "../judge/first-look.ts";
 import { judgeCount } from "../judge/judge-count.ts";
 import { judgeGrowth } from "../judge/judge-growth.ts";
 import { judgeMemory } from "../judge/judge-memory.ts";
-import { confirmBudget, isClearlyWithin, judgeRatio } from "../judge/judge-ratio.ts";
+import { confirmBudget, judgeRatio } from "../judge/judge-ratio.ts";
 import {
   measureBudgets,
   type BudgetMeasurement,
@@ -114,7 +115,7 @@ async function judgeTwice(
   });
 }
 
-/** Takes a first look, and measures in full only if that leaves a time budget in doubt. */
+/** Takes a first look, and measures in full only if that leaves time or growth in doubt. */
 async function measureAsNeeded(
   kata: Kata,
   attemptFile: string,
@@ -122,9 +123,9 @@ async function measureAsNeeded(
   options: MeasureOptions,
 ): Promise<BudgetMeasurement> {
   const look = await measureBudgets(kata, attemptFile, measures, { ...options, isFirstLook: true });
-  const isInDoubt = judge(kata, measures, look).some(
-    (result) => result.kind === "time" && look.measured.has(result.id) && !isClearlyWithin(result),
-  );
+  const isInDoubt = judge(kata, measures, look)
+    .filter(({ id, kind }) => (kind === "time" || kind === "growth") && look.measured.has(id))
+    .some((result) => !isClearlyWithin(result));
   return isInDoubt ? await measureBudgets(kata, attemptFile, measures, options) : look;
 }
 

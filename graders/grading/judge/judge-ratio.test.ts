@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { BudgetResult } from "../../content/model/grade-report.ts";
-import { confirmBudget, isClearlyWithin, judgeRatio } from "./judge-ratio.ts";
+import { confirmBudget, judgeRatio } from "./judge-ratio.ts";
 
 const workload = { kind: "time" as const, id: "mixed", rule: 1, what: "1,000 adds", maxRatio: 3 };
 
@@ -89,14 +89,4 @@ describe("confirmBudget", () => {
   ] as const)("$first, then $second: $settled", ({ first, second, settled }) => {
     expect(confirmBudget(result(first), result(second)).outcome).toBe(settled);
   });
-});
-
-test.each([
-  [[14, 14, 14], true],
-  [[16, 16, 16], false],
-  [[1, 1, 1, 1, 20, 20, 20], false],
-  [[1, 1], false],
-])("against a limit of 30, a first look at %j is enough: %s", (ratios, expected) => {
-  const budget = { id: "a", kind: "time", rule: 1, what: "a", maxRatio: 30 } as const;
-  expect(isClearlyWithin(judgeRatio(budget, ratios))).toBe(expected);
 });

@@ -24,11 +24,6 @@ export function judgeRatio(workload: TimeBudget, ratios: readonly number[]): Bud
   return { ...judged, outcome: "inconclusive", why: "the measurement is too noisy to tell" };
 }
 
-/** Whether a rough measurement is good enough: even twice its ratio would be within the limit. */
-export function isClearlyWithin({ outcome, interval, limit }: BudgetResult): boolean {
-  return outcome === "within" && interval !== undefined && 2 * interval[1] < limit;
-}
-
 /**
  * Settles an over-limit or inconclusive budget with the result from a second, fresh process. JIT
  * results vary by up to 1.2x between processes, which an interval from one process cannot detect.

@@ -57,7 +57,7 @@ async function main(plan: BenchPlan): Promise<void> {
     await measure(id, async () => ({
       t: "grown",
       id,
-      points: await runSteps(measureGrowth(growth, sides)),
+      points: await runSteps(measureGrowth(growth, sides, plan.isFirstLook)),
     }));
   }
   for (const count of bench.counts ?? []) {

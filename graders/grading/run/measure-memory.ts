@@ -31,23 +31,33 @@ export async function measureMemory(
   onRound: () => void = () => {},
   isFirstLook = false,
 ): Promise<MemoryUsage> {
-  const weigh = async (subject: object, clearBytes: number): Promise<number> => {
-    const fill = (): unknown => memory.fill(subject);
-    const bytes = isFirstLook ? await cleanReading(fill, memory, onRound) : undefined;
-    if (bytes !== undefined && bytes < clearBytes) return bytes;
-    const baseline = await medianReading(() => ({}), memory, onRound);
-    return (await medianReading(fill, memory, onRound)) - baseline;
-  };
-  return {
-    attemptBytes: await weigh(sides.attempt, memory.maxBytes / 2),
-    // No verdict depends on the reference's figure.
-    referenceBytes: await weigh(sides.reference, Infinity),
-  };
+  const fill = (): unknown => memory.fill(sides.attempt);
+  const look = isFirstLook ? await cleanReading(fill, memory, onRound) : undefined;
+  const isClear = look !== undefined && look < memory.maxBytes / 2;
+  const attemptBytes = isClear ? look : await weigh(fill, memory, onRound);
+  const fillReference = (): unknown => memory.fill(sides.reference);
+  if (!isFirstLook) {
+    return { attemptBytes, referenceBytes: await weigh(fillReference, memory, onRound) };
+  }
+  // No verdict depends on the reference's figure, so it is simply what letting go of it frees.
+  onRound();
+  const freed = (await bytesWhileFilled(fillReference)) - (await retainedBytes());
+  return { attemptBytes, referenceBytes: freed / memory.elements };
+}
+
+/** The full measurement, less what the same procedure finds for an empty object. */
+async function weigh(
+  fill: () => unknown,
+  memory: Memory<object>,
+  onRound: () => void,
+): Promise<number> {
+  const baseline = await medianReading(() => ({}), memory, onRound);
+  return (await medianReading(fill, memory, onRound)) - baseline;
 }
 
 /**
- * The first reading in which letting the structure go frees about what filling it took. V8's own
- * caches spoil a reading by up to 250 KB, and so does whatever the subject keeps in its module.
+ * The first reading in which letting the structure go frees about what filling it took. Newly
+ * compiled code spoils a reading, and so does whatever the subject keeps in its module.
  */
 async function cleanReading(
   fill: () => unknown,
@@ -111,11 +121,14 @@ export function isSettled(readings: readonly number[], limit: number): boolean {
 async function retainedBytes(): Promise<number> {
   const { gc } = globalThis;
   if (gc === undefined) throw new Error("start node with --expose-gc");
+  let bytes = Infinity;
   for (let i = 0; i < COLLECTIONS; i += 1) {
     await setImmediate();
     // Pass no arguments: Node 20 treats any argument as a request for a minor collection.
     gc();
+    // Now and then, V8 reports about 250 KB too much after a collection.
+    const { heapUsed, arrayBuffers } = process.memoryUsage();
+    bytes = Math.min(bytes, heapUsed + arrayBuffers);
   }
-  const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
+  return bytes;
 }

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { isClearlyWithin } from "./first-look.ts";
+import { judgeGrowth } from "./judge-growth.ts";
+import { judgeRatio } from "./judge-ratio.ts";
+
+test.each([
+  [[14, 14, 14], true],
+  [[16, 16, 16], false],
+  [[1, 1, 1, 1, 20, 20, 20], false],
+  [[1, 1], false],
+])("against a limit of 30, a first look at %j is enough: %s", (ratios, expected) => {
+  const budget = { id: "a", kind: "time", rule: 1, what: "a", maxRatio: 30 } as const;
+  expect(isClearlyWithin(judgeRatio(budget, ratios))).toBe(expected);
+});
+
+test.each([
+  [0.15, true],
+  [0.25, false],
+  [0.5, false],
+])("against a limit of 0.4, a first look at a slope of %f is enough: %s", (slope, expected) => {
+  const sizes = [10, 100, 1_000];
+  const points = sizes.map((size) => ({ size, attemptMs: size ** slope, referenceMs: 1 }));
+  const budget = { id: "a", kind: "growth", rule: 1, what: "a", sizes, maxExcess: 0.4 } as const;
+  expect(isClearlyWithin(judgeGrowth(budget, points))).toBe(expected);
+});
