@@ -40,7 +40,8 @@ test("retained memory counts, and garbage does not", async () => {
 test.each([
   ["far below its limit", 10 * ROW_BYTES, false, false],
   ["above half of its limit", 1.5 * ROW_BYTES, false, true],
-  ["that its module keeps", 3 * ROW_BYTES, true, true],
+  ["far below its limit, that its module keeps", 10 * ROW_BYTES, true, false],
+  ["over its limit, that its module keeps", ROW_BYTES / 2, true, true],
 ])("a first look at a structure %s", async (_, maxBytes, isKept, isWeighedInFull) => {
   const [attempt, kept]: [number[], unknown[]] = [[], []];
   const fill = (side: object): unknown => {

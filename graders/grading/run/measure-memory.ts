@@ -3,7 +3,9 @@ import type { Memory } from "../../harness/define-bench.ts";
 import { median } from "../judge/statistics.ts";
 import type { Sides } from "./measure-workload.ts";
 
-const MAX_LOOKS = 4;
+const MAX_LOOKS = 3;
+/** The first fills also leave compiled code behind, up to about this much. */
+const MAX_CODE_BYTES = 256 * 1024;
 const WARM_UPS = 3;
 const MIN_READINGS = 3;
 const MAX_READINGS = 10;
@@ -23,7 +25,7 @@ export interface MemoryUsage {
 
 /**
  * Measures the memory that a filled structure retains. `onRound` is called before each fill.
- * With `isFirstLook`, one clean reading settles an attempt that uses less than half of the limit.
+ * With `isFirstLook`, one reading settles an attempt that uses less than half of the limit.
  */
 export async function measureMemory(
   memory: Memory<object>,
@@ -32,9 +34,8 @@ export async function measureMemory(
   isFirstLook = false,
 ): Promise<MemoryUsage> {
   const fill = (): unknown => memory.fill(sides.attempt);
-  const look = isFirstLook ? await cleanReading(fill, memory, onRound) : undefined;
-  const isClear = look !== undefined && look < memory.maxBytes / 2;
-  const attemptBytes = isClear ? look : await weigh(fill, memory, onRound);
+  const look = isFirstLook ? await clearReading(fill, memory, onRound) : undefined;
+  const attemptBytes = look ?? (await weigh(fill, memory, onRound));
   const fillReference = (): unknown => memory.fill(sides.reference);
   if (!isFirstLook) {
     return { attemptBytes, referenceBytes: await weigh(fillReference, memory, onRound) };
@@ -56,21 +57,23 @@ async function weigh(
 }
 
 /**
- * The first reading in which letting the structure go frees about what filling it took. Newly
- * compiled code spoils a reading, and so does whatever the subject keeps in its module.
+ * A reading under half of the limit, if there is one. What letting the structure go frees is the
+ * steadier figure, but only what filling it took includes memory that the subject keeps in its module.
  */
-async function cleanReading(
+async function clearReading(
   fill: () => unknown,
   { elements, maxBytes }: Memory<object>,
   onRound: () => void,
 ): Promise<number | undefined> {
+  const clearBytes = (maxBytes * elements) / 2;
   let before = await retainedBytes();
   for (let i = 0; i < MAX_LOOKS; i += 1) {
     onRound();
     const filled = await bytesWhileFilled(fill);
     const after = await retainedBytes();
-    const [taken, freed] = [(filled - before) / elements, (filled - after) / elements];
-    if (Math.abs(taken - freed) <= MARGIN * maxBytes) return Math.max(taken, freed);
+    const [taken, freed] = [filled - before, filled - after];
+    if (freed >= clearBytes) return undefined;
+    if (taken < clearBytes) return (taken - freed > MAX_CODE_BYTES ? taken : freed) / elements;
     before = after;
   }
   return undefined;
