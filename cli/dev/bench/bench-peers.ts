@@ -29,8 +29,6 @@ interface Contest {
 /** A module of cli/dev/bench/peers: a kata's interface implemented with a package, or custom contests. */
 interface Peer {
   readonly note?: string;
-  /** The workloads that the package supports; all by default. */
-  readonly only?: readonly string[];
   readonly contests?: readonly Contest[];
 }
 
@@ -61,7 +59,7 @@ for (const slug of slugs) {
     const peer = (await load(join(PEERS, slug, file), `${slug}.${name}`)) as Peer;
     const about = peer.note === undefined ? "" : `\n  ${peer.note}`;
     process.stdout.write(`\n${slug} (${basename(fastest)}): ${name} ${versionOf(name)}${about}\n`);
-    for (const { id, what, ...sides } of peer.contests ?? contestsOf(bench, peer)) {
+    for (const { id, what, ...sides } of peer.contests ?? contestsOf(bench)) {
       const ratio = await compare(await sides.reference(reference), await sides.peer(peer));
       process.stdout.write(`  ${`${ratio.toFixed(2)}x`.padStart(8)}  ${id}: ${what}\n`);
     }
@@ -69,10 +67,8 @@ for (const slug of slugs) {
 }
 
 /** The kata's own workloads, with the package as the attempt. */
-function contestsOf({ workloads = [] }: Bench, { only }: Peer): Contest[] {
-  return workloads
-    .filter(({ id }) => only === undefined || only.includes(id))
-    .map(({ id, what, setup }) => ({ id, what, reference: setup, peer: setup }));
+function contestsOf({ workloads = [] }: Bench): Contest[] {
+  return workloads.map(({ id, what, setup }) => ({ id, what, reference: setup, peer: setup }));
 }
 
 /** The median ratio of the package's time to the reference's. */

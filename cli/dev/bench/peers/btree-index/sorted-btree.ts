@@ -12,25 +12,11 @@ export class BTreeIndex<V> {
     this.#tree = new Peer(undefined, sortedBtree.simpleComparator, maxKeys);
   }
 
-  get(key: string): V | undefined {
-    return this.#tree.get(key);
-  }
-
   set(key: string, value: V): boolean {
     return this.#tree.set(key, value);
   }
 
   delete(key: string): boolean {
     return this.#tree.delete(key);
-  }
-
-  range({ from = "", to, reverse, limit = Infinity }: Stub.RangeOptions): [string, V][] {
-    if (!reverse) return this.#tree.getRange(from, to ?? "\uffff", false, limit);
-    const pairs: [string, V][] = [];
-    for (const pair of this.#tree.entriesReversed(to, undefined, true)) {
-      if (pairs.length === limit) break;
-      pairs.push(pair);
-    }
-    return pairs;
   }
 }

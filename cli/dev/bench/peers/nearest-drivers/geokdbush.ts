@@ -3,7 +3,6 @@ import KDBush from "kdbush";
 import type { Hit } from "../../../../../katas/geo/nearest-drivers/stub.ts";
 
 export const note = "a static index, built once before the first search: no moves and no expiry";
-export const only = ["city", "world"];
 
 export class DriverIndex {
   readonly #drivers: { id: string; lat: number; lon: number }[] = [];

@@ -14,11 +14,17 @@ export class QuadTree {
   }
 
   insert(id: string, x: number, y: number): void {
-    const old = this.#points.get(id);
-    if (old !== undefined) this.#tree.remove(old);
+    this.remove(id);
     const point = { id, x, y };
     this.#points.set(id, point);
     this.#tree.add(point);
+  }
+
+  remove(id: string): boolean {
+    const old = this.#points.get(id);
+    if (old === undefined) return false;
+    this.#tree.remove(old);
+    return this.#points.delete(id);
   }
 
   query({ minX, minY, maxX, maxY }: Stub.Rect): Stub.Point[] {

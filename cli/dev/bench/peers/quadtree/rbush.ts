@@ -10,11 +10,17 @@ export class QuadTree {
   readonly #tree = new RBush<Item>();
 
   insert(id: string, x: number, y: number): void {
-    const old = this.#items.get(id);
-    if (old !== undefined) this.#tree.remove(old);
+    this.remove(id);
     const item = { minX: x, minY: y, maxX: x, maxY: y, id };
     this.#items.set(id, item);
     this.#tree.insert(item);
+  }
+
+  remove(id: string): boolean {
+    const old = this.#items.get(id);
+    if (old === undefined) return false;
+    this.#tree.remove(old);
+    return this.#items.delete(id);
   }
 
   query(rect: Stub.Rect): Stub.Point[] {

@@ -2,7 +2,6 @@ import createRouter from "find-my-way";
 import type * as Stub from "../../../../../katas/apis/rest-router/stub.ts";
 
 export const note = "returns null for 400, 404 and 405 alike";
-export const only = ["match-hot"];
 
 export class Router<H> {
   readonly #router = createRouter();

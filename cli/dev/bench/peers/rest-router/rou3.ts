@@ -2,7 +2,6 @@ import { addRoute, createRouter, findRoute } from "rou3";
 import type * as Stub from "../../../../../katas/apis/rest-router/stub.ts";
 
 export const note = "decodes nothing, and returns undefined for 400, 404 and 405 alike";
-export const only = ["match-hot"];
 
 export class Router<H> {
   readonly #router = createRouter<{ handler: H }>();

@@ -1,7 +1,6 @@
 import { RoundRobinEngine } from "loadbalance";
 
 export const note = "its members are fixed";
-export const only = ["pick"];
 
 export class RoundRobin {
   readonly #engine: RoundRobinEngine<string>;

@@ -6,7 +6,9 @@ export const note = "both read the real clock, and check the deadline in get";
 
 const CAPACITY = 2_000;
 const HOUR_MS = 3_600_000;
-const clock = { now: () => Math.floor(performance.now()) };
+/** The global is a getter, so it is read once, as the package does. */
+const timer = performance;
+const clock = { now: () => Math.floor(timer.now()) };
 const keys = Array.from({ length: 10 * CAPACITY }, (_, i) => `key-${i}`);
 
 interface Cache {

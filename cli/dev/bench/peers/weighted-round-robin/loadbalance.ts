@@ -2,7 +2,6 @@ import { WeightedRoundRobinEngine } from "loadbalance";
 
 export const note =
   "repeats each backend weight times in a list: not smooth, and weights are fixed";
-export const only = ["pick-10", "pick-500"];
 
 export class WeightedRoundRobin {
   readonly #engine: WeightedRoundRobinEngine<string>;
