@@ -5,8 +5,8 @@ import type * as Stub from "../../../katas/case-studies/leaderboard/stub.ts";
 
 type Subject = typeof Stub;
 const PLAYERS = 50_000;
-const SIZES = [500, 5_000, PLAYERS];
-const ids = Array.from({ length: PLAYERS }, (_, i) => `player-${i}`);
+const MAX_TIE = 100_000;
+const ids = Array.from({ length: MAX_TIE }, (_, i) => `player-${i}`);
 
 export const bench = defineBench<Subject>("leaderboard", {
   workloads: [
@@ -23,7 +23,7 @@ export const bench = defineBench<Subject>("leaderboard", {
       id: "update-grows",
       rule: 8,
       what: "a new score and its rank, by number of players",
-      sizes: SIZES,
+      sizes: [500, 5_000, PLAYERS],
       maxExcess: 0.4,
       setup: updates,
     },
@@ -48,7 +48,8 @@ export const bench = defineBench<Subject>("leaderboard", {
       id: "ties-grow",
       rule: 8,
       what: "leaving a tie, coming back, a rank and two lists, by size of the tie",
-      sizes: SIZES,
+      // In a smaller tie, walking through it costs less than the rest of the work.
+      sizes: [2_000, 14_000, MAX_TIE],
       maxExcess: 0.4,
       setup: tied,
     },

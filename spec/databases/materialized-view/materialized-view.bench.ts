@@ -4,7 +4,6 @@ import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/databases/materialized-view/stub.ts";
 
 type Subject = typeof Stub;
-const SIZES = [200, 2_000, 20_000];
 const named = (prefix: string, length: number): string[] =>
   Array.from({ length }, (_, i) => `${prefix}-${i}`);
 
@@ -32,7 +31,7 @@ export const bench = defineBench<Subject>("materialized-view", {
       id: "extreme-grows",
       rule: 8,
       what: "replacing the lowest and the highest sale of a store, by its sales",
-      sizes: SIZES,
+      sizes: [200, 2_000, 20_000],
       maxExcess: 0.5,
       setup: (subject, size) => {
         const { view, sell, sales, stores, regions } = filled(subject, size, 1, 1);
@@ -52,7 +51,8 @@ export const bench = defineBench<Subject>("materialized-view", {
       id: "move-grows",
       rule: 8,
       what: "moving a store with 5 sales, by all sales",
-      sizes: SIZES,
+      // With fewer sales, looking at them all costs less than the move itself.
+      sizes: [1_000, 6_000, 40_000],
       maxExcess: 0.5,
       setup: (subject, size) => {
         const { view, place, stores, regions } = filled(subject, size, size / 5, size / 20);

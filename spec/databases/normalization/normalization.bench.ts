@@ -2,8 +2,8 @@
 import { defineBench } from "kata/harness";
 import type * as Stub from "../../../katas/databases/normalization/stub.ts";
 
-const columns = "ABCDEFGHI".split("");
-const dependencies = ["A→B", "B→C", "CD→E", "E→D", "D→F", "F→G", "BG→H", "H→DI"].map((arrow) => {
+const columns = "ABCDEFGHIJ".split("");
+const dependencies = ["A→B", "B→C", "CD→E", "E→D", "D→F", "F→G", "BG→H", "H→DIJ"].map((arrow) => {
   const [from, to] = arrow.split("→");
   return { from: from!.split(""), to: to!.split("") };
 });
@@ -13,7 +13,7 @@ export const bench = defineBench<typeof Stub>("normalization", {
     {
       id: "all-answers",
       rule: 11,
-      what: "keys, normal form and both splits of a table with 9 columns",
+      what: "keys, normal form and both splits of a table with 10 columns",
       maxRatio: 50,
       setup:
         ({ candidateKeys, normalForm, splitToBcnf, splitTo3nf }) =>

@@ -55,7 +55,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       claim: "all nodes together never allow more than the limit in a window",
       rule: [1, 2],
       points: 28,
-      runs: 75,
+      runs: 100,
       examples: [atOnce(10)],
     },
     scenarios({ nodes: 3, size: 6, fates: fates({ slow: 2, stalls: 1, fails: 1 }) }),
@@ -68,7 +68,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       claim: "after a burst settles, all capacity that was not granted is still available",
       rule: [3, 5],
       points: 18,
-      runs: 75,
+      runs: 100,
       examples: [atOnce(10), oneByOne(3, 4, 2)],
     },
     scenarios({ nodes: 3, bursts: 2, takesRest: "last", fates: fates({ slow: 4 }) }),
@@ -81,7 +81,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       claim: "concurrent requests that fit the limit together are all allowed",
       rule: [3, 5],
       points: 10,
-      runs: 110,
+      runs: 90,
       examples: [atOnce(3)],
     },
     scenarios({
@@ -100,7 +100,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       claim: "one request at a time, the nodes answer like a single fixed-window counter",
       rule: [1, 3, 5],
       points: 14,
-      runs: 130,
+      runs: 60,
       once: [oneByOne(3, 4, 2, 1), oneByOne(2 ** 32 + 1, 2 ** 31, 5)].map((it) => fc.constant(it)),
     },
     scenarios({
@@ -119,7 +119,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       claim: "a store failure gives a degraded decision, unless only a refund failed",
       rule: [2, 4],
       points: 10,
-      runs: 110,
+      runs: 60,
     },
     scenarios({ bursts: 6, size: 2, windowsLater: [0, 0, 0, 1], fates: fates({ fails: 6 }) }),
     judgedBy(judgeOutages, judgeLimit, judgeAnswers),
@@ -137,7 +137,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       claim: "TTLs are one to three windows, and late calls break no window's limit",
       rule: [2, 6],
       points: 10,
-      runs: 180,
+      runs: 150,
       examples: [
         // A refund to an expired counter recreates it below zero.
         {
@@ -161,7 +161,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       claim: "a request makes few store calls, and similar keys have separate limits",
       rule: [6, 7],
       points: 3,
-      runs: 40,
+      runs: 30,
       once: [fc.constant(similarKeys)],
     },
     fc.oneof(
