@@ -95,6 +95,11 @@ export class Scripts<Setup, More = unknown> extends fc.Arbitrary<CallScript<Setu
     return stories === undefined ? variant : withSweep(variant, () => stories);
   }
 
+  /** The same random scripts, without the sweep and the stories, which another property already runs. */
+  withoutSweep(): Scripts<Setup, More> {
+    return new Scripts<Setup, More>(this.#options, this.#recipeOf);
+  }
+
   /** A variant with these calls alone. Write `only` before `with`, or the stories are lost. */
   only(...methods: string[]): Scripts<Setup, More> {
     const { writes, reads, faults } = this.#options;

@@ -165,7 +165,7 @@ defineSpec<typeof Stub>("container-scheduler", ({ Cluster }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a cluster", rule: 8, points: 4, runs: 20, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     cluster,
   );
 });

@@ -44,7 +44,7 @@ defineSpec<typeof Stub>("reconcile-loop", ({ Controller }, check) => {
       points: 20,
       runs: 40,
     },
-    mixed.with({}),
+    mixed.withoutSweep(),
     controller.refereedBy(({ workers }) => ({ running }) => {
       const keys = running.map(({ args }) => args[0]);
       equal(keys, [...new Set(keys)], "the keys that are running");
@@ -137,7 +137,7 @@ defineSpec<typeof Stub>("reconcile-loop", ({ Controller }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a controller", rule: 7, points: 4, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     controller,
   );
 });

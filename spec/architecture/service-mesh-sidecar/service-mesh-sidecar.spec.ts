@@ -186,7 +186,7 @@ defineSpec<typeof Stub>("service-mesh-sidecar", ({ Sidecar }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls and time change a sidecar", rule: 7, points: 4, runs: 10, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     sidecar,
   );
 });

@@ -130,7 +130,7 @@ defineSpec<typeof Stub>("warm-pool", ({ WarmPool }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls and time change a pool", rule: 7, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     pool,
   );
 });

@@ -43,7 +43,7 @@ export const mixed = scripts<MultiLevelOptions>({
 });
 
 /** For the properties that need no second sweep. */
-export const unswept = mixed.with({});
+export const unswept = mixed.withoutSweep();
 
 export const oddKeys = mixed.with(callsOn(arg.key<unknown>(ODD_KEYS, [])));
 

@@ -136,7 +136,7 @@ defineSpec<typeof Stub>("collaborative-filtering", ({ Recommender }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a recommender", rule: 7, points: 3, runs: 25, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     films,
   );
 });

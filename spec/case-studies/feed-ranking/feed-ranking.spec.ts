@@ -187,7 +187,7 @@ defineSpec<typeof Stub>("feed-ranking", ({ FeedRanker }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a ranker", rule: 7, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     ranker,
   );
 });

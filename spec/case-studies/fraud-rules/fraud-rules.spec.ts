@@ -77,7 +77,7 @@ defineSpec<typeof Stub>("fraud-rules", ({ FraudEngine }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls and time change an engine", rule: 6, points: 3, runs: 20, polish: true },
-    inputs.retries.with({}),
+    inputs.retries.withoutSweep(),
     engine,
   );
 

@@ -19,7 +19,7 @@ const services = timelines<ServiceSetup>({
   maxSteps: 24,
 });
 
-export const healthy = services.with({});
+export const healthy = services.withoutSweep();
 export const failing = services.with({ ports: storeThat(true) });
 export const scarce = services.with({
   setup: { keyLength: [1, 2] },

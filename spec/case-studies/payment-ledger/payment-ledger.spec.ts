@@ -68,7 +68,7 @@ defineSpec<typeof Stub>("payment-ledger", ({ Ledger }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a ledger", rule: 7, points: 3, runs: 15, polish: true },
-    inputs.mixed.with({}),
+    inputs.mixed.withoutSweep(),
     ledger,
   );
 

@@ -109,7 +109,7 @@ defineSpec<typeof Stub>("resume-playback", ({ WatchHistory }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a history", rule: 8, points: 3, runs: 20, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     history,
   );
 });

@@ -81,7 +81,7 @@ defineSpec<typeof Stub>("job-scheduler", ({ JobScheduler }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls and time change a scheduler", rule: 7, points: 3, runs: 20, polish: true },
-    inputs.mixed.with({}),
+    inputs.mixed.withoutSweep(),
     scheduler,
   );
 

@@ -122,7 +122,7 @@ defineSpec<typeof Stub>("snowflake-id", (subject, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls and time change a generator", rule: 7, points: 4, polish: true },
-    steady.with({}),
+    steady.withoutSweep(),
     generator,
   );
 

@@ -19,7 +19,7 @@ const following = scripts<Setup>({
     foreignWatermark: [1],
   },
   reads: { catchUp: [1] },
-}).with({});
+}).withoutSweep();
 const copying = following.with({
   writes: { snapshot: [5], pollWithPut: [6, key, ["readChunk", "writeWatermark", "readLog"]] },
   maxSteps: 30,

@@ -27,7 +27,7 @@ const mixed = timelines<Setup>({
   },
   reads: { get: [3, key] },
   ports: { from: port, to: port },
-}).with({});
+}).withoutSweep();
 
 const { finishAll: finish, resolve, reject, takeEffect } = event;
 const [backfill, cutover, get] = [call("backfill"), call("cutover"), call("get", "a")];

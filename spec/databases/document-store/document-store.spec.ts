@@ -152,7 +152,7 @@ defineSpec<typeof Stub>("document-store", ({ DocumentStore }, check) => {
   check.referee(
     "reads",
     { claim: "a call reads no more documents than it needs", rule: 6, points: 20, runs: 50 },
-    mixed.with({}),
+    mixed.withoutSweep(),
     system({ DocumentStore }, (it, setup: Setup) => {
       const disk = new MemoryDisk();
       return metered(driven(new it.DocumentStore(disk), setup), disk);
@@ -188,7 +188,7 @@ defineSpec<typeof Stub>("document-store", ({ DocumentStore }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a store", rule: 7, points: 3, runs: 10, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     stores,
   );
 });

@@ -138,7 +138,7 @@ defineSpec<typeof Stub>("graph-store", ({ GraphStore }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "stores share nothing", rule: 8, points: 2, runs: 10, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     graphs,
   );
 

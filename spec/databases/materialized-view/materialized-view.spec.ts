@@ -80,7 +80,7 @@ defineSpec<typeof Stub>("materialized-view", ({ SalesByRegion }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a view", rule: 7, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     views,
   );
 

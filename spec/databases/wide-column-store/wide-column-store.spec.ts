@@ -170,7 +170,7 @@ defineSpec<typeof Stub>("wide-column-store", ({ WideTable }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "tables share nothing", rule: 8, points: 2, runs: 10, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     { ...tables, except: ["arguments", "results"] },
   );
 

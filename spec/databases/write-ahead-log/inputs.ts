@@ -31,7 +31,7 @@ export const mixed = scriptsOf(
   arg.key(KEYS, ["B", "", "é", "😀", "10", "9", "\n"]),
   arg.value(VALUES, ["", "é€", '"]]\n', "\0\0\0", "null", "\\"]),
 );
-export const plain = scriptsOf(arg.key(KEYS, []), arg.value(VALUES, [])).with({});
+export const plain = scriptsOf(arg.key(KEYS, []), arg.value(VALUES, [])).withoutSweep();
 
 /** Sets each key in one transaction, and commits it. */
 export function commitOf(values: Record<string, string>): Step[] {

@@ -170,7 +170,7 @@ defineSpec<typeof Stub>("geo-blocking", ({ GeoBlocker }, check) => {
     },
     scripts<object>({
       writes: { decide: [1, ["film"], [FRANCE, ...PROXIES], [FRANCE, JAPAN, VPN]] },
-    }).with({}),
+    }).withoutSweep(),
     system(
       { GeoBlocker },
       (it, _setup: object, { clock }) => new it.GeoBlocker(worldWith({ clock })),

@@ -58,7 +58,7 @@ defineSpec<typeof Stub>("quadtree", ({ QuadTree }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a tree", rule: 7, points: 4, runs: 6, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     trees,
   );
 

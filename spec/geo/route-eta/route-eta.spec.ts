@@ -110,7 +110,7 @@ defineSpec<typeof Stub>("route-eta", ({ RoadGraph }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only setRoad changes a graph", rule: 6, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     graph,
   );
 });

@@ -148,7 +148,7 @@ defineSpec<typeof Stub>("surge-pricing", ({ SurgeEngine }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls and time change an engine", rule: 8, points: 5, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     engine,
   );
 });

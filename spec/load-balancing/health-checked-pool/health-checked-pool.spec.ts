@@ -54,7 +54,7 @@ defineSpec<typeof Stub>("health-checked-pool", ({ HealthCheckedPool }, check) =>
       points: 15,
       runs: 50,
     },
-    mixed.with({}),
+    mixed.withoutSweep(),
     pool.refereedBy(onlyEligible),
   );
 
@@ -134,7 +134,7 @@ defineSpec<typeof Stub>("health-checked-pool", ({ HealthCheckedPool }, check) =>
       runs: 10,
       polish: true,
     },
-    mixed.with({}),
+    mixed.withoutSweep(),
     clockReadings(open, ({ method }) => (method === "pick" ? [1, 1] : [0, 0])),
   );
 

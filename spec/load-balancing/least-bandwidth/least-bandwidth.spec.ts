@@ -98,7 +98,7 @@ defineSpec<typeof Stub>("least-bandwidth", ({ LeastBandwidth }, check) => {
       runs: 10,
       polish: true,
     },
-    mixed.with({}),
+    mixed.withoutSweep(),
     clockReadings(open, ({ method }) => (["add", "remove"].includes(method) ? [0, 0] : [1, 1])),
   );
 

@@ -161,7 +161,7 @@ defineSpec<typeof Stub>("least-response-time", ({ LeastResponseTime }, check) =>
       runs: 10,
       polish: true,
     },
-    mixed.with({}),
+    mixed.withoutSweep(),
     clockReadings(open, ({ method }) => [0, ["start", "finish"].includes(method) ? 1 : 0]),
   );
 

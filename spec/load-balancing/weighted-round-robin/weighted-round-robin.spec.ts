@@ -87,7 +87,7 @@ defineSpec<typeof Stub>("weighted-round-robin", ({ WeightedRoundRobin }, check) 
       points: 7,
       runs: 50,
     },
-    mixed.with({}),
+    mixed.withoutSweep(),
     pool.against(twin),
   );
 

@@ -116,7 +116,7 @@ defineSpec<typeof Stub>("cqrs-projection", ({ ProjectionRunner }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a runner", rule: 7, points: 4, runs: 10, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     service,
   );
 });

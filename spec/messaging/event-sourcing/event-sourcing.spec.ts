@@ -11,7 +11,7 @@ const amounts = [[5], [-5], [2, 3], [4, -1, 2], [0]];
 const appends = scripts<object>({
   writes: { append: [3, stream, [[1], [2, 3], [], [0, null, ""], [{ items: [1] }]], version] },
   reads: { read: [1, stream, version] },
-}).with({});
+}).withoutSweep();
 
 const commands = scripts<Setup>({
   setup: { every: arg.integer(1, Infinity, [2, 1, 3, 5]), maxAttempts: [2, 1, 3] },

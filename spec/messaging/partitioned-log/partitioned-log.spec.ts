@@ -168,7 +168,7 @@ defineSpec<typeof Stub>("partitioned-log", (subject, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a log", rule: 8, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     logs,
   );
 

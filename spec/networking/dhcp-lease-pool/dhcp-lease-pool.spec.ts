@@ -80,7 +80,7 @@ defineSpec<typeof Stub>("dhcp-lease-pool", ({ LeasePool }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls and time change a pool", rule: 7, points: 4, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     pool,
   );
 });

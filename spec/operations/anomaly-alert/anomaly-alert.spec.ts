@@ -173,7 +173,7 @@ defineSpec<typeof Stub>("anomaly-alert", ({ AnomalyDetector }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a detector", rule: 7, points: 4, runs: 20, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     detector,
   );
 });

@@ -155,7 +155,7 @@ defineSpec<typeof Stub>("canary-rollout", ({ Rollout }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only ticks change a rollout", rule: 8, points: 4, runs: 30, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     rollout,
   );
 });

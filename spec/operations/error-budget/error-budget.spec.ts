@@ -160,7 +160,7 @@ defineSpec<typeof Stub>("error-budget", ({ SloTracker }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a tracker", rule: 7, points: 4, runs: 20, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     tracker,
   );
 });

@@ -156,7 +156,7 @@ defineSpec<typeof Stub>("metrics-registry", ({ Registry, histogramQuantile }, ch
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a registry", rule: 8, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     registry,
   );
 });

@@ -143,7 +143,7 @@ defineSpec<typeof Stub>("trace-assembler", ({ TailSampler, criticalPath }, check
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a sampler", rule: 8, points: 4, runs: 35, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     sampler,
   );
 });

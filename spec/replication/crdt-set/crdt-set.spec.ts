@@ -32,7 +32,7 @@ const among = (names: string[], elements = element): CallTable => ({
   ...traffic(names),
 });
 /** Without the sweep, which would take most of the time that a spec has. */
-const mixed = scripts<object>({ writes: among(REPLICAS) }).with({});
+const mixed = scripts<object>({ writes: among(REPLICAS) }).withoutSweep();
 
 const add = (at: string) => call("add", at, "x");
 const remove = (at: string) => call("remove", at, "x");

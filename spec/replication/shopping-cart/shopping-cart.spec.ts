@@ -32,7 +32,7 @@ const among = (names: string[], sku = arg.key(["milk", "tea"])): CallTable => ({
   ...traffic(names),
 });
 /** Without the sweep, which would take most of the time that a spec has. */
-const mixed = scripts<object>({ writes: among(REPLICAS) }).with({});
+const mixed = scripts<object>({ writes: among(REPLICAS) }).withoutSweep();
 
 const SHARED = [call("add", "a", "milk", 2), call("send", "a", "b")];
 const [aRemoves, bRemoves] = [call("remove", "a", "milk"), call("remove", "b", "milk")];

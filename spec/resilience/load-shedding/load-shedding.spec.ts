@@ -127,7 +127,7 @@ defineSpec<typeof Stub>("load-shedding", ({ LoadShedder }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a shedder", rule: 8, points: 4, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     shedder,
   );
 });

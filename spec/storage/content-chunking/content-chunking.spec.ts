@@ -117,7 +117,7 @@ defineSpec<typeof Stub>("content-chunking", ({ split, ChunkStore }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a store", rule: 7, points: 4, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     store,
   );
 

@@ -146,7 +146,7 @@ defineSpec<typeof Stub>("complex-event-processing", ({ Matcher }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only its own events change a matcher", rule: 8, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     // Both would change events, which the matcher may keep.
     { ...matcher, except: ["arguments", "results"] },
   );

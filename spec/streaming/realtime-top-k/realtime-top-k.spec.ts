@@ -143,7 +143,7 @@ defineSpec<typeof Stub>("realtime-top-k", ({ Trending }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls and time change the list", rule: 8, points: 3, runs: 10, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     trending,
   );
 });

@@ -192,7 +192,7 @@ defineSpec<typeof Stub>("stream-windows", ({ Windower }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a windower", rule: 8, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     windower,
   );
 });

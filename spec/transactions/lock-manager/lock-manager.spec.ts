@@ -120,7 +120,7 @@ defineSpec<typeof Stub>("lock-manager", ({ LockManager }, check) => {
   check.rudeCaller(
     "rude-caller",
     { claim: "only calls change a manager", rule: 8, points: 3, runs: 15, polish: true },
-    mixed.with({}),
+    mixed.withoutSweep(),
     subject,
   );
 });
