@@ -1,4 +1,3 @@
-import { rmSync } from "node:fs";
 import { isAbsolute } from "node:path";
 import { build } from "rolldown";
 import { packageFolder, writeNotices } from "./bundled-packages.ts";
@@ -27,7 +26,6 @@ const BUNDLED = [
   "zod",
 ];
 
-rmSync("dist/cli/chunks", { recursive: true, force: true });
 const { output } = await build({
   input: "cli/run-command-line.ts",
   platform: "node",

@@ -1,4 +1,3 @@
-import { rmSync } from "node:fs";
 import { build } from "rolldown";
 import { writeNotices } from "./bundled-packages.ts";
 
@@ -8,7 +7,6 @@ import { writeNotices } from "./bundled-packages.ts";
  */
 const DIR = "dist/graders/grading/run";
 
-rmSync(`${DIR}/packages`, { recursive: true, force: true });
 const { output } = await build({
   input: "graders/grading/run/spec-worker.ts",
   platform: "node",

@@ -1,4 +1,4 @@
-import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { build } from "rolldown";
 import { findKatas, loadKataAt } from "../../../graders/content/catalog/catalog.ts";
 import { referenceHash, specHash } from "../../../graders/content/catalog/hash/spec-hash.ts";
@@ -14,8 +14,6 @@ import { bundlerOptions } from "../../../graders/grading/run/bundle.ts";
  * Build step: hashes each kata and bundles its bench. Both read the whole harness, which would
  * otherwise be most of the time that a grade spends outside its workers.
  */
-rmSync(PREBUILT_INDEX, { force: true });
-rmSync(PREBUILT_BENCHES, { recursive: true, force: true });
 const katas = findKatas(PACKAGE_ROOT).map((place) => loadKataAt(PACKAGE_ROOT, place));
 await build({
   ...bundlerOptions(),
