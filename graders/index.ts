@@ -25,6 +25,7 @@ export {
   chapterFamilies,
   chapterPage,
   filesUnder,
+  isBuiltIn,
   kataPaths,
   packageVersion,
   packFolders,
@@ -109,6 +110,7 @@ export { BUDGET_POINTS, PROPERTY_POINTS, worthOf } from "./grading/judge/score.t
 export type { LocalRun } from "./grading/local/local-run.ts";
 export { runVitest } from "./grading/local/run-vitest.ts";
 export { canLoadGrader } from "./grading/run/can-load-grader.ts";
+export { commitOf } from "./grading/run/git.ts";
 export { declaredBudgets } from "./grading/run/measure-budgets.ts";
 export { activeProtections } from "./grading/run/protections.ts";
 export { WarmSpec } from "./grading/run/warm-spec.ts";
@@ -127,8 +129,13 @@ export { judgeRepair, type RepairResult } from "./verify/repair/judge-repair.ts"
 export { plantMistakes, type Planted } from "./verify/repair/plant-mistakes.ts";
 export { requireAllowedApis } from "./verify/require-allowed-apis.ts";
 export { runSubjects } from "./verify/run-subjects.ts";
-export { buildCommit } from "./verify/same-as/build-commit.ts";
-export { compareJudges, type JudgeComparison } from "./verify/same-as/compare-judges.ts";
+export {
+  carryScores,
+  scoresStillCount,
+  type SpecComparison,
+  verdictsAt,
+} from "./verify/verdicts/carry-scores.ts";
+export { recordVerdicts } from "./verify/verdicts/verdict-file.ts";
 export { slugsChanged } from "./verify/slugs-changed.ts";
 export {
   declaredActs,
@@ -138,6 +145,7 @@ export {
 } from "./verify/measure-designs.ts";
 export { measureReference } from "./verify/measure-reference.ts";
 export {
+  isClean,
   isProof,
   cacheVerification,
   readVerification,

@@ -9,7 +9,8 @@ permissions:
   contents: read
 
 concurrency:
-  group: check-${{ github.ref }}
+  # A push to main is never cancelled, because the next push is checked only for what it adds.
+  group: check-${{ github.event.pull_request.number || github.run_id }}
   cancel-in-progress: true
 
 jobs:
@@ -22,6 +23,9 @@ jobs:
         node: ["20.19", "22", "24"]
     steps:
       - uses: actions/checkout@v6
+        with:
+          # What changed, and the verdicts that were recorded before, come from the history.
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
@@ -29,6 +33,8 @@ jobs:
       - name: Let bubblewrap create namespaces
         run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run
+        env:
+          KATA_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
 
   main-path:
     runs-on: ${{ matrix.os }}

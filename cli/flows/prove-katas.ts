@@ -1,10 +1,12 @@
 import {
   contentHash,
+  isClean,
   isProof,
   JobQueue,
   cacheVerification,
   readVerification,
   recordProof,
+  recordVerdicts,
   verificationKey,
   verifyKata,
   type Kata,
@@ -55,6 +57,7 @@ export async function proveKatas(
     signal.throwIfAborted();
     if (cached === undefined) cacheVerification(folder, key, result);
     if (isProof(result)) recordProof(kata, content);
+    if (isClean(result) && result.verdicts !== undefined) recordVerdicts(kata, result.verdicts);
     const proof = { result, isCached: cached !== undefined };
     progress.finished(kata.slug);
     progress.clear();

@@ -3,17 +3,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
 import { releasedCheckId } from "../compat/check-ids.ts";
 import { familyFiles } from "../content/catalog/families.ts";
-import { specHash } from "../content/catalog/hash/spec-hash.ts";
-import { filesUnder, kataFolders, PACKAGE_ROOT } from "../content/catalog/paths.ts";
+import { filesUnder, kataFolders } from "../content/catalog/paths.ts";
 import { parseStatement } from "../content/catalog/statement.ts";
 import { writeManifest } from "../content/catalog/write-manifest.ts";
-import { isSamePath } from "../content/files/canonical-path.ts";
 import { linesOf } from "../content/mistakes/edit.ts";
 import { readMistakes } from "../content/mistakes/read-mistakes.ts";
-import type { EqualSpec } from "../content/model/kata-manifest.ts";
 import type { Kata } from "../content/model/kata.ts";
 import { isLegacy } from "./remarks.ts";
-import { liveRecords } from "./same-as/live-records.ts";
 
 /**
  * Hashes the parts of a kata that a proof depends on: code, edits and their killers, rule numbers,
@@ -26,7 +22,7 @@ export function contentHash(kata: Kata): string {
   const statement = existsSync(paths.statement) ? readFileSync(paths.statement, "utf8") : "";
   const content = {
     code: files
-      .filter((file) => !prose.includes(file))
+      .filter((file) => !prose.includes(file) && file !== paths.verdicts)
       .map((file) => [relative(root, file).split(sep), linesOf(readFileSync(file, "utf8"))]),
     mistakes: readMistakes(kata).map(({ id, killedBy, edit }) => [id, killedBy, edit]),
     rules: [...parseStatement(statement).rules.keys()],
@@ -49,22 +45,15 @@ export function isProven(kata: Kata): boolean {
 }
 
 /**
- * Records a full proof of the content with this hash in kata.json, and prunes dead `sameAs` records.
+ * Records a full proof of the content with this hash in kata.json.
  * Skips packs, which are not ours to write to, and the flat layout, which older versions must still read.
  */
 export function recordProof(kata: Kata, proven: string): void {
   const { pack, paths, manifest } = kata;
   if (pack !== undefined || paths.isFlat || manifest.proven === proven) return;
   try {
-    writeManifest(paths.manifest, ({ sameAs }) => ({ sameAs: pruned(kata, sameAs), proven }));
+    writeManifest(paths.manifest, () => ({ proven }));
   } catch {
     // A read-only collection stays unproven, and is verified again next time.
   }
-}
-
-function pruned(kata: Kata, records: EqualSpec[] | undefined): EqualSpec[] | undefined {
-  // Another installation hashes the spec differently, so every record would look dead to it.
-  if (records === undefined || !isSamePath(kata.root, PACKAGE_ROOT)) return records;
-  const live = liveRecords(records, specHash(kata));
-  return live.length > 0 ? live : undefined;
 }

@@ -4,6 +4,7 @@ import type { BudgetResult } from "../content/model/grade-report.ts";
 import type { Kata } from "../content/model/kata.ts";
 import type { DeclaredProperty } from "../content/model/outcome.ts";
 import type { Subject } from "../content/model/subject.ts";
+import type { VerdictRecord } from "../content/model/verdict-record.ts";
 import type { SubjectRun } from "../grading/run/run-spec.ts";
 import type { JobQueue } from "./job-queue.ts";
 import type { Matrix } from "./matrix.ts";
@@ -62,6 +63,7 @@ export interface Evidence {
 export interface BaseVersion {
   readonly spec: string;
   readonly isStable: boolean;
+  readonly verdicts: VerdictRecord | undefined;
 }
 
 export interface StockResult {

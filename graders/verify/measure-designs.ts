@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
-import { codeHash } from "../content/catalog/hash/spec-hash.ts";
-import { BUILT } from "../content/catalog/paths.ts";
+import { specHash } from "../content/catalog/hash/spec-hash.ts";
 import { namedProperties, readMistakes } from "../content/mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../content/mistakes/with-wrong-answers.ts";
 import type { ActReport, DeclaredAct } from "../content/model/act-report.ts";
@@ -46,8 +45,8 @@ export async function measureDesigns(
   });
 }
 
-/** A hash of all that those figures depend on: the kata and the simulator. */
+/** Changes with those figures: a simulator that changes a cost also needs a new spec hash. */
 export function figuresHash(kata: Kata): string {
-  const parts = `${contentHash(kata)} ${codeHash(BUILT.system)}`;
+  const parts = `${contentHash(kata)} ${specHash(kata)}`;
   return createHash("sha256").update(parts).digest("hex").slice(0, 12);
 }

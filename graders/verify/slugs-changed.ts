@@ -4,10 +4,7 @@ import { importedFamilies } from "../content/catalog/families.ts";
 import { kataPaths, slugOfPath } from "../content/catalog/paths.ts";
 import { pathBelow } from "../content/files/canonical-path.ts";
 import { baseCommit, changedFiles } from "../grading/run/git.ts";
-
-/** The code that judges every kata. If it changes, they must all be verified again. */
-const ENGINE =
-  /^graders\/(harness|kit|grading\/(run|judge|grade)|content\/mistakes|verify)\/(?!.*\.test\.ts$)/;
+import { isEngineFile } from "./engine.ts";
 
 /**
  * The katas whose files or families changed since the base commit; all of them when the engine did.
@@ -21,7 +18,17 @@ export function slugsChanged(
   const commit = baseCommit(root, base);
   const files = commit === undefined ? undefined : changedFiles(root, commit);
   if (files === undefined) return undefined;
-  if (files.some((file) => ENGINE.test(file))) return known.map(({ slug }) => slug);
+  return files.some(isEngineFile)
+    ? known.map(({ slug }) => slug)
+    : slugsTouched(root, known, files);
+}
+
+/** The katas that own these files, or import their family. The paths are relative to the root. */
+export function slugsTouched(
+  root: string,
+  known: readonly KataLocation[],
+  files: readonly string[],
+): string[] {
   const touched = new Set(files.map((file) => slugOfPath(file)));
   const hasChanged = (family: string): boolean =>
     files.some((file) => pathBelow(family, join(root, file)) !== undefined);

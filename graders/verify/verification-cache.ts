@@ -1,21 +1,14 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { dirname } from "node:path";
 import { specHash } from "../content/catalog/hash/spec-hash.ts";
-import {
-  BUILT,
-  filesUnder,
-  packageVersion,
-  verificationCacheFile,
-} from "../content/catalog/paths.ts";
+import { verificationCacheFile } from "../content/catalog/paths.ts";
 import { replaceFile } from "../content/files/replace-file.ts";
 import type { Kata } from "../content/model/kata.ts";
 import { isStaticCheckEnabled } from "../grading/run/sandbox.ts";
 import { contentHash } from "./content-hash.ts";
+import { engineHash } from "./engine.ts";
 import { checkFiles, type Verification, type VerifyOptions } from "./verify-kata.ts";
 import { applyWaivers } from "./waivers.ts";
-
-let engineHash: string | undefined;
 
 /**
  * Hashes everything that determines a verification: the kata's content and the engine that judges
@@ -23,24 +16,14 @@ let engineHash: string | undefined;
  */
 export function verificationKey(kata: Kata): string {
   const parts = [
-    packageVersion(),
     process.version,
     process.platform,
     specHash(kata),
     contentHash(kata),
     `${isStaticCheckEnabled()}`,
-    (engineHash ??= hashEngine()),
+    engineHash(),
   ];
   return createHash("sha256").update(parts.join(" ")).digest("hex").slice(0, 16);
-}
-
-function hashEngine(): string {
-  const hash = createHash("sha256");
-  const engine = dirname(dirname(BUILT.harness));
-  for (const file of filesUnder(engine).filter((each) => /(?<!\.test)\.js$/.test(each))) {
-    hash.update(readFileSync(file));
-  }
-  return hash.digest("hex");
 }
 
 /** The result cached in `folder` for exactly this kata and this engine, if any. */
@@ -81,7 +64,8 @@ export function cacheVerification(folder: string, key: string, verification: Ver
   }
 }
 
-function isClean({ findings, notMeasured }: Verification): boolean {
+/** Whether every check that ran has passed. */
+export function isClean({ findings, notMeasured }: Verification): boolean {
   return findings.length + notMeasured.length === 0;
 }
 

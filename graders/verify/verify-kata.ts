@@ -6,6 +6,7 @@ import type { BudgetResult } from "../content/model/grade-report.ts";
 import { KataError } from "../content/model/kata-error.ts";
 import type { Kata } from "../content/model/kata.ts";
 import type { DeclaredProperty } from "../content/model/outcome.ts";
+import type { VerdictRecord } from "../content/model/verdict-record.ts";
 import { typecheckEach } from "../grading/run/typecheck.ts";
 import { baseVersion } from "./base-version.ts";
 import { actMargins } from "./checks/act-margins.ts";
@@ -36,6 +37,7 @@ import { stub } from "./checks/stub.ts";
 import { tags } from "./checks/tags.ts";
 import { types } from "./checks/types.ts";
 import { unusedProperties } from "./checks/unused-properties.ts";
+import { verdictsKept } from "./checks/verdicts-kept.ts";
 import { wrongsKilled } from "./checks/wrongs-killed.ts";
 import {
   allSubjects,
@@ -54,6 +56,7 @@ import { retimeReference, runCommonSeed, runOtherSeeds } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
 import { runUnpolished } from "./run-unpolished.ts";
 import { tryStockMistakes } from "./stock/try-stock-mistakes.ts";
+import { collectVerdicts } from "./verdicts/collect-verdicts.ts";
 import { applyWaivers, type Waived } from "./waivers.ts";
 
 /** Checks that run no code, in the order in which an author should fix their findings. */
@@ -120,6 +123,8 @@ export interface Verification {
   readonly properties: readonly DeclaredProperty[];
   readonly matrix: Matrix;
   readonly budgets: Readonly<Record<string, readonly BudgetResult[]>>;
+  /** Only for a built-in kata whose spec has run. */
+  readonly verdicts?: VerdictRecord | undefined;
   /** Total job time, summed over all cores. */
   readonly seconds: number;
 }
@@ -149,19 +154,23 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
     ];
     const { findings: left, waived } = applyWaivers(kata, all, { isComplete });
     const { findings, remarks } = separateRemarks(kata, left, evidence?.declared ?? []);
+    const verdicts = evidence && collectVerdicts(evidence);
+    // Cannot be waived either: users would compare scores that mean different things.
+    const altered = verdicts === undefined ? [] : verdictsKept.find(kata, verdicts);
     const isBusy =
       findings.some(({ timing }) => timing === "clear") &&
       (await job(() => Promise.resolve(isMachineBusy()), { alone: true }));
     return {
       kata: kata.slug,
       depth,
-      ...separateNoise([...pointToEntries(forbidden, wrongs), ...findings], isBusy),
+      ...separateNoise([...pointToEntries(forbidden, wrongs), ...findings, ...altered], isBusy),
       remarks,
       stock: evidence?.stock ?? [],
       waived,
       properties: evidence?.declared ?? [],
       matrix: evidence?.matrix ?? {},
       budgets: evidence?.budgets ?? {},
+      verdicts,
       seconds: Math.round(workMs / 100) / 10,
     };
   });

@@ -11,8 +11,8 @@ import {
 import { bundlerOptions } from "../../../graders/grading/run/bundle.ts";
 
 /*
- * Build step: hashes each kata and bundles its bench. Both read the whole harness, which would
- * otherwise be most of the time that a grade spends outside its workers.
+ * Build step: hashes each kata and bundles its bench, which would otherwise be most of the time
+ * that a grade spends outside its workers.
  */
 const katas = findKatas(PACKAGE_ROOT).map((place) => loadKataAt(PACKAGE_ROOT, place));
 await build({

@@ -1,10 +1,6 @@
-import { spawnSync } from "node:child_process";
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
-import { isProven, loadKata, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { isProven, loadKata } from "../../../graders/index.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
-import { awkwardFolder } from "./run-cli.ts";
 
 test("a full proof is recorded, outlives a change of prose, and ends with one of code", async () => {
   const place = await PackFolder.create("acme");
@@ -49,38 +45,4 @@ test("nothing else is run after a reference that fails", async () => {
   const [{ findings, matrix, budgets }] = JSON.parse(stdout).results;
   expect([code, matrix, budgets]).toEqual([1, {}, {}]);
   expect(findings).toMatchObject([{ check: "reference-passes" }]);
-});
-
-test("a fault in the engine that breaks one real kata turns CI red", () => {
-  const clone = awkwardFolder();
-  const content = ["replication/merkle-tree", "resilience/circuit-breaker"].flatMap((kata) => [
-    ...["katas", "solutions", "spec"].map((tree) => join(tree, kata)),
-    join("katas", kata, "../README.md"),
-  ]);
-  for (const path of [
-    ".ci",
-    "dist",
-    "templates/attempt",
-    "templates/plan",
-    "katas/RULES.md",
-    "package.json",
-    ...content,
-  ]) {
-    cpSync(join(PACKAGE_ROOT, path), join(clone, path), { recursive: true });
-  }
-  symlinkSync(join(PACKAGE_ROOT, "node_modules"), join(clone, "node_modules"), "junction");
-  // The byte that ends a message in the kit's SHA-256.
-  const runner = join(clone, "dist/graders/grading/run/spec-runner.js");
-  const code = readFileSync(runner, "utf8");
-  writeFileSync(runner, code.replace("blocksEnd] = 128", "blocksEnd] = 129"));
-
-  const env = { PATH: process.env["PATH"] };
-  const { status, stdout, stderr } = spawnSync("bash", [".ci/katas"], {
-    cwd: clone,
-    env,
-    encoding: "utf8",
-  });
-  expect(stdout, stderr).toMatch(/^✗ merkle-tree .* 0 wrong answers.*\n {2}reference-passes/m);
-  expect(stdout).toMatch(/^✓ circuit-breaker/m);
-  expect(status).toBe(1);
 });

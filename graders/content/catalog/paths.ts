@@ -3,9 +3,9 @@ import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { flatSpecFiles, hasFlatLayout } from "../../compat/pack-v1.ts";
-import { canonicalPath } from "../files/canonical-path.ts";
+import { canonicalPath, isSamePath } from "../files/canonical-path.ts";
 import { isSystemFile } from "../files/system-files.ts";
-import type { KataPaths } from "../model/kata.ts";
+import type { Kata, KataPaths } from "../model/kata.ts";
 import type { Pack } from "../model/pack.ts";
 
 /**
@@ -19,6 +19,11 @@ function findPackageRoot(): string {
   let dir = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(dir, "package.json"))) dir = dirname(dir);
   return canonicalPath(dir);
+}
+
+/** Whether a kata is from our own collection, rather than from a pack or `KATA_ROOT`. */
+export function isBuiltIn({ root }: Kata): boolean {
+  return isSamePath(root, PACKAGE_ROOT);
 }
 
 /** A kata has `<chapter>/<slug>/` in each of the three trees, except in the old flat layout. */
@@ -44,6 +49,7 @@ export function kataPaths(
     notes: join(solutionDir, "NOTES.md"),
     mistakes: join(solutionDir, "MISTAKES.md"),
     cards: join(solutionDir, "cards.yaml"),
+    verdicts: join(solutionDir, "verdicts.json"),
     wrongDir: join(solutionDir, "wrong"),
     altDir: join(solutionDir, "alt"),
     specDir,
@@ -164,24 +170,21 @@ export const BUILT = {
   specWorker: join(PACKAGE_ROOT, "dist/graders/grading/run/spec-worker.js"),
   benchWorker: join(PACKAGE_ROOT, "dist/graders/grading/run/bench-worker.js"),
   huntWorker: join(PACKAGE_ROOT, "dist/graders/grading/run/hunt-worker.js"),
-  judgeWorker: join(PACKAGE_ROOT, "dist/graders/verify/same-as/apply-judge.js"),
   serveWorker: join(PACKAGE_ROOT, "dist/graders/practice/serve/serve-worker.js"),
   instanceWorker: join(PACKAGE_ROOT, "dist/graders/practice/serve/real/instance-worker.js"),
   vitestConfig: join(PACKAGE_ROOT, "dist/graders/grading/local/vitest.config.js"),
   debugSetup: join(PACKAGE_ROOT, "dist/graders/grading/local/debug-setup.js"),
 } as const;
 
-/**
- * The modules that specs, benches and attempts import by name, mapped to files in a build of kata.
- */
-export function kataModules(packageRoot: string = PACKAGE_ROOT): Readonly<Record<string, string>> {
+/** The modules that specs, benches and attempts import by name, mapped to their built files. */
+export function kataModules(): Readonly<Record<string, string>> {
   return {
-    "kata/kit": join(packageRoot, "dist/graders/kit/index.js"),
-    "kata/harness/async": join(packageRoot, "dist/graders/harness/async/index.js"),
-    "kata/harness/check": join(packageRoot, "dist/graders/kit/check/index.js"),
-    "kata/harness/system": join(packageRoot, "dist/graders/harness/system/index.js"),
+    "kata/kit": BUILT.kit,
+    "kata/harness/async": BUILT.async,
+    "kata/harness/check": BUILT.check,
+    "kata/harness/system": BUILT.system,
     // Must follow its subpaths: the bundler uses the first alias that matches.
-    "kata/harness": join(packageRoot, "dist/graders/harness/index.js"),
+    "kata/harness": BUILT.harness,
   };
 }
 

@@ -3,7 +3,7 @@ import { join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { folderWith } from "../../fixtures/folder-with.ts";
 import { findKatas, loadKata, loadKataAt } from "./catalog.ts";
-import { codeHash } from "./hash/spec-hash.ts";
+import { codeHash } from "./hash/code-hash.ts";
 import { kataPaths, PACKAGE_ROOT } from "./paths.ts";
 import { PREBUILT_BENCHES, prebuilt } from "./prebuilt.ts";
 
@@ -15,7 +15,7 @@ test("the build has the hashes of every kata, and the bench of all but the syste
     .map((place) => loadKataAt(PACKAGE_ROOT, place))
     .filter((it) => !prebuilt(it) || hasBench(it.slug) === (it.manifest.kind === "system"));
   expect(missing).toEqual([]);
-  expect(prebuilt(kata)?.referenceHash).toBe(codeHash(kata.paths.reference));
+  expect(prebuilt(kata)?.referenceHash).toBe(codeHash([kata.paths.reference]));
 });
 
 test.each([

@@ -39,7 +39,7 @@ export const EqualSpec = z.strictObject({
    * reference.
    */
   reference: z.string(),
-  /** How many subjects both specs judged; 0 if they load the same code. */
+  /** How many subjects both specs judged. */
   subjects: z.int(),
   /** How many property verdicts and budget verdicts were compared. */
   verdicts: z.int(),
@@ -84,6 +84,8 @@ export const KataManifest = z.strictObject({
   /** Unused. Older versions require it, so existing packs have it. */
   seeds: z.array(z.string()).optional(),
   status: z.enum(["draft", "stable"]),
+  /** Part of the spec hash. Raise it when the engine judges this kata differently. Defaults to 1. */
+  specVersion: z.int().min(1).optional(),
   /** A level unlocks when the properties of all earlier levels hold. */
   levels: z.array(KataLevel).min(2).max(9).optional(),
   /** The kata predates claims and stock mistakes, so the newer checks only produce remarks. */
@@ -119,7 +121,7 @@ export const KataManifest = z.strictObject({
   /** What each right design of a system costs in each act, written by `kata author docs`. */
   actCosts: z
     .strictObject({
-      /** Of the kata and the simulator, when they were measured. */
+      /** Of the kata and its spec hash, when they were measured. */
       hash: z.string(),
       designs: z.record(z.string(), z.record(z.string(), z.number())),
     })

@@ -14,6 +14,7 @@ export interface KataPaths {
   readonly notes: string;
   readonly mistakes: string;
   readonly cards: string;
+  readonly verdicts: string;
   readonly wrongDir: string;
   readonly altDir: string;
   /**

@@ -1,6 +1,4 @@
 import { execFileSync } from "node:child_process";
-import { rmSync } from "node:fs";
-import { join, sep } from "node:path";
 
 /** Git's output, or undefined if git, the repository or the requested object is missing. */
 function git(cwd: string, args: readonly string[]): string | undefined {
@@ -32,17 +30,25 @@ export function fileAt(cwd: string, commit: string, file: string): string | unde
   return git(cwd, ["show", `${commit}:./${file}`]);
 }
 
-/** The last commits that changed a file, newest first. */
-export function commitsOf(cwd: string, file: string): string[] {
-  return git(cwd, ["rev-list", "--max-count=20", "HEAD", "--", file])?.match(/\w+/g) ?? [];
+/** The commits that changed a file, newest first. */
+export function commitsOf(cwd: string, file: string, maxCount = -1): string[] {
+  return git(cwd, ["rev-list", `--max-count=${maxCount}`, "HEAD", "--", file])?.match(/\w+/g) ?? [];
 }
 
-/** Files changed since a commit, new ones included, relative to `cwd`. Undefined outside a repository. */
+/** Files added, changed or removed since a commit, relative to `cwd`. Undefined outside a repository. */
 export function changedFiles(cwd: string, commit: string): string[] | undefined {
-  const changed = git(cwd, ["diff", "--name-only", "--relative", commit]);
+  const changed = git(cwd, ["diff", "--name-only", "--no-renames", "--relative", commit]);
   const untracked = git(cwd, ["ls-files", "--others", "--exclude-standard"]);
   if (changed === undefined || untracked === undefined) return undefined;
   return [...new Set([...changed.split("\n"), ...untracked.split("\n")])].filter((it) => it !== "");
+}
+
+/** The files of the last commits, newest first, relative to `cwd`. */
+export function recentlyChangedFiles(cwd: string): string[] {
+  return (
+    git(cwd, ["log", "--max-count=100", "--name-only", "--relative", "--format="])?.split("\n") ??
+    []
+  );
 }
 
 /** A commit's short hash, or undefined if there is no such commit. */
@@ -54,13 +60,4 @@ export function commitOf(cwd: string, ref: string): string | undefined {
     "--end-of-options",
     `${ref}^{commit}`,
   ])?.trim();
-}
-
-/** Writes all files of a commit to an empty folder, without changing the repository. */
-export function checkOut(cwd: string, commit: string, dir: string): void {
-  const env = { ...process.env, GIT_INDEX_FILE: join(dir, ".index") };
-  const options = { cwd, env, stdio: "pipe" } as const;
-  execFileSync("git", ["read-tree", commit], options);
-  execFileSync("git", ["checkout-index", "--all", `--prefix=${dir}${sep}`], options);
-  rmSync(env.GIT_INDEX_FILE);
 }

@@ -86,7 +86,9 @@ function* candidates(kata: Kata, edit: Edit, past: readonly string[]): Generator
 
 /** The committed versions of a right answer, newest first. */
 function pastVersions({ paths: { solutionDir } }: Kata, base: string): string[] {
-  return commitsOf(solutionDir, base).flatMap((commit) => fileAt(solutionDir, commit, base) ?? []);
+  return commitsOf(solutionDir, base, 20).flatMap(
+    (commit) => fileAt(solutionDir, commit, base) ?? [],
+  );
 }
 
 function whyRejected(

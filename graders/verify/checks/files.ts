@@ -23,7 +23,10 @@ export const files: FileCheck = {
     if (!existsSync(page)) add(page, "the chapter has no page", "Write it.");
     const expected: [string, readonly string[]][] = [
       [paths.kataDir, ["README.md", "examples.test.ts", "kata.json", "stub.ts"]],
-      [paths.solutionDir, ["MISTAKES.md", "NOTES.md", "alt", "cards.yaml", "solution.ts", "wrong"]],
+      [
+        paths.solutionDir,
+        ["MISTAKES.md", "NOTES.md", "alt", "cards.yaml", "solution.ts", "verdicts.json", "wrong"],
+      ],
     ];
     for (const [dir, names] of expected) {
       if (!existsSync(dir)) continue;

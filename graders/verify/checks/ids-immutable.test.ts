@@ -27,13 +27,13 @@ interface Now {
   readonly replaces?: string;
 }
 
-function find(now: readonly Now[], isStable = true): string[] {
+function find(now: readonly Now[], base: object = {}): string[] {
   const file = join(mkdtempSync(join(tmpdir(), "kata-ids-")), "x.spec.ts");
   writeFileSync(file, BEFORE);
   const evidence = {
     kata: { paths: { spec: file } },
     declared: now,
-    base: { spec: BEFORE, isStable },
+    base: { spec: BEFORE, isStable: true, ...base },
   };
   return idsImmutable.find(evidence as unknown as Evidence).map(({ message }) => message);
 }
@@ -52,5 +52,15 @@ test.each([
 });
 
 test("a draft may change freely", () => {
-  expect(find([], false)).toEqual([]);
+  expect(find([], { isStable: false })).toEqual([]);
+});
+
+test("computed points are compared with the recorded verdicts, and their ID even without those", () => {
+  const spec = BEFORE.replace("points: 40", "points: 100 - 60");
+  const verdicts = { properties: { "keeps-order": order, adds } };
+  expect(find([order, { ...adds, points: 30 }], { spec, verdicts })).toEqual([
+    "adds gave 40 points and now gives 30",
+  ]);
+  expect(find([order, adds], { spec })).toEqual([]);
+  expect(find([order], { spec })).toEqual(["the stable property adds is gone"]);
 });

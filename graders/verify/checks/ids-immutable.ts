@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { withoutClaims } from "../../content/catalog/without-claims.ts";
 import { lineOf, type Finding } from "../../content/model/finding.ts";
-import type { EvidenceCheck } from "../evidence.ts";
+import type { BaseVersion, EvidenceCheck } from "../evidence.ts";
 
 /**
  * A property of a stable kata is never removed, and its points and rules never change, unless a new
@@ -15,14 +15,13 @@ export const idsImmutable: EvidenceCheck = {
     const { spec: file } = kata.paths;
     const source = readFileSync(file, "utf8");
     const replaced = new Set(declared.map(({ replaces }) => replaces));
-    const gainsPolish =
-      declared.some(({ polish }) => polish === true) && !/\bpolish:/.test(base.spec);
+    const gainsPolish = declared.some(({ polish }) => polish === true) && !hadPolish(base);
     const findings: Finding[] = [];
     const add = (id: string, message: string, fix: string): void => {
       const line = lineOf(source, `"${id}"`);
       findings.push({ check: "ids-immutable", file, line, message, fix, about: id });
     };
-    for (const before of propertiesIn(base.spec)) {
+    for (const before of pastProperties(base)) {
       const now = declared.find(({ id }) => id === before.id);
       if (now === undefined) {
         if (replaced.has(before.id)) continue;
@@ -32,11 +31,11 @@ export const idsImmutable: EvidenceCheck = {
       }
       if (gainsPolish) continue;
       const fix = `Give it a new id with replaces: "${before.id}", or change it back.`;
-      if (now.points !== before.points) {
+      if (before.points !== undefined && now.points !== before.points) {
         const message = `${before.id} gave ${before.points} points and now gives ${now.points}`;
         add(before.id, message, fix);
       }
-      if (now.rules.join() !== before.rules.join()) {
+      if (before.rules !== undefined && now.rules.join() !== before.rules.join()) {
         const message = `${before.id} judged rule ${before.rules.join(", ")} and now ${now.rules.join(", ")}`;
         add(before.id, message, fix);
       }
@@ -47,16 +46,30 @@ export const idsImmutable: EvidenceCheck = {
 
 interface PastProperty {
   readonly id: string;
-  readonly points: number;
-  readonly rules: readonly number[];
+  readonly points: number | undefined;
+  readonly rules: readonly number[] | undefined;
 }
 
-/** Reads IDs, points and rules from a spec's source, where they are literals. */
+function pastProperties({ spec, verdicts }: BaseVersion): PastProperty[] {
+  if (verdicts === undefined) return propertiesIn(spec);
+  return Object.entries(verdicts.properties).map(([id, property]) => ({ id, ...property }));
+}
+
+function hadPolish({ spec, verdicts }: BaseVersion): boolean {
+  if (verdicts === undefined) return /\bpolish:/.test(spec);
+  return Object.values(verdicts.properties).some(({ polish }) => polish === true);
+}
+
+/** For a kata without recorded verdicts: reads its IDs, and the points and rules that are literals. */
 export function propertiesIn(spec: string): PastProperty[] {
   const call = /check\s*\.\s*\w+(?:<[^(]*>)?\(\s*"([a-z0-9-]+)"\s*,\s*\{([^{}]*)/g;
-  return [...withoutClaims(spec).matchAll(call)].flatMap(([, id = "", meta = ""]) => {
-    const points = /\bpoints:\s*(\d+(?:\.\d+)?)/.exec(meta)?.[1];
-    const rules = /\brule:\s*(\[[^\]]*\]|\d+)/.exec(meta)?.[1]?.match(/\d+/g) ?? [];
-    return points === undefined ? [] : [{ id, points: Number(points), rules: rules.map(Number) }];
+  return [...withoutClaims(spec).matchAll(call)].map(([, id = "", meta = ""]) => {
+    const points = /\bpoints:\s*(\d+(?:\.\d+)?)\s*(?:,|$)/.exec(meta)?.[1];
+    const rules = /\brule:\s*(\[[^\]]*\]|\d+)/.exec(meta)?.[1]?.match(/\d+/g);
+    return {
+      id,
+      points: points === undefined ? undefined : Number(points),
+      rules: rules?.map(Number),
+    };
   });
 }

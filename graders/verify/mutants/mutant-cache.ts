@@ -1,24 +1,18 @@
 import { createHash } from "node:crypto";
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { fileHash, specHash } from "../../content/catalog/hash/spec-hash.ts";
-import { PACKAGE_ROOT, mutantCacheFile } from "../../content/catalog/paths.ts";
+import { mutantCacheFile } from "../../content/catalog/paths.ts";
 import { replaceFile } from "../../content/files/replace-file.ts";
 import type { Kata } from "../../content/model/kata.ts";
 import { TriedMutants } from "../../content/model/mutation.ts";
+import { engineHash } from "../engine.ts";
 import { instrumenterVersion } from "./make-mutants.ts";
 
-/**
- * Hashes everything that determines a mutant's outcome: the reference, the spec and the mutation
- * code.
- */
+/** Hashes everything that determines a mutant's outcome: the reference, the spec and the engine. */
 export function mutantsKey(kata: Kata): string {
   const hash = createHash("sha256");
   hash.update([specHash(kata), fileHash(kata.reference.file), instrumenterVersion()].join(" "));
-  const ownDir = join(PACKAGE_ROOT, "dist/graders/verify/mutants");
-  const own = readdirSync(ownDir).filter((file) => file.endsWith(".js"));
-  for (const file of own.toSorted()) hash.update(readFileSync(join(ownDir, file)));
-  return hash.digest("hex").slice(0, 16);
+  return hash.update(engineHash()).digest("hex").slice(0, 16);
 }
 
 /** The cached results for this key, if any. */

@@ -33,7 +33,7 @@ export function actList(acts: ReadonlyMap<string, DeclaredAct>): string {
 
 /**
  * Refreshes the figures of a system's designs: their costs in kata.json, and the table in NOTES.md.
- * Measuring takes a while, so it happens only after the kata or the simulator has changed.
+ * Measuring takes a while, so it happens only after the kata or its spec hash has changed.
  */
 export function figurePages(kata: Kata): [file: string, refresh: Refresh][] {
   let measured: Promise<MeasuredDesign[]> | undefined;

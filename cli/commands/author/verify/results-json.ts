@@ -6,7 +6,7 @@ import {
 
 type Finding = Verification["findings"][number];
 
-export function verificationJson(result: Verification): object {
+export function verificationJson({ verdicts: _, ...result }: Verification): object {
   return {
     ...result,
     findings: result.findings.map(findingJson),

@@ -1,14 +1,18 @@
 import {
-  buildCommit,
-  compareJudges,
-  type JudgeComparison,
+  carryScores,
+  commitOf,
+  isBuiltIn,
+  scoresStillCount,
+  type SpecComparison,
+  verdictsAt,
   type Kata,
   EXIT,
   type ExitCode,
   KataError,
 } from "../../../../graders/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { BatchProgress } from "../../../ui/terminal/batch-progress.ts";
+import { proveKatas } from "../../../flows/prove-katas.ts";
+import { untilInterrupted } from "../../../ui/terminal/interrupt.ts";
 import { MARKS } from "../../../ui/terminal/marks.ts";
 import { createStyle } from "../../../ui/terminal/style.ts";
 import { wrap } from "../../../ui/terminal/wrap.ts";
@@ -16,7 +20,7 @@ import { wrap } from "../../../ui/terminal/wrap.ts";
 const MAX_DIFFERENCES = 10;
 
 /**
- * `--same-as <commit>`: carries scores over after a spec or the harness is rewritten. Exits 0 if
+ * `--same-as <commit>`: carries scores over after a spec is rewritten. Exits 0 if
  * every kata gives all its subjects the same verdicts as at that commit, otherwise 1.
  */
 export async function showSameAs(
@@ -25,54 +29,51 @@ export async function showSameAs(
   ref: string,
   isJson: boolean,
 ): Promise<ExitCode> {
-  const fromPack = katas.find(({ pack }) => pack !== undefined);
-  if (fromPack !== undefined) {
-    const why = `${fromPack.slug} is from a pack, whose scores depend only on its own files`;
-    throw new KataError("bad-option", {
-      option: "--same-as",
-      value: ref,
-      why,
-      command: "author verify",
-    });
+  const refuse = (why: string): KataError =>
+    new KataError("bad-option", { option: "--same-as", value: ref, why, command: "author verify" });
+  const foreign = katas.find((kata) => !isBuiltIn(kata));
+  if (foreign !== undefined) {
+    const source = foreign.pack === undefined ? "another collection" : "a pack";
+    throw refuse(`${foreign.slug} is from ${source}, whose scores depend only on its own files`);
   }
-  const progress = new BatchProgress(ctx, katas.length);
-  const results: JudgeComparison[] = [];
-  progress.step(ref, "building it");
-  const past = await buildCommit(ref);
-  try {
+  const commit = commitOf(ctx.root, ref);
+  if (commit === undefined) throw refuse("there is no git repository with such a commit here");
+  const results: SpecComparison[] = [];
+  await untilInterrupted(async (signal) => {
     for (const kata of katas) {
-      progress.step(kata.slug, `comparing the spec at ${past.commit} with the current one`);
-      const result = await compareJudges(kata, past);
-      results.push(result);
-      progress.finished(kata.slug);
-      progress.clear();
-      if (!isJson) ctx.stdout.write(comparisonText(result, ctx));
+      const past = verdictsAt(kata, commit);
+      // The rewrite may include the bench, which only a full proof runs.
+      const isRewritten = past !== undefined && !scoresStillCount(kata, past);
+      await proveKatas(ctx, [kata], {
+        signal,
+        depth: isRewritten ? "full" : "quick",
+        fresh: true,
+        onProof: ({ result }) => {
+          const comparison = carryScores(kata, commit, result);
+          results.push(comparison);
+          if (!isJson) ctx.stdout.write(comparisonText(comparison, ctx));
+        },
+      });
     }
-  } finally {
-    progress.clear();
-    past.remove();
-  }
+  });
   if (isJson) ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, results }, null, 2)}\n`);
   return results.every(({ equal }) => equal !== undefined) ? EXIT.ok : EXIT.failed;
 }
 
 function comparisonText(
-  { kata, commit, equal, differences }: JudgeComparison,
+  { kata, commit, equal, differences }: SpecComparison,
   ctx: CliContext,
 ): string {
   const style = createStyle(ctx.color);
   if (equal !== undefined) {
-    const { subjects, verdicts, budgets, specHash, as } = equal;
-    const how =
-      subjects + budgets === 0
-        ? "the code that judges is the same"
-        : `${verdicts} verdicts on ${subjects} subjects and ${budgets} budgets are the same`;
+    const { subjects, verdicts, specHash, as } = equal;
+    const how = `${verdicts} verdicts on ${subjects} answers are the same`;
     const line = `${kata}: scores of ${commit} still count, as ${how} (${specHash} = ${as}).`;
     return `${wrap(line, ctx.columns, `${style.green(MARKS.good)} `, "  ")}\n`;
   }
   const more = differences.length - MAX_DIFFERENCES;
   const lines = [
-    `${kata}: scores from ${commit} no longer count. Add a score: line to CHANGELOG.md`,
+    `${kata}: scores from ${commit} cannot be carried over. Fix what differs, or add a score: line to CHANGELOG.md`,
     ...differences.slice(0, MAX_DIFFERENCES),
     ...(more > 0 ? [`… and ${more} more: --json has them all`] : []),
   ];

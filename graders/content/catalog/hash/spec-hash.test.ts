@@ -1,70 +1,61 @@
-import { readFileSync } from "node:fs";
+import { appendFileSync, cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { findKatas, loadKataAt } from "../catalog.ts";
-import { PACKAGE_ROOT } from "../paths.ts";
-import { equalSpecs } from "./spec-hash.ts";
+import { hashesOf116d2fa } from "../../../compat/hashes-116d2fa.ts";
+import { folderWith } from "../../../fixtures/folder-with.ts";
+import { findKatas, loadKata, loadKataAt } from "../catalog.ts";
+import { kataPaths, PACKAGE_ROOT } from "../paths.ts";
+import { equalSpecs, specHash } from "./spec-hash.ts";
 
-/** The hashes in the index that 1c3bc04 built. */
-const RELEASED = {
-  "graphql-executor": "38dc3f71469d",
-  "protobuf-codec": "53e0df49a16c",
-  "rest-router": "baf892cfbdc3",
-  "websocket-frames": "89d8b1f48407",
-  "lru-cache": "8b03c9142611",
-  "worker-scheduler": "15865c65e286",
-  "gossip-broadcast": "472ec3a34316",
-  "leader-election": "14bd7827c121",
-  "linearizability-checker": "bb796733de28",
-  "raft-election": "ddf7691a0455",
-  "health-checked-pool": "9fdbc62833e8",
-  "ip-hash": "12694e63bd8b",
-  "least-bandwidth": "b1db3e0d6bc1",
-  "least-connections": "6f23dbecf6ea",
-  "least-response-time": "f812db30579c",
-  "round-robin": "0011bc84d451",
-  "weighted-round-robin": "58dd64dae331",
-  "message-queue": "d982c61838b9",
-  "pub-sub": "4387e6c44c36",
-  "consistent-hashing": "0420278bbbf1",
-  "rendezvous-hashing": "aa86a6899c66",
-  "bloom-filter": "fc11b4c59263",
-  "counting-bloom-filter": "8e5b7759003c",
-  "distributed-rate-limiter": "fab888824be5",
-  "fixed-window-counter": "85592070fbaf",
-  "leaky-bucket": "c47d6500a5e7",
-  "sliding-window-counter": "5cf0d50dc45e",
-  "sliding-window-log": "4ff6c51f1dbb",
-  "token-bucket": "7e24a212c098",
-  "merkle-tree": "5a620d8a50a7",
-  "quorum-store": "3e086f2e490b",
-  "circuit-breaker": "ffb7e3f126c6",
-  "two-phase-commit": "01bbb4a683d8",
-};
+test("every score of the last release still counts, unless the changelog has named its kata since", () => {
+  const [newer = ""] = readFileSync(join(PACKAGE_ROOT, "CHANGELOG.md"), "utf8").split("## [0.3.0]");
+  const named = [...newer.matchAll(/^- `score:` ([a-z\d,\s-]+):/gm)].flatMap(([, slugs = ""]) =>
+    slugs.split(/,\s+/),
+  );
+  const current = findKatas(PACKAGE_ROOT).flatMap((place) =>
+    equalSpecs(loadKataAt(PACKAGE_ROOT, place)).map((version) => version.specHash),
+  );
+  const specs = Object.entries(hashesOf116d2fa().specs);
+  expect(specs).toHaveLength(201);
+  const outdated = specs.filter(
+    ([slug, { released }]) => !current.includes(released) && !named.includes(slug),
+  );
+  expect(
+    outdated.map(([slug]) => slug),
+    'Add "- `score:` <slug>: <what now fails>" to CHANGELOG.md, or run kata author verify <slug> --same-as <commit>',
+  ).toEqual([]);
+});
 
-const places = findKatas(PACKAGE_ROOT);
-const [changelog = ""] = readFileSync(join(PACKAGE_ROOT, "CHANGELOG.md"), "utf8").split(
-  "## [0.1.0]",
-);
+const CODE = "export const added = 1;";
 
-// A stored grade either still counts, or the changelog explains why it does not.
-test.each(Object.entries(RELEASED))(
-  "scores of %s from the first release still count",
-  (slug, hash) => {
-    const place = places.find((each) => each.slug === slug);
-    if (place === undefined) throw new Error(`${slug} is gone`);
-    const hashes = equalSpecs(loadKataAt(PACKAGE_ROOT, place)).map(({ specHash }) => specHash);
-    const isInChangelog = new RegExp(`score:.*\\b${slug}\\b`).test(changelog);
-    expect(
-      hashes.includes(hash) || isInChangelog,
-      "kata author verify <slug> --same-as, or score: in CHANGELOG.md",
-    ).toBe(true);
-  },
-);
+test.each([
+  ["spec", "token-bucket/token-bucket.spec.ts", CODE, true],
+  ["spec", "token-bucket/token-bucket.bench.ts", CODE, true],
+  ["spec", "limiters/added.ts", CODE, true],
+  ["katas", "token-bucket/stub.ts", "export type Added = 1;", true],
+  ["spec", "token-bucket/token-bucket.spec.ts", "// A comment.", false],
+  ["spec", "leaky-bucket/leaky-bucket.spec.ts", CODE, false],
+  ["katas", "token-bucket/stub.ts", "// A comment.", false],
+  ["solutions", "token-bucket/solution.ts", CODE, false],
+])("in %s, %s gains %j. The hash changes: %s", (tree, file, line, expected) => {
+  const kata = loadKata({ root: PACKAGE_ROOT }, "token-bucket");
+  const dir = folderWith({});
+  for (const each of ["katas", "solutions", "spec"]) {
+    cpSync(join(PACKAGE_ROOT, each, kata.chapter), join(dir, each, kata.chapter), {
+      recursive: true,
+    });
+  }
+  appendFileSync(join(dir, tree, kata.chapter, file), line);
+  const edited = { ...kata, paths: kataPaths(dir, kata.chapter, kata.slug) };
+  expect(specHash(edited) !== specHash(kata)).toBe(expected);
+});
 
-test("a pack's kata keeps the hash that the first release gave it", () => {
+test("a pack's kata keeps the hash that the first release gave it, until it gets a new version", () => {
   const root = join(PACKAGE_ROOT, "cli/dev/e2e/released/1c3bc04/acme");
   const kata = loadKataAt(root, { chapter: "basics", slug: "high-water-mark" });
   // As `kata grade` of 1c3bc04 reports it.
   expect(equalSpecs(kata)[0]?.specHash).toBe("8223e73e9b79");
+  const raised = { ...kata, manifest: { ...kata.manifest, specVersion: 2 } };
+  expect(equalSpecs(raised)).toHaveLength(1);
+  expect(specHash(raised)).not.toBe(specHash(kata));
 });

@@ -1,42 +1,40 @@
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, statSync } from "node:fs";
-import { parseSync } from "rolldown/utils";
+import { existsSync, statSync } from "node:fs";
 import { HASHED_LINE_ENDINGS } from "../../../compat/crlf-hashes.ts";
+import { keepReleasedHash } from "../../../compat/hashes-116d2fa.ts";
 import { specHashOf1c3bc04 } from "../../../compat/spec-hash-1c3bc04.ts";
-import { isSamePath } from "../../files/canonical-path.ts";
 import { bytesToHash, type LineEndings } from "../../files/line-endings.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { SpecVersion } from "../../model/spec-version.ts";
 import { isOversized } from "../attempt-size.ts";
 import { specFiles } from "../families.ts";
 import { readCoachProof } from "../packs/coach-proof.ts";
-import { PACKAGE_ROOT, kataModules } from "../paths.ts";
-import { FAST_CHECK_VERSION, prebuilt } from "../prebuilt.ts";
-import { loadedCode } from "./loaded-code.ts";
-import { statementText } from "./statement-text.ts";
+import { isBuiltIn } from "../paths.ts";
+import { prebuilt } from "../prebuilt.ts";
+import { codeHash, interfaceHash } from "./code-hash.ts";
+import { HASH_DIGITS, shortHash } from "./short-hash.ts";
 
 /**
- * The harness version in the hash of third-party katas. Increment it when `kata author verify --same-as`
- * finds that the harness gives a built-in kata a different result.
+ * Stands for the engine in every spec hash. Raising it outdates all scores, those of packs too, so
+ * raise it only for a change that judges most katas differently. For a few, raise their `specVersion`.
  */
-const JUDGE = 1;
+const JUDGE_VERSION: number = 1;
 
-const DIGITS = 12;
-const PARSING = { preserveParens: false } as const;
+/** Released hashes of packs include this version of fast-check. It does not follow upgrades. */
+const RELEASED_FAST_CHECK = "4.10.2";
 
 /**
- * A short hash of everything that determines a verdict; scores with equal hashes are comparable.
- * For built-in katas it covers the code that the spec and bench load. For third-party katas it
- * covers their files and the harness version.
+ * Scores with equal spec hashes are comparable. The hash covers a kata's stub, spec, bench and
+ * families, its `specVersion` and the judge version, but none of the engine's code.
  */
 export function specHash(kata: Kata): string {
-  return isOurs(kata) ? (prebuilt(kata)?.specHash ?? loadedHash(kata)) : filesHash(kata);
+  return isBuiltIn(kata) ? (prebuilt(kata)?.specHash ?? hashByCode(kata)) : hashByBytes(kata);
 }
 
 /** Every spec version whose scores still count, oldest first. The current version is last. */
 export function equalSpecs(kata: Kata): SpecVersion[] {
   const current = { specHash: specHash(kata), reference: referenceHash(kata) };
-  if (!isOurs(kata)) return [...earlierSpecs(kata, current), current];
+  if (!isBuiltIn(kata)) return [...earlierSpecs(kata, current), current];
   const equal: SpecVersion[] = [current];
   for (const { as, specHash: earlier, reference } of kata.manifest.sameAs?.toReversed() ?? []) {
     if (equal.some((version) => version.specHash === as)) {
@@ -48,8 +46,10 @@ export function equalSpecs(kata: Kata): SpecVersion[] {
 
 /** The hashes that earlier releases gave the current files of a third-party kata. */
 function earlierSpecs(kata: Kata, current: SpecVersion): SpecVersion[] {
+  // The first release hashed no versions, so its hash would outlive a raised version.
+  const isFirstVersion = JUDGE_VERSION === 1 && (kata.manifest.specVersion ?? 1) === 1;
   const hashes = new Set(
-    [specHashOf1c3bc04, filesHash].flatMap((hash) =>
+    (isFirstVersion ? [specHashOf1c3bc04, hashByBytes] : []).flatMap((hash) =>
       HASHED_LINE_ENDINGS.map((ends) => hash(kata, ends)),
     ),
   );
@@ -57,29 +57,23 @@ function earlierSpecs(kata: Kata, current: SpecVersion): SpecVersion[] {
   return [...hashes].map((earlier) => ({ specHash: earlier, reference: undefined }));
 }
 
-function loadedHash({ paths }: Kata): string {
-  const code = loadedCode([paths.spec, paths.bench].filter(existsSync), kataModules());
-  const { program } = parseSync("stub.ts", readFileSync(paths.stub, "utf8"), PARSING);
-  const interfaces = program.body.map((statement) => statementText(statement).text);
-  return hashOf([...code, ...interfaces, FAST_CHECK_VERSION]);
-}
-
-/** A short hash of the code that a module loads, regardless of file location and formatting. */
-export function codeHash(file: string, packageRoot: string = PACKAGE_ROOT): string {
-  return hashOf(loadedCode([file], kataModules(packageRoot)));
-}
-
 /** A short hash of the reference that budgets are measured against. */
 export function referenceHash(kata: Kata): string {
-  const { reference, pack } = kata;
-  if (pack?.isForStudents === true) return hashOf([readCoachProof(pack).fingerprint]);
-  return prebuilt(kata)?.referenceHash ?? codeHash(reference.file);
+  const { slug, reference, pack } = kata;
+  if (pack?.isForStudents === true) return shortHash([readCoachProof(pack).fingerprint]);
+  return (
+    prebuilt(kata)?.referenceHash ??
+    keepReleasedHash("references", slug, codeHash([reference.file]))
+  );
 }
 
 /** A short hash of one file. */
 export function fileHash(file: string, lineEnds?: LineEndings): string {
-  if (isOversized(file)) return hashOf([`${statSync(file).size} bytes, not read`]);
-  return createHash("sha256").update(bytesToHash(file, lineEnds)).digest("hex").slice(0, DIGITS);
+  if (isOversized(file)) return shortHash([`${statSync(file).size} bytes, not read`]);
+  return createHash("sha256")
+    .update(bytesToHash(file, lineEnds))
+    .digest("hex")
+    .slice(0, HASH_DIGITS);
 }
 
 /** Whether a stored hash matches this file, with either style of line endings. */
@@ -87,21 +81,23 @@ export function hasFileHash(file: string, hash: string): boolean {
   return HASHED_LINE_ENDINGS.some((lineEnds) => fileHash(file, lineEnds) === hash);
 }
 
-function isOurs({ root }: Kata): boolean {
-  return isSamePath(root, PACKAGE_ROOT);
+function hashByCode(kata: Kata): string {
+  const { slug, paths } = kata;
+  const code = codeHash(specFiles(paths));
+  return keepReleasedHash(
+    "specs",
+    slug,
+    shortHash([code, interfaceHash(paths.stub), ...versions(kata)]),
+  );
 }
 
-function filesHash({ paths }: Kata, lineEnds?: LineEndings): string {
-  const files = [...specFiles(paths), paths.stub].filter((file) => existsSync(file));
-  return hashOf([
-    ...files.map((file) => bytesToHash(file, lineEnds)),
-    `judge ${JUDGE}`,
-    FAST_CHECK_VERSION,
-  ]);
+/** A third-party spec is hashed before its code may reach a parser. */
+function hashByBytes(kata: Kata, lineEnds?: LineEndings): string {
+  const files = [...specFiles(kata.paths), kata.paths.stub].filter((file) => existsSync(file));
+  const contents = files.map((file) => bytesToHash(file, lineEnds));
+  return shortHash([...contents, ...versions(kata), RELEASED_FAST_CHECK]);
 }
 
-function hashOf(parts: readonly (string | Buffer)[]): string {
-  const hash = createHash("sha256");
-  for (const part of parts) hash.update(part).update("\0");
-  return hash.digest("hex").slice(0, DIGITS);
+function versions({ manifest: { specVersion = 1 } }: Kata): string[] {
+  return [`judge ${JUDGE_VERSION}`, ...(specVersion === 1 ? [] : [`spec ${specVersion}`])];
 }

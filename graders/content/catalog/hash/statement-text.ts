@@ -2,14 +2,6 @@ import type { ESTree } from "rolldown/utils";
 
 type Node = ESTree.Node;
 
-/** The parts of a top-level statement that matter when comparing two versions of it. */
-export interface StatementText {
-  /** The code, without formatting, comments or local names. */
-  readonly text: string;
-  /** Names from outside the statement that it uses. */
-  readonly uses: ReadonlySet<string>;
-}
-
 /**
  * Positions where an identifier is a property name rather than a reference, and is kept as written.
  */
@@ -25,18 +17,16 @@ const SPELLING = new Set(["start", "end", "range", "loc", "raw", "shorthand", "p
 
 /**
  * Serializes a statement so that equivalent versions produce the same text. Locals are numbered in
- * order of appearance. `nameOf` gives the canonical name of any other identifier.
+ * order of appearance. Imports get their original names, from `imported`.
  */
 export function statementText(
   statement: Node,
-  nameOf: (name: string) => string = (name) => name,
-): StatementText {
+  imported: ReadonlyMap<string, string> = new Map(),
+): string {
   const locals = localNames(statement);
   const numbers = new Map<string, number>();
-  const uses = new Set<string>();
   const writeName = (name: string): string | number => {
-    uses.add(name);
-    if (!locals.has(name)) return nameOf(name);
+    if (!locals.has(name)) return imported.get(name) ?? name;
     const number = numbers.get(name) ?? numbers.size;
     numbers.set(name, number);
     return number;
@@ -54,11 +44,11 @@ export function statementText(
     }
     return `{${text}}`;
   };
-  return { text: write(statement), uses };
+  return write(statement);
 }
 
 /** The names that a top-level statement declares for its module. */
-export function declaredNames(statement: Node): string[] {
+function declaredNames(statement: Node): string[] {
   switch (statement.type) {
     case "VariableDeclaration":
       return statement.declarations.flatMap(({ id }) => namesIn(id));

@@ -1,35 +1,21 @@
-import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { loadedCode } from "./loaded-code.ts";
+import { folderWith } from "../../../fixtures/folder-with.ts";
+import { filesUnder } from "../paths.ts";
+import { codeHash } from "./code-hash.ts";
 
 const SPEC = `
   import fc from "fast-check";
   import { equal } from "kata/harness";
   import { model } from "./model.ts";
   equal(model([1]), fc.nat());`;
-const HARNESS = `
-  export { equal } from "./equal.js";
-  export { unused } from "./unused.js";`;
 const FILES = {
   "spec.ts": SPEC,
   "model.ts":
     "export const model = (items: number[]): number => items.length + ONE; const ONE = 1;",
-  "harness/index.js": HARNESS,
-  "harness/equal.js": "export function equal(a, b) { if (a !== b) throw new Error(`no ${a}`); }",
-  "harness/unused.js": "export const unused = 1;",
 };
 
-/** The digests of the code that the spec loads, after applying `changes` to the files. */
-function loaded(changes: Readonly<Record<string, string>> = {}): string[] {
-  const root = mkdtempSync(join(tmpdir(), "kata-code-"));
-  for (const [name, text] of Object.entries({ ...FILES, ...changes })) {
-    mkdirSync(dirname(join(root, name)), { recursive: true });
-    writeFileSync(join(root, name), text);
-  }
-  const aliases = { "kata/harness": join(root, "harness/index.js") };
-  return loadedCode([join(root, "spec.ts")], aliases);
+function hashWith(changes: Readonly<Record<string, string>> = {}): string {
+  return codeHash(filesUnder(folderWith({ ...FILES, ...changes })));
 }
 
 test.each([
@@ -37,12 +23,12 @@ test.each([
   ["names of locals", { "model.ts": FILES["model.ts"].replaceAll("items", "all") }],
   ["a type", { "model.ts": FILES["model.ts"].replace("number[]", "readonly number[]") }],
   ["quotes and layout", { "spec.ts": SPEC.replaceAll('"', "'").replaceAll("\n", "\n\n") }],
-  ["a module that is not used", { "harness/unused.js": "export const unused = 2;" }],
-  ["a statement that is not used", { "model.ts": `${FILES["model.ts"]} export const other = 3;` }],
+  ["line endings", { "spec.ts": SPEC.replaceAll("\n", "\r\n") }],
   [
     "a module that moved",
     {
       "spec.ts": SPEC.replace("./model.ts", "./made/model.ts"),
+      "model.ts": "",
       "made/model.ts": FILES["model.ts"],
     },
   ],
@@ -57,17 +43,21 @@ test.each([
     "another name for an import",
     { "spec.ts": SPEC.replace("{ equal }", "{ equal as same }").replace("equal(", "same(") },
   ],
-])("%s does not affect the digests", (_, changes) => {
-  expect(loaded(changes)).toEqual(loaded());
+])("%s does not affect the hash", (_, changes) => {
+  expect(hashWith(changes)).toEqual(hashWith());
 });
 
 test.each([
   ["a value that is used", { "model.ts": FILES["model.ts"].replace("= 1", "= 2") }],
   ["an operator", { "model.ts": FILES["model.ts"].replace("+ ONE", "- ONE") }],
-  ["the harness", { "harness/equal.js": FILES["harness/equal.js"].replace("!==", "!=") }],
+  ["a data file", { "vectors.json": "[1]" }],
+  [
+    "another import under the same name",
+    { "spec.ts": SPEC.replace("{ equal }", "{ close as equal }") },
+  ],
   ["the package member used", { "spec.ts": SPEC.replace("fc.nat", "fc.integer") }],
   ["another package", { "spec.ts": SPEC.replace('"fast-check"', '"slow-check"') }],
   ["a load-time side effect", { "model.ts": `${FILES["model.ts"]} globalThis.x = 1;` }],
-])("%s affects the digests", (_, changes) => {
-  expect(loaded(changes)).not.toEqual(loaded());
+])("%s affects the hash", (_, changes) => {
+  expect(hashWith(changes)).not.toEqual(hashWith());
 });

@@ -1,0 +1,63 @@
+import { isDeepStrictEqual } from "node:util";
+import {
+  findKatas,
+  isProven,
+  type Kata,
+  loadKataAt,
+  PACKAGE_ROOT,
+} from "../../../graders/index.ts";
+import { readVerdicts } from "../../../graders/verify/verdicts/verdict-file.ts";
+import { chooseChecks } from "./choose-checks.ts";
+import { verifyFresh } from "./verify-fresh.ts";
+
+/*
+ * `.ci/katas`: a quick check of every kata that the change can affect, then full proofs of the edited
+ * katas while there is time. What a contributor recorded can fail this check, but never shorten it.
+ */
+
+/** Proofs end this long after the start, which keeps `.ci/run` within 15 minutes. */
+const TIME_LIMIT_MS = 210_000;
+/** Few proofs finish in less. */
+const MIN_PROOF_MS = 15_000;
+
+const print = (line: string): void => void process.stdout.write(`${line}\n`);
+const slugsOf = (chosen: readonly Kata[]): string[] => chosen.map(({ slug }) => slug);
+
+const katas = findKatas(PACKAGE_ROOT).map((place) => loadKataAt(PACKAGE_ROOT, place));
+const { base, edited, affected, reason } = chooseChecks(PACKAGE_ROOT, process.env["KATA_BASE"]);
+print(reason);
+process.exitCode = checkQuickly() && proveEdited() ? 0 : 1;
+
+function checkQuickly(): boolean {
+  // One kata of each kind runs in any case, in case the machine or Node is what changed.
+  const samples = new Map(katas.map(({ slug, manifest }) => [manifest.kind, slug])).values();
+  const committed = katas.map(readVerdicts);
+  if (verifyFresh(["--quick", ...affected, ...samples], base) === "failed") return false;
+  const stale = katas.filter(
+    (kata, index) => !isDeepStrictEqual(readVerdicts(kata), committed[index]),
+  );
+  if (stale.length === 0) return true;
+  print("Recorded verdicts were out of date. Run this, and commit each verdicts.json:");
+  print(`  npx kata author verify --quick ${slugsOf(stale).join(" ")}`);
+  return false;
+}
+
+function proveEdited(): boolean {
+  const unproven = slugsOf(katas.filter((kata) => !isProven(kata)));
+  const waiting = new Set([...unproven, ...edited]);
+  for (const slug of waiting) {
+    const remainingMs = Math.round(TIME_LIMIT_MS - process.uptime() * 1_000);
+    const result =
+      remainingMs < MIN_PROOF_MS ? "out of time" : verifyFresh([slug], base, remainingMs);
+    if (result === "failed") return false;
+    if (result === "out of time") break;
+    // A noisy machine refuses no change. `.ci/proofs` fails if a kata stays "not measured".
+    waiting.delete(slug);
+  }
+  if (waiting.size > 0)
+    print(`Full proofs that are left to .ci/proofs for lack of time: ${waiting.size}.`);
+  const neverProven = unproven.filter((slug) => waiting.has(slug));
+  if (neverProven.length === 0) return true;
+  print(`Nobody has proven ${neverProven.join(", ")}. Run: npx kata author verify --unproven`);
+  return false;
+}
