@@ -69,9 +69,9 @@ defineSpec<typeof Stub>("hybrid-logical-clock", (subject, check) => {
   const single = system({ HybridClock }, (it, setup: inputs.Setup, { clock }) => {
     clock.set(1);
     const hlc = new it.HybridClock({ ...setup, clock });
-    const receive = (remote: Stub.HlcStamp): object => {
+    const receive = (wall: number, logical: number): object => {
       try {
-        return { ...hlc.receive({ ...remote }) };
+        return { ...hlc.receive({ wall, logical }) };
       } catch (error) {
         if (!(error instanceof ClockDriftError || error instanceof naive.ClockDriftError))
           throw error;
@@ -84,7 +84,7 @@ defineSpec<typeof Stub>("hybrid-logical-clock", (subject, check) => {
 
   check.model(
     "matches-model",
-    { claim: "each stamp is the smallest allowed", rule: [3, 4], points: 20, once: inputs.rare },
+    { claim: "each stamp is the smallest allowed", rule: [3, 4], points: 20 },
     inputs.mixed,
     likeNaive,
   );
@@ -102,7 +102,6 @@ defineSpec<typeof Stub>("hybrid-logical-clock", (subject, check) => {
       claim: "only a stamp too far ahead of the physical clock is refused, and it leaves no trace",
       rule: 6,
       points: 15,
-      once: inputs.driftLimits,
     },
     inputs.drifting,
     likeNaive,

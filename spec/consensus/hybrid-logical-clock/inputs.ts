@@ -1,12 +1,12 @@
 /** Runs of several clocks, and scripts for one. */
 import fc from "fast-check";
-import { callAt, type Script, type TimedCall } from "kata/harness";
+import { arg, callAt, type Script, scripts, type Step, withSweep } from "kata/harness";
 import { runs } from "../message-runs/runs.ts";
 
 export interface Setup {
   readonly maxDriftMs: number;
 }
-type Scripts = fc.Arbitrary<Script<Setup, TimedCall>>;
+type Story = Script<Setup, Step>;
 
 /** Each event has a reading of its own, so clocks disagree, stand still and step back. */
 export const skewedRuns = runs({
@@ -15,51 +15,43 @@ export const skewedRuns = runs({
     `${node}.${heard ? `receive(stamp of ${heard})` : "tick()"} with its clock at ${nowMs}`,
 });
 
-const receiveAt = (atMs: number, wall: number, logical: number): TimedCall =>
-  callAt(atMs, "receive", { wall, logical });
-
-interface Choices {
-  readonly aheadMs: number[];
-  readonly logical: number[];
-  readonly gapsMs?: number[];
-  readonly length?: number;
+/** Calls on a clock that tolerates 5 ms of drift. `receive` takes a stamp's `wall` and `logical`. */
+function calls(aheadMs: number[], logical: number[], ...stories: Story[]): fc.Arbitrary<Story> {
+  const all = scripts<Setup>({
+    setup: { maxDriftMs: [5] },
+    writes: { tick: [1], receive: [2, arg.instant(aheadMs), logical] },
+    gapsMs: [0, 0, 1, 4, -3],
+    maxSteps: 25,
+  });
+  // The statement rules out a reading of 0, which is where the usual sweep starts.
+  const allowed = all.filter(({ steps }) => steps.every(({ atMs }) => atMs !== 0));
+  return withSweep(allowed, () => stories);
 }
 
-/** Calls on a clock that tolerates 5 ms of drift. */
-function calls({ aheadMs, logical, gapsMs = [0, 0, 1, 4, -3], length }: Choices): Scripts {
-  const move = fc.record({
-    gapMs: fc.constantFrom(...gapsMs),
-    remote: fc.option(fc.tuple(fc.constantFrom(...aheadMs), fc.constantFrom(...logical)), {
-      freq: 3,
-    }),
-  });
-  const moves = fc.array(move, { minLength: length ?? 1, maxLength: length ?? 25, size: "max" });
-  return fc.tuple(fc.constantFrom(100, 1.7e12), moves).map(([startMs, drawn]) => {
-    let atMs: number = startMs;
-    const steps = drawn.toReversed().map(({ gapMs, remote }) => {
-      atMs += gapMs;
-      return remote ? receiveAt(atMs, atMs + remote[0], remote[1]) : callAt(atMs, "tick");
-    });
-    return { setup: { maxDriftMs: 5 }, steps };
-  });
-}
+const receiveAt = (atMs: number, wall: number, logical: number): Step =>
+  callAt(atMs, "receive", wall, logical);
+const story = (maxDriftMs: number, ...steps: Step[]): Story => ({ setup: { maxDriftMs }, steps });
 
-const story = (maxDriftMs: number, ...steps: TimedCall[]): Scripts =>
-  fc.constant({ setup: { maxDriftMs }, steps });
+/** Bursts of four events, 50 days apart. */
+const longLife = Array.from({ length: 500 }, (_, i) => {
+  const atMs = 100 + Math.floor(i / 4) * 2 ** 32;
+  return i % 3 === 0 ? callAt(atMs, "tick") : receiveAt(atMs, atMs + (i % 5) - 2, i % 7);
+});
 
-const nearby = { aheadMs: [0, 1, 4, -1, -20], logical: [0, 1, 7, 300] };
-export const mixed = calls(nearby);
-export const rare = [
-  calls({ ...nearby, gapsMs: [0, 0, 1, 2 ** 32], length: 500 }),
+export const mixed = calls(
+  [0, 1, 4, -1, -20],
+  [0, 1, 7, 300],
+  story(5, ...longLife),
   story(5, receiveAt(1, 0, 0), receiveAt(1e14, 1e14, 0), callAt(1, "tick")),
-];
+);
 
-export const drifting = calls({ aheadMs: [5, 6, 0, 9, -9], logical: [0, 3] });
-export const driftLimits = [
+export const drifting = calls(
+  [5, 6, 0, 9, -9],
+  [0, 3],
   story(0, receiveAt(10, 11, 0), receiveAt(10, 10, 0)),
   story(1e9, receiveAt(10, 1e9 + 11, 0), receiveAt(10, 1e9 + 10, 0)),
   story(5, callAt(50, "tick"), callAt(10, "tick"), receiveAt(10, 9, 0), receiveAt(10, 16, 0)),
   story(5, receiveAt(50, 56, 0), callAt(10, "tick")),
-];
+);
 
-export const nearlyFull = calls({ aheadMs: [0, 1, -1], logical: [65_535, 65_534, 65_533] });
+export const nearlyFull = calls([0, 1, -1], [65_535, 65_534, 65_533]);
