@@ -1,19 +1,43 @@
 /** Judges `counting-bloom-filter` by the rules in katas/probabilistic/counting-bloom-filter/README.md. */
 import fc from "fast-check";
-import { construct, defineSpec, equal, holds, stringify, verbatim, within } from "kata/harness";
+import { construct, defineSpec, equal, holds, stringify } from "kata/harness";
+import { system, verbatim, within } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/counting-bloom-filter/stub.ts";
 import { EXTREME_HASHES, hashStartingWith, LOOKALIKES, ODD_KEYS } from "../sketches/keys.ts";
 import {
   largeScripts,
+  mixed,
   NEVER_ADDED,
   numbered,
   range,
-  scripts,
   sizes,
   uniqueKeys,
+  type Setup,
   type Size,
 } from "./inputs.ts";
+
+/** Each step answers with the remaining keys that are not found. Only a remaining key is removed. */
+function watched(
+  filter: Pick<Stub.CountingBloomFilter, "add" | "remove" | "has">,
+  { keysAddedFirst = 0 }: Setup,
+): object {
+  const counts = new Map(numbered(0, keysAddedFirst).map((key) => [key, 1]));
+  for (const key of counts.keys()) filter.add(key);
+  const notFound = (): string[] =>
+    [...counts.keys()].filter((key) => counts.get(key)! > 0 && !filter.has(key));
+  const add = (key: string, times = 1): object => {
+    counts.set(key, (counts.get(key) ?? 0) + times);
+    for (let i = 0; i < times; i += 1) filter.add(key);
+    return { notFound: notFound() };
+  };
+  const remove = (key: string): object => {
+    if (!counts.get(key)) return verbatim("(skipped)");
+    counts.set(key, counts.get(key)! - 1);
+    return { returned: filter.remove(key), notFound: notFound() };
+  };
+  return { add, addTimes: add, remove };
+}
 
 defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check) => {
   const build = (
@@ -38,25 +62,11 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
       runs: 70,
       once: largeScripts,
     },
-    scripts,
-    {
-      // After each step: what remove returned, and which remaining keys are not found.
-      subject: (setup) => {
-        const first = numbered(0, setup.keysAddedFirst ?? 0);
-        const filter = build(setup, first);
-        const counts = new Map(first.map((key) => [key, 1]));
-        return (step) => {
-          const key = "add" in step ? step.add : step.remove;
-          const change = "add" in step ? step.times : -1;
-          counts.set(key, (counts.get(key) ?? 0) + change);
-          for (let i = 0; i < change; i += 1) filter.add(key);
-          const returned = "remove" in step ? { returned: filter.remove(key) } : {};
-          const remaining = [...counts].filter(([, count]) => count > 0).map(([each]) => each);
-          return { ...returned, notFound: remaining.filter((each) => !filter.has(each)) };
-        };
-      },
-      model: () => (step) => ({ ...("remove" in step ? { returned: true } : {}), notFound: [] }),
-    },
+    mixed,
+    system({ CountingBloomFilter }, (it, setup: Setup) => {
+      const options = { expectedItems: setup.n, falsePositiveRate: setup.p, hash: hash32 };
+      return watched(new it.CountingBloomFilter(options), setup);
+    }).against((setup) => watched({ add: () => {}, remove: () => true, has: () => true }, setup)),
   );
 
   check.property(
