@@ -6,14 +6,17 @@ import type { Stamp } from "../../../katas/consensus/logical-clocks/stub.ts";
 export interface Setup {
   readonly members: readonly string[];
 }
-export type Arrivals = Script<Setup, Call<"add" | "observe">>;
+type Arrivals = Script<Setup, Call<"add" | "observe">>;
 
 export const add = (time: number, node: string, item: unknown = `${node}${time}`): Call<"add"> =>
   call("add", { time, node }, item);
 export const observe = (time: number, node: string): Call<"observe"> =>
   call("observe", { time, node });
 
-/** Each member's times increase, and the members are interleaved at random. */
+/**
+ * Each member's times increase, and the members are interleaved at random. Not `scripts`, which keeps
+ * one time for all calls: here, members must lag behind each other.
+ */
 export function arrivals(...groups: string[][]): fc.Arbitrary<Arrivals> {
   const move = fc.record({
     from: fc.nat(11),

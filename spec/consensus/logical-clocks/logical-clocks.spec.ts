@@ -1,14 +1,12 @@
 /** Properties of `logical-clocks`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, fail, notIntegersIn, perform } from "kata/harness";
+import { call, defineSpec, equal, fail, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/logical-clocks/stub.ts";
 import { formatHeard, History } from "../message-runs/history.ts";
 import { nodesOf, type RunEvent, runs } from "../message-runs/runs.ts";
-import { add, type Arrivals, arrivals, bufferReferee, observe } from "./buffer.ts";
-import { rareArrivals, type Setup } from "./buffer.ts";
+import { add, arrivals, bufferReferee, observe, rareArrivals, type Setup } from "./buffer.ts";
 
 type Clocks = Pick<typeof Stub, "LamportClock">;
-type Buffers = Pick<typeof Stub, "TotalOrderBuffer">;
 
 const messages = {
   detail: fc.constant(undefined),
@@ -25,11 +23,6 @@ function cluster({ LamportClock }: Clocks): (event: RunEvent) => Stub.Stamp {
     stamps.set(id, stamp);
     return stamp;
   };
-}
-
-function buffer({ TotalOrderBuffer }: Buffers, { members }: Setup) {
-  const subject = new TotalOrderBuffer([...members]);
-  return (step: Arrivals["steps"][number]) => perform(subject, step);
 }
 
 defineSpec<typeof Stub>("logical-clocks", (subject, check) => {
@@ -109,7 +102,11 @@ defineSpec<typeof Stub>("logical-clocks", (subject, check) => {
     },
   );
 
-  const buffers = { subject: (setup: Setup) => buffer(subject, setup), referee: bufferReferee };
+  const buffer = system(
+    { TotalOrderBuffer },
+    (it, { members }: Setup) => new it.TotalOrderBuffer([...members]),
+  );
+  const buffers = buffer.refereedBy(bufferReferee);
   check.referee(
     "ordered-delivery",
     {
@@ -141,7 +138,7 @@ defineSpec<typeof Stub>("logical-clocks", (subject, check) => {
     "buffer-copies",
     { claim: "only calls change a buffer", rule: 6, points: 2, runs: 8, polish: true },
     arrivals(["a", "b"]),
-    { exports: { TotalOrderBuffer }, subject: buffer },
+    buffer,
   );
 
   const badTimes = notIntegersIn(1, 1e15);
