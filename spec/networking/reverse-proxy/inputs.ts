@@ -13,7 +13,10 @@ function story(rules: Conditions[], ...requests: Partial<ProxyRequest>[]): Routi
   return { setup, steps: requests.map((request) => call("route", request)) };
 }
 
-/** Each rule has a few of the varying fields, and each request all of them. */
+/**
+ * Each rule has a few of the varying fields, and each request all of them. Not `scripts`, which picks
+ * a setup from lists: a failure must shrink to the rules and headers that matter.
+ */
 function varying(rule: Varying, request: Varying, maxLength = 5): fc.Arbitrary<Routing> {
   const rules = fc
     .tuple(fc.record(rule), fc.subarray(Object.keys(rule)))

@@ -1,5 +1,5 @@
 /** Properties of `reverse-proxy`. Rule numbers refer to its README.md. */
-import { construct, defineSpec, equal, type Player, type Step } from "kata/harness";
+import { construct, defineSpec, equal, type Player, type Step, system } from "kata/harness";
 import type * as Stub from "../../../katas/networking/reverse-proxy/stub.ts";
 import * as inputs from "./inputs.ts";
 import { naiveRoute } from "./model.ts";
@@ -24,13 +24,10 @@ defineSpec<typeof Stub>("reverse-proxy", ({ ReverseProxy }, check) => {
   ): Record<"subject" | "model", (rules: Stub.Rule[]) => Player<Step>> => {
     const view = (forward?: Stub.Forward): unknown =>
       forward && Object.fromEntries(fields.map((field) => [field, forward[field]]));
-    return {
-      subject: (rules) => {
-        const proxy = new ReverseProxy(structuredClone(rules));
-        return (step) => view(proxy.route(requestOf(step.args[0])));
-      },
-      model: (rules) => (step) => view(naiveRoute(rules, requestOf(step.args[0]))),
-    };
+    return system({ ReverseProxy }, (it, rules: Stub.Rule[]) => {
+      const proxy = new it.ReverseProxy(structuredClone(rules));
+      return { route: (sent: object) => view(proxy.route(requestOf(sent))) };
+    }).against((rules) => ({ route: (sent: object) => view(naiveRoute(rules, requestOf(sent))) }));
   };
   const routeOne = (rule: Partial<Stub.Rule>, target: string): Stub.Forward | undefined =>
     new ReverseProxy([{ id: "r", upstream: "u", ...rule }]).route(requestOf({ target }));
@@ -167,22 +164,16 @@ defineSpec<typeof Stub>("reverse-proxy", ({ ReverseProxy }, check) => {
     "rude-caller",
     { claim: "a proxy shares and changes no data", rule: 11, points: 3, runs: 8, polish: true },
     inputs.conditional,
-    {
-      exports: { ReverseProxy },
-      subject: (it, rules) => {
-        const given = structuredClone(rules);
-        const proxy = new it.ReverseProxy(given);
-        return ({ args: [fields] }) => {
-          const request = requestOf(fields);
-          const forward = proxy.route(request);
-          equal(
-            [given, request],
-            [rules, requestOf(fields)],
-            "the rules and the request afterward",
-          );
-          return forward;
-        };
-      },
-    },
+    system({ ReverseProxy }, (it, rules: Stub.Rule[]) => {
+      const given = structuredClone(rules);
+      const proxy = new it.ReverseProxy(given);
+      const route = (fields: object): Stub.Forward | undefined => {
+        const request = requestOf(fields);
+        const forward = proxy.route(request);
+        equal([given, request], [rules, requestOf(fields)], "the rules and the request afterward");
+        return forward;
+      };
+      return { route };
+    }),
   );
 });
