@@ -1,5 +1,4 @@
 /** Judges `atomic-counter` by the rules in katas/concurrency/atomic-counter/README.md. */
-import fc from "fast-check";
 import {
   call,
   construct,
@@ -10,31 +9,24 @@ import {
   verbatim,
   within,
 } from "kata/harness";
-import { picks, play } from "kata/harness/async";
+import { asyncSystem, play, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/concurrency/atomic-counter/stub.ts";
-import { race, type Race, type Request } from "./race.ts";
+import { oneAfterAnother, openServers, SERVERS, type Setup } from "./race.ts";
 import { type Around, storeOn } from "./stores.ts";
 
-const server = fc.constantFrom(1, 2, 3);
-const add = fc.record({
-  server,
-  method: fc.constant("add" as const),
-  argument: fc.constantFrom(1, 2, -1, 0, 2 ** 32),
+const amount = [1, 2, -1, 0, 2 ** 32];
+const adds = timelines<Setup>({
+  setup: { stored: [null, 0, 1, -2] },
+  writes: { add: [8, SERVERS, amount] },
+  ports: { store: { rejects: false, answersLate: true } },
+}).withoutSweep();
+const takes = adds.with({
+  writes: { takeIfBelow: [6, SERVERS, [1, 2, 3, 0, -1]], add: [2, SERVERS, amount] },
 });
-const take = fc.record({
-  server,
-  method: fc.constant("takeIfBelow" as const),
-  argument: fc.constantFrom(1, 2, 3, 0, -1),
-});
-const races = (request: fc.Arbitrary<Request>): fc.Arbitrary<Race> =>
-  fc.record({
-    stored: fc.constantFrom(null, 0, 1, -2),
-    requests: fc.array(request, { minLength: 1, maxLength: 5 }),
-    order: picks(),
-  });
 const methods = ["add", "takeIfBelow"] as const;
 
 defineSpec<typeof Stub>("atomic-counter", ({ AtomicCounter, ContentionError }, check) => {
+  const servers = asyncSystem({ AtomicCounter, ContentionError }, openServers);
   const open = (values: Map<string, number>, around?: Around, maxAttempts = 5) =>
     new AtomicCounter({ store: storeOn(values, around), maxAttempts });
   const outcomeOf = async (run: () => Promise<unknown>): Promise<unknown> => {
@@ -43,28 +35,28 @@ defineSpec<typeof Stub>("atomic-counter", ({ AtomicCounter, ContentionError }, c
     return `rejects with ${only!.error instanceof ContentionError ? "ContentionError" : String(only!.error)}`;
   };
 
-  check.property(
+  check.timeline(
     "no-lost-update",
     {
       claim: "adds that overlap all count, and each returns the value that it produced",
       rule: 1,
       points: 28,
-      runs: 60,
+      runs: 35,
     },
-    races(add),
-    async (input) => await race(AtomicCounter, input),
+    adds,
+    servers.refereedBy(oneAfterAnother),
   );
 
-  check.property(
+  check.timeline(
     "limit-holds",
     {
       claim: "a take succeeds exactly if the counter is below the limit at its turn",
       rule: 2,
       points: 26,
-      runs: 80,
+      runs: 55,
     },
-    races(fc.oneof({ arbitrary: take, weight: 3 }, { arbitrary: add, weight: 1 })),
-    async (input) => await race(AtomicCounter, input),
+    takes,
+    servers.refereedBy(oneAfterAnother),
   );
 
   check.vector(
