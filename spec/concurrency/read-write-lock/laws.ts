@@ -1,18 +1,36 @@
 /** What must be true of the clients whenever the lock has come to rest, told as who waits for whom. */
 import { fail } from "kata/harness";
+import type { Referee } from "kata/harness/async";
 
 export interface Client {
   readonly name: string;
   readonly arrival: number;
   holds?: "read" | "write" | undefined;
   wants?: "read" | "write" | "upgrade" | undefined;
-  /** The upgrade that was waiting when this client was let in. */
-  passed?: Client | undefined;
+  /** The upgrade that has been waiting since before this client arrived. */
+  behind: Client | undefined;
+}
+export interface Clients {
+  readonly clients: readonly Client[];
+  /** The errors that rule 4 allows. */
+  readonly refusals: ReadonlySet<unknown>;
+  readonly [step: string]: unknown;
 }
 /** Gets those that hold the lock or wait for it, oldest first. */
 export type Law = (clients: readonly Client[]) => void;
 
-export function blockersOf(waiter: Client, clients: readonly Client[]): Client[] {
+export const obeys =
+  (...laws: Law[]): Referee<object, Clients> =>
+  () =>
+  ({ subject, settled }) => {
+    for (const { name, state, outcome, status } of settled) {
+      if (state === "rejected" && !subject.refusals.has(outcome))
+        fail(name, "no error, except an UpgradeConflictError for a second upgrade", status);
+    }
+    for (const law of laws) law(subject.clients);
+  };
+
+function blockersOf(waiter: Client, clients: readonly Client[]): Client[] {
   return clients.filter((other) => {
     if (other === waiter) return false;
     if (waiter.wants === "upgrade") return other.holds;
@@ -62,11 +80,11 @@ export const progress: Law = (clients) => {
 };
 
 export const upgradeFirst: Law = (clients) => {
-  const late = clients.find((it) => it.passed);
+  const late = clients.find((it) => it.holds && it.behind);
   if (late)
     fail(
-      `${late.name}, during the upgrade of ${late.passed!.name}`,
-      `waits for ${late.passed!.name}`,
+      `${late.name}, during the upgrade of ${late.behind!.name}`,
+      `waits for ${late.behind!.name}`,
       "gets the lock",
     );
 };

@@ -1,100 +1,132 @@
 /** Judges `read-write-lock` by the rules in katas/concurrency/read-write-lock/README.md. */
-import fc from "fast-check";
-import { defineSpec, equal } from "kata/harness";
-import { play } from "kata/harness/async";
+import { arg, call, defineSpec, equal, type Script, type Step } from "kata/harness";
+import { asyncSystem, type AsyncSystem, event, play, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/concurrency/read-write-lock/stub.ts";
-import { playClients } from "./clients.ts";
-import { exclusion, noDeadlock, noOvertaking, progress, upgradeFirst } from "./laws.ts";
+import { openClients } from "./clients.ts";
+import {
+  type Clients,
+  exclusion,
+  noDeadlock,
+  noOvertaking,
+  obeys,
+  progress,
+  upgradeFirst,
+} from "./laws.ts";
 
-const basic = ["read", "write", "release", "read", "release 1", "release, read", "release, write"];
-const upgrades = ["upgrade", "upgrade 1", "read"];
-const scripts = (...more: string[]): fc.Arbitrary<string[]> =>
-  fc
-    .array(fc.constantFrom(...basic, ...more), { maxLength: 24, size: "max" })
-    .map((drawn) => drawn.toReversed());
-const times = (count: number, ...steps: string[]): string[] =>
-  Array.from({ length: count }, () => steps).flat();
-const crowd = ["write", ...times(300, "read"), "write", ...times(302, "release"), "read"];
+const [id, pick] = [arg.newId(), [0, 1]];
+const basic = timelines<object>({
+  writes: { read: [4, id], write: [3, id], release: [5, pick] },
+  races: ["same tick"],
+}).withoutSweep();
+const upgrades = basic.with({ writes: { read: [7, id], upgrade: [4, pick] } });
+
+const story = (...steps: Step[]): Script<object, Step> => ({ setup: {}, steps });
+const [release, upgrade] = [call("release", 0), call("upgrade", 0)];
+const upgradeWaits = [call("read", "A"), call("read", "B"), upgrade];
+const readers = Array.from({ length: 300 }, (_, i) => call("read", `R${i}`));
+const queue = [call("write", "A"), ...readers, call("write", "B")];
+const crowd = story(...queue, ...queue.map(() => release), call("read", "C"));
+const kinds = ["read", "write"];
+/** C arrives after A has released, but before B has resumed. */
+const handovers = kinds.flatMap((a) =>
+  kinds.flatMap((b) =>
+    kinds.map((c) =>
+      story(call(a, "A"), call(b, "B"), release, event.sameTick, call(c, "C"), release, release),
+    ),
+  ),
+);
+const spentAtOnce = [
+  [call("read", "A"), upgrade],
+  upgradeWaits,
+  [call("write", "A"), call("downgrade")],
+].map((steps) =>
+  story(...steps, event.sameTick, call("releaseSpent"), call("write", "C"), release),
+);
 const laws = [upgradeFirst, exclusion, noOvertaking, progress];
 
 defineSpec<typeof Stub>("read-write-lock", ({ ReadWriteLock, UpgradeConflictError }, check) => {
-  const it = { ReadWriteLock, UpgradeConflictError };
+  const open = (hasConflicts: boolean): AsyncSystem<typeof Stub, object, Clients> =>
+    asyncSystem(
+      { ReadWriteLock, UpgradeConflictError },
+      (it, _: object, t) => openClients(it, t, hasConflicts),
+      { mayPend: true },
+    );
+  const [lock, withConflicts] = [open(false), open(true)];
 
-  check.property(
+  check.timeline(
     "exclusion",
-    { claim: "a writer holds the lock alone", rule: 1, points: 15, runs: 40 },
-    scripts(),
-    async (steps) => await playClients(it, steps, exclusion),
+    { claim: "a writer holds the lock alone", rule: 1, points: 15, runs: 25 },
+    basic.with({ stories: handovers }),
+    lock.refereedBy(obeys(exclusion)),
   );
 
-  check.property(
+  check.timeline(
     "no-starvation",
-    { claim: "nobody overtakes an earlier request", rule: 2, points: 18, runs: 40 },
-    scripts(),
-    async (steps) => await playClients(it, steps, noOvertaking),
+    { claim: "nobody overtakes an earlier request", rule: 2, points: 18, runs: 25 },
+    basic.with({ stories: handovers }),
+    lock.refereedBy(obeys(noOvertaking)),
   );
 
-  check.property(
+  check.timeline(
     "readers-share",
     {
       claim: "the first in line waits only if a holder is in its way",
       rule: [1, 2],
       points: 14,
-      runs: 40,
-      once: [fc.constant(crowd)],
+      runs: 25,
     },
-    scripts(),
-    async (steps) => await playClients(it, steps, progress),
+    basic.with({ stories: [...handovers, crowd] }),
+    lock.refereedBy(obeys(progress)),
   );
 
-  check.property(
+  check.timeline(
     "upgrade",
     {
       claim: "an upgrade waits for the other readers only, and lets nobody in meanwhile",
       rule: 3,
       points: 17,
-      runs: 60,
-      once: [fc.constant<string[]>(["read", "read", "upgrade", "read", "release", "release"])],
+      runs: 40,
     },
-    scripts(...upgrades),
-    async (steps) => await playClients(it, steps, ...laws),
+    upgrades.with({
+      stories: [
+        story(...upgradeWaits, call("read", "C"), release, release),
+        ...kinds.map((kind) =>
+          story(...upgradeWaits, release, event.sameTick, call(kind, "C"), release),
+        ),
+      ],
+    }),
+    lock.refereedBy(obeys(...laws)),
   );
 
-  check.property(
+  check.timeline(
     "no-deadlock",
     {
       claim: "a second upgrade is refused, and its caller still reads",
       rule: 4,
       points: 13,
       runs: 30,
-      once: [
-        fc.constant<string[]>([
-          "read",
-          "read",
-          "upgrade",
-          "upgrade",
-          "release",
-          "release",
-          "write",
-        ]),
-      ],
     },
-    scripts(...upgrades),
-    async (steps) => await playClients(it, steps, noDeadlock, ...laws),
+    upgrades.with({
+      stories: [story(...upgradeWaits, upgrade, release, release, call("write", "C"))],
+    }),
+    withConflicts.refereedBy(obeys(noDeadlock, ...laws)),
   );
 
-  check.property(
+  check.timeline(
     "downgrade",
     { claim: "a downgrade lets the next readers in, but no writer", rule: 5, points: 11, runs: 50 },
-    scripts("downgrade", "downgrade", "upgrade"),
-    async (steps) => await playClients(it, steps, ...laws),
+    basic.with({ writes: { downgrade: [4], upgrade: [2, pick] } }),
+    lock.refereedBy(obeys(...laws)),
   );
 
-  check.property(
+  check.timeline(
     "release-once",
-    { claim: "releasing a spent handle does nothing", rule: 6, points: 7, runs: 60 },
-    scripts("repeat", "repeat", "upgrade, repeat", "downgrade, repeat"),
-    async (steps) => await playClients(it, steps, ...laws),
+    { claim: "releasing a spent handle does nothing", rule: 6, points: 7, runs: 40 },
+    basic.with({
+      writes: { releaseSpent: [6], upgrade: [2, pick], downgrade: [2] },
+      stories: spentAtOnce,
+    }),
+    lock.refereedBy(obeys(...laws)),
   );
 
   check.vector(
