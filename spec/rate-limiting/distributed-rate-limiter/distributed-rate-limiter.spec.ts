@@ -4,16 +4,26 @@
  */
 import fc from "fast-check";
 import { badOptions, call, defineSpec, notIntegersIn } from "kata/harness";
+import { asyncSystem } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/distributed-rate-limiter/stub.ts";
 import {
-  playOut,
-  type Answered,
-  type PlannedRequest,
-  type Scenario,
-  type Setup,
-} from "./driver.ts";
-import { alike, fates, oddKeys, scenarios, similarKeys } from "./inputs.ts";
+  afterDenial,
+  alike,
+  atOnce,
+  failedBooking,
+  failedRefund,
+  inTurn,
+  lateArrivals,
+  lateRefund,
+  oddKeys,
+  oneByOne,
+  settlesBefore,
+  similarKeys,
+  traffic,
+  usual,
+  windowEdge,
+} from "./inputs.ts";
 import {
   judgeAnswers,
   judgeLimit,
@@ -22,167 +32,118 @@ import {
   judgeTtls,
   judgeUnchanged,
 } from "./judges.ts";
-
-type Judge = (all: readonly Answered[], setup: Setup) => void;
-
-const setup = { limit: 5, windowMs: 100, onStoreError: "deny" } as const;
-const rest: PlannedRequest = { node: 0, key: "a", cost: "rest" };
-/** `count` requests of cost 1 at once, on two nodes, then one for all that is left. */
-const atOnce = (count: number): Scenario => ({
-  setup,
-  bursts: [
-    { requests: Array.from({ length: count }, (_, i) => ({ node: i % 2, key: "a", cost: 1 })) },
-    { requests: [rest] },
-  ],
-});
-const oneByOne = (...costs: number[]): Scenario => ({
-  setup,
-  bursts: costs.map((cost) => ({ requests: [{ node: 0, key: "a", cost }] })),
-});
+import { judgedBy, openNodes, type Setup } from "./nodes.ts";
 
 defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
-  const judgedBy =
-    (...judges: Judge[]) =>
-    async (scenario: Scenario): Promise<void> => {
-      await playOut(subject, scenario, (all) => {
-        for (const judge of judges) judge(all, scenario.setup);
-      });
-    };
+  const nodes = asyncSystem(subject, openNodes);
+  const idleNodes = asyncSystem(subject, (it, setup: Setup, t) => openNodes(it, setup, t, true));
 
-  check.property(
+  check.timeline(
     "never-over-limit",
     {
       claim: "all nodes together never allow more than the limit in a window",
       rule: [1, 2],
       points: 28,
-      runs: 100,
-      examples: [atOnce(10)],
+      runs: 45,
+      examples: [atOnce(10), failedBooking, lateArrivals],
     },
-    scenarios({ nodes: 3, size: 6, fates: fates({ slow: 2, stalls: 1, fails: 1 }) }),
-    judgedBy(judgeLimit),
+    traffic({ nodes: 3, waits: [0.1, 0.25, 0.25, 0.5, 1, 2], storeFails: true, maxSteps: 50 }),
+    nodes.refereedBy(judgedBy(judgeLimit)),
   );
 
-  check.property(
+  check.timeline(
     "no-lost-capacity",
     {
       claim: "after a burst settles, all capacity that was not granted is still available",
       rule: [3, 5],
       points: 18,
-      runs: 100,
-      examples: [atOnce(10), oneByOne(3, 4, 2)],
+      runs: 55,
+      examples: [atOnce(10), oneByOne(3, 4, 2), afterDenial],
     },
-    scenarios({ nodes: 3, bursts: 2, takesRest: "last", fates: fates({ slow: 4 }) }),
-    judgedBy(judgeAnswers),
+    traffic({ nodes: 3, waits: [0.1, 0.1, 0.25, 0.25, 1], takesRest: true }).map(settlesBefore(1)),
+    nodes.refereedBy(judgedBy(judgeAnswers)),
   );
 
-  check.property(
+  check.timeline(
     "no-spurious-denial",
     {
       claim: "concurrent requests that fit the limit together are all allowed",
       rule: [3, 5],
       points: 10,
-      runs: 90,
+      runs: 80,
       examples: [atOnce(3)],
     },
-    scenarios({
-      bursts: 1,
-      size: 4,
-      keys: fc.constant(["a"]),
-      after: [0, 0, 0.25, 0.5],
-      fates: fates({ slow: 4 }),
-    }),
-    judgedBy(judgeAnswers),
+    traffic({ keys: ["a"], waits: [0.1, 0.25, 0.5], maxSteps: 12 }),
+    nodes.refereedBy(judgedBy(judgeAnswers)),
   );
 
-  check.property(
+  check.timeline(
     "sequential-model",
     {
       claim: "one request at a time, the nodes answer like a single fixed-window counter",
       rule: [1, 3, 5],
       points: 14,
-      runs: 60,
-      once: [oneByOne(3, 4, 2, 1), oneByOne(2 ** 32 + 1, 2 ** 31, 5)].map((it) => fc.constant(it)),
+      runs: 30,
+      once: [oneByOne(3, 4, 2, 1), oneByOne(2 ** 32 + 1, 2 ** 31, 5), windowEdge].map((it) =>
+        fc.constant(it),
+      ),
     },
-    scenarios({
-      nodes: 3,
-      bursts: 10,
-      size: 1,
-      after: [0, 0, 0, 0, 0.1, 0.4, 0.99, 1],
-      windowsLater: [0, 0, 0, 0, 0, 0, 1, 2, 100_000],
-    }),
-    judgedBy(judgeAnswers),
+    traffic({ nodes: 3, waits: [0.1, 0.4, 0.99, 1, 2, 100_000] }).map(inTurn),
+    nodes.refereedBy(judgedBy(judgeAnswers)),
   );
 
-  check.property(
+  check.timeline(
     "store-failure-policy",
     {
       claim: "a store failure gives a degraded decision, unless only a refund failed",
       rule: [2, 4],
       points: 10,
-      runs: 60,
+      runs: 35,
+      examples: [failedRefund],
     },
-    scenarios({ bursts: 6, size: 2, windowsLater: [0, 0, 0, 1], fates: fates({ fails: 6 }) }),
-    judgedBy(judgeOutages, judgeLimit, judgeAnswers),
+    traffic({ waits: [0.1, 0.25, 1], storeFails: true, maxSteps: 50 }).map(settlesBefore(0)),
+    idleNodes.refereedBy(judgedBy(judgeOutages, judgeLimit, judgeAnswers)),
   );
 
-  const late = {
-    bursts: 2,
-    keys: fc.constant<string[]>(["a"]),
-    after: [0, 0, 0, 0.5, 1, 1.5, 2, 3],
-    fates: fates({ stalls: 10 }),
-  };
-  check.property(
+  check.timeline(
     "ttl-and-late-compensation",
     {
       claim: "TTLs are one to three windows, and late calls break no window's limit",
       rule: [2, 6],
       points: 10,
-      runs: 150,
-      examples: [
-        // A refund to an expired counter recreates it below zero.
-        {
-          setup,
-          bursts: [
-            {
-              requests: [5, 1, 2].map((cost, node) => ({ node, key: "a", cost })),
-            },
-          ],
-          fates: [{}, {}, { requestDelay: 3 }, { requestDelay: 2 }],
-        },
-      ],
+      runs: 65,
+      examples: [lateRefund, lateArrivals],
     },
-    fc.oneof(scenarios(late), scenarios({ ...late, takesRest: "first" })),
-    judgedBy(judgeTtls, judgeLimit, judgeAnswers),
+    traffic({ keys: ["a"], waits: [1, 0.5, 1, 1.5, 2, 3], takesRest: true }),
+    nodes.refereedBy(judgedBy(judgeTtls, judgeLimit, judgeAnswers)),
   );
 
-  check.property(
+  check.timeline(
     "call-budget-and-keys",
     {
       claim: "a request makes few store calls, and similar keys have separate limits",
       rule: [6, 7],
       points: 3,
-      runs: 30,
+      runs: 25,
+      examples: [atOnce(7, 7)],
       once: [fc.constant(similarKeys)],
     },
-    fc.oneof(
-      scenarios({ bursts: 2, fates: fates({ slow: 3 }) }),
-      scenarios({ bursts: 10, size: 1, keys: alike, maxCost: 5 }),
-    ),
-    judgedBy(judgeStoreCalls, judgeAnswers),
+    fc.oneof(traffic({ waits: [0.1, 0.25, 1] }).map(settlesBefore(1)), alike),
+    idleNodes.refereedBy(judgedBy(judgeStoreCalls, judgeAnswers)),
   );
 
   check.vector(
     "odd-keys",
     { claim: "keys have separate limits, whatever their names", rule: 10, points: 2, polish: true },
     [oddKeys],
-    judgedBy(judgeAnswers),
+    nodes.refereedBy(judgedBy(judgeAnswers)).play,
   );
 
   check.vector(
     "decisions-stay",
     { claim: "a returned decision never changes", rule: 10, points: 2, polish: true },
     [oneByOne(1, 1, 4, 6, 3, 1)],
-    judgedBy(judgeUnchanged),
+    nodes.refereedBy(judgedBy(judgeUnchanged)).play,
   );
 
   let storeCalls = 0;
@@ -197,7 +158,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
   const create = (changes = {}): Stub.DistributedRateLimiter => {
     storeCalls = 0;
     return new subject.DistributedRateLimiter({
-      ...setup,
+      ...usual,
       ...changes,
       store,
       clock: new VirtualClock(),

@@ -1,119 +1,126 @@
-/** Generates bursts of requests, and the delays and failures of their store calls. */
+/** Timelines for `distributed-rate-limiter`. */
 import fc from "fast-check";
-import { picks } from "kata/harness/async";
-import type { PlannedRequest, Burst, Scenario, Setup } from "./driver.ts";
-import type { Fate } from "./store.ts";
+import { arg, call, type Script, type Step } from "kata/harness";
+import { event, timelines } from "kata/harness/async";
+import type { Setup } from "./nodes.ts";
 
-const setups: fc.Arbitrary<Setup> = fc.record({
-  limit: fc.oneof(
-    { weight: 20, arbitrary: fc.integer({ min: 1, max: 6 }) },
-    { weight: 1, arbitrary: fc.constantFrom(0, 1_000_000) },
-  ),
-  windowMs: fc.oneof(
-    { weight: 20, arbitrary: fc.constantFrom(10, 100) },
-    { weight: 1, arbitrary: fc.constantFrom(1, 1_000_000_000) },
-  ),
-  onStoreError: fc.constantFrom("deny", "allow"),
+type Story = Script<Setup, Step>;
+interface Traffic {
+  readonly nodes?: number;
+  readonly keys?: readonly string[];
+  /** The pauses, in windows. */
+  readonly waits: readonly number[];
+  readonly storeFails?: boolean;
+  /** Also asks for all that is left, now and then and at the end. */
+  readonly takesRest?: boolean;
+  readonly maxSteps?: number;
+}
+
+/** Pauses depend on the window, so each length of window has its own timelines. */
+export function traffic({
+  nodes = 9,
+  keys = ["a", "a", "a", "b"],
+  waits,
+  storeFails = false,
+  takesRest = false,
+  maxSteps = 30,
+}: Traffic): fc.Arbitrary<Story> {
+  const node = Array.from({ length: nodes }, (_, i) => `n${i}`);
+  const scripts = (windowMs: number): fc.Arbitrary<Story> =>
+    timelines<Setup>({
+      setup: {
+        limit: arg.oneOf([1, 2, 3, 4, 5, 6], [0, 1e6]),
+        windowMs: [windowMs],
+        onStoreError: ["deny", "allow"],
+      },
+      writes: { tryAcquire: [9, node, keys, arg.optional([1, 1, 1, 2, 2, 3, 3, 5, 7])] },
+      reads: { takeRest: [takesRest ? 2 : 0, node, ["a"]] },
+      ports: { store: { weight: storeFails ? 9 : 5, answersLate: true, rejects: storeFails } },
+      waitsMs: waits.map((windows) => Math.floor(windows * windowMs)),
+      races: ["same tick", "on answer"],
+      maxSteps,
+    });
+  return fc.oneof(
+    { withCrossShrink: true },
+    ...[10, 100, 1, 1e9].map((ms, i) => ({ arbitrary: scripts(ms), weight: i < 2 ? 20 : 1 })),
+  );
+}
+
+/** Each request is answered before the next step. */
+export const inTurn = ({ setup, steps }: Story): Story => ({
+  setup,
+  steps: steps.flatMap((step) => [step, event.finishAll]),
 });
 
-/** Most calls are instant. `slow` ones take up to a quarter window each way, `stalls` up to three. */
-export function fates(weights: {
-  slow?: number;
-  stalls?: number;
-  fails?: number;
-}): fc.Arbitrary<Fate[]> {
-  const { slow = 0, stalls = 0, fails = 0 } = weights;
-  const quarters = fc.constantFrom(0, 0.1, 0.25);
-  const halves = fc.constantFrom(0, 0, 0, 0.5, 1, 1, 1.5, 2, 3);
-  const fate: fc.Arbitrary<Fate> = fc.oneof(
-    { weight: 10, arbitrary: fc.constant({}) },
-    { weight: slow, arbitrary: fc.record({ requestDelay: quarters, replyDelay: quarters }) },
-    { weight: stalls, arbitrary: fc.record({ requestDelay: halves, replyDelay: halves }) },
-    {
-      weight: fails,
-      arbitrary: fc.record({
-        fails: fc.constantFrom("before its effect" as const, "after its effect" as const),
-      }),
-    },
+/** Running store calls end before each pause of at least this many windows. */
+export const settlesBefore =
+  (windows: number) =>
+  ({ setup, steps }: Story): Story => {
+    const isLong = ({ method, args }: Step): boolean =>
+      method === wait(0).method && Number(args[0]) >= windows * setup.windowMs;
+    return { setup, steps: steps.flatMap((step) => (isLong(step) ? [finishAll, step] : step)) };
+  };
+
+export const usual: Setup = { limit: 5, windowMs: 100, onStoreError: "deny" };
+const story = (...steps: Step[]): Story => ({ setup: usual, steps });
+/** Even nodes rely on the default cost. */
+const ask = (node: number, cost: number, key = "a"): Step =>
+  call("tryAcquire", `n${node}`, key, ...(cost === 1 && node % 2 === 0 ? [] : [cost]));
+const { finishAll, sameTick, wait } = event;
+const resolve = (pick = 0): Step => event.resolve("store", pick);
+
+/** `count` requests of cost 1 at once, then one for all that is left. */
+export const atOnce = (count: number, nodes = 2): Story =>
+  story(
+    ...Array.from({ length: count }, (_, i) => [sameTick, ask(i % nodes, 1)]).flat(),
+    finishAll,
+    call("takeRest", "n0", "a"),
   );
-  return fc.array(fate, { maxLength: 30, size: "max" });
-}
+export const oneByOne = (...costs: number[]): Story =>
+  inTurn(story(...costs.map((cost) => ask(0, cost))));
 
-interface Traffic {
-  readonly bursts?: number;
-  readonly nodes?: number;
-  /** Most requests in a burst. */
-  readonly size?: number;
-  readonly keys?: fc.Arbitrary<readonly string[]>;
-  readonly maxCost?: number;
-  /** When a request of a burst may come, in windows. */
-  readonly after?: readonly number[];
-  readonly windowsLater?: readonly number[];
-  /** Begins or ends each burst with a request for all that is left. */
-  readonly takesRest?: "first" | "last";
-  readonly fates?: fc.Arbitrary<Fate[]>;
-}
+/** A denied caller at once asks for what is left, and overtakes any refund that is still running. */
+export const afterDenial = story(
+  ask(0, 3),
+  finishAll,
+  ask(0, 4),
+  event.onNextAnswer,
+  ask(1, 2),
+  resolve(),
+  resolve(-1),
+);
+export const windowEdge = inTurn(
+  story(wait(40), ask(0, 5), wait(59), ask(0, 1), wait(1), ask(0, 1)),
+);
 
-/** Bursts of requests, each spread round-robin over the nodes. */
-export function scenarios({
-  bursts = 3,
-  nodes = 9,
-  size = 5,
-  keys = fc.constantFrom(["a"], ["a", "b"]),
-  maxCost = 3,
-  after = [0, 0, 0, 0.25],
-  windowsLater = [0, 0, 1, 2],
-  takesRest,
-  fates = fc.constant([]),
-}: Traffic): fc.Arbitrary<Scenario> {
-  const request = fc.record({
-    who: fc.nat(3),
-    cost: fc.oneof(
-      { weight: 3, arbitrary: fc.constant(1) },
-      { weight: 3, arbitrary: fc.integer({ min: 1, max: maxCost }) },
-      { weight: 1, arbitrary: fc.integer({ min: 4, max: 8 }) },
-    ),
-    after: fc.constantFrom(...after),
-  });
-  const burst = fc.record({
-    windowsLater: fc.constantFrom(...windowsLater),
-    first: fc.nat(3),
-    asked: fc.array(request, { minLength: 1, maxLength: size, size: "max" }),
-  });
-  return fc
-    .record({
-      setup: setups,
-      names: keys,
-      crowds: fc.array(burst, { minLength: 1, maxLength: bursts, size: "max" }),
-      fates,
-      // Requests that come one at a time have nothing to interleave with.
-      picks: size === 1 ? fc.constant([]) : picks(),
-    })
-    .map(({ setup, names, crowds, fates, picks }) => ({
-      setup,
-      bursts: crowds.flatMap(({ windowsLater, first, asked }): Burst[] => {
-        const requests = asked.map(({ who, cost, after }, i): PlannedRequest => {
-          return {
-            cost,
-            after,
-            node: (first + i + 1) % nodes,
-            key: names[who % names.length] ?? "a",
-          };
-        });
-        const rest: PlannedRequest = { node: first % nodes, key: names[0] ?? "a", cost: "rest" };
-        if (takesRest === "first") return [{ windowsLater, requests: [rest, ...requests] }];
-        return [
-          { windowsLater, requests },
-          ...(takesRest === "last" ? [{ requests: [rest] }] : []),
-        ];
-      }),
-      fates,
-      picks,
-    }));
-}
+const full = [ask(0, 5), finishAll];
+const reject = event.reject("store");
+/** Two requests of one node reach the store just as their window ends. */
+export const lateArrivals = story(...full, ask(0, 1), ask(0, 1), wait(100));
+export const failedBooking = story(...full, ask(1, 1), reject, finishAll, ask(2, 1));
+export const failedRefund = story(...full, ask(1, 1), resolve(), reject);
+
+/** A refund to an expired counter recreates it below zero. */
+export const lateRefund = story(
+  ask(0, 5),
+  ask(1, 1),
+  ask(2, 2),
+  resolve(),
+  resolve(),
+  wait(200),
+  resolve(-1),
+  wait(100),
+);
 
 /** Two keys that a careless counter name would merge. */
-export const alike = fc.constantFrom(["a", "A"], ["a", " a"], ["1", "11"], ["", "a"]);
+export const alike = fc.oneof(
+  ...[
+    ["a", "A"],
+    ["a", " a"],
+    ["1", "11"],
+    ["", "a"],
+  ].map((keys) => traffic({ keys, waits: [0.25, 1, 2] }).map(inTurn)),
+);
 
 const LONG_KEYS = ["a", "b"].map((end) => "x".repeat(300) + end);
 const SEPARATORS = [":", "_", "-", ".", "/", "|", "#", " ", "", "::", "%3A", "\\:"];
@@ -127,9 +134,9 @@ export const oddKeys = eachOnce(
 );
 
 /** With a limit of 1, each of the keys must be allowed once. */
-function eachOnce(keys: readonly string[]): Scenario {
+function eachOnce(keys: readonly string[]): Story {
   return {
     setup: { limit: 1, windowMs: 100, onStoreError: "deny" },
-    bursts: [{ requests: keys.map((key, node) => ({ node, key, cost: 1 })) }],
+    steps: keys.map((key, node) => ask(node, 1, key)),
   };
 }

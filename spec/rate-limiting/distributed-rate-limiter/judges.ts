@@ -1,6 +1,6 @@
 /** Checks the recorded requests against the rules. */
 import { equal, holds, within } from "kata/harness";
-import { costAllowed, type Answered, type Setup } from "./driver.ts";
+import { costAllowed, type Answered, type Setup } from "./nodes.ts";
 
 /** Rule 2: over all nodes, what passed for a key in a window is within the limit. */
 export function judgeLimit(all: readonly Answered[], { limit, windowMs }: Setup): void {

@@ -1,14 +1,7 @@
-/** A counter store with TTLs, delays and failures. */
-import type { Stage } from "kata/harness/async";
-import type * as Stub from "../../../katas/rate-limiting/distributed-rate-limiter/stub.ts";
-
-/** What happens to one store call. A scenario's fates are assigned in call order. */
-export interface Fate {
-  /** Delays before and after the call takes effect, in windows. */
-  readonly requestDelay?: number;
-  readonly replyDelay?: number;
-  readonly fails?: "before its effect" | "after its effect";
-}
+/** A counter store with TTLs. The script decides when each call takes effect, and how it ends. */
+import { verbatim } from "kata/harness";
+import type { Timeline } from "kata/harness/async";
+import type { CounterStore } from "../../../katas/rate-limiting/distributed-rate-limiter/stub.ts";
 
 export interface StoreCall {
   readonly text: string;
@@ -19,93 +12,55 @@ export interface StoreCall {
   readonly isRefund: boolean;
 }
 
-/** A store in virtual time: each call takes effect at one scheduling point and is answered at another. */
-export class SimulatedStore {
-  readonly #stage: Stage;
-  readonly #fates: readonly Fate[];
-  readonly #windowMs: number;
-  readonly #counters = new Map<string, { value: number; endMs: number }>();
-  #calls = 0;
+/** Gives one node its connection; each call is passed to `record`. */
+type Connect = (node: string, record: (call: StoreCall) => void) => CounterStore;
 
-  constructor(stage: Stage, { fates, windowMs }: { fates: readonly Fate[]; windowMs: number }) {
-    this.#stage = stage;
-    this.#fates = fates;
-    this.#windowMs = windowMs;
-  }
+export function openStore(t: Timeline): Connect {
+  const counters = new Map<string, { value: number; endMs: number }>();
+  const read = (key: string): number | undefined => {
+    const counter = counters.get(key);
+    return counter && counter.endMs > t.clock.now() ? counter.value : undefined;
+  };
+  const create = (key: string, value: number, ttlMs: number): void =>
+    void counters.set(key, { value, endMs: t.clock.now() + ttlMs });
+  const write = (key: string, value: number, ttlMs: number): number => {
+    if (read(key) === undefined) create(key, value, ttlMs);
+    else counters.get(key)!.value = value;
+    return value;
+  };
 
-  /** One node's connection; each call is passed to `record`. */
-  seenBy(node: string, record: (call: StoreCall) => void): Stub.CounterStore {
-    const operate = <T>(
+  return (node, record) => {
+    const send = <T>(
       text: string,
       effect: () => T,
-      { ttlMs, isRefund = false }: { ttlMs?: number; isRefund?: boolean } = {},
+      ttlMs?: number,
+      isRefund = false,
     ): Promise<T> => {
       const call: StoreCall = { text, ttlMs, isRefund, failed: false };
       record(call);
-      return this.#operate(`${node} ${text}`, effect, call);
+      const port = t.port<[unknown], T>("store", { effect, losesReplies: true });
+      return port(verbatim(`${node}: ${text}`)).catch((error: unknown) => {
+        call.failed = true;
+        throw error;
+      });
     };
     return {
-      get: (key) => operate(`get(${JSON.stringify(key)})`, () => this.#read(key)),
+      get: (key) => send(`get(${JSON.stringify(key)})`, () => read(key)),
       set: (key, value, ttlMs) =>
-        operate(
-          `set(${JSON.stringify(key)}, ${value})`,
-          () => {
-            this.#counters.set(key, { value, endMs: this.#stage.scheduler.now() + ttlMs });
-          },
-          { ttlMs },
-        ),
-      incrBy: (key, amount, ttlMs) =>
-        operate(
-          `incrBy(${JSON.stringify(key)}, ${amount})`,
-          () => this.#write(key, (this.#read(key) ?? 0) + amount, ttlMs),
-          { ttlMs, isRefund: amount < 0 },
-        ),
-      compareAndSet: (key, expected, next, ttlMs) =>
-        operate(
-          `compareAndSet(${JSON.stringify(key)}, ${expected}, ${next})`,
-          () => {
-            if (this.#read(key) !== expected) return false;
-            this.#write(key, next, ttlMs);
-            return true;
-          },
-          { ttlMs, isRefund: next < (expected ?? 0) },
-        ),
+        send(`set(${JSON.stringify(key)}, ${value})`, () => create(key, value, ttlMs), ttlMs),
+      incrBy(key, amount, ttlMs) {
+        const effect = (): number => write(key, (read(key) ?? 0) + amount, ttlMs);
+        return send(`incrBy(${JSON.stringify(key)}, ${amount})`, effect, ttlMs, amount < 0);
+      },
+      compareAndSet(key, expected, next, ttlMs) {
+        const effect = (): boolean => {
+          if (read(key) !== expected) return false;
+          write(key, next, ttlMs);
+          return true;
+        };
+        const text = `compareAndSet(${JSON.stringify(key)}, ${expected}, ${next})`;
+        return send(text, effect, ttlMs, next < (expected ?? 0));
+      },
     };
-  }
-
-  #read(key: string): number | undefined {
-    const counter = this.#counters.get(key);
-    if (counter !== undefined && counter.endMs > this.#stage.scheduler.now()) return counter.value;
-    this.#counters.delete(key);
-    return undefined;
-  }
-
-  #write(key: string, value: number, ttlMs: number): number {
-    const isThere = this.#read(key) !== undefined;
-    const endMs = isThere
-      ? (this.#counters.get(key)?.endMs ?? 0)
-      : this.#stage.scheduler.now() + ttlMs;
-    this.#counters.set(key, { value, endMs });
-    return value;
-  }
-
-  async #operate<T>(label: string, effect: () => T, call: StoreCall): Promise<T> {
-    const { requestDelay = 0, replyDelay = 0, fails } = this.#fates[this.#calls++] ?? {};
-    const { scheduler, story } = this.#stage;
-    await this.#travel(requestDelay, label);
-    const answer = fails === "before its effect" ? undefined : effect();
-    const result = fails === undefined ? String(answer) : `fails ${fails}`;
-    story.push(`at ${scheduler.now()} ms: ${label} -> ${result}`);
-    await this.#travel(replyDelay, label);
-    if (fails === undefined) return answer as T;
-    call.failed = true;
-    throw new Error("the store is unavailable");
-  }
-
-  async #travel(windows: number, label: string): Promise<void> {
-    const { scheduler, interleaving } = this.#stage;
-    const ms = Math.floor(windows * this.#windowMs);
-    if (ms > 0) await new Promise<void>((resolve) => scheduler.after(ms, resolve));
-    await interleaving.point(label);
-  }
+  };
 }
