@@ -1,4 +1,8 @@
-/** Runs a case in virtual time, and compares what happened with the model. */
+/**
+ * Runs a case in virtual time, and compares what happened with the model.
+ * It does not use `timelines`: the input is a schema and a query for one call, and its promises also
+ * sit in lists and properties, mixed with plain values.
+ */
 import { equal, holds, stringify } from "kata/harness";
 import { play } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/graphql-executor/stub.ts";

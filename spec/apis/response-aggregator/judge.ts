@@ -1,4 +1,8 @@
-/** Plays one screen in virtual time, and compares what happened with its timetable. */
+/**
+ * Plays one screen in virtual time, and compares what happened with its timetable.
+ * It does not use `timelines`: a model would have to be a second aggregator, and its wrapper would
+ * repeat the rules to allow any failed part to be named. A timetable is plain arithmetic.
+ */
 import { equal, holds, stringify } from "kata/harness";
 import { play } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/response-aggregator/stub.ts";

@@ -31,7 +31,10 @@ const paths: fc.Arbitrary<string> = fc
 const adds = fc.tuple(fewMethods, patterns).map(add);
 const matches = fc.tuple(fewMethods, paths).map((asked): Step => call("match", ...asked));
 
-/** Routes, then requests with a few routes in between, and then every request again. */
+/**
+ * Routes, then requests with a few routes in between, and then every request again. The harness's
+ * `scripts` picks arguments from lists, which would reach far fewer patterns and paths.
+ */
 export const scripts = fc
   .tuple(
     fc.array(adds, { maxLength: 25, size: "max" }),

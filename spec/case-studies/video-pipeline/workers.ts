@@ -35,7 +35,10 @@ export function jobOf(name: string): Job {
   return { stage: stage!, chunk: chunk ? Number(chunk) : null, attempt: Number(attempt) };
 }
 
-/** The model plays along, because a report drawn blindly would rarely name an open attempt. */
+/**
+ * The model plays along, because a report drawn blindly would rarely name an open attempt. With
+ * `scripts`, a step could only point at a job by position, and a failure should name it.
+ */
 export function reports(...moves: Move[]): fc.Arbitrary<{ setup: Setup; steps: Call[] }> {
   const few = fc.integer({ min: 1, max: 3 });
   return fc

@@ -1,4 +1,8 @@
-/** Plays one call of `mapLimit`, ends its tasks one at a time, and shows each moment to a law. */
+/**
+ * Plays one call of `mapLimit`, ends its tasks one at a time, and shows each moment to a law.
+ * It does not use `timelines`: there is only one call, and its tasks also return plain values or
+ * reject with `undefined`, which a port cannot do.
+ */
 import { drainMicrotasks, fail, stringify } from "kata/harness";
 import { type Call, play } from "kata/harness/async";
 import type * as Stub from "../../../katas/concurrency/bounded-pool/stub.ts";

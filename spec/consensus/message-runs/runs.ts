@@ -22,6 +22,10 @@ interface RunOptions<Detail> {
   readonly length?: number;
 }
 
+/**
+ * Not `scripts`, which draws each step on its own: an event hears of an earlier one, and a failure
+ * must name both, however far it has shrunk.
+ */
 export function runs<Detail>(
   options: RunOptions<Detail>,
 ): fc.Arbitrary<Script<object, RunStep<Detail>>> {

@@ -54,6 +54,7 @@ export function replicas({ Replica }: Pick<typeof Stub, "Replica">): (step: Step
 
 type Update = "puts blindly" | "gets, then puts";
 
+/** Not `scripts`, because `crdtLaws` takes steps in a form of its own. */
 export const crdtSteps: fc.Arbitrary<CrdtStep<Update>[]> = fc.array(
   fc.oneof(
     fc.record({

@@ -57,6 +57,10 @@ const files = fc
     return { pages: pages.map((page) => page.join(" ")) };
   });
 
+/**
+ * Not `scripts`, which picks a setup from lists: no call changes an index, so it is the file that must
+ * be generated and shrunk.
+ */
 const queries = (step: fc.Arbitrary<Step>) =>
   fc.record({ setup: files, steps: fc.array(step, { minLength: 1 }) });
 

@@ -36,6 +36,10 @@ const drop = fc.nat(8).map(
 const countBlocks = always(call("blocksOnDisk"));
 const readAll = call("range", 0, 1e13 + 1);
 
+/**
+ * Not `scripts`, whose times often pass 32 bits: a bug that belongs to `large-numbers` would fail most
+ * other properties too.
+ */
 const scriptsOf = (...moves: fc.Arbitrary<Move>[]) =>
   fc.record({
     setup: fc.record({ blockPoints: fc.constantFrom(2, 1, 3, 5) }),

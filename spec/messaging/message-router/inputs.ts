@@ -34,6 +34,10 @@ function conditionsOn(paths: string[], values: readonly Stub.Scalar[]): Stub.Con
   ]);
 }
 
+/**
+ * Not `scripts`, which picks a setup from lists: no call changes a router, so it is the routes that
+ * must be generated and shrunk.
+ */
 function routings(values: readonly Stub.Scalar[], maxRoutes: number) {
   const scalar = fc.constantFrom(...values);
   const inner = fc.record({ c: scalar }, { requiredKeys: [], noNullPrototype: true });

@@ -1,4 +1,8 @@
-/** Delivers messages to inboxes, and judges the answers by the effects in the database. */
+/**
+ * Delivers messages to inboxes, and judges the answers by the effects in the database.
+ * It does not use `timelines`: each delivery ends before the next, and its fault must strike however
+ * many transactions a design makes.
+ */
 import { equal, stringify, within } from "kata/harness";
 import type { Stage } from "kata/harness/async";
 import type * as Stub from "../../../katas/messaging/outbox-relay/stub.ts";

@@ -1,4 +1,8 @@
-/** Plays a scenario in virtual time, tells its timeline, and lets a last relay empty the outbox. */
+/**
+ * Plays a scenario in virtual time, tells its timeline, and lets a last relay empty the outbox.
+ * It does not use `timelines`: a timeline answers every port call in the end, but a crashed relay must
+ * get no answer. Also, leases must run out during a publish, while transactions take no time.
+ */
 import { equal, holds, stringify, within } from "kata/harness";
 import type { Stage } from "kata/harness/async";
 import type * as Stub from "../../../katas/messaging/outbox-relay/stub.ts";

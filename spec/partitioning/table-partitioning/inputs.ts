@@ -95,7 +95,10 @@ const STEPS = {
   partitions: fc.constant(call("partitions")),
 };
 
-/** A scheme and these steps. One that is named twice is twice as likely. */
+/**
+ * A scheme and these steps. One that is named twice is twice as likely. Not `scripts`, which picks
+ * from lists: a scheme is a tree, and a failure must shrink to the levels and predicates that matter.
+ */
 export function scriptsOf(...names: (keyof typeof STEPS)[]): fc.Arbitrary<Story> {
   const step = fc.oneof(...names.map((name): fc.Arbitrary<Step> => STEPS[name]));
   return fc.record({ setup: anyScheme, steps: fc.array(step, { maxLength: 20, size: "max" }) });

@@ -13,6 +13,10 @@ const who = fc.nat(2);
 /** Mostly small, so that edits meet at the same place. */
 const pick = fc.oneof({ withCrossShrink: true }, fc.nat(2), fc.nat(30));
 
+/**
+ * Not `scripts`, which prints the arguments that it drew: a valid index depends on what the replica
+ * shows by then, and a failure must print the actual call.
+ */
 function moves(kinds: Move["kind"][], maxLength: number, minLength = 0): fc.Arbitrary<Move[]> {
   const one = fc.tuple(fc.constantFrom(...kinds), who, pick, fc.constantFrom(1, 1, 2, 3));
   const all = fc.array(one, { minLength, maxLength, size: "max" });

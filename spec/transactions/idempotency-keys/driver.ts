@@ -1,4 +1,9 @@
-/** Plays a scenario on two servers, tells its timeline, and has it judged after every millisecond. */
+/**
+ * Plays a scenario on two servers, tells its timeline, and has it judged after every millisecond.
+ * It does not use `timelines`: time must pass during work but never during a store call, or the age of
+ * a claim would depend on the design. Arrival times and durations also reach takeovers more often than
+ * random steps do.
+ */
 import { holds, isErrorNamed, stringify } from "kata/harness";
 import type { Stage } from "kata/harness/async";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";

@@ -1,4 +1,8 @@
-/** Runs a scenario's sagas to their end, through every crash and log error. */
+/**
+ * Runs a scenario's sagas to their end, through every crash and log error.
+ * It does not use `timelines`: the next calls depend on what a crash left in the log, and go on until
+ * the sagas are closed. A timeline would also answer the calls of a stuck saga in the end.
+ */
 import { equal, holds, stringify } from "kata/harness";
 import type { Call, Stage } from "kata/harness/async";
 import type * as Stub from "../../../katas/transactions/saga-orchestrator/stub.ts";
