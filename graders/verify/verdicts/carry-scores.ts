@@ -21,9 +21,10 @@ export interface SpecComparison {
 /** The verdicts that were recorded for the spec that a kata had at a commit, if any. */
 export function verdictsAt(kata: Kata, commit: string): VerdictRecord | undefined {
   if (!commit.startsWith("116d2fa")) return versionAt(kata, commit)?.verdicts;
-  // That release has no records, but its specs were recorded later under the same hashes.
+  // That release has no records, but its specs were recorded later under the same or an equal hash.
   const released = hashesOf116d2fa().specs[kata.slug]?.released;
-  return verdictHistory(kata).find(({ specHash }) => specHash === released);
+  const equal = kata.manifest.sameAs?.find(({ specHash }) => specHash === released)?.as;
+  return verdictHistory(kata).find(({ specHash }) => [released, equal].includes(specHash));
 }
 
 export function scoresStillCount(kata: Kata, past: VerdictRecord): boolean {
