@@ -54,12 +54,12 @@ const MAY_IMPORT = {
   "graders/practice/*": `${BELOW_USERS} ${engine("worksheet")} type:graders/verify/* zod ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} graders/practice/workspace/workspace.ts zod yaml yauzl csv-parse/sync`,
   "graders/index.ts": engine("content", "compat", "grading", "verify"),
-  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/keyword-systems.ts vitest fast-check axe-core prettier csv-parse/sync yaml yazl string-width rolldown/utils postgres ioredis ws`,
+  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/keyword-systems.ts vitest fast-check type:playwright-core prettier csv-parse/sync yaml yazl string-width rolldown/utils postgres ioredis ws`,
   "cli/whiteboard/*": `cli/ui/worksheet/* ${MODEL} ${engine("worksheet", "compat")} react react-dom react-dom/client
     @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width wrap-ansi`,
   "cli/dev/docs/*": "graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
-    "cli/* graders/* node:* fast-check rolldown mermaid/slim @mermaid-js/* vitest axe-core csv-parse/sync",
+    "cli/* graders/* node:* fast-check rolldown mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync",
   "cli/ui/*": `${UI} handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
   "cli/flows/*": `${FLOWS} chokidar`,
   "cli/(?=commands/)OWN/*": `${FLOWS} cli/commands/args-of.ts cli/commands/usage.ts cli/commands/integer-from.ts

@@ -3,10 +3,9 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import axe from "axe-core";
-import { beforeAll, describe, expect, test, vi } from "vitest";
+import { beforeAll, describe, expect, vi } from "vitest";
 import { GradeReport } from "../../../graders/index.ts";
-import { Browser, findBrowser } from "./browser.ts";
+import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { ClassFolder, GRADE } from "./class-folder.ts";
 import { MAIN } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
@@ -15,7 +14,6 @@ import { orphans, SOUND, soundButInAdd, TOYS } from "./tally-folder.ts";
 const LAX = SOUND.replace(/.*RangeError.*\n/, "");
 const MARKUP = "<img src=x> & 🎓";
 const WITH_STEP = `import { STEP } from "./step.ts";\n${LAX.replace("+ 1", "+ STEP")}`;
-const browserCommand = findBrowser();
 
 describe("a class", () => {
   const place = new ClassFolder({
@@ -84,20 +82,17 @@ describe("a class", () => {
     expect(pairs.join("\n")).toMatch(/Ada\|solutions\/toys\/tally\/solution.ts\|published/);
   });
 
-  test.skipIf(browserCommand === undefined)("has pages on which names stay text", async () => {
-    const browser = await Browser.open(browserCommand ?? "", place.dir);
-    try {
-      await browser.visit(pathToFileURL(join(place.dir, "results/index.html")).href);
-      const feedback = await browser.evaluate("document.querySelector('td.mark a').href");
-      for (const next of [feedback as string, "about:blank"]) {
-        expect(await browser.evaluate("document.body.innerText")).toContain(MARKUP);
-        expect(await browser.evaluate("document.images.length")).toBe(0);
-        expect(await seriousFaults(browser, axe.source)).toEqual([]);
-        await browser.visit(next);
-      }
-    } finally {
-      await browser.close();
-    }
+  test.runIf(HAS_CHROMIUM)("has pages on which names stay text", async ({ page }) => {
+    const expectNameAsText = async () => {
+      expect(await page.locator("body").innerText()).toContain(MARKUP);
+      expect(await page.locator("img").count()).toBe(0);
+      expect(await seriousFaults(page)).toEqual([]);
+    };
+    await page.goto(pathToFileURL(join(place.dir, "results/index.html")).href);
+    await expectNameAsText();
+    await page.getByRole("row", { name: MARKUP }).getByRole("link").click();
+    await page.waitForURL("**/feedback/*/tally.html");
+    await expectNameAsText();
   });
 
   test("graded in four shards has the same results, but for times and ratios", async () => {

@@ -1,34 +1,24 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import axe from "axe-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect } from "vitest";
 import { traceHtml } from "../../ui/trace/trace-html.ts";
-import { Browser, findBrowser } from "./browser.ts";
+import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { SOUND, TOYS, TallyFolder, soundButInAdd } from "./tally-folder.ts";
 
-const command = findBrowser();
 const LARGEST_BYTES = 500_000;
 const HOSTILE = soundButInAdd(`    console.log("<script>window.hit = 1</script>");
     if (word === "b") throw new TypeError("</dd><img src=x onerror='window.hit = 1'>");`);
 const WRONG = SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1");
-
-interface Widths {
-  readonly scrollWidth: number;
-  readonly clientWidth: number;
-}
-const WIDTHS =
-  "(({ scrollWidth, clientWidth }) => ({ scrollWidth, clientWidth }))(document.documentElement)";
 
 let folder: TallyFolder;
 /** Pages by name. */
 const pages = new Map<string, string>();
 
 /** Grades an attempt at `tally` and keeps the page. */
-async function page(name: string, source: string): Promise<void> {
+async function gradePage(name: string, source: string): Promise<void> {
   folder.attempt(source);
   await folder.kata(["grade", "tally", "--html", `${name}.html`]);
   pages.set(name, join(folder.dir, `${name}.html`));
@@ -37,11 +27,11 @@ async function page(name: string, source: string): Promise<void> {
 beforeAll(async () => {
   folder = new TallyFolder();
   await folder.kata(["start", "tally"]);
-  await page("wrong", WRONG);
-  await page("hostile", HOSTILE);
-  await page("does-not-compile", soundButInAdd("    const n: number = word;"));
-  await page("denied", `import "node:fs";\n${SOUND}`);
-  await page("sound", SOUND);
+  await gradePage("wrong", WRONG);
+  await gradePage("hostile", HOSTILE);
+  await gradePage("does-not-compile", soundButInAdd("    const n: number = word;"));
+  await gradePage("denied", `import "node:fs";\n${SOUND}`);
+  await gradePage("sound", SOUND);
   const apart = "emit-apart.ts";
   await folder.kata(["mistake", "whisper", "emit-apart", "--out", apart]);
   const words = ["grade", "whisper", "--no-budget", "--file", apart, "--html", "cluster.html"];
@@ -162,42 +152,44 @@ test("a page of ours is written again, another file is kept", async () => {
   expect(readFileSync(join(folder.dir, "attempts/tally/tally.ts"), "utf8")).toBe(SOUND);
 });
 
-describe.skipIf(command === undefined)("in a browser", () => {
-  let browser: Browser;
-  const downloads = mkdtempSync(join(tmpdir(), "kata-page-"));
-  beforeAll(async () => {
-    browser = await Browser.open(command ?? "", downloads);
-  });
-  afterAll(async () => {
-    await browser.close();
-    rmSync(downloads, { recursive: true, force: true });
+describe.runIf(HAS_CHROMIUM)("in a browser", () => {
+  const urlOf = (name: string): string => pathToFileURL(pages.get(name) ?? "").href;
+
+  test.beforeEach(async ({ page }) => {
+    await page.setViewportSize({ width: 800, height: 600 });
+    await page.emulateMedia({ media: "screen", colorScheme: "light" });
   });
 
-  test.each(NAMES.flatMap((name) => ["light", "dark"].map((scheme) => [name, scheme])))(
-    "%s, %s: accessible, nothing fetched, nothing run",
-    async (name = "", scheme = "") => {
-      const features = [{ name: "prefers-color-scheme", value: scheme }];
-      await browser.send("Emulation.setEmulatedMedia", { features });
-      await browser.visit(pathToFileURL(pages.get(name) ?? "").href);
-      expect(await browser.evaluate("performance.getEntriesByType('resource').length")).toBe(0);
-      expect(await browser.evaluate("window.hit ?? 'safe'")).toBe("safe");
-      expect(await seriousFaults(browser, axe.source)).toEqual([]);
+  test.for(NAMES)(
+    "%s is accessible, fetches and runs nothing, and fits a narrow window",
+    async (name, { page }) => {
+      await page.goto(urlOf(name));
+      for (const colorScheme of ["light", "dark"] as const) {
+        await page.emulateMedia({ colorScheme });
+        expect([colorScheme, await seriousFaults(page)]).toEqual([colorScheme, []]);
+      }
+      expect(await page.evaluate("performance.getEntriesByType('resource').length")).toBe(0);
+      expect(await page.evaluate("window.hit ?? 'safe'")).toBe("safe");
+      await page.setViewportSize({ width: 420, height: 800 });
+      expect(
+        await page.evaluate(
+          "document.documentElement.scrollWidth - document.documentElement.clientWidth",
+        ),
+      ).toBe(0);
     },
   );
 
-  test("on paper it is dark on white, and what was folded is there", async () => {
-    const features = [{ name: "prefers-color-scheme", value: "dark" }];
-    await browser.send("Emulation.setEmulatedMedia", { media: "print", features });
-    await browser.visit(pathToFileURL(pages.get("cluster") ?? "").href);
+  test("on paper it is dark on white, and what was folded is there", async ({ page }) => {
+    await page.emulateMedia({ media: "print", colorScheme: "dark" });
+    await page.goto(urlOf("cluster"));
     const looks =
       "[getComputedStyle(document.body).backgroundColor, getComputedStyle(document.body).color]";
-    expect(await browser.evaluate(looks)).toEqual(["rgb(255, 255, 255)", "rgb(0, 0, 0)"]);
-    const height = "document.querySelector('details pre').getBoundingClientRect().height";
-    expect(await browser.evaluate(height)).toBeGreaterThan(20);
-    await browser.send("Emulation.setEmulatedMedia", { media: "", features: [] });
+    expect(await page.evaluate(looks)).toEqual(["rgb(255, 255, 255)", "rgb(0, 0, 0)"]);
+    const folded = await page.locator("details pre").first().boundingBox();
+    expect(folded?.height).toBeGreaterThan(20);
   });
 
-  test("the trace page steps through storage, and filters by key", async () => {
+  test("the trace page steps through storage, and filters by key", async ({ page }) => {
     const rows = [
       { name: "hint", value: "v1", key: "x" },
       { name: "other", value: "v2", key: "y" },
@@ -205,35 +197,25 @@ describe.skipIf(command === undefined)("in a browser", () => {
     ].map(({ key, ...stored }, at) => {
       return { at, lane: "n0", kind: "write" as const, text: "writes", stored, keys: [key] };
     });
-    const file = join(downloads, "trace.html");
+    const file = join(folder.dir, "trace.html");
     const trace = { setting: "1 node", faults: [], lanes: ["n0"], rows, hidden: 0 };
     writeFileSync(file, traceHtml("trace", trace));
-    await browser.visit(pathToFileURL(file).href);
-    const storageAfter = (action: string): Promise<unknown> =>
-      browser.evaluate(`${action};
-        [...document.querySelectorAll(".storage li")].map((li) => [li.textContent, li.className])`);
-    const next = "document.getElementById('forward').click()";
-    expect(await storageAfter(next)).toEqual([
+    await page.goto(pathToFileURL(file).href);
+    const storage = () =>
+      page
+        .locator(".storage li")
+        .evaluateAll((items) => items.map((it) => [it.textContent, it.className]));
+    const next = page.getByRole("button", { name: "Next" });
+    await next.click();
+    expect(await storage()).toEqual([
       ["hint = v1", ""],
       ["other = v2", "changed"],
     ]);
-    const onlyX =
-      "Object.assign(document.getElementById('key'), { value: 'x' }).dispatchEvent(new Event('change'))";
-    expect(await storageAfter(`${onlyX}; ${next}`)).toEqual([["hint = v1", "changed deleted"]]);
-    expect(await seriousFaults(browser, axe.source)).toEqual([]);
-    const left =
-      "document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }))";
-    expect(await storageAfter(left)).toEqual([["hint = v1", "changed"]]);
-  });
-
-  test("no page is wider than a narrow window", async () => {
-    const size = { height: 800, deviceScaleFactor: 1, mobile: false };
-    await browser.send("Emulation.setDeviceMetricsOverride", { width: 420, ...size });
-    for (const name of NAMES) {
-      await browser.visit(pathToFileURL(pages.get(name) ?? "").href);
-      const { scrollWidth, clientWidth } = (await browser.evaluate(WIDTHS)) as Widths;
-      expect([name, scrollWidth]).toEqual([name, clientWidth]);
-    }
-    await browser.send("Emulation.clearDeviceMetricsOverride");
+    await page.getByRole("combobox", { name: "Key" }).selectOption("x");
+    await next.click();
+    expect(await storage()).toEqual([["hint = v1", "changed deleted"]]);
+    expect(await seriousFaults(page)).toEqual([]);
+    await page.keyboard.press("ArrowLeft");
+    expect(await storage()).toEqual([["hint = v1", "changed"]]);
   });
 });

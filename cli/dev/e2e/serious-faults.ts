@@ -1,10 +1,19 @@
-import type { Browser } from "./browser.ts";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import type { Result } from "axe-core";
+import type { Page } from "playwright-core";
 
-/** What axe, given as its source, finds in the open page that keeps people out: a place for each rule. */
-export async function seriousFaults(browser: Browser, axe: string): Promise<unknown> {
-  await browser.evaluate(axe);
-  return browser.evaluate(
+const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+
+/** What axe finds in the page that keeps people out: a place for each rule. */
+export async function seriousFaults(page: Page): Promise<string[]> {
+  // The page's content security policy would refuse a script tag.
+  if (await page.evaluate("window.axe === undefined")) await page.evaluate(AXE);
+  const violations = await page.evaluate<Result[]>(
     // All rules run, but axe describes only the elements that break one.
-    "axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations.filter(({ impact }) => impact === 'serious' || impact === 'critical').map(({ id, nodes }) => id + ': ' + nodes[0].html))",
+    "axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations)",
   );
+  return violations
+    .filter(({ impact }) => impact === "serious" || impact === "critical")
+    .map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
 }

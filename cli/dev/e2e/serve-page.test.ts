@@ -1,16 +1,14 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import axe from "axe-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import type { Locator, Page } from "playwright-core";
+import { describe, expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
-import { Browser, findBrowser } from "./browser.ts";
+import { HAS_CHROMIUM, PATIENTLY, test as browserTest } from "./chromium.ts";
 import { LiveCli } from "./live-cli.ts";
 import { PackFolder } from "./pack-folder.ts";
-import { PageUser } from "./page-user.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 
-const command = findBrowser();
 const MARKUP = "<img src=x onerror=alert(1)><b>hi</b>";
 
 /** Its socket skips, repeats and swaps positions. Only a `requestId` that comes again gets to the stub's error. */
@@ -27,191 +25,206 @@ const UNFINISHED_CHAT = `export function createService({ db }) {
   };
 }`;
 
-describe.skipIf(command === undefined)("the page of kata serve", () => {
-  let browser: Browser;
-  let user: PageUser;
-  let server: LiveCli | undefined;
-
-  beforeAll(async () => {
-    browser = await Browser.open(command ?? "", awkwardFolder());
-    user = new PageUser(browser);
-  });
-  afterEach(() => server?.stop());
-  afterAll(() => browser.close());
-
-  /** Serves a file, or else the reference, and opens its page. Returns the address. */
-  async function open(slug: string, file?: string, env = {}): Promise<string> {
+/** `open` serves a file, or else the reference, and opens its page at 375 px. */
+const test = browserTest.extend("open", ({ onTestFinished }) => {
+  return async (page: Page, slug: string, file?: string, env = {}) => {
     const solution = file ?? join(PACKAGE_ROOT, "solutions/systems", slug, "solution.ts");
-    server = new LiveCli(
+    const server = new LiveCli(
       awkwardFolder(),
       ["serve", slug, "--file", solution, "--json"],
       env,
       "pipes",
     );
+    onTestFinished(() => server.stop());
+    await page.setViewportSize({ width: 375, height: 800 });
     const address = await server.read(/http:\/\/[\d.]+:\d+(?=")/);
-    await browser.visit(address);
-    await user.sees("#command", slug);
-    await user.sees("main h2");
-    return address;
-  }
+    await page.goto(address);
+    await page.locator("#command", { hasText: slug }).waitFor();
+    await page.getByRole("main").getByRole("heading", { level: 2 }).first().waitFor();
+    return { address, server };
+  };
+});
 
+describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
   function fileOf(source: string): string {
     const file = join(awkwardFolder(), "service.ts");
     writeFileSync(file, source);
     return file;
   }
 
-  async function submit(selector: string, text: string): Promise<void> {
-    await user.types(selector, text);
-    await user.presses("Enter");
+  async function submit(field: Locator, text: string): Promise<void> {
+    await field.fill(text);
+    await field.press("Enter");
   }
 
-  /** What is wrong with the page at 375 px: faults of axe, sideways scrolling, markup, and notices. */
-  async function flaws(scheme: "light" | "dark"): Promise<unknown[]> {
-    const size = { width: 375, height: 800, deviceScaleFactor: 1, mobile: false };
-    await browser.send("Emulation.setDeviceMetricsOverride", size);
-    await browser.send("Emulation.setEmulatedMedia", {
-      features: [{ name: "prefers-color-scheme", value: scheme }],
-    });
-    const isTooWide = await browser.evaluate(
+  /** What is wrong with the page: faults of axe, sideways scrolling, markup, and notices. */
+  async function flaws(page: Page, colorScheme: "light" | "dark"): Promise<string[]> {
+    await page.emulateMedia({ colorScheme });
+    const isTooWide = await page.evaluate<boolean>(
       "document.documentElement.scrollWidth > document.documentElement.clientWidth",
     );
     return [
-      ...((await seriousFaults(browser, axe.source)) as string[]),
-      ...(isTooWide === true ? ["scrolls sideways"] : []),
-      ...(await user.texts("img, a[href^='javascript'], .notice")),
+      ...(await seriousFaults(page)),
+      ...(isTooWide ? ["scrolls sideways"] : []),
+      ...(await page.locator("img, a[href^='javascript'], .notice").allTextContents()),
     ];
   }
 
-  test("shortens, counts and removes a link, and says when the server has stopped", async () => {
-    const address = await open("url-shortener-service");
-    await submit("[name=url]", "javascript:alert(1)");
-    await user.sees(".said", "must start with http");
+  // These three mostly wait for the timers of their apps.
+  test.concurrent(
+    "shortens, counts and removes a link, and says when the server has stopped",
+    async ({ ownPage: page, open, expect }) => {
+      const { address, server } = await open(page, "url-shortener-service");
+      await submit(page.getByLabel("Long URL"), "javascript:alert(1)");
+      await page.getByRole("status").getByText("must start with http").waitFor();
 
-    const target = `${address}/kata/about?${MARKUP}`;
-    await user.types("[name=alias]", "sale");
-    await submit("[name=url]", target);
-    await user.sees(".items p", target);
-    const link = (await browser.evaluate("document.querySelector('.items a').href")) as string;
-    expect((await fetch(link)).url).toBe(new URL(target).href);
-    await user.types("[name=alias]", "sale");
-    await submit("[name=url]", address);
-    await user.sees(".said", "The alias sale is taken.");
+      const target = `${address}/kata/about?${MARKUP}`;
+      await page.getByLabel("Alias").fill("sale");
+      await submit(page.getByLabel("Long URL"), target);
+      await page.locator(".items p", { hasText: target }).waitFor();
+      const link = await page
+        .getByRole("link", { name: "/s/sale" })
+        .evaluate((it): string => it.href);
+      expect((await fetch(link)).url).toBe(new URL(target).href);
+      await page.getByLabel("Alias").fill("sale");
+      await submit(page.getByLabel("Long URL"), address);
+      await page.getByRole("status").getByText("The alias sale is taken.").waitFor();
 
-    await user.clicks("label", "Other visitors");
-    await user.sees(".tiles div", /^Cache hit rate\d+%/);
-    await user.clicks("label", "Other visitors");
-    await user.clicks("button", "Empty the cache");
-    await user.sees("[role=status]", "Emptied.");
-    expect(await user.texts("#back-end")).toEqual(["embedded"]);
-    expect(await flaws("light")).toEqual([]);
-    await user.sees(".clicks", /^[1-9]/);
-    await user.clicks("button", "Remove");
-    await user.sees(".removed");
+      await page.getByRole("switch", { name: "Other visitors" }).check();
+      await page.locator(".tiles div", { hasText: /^Cache hit rate\d+%/ }).waitFor();
+      await page.getByRole("switch", { name: "Other visitors" }).uncheck();
+      await page.getByRole("button", { name: "Empty the cache" }).click();
+      await page.getByRole("status").getByText("Emptied.").waitFor();
+      expect(await page.locator("#back-end").allTextContents()).toEqual(["embedded"]);
+      expect(await flaws(page, "light")).toEqual([]);
+      await page.locator(".clicks", { hasText: /^[1-9]/ }).waitFor();
+      await page.getByRole("button", { name: "Remove" }).click();
+      await page.locator(".removed").waitFor();
 
-    await server?.stop();
-    await user.sees(".notice", "The server has stopped.");
+      await server.stop();
+      await page.locator(".notice", { hasText: "The server has stopped." }).waitFor();
+    },
+  );
+
+  test.concurrent(
+    "a ride is asked for by mouse and by keyboard, offered, accepted and finished",
+    async ({ ownPage: page, open, expect }) => {
+      await open(page, "uber-service");
+      expect(await flaws(page, "dark")).toEqual([]);
+      await page.locator(".found", { hasText: /finds [1-9]/ }).waitFor();
+      await page.locator(".city").click();
+      await page.keyboard.press("ArrowLeft");
+      await page.keyboard.press("Enter");
+      await page.locator(".pin[transform^='translate(27']").waitFor();
+
+      await page
+        .locator(".rides > li", { hasText: /Ride 2.*offered to (\w+),.*\1 accepted/ })
+        .waitFor();
+      await page.getByRole("button", { name: "Finish" }).first().click();
+      await page.locator(".rides > li", { hasText: "finished" }).first().waitFor();
+    },
+  );
+
+  test.concurrent(
+    "a title becomes playable, plays, and resumes after a reload",
+    async ({ ownPage: page, open, expect }) => {
+      const { address } = await open(page, "netflix-service");
+      await page.getByRole("button", { name: "Publish" }).click();
+      await page.locator(".titles p", { hasText: "Version 1 is" }).waitFor();
+      expect(await flaws(page, "light")).toEqual([]);
+      await page.getByRole("button", { name: "Watch" }).click();
+      await page.locator(".strip .origin").first().waitFor();
+      await page.getByRole("button", { name: "Pause" }).click();
+      await page.getByRole("slider").click();
+      await page.locator(".clock", { hasText: "0:16 / 0:32" }).waitFor();
+      const resume = () =>
+        page.request.post(`${address}/api/resume`, { data: { user: "ana", title: "pilot" } });
+      await expect.poll(async () => (await resume()).json(), PATIENTLY).toBe(16);
+      await page.reload();
+      await page.locator(".resumed", { hasText: "Resumed at 0:16." }).waitFor();
+    },
+  );
+
+  test("a post reaches a follower's timeline, as text", async ({ page, open }) => {
+    await open(page, "twitter-service");
+    const ana = page.getByRole("region", { name: "First phone" });
+    const ben = page.getByRole("region", { name: "Second phone" });
+    await ben.getByRole("button", { name: "Follow Ana" }).click();
+    await ben.getByRole("button", { name: "Follows Ana" }).waitFor();
+    await submit(ana.getByLabel("What is new?"), MARKUP);
+    await ben.getByLabel("timeline").getByText(MARKUP).waitFor();
+    expect(await flaws(page, "dark")).toEqual([]);
+    await ben.getByRole("radiogroup").getByText("Cho").click();
+    await ben.locator(".timeline:empty").waitFor();
   });
 
-  test("a post reaches a follower's timeline, as text", async () => {
-    await open("twitter-service");
-    const ben = "section[aria-label='Second phone']";
-    await user.clicks(`${ben} button`, "Follow Ana");
-    await user.sees(`${ben} button`, "Follows Ana");
-    await submit("[name=text]", MARKUP);
-    await user.sees(`${ben} .timeline p`, MARKUP);
-    expect(await flaws("dark")).toEqual([]);
-    await user.clicks(`${ben} label`, "Cho");
-    await user.sees(`${ben} .timeline:empty`);
+  test("two tabs chat, and lose nothing when the instance of a socket is killed", async ({
+    page: ana,
+    open,
+  }) => {
+    await open(ana, "whatsapp-service");
+    await submit(ana.getByRole("textbox", { name: "Message" }), MARKUP);
+    await ana.locator(".bubble", { hasText: "Ana · position 1" }).waitFor();
+    const [ben] = await Promise.all([
+      ana.waitForEvent("popup"),
+      ana.getByRole("link", { name: "Open Ben in a new tab" }).click(),
+    ]);
+    await ben.locator(".bubble", { hasText: MARKUP }).waitFor();
+    expect([ana, ben].map((tab) => new URL(tab.url()).search)).toEqual(["?user=ana", "?user=ben"]);
+
+    await ben.locator(".has-socket").getByRole("button", { name: "Kill" }).click();
+    await submit(ben.getByRole("textbox", { name: "Message" }), "Still there?");
+    await ben
+      .locator(".note", { hasText: /The socket on instance \d closed/ })
+      .first()
+      .waitFor();
+    await ben.locator(".bubble", { hasText: "Ben · position 2" }).waitFor();
+    await ben.getByRole("switch", { name: "Online" }).uncheck();
+
+    await ana.locator(".bubble", { hasText: "Still there?" }).waitFor();
+    await submit(ana.getByRole("textbox", { name: "Message" }), "Yes");
+    await ana.locator(".bubble", { hasText: "Ana · position 3" }).waitFor();
+    await ben.getByRole("switch", { name: "Online" }).check();
+    await ben.locator(".note", { hasText: "asking for what follows position 2" }).first().waitFor();
+    await ben.locator(".bubble", { hasText: "Ana · position 3" }).waitFor();
+    expect(await ben.locator(".bubble p").allTextContents()).toEqual([
+      MARKUP,
+      "Still there?",
+      "Yes",
+    ]);
+    expect(await flaws(ben, "light")).toEqual([]);
+    await ben.close();
   });
 
-  test("two tabs chat, and lose nothing when the instance of a socket is killed", async () => {
-    await open("whatsapp-service");
-    await submit("[name=text]", MARKUP);
-    await user.sees(".bubble", "Ana · position 1");
-    await user.clicks("a", "Open Ben in a new tab");
-    await browser.turnToTab("?user=ben");
-    await user.sees(".bubble", MARKUP);
-
-    await user.clicks(".has-socket button", "Kill");
-    await submit("[name=text]", "Still there?");
-    await user.sees(".note", /The socket on instance \d closed/);
-    await user.sees(".bubble", "Ben · position 2");
-    await user.clicks("label", "Online");
-
-    await browser.turnToTab("?user=ana");
-    await user.sees(".bubble", "Still there?");
-    await submit("[name=text]", "Yes");
-    await user.sees(".bubble", "Ana · position 3");
-    await browser.turnToTab("?user=ben");
-    await user.clicks("label", "Online");
-    await user.sees(".note", "asking for what follows position 2");
-    await user.sees(".bubble", "Ana · position 3");
-    expect(await user.texts(".bubble p")).toEqual([MARKUP, "Still there?", "Yes"]);
-    expect(await flaws("light")).toEqual([]);
-  });
-
-  test("a ride is asked for by mouse and by keyboard, offered, accepted and finished", async () => {
-    await open("uber-service");
-    expect(await flaws("dark")).toEqual([]);
-    await user.sees(".found", /finds [1-9]/);
-    await user.clicks(".city");
-    await user.presses("ArrowLeft");
-    await user.presses("Enter");
-    await user.sees(".pin[transform^='translate(27']");
-
-    await user.sees(".rides > li", /Ride 2.*offered to (\w+),.*\1 accepted/);
-    await user.clicks(".rides button", "Finish");
-    await user.sees(".rides > li", "finished");
-  });
-
-  test("a title becomes playable, plays, and resumes after a reload", async () => {
-    await open("netflix-service");
-    await user.clicks("button", "Publish");
-    await user.sees(".titles p", "Version 1 is");
-    expect(await flaws("light")).toEqual([]);
-    await user.clicks("button", "Watch");
-    await user.sees(".strip .origin");
-    await user.clicks("button", "Pause");
-    await user.clicks("[type=range]");
-    await user.sees(".clock", "0:16 / 0:32");
-    await expect
-      .poll(
-        () =>
-          browser.evaluate(
-            `fetch("/api/resume", { method: "POST", body: '{"user":"ana","title":"pilot"}' }).then((it) => it.json())`,
-          ),
-        { timeout: 20_000 },
-      )
-      .toBe(16);
-    await browser.reload();
-    await user.sees(".resumed", "Resumed at 0:16.");
-  });
-
-  test("a faulty chat shows its faults, retries a request, and says what is not written", async () => {
-    await open("whatsapp-service", fileOf(UNFINISHED_CHAT));
-    await user.sees(".note", "is lost");
-    expect(await user.texts(".note:not(.soft)")).toEqual([
+  test("a faulty chat shows its faults, retries a request, and says what is not written", async ({
+    page,
+    open,
+  }) => {
+    await open(page, "whatsapp-service", fileOf(UNFINISHED_CHAT));
+    await page.locator(".note", { hasText: "is lost" }).waitFor();
+    expect(await page.locator(".note:not(.soft)").allTextContents()).toEqual([
       "Position 1 came again, and is ignored.",
       "A gap: the position jumps from 1 to 3.",
       "Position 2 came after 3, and is lost.",
     ]);
-    await submit("[name=text]", "Hello");
-    await user.sees(".notice", "send is not written yet");
-    await user.sees(".bubble", "not sent");
-    await user.sees(".calls code", "send, try 2");
+    await submit(page.getByRole("textbox", { name: "Message" }), "Hello");
+    await page.locator(".notice", { hasText: "send is not written yet" }).waitFor();
+    await page.locator(".bubble", { hasText: "not sent" }).waitFor();
+    await page.locator(".calls code", { hasText: "send, try 2" }).waitFor();
   });
 
-  test("a system of somebody else gets a form for every method", async () => {
+  test("a system of somebody else gets a form for every method", async ({ page, open }) => {
     const place = await PackFolder.create("acme");
     await place.asCollection(["author", "new", "fresh", "--chapter", "novel", "--kind", "system"]);
     const file = join(place.pack, "solutions/novel/fresh/solution.ts");
-    await open("fresh", file, { KATA_ROOT: place.pack });
-    await user.clicks("button", "Call");
-    await user.sees(".answers li", /^likes0$/);
-    await user.types("[name=argument]", MARKUP);
-    await user.clicks("button", "Call");
-    expect(await user.sees(".said", "JSON")).toBe("The argument must be a JSON object.");
-    expect(await flaws("dark")).toEqual([]);
+    await open(page, "fresh", file, { KATA_ROOT: place.pack });
+    await page.getByRole("button", { name: "Call" }).click();
+    await page.locator(".answers li", { hasText: /^likes0$/ }).waitFor();
+    await page.getByLabel("Argument, as JSON").fill(MARKUP);
+    await page.getByRole("button", { name: "Call" }).click();
+    expect(await page.getByRole("status").getByText("JSON").textContent()).toBe(
+      "The argument must be a JSON object.",
+    );
+    expect(await flaws(page, "dark")).toEqual([]);
   });
 });

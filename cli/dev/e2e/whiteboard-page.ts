@@ -1,0 +1,91 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Locator, Page } from "playwright-core";
+import { expect } from "vitest";
+
+const MAX_TABS = 80;
+
+/** The controls of a worksheet's page, and what takes a person several steps there. */
+export class WhiteboardPage {
+  readonly #page: Page;
+  readonly #folder: string;
+
+  /** Files are dropped from this folder, and downloaded into it. */
+  constructor(page: Page, folder: string) {
+    this.#page = page;
+    this.#folder = folder;
+  }
+
+  button(name: string): Locator {
+    return this.#page.getByRole("button", { name, exact: true });
+  }
+
+  field(name: string): Locator {
+    return this.#page.getByRole("textbox", { name: new RegExp(`^${name}`) });
+  }
+
+  tab(name: string): Locator {
+    return this.#page.getByRole("tab", { name });
+  }
+
+  /** The palette's button for a kind of box. */
+  kind(name: string): Locator {
+    return this.#page.getByLabel("Add a box").getByRole("button", { name, exact: true });
+  }
+
+  request(id: string): Locator {
+    const name = new RegExp(`^${id}\\b`);
+    return this.#page.getByLabel("Show a request").getByRole("button", { name });
+  }
+
+  box(name: string): Locator {
+    return this.#page.locator(".canvas").getByTitle(name, { exact: true });
+  }
+
+  async say(line: string): Promise<void> {
+    await this.field("Say something").fill(line);
+    await this.#page.keyboard.press("Enter");
+  }
+
+  /** Unlike `focus`, this shows that the keyboard can get there. */
+  async tabTo(control: Locator): Promise<void> {
+    await control.waitFor();
+    const focused = control.and(this.#page.locator(":focus"));
+    for (let tabs = 0; (await focused.count()) === 0; tabs += 1) {
+      if (tabs === MAX_TABS) throw new Error(`Tab never reaches ${control.toString()}`);
+      await this.#page.keyboard.press("Tab");
+    }
+  }
+
+  /** Playwright's touchscreen can only tap. */
+  async swipeRight(control: Locator, pixels: number): Promise<void> {
+    await control.tap({ trial: true });
+    const area = await control.boundingBox();
+    if (area === null) throw new Error(`${control.toString()} is gone`);
+    const fingerAt = (part: number): { x: number; y: number }[] => [
+      { x: area.x + area.width / 2 + part * pixels, y: area.y + area.height / 2 },
+    ];
+    const input = await this.#page.context().newCDPSession(this.#page);
+    await input.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: fingerAt(0) });
+    for (const touchPoints of [0.25, 0.5, 1].map(fingerAt))
+      await input.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints });
+    await input.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  }
+
+  async dropFile(name: string): Promise<void> {
+    await this.#page.getByRole("main").drop({ files: join(this.#folder, name) });
+  }
+
+  /** Keeps the download that an action starts, and returns the name that the page gave it. */
+  async download(action: () => Promise<void>): Promise<string> {
+    const [download] = await Promise.all([this.#page.waitForEvent("download"), action()]);
+    await download.saveAs(join(this.#folder, download.suggestedFilename()));
+    return download.suggestedFilename();
+  }
+
+  /** Saves the sheet, which must get this name, and returns its text. */
+  async save(name: string): Promise<string> {
+    expect(await this.download(() => this.#page.keyboard.press("Control+s"))).toBe(name);
+    return readFileSync(join(this.#folder, name), "utf8");
+  }
+}
