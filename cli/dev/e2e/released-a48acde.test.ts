@@ -1,13 +1,9 @@
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { KataHistory } from "../../../graders/practice/record/kata-history.ts";
+import { including } from "./including.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { ReleasedHome } from "./released-home.ts";
-
-/** A list with an entry like each of these, in any order. */
-function including(...entries: readonly object[]): unknown {
-  return expect.arrayContaining(entries.map((entry): unknown => expect.objectContaining(entry)));
-}
 
 describe("what 0.2.0 stored", () => {
   const release = "a48acde";

@@ -1,0 +1,133 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import type { KataHistory } from "../../../graders/practice/record/kata-history.ts";
+import { including } from "./including.ts";
+import { ReleasedHome, type Share } from "./released-home.ts";
+
+const PASSES = ["acme/high-water-mark", "url-shortener-service"];
+
+// These tests change nothing that was stored, so one copy serves them all.
+describe("reading what 116d2fa stored", () => {
+  const home = new ReleasedHome("116d2fa");
+
+  test("the list and the status have every pass and round, and no score is outdated", async () => {
+    const passes = PASSES.map((slug) => ({
+      slug,
+      state: "passed",
+      best: 100,
+      isByOlderSpec: false,
+    }));
+    expect(await home.ask("list")).toMatchObject({ katas: including(...passes) });
+    expect(await home.ask("status")).toMatchObject({ designRounds: [0, 100], outdated: [] });
+  });
+
+  test("the history has a system kata's hint and levels, and a round whose folder is gone", async () => {
+    const { katas, mocks } = await home.ask<{ katas: KataHistory[]; mocks: object[] }>("history");
+    expect(katas.find(({ kata }) => kata === "url-shortener-service")?.attempts).toMatchObject([
+      {
+        hints: 1,
+        levelMinutes: [1, 0, 0, 0],
+        grades: [
+          { verdict: "failed", points: 0 },
+          { verdict: "ungradable", points: 0 },
+          { verdict: "ungradable", points: 0 },
+          { verdict: "passed", points: 100 },
+        ],
+      },
+    ]);
+    const grades = katas.flatMap((it) => it.attempts).flatMap((it) => it.grades);
+    expect(grades).toMatchObject(grades.map(() => ({ isByOlderSpec: false })));
+    const round = { kata: "url-shortener", format: "design", level: "mid" };
+    expect(mocks).toMatchObject([
+      { ...round, firstPoints: 0, points: 0 },
+      { ...round, firstPoints: 58, points: 100 },
+    ]);
+  });
+
+  test("the plan keeps its edition, and its first worksheet is done", async () => {
+    const plan = await home.ask<{ days: { items: { kind: string; slug: string }[] }[] }>("plan");
+    expect(plan).toMatchObject({ start: "2026-12-28", begun: true, length: 14 });
+    expect(home.json("practice/.kata/plan.json")).toMatchObject({ edition: 2 });
+    const sheets = plan.days
+      .flatMap(({ items }) => items)
+      .filter(({ kind }) => kind === "worksheet");
+    expect(sheets.find(({ slug }) => slug === "url-shortener")).toMatchObject({ state: "done" });
+  });
+
+  test("a design round is still in progress", async () => {
+    expect(await home.outcome("mock")).toMatchObject({
+      code: 0,
+      state: "open",
+      format: "design",
+      task: "rate-limiter",
+      startedAt: "2026-12-28T03:44:20.256Z",
+    });
+  });
+
+  test("a worksheet still passes, and one with too few shards still fails at the peak", async () => {
+    expect(await home.ask("worksheet", "grade", "worksheets/url-shortener.md")).toMatchObject({
+      reached: true,
+      total: { points: 100 },
+      definitionVersion: 3,
+      parsed: { rows: { filled: 18 } },
+      design: { isComputed: true },
+    });
+    expect(await home.outcome("worksheet", "grade", "worksheets/rate-limiter.md")).toMatchObject({
+      code: 1,
+      reached: false,
+      total: { points: 55.35 },
+      design: {
+        checks: including({ id: "peak", faults: expect.arrayContaining([expect.anything()]) }),
+      },
+    });
+  });
+
+  test("a finished round has its sheet with three estimates, and its log for a reviewer", async () => {
+    const sheet = "mocks/20261228-0343-design/worksheet.md";
+    expect(await home.ask("worksheet", "grade", sheet)).toMatchObject({
+      reached: true,
+      total: { points: 100 },
+      parsed: { rows: { filled: 3, asked: 3 } },
+    });
+    expect(await home.kata("worksheet", sheet, "--for", "reviewer", "--out", "-")).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("add two replicas"),
+    });
+  });
+
+  test("a system of the user's own is still sound, and its sheet passes", async () => {
+    expect(await home.kata("worksheet", "verify", "pastebin")).toMatchObject({ code: 0 });
+    expect(await home.ask("worksheet", "grade", "worksheets/pastebin.md")).toMatchObject({
+      system: "pastebin",
+      reached: true,
+      total: { points: 100 },
+    });
+  });
+
+  test("a group has the shared grades and design rounds", async () => {
+    const board = await home.ask<{ katas: object[]; mocks: object[] }>(
+      "group",
+      "compare",
+      "../group",
+    );
+    expect(board.katas).toMatchObject(
+      PASSES.map((kata) => ({ kata, standings: [{ member: "ada", grade: { points: 100 } }] })),
+    );
+    expect(JSON.stringify(board.mocks)).toContain("url-shortener");
+  });
+
+  // Alone in a group, even an outdated grade has a place.
+  test("the shared grades tie with the same grades by today's specs", async () => {
+    const { katas } = await home.ask<{ katas: { slug: string; specHash: string }[] }>("list");
+    const share = home.json<Share>("group/ada.kata.json");
+    const grades = share.grades.map((grade) => ({
+      ...grade,
+      specHash: katas.find(({ slug }) => slug === grade.kata)?.specHash,
+    }));
+    writeFileSync(join(home.dir, "bob.kata.json"), JSON.stringify({ ...share, as: "bob", grades }));
+    expect(await home.ask("group", "compare", "../group", "../bob.kata.json")).toMatchObject({
+      katas: PASSES.map((kata) => ({ kata, standings: [{ place: 1 }, { place: 1 }] })),
+    });
+  });
+});
