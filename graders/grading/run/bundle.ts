@@ -39,8 +39,13 @@ async function bundleOne(
   outDir: string,
 ): Promise<string> {
   const output = join(outDir, `${name}.mjs`);
-  const plugins = [bundleFence(within)];
-  const build = await rolldown({ ...bundlerOptions(), input: canonicalPath(file), plugins });
+  const build = await rolldown({
+    ...bundlerOptions(),
+    input: canonicalPath(file),
+    plugins: [bundleFence(within)],
+    // A bench needs a file or two of the harness. Reading the rest would take most of the time.
+    experimental: { lazyBarrel: true },
+  });
   try {
     await build.write({ file: output, format: "esm", codeSplitting: false });
   } finally {
