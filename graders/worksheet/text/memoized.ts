@@ -4,10 +4,11 @@ const MAX_ENTRIES = 10_000;
 export function memoized<Result>(compute: (text: string) => Result): (text: string) => Result {
   const known = new Map<string, Result>();
   return (text) => {
-    if (!known.has(text)) {
-      if (known.size === MAX_ENTRIES) known.clear();
-      known.set(text, compute(text));
-    }
-    return known.get(text) as Result;
+    const found = known.get(text);
+    if (found !== undefined || known.has(text)) return found as Result;
+    if (known.size === MAX_ENTRIES) known.clear();
+    const result = compute(text);
+    known.set(text, result);
+    return result;
   };
 }

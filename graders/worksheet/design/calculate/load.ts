@@ -25,15 +25,22 @@ export type Loads = ReadonlyMap<Box, Readonly<Load>>;
 const TIMEOUT =
   /time[ -]?out\D{0,8}(\d+(?:\.\d+)?) ?(ms|s)|(\d+(?:\.\d+)?) ?(ms|s)\w* time[ -]?out/i;
 
+function noLoad(): Load {
+  return {
+    reads: 0,
+    writes: 0,
+    shardReads: 0,
+    shardWrites: 0,
+    bytes: 0,
+    connections: 0,
+    waitingCalls: 0,
+    workMachines: 0,
+  };
+}
+
 /** Pushes the task's load along every path. */
 export function loadsOf(plan: Plan, conditions: Conditions = {}): Loads {
-  const none = { reads: 0, writes: 0, shardReads: 0, shardWrites: 0, bytes: 0 };
-  const loads = new Map<Box, Load>(
-    plan.design.boxes.map((box) => [
-      box,
-      { ...none, connections: 0, waitingCalls: 0, workMachines: 0 },
-    ]),
-  );
+  const loads = new Map<Box, Load>(plan.design.boxes.map((box) => [box, noLoad()]));
   const add = (box: Box, what: keyof Load, amount: number): void => {
     const load = loads.get(box);
     if (load !== undefined) load[what] += amount;

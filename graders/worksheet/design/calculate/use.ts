@@ -78,7 +78,12 @@ export function describeUse(
   return `${name} is at ${percent(share)}: ${demand()} on ${machines.toLocaleString("en")} machine${machines === 1 ? "" : "s"}${regions > 1 ? " in one region" : ""}`;
 }
 
+/** By the number of decimals. Making a format takes far longer than using it. */
+const formats: Intl.NumberFormat[] = [];
+
 export function percent(share: number): string {
   const isNearEdge = (share > 0 && share < 0.01) || (share > 0.99 && share < 1);
-  return `${(100 * share).toLocaleString("en", { maximumFractionDigits: isNearEdge ? 1 : 0 })}%`;
+  const decimals = isNearEdge ? 1 : 0;
+  formats[decimals] ??= new Intl.NumberFormat("en", { maximumFractionDigits: decimals });
+  return `${formats[decimals].format(100 * share)}%`;
 }

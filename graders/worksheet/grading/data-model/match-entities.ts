@@ -50,7 +50,8 @@ export function findColumn(
   column: Column,
 ): WrittenColumn | undefined {
   const names = namesOf(column);
-  const otherNames = new Set(entity.columns.filter((it) => it !== column).flatMap(namesOf));
+  const isOtherColumn = (name: string): boolean =>
+    entity.columns.some((it) => it !== column && namesOf(it).includes(name));
   const isOwnId = (name: string): boolean =>
     names.includes("id") &&
     [table.name, ...entity.synonyms].some((it) => name === `${normalizeName(it)}id`);
@@ -64,7 +65,7 @@ export function findColumn(
       ({ name }) => names.includes(normalizeName(name)) || isOwnId(normalizeName(name)),
     ) ??
     table.columns.find(
-      ({ name }) => !otherNames.has(normalizeName(name)) && isVariant(wordsOf(name)),
+      ({ name }) => isVariant(wordsOf(name)) && !isOtherColumn(normalizeName(name)),
     )
   );
 }
@@ -74,9 +75,7 @@ function namesOf({ name, synonyms }: Column): string[] {
 }
 
 /** `user_ids`, `UserIDs` and "user id" are the same name. */
-export function normalizeName(name: string): string {
-  return wordsOf(name).join("");
-}
+export const normalizeName: (name: string) => string = memoized((name) => wordsOf(name).join(""));
 
 const wordsOf: (text: string) => readonly string[] = memoized((name) => {
   return splitWords(name.replaceAll("_", " ").replace(/(ID|URL)s\b/g, "$1")).map(({ one }) =>
