@@ -6,7 +6,8 @@ import { referenceOf, serverOptions } from "./served.ts";
 const urls = findServers()!;
 const SLOW = { timeout: 180_000 };
 
-describe.skipIf(urls === undefined)("on real servers", () => {
+// A check plays its act in real time, so it mostly waits. Each has data of its own.
+describe.skipIf(urls === undefined).concurrent("on real servers", () => {
   test.for(["url-shortener", "twitter", "uber", "whatsapp", "netflix"])(
     "our %s survives a killed instance",
     SLOW,
@@ -24,7 +25,7 @@ describe.skipIf(urls === undefined)("on real servers", () => {
   );
 });
 
-test("a service that keeps its state in memory fails, embedded", SLOW, async () => {
+test.concurrent("a service that keeps its state in memory fails, embedded", SLOW, async () => {
   const cwd = awkwardFolder();
   await runCli(cwd, ["mistake", "uber-service", "module-state", "--out", "mine.ts"]);
   const { code, stdout } = await runCli(cwd, [
