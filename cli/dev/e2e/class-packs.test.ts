@@ -143,16 +143,16 @@ test("a timing that fails on this machine does not refuse a pack", async () => {
 }, 180_000);
 
 describe.skipIf(process.platform !== "linux")("autograders", () => {
-  const setUp = async (platform: string, more: Record<string, string> = {}) => {
+  const setUp = async (platform: string) => {
     const dir = join(place.workspace, platform);
     const args = ["--pack", ".", "class", "setup", platform, "--katas", "acme", "--out", dir];
-    const run = await runCli(place.pack, args, { ...env, ...more });
+    const run = await runCli(place.pack, args, { ...env, PATH: pathWithStandInNpm() });
     expect(run).toMatchObject({ code: 0, stderr: expect.not.stringContaining(PROVING) });
     return dir;
   };
 
   test("a student's workflow has no solutions, and its step prints the report", async () => {
-    const dir = await setUp("student-repo", { PATH: pathWithStandInNpm() });
+    const dir = await setUp("student-repo");
     expect(namesIn(dir)).toContain(".kata-course/kata.tgz");
     expect(namesIn(dir).join()).not.toContain("solution");
     const workflow = parse(fs.readFileSync(join(dir, ".github/workflows/kata.yml"), "utf8"));

@@ -17,7 +17,7 @@ import { promisify } from "node:util";
 import { parseSync } from "rolldown/utils";
 import { beforeAll, describe, expect, test } from "vitest";
 import { filesUnder, GradeReport, PACKAGE_ROOT } from "../../../graders/index.ts";
-import { awkwardFolder } from "./run-cli.ts";
+import { awkwardFolder, runCli } from "./run-cli.ts";
 
 /** The package as a new user gets it: packed, installed globally, used in an empty folder. */
 const run = promisify(execFile);
@@ -52,15 +52,11 @@ function kata(cwd: string, ...args: string[]): Promise<Run> {
 describe.skipIf(process.platform === "win32")("the installed package", () => {
   let warnings = "";
   beforeAll(async () => {
-    const { stdout } = await run(
-      "npm",
-      ["pack", "--ignore-scripts", "--json", "--pack-destination", prefix],
-      {
-        cwd: PACKAGE_ROOT,
-      },
-    );
-    const [packed] = JSON.parse(stdout) as { filename: string }[];
-    const tarball = join(prefix, packed?.filename ?? "");
+    // Packing is slow, so one tarball serves twice: this one is what `npm pack` makes for an autograder.
+    const course = awkwardFolder();
+    const setUp = ["class", "setup", "gradescope", "--katas", "lru-cache", "--out", "."];
+    expect(await runCli(course, setUp)).toMatchObject({ code: 0 });
+    const tarball = join(course, "kata-course/kata.tgz");
     // Without the lock file: what a user's npm would choose today.
     const { stderr } = await run("npm", [
       "install",

@@ -4,7 +4,7 @@ import { awkwardFolder } from "./run-cli.ts";
 
 /**
  * A PATH on which `npm pack` writes an empty tarball at once. The real one takes many seconds, and
- * makes the same tarball for every autograder, so one test of `kata class setup` runs it.
+ * makes the same tarball for every autograder, so only package.test.ts runs it, and installs the result.
  */
 export function pathWithStandInNpm(): string {
   const folder = awkwardFolder();
