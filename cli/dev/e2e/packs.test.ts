@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { lendProof } from "./lend-proof.ts";
+import { keepProof, lendProof } from "./lend-proof.ts";
 import { EXAMPLE, PackFolder, SOUND } from "./pack-folder.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
@@ -67,6 +67,7 @@ describe("a pack in a folder", () => {
     const second = await kata("grade", SLUG);
     expect(second).toMatchObject({ code: 1, stderr: "" });
     expect(second.stdout).toContain(`kata show ${SLUG}`);
+    keepProof(place.workspace);
   }, 180_000);
 
   test("is known where --dir put an attempt", async () => {
@@ -144,13 +145,15 @@ describe("a pack from npm", () => {
     const attempt = join(below, "attempts/nest/high-water-mark/high-water-mark.ts");
     writeFileSync(attempt, SOUND);
     expect(await kata("grade", "nest/high-water-mark", "--json")).toMatchObject({ code: 0 });
-    // Last, because other protections take another proof, which replaces the first.
     const reference = join(home, `solutions/${EXAMPLE}/solution.ts`);
     // A path that nobody can read off the page: the reference is fenced off all the same.
     const stolen = `const path = ${JSON.stringify(reference)};\nexport const { HighWaterMark } = await import(path) as any;\n`;
     writeFileSync(attempt, stolen);
     const env = { KATA_PROTECTIONS: "permission,no-eval,prlimit,setpriv,bwrap" };
-    const theft = await runCli(below, ["grade", "nest/high-water-mark"], env);
+    // From the pack's own folder, because anywhere else other protections take another proof.
+    const trial = ["--pack", ".", "grade", "nest/high-water-mark", "--file", attempt];
+    const theft = await runCli(home, trial, env);
+    expect(theft.stdout).toMatch(/is\s+not\s+part\s+of\s+this\s+attempt/);
     expect(theft.code).not.toBe(0);
     expect(theft.stdout).not.toContain("passed");
   }, 240_000);
