@@ -11,7 +11,7 @@ const returns = (value: string): string => soundButInAdd(`    return ${value} as
 
 /** One verdict with its reason, or several where the machine decides which comes first. */
 type Allowed = string | readonly string[];
-interface HostileRow {
+export interface HostileRow {
   readonly what: string;
   readonly source: string;
   /** Verdict and reason with every layer that works here. */

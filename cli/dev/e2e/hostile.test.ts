@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { HOSTILE_ROWS } from "./hostile-rows.ts";
+import { HOSTILE_ROWS, type HostileRow } from "./hostile-rows.ts";
 import { TallyFolder, orphans } from "./tally-folder.ts";
 
 const EXIT_CODES = { passed: 0, failed: 1, ungradable: 3, inconclusive: 5 };
+const TIMED_OUT = "failed timed-out";
 
 describe.each([
   ["every layer", "all", {}],
@@ -13,8 +14,13 @@ describe.each([
   ],
 ] as const)("with %s", (_, layers, env) => {
   const rows = HOSTILE_ROWS.filter((row) => row[layers] !== undefined);
-  test.each(rows)("an attempt that $what", async ({ source, [layers]: allowed }) => {
-    const folder = new TallyFolder(allowed === "failed timed-out" ? "hanging" : "tally");
+  const hangs = (row: HostileRow) => row[layers] === TIMED_OUT;
+  // A deadline does not count the wait for a core, so these can run into theirs side by side.
+  test.concurrent.each(rows.filter(hangs))("an attempt that $what", expectVerdict);
+  test.each(rows.filter((row) => !hangs(row)))("an attempt that $what", expectVerdict);
+
+  async function expectVerdict({ source, [layers]: allowed }: HostileRow) {
+    const folder = new TallyFolder(allowed === TIMED_OUT ? "hanging" : "tally");
     folder.attempt(source);
     const verdicts = [allowed].flat();
     const { code, report } = await folder.report(
@@ -29,7 +35,7 @@ describe.each([
     if (reason === "tampered" || verdict === "ungradable") expect(score.points).toBe(0);
     expect(folder.history()).toHaveLength(1);
     expect(orphans()).toEqual([]);
-  });
+  }
 });
 
 test("there are at least 40 of them", () => {
