@@ -77,6 +77,8 @@ const CASES: Record<string, Case> = {
 const PAGES = pagesOf(COMMANDS.filter(({ replacedBy }) => replacedBy === undefined));
 const EXAMPLES = [...new Set(PAGES.flatMap(({ examples }) => examples.map(commandIn)))];
 const prepared = awkwardFolder();
+/** Apart from the rest, because few examples need a copy of them. */
+const collections = awkwardFolder();
 
 beforeAll(async () => {
   const write = (file: string, content: string) => {
@@ -119,7 +121,7 @@ beforeAll(async () => {
     cpSync(join(prepared, "empty/acme"), join(prepared, folder), { recursive: true });
 
   // Authors' commands write into the collection, so they get a small copy of ours.
-  const collection = join(prepared, "collection");
+  const collection = join(collections, "collection");
   const { paths } = loadKata({ root: PACKAGE_ROOT }, "lru-cache");
   for (const path of [
     paths.kataDir,
@@ -139,10 +141,10 @@ beforeAll(async () => {
   git("add", ".");
   git("commit", "--quiet", "--message=start");
   // `--rebase` tries every mistake on many seeds, or measures it.
-  cpSync(collection, join(prepared, "few-mistakes"), { recursive: true });
+  cpSync(collection, join(collections, "few-mistakes"), { recursive: true });
   const entries = readFileSync(paths.mistakes, "utf8").split(/^(?=## )/m);
-  write(
-    join("few-mistakes", relative(PACKAGE_ROOT, paths.mistakes)),
+  writeFileSync(
+    join(collections, "few-mistakes", relative(PACKAGE_ROOT, paths.mistakes)),
     entries.filter((entry) => /^(# |## one-early$)/m.test(entry)).join(""),
   );
 });
@@ -160,6 +162,7 @@ test.for(EXAMPLES)("kata %s", { timeout: 120_000 }, async (line, { skip, onTestF
   const { before = [], cwd = ".", exit = 0, until, prints = /./ } = CASES[line] ?? {};
   const root = awkwardFolder();
   cpSync(prepared, root, { recursive: true });
+  if (line.startsWith("author")) cpSync(collections, root, { recursive: true });
   const dir = join(root, "home/work", cwd);
   const env = {
     HOME: join(root, "home"),

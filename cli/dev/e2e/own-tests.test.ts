@@ -26,7 +26,10 @@ async function started() {
   const dir = awkwardFolder();
   await runCli(dir, ["start", "lru-cache"]);
   const at = (name: string) => join(dir, "attempts/lru-cache", name);
-  return { dir, at, kata: (...args: string[]) => spawnCli(dir, args, { NO_COLOR: "1" }) };
+  // vitest, which `kata test` starts, writes past the streams of a reused process.
+  const kata = (...args: string[]) =>
+    (args[0] === "test" ? spawnCli : runCli)(dir, args, { NO_COLOR: "1" });
+  return { dir, at, kata };
 }
 
 test("the examples are red at the start, and --watch turns green at a save", async () => {

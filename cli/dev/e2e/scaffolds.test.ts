@@ -1,8 +1,11 @@
-import { execFileSync } from "node:child_process";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { format, resolveConfig } from "prettier";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { PackFolder } from "./pack-folder.ts";
+
+const PRETTIER_CONFIG = join(PACKAGE_ROOT, ".prettierrc.json");
 
 /** One kind for each scaffold. A full proof is slow, so only one of them gets it. */
 const SCAFFOLDS = [
@@ -26,9 +29,12 @@ test.each(SCAFFOLDS)(
     expect(made).toMatchObject({ code: 0, stderr: "" });
 
     const files = [...made.stdout.matchAll(/^Wrote (.+)$/gm)].map(([, file = ""]) => file);
-    const prettier = join(PACKAGE_ROOT, "node_modules/prettier/bin/prettier.cjs");
-    const check = [prettier, "--config", join(PACKAGE_ROOT, ".prettierrc.json"), "--check"];
-    execFileSync(process.execPath, [...check, ...files], { cwd: place.workspace });
+    expect(files).not.toEqual([]);
+    for (const filepath of files.map((file) => resolve(place.workspace, file))) {
+      const text = readFileSync(filepath, "utf8");
+      const style = await resolveConfig(filepath, { config: PRETTIER_CONFIG });
+      expect(text, filepath).toBe(await format(text, { ...style, filepath }));
+    }
 
     // The figures of a system's designs are measured, not copied.
     if (kind === "system")
