@@ -1,10 +1,10 @@
-// node .ci/summarize.mjs <vitest's JSON report> [command that failed …]
+// node .ci/summarize.mjs <folder of vitest's JSON reports> [command that failed …]
 // The last lines of .ci/run: what was skipped, what failed, and the count.
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 
-const [reportFile, ...failedCommands] = process.argv.slice(2);
-const tests = readTests();
+const [folder, ...failedCommands] = process.argv.slice(2);
+const tests = ["fast", "slow"].flatMap((suite) => readTests(`${folder}/${suite}.json`));
 const print = (line) => process.stdout.write(`${line}\n`);
 const count = (status) => tests.filter((test) => test.status === status).length;
 
@@ -18,12 +18,12 @@ for (const program of ["bwrap", "chromium"]) {
 for (const command of failedCommands) print(`Failed: ${command}`);
 
 // A command counts as one failure, unless its own tests already do.
-const uncounted = failedCommands.filter((it) => it !== "npm test" || count("failed") === 0);
+const uncounted = failedCommands.filter((it) => !it.includes(" test") || count("failed") === 0);
 const [passed, failed] = [count("passed"), count("failed") + uncounted.length];
 print(`${passed} passed, ${failed} failed`);
 process.exitCode = passed > 0 && failed === 0 ? 0 : 1;
 
-function readTests() {
+function readTests(reportFile) {
   let files;
   try {
     files = JSON.parse(readFileSync(reportFile, "utf8")).testResults;
