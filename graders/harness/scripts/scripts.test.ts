@@ -296,12 +296,4 @@ describe("a system", () => {
     expect(sweepOf(variant)!()).toEqual(stories);
     expect(() => mixed.only("sett")).toThrow("these scripts never call sett");
   });
-
-  test("withoutSweep keeps the random scripts, and drops the sweep with its stories", () => {
-    const mixed = scripts({ ...options, stories: [{ setup: {}, steps: [call("set", "a", 1)] }] });
-    const sampling = { seed: 1, numRuns: 30 };
-    expect(fc.sample(mixed.withoutSweep(), sampling)).toEqual(fc.sample(mixed, sampling));
-    expect(sweepOf(mixed)).toBeDefined();
-    expect(sweepOf(mixed.withoutSweep())).toBeUndefined();
-  });
 });

@@ -6,9 +6,11 @@ import {
 
 type Finding = Verification["findings"][number];
 
-export function verificationJson({ verdicts: _, ...result }: Verification): object {
+export function verificationJson(result: Verification): object {
   return {
     ...result,
+    // They are in verdicts.json, and would dwarf the rest.
+    verdicts: undefined,
     findings: result.findings.map(findingJson),
     notMeasured: result.notMeasured.map(findingJson),
     remarks: result.remarks.map(findingJson),
