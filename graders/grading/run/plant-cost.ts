@@ -50,8 +50,8 @@ export function plantCost(bench: Bench<object>, slow: object): Bench<object> {
   };
 }
 
+/** A single call is wrapped too. Otherwise V8 may specialize the loop for one side, which hides its excess. */
 function repeated(timed: Timed, count: number): Timed {
-  if (count === 1) return timed;
   if (timed instanceof Promise) {
     return timed.then((call) => async () => {
       for (let i = 0; i < count; i += 1) await call();
