@@ -127,8 +127,9 @@ async function run(
       ...(step === "spec" && { mustHold: kata.reference.name }),
     });
   if (subjects.length === 0) return await work();
-  // A full proof also times the spec, as a grade runs it.
-  const result = await job(() => work(depth === "quick"));
+  // A full proof also times the spec on the reference, as a grade runs it.
+  const isTimed = depth !== "quick" && subjects.some(({ name }) => name === kata.reference.name);
+  const result = await job(() => work(!isTimed));
   const isLate = correct.some(({ name }) => ranOutOfTime(result.subjects.get(name)));
   return isLate ? await job(work, { alone: true }) : result;
 }

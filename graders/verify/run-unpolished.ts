@@ -34,6 +34,7 @@ export async function runUnpolished(
       const planned = [...shortcuts, ...mistakes].map((it) => ({ ...brief(it), except }));
       return runSubjects(kata, planned, COMMON_SEED, {
         signal,
+        savesCpu: true,
         onSubject: (name) => onStep(`polish: ${name}`),
       });
     }),

@@ -43,6 +43,7 @@ export async function tryStockMistakes({
       }));
       return runSubjects(kata, planned, COMMON_SEED, {
         signal,
+        savesCpu: true,
         onSubject: (name) => onStep(`stock: ${name}`),
       });
     }),
