@@ -13,6 +13,9 @@ import { type Card, CardEntry } from "./card.ts";
 /** The chapter for questions that no kata covers, such as SQL versus NoSQL. */
 const JUDGMENT = "judgment";
 
+/** By the text of their file. Parsing the YAML takes most of the time of reading cards again. */
+const parsedCards = new Map<string, readonly z.infer<typeof CardEntry>[]>();
+
 /**
  * Every card in the collection: judgment cards first, then those of chapters, then those of katas.
  * @throws KataError `content-broken`
@@ -37,7 +40,9 @@ function readFile(file: string, chapter: string, kata?: string): Card[] {
   if (!existsSync(file)) return [];
   const owner = kata ?? chapter;
   try {
-    const cards = CardEntry.array().parse(parse(readInput(file, MAX_BYTES.cards).toString()));
+    const text = readInput(file, MAX_BYTES.cards).toString();
+    const cards = parsedCards.get(text) ?? CardEntry.array().parse(parse(text));
+    parsedCards.set(text, cards);
     return cards.map((card) => ({ ...card, id: `${owner}/${card.id}`, chapter, kata }));
   } catch (error) {
     const why = `${file}: ${error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message}`;
