@@ -54,32 +54,32 @@ class Clone extends GitRepository {
   }
 }
 
-const BREAKER = "resilience/circuit-breaker";
+const JWT = "security/jwt-verifier";
 const MERKLE = "replication/merkle-tree";
-const breaker = loadKata({ root: PACKAGE_ROOT }, "circuit-breaker");
+const jwt = loadKata({ root: PACKAGE_ROOT }, "jwt-verifier");
 
 test("a refactoring of the harness keeps every score, and CI passes with nothing to commit", () => {
-  const clone = new Clone(BREAKER);
+  const clone = new Clone(JWT);
   clone.editEngine("harness/define-spec", "const plan = openChannel();", "void String(1); $&");
   const { status, text } = clone.ci();
-  expect(text).toMatch(/The engine changed.* ✓ circuit-breaker/);
+  expect(text).toMatch(/The engine changed.* ✓ jwt-verifier/);
   expect(status).toBe(0);
-  expect(clone.hashes(breaker.slug).at(-1)).toBe(specHash(breaker));
+  expect(clone.hashes(jwt.slug).at(-1)).toBe(specHash(jwt));
   expect(clone.git("diff", "--name-only")).toBe("");
 });
 
 test("a harness that alters a verdict turns CI red until that kata has a new version", () => {
-  const clone = new Clone(BREAKER);
+  const clone = new Clone(JWT);
   // The reference still passes, and every mistake is still caught, but on other inputs.
   clone.editEngine("harness/run-property", "${plan.slug}/${declared.id}", "$&!");
-  const version = `"specVersion": ${(breaker.manifest.specVersion ?? 1) + 1}`;
+  const version = `"specVersion": ${(jwt.manifest.specVersion ?? 1) + 1}`;
   const altered = clone.ci();
-  expect(altered.text).toMatch(/✗ circuit-breaker 1 finding.* verdicts-kept/);
+  expect(altered.text).toMatch(/✗ jwt-verifier 1 finding.* verdicts-kept/);
   expect(altered.text).toContain(version);
   expect(altered.status).toBe(1);
 
-  clone.edit(`katas/${BREAKER}/kata.json`, /\}\s*$/, `, ${version} }`);
-  expect(clone.hashes(breaker.slug)).not.toContain(specHash(breaker));
+  clone.edit(`katas/${JWT}/kata.json`, /\}\s*$/, `, ${version} }`);
+  expect(clone.hashes(jwt.slug)).not.toContain(specHash(jwt));
   expect(clone.ci()).toEqual({
     status: 1,
     text: expect.stringContaining("commit each verdicts.json"),
@@ -89,24 +89,24 @@ test("a harness that alters a verdict turns CI red until that kata has a new ver
 });
 
 test("a fault in the engine that breaks one real kata turns CI red", () => {
-  const clone = new Clone(MERKLE, BREAKER);
+  const clone = new Clone(MERKLE, JWT);
   // The byte that ends a message in the kit's SHA-256.
   clone.editEngine("kit/sha256", /blocksEnd\] = (0x80|128)/, "blocksEnd] = 129");
   const { status, text } = clone.ci();
   expect(text).toMatch(/✗ merkle-tree [^✓]* 0 wrong answers[^✓]* reference-passes/);
-  expect(text).toContain("✓ circuit-breaker");
+  expect(text).toContain("✓ jwt-verifier");
   expect(status).toBe(1);
 });
 
 test("--same-as keeps the scores of a spec that was rewritten", { timeout: 240_000 }, () => {
-  const clone = new Clone(BREAKER);
-  clone.write(`spec/${BREAKER}/unused.ts`, "export const UNUSED = 1;\n");
-  const rewritten = clone.hashes(breaker.slug);
-  expect(rewritten).not.toContain(specHash(breaker));
-  expect(clone.verify(breaker.slug, "--same-as", "no-such-commit")).toMatchObject({ status: 2 });
-  expect(clone.verify(breaker.slug, "--same-as", "HEAD")).toEqual({
+  const clone = new Clone(JWT);
+  clone.write(`spec/${JWT}/unused.ts`, "export const UNUSED = 1;\n");
+  const rewritten = clone.hashes(jwt.slug);
+  expect(rewritten).not.toContain(specHash(jwt));
+  expect(clone.verify(jwt.slug, "--same-as", "no-such-commit")).toMatchObject({ status: 2 });
+  expect(clone.verify(jwt.slug, "--same-as", "HEAD")).toEqual({
     status: 0,
     text: expect.stringContaining("still count"),
   });
-  expect(clone.hashes(breaker.slug).slice(-2)).toEqual([specHash(breaker), ...rewritten]);
+  expect(clone.hashes(jwt.slug).slice(-2)).toEqual([specHash(jwt), ...rewritten]);
 });
