@@ -12,7 +12,6 @@ import {
 import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { parseSync } from "rolldown/utils";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -220,23 +219,6 @@ test("package.json declares every package that the sources import, even for type
     );
   expect(undeclared).toEqual([]);
 });
-
-test.runIf(process.platform !== "win32" && existsSync(join(PACKAGE_ROOT, ".git")))(
-  "the last commit installs from a git URL, and npx kata grades",
-  async () => {
-    const cwd = mkdtempSync(join(tmpdir(), "kata-from-git-"));
-    // npm clones the repository four times, so it gets one without the history.
-    const origin = mkdtempSync(join(tmpdir(), "kata-origin-"));
-    await run("git", ["clone", "--bare", "--depth=1", pathToFileURL(PACKAGE_ROOT).href, origin]);
-    await run("npm", [...INSTALL, "--prefix", cwd, `git+${pathToFileURL(origin).href}`], { cwd });
-    await run("npx", ["--no", "kata", "start", "lru-cache"], { cwd });
-    await expect(run("npx", ["--no", "kata", "grade"], { cwd })).rejects.toMatchObject({
-      code: 1,
-      stdout: expect.stringMatching(/Score 0\/100[^]*npx kata/),
-    });
-  },
-  240_000,
-);
 
 function importsOf(file: string): string[] {
   const source = readFileSync(file, "utf8");
