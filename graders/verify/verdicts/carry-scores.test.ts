@@ -46,3 +46,9 @@ test.each([
   expect(differences).toContain(difference);
   expect([equal, repository.git("diff", "--name-only")]).toEqual([undefined, ""]);
 });
+
+test("asking again reports the note that kata.json already has", () => {
+  const first = carry();
+  expect(carry()).toEqual(first);
+  expect(load().manifest.sameAs?.filter(({ as }) => as === "new")).toEqual([first.equal]);
+});

@@ -49,6 +49,9 @@ export function carryScores(
   const differences = [...(isCarried ? [] : allDifferences(past, now)), ...problems];
   if (differences.length > 0) return refuse(differences);
 
+  const noted = kata.manifest.sameAs?.find((it) => it.commit === commit && it.as === now.specHash);
+  if (noted !== undefined) return { kata: kata.slug, commit, equal: noted, differences };
+
   const answers = Object.values(now.answers);
   const equal: EqualSpec = {
     specHash: past.specHash,
