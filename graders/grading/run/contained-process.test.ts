@@ -37,12 +37,15 @@ test("a full heap is recognized by the exit code that Windows gives in place of 
 
 test.skipIf(!isLinux)("a deadline excludes time spent waiting for a core (Linux)", async () => {
   // It shares one core with six loops, so its 0.3 s of work takes twice its 1 s deadline.
+  // The loops start together, and system time counts as work, so that no loop runs for a whole second.
   const crowded = `
     import { execFileSync, spawn } from "node:child_process";
     const core = /: (\\d+)/.exec(execFileSync("/usr/bin/taskset", ["-cp", process.pid]))[1];
     execFileSync("/usr/bin/taskset", ["-cp", core, process.pid]);
-    for (let i = 0; i < 6; i += 1) spawn("/bin/sh", ["-c", "while :; do :; done"], { stdio: "ignore" });
-    while (process.cpuUsage().user < 300_000);
+    spawn("/bin/sh", ["-c", "while :; do :; done & ".repeat(6) + "wait"], { stdio: "ignore" });
+    const start = process.cpuUsage();
+    const usedMs = ({ user, system }) => (user + system) / 1_000;
+    while (usedMs(process.cpuUsage(start)) < 300);
     process.exit(0);`;
   expect(await runScript("basic", crowded, 1_000)).toMatchObject({ reason: "exited", code: 0 });
 });
