@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { filesUnder, GradeReport } from "../../../graders/index.ts";
 import { lendProof } from "./lend-proof.ts";
 import { EXAMPLE, PackFolder, SOUND } from "./pack-folder.ts";
-import { MAIN, runCli } from "./run-cli.ts";
+import { canRunAsNobody, MAIN, runCli } from "./run-cli.ts";
 import { pathWithStandInNpm } from "./stand-in-npm.ts";
 
 const SLUG = "acme/high-water-mark";
@@ -183,7 +183,7 @@ describe.skipIf(process.platform !== "linux")("autograders", () => {
     expect(zip).toContain(`kata-course/packs/acme/solutions/${EXAMPLE}/solution.ts`);
   });
 
-  test.skipIf(process.getuid?.() !== 0)(
+  test.skipIf(process.getuid?.() !== 0 || !canRunAsNobody())(
     "without bubblewrap, attempts run as a user of their own",
     async () => {
       const options = ["--katas", SLUG, "--no-verify", "--student", "ann", "--out", "graded"];

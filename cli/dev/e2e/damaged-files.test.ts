@@ -2,7 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, symlinkSync, truncateSyn
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
 import { Candidate } from "./candidate.ts";
-import { runCliAsNobody } from "./run-cli.ts";
+import { canRunAsNobody, runCliAsNobody } from "./run-cli.ts";
 import { TOYS } from "./tally-folder.ts";
 
 const IS_WINDOWS = process.platform === "win32";
@@ -111,14 +111,19 @@ describe("writing", () => {
     expect(user.read("site/plan.ics")).toContain("BEGIN:VCALENDAR");
   });
 
-  test.skipIf(IS_WINDOWS)("a round in a read-only folder cannot be dropped", async () => {
-    user.write(".kata/mock.json", JSON.stringify(MOCK));
-    chmodSync(join(user.dir, ".kata"), 0o555);
-    const run = await runCliAsNobody(user.dir, ["mock", "--drop", "--json"]);
-    chmodSync(join(user.dir, ".kata"), 0o755);
-    expect(JSON.parse(run.stdout)).toMatchObject({ error: { code: "cannot-write", exitCode: 2 } });
-    expect(readdirSync(join(user.dir, ".kata"))).toEqual(["mock.json"]);
-  });
+  test.skipIf(IS_WINDOWS || !canRunAsNobody())(
+    "a round in a read-only folder cannot be dropped",
+    async () => {
+      user.write(".kata/mock.json", JSON.stringify(MOCK));
+      chmodSync(join(user.dir, ".kata"), 0o555);
+      const run = await runCliAsNobody(user.dir, ["mock", "--drop", "--json"]);
+      chmodSync(join(user.dir, ".kata"), 0o755);
+      expect(JSON.parse(run.stdout)).toMatchObject({
+        error: { code: "cannot-write", exitCode: 2 },
+      });
+      expect(readdirSync(join(user.dir, ".kata"))).toEqual(["mock.json"]);
+    },
+  );
 
   test("a new kata that cannot be finished leaves nothing", async () => {
     user.root = user.dir;

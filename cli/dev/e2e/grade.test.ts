@@ -2,7 +2,7 @@ import { appendFileSync, chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
 import type { GradeReport } from "../../../graders/index.ts";
-import { runCli, runCliAsNobody } from "./run-cli.ts";
+import { canRunAsNobody, runCli, runCliAsNobody } from "./run-cli.ts";
 import { SOUND, TOYS, TallyFolder } from "./tally-folder.ts";
 
 let folder: TallyFolder;
@@ -172,15 +172,18 @@ describe("the history", () => {
   });
 });
 
-test("a grade in a read-only folder is shown all the same, and not kept", async () => {
-  const inAttempts = folder.attempt(SOUND);
-  chmodSync(folder.dir, 0o555);
-  const run = await runCliAsNobody(inAttempts, ["grade", "--no-budget"], { KATA_ROOT: TOYS });
-  expect(run.code).toBe(0);
-  expect(run.stdout).toContain("Score 70/100");
-  expect(run.stderr).toContain("This grade was not saved");
-  expect(folder.history()).toEqual([]);
-});
+test.runIf(canRunAsNobody())(
+  "a grade in a read-only folder is shown all the same, and not kept",
+  async () => {
+    const inAttempts = folder.attempt(SOUND);
+    chmodSync(folder.dir, 0o555);
+    const run = await runCliAsNobody(inAttempts, ["grade", "--no-budget"], { KATA_ROOT: TOYS });
+    expect(run.code).toBe(0);
+    expect(run.stdout).toContain("Score 70/100");
+    expect(run.stderr).toContain("This grade was not saved");
+    expect(folder.history()).toEqual([]);
+  },
+);
 
 describe("the text report", () => {
   test.each([40, 80, 120])(

@@ -1,4 +1,4 @@
-import { execFile, fork, type ChildProcess } from "node:child_process";
+import { execFile, fork, spawnSync, type ChildProcess } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -11,7 +11,8 @@ export interface CliRun {
   readonly stderr: string;
 }
 
-const NOBODY = 65_534;
+const NOBODY = { uid: 65_534, gid: 65_534 };
+const IS_ROOT = process.getuid?.() === 0;
 
 export const MAIN: string = join(PACKAGE_ROOT, "dist/cli/main.js");
 
@@ -68,8 +69,12 @@ export function runCliAsNobody(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): Promise<CliRun> {
-  const isRoot = process.getuid?.() === 0;
-  return spawnCli(cwd, args, env, isRoot ? { uid: NOBODY, gid: NOBODY } : {});
+  return spawnCli(cwd, args, env, IS_ROOT ? NOBODY : {});
+}
+
+/** False if root runs the tests, and Node or the clone is in a folder that only root may enter. */
+export function canRunAsNobody(): boolean {
+  return !IS_ROOT || spawnSync(process.execPath, ["--check", MAIN], NOBODY).status === 0;
 }
 
 /** A new empty folder whose path has a space, a quote and letters outside ASCII. */

@@ -3,7 +3,7 @@ import { chmodSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { awkwardFolder, runCli, runCliAsNobody } from "./run-cli.ts";
+import { awkwardFolder, canRunAsNobody, runCli, runCliAsNobody } from "./run-cli.ts";
 
 const SLUG = "bloom-filter";
 
@@ -102,7 +102,7 @@ describe("kata start", () => {
     expect(readdirSync(dir)).toEqual(["file"]);
   });
 
-  test("a read-only folder is told as such", async () => {
+  test.runIf(canRunAsNobody())("a read-only folder is told as such", async () => {
     chmodSync(dir, 0o555);
     const run = await runCliAsNobody(dir, ["start", SLUG]);
     expect(run).toMatchObject({ code: 2, stdout: "" });

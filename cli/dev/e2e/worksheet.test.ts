@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
-import { awkwardFolder, runCli, runCliAsNobody } from "./run-cli.ts";
+import { awkwardFolder, canRunAsNobody, runCli, runCliAsNobody } from "./run-cli.ts";
 
 let folder = "";
 beforeEach(() => {
@@ -197,7 +197,7 @@ describe("what cannot be done says so", () => {
     expect(existsSync(join(folder, "worksheets"))).toBe(false);
   });
 
-  test("a folder one may not write to", async () => {
+  test.runIf(canRunAsNobody())("a folder one may not write to", async () => {
     const { code, stderr } = await runCliAsNobody("/", ["worksheet", "twitter"]);
     expect(code).toBe(2);
     expect(stderr).toContain("permission denied");
