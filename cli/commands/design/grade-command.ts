@@ -14,7 +14,7 @@ import { readOverrides } from "../../../graders/worksheet/definition/read-overri
 import type { Worksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { readWorksheetFile } from "../../../graders/worksheet/document/read-worksheet-file.ts";
 import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
-import type { Remark } from "../../../graders/worksheet/grading/remark.ts";
+import type { Remark } from "../../../graders/worksheet/scoring/remark.ts";
 import {
   addRulings,
   readRulings,

@@ -16,7 +16,7 @@ import {
   readOverrides,
 } from "../../../graders/worksheet/definition/read-overrides.ts";
 import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
-import { isPristine } from "../../../graders/worksheet/document/is-pristine.ts";
+import { isPristine } from "../../../graders/worksheet/render/is-pristine.ts";
 import { MAX_WORKSHEET_BYTES } from "../../../graders/worksheet/document/slots.ts";
 import { kataRows } from "../../../graders/worksheet/render/kata-rows.ts";
 import {

@@ -1,4 +1,4 @@
-import type { OperationVerdict } from "../../../graders/worksheet/grading/api/judge-api.ts";
+import type { OperationVerdict } from "../../../graders/worksheet/api/judge-api.ts";
 import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
 import { type ReportLine, markOf, quoted } from "./report-line.ts";
 

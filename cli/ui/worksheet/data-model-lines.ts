@@ -1,4 +1,4 @@
-import type { EntityVerdict } from "../../../graders/worksheet/grading/data-model/judge-data-model.ts";
+import type { EntityVerdict } from "../../../graders/worksheet/data-model/judge-data-model.ts";
 import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
 import { type ReportLine, markOf, quoted } from "./report-line.ts";
 

@@ -1,6 +1,6 @@
 import { dollars } from "../../../graders/worksheet/design/calculate/cost.ts";
 import { percent } from "../../../graders/worksheet/design/calculate/use.ts";
-import { CAPACITIES, INTERNET_MS } from "../../../graders/worksheet/design/capacities.ts";
+import { CAPACITIES, INTERNET_MS } from "../../../graders/worksheet/definition/capacities.ts";
 import { duration } from "../../../graders/worksheet/design/checks/check-latency.ts";
 import { type Check, GATE_FACTOR } from "../../../graders/worksheet/design/checks/check.ts";
 import type {

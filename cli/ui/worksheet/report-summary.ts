@@ -1,6 +1,6 @@
 import { CREDIT_WITHOUT_GATES } from "../../../graders/worksheet/design/judge-design.ts";
 import { type Part, pointsNeeded, toTenth } from "../../../graders/worksheet/grading/judge-mark.ts";
-import { add, sum } from "../../../graders/worksheet/grading/score.ts";
+import { add, sum } from "../../../graders/worksheet/scoring/score.ts";
 import type {
   Score,
   WorksheetReport,

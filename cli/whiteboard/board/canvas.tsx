@@ -1,6 +1,6 @@
 import { Background, Panel, ReactFlow, useReactFlow } from "@xyflow/react";
 import { type KeyboardEvent, type ReactElement, useRef, useState } from "react";
-import { BOX_KINDS } from "../../../graders/worksheet/design/capacities.ts";
+import { BOX_KINDS } from "../../../graders/worksheet/definition/capacities.ts";
 import type { Box } from "../../../graders/worksheet/design/design.ts";
 import { IconButton } from "../icon.tsx";
 import { useTracing } from "../state/use-tracing.ts";

@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { BOX_KINDS, type BoxKind } from "../../../graders/worksheet/design/capacities.ts";
+import { BOX_KINDS, type BoxKind } from "../../../graders/worksheet/definition/capacities.ts";
 import { Icon } from "../icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { addBox, freeName } from "../text/edit-boxes.ts";

@@ -2,7 +2,7 @@ import { type ReactElement, useState } from "react";
 import { dollars } from "../../../graders/worksheet/design/calculate/cost.ts";
 import { isPlaced } from "../../../graders/worksheet/design/calculate/regions.ts";
 import { percent } from "../../../graders/worksheet/design/calculate/use.ts";
-import { BOX_KINDS } from "../../../graders/worksheet/design/capacities.ts";
+import { BOX_KINDS } from "../../../graders/worksheet/definition/capacities.ts";
 import { type Box, capacityOf } from "../../../graders/worksheet/design/design.ts";
 import type { BoxColumn } from "../../../graders/worksheet/design/read/read-boxes.ts";
 import {

@@ -1,4 +1,4 @@
-import type { BoxKind } from "../../../graders/worksheet/design/capacities.ts";
+import type { BoxKind } from "../../../graders/worksheet/definition/capacities.ts";
 import { BOX_COLUMNS, type BoxColumn } from "../../../graders/worksheet/design/read/read-boxes.ts";
 import {
   STATEMENT_END,

@@ -1,5 +1,5 @@
 import type { Subject } from "../../../graders/worksheet/design/calculate/amounts.ts";
-import { FILE_BYTES } from "../../../graders/worksheet/design/capacities.ts";
+import { FILE_BYTES } from "../../../graders/worksheet/definition/capacities.ts";
 import { type Box, capacityOf } from "../../../graders/worksheet/design/design.ts";
 import { nameKey } from "../../../graders/worksheet/design/read/read-access.ts";
 import { branchOf } from "../../../graders/worksheet/design/read/read-frames.ts";

@@ -13,7 +13,7 @@ import {
 import { judgeCoverage } from "./judge-coverage.ts";
 import { type ScoredPart, judgeMark } from "../../worksheet/grading/judge-mark.ts";
 import type { Ruling } from "../../worksheet/grading/rulings.ts";
-import { type Score, score, sum } from "../../worksheet/grading/score.ts";
+import { type Score, score, sum } from "../../worksheet/scoring/score.ts";
 import type { Judgment, ReadParts } from "../../worksheet/grading/worksheet-report.ts";
 
 interface Request {

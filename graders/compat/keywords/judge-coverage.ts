@@ -11,7 +11,7 @@ import {
 } from "./judge-prose.ts";
 import { modelAnswer } from "../../worksheet/render/model-answer.ts";
 import { type Ruling, findRuling } from "../../worksheet/grading/rulings.ts";
-import { add, score } from "../../worksheet/grading/score.ts";
+import { add, score } from "../../worksheet/scoring/score.ts";
 import type { RuledHit, WorksheetReport } from "../../worksheet/grading/worksheet-report.ts";
 
 const POINTS = { requirements: 5, bottlenecks: 5, decisions: 5 } as const;

@@ -4,7 +4,7 @@ import { allMentions } from "../../worksheet/prose/find-concept.ts";
 import { splitItems } from "../../worksheet/prose/split-items.ts";
 import { meaningfulWords } from "../../worksheet/prose/words.ts";
 import type { EstimateGrade } from "../../worksheet/grading/estimates/grade-estimates.ts";
-import type { Remark } from "../../worksheet/grading/remark.ts";
+import type { Remark } from "../../worksheet/scoring/remark.ts";
 
 const SLOT = "estimates";
 /** The slots where the estimates should be used. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { BOX_KINDS } from "../design/capacities.ts";
+import { BOX_KINDS } from "./capacities.ts";
 import { MAX_FORMULA_LENGTH } from "../formula/parse-formula.ts";
 import { Id, Text, since } from "./fields.ts";
 
@@ -218,6 +218,8 @@ const Regions = z.strictObject({
 export const DesignTask = z.strictObject({
   /** The load at peak, as a multiple of the average. */
   peak: Amount,
+  /** The estimates that decide something. Only these earn points; without any, all do. */
+  leadEstimates: z.array(Id).min(1).max(5).optional(),
   /** Its callers are the company's own services, which may write to a queue directly. */
   hasTrustedClients: z.boolean().default(false),
   /** Without it, everything is in one region. */

@@ -1,4 +1,4 @@
-import type { BoxKind } from "./capacities.ts";
+import type { BoxKind } from "../definition/capacities.ts";
 import type { Check } from "./checks/check.ts";
 import type { UnderstoodStep } from "./describe-steps.ts";
 import type { DesignNote } from "./design.ts";

@@ -1,4 +1,4 @@
-import { type BoxKind, CAPACITIES, type Capacity } from "./capacities.ts";
+import { type BoxKind, CAPACITIES, type Capacity } from "../definition/capacities.ts";
 
 /** A row of the table of boxes, or a box that only a diagram names. */
 export interface Box {

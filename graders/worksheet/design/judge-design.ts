@@ -1,5 +1,5 @@
 import type { Worksheet } from "../document/parse-worksheet.ts";
-import { sum } from "../grading/score.ts";
+import { sum } from "../scoring/score.ts";
 import type { Subject } from "./calculate/amounts.ts";
 import { type Calculation, boxesToSize, calculate, usesOf } from "./calculate/calculation.ts";
 import type { Latency } from "./calculate/latency.ts";

@@ -3,11 +3,11 @@ import {
   type DiagramVerdict,
 } from "../../compat/keywords/diagram/judge-diagram.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
-import { API_POINTS, type ApiVerdict } from "./api/judge-api.ts";
-import type { DataModelVerdict } from "./data-model/judge-data-model.ts";
+import { API_POINTS, type ApiVerdict } from "../api/judge-api.ts";
+import type { DataModelVerdict } from "../data-model/judge-data-model.ts";
 import type { EstimateGrade } from "./estimates/grade-estimates.ts";
 import { type AppliedRuling, type Ruling, findRuling } from "./rulings.ts";
-import { type Score, sum } from "./score.ts";
+import { type Score, sum } from "../scoring/score.ts";
 
 /** One expected item that earns points. */
 export interface Expectation {

@@ -9,7 +9,7 @@ import type { Quantity } from "../quantity/dimension.ts";
 import { type Expectation, claimedPoints, expectationsOf, withRulings } from "./expectations.ts";
 import { type Mark, type ScoredPart, pointsNeeded, toTenth } from "./judge-mark.ts";
 import type { Ruling } from "./rulings.ts";
-import { type Score, score, sum } from "./score.ts";
+import { type Score, score, sum } from "../scoring/score.ts";
 import type { Judgment, ReadParts } from "./worksheet-report.ts";
 
 const POINTS = { estimates: 20, dataModel: 10, api: 10, diagram: 60 } as const;

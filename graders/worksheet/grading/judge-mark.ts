@@ -1,6 +1,6 @@
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { meaningfulWords } from "../prose/words.ts";
-import { type Score, score, sum } from "./score.ts";
+import { type Score, score, sum } from "../scoring/score.ts";
 
 export const SCORED_PARTS = ["estimates", "dataModel", "api", "diagram"] as const;
 export type ScoredPart = (typeof SCORED_PARTS)[number];

@@ -3,8 +3,8 @@ import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { renderMarkdown } from "../render/render-markdown.ts";
-import { judgeApi } from "./api/judge-api.ts";
-import { parseEntities } from "./data-model/parse-entities.ts";
+import { judgeApi } from "../api/judge-api.ts";
+import { parseEntities } from "../data-model/parse-entities.ts";
 
 test("a blank sheet names the tables and operations that it requires, and no others", () => {
   const variant = createVariant(loadSystem(PACKAGE_ROOT, "twitter"));

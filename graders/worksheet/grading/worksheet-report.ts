@@ -5,14 +5,14 @@ import type { DiagramVerdict } from "../../compat/keywords/diagram/judge-diagram
 import type { WorksheetProblem } from "../document/worksheet-problem.ts";
 import type { SlotId } from "../document/slots.ts";
 import type { Hit } from "../../compat/keywords/claim.ts";
-import type { ApiVerdict } from "./api/judge-api.ts";
-import type { DataModelVerdict } from "./data-model/judge-data-model.ts";
+import type { ApiVerdict } from "../api/judge-api.ts";
+import type { DataModelVerdict } from "../data-model/judge-data-model.ts";
 import type { EstimateGrade } from "./estimates/grade-estimates.ts";
 import type { Expectation } from "./expectations.ts";
 import type { Mark, Part } from "./judge-mark.ts";
-import type { Remark } from "./remark.ts";
+import type { Remark } from "../scoring/remark.ts";
 import type { AppliedRuling } from "./rulings.ts";
-import type { Score } from "./score.ts";
+import type { Score } from "../scoring/score.ts";
 
 export type { Score };
 

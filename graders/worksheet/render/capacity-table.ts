@@ -1,4 +1,4 @@
-import { BOX_KINDS, CAPACITIES, type Capacity } from "../design/capacities.ts";
+import { BOX_KINDS, CAPACITIES, type Capacity } from "../definition/capacities.ts";
 import { tableRow } from "../document/slots.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 

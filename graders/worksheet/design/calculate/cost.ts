@@ -1,5 +1,5 @@
 import { formatQuantity } from "../../quantity/format-quantity.ts";
-import { PRICES } from "../capacities.ts";
+import { PRICES } from "../../definition/capacities.ts";
 import { type Box, type Hop, ancestorsOf, capacityOf } from "../design.ts";
 import { isDownload } from "./load.ts";
 import type { Plan, Route } from "./plan.ts";

@@ -1,4 +1,4 @@
-import { CALLS_PER_REQUEST, INTERNET_MS } from "../capacities.ts";
+import { CALLS_PER_REQUEST, INTERNET_MS } from "../../definition/capacities.ts";
 import { type Box, type Hop, capacityOf, isAwaited } from "../design.ts";
 import { providerSeconds } from "./load.ts";
 import type { Plan, Route } from "./plan.ts";

@@ -1,4 +1,4 @@
-import { CALLS_PER_REQUEST, CAPACITIES } from "../capacities.ts";
+import { CALLS_PER_REQUEST, CAPACITIES } from "../../definition/capacities.ts";
 import { type Box, type Hop, ancestorsOf, capacityOf, isAwaited, stepOf } from "../design.ts";
 import type { Plan, Route } from "./plan.ts";
 import { regionSpreadOf } from "./regions.ts";

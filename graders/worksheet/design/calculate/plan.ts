@@ -1,5 +1,5 @@
 import type { DesignTask } from "../../definition/design-parts.ts";
-import { FILE_BYTES } from "../capacities.ts";
+import { FILE_BYTES } from "../../definition/capacities.ts";
 import {
   type Box,
   type Design,

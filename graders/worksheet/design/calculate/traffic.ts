@@ -1,4 +1,4 @@
-import { LOCAL_CACHE_BYTES } from "../capacities.ts";
+import { LOCAL_CACHE_BYTES } from "../../definition/capacities.ts";
 import {
   type Box,
   type Hop,
@@ -8,7 +8,7 @@ import {
   isLocal,
   stepOf,
 } from "../design.ts";
-import { sum } from "../../grading/score.ts";
+import { sum } from "../../scoring/score.ts";
 import type { Plan, Route } from "./plan.ts";
 
 /** What is different from an ordinary peak. */

@@ -1,4 +1,4 @@
-import { sum } from "../../grading/score.ts";
+import { sum } from "../../scoring/score.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { type Box, capacityOf } from "../design.ts";
 import type { Load } from "./load.ts";

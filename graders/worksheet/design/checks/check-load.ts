@@ -1,4 +1,4 @@
-import { sum } from "../../grading/score.ts";
+import { sum } from "../../scoring/score.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { type BoxUse, type Calculation, usesOf } from "../calculate/calculation.ts";
 import type { Loads } from "../calculate/load.ts";

@@ -1,4 +1,4 @@
-import { normalizeName } from "../../grading/data-model/match-entities.ts";
+import { normalizeName } from "../../data-model/match-entities.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { type Hop, ancestorsOf, isDurableWrite, isLocal } from "../design.ts";
 import { nameKey } from "../read/read-access.ts";

@@ -1,5 +1,5 @@
 import type { Condition } from "../../definition/design-parts.ts";
-import { normalizeName } from "../../grading/data-model/match-entities.ts";
+import { normalizeName } from "../../data-model/match-entities.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { spreadOf } from "../calculate/shard-key.ts";
 import { type Hop, ancestorsOf, isAwaited, isLocal, stepOf } from "../design.ts";

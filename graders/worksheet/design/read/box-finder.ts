@@ -1,7 +1,7 @@
 import { memoized } from "../../text/memoized.ts";
 import { distance } from "fastest-levenshtein";
 import { singular } from "../../prose/words.ts";
-import { BOX_KINDS } from "../capacities.ts";
+import { BOX_KINDS } from "../../definition/capacities.ts";
 import type { Box } from "../design.ts";
 import { guessKind, plainWords } from "./guess-kind.ts";
 import type { Notes, TableBox } from "./read-boxes.ts";

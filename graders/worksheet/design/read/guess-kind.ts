@@ -1,4 +1,4 @@
-import { BOX_KINDS, type BoxKind } from "../capacities.ts";
+import { BOX_KINDS, type BoxKind } from "../../definition/capacities.ts";
 
 /** Products and plain names, most specific first: "Redis pub/sub" is a bus, and "API gateway" no service. */
 const WORDS: readonly (readonly [BoxKind, RegExp])[] = [

@@ -1,6 +1,6 @@
 import { splitRow } from "../../document/slots.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
-import { BOX_KINDS, CAPACITIES, type BoxKind } from "../capacities.ts";
+import { BOX_KINDS, CAPACITIES, type BoxKind } from "../../definition/capacities.ts";
 import type { Box, DesignNote } from "../design.ts";
 import { guessKind } from "./guess-kind.ts";
 

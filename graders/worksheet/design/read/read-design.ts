@@ -3,7 +3,7 @@ import type { DesignTask } from "../../definition/design-parts.ts";
 import { type DesignParts, NO_DESIGN } from "../../document/read-design-parts.ts";
 import type { Worksheet } from "../../document/parse-worksheet.ts";
 import type { Subject } from "../calculate/amounts.ts";
-import { FILE_BYTES } from "../capacities.ts";
+import { FILE_BYTES } from "../../definition/capacities.ts";
 import type { Box, Design, Hop, Path } from "../design.ts";
 import { addWork } from "./add-work.ts";
 import { BoxFinder } from "./box-finder.ts";

@@ -1,10 +1,10 @@
 import type { System } from "../../definition/system.ts";
 import type { Worksheet } from "../../document/parse-worksheet.ts";
-import { judgeApi } from "../../grading/api/judge-api.ts";
-import { parseOperations } from "../../grading/api/parse-operations.ts";
-import { judgeDataModel } from "../../grading/data-model/judge-data-model.ts";
-import { normalizeName } from "../../grading/data-model/match-entities.ts";
-import { parseEntities } from "../../grading/data-model/parse-entities.ts";
+import { judgeApi } from "../../api/judge-api.ts";
+import { parseOperations } from "../../api/parse-operations.ts";
+import { judgeDataModel } from "../../data-model/judge-data-model.ts";
+import { normalizeName } from "../../data-model/match-entities.ts";
+import { parseEntities } from "../../data-model/parse-entities.ts";
 import type { SheetKeys } from "../design.ts";
 
 export interface SheetTables extends SheetKeys {

@@ -8,7 +8,7 @@ import type { Worksheet } from "../../document/parse-worksheet.ts";
 import { DIMENSIONS, type Quantity } from "../../quantity/dimension.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { parseQuantity, readAnswerValue } from "../../quantity/parse-quantity.ts";
-import type { Remark } from "../remark.ts";
+import type { Remark } from "../../scoring/remark.ts";
 
 /**
  * A worksheet's assumptions: the defaults, overridden by its front matter, then by the candidate.

@@ -1,4 +1,4 @@
-import type { BoxKind } from "../../design/capacities.ts";
+import type { BoxKind } from "../../definition/capacities.ts";
 import type { BoxVerdict } from "../../design/design-verdict.ts";
 import { guessKind } from "../../design/read/guess-kind.ts";
 

@@ -1,5 +1,5 @@
 import { percent } from "../../design/calculate/use.ts";
-import { CAPACITIES } from "../../design/capacities.ts";
+import { CAPACITIES } from "../../definition/capacities.ts";
 import type { BoxVerdict } from "../../design/design-verdict.ts";
 import type { WorksheetReport } from "../../grading/worksheet-report.ts";
 import type { ReportPart } from "./report-part.ts";

@@ -1,4 +1,4 @@
-import type { Column, Entity } from "../../definition/system.ts";
+import type { Column, Entity } from "../definition/system.ts";
 import { findColumn, nameFit, normalizeName } from "./match-entities.ts";
 import type { WrittenColumn, WrittenEntity } from "./written-entity.ts";
 

@@ -1,7 +1,7 @@
-import type { Column, Entity } from "../../definition/system.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
-import type { Remark } from "../remark.ts";
-import { sum } from "../score.ts";
+import type { Column, Entity } from "../definition/system.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
+import type { Remark } from "../scoring/remark.ts";
+import { sum } from "../scoring/score.ts";
 import { findHost } from "./find-host.ts";
 import { type ModelContext, lintEntities } from "./lint-entities.ts";
 import { findColumn, matchEntities, normalizeName } from "./match-entities.ts";

@@ -1,6 +1,6 @@
 import type { DefinitionNode, FieldDefinitionNode, FieldNode } from "graphql";
 import { parse } from "graphql/language/parser.js";
-import type { NumberedLine } from "../../text/numbered-line.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
 
 const ROOT =
   /^[ \t]*(?:(?:extend )?type (?:Query|Mutation|Subscription)|query|mutation|subscription)\b[^\n]*\{/m;

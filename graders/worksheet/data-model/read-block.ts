@@ -1,4 +1,4 @@
-import { followBrackets } from "../../text/brackets.ts";
+import { followBrackets } from "../text/brackets.ts";
 import type { EntityDraft } from "./entity-draft.ts";
 import { KEY_LINE } from "./read-keys.ts";
 

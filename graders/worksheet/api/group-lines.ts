@@ -1,5 +1,5 @@
-import type { NumberedLine } from "../../text/numbered-line.ts";
-import type { Remark } from "../remark.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
+import type { Remark } from "../scoring/remark.ts";
 import { readHead } from "./read-head.ts";
 import type { OperationHead } from "./written-operation.ts";
 

@@ -1,4 +1,4 @@
-import type { Remark } from "../remark.ts";
+import type { Remark } from "../scoring/remark.ts";
 import type { WrittenOperation } from "./written-operation.ts";
 
 const SLOT = "api";

@@ -1,4 +1,4 @@
-import { splitOutside } from "../../text/brackets.ts";
+import { splitOutside } from "../text/brackets.ts";
 import { describesColumn } from "./read-column.ts";
 
 /** How key-value and wide-column stores name what rows are found by: `Partition key: chat_id`. */

@@ -1,5 +1,5 @@
-import { splitRow } from "../../document/slots.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
+import { splitRow } from "../document/slots.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
 import type { EntityDraft } from "./entity-draft.ts";
 
 /** Where the rows of a table go. */

@@ -1,7 +1,7 @@
-import { memoized } from "../../text/memoized.ts";
-import type { Column, Entity } from "../../definition/system.ts";
-import { splitWords } from "../../prose/words.ts";
-import { assignBest } from "../assign-best.ts";
+import { memoized } from "../text/memoized.ts";
+import type { Column, Entity } from "../definition/system.ts";
+import { splitWords } from "../prose/words.ts";
+import { assignBest } from "../scoring/assign-best.ts";
 import type { WrittenColumn, WrittenEntity } from "./written-entity.ts";
 
 /** Suffixes that do not change what a table holds: `video_metadata`. */

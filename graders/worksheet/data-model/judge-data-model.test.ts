@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Column, Entity } from "../../definition/system.ts";
+import type { Column, Entity } from "../definition/system.ts";
 import { type DataModelVerdict, judgeDataModel } from "./judge-data-model.ts";
 import { parseEntities } from "./parse-entities.ts";
 

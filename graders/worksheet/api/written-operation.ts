@@ -1,4 +1,4 @@
-import type { Item } from "../../prose/split-items.ts";
+import type { Item } from "../prose/split-items.ts";
 
 export type MethodClass = "create" | "read" | "update" | "delete" | "stream";
 

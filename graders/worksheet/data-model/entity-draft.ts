@@ -1,4 +1,4 @@
-import { splitOutside } from "../../text/brackets.ts";
+import { splitOutside } from "../text/brackets.ts";
 import { normalizeName } from "./match-entities.ts";
 import { describesColumn, readColumn, withMarks } from "./read-column.ts";
 import { STORE_KEY, STORE_VALUE, keyColumns, readMapping, valueColumns } from "./read-key-value.ts";

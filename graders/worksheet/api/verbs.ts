@@ -1,5 +1,5 @@
-import { memoized } from "../../text/memoized.ts";
-import { splitWords } from "../../prose/words.ts";
+import { memoized } from "../text/memoized.ts";
+import { splitWords } from "../prose/words.ts";
 import type { MethodClass } from "./written-operation.ts";
 
 /** Verbs that say no more than an HTTP method. Any other verb names one operation: `join`, `cancel`. */

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { gradeChanged } from "../../../fixtures/design-sheet.ts";
-import type { Operation } from "../../definition/system.ts";
-import { assignBest } from "../assign-best.ts";
+import { gradeChanged } from "../../fixtures/design-sheet.ts";
+import type { Operation } from "../definition/system.ts";
+import { assignBest } from "../scoring/assign-best.ts";
 import { type ApiVerdict, judgeApi } from "./judge-api.ts";
 import { parseOperations } from "./parse-operations.ts";
 

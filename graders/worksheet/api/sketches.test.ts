@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../content/catalog/paths.ts";
-import { loadSystem } from "../../definition/load-system.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { loadSystem } from "../definition/load-system.ts";
 import { type ApiVerdict, judgeApi } from "./judge-api.ts";
 import { parseOperations } from "./parse-operations.ts";
 

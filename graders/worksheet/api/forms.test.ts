@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../content/catalog/paths.ts";
-import { loadSystem } from "../../definition/load-system.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { loadSystem } from "../definition/load-system.ts";
 import { judgeApi } from "./judge-api.ts";
 
 function judge(slug: string, text: string) {

@@ -1,8 +1,8 @@
 import { readOverrides } from "../definition/read-overrides.ts";
 import { createVariant } from "../definition/variant.ts";
-import { type MarkdownRequest, renderMarkdown } from "../render/render-markdown.ts";
-import { PAGE_MARK } from "./page-mark.ts";
-import { parseWorksheet } from "./parse-worksheet.ts";
+import { type MarkdownRequest, renderMarkdown } from "./render-markdown.ts";
+import { PAGE_MARK } from "../document/page-mark.ts";
+import { parseWorksheet } from "../document/parse-worksheet.ts";
 
 /** A form from before the whiteboard. Only that very page can open the draft that a browser has kept for it. */
 const FORM_PAGE_MARK = '<button type="button" id="clear"';

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../content/catalog/paths.ts";
-import { loadSystem } from "../../definition/load-system.ts";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { loadSystem } from "../definition/load-system.ts";
 import { type DataModelVerdict, judgeDataModel } from "./judge-data-model.ts";
 import { parseEntities } from "./parse-entities.ts";
 

@@ -1,5 +1,5 @@
 import { LineCounter, type Pair, isMap, isScalar, parseDocument } from "yaml";
-import type { NumberedLine } from "../../text/numbered-line.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
 
 const METHODS = /^(?:get|head|post|put|patch|delete)$/i;
 const HAS_PATHS = /^ *["']?\/[^\s"']*["']? *: *\{? *$|"paths" *:/m;

@@ -1,4 +1,4 @@
-import type { Operation } from "../../definition/system.ts";
+import type { Operation } from "../definition/system.ts";
 import { readHead } from "./read-head.ts";
 import { classesOf, isPlainVerb, nameWords } from "./verbs.ts";
 import type { MethodClass, OperationHead, WrittenOperation } from "./written-operation.ts";

@@ -1,5 +1,5 @@
-import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
-import type { Remark } from "../remark.ts";
+import { type NumberedLine, numberLines } from "../text/numbered-line.ts";
+import type { Remark } from "../scoring/remark.ts";
 import { EntityDraft, MAX_COLUMNS } from "./entity-draft.ts";
 import { entityName, namesStore } from "./entity-name.ts";
 import {

@@ -1,6 +1,6 @@
-import { splitWords } from "../../prose/words.ts";
-import { numberLines } from "../../text/numbered-line.ts";
-import type { Remark } from "../remark.ts";
+import { splitWords } from "../prose/words.ts";
+import { numberLines } from "../text/numbered-line.ts";
+import type { Remark } from "../scoring/remark.ts";
 import { MAX_DETAILS_LENGTH, groupLines } from "./group-lines.ts";
 import { readGraphql } from "./read-graphql.ts";
 import { readOpenApi } from "./read-open-api.ts";

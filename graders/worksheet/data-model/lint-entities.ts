@@ -1,6 +1,6 @@
-import type { Entity } from "../../definition/system.ts";
-import { formatQuantity } from "../../quantity/format-quantity.ts";
-import type { Remark } from "../remark.ts";
+import type { Entity } from "../definition/system.ts";
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import type { Remark } from "../scoring/remark.ts";
 import type { WrittenColumn, WrittenEntity } from "./written-entity.ts";
 
 /** The candidate's numbers, which the tables are checked against. */

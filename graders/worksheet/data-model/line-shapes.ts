@@ -1,4 +1,4 @@
-import { followBrackets, splitOutside } from "../../text/brackets.ts";
+import { followBrackets, splitOutside } from "../text/brackets.ts";
 import { namesStore } from "./entity-name.ts";
 import { describesColumn } from "./read-column.ts";
 import { STORE_KEY, STORE_VALUE } from "./read-key-value.ts";

@@ -1,8 +1,8 @@
-import type { Operation } from "../../definition/system.ts";
-import { findConcept } from "../../prose/find-concept.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
-import type { Remark } from "../remark.ts";
-import { assignBest } from "../assign-best.ts";
+import type { Operation } from "../definition/system.ts";
+import { findConcept } from "../prose/find-concept.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
+import type { Remark } from "../scoring/remark.ts";
+import { assignBest } from "../scoring/assign-best.ts";
 import { fitOperation } from "./fit-operation.ts";
 import { lintOperations } from "./lint-operations.ts";
 import { readOperations } from "./parse-operations.ts";
