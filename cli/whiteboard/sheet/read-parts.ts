@@ -1,5 +1,6 @@
 import { Lexer, type Token } from "marked";
 import { SLOT_MARKER } from "../../../graders/worksheet/document/slots.ts";
+import { tidyLines } from "../../../graders/worksheet/document/split-blocks.ts";
 import { blocksOf } from "../text/edit-lines.ts";
 
 /** A paragraph, table, list or fenced block of a sheet. */
@@ -19,9 +20,9 @@ export interface Part {
 
 const FRONT_MATTER = /^\s*---\n[^]*?\n---\n/;
 
-/** Fenced blocks are found as the grader finds them, and the rest as any Markdown reader does. */
+/** Sections and fenced blocks are found as the grader finds them, and the rest as any Markdown reader does. */
 export function readParts(text: string): Part[] {
-  const lines = text.split("\n");
+  const lines = tidyLines(text.split("\n"));
   const parts: Part[] = [];
   const place = { section: "", heading: "", slot: undefined as string | undefined };
   let next = countLines(FRONT_MATTER.exec(text)?.[0] ?? "") + 1;

@@ -73,7 +73,7 @@ export function setTick(
 ): string {
   const mark = (it: string, at: number): string => {
     if (at + 1 !== line && !rivals.includes(at + 1)) return it;
-    return it.replace(/\[.\]/, at + 1 === line && isTicked ? "[x]" : "[ ]");
+    return it.replace(/\\?\[.\\?\]/, at + 1 === line && isTicked ? "[x]" : "[ ]");
   };
   return text.split("\n").map(mark).join("\n");
 }

@@ -12,7 +12,7 @@ import {
 } from "../../../graders/worksheet/design/read/read-sequence.ts";
 import { parseDesignFile } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../../../graders/worksheet/document/read-design-parts.ts";
-import type { Block } from "../../../graders/worksheet/document/split-blocks.ts";
+import { type Block, textOf } from "../../../graders/worksheet/document/split-blocks.ts";
 import type { NumberedLine } from "../../../graders/worksheet/text/numbered-line.ts";
 import { type Fence, blocksOf } from "./edit-lines.ts";
 
@@ -121,8 +121,4 @@ function isFence({ kind }: Block): boolean {
 
 function fencesOf(blocks: readonly Block[]): Fence[] {
   return blocks.filter(isFence).map(({ line, lines }) => ({ line, length: lines.length }));
-}
-
-function textOf(block: Block): string {
-  return isFence(block) ? "" : (block.lines[0] ?? "");
 }

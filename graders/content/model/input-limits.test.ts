@@ -40,6 +40,8 @@ const ROWS: Record<Limit, string> = {
   designBoxes: "design: boxes",
   designDiagrams: "design: diagrams",
   diagramSteps: "design: steps of a diagram",
+  diagramNesting: "design: nested blocks of a diagram",
+  worksheetLineCharacters: "worksheet: characters of a row, step or line of text",
   pipe: "a pipe: wait for its end",
 };
 

@@ -33,6 +33,8 @@ export const MAX_COUNT = {
   designBoxes: 100,
   designDiagrams: 50,
   diagramSteps: 100,
+  diagramNesting: 20,
+  worksheetLineCharacters: 2_000,
   shares: 500,
   sharedSourceCharacters: 200_000,
   packFiles: 10_000,

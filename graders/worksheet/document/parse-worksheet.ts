@@ -53,6 +53,9 @@ export function parseWorksheet(text: string): Worksheet {
   const wanted = design === undefined ? SLOT_IDS : (["dataModel", "api"] as const);
   const slots = readSlots(rest, report);
   for (const id of wanted) if (!slots.has(id)) report(lines.length, `the slot "${id}" is missing`);
+  for (const name of ["boxes", "requests"] as const)
+    if (design?.[name].length === 0)
+      report(lines.length, `no heading says "${name}", so none were read: restore it`, "warning");
   problems.sort((a, b) => a.line - b.line);
   return { front, rows, slots, problems, ...(design !== undefined && { design }) };
 }

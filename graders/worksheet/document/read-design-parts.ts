@@ -1,6 +1,8 @@
+import { MAX_COUNT } from "../../content/model/input-limits.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
-import { sectionOf } from "./slots.ts";
-import type { Block } from "./split-blocks.ts";
+import { SLOT_MARKER, sectionOf } from "./slots.ts";
+import { type Block, textOf } from "./split-blocks.ts";
+import { tidyMarks } from "./tidy-marks.ts";
 
 /** The lines of a sheet's design, by section. */
 export interface DesignParts {
@@ -9,10 +11,13 @@ export interface DesignParts {
   readonly requests: readonly { name: string; line: number; lines: readonly NumberedLine[] }[];
   readonly jobs: readonly NumberedLine[];
   readonly questions: readonly NumberedLine[];
+  /** Rows, steps and ticks that were left out for their length. With any, the design is not judged. */
+  readonly overlong?: readonly number[];
 }
 
 export const NO_DESIGN: DesignParts = { boxes: [], requests: [], jobs: [], questions: [] };
 
+const MAX_LENGTH = MAX_COUNT.worksheetLineCharacters;
 /** The section "Design" only explains, and its example is not read. */
 const SECTION = /^##\s+(design|boxes|requests|background jobs|questions)\s*$/i;
 const STEP =
@@ -29,14 +34,26 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
     if (name !== undefined) current = sections.get(name) ?? sections.set(name, []).get(name) ?? [];
     else if (text.startsWith("## "))
       current = sectionOf(text) === undefined && current !== rest ? [] : rest;
+    else if (SLOT_MARKER.test(text)) current = rest;
     current.push(block);
   }
   const blocksOf = (name: string): Block[] => sections.get(name) ?? [];
+  const tidied = (name: string): NumberedLine[] =>
+    blocksOf(name)
+      .flatMap(linesOf)
+      .map(({ text, line }) => ({ text: tidyMarks(text), line }));
+  const diagrams = [...blocksOf("requests"), ...blocksOf("background jobs")];
+  const overlong = [
+    ...blocksOf("boxes").flatMap((it) => overlongIn(it, /[|\t]/)),
+    ...diagrams.flatMap((it) => overlongIn(it, it.kind === "fence" ? /^\s*[^%\s]/ : /-(?:>>|\))/)),
+    ...blocksOf("questions").flatMap((it) => overlongIn(it, /^\W*\[\w\\?\]/)),
+  ];
   const design = {
-    boxes: blocksOf("boxes").flatMap(linesOf),
+    boxes: tidied("boxes"),
     requests: splitAtHeadings(blocksOf("requests")),
     jobs: diagramLines(blocksOf("background jobs")),
-    questions: blocksOf("questions").flatMap(linesOf),
+    questions: tidied("questions"),
+    ...(overlong.length > 0 && { overlong }),
   };
   return { design, rest };
 }
@@ -77,10 +94,14 @@ function diagramLines(blocks: readonly Block[]): NumberedLine[] {
   });
 }
 
-function textOf({ kind, lines }: Block): string {
-  return kind === "text" ? (lines[0] ?? "") : "";
+/** A long note or comment changes nothing, so only lines that match `matters` are listed. */
+function overlongIn({ line, lines, skipped }: Block, matters: RegExp): number[] {
+  const all = skipped === undefined ? lines : [skipped];
+  return all.flatMap((text, at) =>
+    text.length > MAX_LENGTH && matters.test(text) ? line + at : [],
+  );
 }
 
 function linesOf({ line, lines }: Block): NumberedLine[] {
-  return lines.map((text, at) => ({ text, line: line + at }));
+  return lines.flatMap((text, at) => (text.length > MAX_LENGTH ? [] : { text, line: line + at }));
 }

@@ -1,5 +1,6 @@
 import { SLOT_IDS, SLOT_MARKER, type SlotId, sectionOf } from "./slots.ts";
-import type { Block } from "./split-blocks.ts";
+import { type Block, textOf } from "./split-blocks.ts";
+import { tidyMarks } from "./tidy-marks.ts";
 import type { Report } from "./worksheet-problem.ts";
 
 export interface WorksheetSlot {
@@ -44,7 +45,7 @@ export function readSlots(blocks: readonly Block[], report: Report): Map<SlotId,
 function splitSections(blocks: readonly Block[]): Section[] {
   const sections: Section[] = [];
   for (const block of blocks) {
-    const text = block.kind === "text" ? (block.lines[0] ?? "") : "";
+    const text = textOf(block);
     const marker = SLOT_MARKER.exec(text)?.[1];
     const heading = sectionOf(text);
     const open = sections.at(-1);
@@ -71,7 +72,7 @@ function readSlot(id: SlotId, section: Section, report: Report): WorksheetSlot {
   const fences = own.filter(({ kind }) => kind === "fence");
   if (fences.some(hasContent)) {
     const notesLine = own.find((block) => block.kind === "text" && hasContent(block))?.line;
-    return { id, ...joined(fences), ...(notesLine === undefined ? {} : { notesLine }) };
+    return { id, ...joined(id, fences), ...(notesLine === undefined ? {} : { notesLine }) };
   }
   const typed = [...afterInstructions(section.above), ...own].filter(hasContent);
   const [first] = typed;
@@ -81,7 +82,7 @@ function readSlot(id: SlotId, section: Section, report: Report): WorksheetSlot {
     `the answer for "${id}" is outside its fenced block; it was read anyway`,
     "warning",
   );
-  return { id, ...joined(typed) };
+  return { id, ...joined(id, typed) };
 }
 
 /** Without the paragraph that we print under a heading, and the questions of `--hints`. */
@@ -99,12 +100,12 @@ function hasContent({ lines }: Block): boolean {
 }
 
 /** Joins blocks, filling the gaps with blank lines so that line numbers stay correct. */
-function joined(blocks: readonly Block[]): Pick<WorksheetSlot, "line" | "body"> {
+function joined(id: SlotId, blocks: readonly Block[]): Pick<WorksheetSlot, "line" | "body"> {
   const line = blocks[0]?.line ?? 1;
   const lines: string[] = [];
   for (const block of blocks) {
     while (lines.length < block.line - line) lines.push("");
-    for (const text of block.lines) lines.push(text);
+    for (const text of block.lines) lines.push(id === "diagram" ? text : tidyMarks(text));
   }
   return { line, body: lines.join("\n") };
 }

@@ -1,3 +1,4 @@
+import { MAX_COUNT } from "../../content/model/input-limits.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { System } from "../definition/system.ts";
 import { amountsOf } from "../design/calculate/amounts.ts";
@@ -40,7 +41,7 @@ interface Request {
 export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request): Judgment {
   const { system, task, assumptions, threshold, rulings } = request;
   const subject = { system, task, amounts: amountsOf(system, assumptions) };
-  const design = judgeDesign(subject, sheet);
+  const design = overlongVerdict(sheet) ?? judgeDesign(subject, sheet);
   const parts = {
     estimates: { ...read.estimates, ...rescaled(read.estimates, "estimates") },
     dataModel: { ...read.dataModel, ...rescaled(read.dataModel, "dataModel") },
@@ -71,7 +72,7 @@ export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request)
     const isClaimed = scores.dataModel.points > parts.dataModel.points;
     return markOf(
       scores,
-      judgeDesign(subject, sheet, new Map(overruled)),
+      overlongVerdict(sheet) ?? judgeDesign(subject, sheet, new Map(overruled)),
       hasColumns || isClaimed,
       threshold,
     );
@@ -91,6 +92,15 @@ export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request)
     expectations,
     claimed: expectations.some(({ ruling }) => ruling !== undefined) ? claimed() : null,
   };
+}
+
+/** Without one of its lines, it would be another design that is judged. */
+function overlongVerdict({ design }: Worksheet): DesignVerdict | undefined {
+  if (design?.overlong === undefined) return undefined;
+  const text = `shorten this line of the design to ${MAX_COUNT.worksheetLineCharacters} characters`;
+  const problems = design.overlong.map((line) => ({ line, text }));
+  const nothing = { remarks: [], checks: [], paths: [], boxes: [] };
+  return { ...nothing, problems, isComputed: false, missedGates: ["reading"], credit: 0 };
 }
 
 function rescaled({ points, of }: Score, part: ScoredPart): Score {

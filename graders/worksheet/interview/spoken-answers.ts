@@ -1,5 +1,6 @@
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { splitRow, tableRow } from "../document/slots.ts";
+import { tidyLines } from "../document/split-blocks.ts";
 
 /** An estimate or a letter that the candidate gave in the conversation, and not on the sheet. */
 export interface SpokenAnswer {
@@ -19,7 +20,7 @@ export function writtenAnswer(
   { part, id }: Pick<SpokenAnswer, "part" | "id">,
 ): string {
   if (part === "estimate") return parseWorksheet(sheet).rows.get(id)?.answer ?? "";
-  const lines = sheet.split("\n");
+  const lines = tidyLines(sheet.split("\n"));
   return optionLines(lines, id)
     .map((at) => OPTION.exec(lines[at] ?? "") ?? [])
     .map(([, , tick, , letter]) => (tick === " " ? "" : letter))
@@ -45,8 +46,9 @@ function fill(lines: string[], at: number, { text, replaces }: SpokenAnswer): vo
 }
 
 function tick(lines: string[], { id, text }: SpokenAnswer): void {
-  for (const at of optionLines(lines, id)) {
-    lines[at] = (lines[at] ?? "").replace(
+  const tidy = tidyLines(lines);
+  for (const at of optionLines(tidy, id)) {
+    lines[at] = (tidy[at] ?? "").replace(
       OPTION,
       (_, open: string, __, close: string, letter: string) =>
         `${open}${letter === text ? "x" : " "}${close}${letter}`,

@@ -1,0 +1,7 @@
+/** Undoes what editors make of a table's rule, a bullet and a checkbox. */
+export function tidyMarks(text: string): string {
+  if (text.includes("|") && /^[\s|:‐-―−-]+$/.test(text)) return text.replace(/[‐-―−]+/g, "---");
+  return text
+    .replace(/^(\s*)(?:[‐-―−•◦▪]|\\[-*+])\s/, "$1- ")
+    .replace(/^(\s*(?:[-*+]\s*)?)\\?\[([^\\\]]{0,3})\\?\]/, "$1[$2]");
+}
