@@ -5,6 +5,10 @@ const OTHER_FORMATS: readonly (readonly [RegExp, string])[] = [
     /^\s*<(?:!doctype html|html)/i,
     "it is a web page, which does not hold your answers. Open it in the browser, press Save, and grade the .md file",
   ],
+  [
+    /^\s*(?:---\s+(?:title|config):(?![^]*kata-worksheet:)[^]*?\n---\s+)?(?:(?:%%.*|```mermaid)\r?\n\s*)*(?:[a-z]+Diagram|flowchart|graph [A-Z]{2}|C4[A-Z]\w+|\w+-beta)\b/,
+    "it is a Mermaid diagram without a worksheet. List its boxes in the worksheet's table, and put a sequence diagram under each request",
+  ],
   [/^%PDF-/, "it is a PDF. Grade the .md file that it was made from"],
   [/^(?:PK\p{Cc}|\{\\rtf)/u, "it is a word processor's file. Save it as plain text"],
 ];
@@ -31,5 +35,5 @@ export function otherFormat(text: string): string | undefined {
   if (drawing !== undefined) {
     return `it is ${drawing}, and kata does not read drawings. List its boxes in the worksheet's table, and trace each request as a Mermaid sequence diagram`;
   }
-  return OTHER_FORMATS.find(([start]) => start.test(text.slice(0, 100)))?.[1];
+  return OTHER_FORMATS.find(([start]) => start.test(text.slice(0, 2000)))?.[1];
 }

@@ -14,6 +14,9 @@ const IMAGE = /^(?:.?PNG\r?\n|<svg\b)/;
 export function drawingFormat(text: string): string | undefined {
   const start = text.trimStart().slice(0, MAX_PROLOG_LENGTH).replace(PROLOG, "");
   if (/^(?:<|%3C)(?:mxfile|mxGraphModel)/.test(start)) return DRAW_IO;
+  if (/^(?:'.*\r?\n\s*)*@start[a-z]+/.test(start)) return "a PlantUML diagram";
+  if (/^---[^]*\nexcalidraw-plugin:/.test(start) && !text.includes("kata-worksheet:"))
+    return EXCALIDRAW;
   if (start.startsWith("{")) return /"type"\s*:\s*"excalidraw/.test(text) ? EXCALIDRAW : undefined;
   if (!IMAGE.test(start)) return undefined;
   if (/mxfile|mxGraphModel/.test(text)) return DRAW_IO;
