@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Kind } from "./dimension.ts";
 import { formatQuantity, threeDigits } from "./format-quantity.ts";
+import { parseQuantity } from "./parse-quantity.ts";
 
 test.each<[number, Kind, string]>([
   [38.5802469, "rate", "38.6/s"],
@@ -34,4 +35,9 @@ test("halves round up, as on paper", () => {
 test("binary prefixes on demand", () => {
   expect(formatQuantity(6e12, "bytes", "binary")).toBe("5.46 TiB");
   expect(formatQuantity(1024 ** 3, "bandwidth", "binary")).toBe("1 GiB/s");
+});
+
+test("billions a second do not look like bytes, and are read back", () => {
+  expect(formatQuantity(5e10, "rate")).toBe("50 billion/s");
+  expect(parseQuantity("50 billion/s", "rate")).toMatchObject({ value: 5e10 });
 });

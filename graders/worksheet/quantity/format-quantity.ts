@@ -36,7 +36,8 @@ export function formatQuantity(value: number, kind: Kind, prefix: Prefix = "deci
     case "ratio":
       return value >= 1e4 ? scaled(value, COUNTS) : threeDigits(value);
     case "rate":
-      return `${scaled(value, COUNTS)}/s`;
+      // `50 B/s` would read as bytes.
+      return `${scaled(value, COUNTS).replace(/B$/, "billion")}/s`;
     case "bytes":
       return scaled(value, data);
     case "bandwidth":
