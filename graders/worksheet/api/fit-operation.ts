@@ -132,7 +132,12 @@ function fitByResource(line: WrittenOperation, wanted: Wanted): number {
   // `POST /location/update` is about the location.
   const named = line.segments.findLast((it) => !/^(?:update|create|set|add)$/.test(it));
   const [subject = "", target = ""] = (named ?? line.segments.at(-1) ?? "").split(PREPOSITION);
-  const head = headOf(subject);
+  // After another verb, a word such as "edit" or "post" is a noun: `sendDocEdit`.
+  const words = nameWords(subject);
+  const head = [
+    ...headOf(subject),
+    ...(words.slice(0, -1).some(isPlainVerb) ? words.slice(-1).filter(isPlainVerb) : []),
+  ];
   const isCued = hasAny(nameWords(line.input), [...specificVerbs, ...cues]);
   const isBareItem = [line, model].every(
     (it) => it?.item !== undefined && it.item === it.segments[0],
