@@ -24,7 +24,7 @@ export async function run(
     slug === undefined ? [...findSystems(workspace).values()] : [findSystem(workspace, slug)];
   const results: SystemVerification[] = [];
   for (const file of files) {
-    const result = await verifySystem(ctx.root, file);
+    const result = await verifySystem(ctx.root, file, ctx.packs);
     results.push(result);
     if (json !== true) ctx.stdout.write(verificationText(result, ctx));
   }

@@ -187,7 +187,7 @@ test("kata pack new writes what npm publishes, and never over anything", async (
     author: "Ada Lovelace",
     keywords: expect.arrayContaining(["kata-pack"]) as string[],
     kata: { formatVersion: 2, namespace: "fresh" },
-    files: ["katas", "solutions", "spec"],
+    files: ["katas", "solutions", "spec", "worksheets/systems"],
     scripts: { prepublishOnly: "npm run verify" },
   });
   expect(place.read("LICENSE")).toContain("CC-BY-4.0");

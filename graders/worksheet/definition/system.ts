@@ -11,6 +11,9 @@ import { Clarification, Rubric, Section, Twist } from "./interview-parts.ts";
  */
 
 const Slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, "must be kebab-case");
+const KataSlug = z
+  .string()
+  .regex(/^([a-z0-9-]+\/)?[a-z0-9-]+$/, "must be like lru-cache or acme/gate");
 
 /** Where a part comes from: `kata` is the author's own; `seed` and `course` both mean one of `sources`. */
 const Source = z.enum(["seed", "course", "kata"]);
@@ -247,7 +250,7 @@ export const System = z
     twists: z.array(Twist).min(1),
     sections: z.array(Section).min(1),
     rubric: z.array(Rubric).min(1),
-    katas: z.array(z.strictObject({ slug: Slug, trains: Text })),
+    katas: z.array(z.strictObject({ slug: KataSlug, trains: Text })),
     pitfalls: z.array(Text),
     sources: z.array(Text).min(1),
   })

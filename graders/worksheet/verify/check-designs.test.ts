@@ -23,6 +23,13 @@ test.each([
     /change-stream.md does not pass/,
   ],
   ["a wrong unit", "notes.json", '"300 * ms"', '"300 * KB"', /"300 \* KB" is .*, not a time/],
+  [
+    "a kata of a pack that is not there",
+    "notes.json",
+    /("katas": \[)[^\]]*/,
+    '$1{ "slug": "acme/cooldown", "trains": "limits" }',
+    /There is no kata "acme\/cooldown"/,
+  ],
   ["a missing deep dive", "notes/answer.md", "### A retry", "", /has 2 deep dives, and needs 3/],
 ])("%s is found", async (_, name, from, to, message) => {
   const folder = mkdtempSync(join(tmpdir(), "kata-designs-"));

@@ -2,6 +2,7 @@ import { basename } from "node:path";
 import { atVersion } from "../../compat/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import type { Finding } from "../../content/model/finding.ts";
+import type { Library } from "../../content/model/pack.ts";
 import { DefinitionText } from "../definition/definition-text.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import { findSystems } from "../definition/find-systems.ts";
@@ -27,7 +28,11 @@ export interface SystemVerification {
 }
 
 /** Checks that a definition is consistent and that grading against it catches wrong answers. */
-export async function verifySystem(root: string, file: string): Promise<SystemVerification> {
+export async function verifySystem(
+  root: string,
+  file: string,
+  packs: Library["packs"] = [],
+): Promise<SystemVerification> {
   const text = new DefinitionText(readDefinitionFile(file));
   const slug = basename(file, ".json");
   const locate = ({ place, ...problem }: Problem): Finding => ({
@@ -52,7 +57,7 @@ export async function verifySystem(root: string, file: string): Promise<SystemVe
       : checkSensitivity(system, folderOf(file), task === undefined ? [] : await otherTasks(slug));
   const problems = [
     ...broken,
-    ...(await checkKatas(root, system)),
+    ...(await checkKatas({ root, packs }, system)),
     ...(task === undefined ? checkWords(system) : checkTeaching(system, task)),
     ...sensitivity.problems,
   ];
@@ -89,14 +94,14 @@ function checkEarlierVersions(system: System): Problem[] {
   );
 }
 
-async function checkKatas(root: string, system: System): Promise<Problem[]> {
-  const available = await kataRows({ root }, system);
+async function checkKatas(library: Library, system: System): Promise<Problem[]> {
+  const available = await kataRows(library, system);
   return system.katas
     .filter((kata) => !available.includes(kata))
     .map(({ slug }) => ({
       check: "katas",
       place: ["katas", slug],
       message: `There is no kata "${slug}".`,
-      fix: "Correct the slug, or remove the entry. See them all: kata list",
+      fix: "Correct the slug, or remove the entry. A pack's kata needs --pack <folder>. See them all: kata list",
     }));
 }
