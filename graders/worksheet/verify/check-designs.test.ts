@@ -32,6 +32,19 @@ test.each([
   ],
   ["a missing deep dive", "notes/answer.md", "### A retry", "", /has 2 deep dives, and needs 3/],
 ])("%s is found", async (_, name, from, to, message) => {
+  expect(await findingsWith(name, from, to)).toContainEqual(expect.stringMatching(message));
+});
+
+test.each([/### list[^#]*/, "API servers->>Notes DB: read notes"])(
+  "an answer without %s has one finding",
+  async (from) => {
+    expect(await findingsWith("notes/answer.md", from, "")).toEqual([
+      expect.stringMatching(/answer\.md.*list/),
+    ]);
+  },
+);
+
+async function findingsWith(name: string, from: string | RegExp, to: string): Promise<string[]> {
   const folder = mkdtempSync(join(tmpdir(), "kata-designs-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const designs = join(PACKAGE_ROOT, "templates/worksheets/new/designs");
@@ -42,5 +55,5 @@ test.each([
   writeFileSync(file, readFileSync(file, "utf8").replace(from, to));
 
   const { findings } = await verifySystem(PACKAGE_ROOT, definition);
-  expect(findings.map((it) => it.message)).toContainEqual(expect.stringMatching(message));
-});
+  return findings.map((it) => it.message);
+}

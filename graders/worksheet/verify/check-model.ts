@@ -13,13 +13,13 @@ export function checkModel(system: System, report: WorksheetReport): Problem[] {
     ...lostPoints(report).map((point) => ({
       check: "model",
       place: placeOfPoint(point),
-      message: `The model answer loses ${point}${faultsIn(point, report)}.`,
+      message: `The model answer${point.startsWith("design.") ? " in answer.md" : ""} loses ${point}${faultsIn(point, report)}.`,
       fix: adviceOn(point, report),
     })),
     ...unreadable.map(({ line, message }) => ({
       check: "model",
       place: [],
-      message: `The model answer cannot be read in line ${line}: ${message}.`,
+      message: `The model answer${report.design?.problems.length ? " from answer.md" : ""} cannot be read in line ${line}: ${message}.`,
       fix: `See that line: kata worksheet ${system.slug} --for answers`,
     })),
   ];
@@ -54,6 +54,8 @@ function adviceOn(
       return `No label reads as: ${verdict.missingRoles.join(", ")}. They were read as: ${boxes}.`;
     case "forbidden":
       return `Put a service between: ${verdict.forbidden.map(({ text }) => text).join("; ")}.`;
+    case "design":
+      return "Correct the design in answer.md, or what the task asks of it.";
     default:
       return "Make the definition's own answer fit what it asks for.";
   }

@@ -43,6 +43,10 @@ export function checkSensitivity(
   const model = render(system, "answers");
   const blank = render(system, "candidate");
   const { design: task } = system;
+  const report = grade(system, parseWorksheet(model));
+  // Every other design is the answer with changes, and would only repeat its fault.
+  if (report.design?.isComputed === false)
+    return { problems: checkModel(system, report), wrong: 0, stuffingShare: 0 };
   const stuffed =
     task === undefined ? grade(system, parseWorksheet(keywordStuffing(blank, system))).hints : null;
   const designs =
@@ -56,7 +60,7 @@ export function checkSensitivity(
     : [];
   return {
     problems: [
-      ...checkModel(system, grade(system, parseWorksheet(model))),
+      ...checkModel(system, report),
       ...checkBlank(grade(system, parseWorksheet(blank))),
       ...checkStuffing(stuffingShare),
       ...designs.problems,
