@@ -16,6 +16,17 @@ export function estimateLines({ estimates: { rows }, isRevealed }: WorksheetRepo
   ];
 }
 
+/** These have no points, so there is no share to show and nothing to claim. */
+export function practiceLines({ practice = [], isRevealed }: WorksheetReport): ReportLine[] {
+  return practice.map((row) => ({
+    mark: markOf(row.credit),
+    text: `line ${row.line} ${row.id}: ${reading(row, isRevealed)}`,
+    more: [row.slip?.text ?? [], row.formulaAlone === true ? "write the figure too" : [], row.notes]
+      .flat()
+      .join("; "),
+  }));
+}
+
 function answerLine(row: EstimateGrade, isRevealed: boolean): ReportLine {
   const { id, line, credit, slip, notes, formulaAlone } = row;
   const alone =

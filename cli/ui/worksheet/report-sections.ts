@@ -6,7 +6,7 @@ import { checklistLines } from "./checklist-lines.ts";
 import { dataModelLines } from "./data-model-lines.ts";
 import { boxLines, eventLines, questionLines, requestLines } from "./design-lines.ts";
 import { diagramLines } from "./diagram-lines.ts";
-import { estimateLines } from "./estimate-lines.ts";
+import { estimateLines, practiceLines } from "./estimate-lines.ts";
 import { type ReportLine, quoted } from "./report-line.ts";
 
 export interface ReportSection {
@@ -23,6 +23,7 @@ export function reportSections(report: WorksheetReport): ReportSection[] {
   const sections = [
     ...(design === null ? [problems] : []),
     { title: "Estimates", lines: estimateLines(report) },
+    { title: "Estimates for practice (no points)", lines: practiceLines(report) },
     { title: "Data model", lines: dataModelLines(report) },
     { title: "API", lines: apiLines(report) },
     ...(design === null

@@ -4,9 +4,17 @@ export const KEY_ESTIMATES = 3;
 /** Of two estimates with equal points, the one of a new kind teaches more. */
 const SAME_KIND_PENALTY = 0.5;
 
+/** Whether an estimate earns no points, because others lead. An earlier version may have none of those. */
+export function isPractice({ design, estimates }: System, id: string): boolean {
+  const lead = design?.leadEstimates ?? [];
+  return id in estimates && !lead.includes(id) && lead.some((it) => estimates[it]?.asked);
+}
+
 /** The IDs of the few estimates that an interview has time for, in the order of the sheet. */
-export function keyEstimates({ estimates }: Pick<System, "estimates">): string[] {
-  const asked = Object.entries(estimates).filter(([, estimate]) => estimate.asked);
+export function keyEstimates(system: System): string[] {
+  const asked = Object.entries(system.estimates).filter(
+    ([id, it]) => it.asked && !isPractice(system, id),
+  );
   const chosen: typeof asked = [];
   const worth = ([, { points, kind }]: (typeof asked)[number]): number =>
     points - (chosen.some(([, it]) => it.kind === kind) ? SAME_KIND_PENALTY : 0);

@@ -8,7 +8,7 @@ import { SLOT_IDS, type SlotId } from "../document/slots.ts";
 import { modelAnswer } from "../render/model-answer.ts";
 import { API_POINTS, judgeApi } from "../api/judge-api.ts";
 import { DATA_MODEL_POINTS, judgeDataModel } from "../data-model/judge-data-model.ts";
-import { type EstimateGrade, gradeEstimates } from "./estimates/grade-estimates.ts";
+import { type EstimateGrade, gradeEstimates, gradePractice } from "./estimates/grade-estimates.ts";
 import { type OwnAssumptions, readAssumptions } from "./estimates/own-assumptions.ts";
 import { gradeDesign } from "./grade-design.ts";
 import { gradeKeywords } from "../../compat/keywords/grade-keywords.ts";
@@ -89,6 +89,7 @@ export function gradeWorksheet(
     computed: add(estimates, diagram),
     matched: add(api, dataModel),
     ...judged,
+    ...gradePractice(system, worksheet.rows, assumptions.values),
     isRevealed: reveal || task === undefined,
     prose: task !== undefined && reveal ? proseBesideOurs(system, worksheet) : [],
     notJudged: system.rubric.map(({ label }) => label),

@@ -39,6 +39,8 @@ export interface WorksheetReport {
   readonly total: Score;
   readonly computed: Score;
   readonly estimates: Score & { readonly rows: readonly EstimateGrade[] };
+  /** The optional estimates that are filled in, if the system has lead estimates. They earn nothing. */
+  readonly practice?: readonly EstimateGrade[];
   readonly diagram: Score & {
     readonly line: number | null;
     readonly isDrawn: boolean;

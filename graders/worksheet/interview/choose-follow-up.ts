@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { isPractice } from "../definition/key-estimates.ts";
 import type { System } from "../definition/system.ts";
 import type { SectionId } from "./plan-sections.ts";
 import { LEVELS, type Level } from "./session-event.ts";
@@ -26,7 +27,7 @@ export function followUpsOf(
   const isShared = (it: FollowUp): number => Number(it.shared === true);
   const written = system.sections.find(({ id }) => id === section)?.followUps ?? [];
   return [...written, ...(section === "deepDive" ? deepQuestions(system) : [])]
-    .filter((it) => rank(it) <= LEVELS.indexOf(level))
+    .filter((it) => rank(it) <= LEVELS.indexOf(level) && !isPractice(system, blankOf(it) ?? ""))
     .toSorted(
       (a, b) =>
         isShared(a) - isShared(b) ||
@@ -44,13 +45,15 @@ export function chooseFollowUp(
   asked: ReadonlySet<string>,
   isBlank: (id: string) => boolean,
 ): FollowUp | undefined {
-  const blankOf = ({ when }: FollowUp): string | undefined =>
-    /^blank\((\w+)\)$/.exec(when ?? "")?.[1];
   const open = followUps.filter((it) => {
     const id = blankOf(it);
     return !asked.has(it.ask) && (id === undefined || isBlank(id));
   });
   return open.find((it) => it.when !== undefined) ?? open[0];
+}
+
+function blankOf({ when }: FollowUp): string | undefined {
+  return /^blank\((\w+)\)$/.exec(when ?? "")?.[1];
 }
 
 /** The follow-ups of the decisions that deserve a deep dive. */

@@ -1,3 +1,4 @@
+import { isPractice } from "../definition/key-estimates.ts";
 import { ADVICE } from "./probes/advice.ts";
 import { estimateProbe } from "./probes/write-probe.ts";
 import type { Session } from "./session.ts";
@@ -10,7 +11,7 @@ export function hintFor(session: Session, sheet: SheetView): string {
   if (followUp !== undefined)
     return `Think about this: ${followUp.listenFor[followUp.hints % followUp.listenFor.length]}.`;
   const blank = Object.entries(system.estimates).find(
-    ([id, { asked }]) => asked && sheet.isBlank(id),
+    ([id, { asked }]) => asked && !isPractice(system, id) && sheet.isBlank(id),
   );
   if (section.id === "estimates" && !isReactive && blank !== undefined)
     return `${blank[1].label}. ${estimateProbe(session, blank[0]).hint}`;

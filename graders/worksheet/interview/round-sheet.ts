@@ -1,4 +1,4 @@
-import { KEY_ESTIMATES, keyEstimates } from "../definition/key-estimates.ts";
+import { keyEstimates } from "../definition/key-estimates.ts";
 import type { System } from "../definition/system.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 
@@ -11,6 +11,8 @@ export function roundSheet(system: System, blank: string): string {
   const dropped = rows.filter(({ id }) => !asked.includes(id));
   const lines = blank.split("\n");
   const end = rows.at(-1)?.line ?? 0;
+  // The table of optional estimates lies between this line and the end.
+  const lastKept = rows.findLast(({ id }) => asked.includes(id))?.line ?? end;
   // The task states its loads and sizes by these IDs.
   const task = lines.slice(end).flatMap((line) => line.match(/`[^`]+`/g) ?? []);
   const named = dropped
@@ -21,10 +23,10 @@ export function roundSheet(system: System, blank: string): string {
       ? []
       : ["", "Work these out only if you need them for a size:", "", ...named];
   return [
-    ...lines.slice(0, end).filter((_, at) => !dropped.some(({ line }) => line === at + 1)),
+    ...lines.slice(0, lastKept).filter((_, at) => !dropped.some(({ line }) => line === at + 1)),
     ...legend,
     ...lines.slice(end),
   ]
     .join("\n")
-    .replace(/^version: .*$/m, `$&\nestimates: ${KEY_ESTIMATES}`);
+    .replace(/^version: .*$/m, `$&\nestimates: ${asked.length}`);
 }

@@ -1,3 +1,4 @@
+import { isPractice } from "../definition/key-estimates.ts";
 import type { Source } from "../definition/system.ts";
 import { type Variant, createVariant } from "../definition/variant.ts";
 import { parseFormula } from "../formula/parse-formula.ts";
@@ -58,6 +59,7 @@ export interface EstimateRow {
   readonly origin: string;
   readonly note: string;
   readonly points: number;
+  readonly isPractice: boolean;
   /** Answers that get full credit. */
   readonly fullBand: string;
   readonly nearBand: string;
@@ -89,10 +91,18 @@ export function estimateRows(variant: Variant, prefix: Prefix): EstimateRow[] {
         origin: ORIGIN[source],
         note: note ?? "",
         points,
+        isPractice: isPractice(system, id),
         fullBand: band(tolerance.full),
         nearBand: band(tolerance.near),
       };
     });
+}
+
+/** The rows that earn points, and then the optional ones, if there are any. */
+export function estimateTables(variant: Variant, prefix: Prefix): EstimateRow[][] {
+  const rows = estimateRows(variant, prefix);
+  const tables = [rows.filter((it) => !it.isPractice), rows.filter((it) => it.isPractice)];
+  return tables.filter(({ length }) => length > 0);
 }
 
 /**

@@ -7,7 +7,7 @@ import { fillTemplate } from "./fill-template.ts";
 import { interviewScript } from "./interview-script.ts";
 import type { KataRow } from "./kata-rows.ts";
 import { modelAnswer } from "./model-answer.ts";
-import { assumptionRows, estimateRows } from "./number-rows.ts";
+import { assumptionRows, estimateRows, estimateTables } from "./number-rows.ts";
 
 export const AUDIENCES = ["candidate", "interviewer", "answers"] as const;
 export type Audience = (typeof AUDIENCES)[number];
@@ -38,6 +38,7 @@ export function renderMarkdown(request: MarkdownRequest): string {
     binary: (prefix ?? conventions.prefix) === "binary",
     assumptionRows: assumptionRows(variant),
     estimateRows: estimateRows(variant, prefix),
+    estimateTables: estimateTables(variant, prefix),
     katas: request.katas,
     hasSource: hasSource(system),
     design:

@@ -13,6 +13,12 @@ export function checkReferences(system: System): Problem[] {
   ];
 }
 
+/** Only for the current version: an earlier one may lack a lead estimate. */
+export function checkLead({ design, estimates }: System): Problem[] {
+  const asked = Object.keys(estimates).filter((id) => estimates[id]?.asked);
+  return missing(["design", "leadEstimates"], "asked estimate", design?.leadEstimates ?? [], asked);
+}
+
 const LISTS = [
   "requirements",
   "entities",

@@ -35,14 +35,16 @@ export interface Sensitivity {
  * for its slip.
  */
 export function checkSensitivity(
-  system: System,
+  definition: System,
   folder: string,
   others: readonly DesignTask[],
 ): Sensitivity {
+  // A slip in an optional estimate must be noticed too, so here all of them earn points.
+  const task = definition.design && { ...definition.design, leadEstimates: undefined };
+  const system = { ...definition, design: task };
   const wrongFolder = join(folder, "wrong");
   const model = render(system, "answers");
   const blank = render(system, "candidate");
-  const { design: task } = system;
   const report = grade(system, parseWorksheet(model));
   // Every other design is the answer with changes, and would only repeat its fault.
   if (report.design?.isComputed === false)

@@ -12,7 +12,7 @@ import { checkDefinition } from "../definition/read-system.ts";
 import type { System } from "../definition/system.ts";
 import { kataRows } from "../render/kata-rows.ts";
 import { checkEstimates } from "./check-estimates.ts";
-import { checkReferences } from "./check-references.ts";
+import { checkLead, checkReferences } from "./check-references.ts";
 import { type Sensitivity, checkSensitivity } from "./check-sensitivity.ts";
 import { checkTask, checkTeaching } from "./check-task.ts";
 import { checkWords } from "../../compat/keywords/check-words.ts";
@@ -46,7 +46,7 @@ export async function verifySystem(
     const findings = system.map((problem) => ({ check: "schema", file, ...problem, fix }));
     return { system: slug, estimates: 0, wrongWorksheets: 0, salad: 0, findings };
   }
-  const current = [...checkReferences(system), ...checkEstimates(system)];
+  const current = [...checkReferences(system), ...checkLead(system), ...checkEstimates(system)];
   const { design: task } = system;
   const ofTask = current.length > 0 || task === undefined ? current : checkTask(system, task);
   const broken = ofTask.length > 0 ? ofTask : checkEarlierVersions(system);

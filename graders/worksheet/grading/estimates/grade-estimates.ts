@@ -1,4 +1,5 @@
 import { computeEstimates, orderFormulas } from "../../definition/compute-estimates.ts";
+import { isPractice } from "../../definition/key-estimates.ts";
 import type { Estimate, System } from "../../definition/system.ts";
 import type { Worksheet } from "../../document/parse-worksheet.ts";
 import type { Formula } from "../../formula/parse-formula.ts";
@@ -48,18 +49,20 @@ const MAX_UNIT_SLIP_CREDIT = 0.8;
  * Grades every estimate that is asked for, in the order of the definition. Each answer is compared
  * with what follows from the candidate's assumptions, and with what follows from the candidate's own
  * earlier answers; the better result counts, so one slip costs one row.
+ * @param counts the rows to grade. A slip in any other costs nothing, so it excuses nothing either.
  */
 export function gradeEstimates(
   system: System,
   rows: Worksheet["rows"],
   assumptions: ReadonlyMap<string, Quantity>,
+  counts: (id: string) => boolean = (id) => !isPractice(system, id),
 ): EstimateGrade[] {
   const reader = new AnswerReader(system.estimates, rows, assumptions);
   const expected = computeEstimates(system, assumptions);
   const carried = new Map<string, number>();
   for (const [id, right] of expected) {
     const value = reader.read(id)?.value;
-    if (value === undefined) continue;
+    if (value === undefined || !counts(id)) continue;
     if (Math.max(value / right, right / value) <= MAX_CARRIED_RATIO) carried.set(id, value);
   }
   const chain: Chain = {
@@ -70,10 +73,23 @@ export function gradeEstimates(
     expected,
     fromOwn: computeEstimates(system, assumptions, carried),
   };
-  const asked = Object.entries(system.estimates).filter(([, estimate]) => estimate.asked);
+  const asked = Object.entries(system.estimates).filter(([id, it]) => it.asked && counts(id));
   const grades = asked.map(([id, estimate]) => gradeOne(chain, id, estimate, reader.read(id)));
   const hasRoot = grades.some((grade) => !grade.carried && grade.credit >= MIN_ROOT_CREDIT);
   return hasRoot ? grades : grades.map(halveCarried);
+}
+
+/** The optional estimates that are filled in. */
+export function gradePractice(
+  system: System,
+  rows: Worksheet["rows"],
+  assumptions: ReadonlyMap<string, Quantity>,
+): { practice?: EstimateGrade[] } {
+  if (system.design?.leadEstimates === undefined) return {};
+  const practice = gradeEstimates(system, rows, assumptions, () => true).filter(
+    ({ id, status }) => isPractice(system, id) && status !== "blank" && status !== "missing",
+  );
+  return { practice: practice.map((it) => ({ ...it, points: 0 })) };
 }
 
 interface Chain {
