@@ -201,3 +201,14 @@ test("kata pack new writes what npm publishes, and never over anything", async (
   const docs = await place.kata(["--pack", "../fresh", "docs", "--check"]);
   expect(docs).toMatchObject({ code: 0, stderr: "" });
 });
+
+test("a pack's worksheet names the pack's own kata", async () => {
+  const { pack } = await PackFolder.create("acme");
+  const worksheet = (...args: string[]) => runCli(pack, ["--pack", ".", "worksheet", ...args]);
+  await worksheet("new", "notes");
+  const file = join(pack, "worksheets/systems/notes.json");
+  const own = `"katas": [{ "slug": "${SLUG}", "trains": "offsets" }`;
+  writeFileSync(file, readFileSync(file, "utf8").replace(/"katas": \[[^\]]*/, own));
+  expect(await worksheet("verify", "notes")).toMatchObject({ code: 0 });
+  expect((await worksheet("notes", "--for", "answers", "--out", "-")).stdout).toContain(SLUG);
+});
