@@ -1,7 +1,7 @@
 /** What the CLI may use of content/, grading/, verify/ and compat/. Each command of the bundle loads only what it imports. */
 export { releasedCheckId } from "./compat/check-ids.ts";
 export { HASHED_LINE_ENDINGS } from "./compat/crlf-hashes.ts";
-export { keywordSystem } from "./compat/keyword-systems.ts";
+export { format2System, keywordSystem } from "./compat/frozen-systems.ts";
 export { atVersion } from "./compat/worksheet-versions.ts";
 export { topicOf } from "./content/cards/card-topic.ts";
 export type { Card } from "./content/cards/card.ts";

@@ -10,7 +10,7 @@ const FILES = `${MODEL} ${engine("content/files")} node:*`;
 const CATALOG = `${FILES} ${engine("content/catalog", "compat")}`;
 const BELOW_RUN = `${CATALOG} ${engine("kit", "harness", "grading/judge")}`;
 const BELOW_USERS = `${CATALOG} ${engine("content", "grading/judge", "grading/grade", "grading/batch")}`;
-const UI = `cli/ui/* cli/context.ts node:* graders/index.ts ${engine("practice", "class", "worksheet", "compat/keywords")}`;
+const UI = `cli/ui/* cli/context.ts node:* graders/index.ts ${engine("practice", "class", "worksheet", "compat/keywords", "compat/format-2")}`;
 const FLOWS = `${UI} cli/flows/*`;
 const HARNESS = "kata/kit kata/harness kata/harness/* fast-check";
 const STUB = "type:katas/OWN/stub.ts";
@@ -37,7 +37,7 @@ const MAY_IMPORT = {
   "graders/content/catalog/*": `${CATALOG} fastest-levenshtein handlebars rolldown/utils`,
   "graders/content/mistakes/*": `${CATALOG} fastest-levenshtein diff`,
   "graders/content/cards/*": `${CATALOG} yaml zod`,
-  "graders/compat/keywords/*": `${CATALOG} ${engine("worksheet")}`,
+  "graders/compat/(keywords/|format-2/|worksheets.ts)*": `${CATALOG} ${engine("worksheet")}`,
   "graders/compat/*": `${CATALOG} type:graders/*`,
   "graders/grading/judge/*": `${MODEL} ${engine("kit")}`,
   "graders/grading/run/spec-worker.ts":
@@ -54,7 +54,7 @@ const MAY_IMPORT = {
   "graders/practice/*": `${BELOW_USERS} ${engine("worksheet")} type:graders/verify/* zod ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} graders/practice/workspace/workspace.ts zod yaml yauzl csv-parse/sync`,
   "graders/index.ts": engine("content", "compat", "grading", "verify"),
-  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/keyword-systems.ts vitest fast-check type:playwright-core prettier csv-parse/sync yaml yazl string-width rolldown/utils postgres ioredis ws`,
+  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/frozen-systems.ts vitest fast-check type:playwright-core prettier csv-parse/sync yaml yazl string-width rolldown/utils postgres ioredis ws`,
   "cli/whiteboard/*": `cli/ui/worksheet/* ${MODEL} ${engine("worksheet", "compat")} react react-dom react-dom/client
     @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width wrap-ansi`,
   "cli/dev/docs/*": "graders/* node:* prettier rolldown/utils",

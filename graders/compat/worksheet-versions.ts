@@ -1,5 +1,6 @@
+import type { Worksheet } from "../worksheet/document/parse-worksheet.ts";
 import type { System } from "../worksheet/definition/system.ts";
-import { keywordSystem } from "./keyword-systems.ts";
+import { format2System, keywordSystem } from "./frozen-systems.ts";
 
 interface Part {
   readonly since?: number | undefined;
@@ -12,6 +13,14 @@ interface Part {
 export function atVersion(system: System, version: number): System {
   if (version >= system.version || version < 1) return system;
   const { design, ...withoutDesign } = system;
+  if (design?.typedSince !== undefined && version < design.typedSince) {
+    const ours = format2System(system.slug);
+    const untyped = {
+      ...system,
+      design: { ...design, typedSince: undefined, leadEstimates: undefined },
+    };
+    return atVersion(ours?.version === design.typedSince - 1 ? ours : untyped, version);
+  }
   const hadDesign = design !== undefined && (design.since ?? 1) <= version;
   const frozen = hadDesign || system.flows.length > 0 ? undefined : keywordSystem(system.slug);
   if (frozen !== undefined) return atVersion(frozen, version);
@@ -41,4 +50,15 @@ export function atVersion(system: System, version: number): System {
       followUps: section.followUps.filter(existed),
     })),
   };
+}
+
+/** A sheet belongs to a version that had its format, whatever version it states. */
+export function versionOf({ version, design }: System, sheet: Worksheet): number {
+  const stated = sheet.front?.version ?? version;
+  const { since = 1, typedSince } = design ?? {};
+  if (sheet.design === undefined) return since === 1 ? stated : Math.min(stated, since - 1);
+  if (typedSince === undefined) return Math.max(stated, since);
+  return sheet.front?.format === 2
+    ? Math.max(since, Math.min(stated, typedSince - 1))
+    : Math.max(stated, typedSince);
 }

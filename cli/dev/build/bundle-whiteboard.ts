@@ -14,7 +14,7 @@ const SOURCE = "cli/whiteboard";
 const STAND_INS = {
   "node:crypto": "crypto.ts",
   "node:module": "module.ts",
-  "/keyword-systems.ts": "keyword-systems.ts",
+  "/frozen-systems.ts": "frozen-systems.ts",
 };
 
 const { output } = await build({

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { keywordSystem } from "../../../graders/compat/keyword-systems.ts";
+import { keywordSystem } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
 import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";

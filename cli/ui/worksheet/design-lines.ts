@@ -1,6 +1,6 @@
+import { CAPACITIES, INTERNET_MS } from "../../../graders/worksheet/definition/capacities.ts";
 import { dollars } from "../../../graders/worksheet/design/calculate/cost.ts";
 import { percent } from "../../../graders/worksheet/design/calculate/use.ts";
-import { CAPACITIES, INTERNET_MS } from "../../../graders/worksheet/definition/capacities.ts";
 import { duration } from "../../../graders/worksheet/design/checks/check-latency.ts";
 import { type Check, GATE_FACTOR } from "../../../graders/worksheet/design/checks/check.ts";
 import type {
@@ -8,6 +8,7 @@ import type {
   DesignVerdict,
   PathVerdict,
 } from "../../../graders/worksheet/design/design-verdict.ts";
+import { formatQuantity } from "../../../graders/worksheet/quantity/format-quantity.ts";
 import type { ReportLine } from "./report-line.ts";
 
 const MAX_WAITS = 3;
@@ -25,16 +26,29 @@ export function requestLines({ paths, checks }: DesignVerdict): ReportLine[] {
         ({ id }) => id === (path.request === null ? "jobs" : `request.${path.request}`),
       );
       const lines = new Set(path.steps.map(({ line }) => line));
-      const fault = check?.faults.find(({ line = 0 }) => path.request !== null || lines.has(line));
+      const [fault, ...others] =
+        check?.faults.filter(
+          ({ line = 0, asks }) => asks === undefined && (path.request !== null || lines.has(line)),
+        ) ?? [];
       const name = path.request ?? `the job in line ${path.line}`;
       const steps = path.steps.map(({ text }, at) => `${at + 1}. ${text}`);
       if (fault === undefined)
-        return { mark: check === undefined ? "none" : "good", text: name + timeOf(path), steps };
+        return {
+          mark:
+            check === undefined
+              ? "none"
+              : check.faults.some(({ asks }) => asks)
+                ? "warning"
+                : "good",
+          text: name + timeOf(path),
+          steps,
+        };
       const where = fault.line === undefined ? "" : ` (line ${fault.line})`;
       return {
         id: `design.${check?.id}`,
         mark: fault.isQuestion === true ? "warning" : "bad",
         text: `${name}: ${fault.text}${where}`,
+        more: others.map(({ text, line }) => `Also: ${text} (line ${line}).`).join(" "),
         steps,
       };
     }),
@@ -57,17 +71,13 @@ function timeOf({ latencyMs, waitsFor = [] }: PathVerdict): string {
   return `: ${duration(latencyMs)}${waits.length === 0 ? "" : `, of that ${waits.join(", ")}`}`;
 }
 
-/** Fullest first. Before anything is computed, only the kinds that were guessed. */
-export function boxLines({
-  boxes,
-  isComputed,
-  weakest,
-  dollarsPerMonth,
-}: DesignVerdict): ReportLine[] {
+/** Fullest first. Before anything is traced, only the kinds that were guessed. */
+export function boxLines({ boxes, weakest, dollarsPerMonth }: DesignVerdict): ReportLine[] {
   const guessed = boxes.filter(({ isKindGuessed, kind }) => isKindGuessed && kind !== "client");
   const guesses = guessed.map(({ name, kind }) => `${name} = ${kind}`).join(", ");
   const shown = boxes.filter(
-    ({ use, dollars: cost = 0 }) => isComputed && (use !== undefined || cost > 0),
+    ({ use, dollars: cost, requestsPerSecond = 0 }) =>
+      use !== undefined || (cost ?? requestsPerSecond) > 0,
   );
   const growth =
     weakest &&
@@ -95,8 +105,14 @@ function boxLine({
   size,
   use,
   fullness = 0,
-  dollars: cost = 0,
+  requestsPerSecond = 0,
+  dollars: cost,
 }: BoxVerdict): ReportLine {
+  if (cost === undefined)
+    return {
+      mark: "none",
+      text: `${name}: ${kind}, ${formatQuantity(requestsPerSecond, "count")} requests a second, not sized yet`,
+    };
   if (size === undefined || use === undefined)
     return { mark: "none", text: `${name}: ${kind}, ${dollars(cost)}` };
   const { shards, copies, isStated } = size;
@@ -120,7 +136,7 @@ function boxLine({
 }
 
 export function eventLines({ checks }: DesignVerdict): ReportLine[] {
-  const events = checks.filter(({ id }) => !/^(?:request\.|question\.|jobs)/.test(id));
+  const events = checks.filter(({ id }) => !/^(?:request\.|question\.|jobs|exact)/.test(id));
   const survived = events.filter(({ id, faults }) => faults.length === 0 && id !== "sizes");
   return [
     ...(survived.length === 0
@@ -140,7 +156,9 @@ export function questionLines({ checks }: DesignVerdict): ReportLine[] {
 }
 
 function faultLines({ id, faults }: Check, name: string): ReportLine[] {
-  const shown = faults.filter(({ isQuestion }, at) => isQuestion === true || at < MAX_FAULTS);
+  const shown = faults
+    .filter(({ asks }) => asks === undefined)
+    .filter(({ isQuestion }, at) => isQuestion === true || at < MAX_FAULTS);
   return shown.map(({ text, isGate, isQuestion, line }) => ({
     id: `design.${id}`,
     mark: isQuestion === true ? "warning" : isGate ? "bad" : "part",

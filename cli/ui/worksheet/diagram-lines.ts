@@ -1,7 +1,7 @@
 import type {
   DiagramVerdict,
   FlowVerdict,
-} from "../../../graders/compat/keywords/diagram/judge-diagram.ts";
+} from "../../../graders/worksheet/grading/keyword-verdict.ts";
 import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
 import { type ReportLine, markOf } from "./report-line.ts";
 

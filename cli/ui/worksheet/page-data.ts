@@ -11,4 +11,6 @@ export interface PageData {
   readonly system: System;
   /** Grades a sheet from before the system had a design. */
   readonly keywordSystem: System | undefined;
+  /** Grades a sheet from before its steps were typed. */
+  readonly format2System: System | undefined;
 }

@@ -8,6 +8,8 @@ export interface ReportLine {
   readonly text: string;
   /** The expectation that it refers to, for a ruling. */
   readonly id?: string;
+  /** Lines to copy into the sheet, which are never wrapped. */
+  readonly code?: readonly string[];
   /** Lines of their own below it. */
   readonly steps?: readonly string[];
   /** What it means, or what to do about it. */

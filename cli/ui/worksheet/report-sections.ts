@@ -1,5 +1,5 @@
 import { claimedPoints } from "../../../graders/worksheet/grading/expectations.ts";
-import { toTenth } from "../../../graders/worksheet/grading/judge-mark.ts";
+import { toTenth } from "../../../graders/worksheet/grading/mark.ts";
 import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
 import { apiLines } from "./api-lines.ts";
 import { checklistLines } from "./checklist-lines.ts";
@@ -7,6 +7,7 @@ import { dataModelLines } from "./data-model-lines.ts";
 import { boxLines, eventLines, questionLines, requestLines } from "./design-lines.ts";
 import { diagramLines } from "./diagram-lines.ts";
 import { estimateLines, practiceLines } from "./estimate-lines.ts";
+import { proposalLines, ruleQuestionLines } from "./open-question-lines.ts";
 import { type ReportLine, quoted } from "./report-line.ts";
 
 export interface ReportSection {
@@ -34,7 +35,9 @@ export function reportSections(report: WorksheetReport): ReportSection[] {
             lines: report.diagram.isDrawn ? requestLines(design) : [NOT_DRAWN],
           },
           {
-            title: "Boxes at peak (over 100% costs points, and over 200% the pass)",
+            title: design.isComputed
+              ? "Boxes at peak (over 100% costs points, and over 200% the pass)"
+              : `Boxes at peak: a partial load, with ${design.requests.traced} of ${design.requests.asked} requests traced`,
             lines: boxLines(design),
           },
           { title: "Events", lines: eventLines(design) },
@@ -48,7 +51,19 @@ export function reportSections(report: WorksheetReport): ReportSection[] {
     { title: "Claims", lines: claimLines(report) },
     { title: "Notes (no points lost)", lines: remarkLines(report) },
     // The report on a design is long, and a terminal shows its end.
-    ...(design === null ? [] : [problems]),
+    ...(design === null
+      ? []
+      : [
+          {
+            title: "Lines to confirm (each counts once you replace it with an exact one)",
+            lines: proposalLines(design),
+          },
+          {
+            title: "Questions about your steps (write each answer into its line)",
+            lines: ruleQuestionLines(design),
+          },
+          problems,
+        ]),
   ];
   return sections.filter(({ lines }) => lines.length > 0);
 }

@@ -1,5 +1,5 @@
 import { CREDIT_WITHOUT_GATES } from "../../../graders/worksheet/design/judge-design.ts";
-import { type Part, pointsNeeded, toTenth } from "../../../graders/worksheet/grading/judge-mark.ts";
+import { type Part, pointsNeeded, toTenth } from "../../../graders/worksheet/grading/mark.ts";
 import { add, sum } from "../../../graders/worksheet/scoring/score.ts";
 import type {
   Score,
@@ -100,7 +100,7 @@ export function verdictText(report: WorksheetReport): string {
 
 function designVerdictText(
   { total, reached, threshold, emptyParts, diagram }: WorksheetReport,
-  { problems, checks, missedGates, credit }: NonNullable<WorksheetReport["design"]>,
+  { problems, checks, missedGates, credit, questions }: NonNullable<WorksheetReport["design"]>,
 ): string {
   const points = `${toTenth(total.points)} of ${total.of}`;
   const faults = checks.flatMap((check) =>
@@ -112,13 +112,19 @@ function designVerdictText(
   if (!diagram.isDrawn)
     return `No design yet: ${points}. List your boxes, and trace each request.${more}`;
   if (problems.length > 0)
-    return `Nothing is computed until the design can be read: ${points}. Start with line ${problems[0]?.line}.`;
+    return `No verdict until the design can be read: ${points}. Start with line ${problems[0]?.line}.`;
   if (failure !== undefined) {
     const { id, label } = failure.check;
     return `This design does not hold up: ${points}. ${id.includes(".") ? `\`${id.split(".")[1]}\`` : label}: ${failure.text}.${more}`;
   }
+  const proposals = questions.filter(({ kind }) => kind === "proposal").length;
+  if (proposals > 0)
+    return `No verdict yet: ${points}. Confirm the ${proposals === 1 ? "line" : `${proposals} lines`} above, and grade again.${more}`;
+  const open =
+    questions.length +
+    faults.filter(({ asks, check }) => asks === undefined && check.id !== "exact").length;
   if (missedGates.length > 0)
-    return `No verdict yet: ${points}. Answer the ${faults.length === 1 ? "open question" : `${faults.length} open questions`} above, and grade again.${more}`;
+    return `No verdict yet: ${points}. Answer the ${open === 1 ? "open question" : `${open} open questions`} above, and grade again.${more}`;
   if (100 * credit < threshold)
     return `This design has too many weak points: ${points}. It needs ${threshold} % of its own points.${more}`;
   return reached

@@ -59,11 +59,12 @@ function scoreLines(report: WorksheetReport, width: number, style: Style): strin
 
 function block({ title, lines }: ReportSection, width: number, style: Style): string {
   const colors = { good: style.green, bad: style.red, warning: style.yellow, part: style.yellow };
-  const shown = lines.flatMap(({ mark, text, more, steps = [] }) => {
+  const shown = lines.flatMap(({ mark, text, more, steps = [], code = [] }) => {
     const color = mark === "none" ? (it: string) => it : colors[mark];
     return [
       wrap(withoutControls(text), width, `  ${color(MARKS[mark])} `, "    "),
       ...steps.map((step) => wrap(withoutControls(step), width, "      ", "         ")),
+      ...code.map((line) => `      ${style.bold(withoutControls(line))}`),
       ...(more === undefined || more === "" ? [] : [wrap(withoutControls(more), width, "      ")]),
     ];
   });

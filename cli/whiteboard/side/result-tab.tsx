@@ -1,5 +1,5 @@
 import { type ReactElement, memo, useCallback } from "react";
-import { toTenth } from "../../../graders/worksheet/grading/judge-mark.ts";
+import { toTenth } from "../../../graders/worksheet/grading/mark.ts";
 import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
 import type { ReportLine } from "../../ui/worksheet/report-line.ts";
 import { type ReportSection, reportSections } from "../../ui/worksheet/report-sections.ts";

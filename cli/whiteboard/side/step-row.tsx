@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { branchOf, timerOf } from "../../../graders/worksheet/design/read/read-frames.ts";
+import { branchOf, timerOf } from "../../../graders/compat/format-2/read-frames.ts";
 import { IconButton } from "../icon.tsx";
 import { TextInput } from "../sheet/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";

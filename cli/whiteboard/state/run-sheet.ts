@@ -1,12 +1,12 @@
 import { atVersion } from "../../../graders/compat/worksheet-versions.ts";
 import type { System } from "../../../graders/worksheet/definition/system.ts";
-import { type Subject, amountsOf } from "../../../graders/worksheet/design/calculate/amounts.ts";
 import {
   type Calculation,
   calculate,
 } from "../../../graders/worksheet/design/calculate/calculation.ts";
-import { Plan } from "../../../graders/worksheet/design/calculate/plan.ts";
-import { readDesign } from "../../../graders/worksheet/design/read/read-design.ts";
+import { planFor } from "../../../graders/worksheet/design/plan-for.ts";
+import { subjectFor } from "../../../graders/worksheet/design/subject-for.ts";
+import type { Subject } from "../../../graders/worksheet/design/subject.ts";
 import {
   type Worksheet,
   parseWorksheet,
@@ -17,7 +17,7 @@ import type { WorksheetReport } from "../../../graders/worksheet/grading/workshe
 
 export interface Run {
   readonly report: WorksheetReport;
-  /** Undefined until the design can be read and every request works. */
+  /** Undefined until a step of a request can be read. */
   readonly calculation: Calculation | undefined;
 }
 
@@ -26,15 +26,14 @@ export function runSheet(definition: System, text: string, reveal: boolean): Run
   const sheet = parseWorksheet(text);
   const report = gradeWorksheet(definition, sheet, { hints: true, threshold: 60, reveal });
   const subject = subjectOf(atVersion(definition, report.definitionVersion), sheet);
-  if (subject === undefined || report.design?.isComputed !== true)
+  if (subject === undefined || report.design?.hasLoad !== true)
     return { report, calculation: undefined };
-  const plan = new Plan(subject.task, readDesign(subject, sheet), subject.amounts);
-  return { report, calculation: calculate(plan) };
+  return { report, calculation: calculate(planFor(subject, sheet)) };
 }
 
 /** Undefined for a system or a sheet with one drawn diagram. */
 export function subjectOf(system: System, sheet: Worksheet): Subject | undefined {
   if (system.design === undefined || sheet.design === undefined) return undefined;
   const { values } = readAssumptions(system, sheet);
-  return { system, task: system.design, amounts: amountsOf(system, values) };
+  return subjectFor(system, system.design, values);
 }

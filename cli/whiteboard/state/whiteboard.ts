@@ -1,5 +1,5 @@
 import { createContext, use, useCallback, useDeferredValue, useMemo, useState } from "react";
-import type { Subject } from "../../../graders/worksheet/design/calculate/amounts.ts";
+import type { Subject } from "../../../graders/worksheet/design/subject.ts";
 import { type Outcome, type Scenario, whatIf } from "../../../graders/worksheet/design/what-if.ts";
 import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { PAGE } from "../page.ts";

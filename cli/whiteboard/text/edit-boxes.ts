@@ -60,7 +60,8 @@ export function nameProblem(text: string, from: string, to: string): string | un
   if (/[|:;,*`#\\]|%%|<!--|-[>)]/.test(to))
     return "A diagram cannot hold this name. Leave out arrows and | : ; , * ` # \\ %%";
   const [message] =
-    readSequences([{ text: `${to}->>${to}: call`, line: 1 }], [])[0]?.messages ?? [];
+    readSequences([{ text: `${to}->>${to}: call`, line: 1 }], { problems: [], remarks: [] })[0]
+      ?.messages ?? [];
   if (message?.from !== to || message.to !== to)
     return "A diagram would misread this name. Start it with a capital letter, or choose another.";
   return isTaken(removeBox(text, from), to) ? "Another box has this name." : undefined;

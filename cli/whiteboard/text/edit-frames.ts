@@ -1,4 +1,4 @@
-import { branchOf, timerOf } from "../../../graders/worksheet/design/read/read-frames.ts";
+import { branchOf, timerOf } from "../../../graders/compat/format-2/read-frames.ts";
 import type { Frame } from "../../../graders/worksheet/design/read/read-sequence.ts";
 import { END, indentOf } from "./edit-steps.ts";
 import type { Diagram, Step } from "./read-board.ts";

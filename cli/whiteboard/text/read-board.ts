@@ -96,7 +96,7 @@ export function diagramAt({ diagrams }: Board, line: number): Diagram | undefine
 }
 
 function stepsOf(lines: readonly NumberedLine[], finder: BoxFinder, notes: Notes): Step[] {
-  return readSequences(lines, notes.problems).flatMap(({ participants, messages }) =>
+  return readSequences(lines, notes).flatMap(({ participants, messages }) =>
     messages.map((message, at): Step => {
       const nameOf = (id: string): string => {
         const { label = id, isActor = false } = participants.get(id) ?? {};

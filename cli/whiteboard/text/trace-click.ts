@@ -1,8 +1,8 @@
-import type { Subject } from "../../../graders/worksheet/design/calculate/amounts.ts";
+import { branchOf } from "../../../graders/compat/format-2/read-frames.ts";
 import { FILE_BYTES } from "../../../graders/worksheet/definition/capacities.ts";
 import { type Box, capacityOf } from "../../../graders/worksheet/design/design.ts";
-import { nameKey } from "../../../graders/worksheet/design/read/read-access.ts";
-import { branchOf } from "../../../graders/worksheet/design/read/read-frames.ts";
+import { nameKey } from "../../../graders/worksheet/design/read/guess-kind.ts";
+import type { Subject } from "../../../graders/worksheet/design/subject.ts";
 import { setMiss } from "./edit-frames.ts";
 import { type NewStep, addStep } from "./edit-steps.ts";
 import { type Board, type Diagram, type Step, findBox, readBoard } from "./read-board.ts";

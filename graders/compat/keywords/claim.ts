@@ -1,3 +1,4 @@
+import type { Hit } from "../../worksheet/grading/keyword-verdict.ts";
 import type { Item } from "../../worksheet/prose/split-items.ts";
 
 /** How well an item covers an expected point, and the words that show it. */
@@ -5,18 +6,6 @@ export interface Claim {
   readonly credit: number;
   readonly evidence: readonly string[];
   readonly note?: "negated" | "list" | "copied" | "half";
-}
-
-/** One expected point of a text, with the best item for it. */
-export interface Hit {
-  /** As in `--accept bottlenecks.cacheDown`. */
-  readonly id: string;
-  readonly say: string;
-  readonly weight: number;
-  readonly credit: number;
-  readonly evidence: readonly string[];
-  readonly line?: number;
-  readonly note?: Claim["note"];
 }
 
 /** A point that a text is expected to make. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { keywordSystem } from "../keyword-systems.ts";
+import { keywordSystem } from "../frozen-systems.ts";
 import type { Concept, System } from "../../worksheet/definition/system.ts";
 import { createVariant } from "../../worksheet/definition/variant.ts";
 import { parseWorksheet } from "../../worksheet/document/parse-worksheet.ts";

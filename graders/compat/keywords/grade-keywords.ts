@@ -1,20 +1,21 @@
 import type { System } from "../../worksheet/definition/system.ts";
-import { DIAGRAM_POINTS, judgeDiagram } from "./diagram/judge-diagram.ts";
-import { parseDiagram } from "./diagram/parse-diagram.ts";
-import { requiredFlows } from "./diagram/required-flow.ts";
 import type { Worksheet } from "../../worksheet/document/parse-worksheet.ts";
-import { namesWithFix } from "./judge-prose.ts";
 import {
   type Expectation,
   claimedPoints,
   expectationsOf,
   withRulings,
 } from "../../worksheet/grading/expectations.ts";
-import { judgeCoverage } from "./judge-coverage.ts";
-import { type ScoredPart, judgeMark } from "../../worksheet/grading/judge-mark.ts";
+import type { ScoredPart } from "../../worksheet/grading/mark.ts";
 import type { Ruling } from "../../worksheet/grading/rulings.ts";
-import { type Score, score, sum } from "../../worksheet/scoring/score.ts";
 import type { Judgment, ReadParts } from "../../worksheet/grading/worksheet-report.ts";
+import { type Score, score, sum } from "../../worksheet/scoring/score.ts";
+import { DIAGRAM_POINTS, judgeDiagram } from "./diagram/judge-diagram.ts";
+import { parseDiagram } from "./diagram/parse-diagram.ts";
+import { requiredFlows } from "./diagram/required-flow.ts";
+import { judgeCoverage } from "./judge-coverage.ts";
+import { judgeMark } from "./judge-mark.ts";
+import { namesWithFix } from "./judge-prose.ts";
 
 interface Request {
   readonly system: System;
@@ -30,7 +31,10 @@ export function gradeKeywords(
   { system, hints, threshold, rulings }: Request,
 ): Judgment {
   const scores = { ...read, diagram: gradeDiagram(system, sheet) };
-  const expectations = withRulings(expectationsOf(scores), sheet, rulings);
+  const flows = scores.diagram.verdict.flows.map(({ id, label, credit, line }, _, all) => {
+    return { id: `flows.${id}`, label, worth: DIAGRAM_POINTS.flows / all.length, credit, line };
+  });
+  const expectations = withRulings([...expectationsOf(scores), ...flows], sheet, rulings);
   const isRuled = expectations.some(({ ruling }) => ruling !== undefined);
   return {
     ...scores,

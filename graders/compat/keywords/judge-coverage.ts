@@ -1,7 +1,12 @@
 import type { System } from "../../worksheet/definition/system.ts";
 import type { Worksheet } from "../../worksheet/document/parse-worksheet.ts";
 import type { SlotId } from "../../worksheet/document/slots.ts";
-import { type Hit, hitPoints } from "./claim.ts";
+import type { Hit } from "../../worksheet/grading/keyword-verdict.ts";
+import { type Ruling, findRuling } from "../../worksheet/grading/rulings.ts";
+import type { RuledHit, WorksheetReport } from "../../worksheet/grading/worksheet-report.ts";
+import { modelAnswer } from "../../worksheet/render/model-answer.ts";
+import { add, score } from "../../worksheet/scoring/score.ts";
+import { hitPoints } from "./claim.ts";
 import {
   type Prose,
   judgeBottlenecks,
@@ -9,10 +14,6 @@ import {
   judgeRequirements,
   unusedItems,
 } from "./judge-prose.ts";
-import { modelAnswer } from "../../worksheet/render/model-answer.ts";
-import { type Ruling, findRuling } from "../../worksheet/grading/rulings.ts";
-import { add, score } from "../../worksheet/scoring/score.ts";
-import type { RuledHit, WorksheetReport } from "../../worksheet/grading/worksheet-report.ts";
 
 const POINTS = { requirements: 5, bottlenecks: 5, decisions: 5 } as const;
 const EMPTY: Prose = { body: "", line: 1 };

@@ -4,8 +4,7 @@ import type {
   Decision,
   Requirement,
 } from "../../worksheet/definition/system.ts";
-import { type Claim, type Expected, type Hit, assignItems } from "./claim.ts";
-import { type ListRule, isList } from "./is-list.ts";
+import type { Hit } from "../../worksheet/grading/keyword-verdict.ts";
 import {
   type Mention,
   allMentions,
@@ -14,6 +13,8 @@ import {
 } from "../../worksheet/prose/find-concept.ts";
 import { type Item, splitItems } from "../../worksheet/prose/split-items.ts";
 import { meaningfulWords, splitWords } from "../../worksheet/prose/words.ts";
+import { type Claim, type Expected, assignItems } from "./claim.ts";
+import { type ListRule, isList } from "./is-list.ts";
 
 /** A text slot of a worksheet. */
 export interface Prose {

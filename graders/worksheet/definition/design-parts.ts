@@ -1,22 +1,12 @@
 import { z } from "zod";
-import { BOX_KINDS } from "./capacities.ts";
 import { MAX_FORMULA_LENGTH } from "../formula/parse-formula.ts";
+import { BoxKind, Condition, Conditions, Step, StepCondition, Words } from "./condition.ts";
 import { Id, Text, since } from "./fields.ts";
 
 /* What a definition says about its load, so that the consequences of a design can be computed. */
 
 /** A number, or a formula over the assumptions and estimates. */
 const Amount = z.union([z.number().nonnegative().transform(String), Text.max(MAX_FORMULA_LENGTH)]);
-const Words = z.array(Text).default([]);
-const BoxKind = z.enum(BOX_KINDS);
-
-const Step = z
-  .string()
-  .regex(
-    /^(?:(?:read|write|work) [a-z][A-Za-z0-9]*|(?:call|visit) provider|hold|push|send)$/,
-    "must be read <data>, write <data>, work <name>, call provider, visit provider, hold, push or send",
-  );
-
 const ShardKey = z.strictObject({
   synonyms: Words,
   /** The share of all traffic that its commonest value gets. */
@@ -24,55 +14,6 @@ const ShardKey = z.strictObject({
   /** The requests that do not know it, and so have to ask every shard. */
   scatters: z.array(Id).default([]),
 });
-
-const isAbsent = z.boolean().default(false);
-
-const StepCondition = z.strictObject({
-  /** By default, any. */
-  step: Step.optional(),
-  /** A request, or `job`. By default, anywhere. */
-  in: Id.optional(),
-  at: z.array(BoxKind).optional(),
-  by: z.array(BoxKind).optional(),
-  how: z
-    .enum([
-      "awaited",
-      "later",
-      "always",
-      "batched",
-      "outbox",
-      "local",
-      "owned",
-      "guarded",
-      "adding",
-    ])
-    .optional(),
-  /** Lowercase phrases, of which its message must have one. A `*` at the end matches any ending. */
-  with: Words,
-  /** Whether a note next to it counts against it too. */
-  inNotes: z.boolean().default(false),
-  /** The same, in its message or in the label of a block around it. */
-  under: Words,
-  without: Words,
-  /** It comes before the first of these. */
-  before: z.array(Step).default([]),
-  isAbsent,
-});
-
-const Condition = z.union([
-  z.strictObject({
-    table: Id,
-    column: z.array(Text).min(1),
-    isUnique: z.boolean().default(false),
-    isAbsent,
-  }),
-  z.strictObject({ operation: Id, shows: z.array(Text).min(1), isAbsent }),
-  z.strictObject({ data: Id, shardKey: z.array(Id).min(1) }),
-  z.strictObject({ noSharedQueue: z.tuple([Id, Id]) }),
-  StepCondition,
-]);
-export type Condition = z.infer<typeof Condition>;
-const Conditions = z.array(Condition).default([]);
 
 const Data = z.strictObject({
   label: Text,
@@ -102,10 +43,14 @@ const Data = z.strictObject({
       after: z.array(Id).default([]),
       unless: Conditions,
       isVital: z.boolean().default(false),
+      /** A reader can know the newest version, so a copy under a versioned key never gets old. */
+      isVersioned: z.boolean().optional(),
     })
     .optional(),
-  /** What goes wrong if each server has its own. */
-  shared: z.strictObject({ why: Text, unless: Conditions }).optional(),
+  /** What goes wrong if each server has its own. Routing `by` one of these keys gives each row one owner. */
+  shared: z.strictObject({ why: Text, by: z.array(Id).optional(), unless: Conditions }).optional(),
+  /** The other steps that a hit in a cache of this data makes needless. */
+  replaces: z.array(Step).optional(),
   /** The first is the one that `id` means. */
   shardKeys: z.record(Id, ShardKey).default({}),
 });
@@ -138,6 +83,10 @@ const Request = z.strictObject({
   neverWaitsFor: z.record(Step, Text).default({}),
   /** Steps that no crash may separate from the request's first durable write. */
   mustFollow: z.array(Step).default([]),
+  /** By data, the step before which its row must not say that it is done. */
+  doneAfter: z.record(Id, Step).optional(),
+  /** Data whose new rows get an ID that might collide. */
+  creates: z.array(Id).optional(),
   /** Data of which two requests may want the same row at once. */
   contested: z.array(Id).default([]),
   /** How long a timer or a batch may hold a step up. */
@@ -178,10 +127,16 @@ const HotKey = z.strictObject({
 
 const Question = z.strictObject({
   ask: Text,
+  /** With this, it is asked at the first step that fits, and answered there: `[<its ID>=<an option's ID>]`. */
+  at: z.array(StepCondition).min(1).optional(),
   isVital: z.boolean().default(false),
   options: z
     .array(
       z.strictObject({
+        id: z
+          .string()
+          .regex(/^[a-z][a-z0-9-]*$/, "must be kebab-case")
+          .optional(),
         text: Text,
         /** What goes wrong. An option without it is right, if the design has what it `needs`. */
         consequence: Text.optional(),
@@ -230,6 +185,10 @@ export const DesignTask = z.strictObject({
   provider: z
     .strictObject({
       synonyms: Words,
+      /** Who it is: "the payment provider". */
+      label: Text.optional(),
+      /** What goes wrong if a call is carried out twice. Without it, a repeat is harmless. */
+      once: Text.optional(),
       latency: Amount,
       slow: Amount.optional(),
       maxRate: Amount.optional(),
@@ -239,6 +198,10 @@ export const DesignTask = z.strictObject({
   questions: z.record(Id, Question),
   /** The text of `<slug>/answer.md`, which is filled in when the definition is read. */
   answer: z.string(),
+  /** The requests that a round asks for. By default, all. */
+  coreRequests: z.array(Id).min(1).max(3).optional(),
   since,
+  /** The first version whose sheets have typed steps. Without it, sheets have format 2. */
+  typedSince: since,
 });
 export type DesignTask = z.infer<typeof DesignTask>;

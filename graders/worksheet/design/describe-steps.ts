@@ -6,9 +6,6 @@ import { percent } from "./calculate/use.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { type Hop, isAwaited, isLocal } from "./design.ts";
 
-/** Only a message that does nothing else, since `delete holds, write seats` is two steps. */
-const DELETES = /^(?:del|delete|evict|invalidate) [\w:{}]+$/i;
-
 /** A step as it was understood. */
 export interface UnderstoodStep {
   readonly line: number;
@@ -32,7 +29,7 @@ function actionOf(hop: Hop): string {
     case "read":
       return `${from} reads ${name} from ${place}`;
     case "write":
-      return DELETES.test(hop.text)
+      return hop.isDelete === true
         ? `${from} deletes ${name} from ${place}`
         : `${from} writes ${name} to ${place}`;
     case "work":
@@ -76,7 +73,10 @@ function remarksOn(
     count !== 1 && count !== 0 && `×${formatQuantity(count, "count")}`,
     isData && !plan.data(name).isListed && "your own data",
     isMiss && `on a miss: ${percent(share)}`,
-    hop.branch === "rare" && "after a failure",
+    hop.branch === "always" &&
+      hop.lanes.some(({ isParallel }) => !isParallel) &&
+      "each branch counts in full",
+    hop.branch === "rare" && (plan.isTyped ? "rarely: 1%" : "after a failure"),
     scatters === true && "all shards",
     leader !== undefined && (leader === "home" ? "in the home region" : "at the one leader"),
     isQuorum && "by quorum",
@@ -84,5 +84,6 @@ function remarksOn(
     everySeconds !== undefined && `every ${formatQuantity(everySeconds, "duration")}`,
     outboxOf !== undefined && `from the changes of ${outboxOf.name}`,
     route.task?.isInternal === false && !isAwaited(hop) && "not waited for",
+    ...Object.entries(plan.isTyped ? hop.attributes : {}).map((pair) => pair.join("=")),
   ];
 }

@@ -2,6 +2,7 @@ import type { BoxKind } from "../definition/capacities.ts";
 import type { Check } from "./checks/check.ts";
 import type { UnderstoodStep } from "./describe-steps.ts";
 import type { DesignNote } from "./design.ts";
+import type { OpenQuestion } from "./open-question.ts";
 
 export interface BoxVerdict {
   readonly name: string;
@@ -12,6 +13,7 @@ export interface BoxVerdict {
   readonly regions?: number;
   /** Absent where nobody counts machines, and while the candidate still has to. */
   readonly size?: { readonly shards: number; readonly copies: number; readonly isStated: boolean };
+  readonly requestsPerSecond?: number;
   /** At peak; 1 is all that it can do. */
   readonly use?: number;
   /** Of its disks or memory. */
@@ -29,12 +31,21 @@ export interface PathVerdict {
   readonly waitsFor?: readonly { readonly box: string; readonly ms: number }[];
 }
 
-/** What a design does. Nothing is computed until it can be read and every request works. */
+/** What a design does. */
 export interface DesignVerdict {
   readonly problems: readonly DesignNote[];
   readonly remarks: readonly DesignNote[];
   readonly paths: readonly PathVerdict[];
+  /** Whether every request works, so that all checks have run. Until then, the load is partial. */
   readonly isComputed: boolean;
+  readonly hasLoad: boolean;
+  readonly requests: {
+    readonly traced: number;
+    readonly asked: number;
+    readonly sketched: readonly string[];
+  };
+  /** Answer one at a time: an answer may change the lines of the others, or settle them. */
+  readonly questions: readonly OpenQuestion[];
   readonly boxes: readonly BoxVerdict[];
   readonly checks: readonly Check[];
   /** The first box to give way, and at what multiple of the peak. */

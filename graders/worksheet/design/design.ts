@@ -1,4 +1,6 @@
+import type { Attributes } from "../definition/attributes.ts";
 import { type BoxKind, CAPACITIES, type Capacity } from "../definition/capacities.ts";
+import type { OpenQuestion } from "./open-question.ts";
 
 /** A row of the table of boxes, or a box that only a diagram names. */
 export interface Box {
@@ -42,23 +44,28 @@ export interface Lane {
 /** One step of a request. A message that names two kinds of data is two hops. */
 export interface Hop {
   readonly line: number;
-  readonly text: string;
-  /** The labels of the blocks around it, and the notes next to it. */
-  readonly labels: string;
-  readonly notes: string;
+  /** Its place among the steps of its message. */
+  readonly part: number;
+  readonly attributes: Attributes;
   readonly from: Box;
   readonly to: Box;
   /** The hop that brought the request to `from`. */
-  readonly parent: Hop | undefined;
+  readonly parent: this | undefined;
   readonly verb: Verb;
   /** The data, the work or `provider`; otherwise "". */
   readonly name: string;
+  readonly isDelete?: boolean;
+  /** Whether its data was guessed from English, which only format 2 does. */
+  readonly isGuessed?: boolean;
   /** Whether `from` goes on without an answer. */
   readonly isHandOff: boolean;
   /** Whether it starts before the caller of the whole request is answered, with nothing deferred on the way. */
   readonly isBeforeReply: boolean;
   /** `miss` is taken only after a cache miss, and `rare` only after a failure. */
   readonly branch: "always" | "miss" | "rare";
+  /** The lines that open the `miss` blocks around it, outermost first. */
+  readonly missBlocks: readonly number[];
+  readonly isAfterTimeout?: boolean;
   readonly lanes: readonly Lane[];
   /** The period of its timer, poll or batch. */
   readonly everySeconds: number | undefined;
@@ -72,8 +79,8 @@ export interface Path {
   readonly request: string | undefined;
   readonly line: number;
   readonly hops: readonly Hop[];
-  /** The messages that reach a client. Most are replies, which are no hops. */
-  readonly toClients: readonly { readonly line: number; readonly text: string }[];
+  /** The first line that is not exact. No step from there on is among the hops. */
+  readonly openLine?: number | undefined;
 }
 
 /** What the rest of the sheet says about keys. Names are normalized. */
@@ -90,6 +97,12 @@ export interface DesignNote {
   readonly text: string;
 }
 
+/** What the shard key of a box says. `time` stands for any key that grows with time. */
+export interface Partitioning {
+  readonly keys: readonly string[];
+  readonly byData: ReadonlyMap<string, string>;
+}
+
 /** A design as it was understood. */
 export interface Design {
   readonly boxes: readonly Box[];
@@ -97,6 +110,8 @@ export interface Design {
   /** The letters that are ticked, by question. */
   readonly answers: ReadonlyMap<string, { line: number; letters: readonly string[] }>;
   readonly keys: SheetKeys;
+  readonly partitions: ReadonlyMap<Box, Partitioning>;
+  readonly proposals: readonly OpenQuestion[];
   readonly problems: readonly DesignNote[];
   readonly remarks: readonly DesignNote[];
 }
@@ -130,8 +145,20 @@ export function isDurableWrite({ verb, to }: Hop): boolean {
 }
 
 /** Nearest first. */
-export function ancestorsOf(hop: Hop): Hop[] {
+export function ancestorsOf<T extends Hop>(hop: T): T[] {
   const all = [];
   for (let it = hop.parent; it !== undefined; it = it.parent) all.push(it);
   return all;
+}
+
+/** The delivery or relay that a hop runs in, or undefined for the request itself. */
+export function consumerOf(hop: Hop): Hop | undefined {
+  return ancestorsOf(hop).find(
+    ({ verb, outboxOf }) => verb === "deliver" || outboxOf !== undefined,
+  );
+}
+
+/** Whether two hops are parts of one message, and so of one transaction. */
+export function isOneMessage(a: Hop, b: Hop): boolean {
+  return a.line === b.line && a.to === b.to;
 }

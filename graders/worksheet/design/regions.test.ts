@@ -5,13 +5,12 @@ import { assumptionValues } from "../definition/assumption-values.ts";
 import { DesignTask } from "../definition/design-parts.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { parseDesignFile } from "../document/parse-worksheet.ts";
-import { amountsOf } from "./calculate/amounts.ts";
 import { judgeDesign } from "./judge-design.ts";
 import { calculateOurs } from "./our-design.ts";
+import { subjectFor } from "./subject-for.ts";
 import { whatIf } from "./what-if.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "url-shortener");
-const amounts = amountsOf(system, assumptionValues(system, {}));
 
 /** Three regions, 100 ms apart, with 3,000 writes and 27,000 reads a second. */
 function subjectOf(
@@ -46,7 +45,7 @@ function subjectOf(
     questions: {},
     answer,
   });
-  return { system, task, amounts };
+  return subjectFor(system, task, assumptionValues(system, {}));
 }
 
 function judged(...args: Parameters<typeof subjectOf>) {

@@ -1,6 +1,6 @@
 import { format } from "prettier";
 import { describe, expect, test } from "vitest";
-import { keywordSystem } from "../../compat/keyword-systems.ts";
+import { keywordSystem } from "../../compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { createVariant } from "../definition/variant.ts";

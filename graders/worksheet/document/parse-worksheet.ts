@@ -5,7 +5,7 @@ import { readFrontMatter } from "./read-front-matter.ts";
 import { type WorksheetRow, readRows } from "./read-rows.ts";
 import { type WorksheetSlot, readSlots } from "./read-slots.ts";
 import {
-  DESIGN_FORMAT,
+  DIAGRAM_FORMAT,
   type FrontMatter,
   MAX_WORKSHEET_BYTES,
   SLOT_IDS,
@@ -48,7 +48,9 @@ export function parseWorksheet(text: string): Worksheet {
   const { front, next } = readFrontMatter(lines, report);
   const all = splitBlocks(lines, next, report);
   const { design, rest } =
-    front?.format === DESIGN_FORMAT ? readDesignParts(all) : { design: undefined, rest: all };
+    front !== undefined && front.format !== DIAGRAM_FORMAT
+      ? readDesignParts(all)
+      : { design: undefined, rest: all };
   const rows = readRows(rest, report);
   const wanted = design === undefined ? SLOT_IDS : (["dataModel", "api"] as const);
   const slots = readSlots(rest, report);

@@ -1,4 +1,4 @@
-import { DESIGN_FORMAT, DIAGRAM_FORMAT, type FrontMatter } from "./slots.ts";
+import { DIAGRAM_FORMAT, ENGLISH_FORMAT, type FrontMatter, TYPED_FORMAT } from "./slots.ts";
 import type { Report } from "./worksheet-problem.ts";
 
 /**
@@ -27,8 +27,8 @@ export function readFrontMatter(
   const format = Number(field("kata-worksheet"));
   const system = field("system");
   const version = Number(field("version"));
-  if (format !== DIAGRAM_FORMAT && format !== DESIGN_FORMAT) {
-    const formats = `${DESIGN_FORMAT}, or ${DIAGRAM_FORMAT} for a sheet with one diagram`;
+  if (format !== DIAGRAM_FORMAT && format !== ENGLISH_FORMAT && format !== TYPED_FORMAT) {
+    const formats = `${TYPED_FORMAT}, or ${DIAGRAM_FORMAT} or ${ENGLISH_FORMAT} for an older sheet`;
     report(first + 1, `"kata-worksheet" in the front matter must be ${formats}`);
     return { front: undefined, next };
   }
@@ -37,7 +37,7 @@ export function readFrontMatter(
     return { front: undefined, next };
   }
   const front = { format, system: unquote(system), version, set: readSet(block) } as const;
-  const isShort = format === DESIGN_FORMAT && field("estimates") !== undefined;
+  const isShort = format !== DIAGRAM_FORMAT && field("estimates") !== undefined;
   return { front: isShort ? { ...front, hasKeyEstimates: true } : front, next };
 }
 

@@ -41,9 +41,10 @@ export function sectionOf(line: string): string | undefined {
     : undefined;
 }
 
-/** A sheet has one drawn diagram, or a design: a table of boxes and a diagram for each request. */
+/** A sheet has one drawn diagram, or a design whose steps are in English, or typed. */
 export const DIAGRAM_FORMAT = 1;
-export const DESIGN_FORMAT = 2;
+export const ENGLISH_FORMAT = 2;
+export const TYPED_FORMAT = 3;
 export const MAX_WORKSHEET_BYTES: number = MAX_BYTES.worksheet;
 export const MAX_ROWS = 2000;
 
@@ -84,7 +85,7 @@ export function splitRow(line: string): string[] | undefined {
 }
 
 export interface FrontMatter {
-  readonly format: typeof DIAGRAM_FORMAT | typeof DESIGN_FORMAT;
+  readonly format: typeof DIAGRAM_FORMAT | typeof ENGLISH_FORMAT | typeof TYPED_FORMAT;
   readonly system: string;
   readonly version: number;
   readonly set: Readonly<Record<string, string>>;

@@ -1,13 +1,9 @@
-import {
-  DIAGRAM_POINTS,
-  type DiagramVerdict,
-} from "../../compat/keywords/diagram/judge-diagram.ts";
-import type { Worksheet } from "../document/parse-worksheet.ts";
 import { API_POINTS, type ApiVerdict } from "../api/judge-api.ts";
 import type { DataModelVerdict } from "../data-model/judge-data-model.ts";
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import { type Score, sum } from "../scoring/score.ts";
 import type { EstimateGrade } from "./estimates/grade-estimates.ts";
 import { type AppliedRuling, type Ruling, findRuling } from "./rulings.ts";
-import { type Score, sum } from "../scoring/score.ts";
 
 /** One expected item that earns points. */
 export interface Expectation {
@@ -26,14 +22,12 @@ interface GradedParts {
   readonly estimates: Score & { readonly rows: readonly EstimateGrade[] };
   readonly dataModel: DataModelVerdict;
   readonly api: ApiVerdict;
-  readonly diagram: { readonly verdict: DiagramVerdict };
 }
 
-/** Every estimate, entity, operation and flow that earns points, in the order of the sheet. */
-export function expectationsOf({ estimates, dataModel, api, diagram }: GradedParts): Expectation[] {
+/** Every estimate, entity and operation that earns points, in the order of the sheet. */
+export function expectationsOf({ estimates, dataModel, api }: GradedParts): Expectation[] {
   const weights = sum(estimates.rows.map(({ points }) => points));
   const operations = api.operations.filter(({ required }) => required);
-  const { flows } = diagram.verdict;
   return [
     ...estimates.rows.map(({ id, label, points, credit, line }) => {
       return {
@@ -55,9 +49,6 @@ export function expectationsOf({ estimates, dataModel, api, diagram }: GradedPar
       })),
     ...operations.map(({ id, label, credit, line }) => {
       return { id: `api.${id}`, label, worth: API_POINTS / operations.length, credit, line };
-    }),
-    ...flows.map(({ id, label, credit, line }) => {
-      return { id: `flows.${id}`, label, worth: DIAGRAM_POINTS.flows / flows.length, credit, line };
     }),
   ];
 }

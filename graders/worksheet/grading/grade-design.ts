@@ -1,16 +1,15 @@
-import { MAX_COUNT } from "../../content/model/input-limits.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { System } from "../definition/system.ts";
-import { amountsOf } from "../design/calculate/amounts.ts";
 import type { DesignVerdict } from "../design/design-verdict.ts";
 import { judgeDesign } from "../design/judge-design.ts";
+import { subjectFor } from "../design/subject-for.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { isDrawn } from "../document/read-design-parts.ts";
 import type { Quantity } from "../quantity/dimension.ts";
-import { type Expectation, claimedPoints, expectationsOf, withRulings } from "./expectations.ts";
-import { type Mark, type ScoredPart, pointsNeeded, toTenth } from "./judge-mark.ts";
-import type { Ruling } from "./rulings.ts";
 import { type Score, score, sum } from "../scoring/score.ts";
+import { type Expectation, claimedPoints, expectationsOf, withRulings } from "./expectations.ts";
+import { type Mark, type ScoredPart, pointsNeeded, toTenth } from "./mark.ts";
+import type { Ruling } from "./rulings.ts";
 import type { Judgment, ReadParts } from "./worksheet-report.ts";
 
 const POINTS = { estimates: 20, dataModel: 10, api: 10, diagram: 60 } as const;
@@ -40,8 +39,8 @@ interface Request {
 /** Judges a sheet by what its design does. A pass needs every gate, and half of each other part. */
 export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request): Judgment {
   const { system, task, assumptions, threshold, rulings } = request;
-  const subject = { system, task, amounts: amountsOf(system, assumptions) };
-  const design = overlongVerdict(sheet) ?? judgeDesign(subject, sheet);
+  const subject = subjectFor(system, task, assumptions);
+  const design = judgeDesign(subject, sheet);
   const parts = {
     estimates: { ...read.estimates, ...rescaled(read.estimates, "estimates") },
     dataModel: { ...read.dataModel, ...rescaled(read.dataModel, "dataModel") },
@@ -72,7 +71,7 @@ export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request)
     const isClaimed = scores.dataModel.points > parts.dataModel.points;
     return markOf(
       scores,
-      overlongVerdict(sheet) ?? judgeDesign(subject, sheet, new Map(overruled)),
+      judgeDesign(subject, sheet, new Map(overruled)),
       hasColumns || isClaimed,
       threshold,
     );
@@ -94,21 +93,12 @@ export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request)
   };
 }
 
-/** Without one of its lines, it would be another design that is judged. */
-function overlongVerdict({ design }: Worksheet): DesignVerdict | undefined {
-  if (design?.overlong === undefined) return undefined;
-  const text = `shorten this line of the design to ${MAX_COUNT.worksheetLineCharacters} characters`;
-  const problems = design.overlong.map((line) => ({ line, text }));
-  const nothing = { remarks: [], checks: [], paths: [], boxes: [] };
-  return { ...nothing, problems, isComputed: false, missedGates: ["reading"], credit: 0 };
-}
-
 function rescaled({ points, of }: Score, part: ScoredPart): Score {
   return score((POINTS[part] * points) / of, POINTS[part]);
 }
 
 function readExpectations(read: ReadParts): Expectation[] {
-  return expectationsOf({ ...read, diagram: { verdict: NO_DIAGRAM } }).map((it) => {
+  return expectationsOf(read).map((it) => {
     const part = READ_PARTS.find((name) => it.id.startsWith(`${name}.`)) ?? "estimates";
     return { ...it, worth: (it.worth * POINTS[part]) / read[part].of };
   });

@@ -1,21 +1,19 @@
 import { createHash } from "node:crypto";
-import { atVersion } from "../../compat/worksheet-versions.ts";
+import { atVersion, gradeKeywords, remarkOnEstimates, versionOf } from "../../compat/worksheets.ts";
+import { API_POINTS, judgeApi } from "../api/judge-api.ts";
+import { DATA_MODEL_POINTS, judgeDataModel } from "../data-model/judge-data-model.ts";
 import type { Overrides } from "../definition/assumption-values.ts";
 import { withKeyEstimates } from "../definition/key-estimates.ts";
 import type { System } from "../definition/system.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { SLOT_IDS, type SlotId } from "../document/slots.ts";
 import { modelAnswer } from "../render/model-answer.ts";
-import { API_POINTS, judgeApi } from "../api/judge-api.ts";
-import { DATA_MODEL_POINTS, judgeDataModel } from "../data-model/judge-data-model.ts";
+import { add, score, sum } from "../scoring/score.ts";
 import { type EstimateGrade, gradeEstimates, gradePractice } from "./estimates/grade-estimates.ts";
 import { type OwnAssumptions, readAssumptions } from "./estimates/own-assumptions.ts";
 import { gradeDesign } from "./grade-design.ts";
-import { gradeKeywords } from "../../compat/keywords/grade-keywords.ts";
 import { nextKatas } from "./next-katas.ts";
-import { remarkOnEstimates } from "../../compat/keywords/remark-on-estimates.ts";
 import type { Ruling } from "./rulings.ts";
-import { add, score, sum } from "../scoring/score.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
 const ESTIMATE_POINTS = 35;
@@ -112,15 +110,6 @@ export function gradeWorksheet(
     emptyParts: mark.emptyParts,
     reached: mark.reached,
   };
-}
-
-/** A sheet with one drawn diagram belongs to a version before the design, whatever it says. */
-function versionOf({ version, design }: System, sheet: Worksheet): number {
-  const stated = sheet.front?.version ?? version;
-  const since = design?.since ?? 1;
-  return sheet.design === undefined
-    ? Math.min(stated, design === undefined || since === 1 ? Infinity : since - 1)
-    : Math.max(stated, since);
 }
 
 /** Prose earns nothing. What the candidate has written is only shown beside ours. */

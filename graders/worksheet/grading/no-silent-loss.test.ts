@@ -1,3 +1,4 @@
+import { judgeMark } from "../../compat/keywords/judge-mark.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -6,7 +7,6 @@ import { loadSystem } from "../definition/load-system.ts";
 import { decodeWorksheet } from "../document/decode-worksheet.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
-import { judgeMark } from "./judge-mark.ts";
 
 const twitter = loadSystem(PACKAGE_ROOT, "twitter");
 const SHEET = readFileSync(join(PACKAGE_ROOT, "graders/fixtures/keyword-worksheet.md"), "utf8");

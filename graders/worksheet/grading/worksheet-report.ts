@@ -1,18 +1,17 @@
-import type { Overrides } from "../definition/assumption-values.ts";
-import type { DesignVerdict } from "../design/design-verdict.ts";
-import type { DiagramProblem } from "../../compat/keywords/diagram/diagram.ts";
-import type { DiagramVerdict } from "../../compat/keywords/diagram/judge-diagram.ts";
-import type { WorksheetProblem } from "../document/worksheet-problem.ts";
-import type { SlotId } from "../document/slots.ts";
-import type { Hit } from "../../compat/keywords/claim.ts";
 import type { ApiVerdict } from "../api/judge-api.ts";
 import type { DataModelVerdict } from "../data-model/judge-data-model.ts";
+import type { Overrides } from "../definition/assumption-values.ts";
+import type { DesignVerdict } from "../design/design-verdict.ts";
+import type { DesignNote } from "../design/design.ts";
+import type { SlotId } from "../document/slots.ts";
+import type { WorksheetProblem } from "../document/worksheet-problem.ts";
+import type { Remark } from "../scoring/remark.ts";
+import type { Score } from "../scoring/score.ts";
 import type { EstimateGrade } from "./estimates/grade-estimates.ts";
 import type { Expectation } from "./expectations.ts";
-import type { Mark, Part } from "./judge-mark.ts";
-import type { Remark } from "../scoring/remark.ts";
+import type { DiagramVerdict, Hit } from "./keyword-verdict.ts";
+import type { Mark, Part } from "./mark.ts";
 import type { AppliedRuling } from "./rulings.ts";
-import type { Score } from "../scoring/score.ts";
 
 export type { Score };
 
@@ -45,7 +44,7 @@ export interface WorksheetReport {
     readonly line: number | null;
     readonly isDrawn: boolean;
     readonly verdict: DiagramVerdict;
-    readonly unreadable: readonly DiagramProblem[];
+    readonly unreadable: readonly DesignNote[];
   };
   /** Null for a sheet with one drawn diagram. Otherwise `diagram` has only its points. */
   readonly design: DesignVerdict | null;

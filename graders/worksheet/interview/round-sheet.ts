@@ -2,7 +2,9 @@ import { keyEstimates } from "../definition/key-estimates.ts";
 import type { System } from "../definition/system.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 
-/** A blank sheet cut down for an interview: it asks only for the key estimates. */
+const OPTIONAL = "**Optional in this round:** kata takes it as done properly.\n";
+
+/** A blank sheet cut down for an interview: it asks only for the key estimates and the core requests. */
 export function roundSheet(system: System, blank: string): string {
   const asked = keyEstimates(system);
   const rows = [...parseWorksheet(blank).rows.values()].filter(({ id }) =>
@@ -18,6 +20,9 @@ export function roundSheet(system: System, blank: string): string {
   const named = dropped
     .filter(({ id }) => task.some((formula) => formula.split(/\W+/).includes(id)))
     .map(({ id }) => `- \`${id}\`: ${system.estimates[id]?.label}`);
+  const { requests = {}, coreRequests } = system.design ?? {};
+  const isOptional = (id: string): boolean =>
+    id in requests && coreRequests?.includes(id) === false;
   const legend =
     named.length === 0
       ? []
@@ -28,5 +33,8 @@ export function roundSheet(system: System, blank: string): string {
     ...lines.slice(end),
   ]
     .join("\n")
+    .replace(/^### `(\w+)`.*\n\n(?!- \[)/gm, (heading, id: string) =>
+      isOptional(id) ? heading + OPTIONAL : heading,
+    )
     .replace(/^version: .*$/m, `$&\nestimates: ${asked.length}`);
 }

@@ -5,6 +5,7 @@ import { percent } from "../design/calculate/use.ts";
 import { calculateOurs } from "../design/our-design.ts";
 import { plainWords } from "../design/read/guess-kind.ts";
 import { LETTERS } from "../design/read/read-answers.ts";
+import { subjectFor } from "../design/subject-for.ts";
 import { parseDesignFile } from "../document/parse-worksheet.ts";
 import { parseFormula } from "../formula/parse-formula.ts";
 import type { Kind } from "../quantity/dimension.ts";
@@ -28,10 +29,33 @@ export function designRows(
   showsOurs: boolean,
 ): object {
   const amounts = amountsOf(system, values);
-  const ours = showsOurs ? calculateOurs({ system, task, amounts }) : undefined;
+  const ours = showsOurs ? calculateOurs(subjectFor(system, task, values)) : undefined;
   const file = showsOurs ? parseDesignFile(task.answer).design : undefined;
   const show = figuresWith(amounts, showsOurs ? [] : Object.keys(system.estimates));
+  const isTyped = task.typedSince !== undefined;
+  const questions = Object.entries(task.questions).map(
+    ([id, { ask, isVital, options, at: steps }]) => ({
+      id,
+      ask,
+      isVital,
+      isAtStep: steps !== undefined,
+      options: options.map(({ id: value, text, consequence, needs }, at) => ({
+        letter: LETTERS[at],
+        id: value,
+        text,
+        tick:
+          ours?.plan.design.answers.get(id)?.letters.includes(LETTERS.charAt(at)) === true
+            ? "x"
+            : " ",
+        verdict:
+          consequence === undefined
+            ? `_Right${needs.length === 0 ? "" : `, with ${needs.map(({ lacks }) => lacks.replace(/: .*/, "")).join(" and ")}`}._`
+            : `_No: ${consequence}._`,
+      })),
+    }),
+  );
   return {
+    isTyped,
     tables: system.entities
       .filter(({ required }) => required)
       .map(({ id }) => plainWords(id))
@@ -54,12 +78,13 @@ export function designRows(
       `The peak is ${show(task.peak, "ratio")} times the average.`,
       ...Object.entries(task.work).map(
         ([id, { label, perMachine, takes, kind }]) =>
-          `The work \`${id}\` ${label}. It takes ${show(takes, "duration")}, and one ${kind === "gpu" ? "`gpu` " : ""}machine does ${show(perMachine, "rate")}. Name it in a message: \`Worker->>Worker: ${id}\`.`,
+          `The work \`${id}\` ${label}. It takes ${show(takes, "duration")}, and one ${kind === "gpu" ? "`gpu` " : ""}machine does ${show(perMachine, "rate")}. Name it in a message: \`Worker->>Worker: ${isTyped ? "work " : ""}${id}\`.`,
       ),
       ...providerFacts(task, show),
+      ...(isTyped ? typedFacts(task) : []),
       ...task.hotKeys.map(
         ({ story, rate, step, isOrdered }) =>
-          `${story} That is ${show(rate, "rate")} ${step.split(" ")[0]}s of one key.${step.startsWith("write") && !isOrdered ? " If you spread it over many rows, write `split` in that step." : ""}`,
+          `${story} That is ${show(rate, "rate")} ${step.split(" ")[0]}s of one key.${step.startsWith("write") && !isOrdered ? ` If you spread it over many rows, write \`${isTyped ? "[route=salted]" : "split"}\` in that step.` : ""}`,
       ),
     ],
     regions: task.regions && {
@@ -71,7 +96,7 @@ export function designRows(
       id,
       label: request.label,
       task: request.task,
-      figures: requestFigures(request, show),
+      figures: requestFigures(request, show, isTyped),
       diagram:
         sourceOf(file?.requests.find(({ name }) => name === id)?.lines ?? []) || "sequenceDiagram",
     })),
@@ -79,23 +104,8 @@ export function designRows(
       .split(/^(?=sequenceDiagram)/m)
       .map((it) => it.trim())
       .filter(Boolean),
-    questions: Object.entries(task.questions).map(([id, { ask, isVital, options }]) => ({
-      id,
-      ask,
-      isVital,
-      options: options.map(({ text, consequence, needs }, at) => ({
-        letter: LETTERS[at],
-        text,
-        tick:
-          ours?.plan.design.answers.get(id)?.letters.includes(LETTERS.charAt(at)) === true
-            ? "x"
-            : " ",
-        verdict:
-          consequence === undefined
-            ? `_Right${needs.length === 0 ? "" : `, with ${needs.map(({ lacks }) => lacks).join(" and ")}`}._`
-            : `_No: ${consequence}._`,
-      })),
-    })),
+    questions: questions.filter(({ isAtStep }) => !isAtStep),
+    stepQuestions: questions.filter(({ isAtStep }) => isAtStep),
     boxes: ours === undefined ? "" : boxTable(ours).join("\n"),
     prose: showsOurs ? task.answer.slice(PROSE.exec(task.answer)?.index ?? Infinity).trim() : "",
   };
@@ -120,8 +130,22 @@ function providerFacts({ provider }: DesignTask, show: Show): string[] {
       ? ""
       : ` Call it no more than ${show(provider.maxRate, "rate")}.`;
   return [
-    `The provider is a box of the kind \`external\`. A call to it takes ${show(provider.latency, "duration")}${slow}.${limit}`,
+    `The provider is ${provider.label === undefined ? "" : `${provider.label}, `}a box of the kind \`external\`. A call to it takes ${show(provider.latency, "duration")}${slow}.${limit}`,
   ];
+}
+
+function typedFacts({ data, provider }: DesignTask): string[] {
+  const keys = Object.entries(data).flatMap(([id, { shardKeys }]) => {
+    const names = Object.keys(shardKeys).toSorted();
+    return names.length === 0 ? [] : `${id} by ${names.map((it) => `\`${it}\``).join(" or ")}`;
+  });
+  return [
+    provider &&
+      `${provider.once === undefined ? "" : "No call may take effect twice. "}\`call [timeout=5s]\` limits the wait. Any other third party is \`call other\`.`,
+    "No crash may leave a database or an index without a write that it should get, unless that data may be lost.",
+    keys.length > 0 &&
+      `Shard keys: ${keys.join("; ")}; anything by \`time\`. Name each if they differ: \`notes by userID, tags by name\`.`,
+  ].filter((it) => typeof it === "string");
 }
 
 function regionFacts({
@@ -154,8 +178,10 @@ function requestFigures(
     percentile,
     isInternal,
     contested,
+    mustFollow,
   }: DesignTask["requests"][string],
   show: Show,
+  isTyped: boolean,
 ): string {
   return [
     rate === undefined ? "" : `Average rate: ${show(rate, "rate")}.`,
@@ -168,7 +194,10 @@ function requestFigures(
       : `Answer ${percentile === undefined ? "" : `${percentile}% of them `}within ${show(maxLatency, "duration")}.`,
     contested.length === 0
       ? ""
-      : `Two may want the same ${contested.join(" or ")} at once: say in your write what stops the second.`,
+      : `Two may want the same ${contested.join(" or ")} at once${isTyped ? "" : ": say in your write what stops the second"}.`,
+    isTyped && mustFollow.length > 0
+      ? `Once it has stored anything, no crash may skip ${mustFollow.map((it) => `\`${it}\``).join(" or ")}, if you have that step.`
+      : "",
     isInternal ? "No client starts it: begin at a worker or a queue." : "",
   ]
     .filter(Boolean)

@@ -1,9 +1,8 @@
 import type { Bottleneck, Decision, Entity, Requirement, System } from "../definition/system.ts";
-import { modelDiagram } from "../../compat/keywords/diagram/model-diagram.ts";
 import type { SlotId } from "../document/slots.ts";
 
 /** The model answer for each text slot, in notations that a candidate may use. */
-export function modelAnswer(system: System): Readonly<Record<SlotId, string>> {
+export function modelAnswer(system: System): Readonly<Record<Exclude<SlotId, "diagram">, string>> {
   return {
     requirements: REQUIREMENT_KINDS.flatMap(({ kind, title }) => {
       const items = system.requirements.filter((requirement) => requirement.kind === kind);
@@ -11,7 +10,6 @@ export function modelAnswer(system: System): Readonly<Record<SlotId, string>> {
     }).join("\n"),
     dataModel: system.entities.map(entityLine).join("\n"),
     api: system.operations.map(({ http }) => `- ${http}`).join("\n"),
-    diagram: modelDiagram(system),
     decisions: system.decisions.map(decisionLine).join("\n"),
     bottlenecks: system.bottlenecks.map(bottleneckLine).join("\n"),
   };

@@ -1,6 +1,13 @@
+import { modelDiagram } from "../../compat/worksheets.ts";
 import type { System } from "../definition/system.ts";
 import type { Variant } from "../definition/variant.ts";
-import { DESIGN_FORMAT, DIAGRAM_FORMAT, SLOT_IDS, writeFrontMatter } from "../document/slots.ts";
+import {
+  DIAGRAM_FORMAT,
+  ENGLISH_FORMAT,
+  SLOT_IDS,
+  TYPED_FORMAT,
+  writeFrontMatter,
+} from "../document/slots.ts";
 import type { Prefix } from "../quantity/format-quantity.ts";
 import { designRows } from "./design-rows.ts";
 import { fillTemplate } from "./fill-template.ts";
@@ -29,7 +36,12 @@ export function renderMarkdown(request: MarkdownRequest): string {
   const data = {
     ...system,
     frontMatter: writeFrontMatter({
-      format: system.design === undefined ? DIAGRAM_FORMAT : DESIGN_FORMAT,
+      format:
+        system.design === undefined
+          ? DIAGRAM_FORMAT
+          : system.design.typedSince === undefined
+            ? ENGLISH_FORMAT
+            : TYPED_FORMAT,
       system: slug,
       version,
       set: overrides,
@@ -60,7 +72,10 @@ function partsOf({ variant, audience, prefix, hints }: MarkdownRequest): object 
     case "candidate":
       return { hints, answer: Object.fromEntries(SLOT_IDS.map((id) => [id, ""])) };
     case "answers":
-      return { answer: modelAnswer(system), ...answerParts(variant) };
+      return {
+        answer: { ...modelAnswer(system), diagram: modelDiagram(system) },
+        ...answerParts(variant),
+      };
     case "interviewer":
       return interviewScript(variant, prefix);
   }

@@ -34,7 +34,7 @@ export function attackDesigns(
     const text = hops
       .map(stepOf)
       .filter((step) => /^(?:read|write)/.test(step))
-      .join(", ");
+      .join(" + ");
     const calls = meshed.flatMap((a) =>
       meshed.filter((b) => a !== b).map((b) => `${a.name}->>${b.name}: ${text}`),
     );

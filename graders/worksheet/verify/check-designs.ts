@@ -15,7 +15,7 @@ const MIN_WRONG = 6;
 /** Steps that go to another kind of box, or that are waited for in only one of two designs. */
 const MIN_DIFFERENCES = 3;
 /** These say that a file is unfinished, not that its design is wrong. */
-const SLIPS = ["reading", "sizes"];
+const SLIPS = ["reading", "exact", "sizes"];
 
 interface Subject {
   readonly system: System;
@@ -60,9 +60,9 @@ export function checkDesigns(
     );
   };
   const problems = [
-    ...right.flatMap(({ name, sheet }) => {
+    ...[...right, ...coreOnly(system, task, answer)].flatMap(({ name, sheet }) => {
       const report = grade(sheet);
-      return report.reached
+      return report.reached && report.design?.questions.length === 0
         ? []
         : [
             problem(
@@ -100,6 +100,24 @@ export function checkDesigns(
   return { problems, wrong: wrong.length + attacks.size };
 }
 
+/** The answer as far as a round asks for it. */
+function coreOnly(
+  system: System,
+  task: DesignTask,
+  answer: DesignSheet,
+): { name: string; sheet: Worksheet }[] {
+  if (task.coreRequests === undefined || answer.front === undefined) return [];
+  const { design } = withSizes(system, task, answer);
+  const requests = design.requests.filter(({ name }) => task.coreRequests?.includes(name));
+  const front = { ...answer.front, hasKeyEstimates: true } as const;
+  return [
+    {
+      name: "answer.md with only its core requests",
+      sheet: { ...answer, front, design: { ...design, requests } },
+    },
+  ];
+}
+
 function checkWrong(name: string, text: string, report: WorksheetReport): Problem[] {
   const field = (key: string): string | undefined =>
     new RegExp(`^${key}:\\s*(.+)$`, "m").exec(text)?.[1]?.trim();
@@ -108,7 +126,8 @@ function checkWrong(name: string, text: string, report: WorksheetReport): Proble
   const said =
     checks
       .find(({ id }) => id === fails)
-      ?.faults.map((fault) => fault.text)
+      ?.faults.filter(({ asks }) => asks === undefined)
+      .map((fault) => fault.text)
       .join("\n") ?? "";
   if (fails === "")
     return [
@@ -116,6 +135,7 @@ function checkWrong(name: string, text: string, report: WorksheetReport): Proble
     ];
   if (
     missedGates.includes(fails) &&
+    said !== "" &&
     said.includes(says) &&
     !missedGates.some((id) => SLIPS.includes(id))
   )

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { keywordStuffing } from "../../compat/worksheets.ts";
 import type { Place } from "../definition/definition-text.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import { readDefinitionFile } from "../definition/read-definition-file.ts";
@@ -13,7 +14,6 @@ import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
 import { checkDesigns } from "./check-designs.ts";
 import { checkModel } from "./check-model.ts";
 import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
-import { keywordStuffing } from "../../compat/keywords/keyword-stuffing.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
 import type { Problem } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";

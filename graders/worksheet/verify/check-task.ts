@@ -1,10 +1,12 @@
 import { assumptionValues } from "../definition/assumption-values.ts";
+import type { Condition } from "../definition/condition.ts";
 import type { Place } from "../definition/definition-text.ts";
-import type { Condition, DesignTask } from "../definition/design-parts.ts";
+import type { DesignTask } from "../definition/design-parts.ts";
 import type { System } from "../definition/system.ts";
 import { amountsOf } from "../design/calculate/amounts.ts";
 import { FormulaError } from "../formula/formula-error.ts";
 import { DIMENSIONS, type Kind, dimensionText, sameDimension } from "../quantity/dimension.ts";
+import { typedTaskProblems } from "./check-typed-task.ts";
 import type { Problem } from "./problem.ts";
 
 const DEEP_DIVES = 3;
@@ -43,6 +45,10 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
     );
   };
   return [
+    ...typedTaskProblems(task).map(([place, text]) =>
+      problem(place, `${place.join(".")}: ${text}.`),
+    ),
+    ...check(["coreRequests"], [], [["request", task.coreRequests ?? []]]),
     ...check(
       [],
       [
@@ -82,6 +88,7 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
         ],
         [
           ["entity", [data.entity]],
+          ["step", data.replaces ?? []],
           ["data", [data.once?.guard]],
           [
             "request",
@@ -114,6 +121,7 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
         ...[...ways, counts, waitsFor, neverWaitsFor, deadlines].flatMap((it) => Object.keys(it)),
         ...order.flatMap(({ first, next }) => [first, next]),
         ...mustFollow,
+        ...Object.values(request.doneAfter ?? {}),
       ];
       const times = [...ways, counts]
         .flatMap((it) => Object.values(it))
@@ -138,7 +146,14 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
             ["operation", [request.operation]],
             ["request", [devices?.wokenBy]],
             ["step", steps],
-            ["data", request.contested],
+            [
+              "data",
+              [
+                ...request.contested,
+                ...(request.creates ?? []),
+                ...Object.keys(request.doneAfter ?? {}),
+              ],
+            ],
             ...flaws.flatMap(({ when, unless }) => [when, ...unless].flatMap(namesIn)),
           ],
         ),
@@ -163,11 +178,13 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
         ],
       ),
     ),
-    ...Object.entries(task.questions).flatMap(([id, { options }]) =>
+    ...Object.entries(task.questions).flatMap(([id, { options, at = [] }]) =>
       check(
         ["questions", id],
         [],
-        options.flatMap(({ needs }) => needs.flatMap(({ anyOf }) => anyOf.flatMap(namesIn))),
+        [...at, ...options.flatMap(({ needs }) => needs.flatMap(({ anyOf }) => anyOf))].flatMap(
+          namesIn,
+        ),
       ),
     ),
   ];
@@ -176,7 +193,7 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
 function knownNames(
   { entities, operations }: System,
   { data, requests, work }: DesignTask,
-): Record<"entity" | "operation" | "data" | "request" | "step", string[]> {
+): Record<"entity or operation" | "entity" | "operation" | "data" | "request" | "step", string[]> {
   const steps = [
     ...Object.keys(data).flatMap((id) => [`read ${id}`, `write ${id}`]),
     ...Object.keys(work).map((id) => `work ${id}`),
@@ -184,6 +201,7 @@ function knownNames(
   return {
     entity: entities.map(({ id }) => id),
     operation: operations.map(({ id }) => id),
+    "entity or operation": [...entities, ...operations].map(({ id }) => id),
     data: Object.keys(data),
     request: Object.keys(requests),
     step: [...steps, "call provider", "visit provider", "hold", "push", "send"],
@@ -196,6 +214,7 @@ function namesIn(condition: Condition): Names {
       ["step", [condition.step, ...condition.before]],
       ["request", [condition.in === "job" ? undefined : condition.in]],
     ];
+  if ("field" in condition) return [["entity or operation", [condition.of]]];
   if ("table" in condition) return [["entity", [condition.table]]];
   if ("operation" in condition) return [["operation", [condition.operation]]];
   return "data" in condition

@@ -1,15 +1,16 @@
+import { assumptionValues } from "../definition/assumption-values.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { System } from "../definition/system.ts";
-import { assumptionValues } from "../definition/assumption-values.ts";
-import { amountsOf } from "../design/calculate/amounts.ts";
 import { calculate } from "../design/calculate/calculation.ts";
 import { Plan } from "../design/calculate/plan.ts";
-import { readDesign } from "../design/read/read-design.ts";
+import { subjectFor } from "../design/subject-for.ts";
 import { type Worksheet, parseDesignFile } from "../document/parse-worksheet.ts";
 import { type DesignParts, NO_DESIGN } from "../document/read-design-parts.ts";
-import { splitRow } from "../document/slots.ts";
+import { TYPED_FORMAT, splitRow } from "../document/slots.ts";
 import { boxTable } from "../render/box-table.ts";
 import { type NumberedLine, numberLines } from "../text/numbered-line.ts";
+
+const CHANGES_LINE_OFFSET = 1_000;
 
 /** A sheet that has a design. */
 export type DesignSheet = Worksheet & { readonly design: DesignParts };
@@ -24,7 +25,9 @@ export function unsizedAnswer(answerSheet: Worksheet, { answer }: DesignTask): D
  * jobs, data model and API replace all of them, if it has that section.
  */
 export function withChanges(sheet: DesignSheet, text: string): DesignSheet {
-  const { design: own = NO_DESIGN, slots } = parseDesignFile(text);
+  // A line must name one step, so those of the file come after the sheet's.
+  const offset = sheet.front?.format === TYPED_FORMAT ? CHANGES_LINE_OFFSET : 0;
+  const { design: own = NO_DESIGN, slots } = parseDesignFile("\n".repeat(offset) + text);
   const { boxes, requests, jobs, questions } = sheet.design;
   const merged = (
     old: readonly NumberedLine[],
@@ -53,14 +56,14 @@ export function withChanges(sheet: DesignSheet, text: string): DesignSheet {
 }
 
 export function planOf(system: System, task: DesignTask, sheet: Worksheet): Plan {
-  const amounts = amountsOf(system, assumptionValues(system, {}));
-  return new Plan(task, readDesign({ system, task, amounts }, sheet), amounts);
+  const subject = subjectFor(system, task, assumptionValues(system, {}));
+  return new Plan(task, subject.format.read(subject, sheet), subject.amounts);
 }
 
 /** Fills in every size that is not stated. A wrong design must fail even with the best sizes. */
 export function withSizes(system: System, task: DesignTask, sheet: DesignSheet): DesignSheet {
   const plan = planOf(system, task, sheet);
-  if (plan.design.problems.length > 0) return sheet;
+  if (plan.design.problems.length + plan.design.proposals.length > 0) return sheet;
   const boxes = numberLines(boxTable(calculate(plan)).join("\n"), sheet.design.boxes[0]?.line ?? 1);
   return { ...sheet, design: { ...sheet.design, boxes } };
 }

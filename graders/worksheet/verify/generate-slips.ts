@@ -1,6 +1,6 @@
+import { wrongDiagrams } from "../../compat/worksheets.ts";
 import type { System } from "../definition/system.ts";
 import type { Variant } from "../definition/variant.ts";
-import { modelDiagram } from "../../compat/keywords/diagram/model-diagram.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import type { SlotId } from "../document/slots.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
@@ -14,12 +14,6 @@ export interface GeneratedSlip {
   readonly worksheet: Worksheet;
 }
 
-/** Client, balancer, service, queue, worker and one store of each kind: it would fit any system. */
-const STOCK_DIAGRAM = `flowchart LR
-  C[Client] --> LB[Load balancer x2] --> S[Service x2] -.-> K[Kafka cluster] -.-> W[Worker x2]
-  S & W --> R[Cache cluster] & DB[(DB replicated)] & E[Elasticsearch] & O[S3] & P[External provider]
-  C --> CDN[CDN] --> O`;
-
 /**
  * Generates wrong worksheets from the model answer: each estimate wrong, each scored part omitted.
  */
@@ -28,7 +22,7 @@ export function generateSlips({ system, results }: Variant, model: Worksheet): G
     ...model,
     slots: new Map(model.slots).set(id, { id, line: 1, body }),
   });
-  const without = (id: SlotId, less: Partial<System>): Worksheet =>
+  const without = (id: "dataModel" | "api", less: Partial<System>): Worksheet =>
     withSlot(id, modelAnswer({ ...system, ...less })[id]);
   const { entities, operations, flows } = system;
   return [
@@ -61,15 +55,10 @@ export function generateSlips({ system, results }: Variant, model: Worksheet): G
         loses: [`api.${operation.id}`],
         worksheet: without("api", { operations: operations.filter((it) => it !== operation) }),
       })),
-    {
-      slip: "boxes without arrows",
+    ...Object.entries(wrongDiagrams(system)).map(([slip, diagram]) => ({
+      slip,
       loses: flows.map(({ id }) => `flows.${id}`),
-      worksheet: withSlot("diagram", modelDiagram({ ...system, edges: [] })),
-    },
-    {
-      slip: "a stock diagram",
-      loses: flows.map(({ id }) => `flows.${id}`),
-      worksheet: withSlot("diagram", STOCK_DIAGRAM),
-    },
+      worksheet: withSlot("diagram", diagram),
+    })),
   ];
 }

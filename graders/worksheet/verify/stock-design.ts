@@ -55,7 +55,7 @@ function callsFor(plan: Plan, step: string): string[] {
     write: [to(store)],
     work: [to("API")],
     call: [to("provider")],
-    visit: ["Stock client->>Stock provider: visit"],
+    visit: ["Stock client->>Stock provider: call"],
     push: ["Stock API-)Stock phone: push"],
     send: [to("queue")],
   };

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { keywordSystem } from "../../compat/keyword-systems.ts";
+import { keywordSystem } from "../../compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import { type SystemVerification, verifySystem } from "./verify-system.ts";
 

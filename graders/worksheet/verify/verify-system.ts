@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { atVersion } from "../../compat/worksheet-versions.ts";
+import { atVersion, checkWords } from "../../compat/worksheets.ts";
 import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import type { Finding } from "../../content/model/finding.ts";
 import type { Library } from "../../content/model/pack.ts";
@@ -15,7 +15,6 @@ import { checkEstimates } from "./check-estimates.ts";
 import { checkLead, checkReferences } from "./check-references.ts";
 import { type Sensitivity, checkSensitivity } from "./check-sensitivity.ts";
 import { checkTask, checkTeaching } from "./check-task.ts";
-import { checkWords } from "../../compat/keywords/check-words.ts";
 import type { Problem } from "./problem.ts";
 
 export interface SystemVerification {

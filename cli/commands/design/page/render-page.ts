@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { keywordSystem } from "../../../../graders/index.ts";
+import { format2System, keywordSystem } from "../../../../graders/index.ts";
 import { PAGE_MARK } from "../../../../graders/worksheet/document/page-mark.ts";
 import { fillTemplate } from "../../../../graders/worksheet/render/fill-template.ts";
 import type { MarkdownRequest } from "../../../../graders/worksheet/render/render-markdown.ts";
@@ -24,6 +24,7 @@ export function renderPage(markdown: string, { variant, audience }: MarkdownRequ
     file: audience === "candidate" ? `${system.slug}.md` : `${system.slug}.${audience}.md`,
     markdown,
     system,
+    format2System: audience === "candidate" ? format2System(system.slug) : undefined,
     keywordSystem: audience === "candidate" ? keywordSystem(system.slug) : undefined,
   };
   return fillTemplate("page/page.html.hbs", {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
+import type { DiagramVerdict } from "../../../worksheet/grading/keyword-verdict.ts";
 import type { BoxRole } from "./box-role.ts";
-import { type DiagramVerdict, judgeDiagram } from "./judge-diagram.ts";
+import { judgeDiagram } from "./judge-diagram.ts";
 import { parseDiagram } from "./parse-diagram.ts";
 import type { RequiredFlow } from "./required-flow.ts";
 

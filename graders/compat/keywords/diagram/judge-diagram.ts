@@ -1,8 +1,9 @@
+import type { DiagramVerdict, FlowVerdict } from "../../../worksheet/grading/keyword-verdict.ts";
 import type { BoxRole } from "./box-role.ts";
 import type { Diagram } from "./diagram.ts";
 import type { RequiredFlow } from "./required-flow.ts";
 import { RoleGraph, type Stop } from "./role-path.ts";
-import { type SinglePoint, findSinglePoints, findFlowPath } from "./single-points.ts";
+import { type SinglePoint, findFlowPath, findSinglePoints } from "./single-points.ts";
 
 /** The points for each check, 20 in total. */
 export const DIAGRAM_POINTS = {
@@ -19,48 +20,6 @@ export type DiagramCheck = keyof typeof DIAGRAM_POINTS;
  * is specific to this system. If none is, it is a stock diagram and its paths earn nothing.
  */
 const GENERIC_PATH_CREDIT = 0.5;
-
-export interface FlowVerdict {
-  readonly id: string;
-  readonly label: string;
-  readonly critical: boolean;
-  readonly async: boolean;
-  /** 1 for a path whose labels say what it does; see {@link GENERIC_PATH_CREDIT}. */
-  readonly credit: number;
-  /** The box labels on the shortest path. Absent if no path earns credit. */
-  readonly path?: readonly string[];
-  /** The line where the path's last box first appears. */
-  readonly line?: number | undefined;
-  /** Set if a path has the right roles but none of these keywords. */
-  readonly unnamed?: { readonly path: readonly string[]; readonly words: readonly string[] };
-  /** The roles that the path must pass through, as text. */
-  readonly wanted: string;
-  readonly singlePoints: readonly {
-    readonly label: string;
-    readonly line: number;
-    readonly path: readonly string[];
-    /** Whether the bottleneck section names it with a fix. */
-    readonly isNamed: boolean;
-  }[];
-}
-
-export interface DiagramVerdict {
-  readonly points: Readonly<Record<DiagramCheck, number>>;
-  readonly flows: readonly FlowVerdict[];
-  readonly missingRoles: readonly string[];
-  readonly forbidden: readonly { readonly text: string; readonly line: number }[];
-  /**
-   * Single boxes that are managed externally or have an unknown role: listed, but not penalized.
-   */
-  readonly exempt: readonly string[];
-  readonly unknown: readonly string[];
-  /** The role detected for each box. */
-  readonly boxes: readonly {
-    readonly label: string;
-    readonly role: string;
-    readonly line: number;
-  }[];
-}
 
 const ROLE_NAMES: Readonly<Record<BoxRole, string>> = {
   client: "client",

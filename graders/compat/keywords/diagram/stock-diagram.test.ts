@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { keywordSystem } from "../../keyword-systems.ts";
+import { keywordSystem } from "../../frozen-systems.ts";
 import { judgeDiagram } from "./judge-diagram.ts";
 import { parseDiagram } from "./parse-diagram.ts";
 import { requiredFlows } from "./required-flow.ts";

@@ -1,5 +1,4 @@
 import { computeEstimates } from "../../definition/compute-estimates.ts";
-import type { DesignTask } from "../../definition/design-parts.ts";
 import type { System } from "../../definition/system.ts";
 import { evaluateFormula } from "../../formula/evaluate-formula.ts";
 import { parseFormula } from "../../formula/parse-formula.ts";
@@ -7,13 +6,6 @@ import { DIMENSIONS, type Quantity } from "../../quantity/dimension.ts";
 
 /** The value of one of a task's formulas. @throws FormulaError */
 export type Amounts = (formula: string) => Quantity;
-
-/** What a design is judged against. */
-export interface Subject {
-  readonly system: System;
-  readonly task: DesignTask;
-  readonly amounts: Amounts;
-}
 
 /** The units that a task's formulas may use besides `second day month year`. */
 const UNITS: ReadonlyMap<string, Quantity> = new Map([

@@ -1,3 +1,4 @@
+import { secondsOf } from "../../definition/attributes.ts";
 import { CALLS_PER_REQUEST, CAPACITIES } from "../../definition/capacities.ts";
 import { type Box, type Hop, ancestorsOf, capacityOf, isAwaited, stepOf } from "../design.ts";
 import type { Plan, Route } from "./plan.ts";
@@ -21,9 +22,6 @@ export interface Load {
 }
 
 export type Loads = ReadonlyMap<Box, Readonly<Load>>;
-
-const TIMEOUT =
-  /time[ -]?out\D{0,8}(\d+(?:\.\d+)?) ?(ms|s)|(\d+(?:\.\d+)?) ?(ms|s)\w* time[ -]?out/i;
 
 function noLoad(): Load {
   return {
@@ -104,13 +102,16 @@ export function holdersOf(hops: readonly Hop[]): Box[] {
   return end === undefined ? [] : [...new Set([end, ...ancestorsOf(end)].map(({ to }) => to))];
 }
 
-/** A timeout in the message bounds the wait for a slow provider. */
-export function providerSeconds(plan: Plan, { text }: Hop, { isProviderSlow }: Conditions): number {
+/** A timeout bounds the wait for a slow provider. */
+export function providerSeconds(
+  plan: Plan,
+  { attributes }: Hop,
+  { isProviderSlow }: Conditions,
+): number {
   const { latency, slow } = plan.task.provider ?? {};
   const usual = latency === undefined ? CAPACITIES.external.latencyMs / 1_000 : plan.value(latency);
   if (isProviderSlow !== true || slow === undefined) return usual;
-  const [count, unit] = TIMEOUT.exec(text)?.slice(1).filter(Boolean) ?? [];
-  const timeout = count === undefined ? Infinity : Number(count) / (unit === "ms" ? 1_000 : 1);
+  const timeout = secondsOf(attributes.timeout) ?? Infinity;
   return Math.max(usual, Math.min(plan.value(slow), timeout));
 }
 

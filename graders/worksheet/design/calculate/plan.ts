@@ -53,6 +53,8 @@ export class Plan {
   readonly task: DesignTask;
   readonly design: Design;
   readonly routes: readonly Route[];
+  /** The requests that a round takes as done properly. */
+  readonly sketched: readonly string[];
   readonly #amounts: Amounts;
   readonly #data: ReadonlyMap<string, Stored>;
   /** The requests that write each kind of data to a box. Undefined stands for a job. */
@@ -60,7 +62,13 @@ export class Plan {
   readonly #fallbacks = new Map<Hop, "read" | "rebuild">();
   readonly #held = new Map<Box, Map<string, number>>();
 
-  constructor(task: DesignTask, design: Design, amounts: Amounts) {
+  constructor(
+    task: DesignTask,
+    design: Design,
+    amounts: Amounts,
+    sketched: readonly string[] = [],
+  ) {
+    this.sketched = sketched;
     this.task = task;
     this.design = design;
     this.#amounts = amounts;
@@ -70,6 +78,10 @@ export class Plan {
     for (const path of design.paths) this.#index(path);
     for (const hop of design.paths.flatMap(({ hops }) => hops)) this.#hold(hop);
     this.routes = design.paths.map((path) => this.#route(path));
+  }
+
+  get isTyped(): boolean {
+    return this.task.typedSince !== undefined;
   }
 
   value(formula: string): number {
@@ -96,7 +108,10 @@ export class Plan {
   /** Whether the requests that make this data put it into the box that is read, or a job does. */
   isFilled({ to, name }: Hop): boolean {
     const writers = this.writersOf(to, name);
-    return writers.has(undefined) || this.data(name).writtenBy.some((id) => writers.has(id));
+    return (
+      writers.has(undefined) ||
+      this.data(name).writtenBy.some((id) => writers.has(id) || this.sketched.includes(id))
+    );
   }
 
   /** The bytes that a box must hold, by data. A cache with a fallback needs only the hot part. */

@@ -1,17 +1,10 @@
 import { type Box, type Hop, ancestorsOf, capacityOf } from "../design.ts";
-import { mentions } from "../wording.ts";
 import type { Plan } from "./plan.ts";
 
 /*
  * Users are spread evenly over a task's regions. A box in n regions runs in the first n, so the first
  * has every box, and the users of the last are the farthest from them.
  */
-
-const QUORUM = ["quorum", "majority", "raft", "paxos", "consensus", "sync", "synchronous*"];
-const WITHIN_REGION =
-  /\b(?:local|regional|in[ -]region|zone|zonal)[ _-](?:quorum|majority|raft|paxos)/gi;
-const HOME = ["home", "homed", "owning region", "owner region"];
-const LEADER = ["leader", "leaseholder", "primary", "master"];
 
 /** How a step uses a store that has a copy in several regions. By default, it uses the nearest alone. */
 export interface Coordination {
@@ -31,13 +24,12 @@ export function isPlaced(box: Pick<Box, "kind">): boolean {
   return box.kind !== "cdn" && capacityOf(box).role !== "outside";
 }
 
-export function coordinationOf({ to, text }: Hop): Coordination {
+export function coordinationOf({ to, attributes: { copy = "nearest" } }: Hop): Coordination {
   if ((to.regions ?? 1) === 1 || capacityOf(to).isDurable !== true)
     return { leader: undefined, isQuorum: false };
-  const said = text.replace(WITHIN_REGION, "").replace(/primary key|multi[ -]\w+/gi, "");
   return {
-    leader: mentions(said, HOME) ? "home" : mentions(said, LEADER) ? "single" : undefined,
-    isQuorum: mentions(said, QUORUM),
+    leader: copy.startsWith("home") ? "home" : copy.startsWith("leader") ? "single" : undefined,
+    isQuorum: copy.endsWith("quorum"),
   };
 }
 

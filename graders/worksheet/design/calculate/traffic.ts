@@ -31,8 +31,6 @@ export interface HopTraffic {
   readonly perSecond: number;
 }
 
-/** A write to a cache that does more than keep what was just read. */
-const CHANGES = /\b(?:(?:set)?nx|h?(?:incr|decr)\w*|atomic\w*|lua|eval\w*|lock)\b/i;
 const RARE_SHARE = 0.01;
 /** For results that nothing keeps fresh: they must expire soon. */
 const UNREFRESHED_HIT_RATE = 0.5;
@@ -51,6 +49,8 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
   const missedAt = new Map<string, number>();
   let lastCache: Box | undefined;
   let lastMiss = { share: 1, isListed: false };
+  /** The miss that each `miss` block follows. */
+  const blockMisses = new Map<number | undefined, typeof lastMiss>();
   let providerShare = 0;
   for (const hop of route.hops) {
     const { verb, name, branch } = hop;
@@ -59,8 +59,7 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
     const isOtherCache =
       hop.to.kind === "cache" && lastCache?.kind === "cache" && branch !== "miss";
     if (isCacheRead(hop)) lastCache = hop.to;
-    const isFill =
-      verb === "write" && (hop.to.kind === "cache" || isLocal(hop)) && !CHANGES.test(hop.text);
+    const isFill = verb === "write" && (hop.to.kind === "cache" || isLocal(hop)) && !isChange(hop);
     const afterCache =
       verb === "read"
         ? isOtherCache
@@ -69,16 +68,19 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
         : isFill
           ? missed.get(name)
           : undefined;
+    for (const block of hop.missBlocks) blockMisses.set(block, blockMisses.get(block) ?? lastMiss);
+    const miss = blockMisses.get(hop.missBlocks.at(-1)) ?? lastMiss;
     // A cache of the candidate's own data cannot stand in for the task's.
     const onMiss =
-      branch === "miss" && (lastMiss.isListed || !(isListed || verb === "work" || verb === "call"))
-        ? lastMiss.share
+      branch === "miss" && (miss.isListed || !(isListed || verb === "work" || verb === "call"))
+        ? miss.share
         : 1;
     // A tier is filled on each of its own misses, also where the next tier has hit.
     const ownMisses =
       isFill && missed.has(name) ? missedAt.get(`${hop.to.name} ${name}`) : undefined;
     const usual = Math.min(
-      passed.get(hop.parent) ?? 1,
+      // A CDN logs its hits too.
+      hop.outboxOf?.kind === "cdn" ? 1 : (passed.get(hop.parent) ?? 1),
       ownMisses ?? Math.min(afterCache ?? 1, onMiss),
     );
     const share = branch === "rare" ? Math.min(usual, RARE_SHARE) : usual;
@@ -102,6 +104,11 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
     traffic.set(hop, { share, isMiss: usual < 1, perSecond });
   }
   return traffic;
+}
+
+/** Whether a write to a cache does more than keep what was just read. */
+function isChange({ attributes: { guard, mode } }: Hop): boolean {
+  return guard !== undefined || mode === "add" || mode === "insert";
 }
 
 export function requestRate(

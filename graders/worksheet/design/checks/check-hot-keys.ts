@@ -7,8 +7,6 @@ import { type Check, type Fault, GATE_FACTOR } from "./check.ts";
 
 type HotKey = DesignTask["hotKeys"][number];
 
-const SALTED =
-  /\b(?:salt\w*|split\w*|buckets|sub-?(?:counter|key|account)s?|sharded counters?|random suffix)\b/i;
 const SALTS = 100;
 
 /** One key is read or written far more than any other. More shards do not help with that. */
@@ -29,12 +27,13 @@ function faultsOf(
     ? taken.slice(0, 1)
     : taken.filter((hop) => !isBatched(hop));
   return reached.flatMap((hop) => {
-    const { to, verb, name, text } = hop;
+    const { to, verb, name, attributes } = hop;
     const perSecond = plan.value(rate) / (verb === "read" ? regionSpreadOf(plan, hop).to : 1);
     const { keyReads, keyWrites, reads = Infinity, writes = Infinity } = capacityOf(to);
     const plain =
       verb === "read" ? (keyReads ?? reads * (sizes.get(to)?.copies ?? 1)) : (keyWrites ?? writes);
-    const room = !isOrdered && SALTED.test(`${text} ${to.shardKey}`) ? SALTS * plain : plain;
+    const room =
+      !isOrdered && attributes.route?.startsWith("salted") === true ? SALTS * plain : plain;
     if (isLocal(hop) || perSecond <= room) return [];
     const [asked, given] = [perSecond, room].map((it) => formatQuantity(it, "count"));
     const fault = `one key of ${name} gets ${asked} ${verb}s a second, and ${to.name} gives one key ${given}`;

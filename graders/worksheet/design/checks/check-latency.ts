@@ -45,3 +45,7 @@ export function checkLatency(plan: Plan, latencies: ReadonlyMap<Route, Latency>)
 export function duration(ms: number): string {
   return formatQuantity(Math.max(1, Math.round(ms)) / 1_000, "duration");
 }
+
+export function seconds(count: number): string {
+  return duration(1_000 * count);
+}

@@ -10,9 +10,8 @@ import {
   isLocal,
   stepOf,
 } from "../design.ts";
-import { mentions } from "../wording.ts";
-import { unlessMisread } from "./unless-misread.ts";
 import { type Check, type Fault, distinct, gate, stepText } from "./check.ts";
+import { unlessMisread } from "./unless-misread.ts";
 
 /** Whether each request works at all. Of each, only the first fault is named, since it may cause the others. */
 export function checkPaths(plan: Plan): Check[] {
@@ -21,11 +20,13 @@ export function checkPaths(plan: Plan): Check[] {
     entries.map(([id, request]) => [id, ownFault(plan, plan.route(id), request)]),
   );
   const isSound = (id: string): boolean => own.get(id) === undefined;
-  return entries.map(([id, { label }]) => {
-    const route = plan.route(id);
-    const fault = own.get(id) ?? (route && sharedFault(plan, route, isSound));
-    return { id: `request.${id}`, label, weight: 0, faults: fault === undefined ? [] : [fault] };
-  });
+  return entries
+    .filter(([id]) => !plan.sketched.includes(id))
+    .map(([id, { label }]) => {
+      const route = plan.route(id);
+      const fault = own.get(id) ?? (route && sharedFault(plan, route, isSound));
+      return { id: `request.${id}`, label, weight: 0, faults: fault === undefined ? [] : [fault] };
+    });
 }
 
 export function checkJobs(plan: Plan): Check[] {
@@ -36,6 +37,13 @@ export function checkJobs(plan: Plan): Check[] {
 
 function ownFault(plan: Plan, route: Route | undefined, request: Request): Fault | undefined {
   const [first] = route?.hops ?? [];
+  if (route?.openLine !== undefined)
+    return {
+      text: "it counts once its steps are confirmed",
+      isGate: true,
+      isQuestion: true,
+      line: route.openLine,
+    };
   if (route === undefined || first === undefined)
     return { text: "it has no steps yet", isGate: true, isQuestion: true, line: route?.line };
   const { role } = capacityOf(first.from);
@@ -54,11 +62,15 @@ function illegalHop(plan: Plan, hop: Hop): Fault | undefined {
   const isInside = target === "broker" || (target === "store" && to.kind !== "object");
   const isOutsider = caller === "outside" || caller === "proxy";
   const isAllowed =
+    hop.outboxOf?.kind === "cdn" ||
     (from.kind === "gateway" && (to.kind === "cache" || to.kind === "kv" || target === "broker")) ||
     // Envoy and NGINX count in a cache, and poll for their settings.
     ((from.kind === "gateway" || from.kind === "balancer") &&
       (to.kind === "cache" || (verb === "read" && hop.everySeconds !== undefined))) ||
     (from.kind === "client" && target === "broker" && plan.task.hasTrustedClients);
+  const workKind = verb === "work" ? plan.task.work[name]?.kind : undefined;
+  if (workKind !== undefined && workKind !== to.kind)
+    return gate(`the work \`${name}\` needs a box of the kind \`${workKind}\``, hop);
   if (isInside && isOutsider && !isAllowed) {
     const text = `${from.name} reaches into ${to.name}, with no service in between`;
     if (from.kind !== "gateway") return gate(text, hop);
@@ -88,12 +100,17 @@ function missingStep(plan: Plan, { missingSteps: [step], hops, line }: Route): F
       gate(`it writes ${name} only to ${attempt.to.name}, which can lose them`, attempt),
       hops.filter((hop) => hop.verb === "write" && hop.name === name),
     );
+  if (attempt?.verb === "read")
+    return gate(
+      `it reads ${name} from ${attempt.to.name}, where \`${plan.data(attempt.name).writtenBy[0]}\` never puts them, and a miss reads them from no store`,
+      attempt,
+    );
   const unlisted = hops.find(
     (hop) => hop.verb === verb && hop.name !== "" && !plan.data(hop.name).isListed,
   );
   const advice: Readonly<Record<string, string>> = {
-    work: `; name it in a message to a ${plan.task.work[name ?? ""]?.kind ?? "worker or service"} box`,
-    hold: "; write `hold` or `WebSocket` on the client's call, or put a poll into `loop every 30 s`",
+    work: `; write \`work ${name}\` in a message to a ${plan.task.work[name ?? ""]?.kind ?? "worker or service"} box`,
+    hold: "; write `hold` on the client's call, or put a poll into `loop every 30 s`",
     call: "; the provider is a box of the kind external",
   };
   const isData = verb === "read" || verb === "write";
@@ -106,7 +123,7 @@ function missingStep(plan: Plan, { missingSteps: [step], hops, line }: Route): F
     ? unlessMisread(
         plan,
         fault,
-        hops.filter((hop) => hop.verb === verb),
+        hops.filter((hop) => hop.verb === verb && (verb === "read" || hop.branch !== "miss")),
       )
     : fault;
 }
@@ -142,7 +159,7 @@ function wrongWait({ hops }: Route, { waitsFor, neverWaitsFor }: Request): Fault
   );
   if (needless !== undefined)
     return gate(
-      `its caller waits for it to ${stepText(stepOf(needless))}: ${neverWaitsFor[stepOf(needless)]}`,
+      `its caller waits for it to ${stepText(stepOf(needless))}: ${neverWaitsFor[stepOf(needless)]}. The arrow \`->>\` waits, and \`-)\` hands off`,
       needless,
     );
   const early = hops.find(
@@ -159,9 +176,8 @@ function wrongWait({ hops }: Route, { waitsFor, neverWaitsFor }: Request): Fault
 }
 
 /** A request that goes on without it does not depend on it. */
-function isOptionalRead({ verb, text, notes, parent }: Hop): boolean {
-  const said = `${text}; ${notes}; ${parent?.text ?? ""}`;
-  return verb === "read" && mentions(said, ["best effort", "fail open", "optional", "ignore*"]);
+function isOptionalRead({ verb, attributes, parent }: Hop): boolean {
+  return verb === "read" && (attributes.fail ?? parent?.attributes.fail) === "skip";
 }
 
 /** What depends on other requests. It is not held against one whose partner has a fault of its own. */
@@ -201,9 +217,10 @@ function unfilledRead(plan: Plan, hop: Hop): Fault | undefined {
       hop,
     );
   if (writtenBy.length === 0) return undefined;
-  const advice = /replica/i.test(to.name)
-    ? "; copies are a column of the table, not a box of their own"
-    : "";
+  const advice =
+    capacityOf(to).isDurable === true && !isWritten
+      ? "; if it is a replica, count it under the copies of its primary instead"
+      : "";
   return gate(
     `it reads ${name} from ${to.name}, where \`${writtenBy[0]}\` never puts them${advice}`,
     hop,

@@ -4,7 +4,7 @@ import { coordinationOf, needsFirstRegion, regionsOf } from "../calculate/region
 import { describeUse } from "../calculate/use.ts";
 import { type Hop, capacityOf, isAwaited, isCacheRead, isDurableWrite } from "../design.ts";
 import { isDispensable } from "./check-machine.ts";
-import { type Check, type Fault, distinct, gate } from "./check.ts";
+import { type Check, type Fault, ask, distinct, gate } from "./check.ts";
 
 /** A whole region dies at peak, and its users move to the others. */
 export function checkRegionLoss(calculation: Calculation): Check[] {
@@ -22,7 +22,7 @@ export function checkRegionLoss(calculation: Calculation): Check[] {
     plan.routes.flatMap((route) => find(plan, route)),
   );
   const firstOfEachBox = gates.filter(
-    ({ box }, at) => gates.findIndex((it) => it.box === box) === at,
+    ({ box, asks }, at) => asks !== undefined || gates.findIndex((it) => it.box === box) === at,
   );
   return [
     { id: "region", label: "A region dies", weight: 10, faults: [...firstOfEachBox, ...overloads] },
@@ -69,9 +69,12 @@ function lostWrites(plan: Plan, { request, hops }: Route): Fault[] {
         coordinationOf(it).isQuorum,
     );
     if (isSafe || plan.task.regions?.losesNoWrite.includes(name) !== true) return [];
-    return gate(
-      `\`${request}\` answers before another region has its ${name}, so the last writes are lost. To wait, write \`quorum\` in the step`,
-      hop,
+    return (
+      askCopy(hop) ??
+      gate(
+        `\`${request}\` answers before another region has its ${name}, so the last writes are lost${plan.isTyped ? "" : ". To wait, write `quorum` in the step"}`,
+        hop,
+      )
     );
   });
 }
@@ -89,10 +92,11 @@ function conflictingWrites(plan: Plan, { request, task, hops }: Route): Fault[] 
   )
     return [];
   return [
-    gate(
-      `each region's copy of ${write.to.name} decides alone, so two of \`${request}\` can win the same ${write.name}. Say in the step who decides: \`quorum\`, \`leader\` or \`home region\``,
-      write,
-    ),
+    askCopy(write) ??
+      gate(
+        `each region's copy of ${write.to.name} decides alone, so two of \`${request}\` can win the same ${write.name}${plan.isTyped ? "" : ". Say in the step who decides: `quorum`, `leader` or `home region`"}`,
+        write,
+      ),
   ];
 }
 
@@ -111,14 +115,24 @@ function staleReads(plan: Plan, { request = "", hops }: Route): Fault[] {
         (writes.length > 0 && writes.every((write) => sees(read, write)))
       )
         return [];
-      const advice = isCacheRead(read)
-        ? ""
-        : ". Read where you write: both at the `leader`, in the `home region` or by `quorum`";
-      return gate(
-        `\`${request}\` must see the latest ${name}, but reads a copy in ${to.name} that may not have them yet${advice}`,
-        read,
+      const [question] = [read, ...writes].flatMap((hop) => askCopy(hop) ?? []);
+      const advice =
+        isCacheRead(read) || plan.isTyped
+          ? ""
+          : ". Read where you write: both at the `leader`, in the `home region` or by `quorum`";
+      return (
+        question ??
+        gate(
+          `\`${request}\` must see the latest ${name}, but reads a copy in ${to.name} that may not have them yet${advice}`,
+          read,
+        )
       );
     });
+}
+
+function askCopy(hop: Hop): Fault | undefined {
+  const isSilent = hop.attributes.copy === undefined && capacityOf(hop.to).isDurable === true;
+  return isSilent ? ask(hop, "copy") : undefined;
 }
 
 function isCoordinated(hop: Hop): boolean {

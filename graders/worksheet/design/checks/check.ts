@@ -1,4 +1,5 @@
-import type { Hop } from "../design.ts";
+import { ATTRIBUTES, type AttributeName, type Choices } from "../../definition/attributes.ts";
+import { type Hop, stepOf } from "../design.ts";
 
 /** One thing that goes wrong. */
 export interface Fault {
@@ -10,6 +11,8 @@ export interface Fault {
   readonly line: number | undefined;
   /** The name of the box that gives way. */
   readonly box?: string;
+  /** The attribute that would answer it, for this part of the line's message, with each value in words. */
+  readonly asks?: { readonly attribute: string; readonly part: number; readonly choices: Choices };
 }
 
 /** One event or question, and what it does to the design. */
@@ -29,10 +32,29 @@ export function gate(text: string, { line, to }: Hop): Fault {
   return { text, isGate: true, line, box: to.name };
 }
 
-/** Each text once. */
+/** A question at a step. Its answer is the value of an attribute. */
+export function askFor(hop: Hop, attribute: string, question: string, choices: Choices): Fault {
+  const { from, to, verb, part } = hop;
+  const place = from === to ? `In ${to.name}` : `${from.name} → ${to.name}`;
+  const text = `${place}${verb === "pass" ? "" : `, \`${stepOf(hop)}\``}: ${question}`;
+  return { ...gate(text, hop), isQuestion: true, asks: { attribute, part, choices } };
+}
+
+/** The usual question for an attribute, with all of its values or only these. */
+export function ask(hop: Hop, attribute: AttributeName, values?: string, question?: string): Fault {
+  const { ask: usual, choices } = ATTRIBUTES[attribute];
+  const offered = Object.entries(choices).filter(
+    ([value]) => values?.split(" ").includes(value) ?? true,
+  );
+  return askFor(hop, attribute, question ?? usual, Object.fromEntries(offered));
+}
+
+/** Each text once, and each question once for each step. */
 export function distinct(faults: readonly Fault[]): Fault[] {
   return [
-    ...new Map(faults.toReversed().map((fault) => [fault.text, fault])).values(),
+    ...new Map(
+      faults.toReversed().map((fault) => [`${fault.text} ${fault.asks && fault.line}`, fault]),
+    ).values(),
   ].toReversed();
 }
 

@@ -1,4 +1,6 @@
 import { BOX_KINDS, type BoxKind } from "../../definition/capacities.ts";
+import { singular } from "../../prose/words.ts";
+import { memoized } from "../../text/memoized.ts";
 
 /** Products and plain names, most specific first: "Redis pub/sub" is a bus, and "API gateway" no service. */
 const WORDS: readonly (readonly [BoxKind, RegExp])[] = [
@@ -73,3 +75,7 @@ export function plainWords(text: string): string {
     .replace(/[^\p{L}\p{N}]+/gu, " ")
     .trim();
 }
+
+export const nameKey: (text: string) => string = memoized((text) => {
+  return plainWords(text).split(" ").map(singular).join(" ");
+});

@@ -62,5 +62,9 @@ function joined(path: Path, job: Path): Path {
       ...(isPoll && { outboxOf: feeder?.to }),
     });
   }
-  return { ...path, hops: [...path.hops, ...copies.values()] };
+  return {
+    ...path,
+    hops: [...path.hops, ...copies.values()],
+    openLine: path.openLine ?? job.openLine,
+  };
 }

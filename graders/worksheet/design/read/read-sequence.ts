@@ -1,12 +1,16 @@
-import type { NumberedLine } from "../../text/numbered-line.ts";
+import { MAX_COUNT } from "../../../content/model/input-limits.ts";
 import { drawingFormat } from "../../document/drawing-format.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { DesignNote } from "../design.ts";
+import type { Notes } from "./read-boxes.ts";
 
 /** The branch of a block that a message is in. */
 export interface Frame {
   readonly keyword: "loop" | "opt" | "alt" | "par" | "break" | "critical";
   readonly block: number;
   readonly branch: number;
+  /** Of its label. */
+  readonly line: number;
   readonly label: string;
   /** Of the block's first branch. */
   readonly firstLabel: string;
@@ -34,11 +38,11 @@ export interface Sequence {
 }
 
 /** A semicolon ends a statement only if another one follows. */
-export const STATEMENT_END = /;(?=\s*(?:$|end\b|[^:;]{1,80}-[>)]))/;
+export const STATEMENT_END = /(?<!#\w{1,8});(?=\s*(?:$|end\b|[^:;]{1,80}-[>)]))/;
 
-const MAX_DEPTH = 20;
+const MAX_DEPTH = MAX_COUNT.diagramNesting;
 const MAX_NOTES_LENGTH = 300;
-const ARROWS = [/(<<-{1,2}>>|-{1,2}>>|-{1,2}\)|-{1,2}>)/, /(-{1,2}x)/];
+const ARROWS = [/(<<-{1,2}>>|-{1,2}>>|-{1,2}\)|-{1,2}>)/, /(-{1,2}x)/i];
 const DECLARATION = /^(?:create\s+)?(participant|actor)\s+(.+?)(?:@\{(.*)\})?(?:\s+as\s+(.+))?$/i;
 const OPENS = /^(loop|opt|alt|par|par_over|break|critical|rect|box)(?:\s+(.*))?$/i;
 const CONTINUES = /^(else|and|option)(?:\s+(.*))?$/i;
@@ -51,7 +55,7 @@ const OTHER_DIAGRAM = /^(?:flowchart|graph|erDiagram|classDiagram|stateDiagram|C
 const FORM = "write a step as `Caller->>Box: what it does`";
 
 /** Reads Mermaid sequence diagrams. Each `sequenceDiagram` starts another; the first may be left out. */
-export function readSequences(lines: readonly NumberedLine[], problems: DesignNote[]): Sequence[] {
+export function readSequences(lines: readonly NumberedLine[], notes: Notes): Sequence[] {
   const [first] = lines.filter(({ text }) => text.trim() !== "");
   const other = lines.find(({ text }) => OTHER_DIAGRAM.test(text.trim()));
   const drawing = drawingFormat(
@@ -63,10 +67,10 @@ export function readSequences(lines: readonly NumberedLine[], problems: DesignNo
   if (first !== undefined && (other ?? drawing) !== undefined) {
     const what = drawing ?? "another kind of diagram";
     const text = `this is ${what}; trace the request as a \`sequenceDiagram\`, and ${FORM}`;
-    problems.push({ line: (other ?? first).line, text });
+    notes.problems.push({ line: (other ?? first).line, text });
     return [];
   }
-  const reader = new SequenceReader(problems);
+  const reader = new SequenceReader(notes);
   for (const { text, line } of withoutFrontMatter(lines)) {
     for (const statement of statementsOf(text)) reader.read(statement, line);
   }
@@ -84,6 +88,7 @@ function withoutFrontMatter(lines: readonly NumberedLine[]): readonly NumberedLi
 /** Undoes a word processor's dashes. */
 function statementsOf(text: string): string[] {
   return text
+    .replace(/\s{20,}/g, " ")
     .replace(/(?:^|\s)%%.*/, "")
     .replace(/[—–](?=[>)])/g, "--")
     .replaceAll("→", "->>")
@@ -95,12 +100,14 @@ function statementsOf(text: string): string[] {
 class SequenceReader {
   readonly sequences: Sequence[] = [];
   readonly #problems: DesignNote[];
+  readonly #remarks: DesignNote[];
   /** A `rect` or `box` only draws, and has no frame. */
   #open: { readonly line: number; readonly word: string; frame: Frame | undefined }[] = [];
   /** Those since the last message. */
   #notes = "";
 
-  constructor(problems: DesignNote[]) {
+  constructor({ problems, remarks }: Notes) {
+    this.#remarks = remarks;
     this.#problems = problems;
   }
 
@@ -152,13 +159,13 @@ class SequenceReader {
     if (opens !== undefined) {
       const word = opens.toLowerCase();
       const keyword = word.replace("_over", "") as Frame["keyword"];
-      const frame = { keyword, block: line, branch: 0, label, firstLabel: label };
+      const frame = { keyword, block: line, branch: 0, line, label, firstLabel: label };
       if (this.#open.length === MAX_DEPTH) problem(`blocks nest at most ${MAX_DEPTH} deep`);
       const isDrawn = word === "rect" || word === "box" || this.#open.length >= MAX_DEPTH;
       this.#open.push({ line, word, frame: isDrawn ? undefined : frame });
     } else if (continues !== undefined) {
       if (last?.frame === undefined) problem(`this \`${continues}\` is in no \`alt\` or \`par\``);
-      else last.frame = { ...last.frame, branch: last.frame.branch + 1, label: nextLabel };
+      else last.frame = { ...last.frame, branch: last.frame.branch + 1, line, label: nextLabel };
     } else if (!/^end$/i.test(text)) return false;
     else if (this.#open.pop() === undefined) problem("this `end` closes nothing");
     return true;
@@ -172,8 +179,10 @@ class SequenceReader {
     const problem = (text: string): void => void this.#problems.push({ line, text });
     if (parts.length > 3) return problem("a line has one arrow; give each call a line of its own");
     if (from === "" || to === "") return problem(`"${statement.slice(0, 60)}" is no step; ${FORM}`);
-    if (arrow.endsWith("x"))
-      return problem(`\`${arrow}\` is not supported; use \`->>\`, \`-)\` or \`-->>\``);
+    if (/x$/i.test(arrow)) {
+      const text = `\`${arrow}\` draws a message that is lost, so this step was skipped`;
+      return void this.#remarks.push({ line, text });
+    }
     this.sequences.at(-1)?.messages.push({
       line,
       from: plain(from.replace(/\(\)$/, "")),

@@ -19,6 +19,10 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     worked:
       "Get the simplest design working from end to end first. Caches and queues come when a figure asks for them.",
   },
+  exact: {
+    hint: "Begin the step with what it does: `read`, `write`, `send` or `call`. Your own words go behind `[]`.",
+    worked: "The whiteboard and `kata worksheet grade` propose an exact form for each such line.",
+  },
   request: {
     hint: "Read the request's task again. What must be stored before the caller is answered, and where does the next reader find it?",
     worked:

@@ -10,7 +10,8 @@ export interface WeakPoint {
 }
 
 /** A broken path, then a broken promise, an overload, a single machine, the cost and the questions. */
-const ORDER = `reading request jobs sizes retry crash race regionLag peak hotKey shardKeys
+const ORDER =
+  `reading exact request jobs sizes retry crash race regionLag peak hotKey shardKeys timeKey
   latency machine region zone coldCache slowProvider cost question part`.split(/\s+/);
 
 /** A pass needs half of each. */

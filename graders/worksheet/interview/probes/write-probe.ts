@@ -1,11 +1,11 @@
 import { keyEstimates } from "../../definition/key-estimates.ts";
 import { createVariant } from "../../definition/variant.ts";
-import { amountsOf } from "../../design/calculate/amounts.ts";
 import { percent } from "../../design/calculate/use.ts";
 import { describeSteps } from "../../design/describe-steps.ts";
 import type { DesignVerdict } from "../../design/design-verdict.ts";
 import { calculateOurs } from "../../design/our-design.ts";
 import { LETTERS } from "../../design/read/read-answers.ts";
+import { subjectFor } from "../../design/subject-for.ts";
 import { parseFormula } from "../../formula/parse-formula.ts";
 import { assumptionRows, estimateRows } from "../../render/number-rows.ts";
 import type { Session } from "../session.ts";
@@ -123,7 +123,7 @@ export function faultText({ check, fault }: WeakPoint): string {
 }
 
 function adviceFor(id: string): Advice {
-  return ADVICE[familyOf(id)] ?? { hint: "", worked: "" };
+  return ADVICE[id === "timeKey" ? "shardKeys" : familyOf(id)] ?? { hint: "", worked: "" };
 }
 
 function prediction(
@@ -193,8 +193,7 @@ function workedAnswer({ system, overrides }: Session, id: string): string | unde
       .join(" ");
   }
   if (family !== "request" || task === undefined) return undefined;
-  const amounts = amountsOf(system, createVariant(system, overrides).values);
-  const { plan } = calculateOurs({ system, task, amounts });
+  const { plan } = calculateOurs(subjectFor(system, task, createVariant(system, overrides).values));
   const route = plan.route(name);
   return (
     route &&

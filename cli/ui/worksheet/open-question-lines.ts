@@ -1,0 +1,53 @@
+import type { DesignVerdict } from "../../../graders/worksheet/design/design-verdict.ts";
+import type { OpenQuestion } from "../../../graders/worksheet/design/open-question.ts";
+import type { ReportLine } from "./report-line.ts";
+
+/** Each line in English, with the exact line that kata proposes for it. */
+export function proposalLines({ questions }: DesignVerdict): ReportLine[] {
+  return questions
+    .filter(({ kind }) => kind === "proposal")
+    .map((question) => {
+      const [proposed, ...others] = question.choices;
+      const exact = proposed?.edits.flatMap(({ text }) => text.split("\n")) ?? [];
+      const alternatives = others.map(
+        ({ answer, meaning }) => `\`${answer}\`${meaning && ` (${meaning})`}`,
+      );
+      return {
+        mark: "warning",
+        text: `${placeOf(question)}: ${question.ask}`,
+        code: exact.map((line) => line.trim()),
+        more:
+          others.length === 0 || others.length > MAX_ALTERNATIVES
+            ? ""
+            : `Or: ${alternatives.join(", ")}`,
+      };
+    });
+}
+
+const MAX_ALTERNATIVES = 5;
+
+/** Each question with its answers, and the line with a gap where the answer goes. */
+export function ruleQuestionLines({ questions }: DesignVerdict): ReportLine[] {
+  return questions
+    .filter(({ kind }) => kind === "rule")
+    .map((question) => {
+      const { answer: first = "", edits = [] } = question.choices[0] ?? {};
+      const gap = new RegExp(`\\b${first}(?=[,\\]]| \\[)`);
+      return {
+        mark: "warning",
+        text: `${placeOf(question)}: ${question.ask}`,
+        steps: question.choices.map(
+          ({ answer, meaning }) => `${answer}${meaning && ` · ${meaning}`}`,
+        ),
+        code: [
+          ...new Set(
+            edits.map(({ text }) => text.trim().replace(gap, first.replace(/[^=]*$/, "…"))),
+          ),
+        ],
+      };
+    });
+}
+
+export function placeOf({ lines }: OpenQuestion): string {
+  return `${lines.length === 1 ? "line" : "lines"} ${lines.join(", ")}`;
+}

@@ -1,0 +1,130 @@
+import { seconds } from "../../worksheet/design/checks/check-latency.ts";
+import { type Fault, GATE_FACTOR, gate } from "../../worksheet/design/checks/check.ts";
+import {
+  ancestorsOf,
+  capacityOf,
+  isCacheRead,
+  isLocal,
+  stepOf,
+} from "../../worksheet/design/design.ts";
+import { lateStepsBy } from "../../worksheet/design/rules/late-steps.ts";
+import { holds, isOwned, offendingHop } from "./conditions.ts";
+import { periodIn } from "./read-frames.ts";
+import { shardKeyIn } from "./shard-words.ts";
+import type { Hop, Plan, Route } from "./worded-plan.ts";
+import { maxAgeSecondsIn, mentions, ttlSecondsIn } from "./wording.ts";
+
+const NEVER_STALE = ["invalidat*", "purge*", "immutable", "static", "layout"];
+
+export function checkPromises(plan: Plan, route: Route): Fault[] {
+  return [knownFlaws, lateSteps, staleCopies, staleClients, unsharedData, mixedPartitions].flatMap(
+    (find) => find(plan, route),
+  );
+}
+
+function knownFlaws(plan: Plan, { task }: Route): Fault[] {
+  return (task?.flaws ?? []).flatMap(({ when, unless, why, isQuestion }) => {
+    const hop = offendingHop(plan, when);
+    return hop === undefined || unless.some((it) => holds(plan, it))
+      ? []
+      : { ...gate(why, hop), isQuestion };
+  });
+}
+
+function lateSteps(plan: Plan, route: Route): Fault[] {
+  return lateStepsBy(plan, route, (hop) => delaySeconds(hop as Hop));
+}
+
+/** "Counts per day" and "the daily index" are no timers. */
+function delaySeconds(hop: Hop): number {
+  const timers = [hop, ...ancestorsOf(hop)].filter(
+    ({ text, labels }) => periodIn(/\bevery\b/i.test(text) ? text : labels) !== undefined,
+  );
+  return Math.max(0, ...timers.map(({ everySeconds = 0 }) => everySeconds));
+}
+
+/** A copy is fresh if it expires soon, is renewed often, or is cleared by whatever changes the data. */
+function staleCopies(plan: Plan, route: Route): Fault[] {
+  const all = plan.routes.flatMap(({ hops }) => hops);
+  return route.hops.filter(isCacheRead).flatMap((read) => {
+    const { to, name } = read;
+    const { fresh } = plan.data(name);
+    if (fresh === undefined || fresh.unless.some((it) => holds(plan, it))) return [];
+    const isUpdate = (hop: Hop): boolean =>
+      hop.to === to && (stepOf(hop) === `write ${name}` || hop.verb === "deliver");
+    const isTold = (hop: Hop): boolean =>
+      isUpdate(hop) || (hop.to === to && /purge|invalidat|evict/i.test(hop.text));
+    const isCleared = plan.routes.some(({ request, hops }) =>
+      request === undefined
+        ? hops.some((hop) => isTold(hop) && delaySeconds(hop) === 0)
+        : fresh.after.includes(request) && hops.some(isTold),
+    );
+    const own = all.filter((hop) => hop.to === to && hop.name === name);
+    const said = own.map(({ text, notes }) => `${text}; ${notes}`);
+    if (isCleared || said.some((it) => mentions(it, NEVER_STALE))) return [];
+    const renewals = all.filter((hop) =>
+      isLocal(read)
+        ? stepOf(hop) === `read ${name}` && (hop.from === to || hop.parent?.from === to)
+        : isUpdate(hop),
+    );
+    const ages = [
+      ...said.flatMap((it) => ttlSecondsIn(it) ?? []),
+      ...renewals.map(delaySeconds).filter((it) => it > 0),
+    ];
+    const limit = plan.value(fresh.within);
+    const [changer] = fresh.after;
+    const after = changer === undefined ? "a change" : `\`${changer}\``;
+    if (ages.length > 0) {
+      const age = Math.min(...ages);
+      const text = `${to.name} serves old ${name} for ${age === Infinity ? "good" : seconds(age)} after ${after}, and may for ${seconds(limit)}`;
+      return age > GATE_FACTOR * limit ? gate(text, read) : [];
+    }
+    if (changer === undefined || to.kind !== "cache" || plan.fallbackOf(read) === undefined)
+      return [];
+    const text = `how long does ${to.name} serve old ${name} after ${after}? Write a TTL into a step, as in \`TTL 30 s\`, or show what clears them`;
+    return fresh.isVital ? { ...gate(text, read), isQuestion: true } : [];
+  });
+}
+
+function staleClients(plan: Plan, { task, toClients }: Route): Fault[] {
+  if (task?.maxAge === undefined) return [];
+  const limit = plan.value(task.maxAge);
+  return toClients.flatMap(({ line, text: reply }) => {
+    const age = maxAgeSecondsIn(reply) ?? 0;
+    const text = `a browser keeps this answer for ${seconds(age)}, where no purge reaches it, and a change must show within ${seconds(limit)}`;
+    return age > GATE_FACTOR * limit ? { text, isGate: true, line } : [];
+  });
+}
+
+/** What each server keeps to itself holds for all only if each key has one owner, or a store is asked too. */
+function unsharedData(plan: Plan, { hops }: Route): Fault[] {
+  return hops.filter(isLocal).flatMap((hop) => {
+    const { name, to, parent } = hop;
+    const { shared } = plan.data(name);
+    const isSettled = (it: Hop): boolean => it.name === name && (!isLocal(it) || isOwned(it));
+    if (shared === undefined || plan.routes.some((route) => route.hops.some(isSettled))) return [];
+    if (shared.unless.some((it) => holds(plan, it))) return [];
+    const caller = parent?.from;
+    // A queue or another server may well choose the machine by the key.
+    const isSpread =
+      caller !== undefined && (caller.kind === "balancer" || capacityOf(caller).role === "outside");
+    const text = `each machine of ${to.name} has its own ${name}, so ${shared.why}. Keep them in a store, or write \`routed by …\` if one machine gets all of a key`;
+    return { ...gate(text, hop), isQuestion: !isSpread };
+  });
+}
+
+/** Writes that need one order must come from one partition. A queue's topics may each have their own key. */
+function mixedPartitions(plan: Plan, { hops }: Route): Fault[] {
+  const ordered = plan.task.hotKeys.filter(({ isOrdered }) => isOrdered).map(({ step }) => step);
+  return hops
+    .filter((hop) => isLocal(hop) && ordered.includes(stepOf(hop)))
+    .flatMap(({ name, parent }) => {
+      const [key] = Object.keys(plan.data(name).shardKeys);
+      if (key === undefined || parent?.verb !== "deliver") return [];
+      const queue = parent.from;
+      const isKey = (shardKey = ""): boolean => shardKeyIn(shardKey, plan.task, name) === key;
+      if (queue.shardKey === "" || isKey(queue.shardKey) || isKey(parent.parent?.text)) return [];
+      const text = `${queue.name} is partitioned by ${queue.shardKey}, and keeps order only within a partition. What puts the writes for one ${key} in one order? If this topic has another key, write \`keyed by …\` where you send to it`;
+      return { ...gate(text, parent), isQuestion: true };
+    });
+}

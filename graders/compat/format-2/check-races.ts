@@ -1,0 +1,76 @@
+import { type Check, type Fault, gate } from "../../worksheet/design/checks/check.ts";
+import { ancestorsOf, capacityOf, isLocal, stepOf } from "../../worksheet/design/design.ts";
+import type { Hop, Plan, Route } from "./worded-plan.ts";
+import { isConditional, mentions, namesOwner, takesLock } from "./wording.ts";
+
+/** The store decides these by itself, and says how it went. After a read, their answer may be ignored. */
+const SELF_CHECKING = ["incr*", "hincr*", "zincr*", "decr*", "insert", "claim", "acquire"];
+const TRANSACTION = ["transact*", "txn", "tx", "begin", "multi"];
+const ADVICE = "Say it in the step: `if free`, `NX`, `FOR UPDATE`, `atomic`";
+
+/** Two requests want the same thing at once. Looking first and then writing lets both have it. */
+export function checkRaces(plan: Plan): Check[] {
+  const contested = plan.routes.filter(({ task }) => (task?.contested.length ?? 0) > 0);
+  const faults = contested.flatMap((route) => faultOf(route) ?? []);
+  return contested.length === 0
+    ? []
+    : [{ id: "race", label: "Two requests race", weight: 0, faults }];
+}
+
+function faultOf(route: Route): Fault | undefined {
+  const { request, task, hops } = route;
+  // Whoever wins the first write has the later ones to themselves.
+  const write = hops.find(
+    (hop) => hop.verb === "write" && task?.contested.includes(hop.name) === true && !isLocal(hop),
+  );
+  if (write === undefined || isProtected(write, route)) return undefined;
+  const isBlind = readBefore(write, route) === undefined;
+  // A lock that another request has taken may well be enough.
+  const asksElsewhere = hops.some(
+    ({ verb, name, to }) =>
+      verb === "read" &&
+      name !== write.name &&
+      task?.contested.includes(name) &&
+      to.kind === "cache",
+  );
+  const what = isBlind
+    ? `write the same ${write.name} at once`
+    : `read the same ${write.name} at once, and both write`;
+  return {
+    ...gate(`two of \`${request}\` ${what}. What stops the second? ${ADVICE}`, write),
+    isQuestion:
+      isBlind ||
+      asksElsewhere ||
+      mentions(`${write.labels}; ${write.text}`, [...SELF_CHECKING, ...TRANSACTION]),
+  };
+}
+
+/** Whether only one of two such writes can win: by a condition, a lock, or a single writer. */
+export function isProtected(write: Hop, route: Route): boolean {
+  const read = readBefore(write, route);
+  const earlier = route.hops.slice(0, route.hops.indexOf(write));
+  // To read a lock in a cache is not to take it.
+  const isLocked = earlier.some(({ verb, text, to }) =>
+    verb === "write"
+      ? capacityOf(to).role === "store" && mentions(text, ["lock", "redlock"])
+      : to === write.to && (to.kind === "cache" ? mentions(text, ["watch"]) : takesLock(text)),
+  );
+  const hasOneWriter = [write, ...ancestorsOf(write)].some(({ text }) =>
+    mentions(text, ["single writer", "one writer", "one at a time", "serially"]),
+  );
+  const isInLine = ancestorsOf(write).some(({ verb, text }) => verb === "send" && namesOwner(text));
+  const isOneStep =
+    read === undefined && mentions(write.text, [...SELF_CHECKING, ...TRANSACTION, "check"]);
+  const locks = takesLock(write.labels) || (takesLock(write.text) && !/^\s*set/i.test(write.text));
+  const isDecided = isConditional(`${write.text}; ${write.notes}`) || isOneStep;
+  return isDecided || locks || isLocked || hasOneWriter || isInLine;
+}
+
+function readBefore(write: Hop, { hops }: Route): Hop | undefined {
+  return hops
+    .slice(0, hops.indexOf(write))
+    .findLast(
+      (hop) =>
+        stepOf(hop) === `read ${write.name}` && hop.to === write.to && hop.line !== write.line,
+    );
+}

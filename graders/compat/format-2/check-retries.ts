@@ -1,0 +1,156 @@
+import { normalizeName } from "../../worksheet/data-model/match-entities.ts";
+import { type Check, type Fault, distinct, gate } from "../../worksheet/design/checks/check.ts";
+import { consumerOf, isDurableWrite, isLocal } from "../../worksheet/design/design.ts";
+import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import { isOwned } from "./conditions.ts";
+import type { Hop, Plan, Route } from "./worded-plan.ts";
+import { isAdding, isConditional, mentions } from "./wording.ts";
+
+/** What callers name the key that stays the same in every retry, without spaces. */
+const RETRY_KEY = /idem|dedup|nonce|request(?:id|key|token)|client(?:\w{0,12}(?:id|key|seq)|token)/;
+const EVENT_KEY =
+  /^(?:source|outbox)?(?:event|posting|transaction|txn?|journal|transfer|reference|ref)(?:id|key)?$/;
+const KEY_TABLE = /idem|dedup|processed|inbox/;
+/** Another key for each attempt, or none. */
+const USELESS_KEY =
+  /\b(?:new|fresh|random|different)\b[^,;]{0,40}\b(?:per|each|every) (?:attempt|retry|try|delivery|call)\b|\bkey ?[=:] ?(?:an? )?(?:fresh|random|now\b|(?:new )?uuid\w*\(|new (?:uuid|random))|(?<!has |offers )\b(?:no|without(?: an)?) idempotency[ -]key(?! support| needed)/i;
+/** These make an increment happen once. */
+const ADDS_ONCE = ["dedup*", "idempot*", "once", "insert", "offset*", "position", "checkpoint*"];
+
+/** Every request arrives twice, and every message is delivered twice. */
+export function checkRetries(plan: Plan): Check[] {
+  if (Object.values(plan.task.data).every(({ once }) => once === undefined)) return [];
+  const faults = plan.routes.flatMap((route) =>
+    route.task === undefined ? [] : (newKeyFault(route) ?? faultsOf(plan, route)),
+  );
+  return [{ id: "retry", label: "A request arrives twice", weight: 0, faults: distinct(faults) }];
+}
+
+function newKeyFault({ request, hops }: Route): Fault | undefined {
+  const call = hops.find(({ verb, text }) => verb === "call" && USELESS_KEY.test(text));
+  const text = `\`${request}\` has no key for the provider that stays the same, so a retry is carried out again`;
+  return call && gate(text, call);
+}
+
+/** Only the first doubled write of a request is named: once it has a key, the others may be safe too. */
+function faultsOf(plan: Plan, route: Route): Fault[] {
+  const safe: Hop[] = [];
+  for (const hop of route.hops) {
+    const { once, writtenBy } = plan.data(hop.name);
+    const creates =
+      writtenBy.includes(route.request ?? "") && hop.verb === "write" && isDurableWrite(hop);
+    if (once === undefined || !creates || safe.some(({ name }) => name === hop.name)) continue;
+    const guard = guardOf(plan, route, hop);
+    const isSafe = guard === "written" || isGuarded(plan, route, hop, safe);
+    const problem =
+      (guard === "written" ? undefined : addingProblem(hop, safe)) ??
+      (isSafe ? undefined : keyProblem(plan, route, hop));
+    if (problem !== undefined) {
+      const text = `\`${route.request}\` writes ${hop.name} twice: ${problem}${GUARD_PROBLEMS[guard](once.guard)}`;
+      return [{ ...gate(text, hop), isQuestion: guard === "read" || guard === "keyless" }];
+    }
+    safe.push(hop);
+  }
+  return [];
+}
+
+const GUARD_PROBLEMS = {
+  written: (): string => "",
+  absent: (name?: string): string =>
+    name === undefined ? "" : `, and it does not check ${name} first`,
+  read: (name?: string): string => `. It reads ${name}, but which step writes them?`,
+  local: (name?: string): string => `, and a retry may reach a server with other ${name}`,
+  keyless: (name?: string): string => `. Which key of your API goes into ${name}?`,
+} as const;
+
+/** How a request uses the data that drops its duplicates. What nobody writes recognizes nothing. */
+function guardOf(plan: Plan, route: Route, hop: Hop): keyof typeof GUARD_PROBLEMS {
+  const guard = plan.data(hop.name).once?.guard;
+  const uses = route.hops.filter(({ name }) => name === guard);
+  const until = route.hops.findLastIndex(({ line }) => line === hop.line);
+  if (guard === undefined || !route.hops.slice(0, until + 1).some((it) => uses.includes(it)))
+    return "absent";
+  if (uses.every((it) => isLocal(it) && consumerOf(it) === undefined && !isOwned(it)))
+    return "local";
+  const isWritten = uses.some(
+    ({ verb, text }) =>
+      verb === "write" || mentions(text, ["nx", "setnx", "dedupe", "deduplicate"]),
+  );
+  if (!isWritten) return "read";
+  return KEY_TABLE.test(guard) && !takesRetryKey(plan, route) ? "keyless" : "written";
+}
+
+/** A unique key is no help to a write that adds to the row that is there. */
+function addingProblem(hop: Hop, safe: readonly Hop[]): string | undefined {
+  const { text, notes, to } = hop;
+  const isOnce =
+    isConditional(text) ||
+    mentions(`${text}; ${notes}`, ADDS_ONCE) ||
+    safe.some((it) => it.to === to && consumerOf(it) === consumerOf(hop));
+  return consumerOf(hop) !== undefined && isAdding(text) && !isOnce
+    ? "it adds to the row, so a redelivery adds again"
+    : undefined;
+}
+
+/** Whether something else stops the second write: a row of the same transaction, or a key that it passes on. */
+function isGuarded(plan: Plan, route: Route, hop: Hop, safe: readonly Hop[]): boolean {
+  const until = route.hops.findLastIndex(({ line }) => line === hop.line);
+  const earlier = route.hops.slice(0, until + 1);
+  const isBeside = (it: Hop): boolean => it.to === hop.to && consumerOf(it) === consumerOf(hop);
+  const rowKeys = safe
+    .flatMap(({ name }) => [name, plan.data(name).entity ?? name])
+    .map((name) => `${normalizeName(name)}id`);
+  const isKeyTable = (it: Hop): boolean =>
+    it.verb === "write" &&
+    isDurableWrite(it) &&
+    KEY_TABLE.test(normalizeName(it.name)) &&
+    consumerOf(it) === consumerOf(hop);
+  return (
+    safe.some(isBeside) ||
+    (safe.length > 0 &&
+      uniqueColumns(plan, hop).some(
+        (name) =>
+          EVENT_KEY.test(name) || RETRY_KEY.test(name) || rowKeys.some((key) => name.endsWith(key)),
+      )) ||
+    (earlier.some(isKeyTable) && (safe.length > 0 || takesRetryKey(plan, route)))
+  );
+}
+
+function keyProblem(plan: Plan, route: Route, hop: Hop): string | undefined {
+  const { entity = hop.name, once } = plan.data(hop.name);
+  const columns = plan.design.keys.tables.get(entity);
+  const unique = uniqueColumns(plan, hop);
+  const natural = (once?.keys ?? []).map((key) =>
+    key.split("+").map((part) => part.split("|").map(normalizeName)),
+  );
+  const input = (operationOf(plan, route)?.input ?? "").split(/[^\w-]+/).map(normalizeName);
+  const hasKeyColumn = unique.some((name) => RETRY_KEY.test(name));
+  if (natural.some((parts) => parts.every((names) => names.some((name) => unique.includes(name)))))
+    return undefined;
+  if (hasKeyColumn && takesRetryKey(plan, route)) return undefined;
+  const ownId = `${normalizeName(entity)}id`;
+  if ((unique.includes(ownId) || unique.includes("id")) && input.includes(ownId)) return undefined;
+  if (columns === undefined)
+    return `your data model has no table for ${hop.name}, so no key rejects the second`;
+  if (hasKeyColumn)
+    return "its table has a key for retries, but your API does not take one from the caller";
+  const loose = columns.find(({ name }) => RETRY_KEY.test(name));
+  if (loose !== undefined) return "its table has a key for retries, but it is not marked unique";
+  return `no unique column of its table is the same in a ${consumerOf(hop) === undefined ? "retry" : "retry or a redelivery"}`;
+}
+
+function uniqueColumns(plan: Plan, { name }: Hop): string[] {
+  const columns = plan.design.keys.tables.get(plan.data(name).entity ?? normalizeName(name)) ?? [];
+  return columns.filter(({ isUnique }) => isUnique).map((column) => column.name);
+}
+
+function operationOf(plan: Plan, { task }: Route): { input: string; all: string } | undefined {
+  return plan.design.keys.operations.get(task?.operation ?? "");
+}
+
+/** A request without an operation has its key in its message. */
+function takesRetryKey(plan: Plan, route: Route): boolean {
+  if (route.task?.operation === undefined) return true;
+  const words = (operationOf(plan, route)?.all ?? "").split(/[,{}():;\n]/);
+  return words.some((it) => RETRY_KEY.test(nameKey(it).replaceAll(" ", "")));
+}

@@ -1,0 +1,50 @@
+import type { DesignTask } from "../../worksheet/definition/design-parts.ts";
+import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import type { Hop } from "./worded-plan.ts";
+import { mentions } from "./wording.ts";
+
+const TIMEOUT =
+  /time[ -]?out\D{0,8}(\d+(?:\.\d+)?) ?(ms|s)|(\d+(?:\.\d+)?) ?(ms|s)\w* time[ -]?out/i;
+
+const QUORUM = ["quorum", "majority", "raft", "paxos", "consensus", "sync", "synchronous*"];
+const WITHIN_REGION =
+  /\b(?:local|regional|in[ -]region|zone|zonal)[ _-](?:quorum|majority|raft|paxos)/gi;
+const HOME = ["home", "homed", "owning region", "owner region"];
+const LEADER = ["leader", "leaseholder", "primary", "master"];
+
+/** A write to a cache that does more than keep what was just read. */
+const CHANGES = /\b(?:(?:set)?nx|h?(?:incr|decr)\w*|atomic\w*|lua|eval\w*|lock)\b/i;
+const SALTED =
+  /\b(?:salt\w*|split\w*|buckets|sub-?(?:counter|key|account)s?|sharded counters?|random suffix)\b/i;
+/** Only a message that does nothing else, since `delete holds, write seats` is two steps. */
+const DELETES = /^(?:del|delete|evict|invalidate) [\w:{}]+$/i;
+
+const OPTIONAL = ["best effort", "fail open", "optional", "ignore*"];
+
+/** What the engine needs to know of a step in English. Silence gets a default, so that nothing is asked. */
+export function factsIn(
+  hop: Hop,
+  { data }: DesignTask,
+): Pick<Hop, "attributes" | "isDelete" | "isGuessed"> {
+  const { text, notes, parent, name, verb, to } = hop;
+  const [count, unit] = TIMEOUT.exec(text)?.slice(1).filter(Boolean) ?? [];
+  const isOptional =
+    verb === "read" && mentions(`${text}; ${notes}; ${parent?.text ?? ""}`, OPTIONAL);
+  return {
+    attributes: {
+      copy: copyIn(text),
+      fail: isOptional ? "skip" : "stop",
+      route: SALTED.test(`${text} ${to.shardKey}`) ? "salted" : "any",
+      timeout: count === undefined ? "none" : `${count}${unit === "ms" ? "ms" : "s"}`,
+      ...(CHANGES.test(text) && { guard: "atomic" }),
+    },
+    isDelete: DELETES.test(text),
+    isGuessed: Object.hasOwn(data, name) && !` ${nameKey(text)} `.includes(` ${nameKey(name)} `),
+  };
+}
+
+function copyIn(text: string): string {
+  const said = text.replace(WITHIN_REGION, "").replace(/primary key|multi[ -]\w+/gi, "");
+  const leader = mentions(said, HOME) ? ["home"] : mentions(said, LEADER) ? ["leader"] : [];
+  return [...leader, ...(mentions(said, QUORUM) ? ["quorum"] : [])].join("-") || "nearest";
+}

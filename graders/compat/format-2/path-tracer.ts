@@ -1,0 +1,160 @@
+import { type Box, capacityOf } from "../../worksheet/design/design.ts";
+import { CallChain, type Link } from "../../worksheet/design/read/call-chain.ts";
+import { plainWords } from "../../worksheet/design/read/guess-kind.ts";
+import type { Notes } from "../../worksheet/design/read/read-boxes.ts";
+import type { Call } from "../../worksheet/design/read/read-drawing.ts";
+import { branchOf, periodIn, timerOf } from "./read-frames.ts";
+import type { Step } from "./read-steps.ts";
+import type { Hop } from "./worded-plan.ts";
+
+const OUTBOX =
+  /outbox|\bcdc\b|change[ -](?:stream|feed|data|log)|binlog|\bwal\b|debezium|\bstreams?\b/i;
+const CONSUMES =
+  /^\W*(?:long |blocking )?(?:consumes?|polls?|pulls?|receives?|subscribes?|dequeues?|(?:b?[lr])?pops?|xread\w*)\b/i;
+/** From a box that is already at work, these may name the job that it sends. */
+const MAY_CONSUME = /^\W*(?:read|fetch|take|get|lease|claim|next)s?\b/i;
+const ACKNOWLEDGES = /^\W*(?:x?ack|acknowledge|commit|delete|done)\b/i;
+const EXTENDS = /visibility|heartbeat|^extend|^nack/;
+const ANSWERS = /^\W*(?:\d{3}|ok|ack)\b/i;
+const BATCH = /\b(?:batch\w*|aggregat\w*|flush\w*|window\w*|bulk|roll ?up)\b/i;
+const DEFAULT_BATCH_SECONDS = 10;
+
+/** Turns the messages of one diagram into hops: who calls whom on whose behalf, and who waits. */
+export class PathTracer extends CallChain<Hop> {
+  readonly #steps: ReadonlyMap<Call, Step[] | string>;
+  readonly #notes: Notes;
+  /** Boxes that have told themselves to collect a batch, and its period. */
+  readonly #batching = new Map<Box, number>();
+  /** A device's answer to a push is no hop, but the next one may depend on it. */
+  #clientReply = "";
+
+  constructor(steps: ReadonlyMap<Call, Step[] | string>, notes: Notes) {
+    super();
+    this.#steps = steps;
+    this.#notes = notes;
+  }
+
+  add(call: Call): void {
+    const { from, to, text } = call;
+    this.origin ??= from;
+    if (this.isReply(call, ANSWERS.test(text))) {
+      if (from.kind === "client") this.#clientReply = text;
+      return;
+    }
+    const { role } = capacityOf(from);
+    if (capacityOf(to).role === "broker" && role === "logic") {
+      const said = plainWords(text);
+      if (EXTENDS.test(said)) return;
+      if (
+        ACKNOWLEDGES.test(said) &&
+        this.hops.some((hop) => hop.verb === "deliver" && hop.to === from)
+      )
+        return this.#acknowledge(call);
+      if (
+        CONSUMES.test(said) ||
+        (MAY_CONSUME.test(said) && !this.reached.has(from) && call.arrow === "solid")
+      )
+        return this.#deliver({ ...call, from: to, to: from });
+    }
+    const last = this.reached.get(from);
+    if (from !== to && (role === "broker" || (from.kind === "cache" && last?.verb === "send")))
+      return this.#deliver(call);
+    const steps = this.#steps.get(call) ?? [];
+    if (typeof steps === "string") return this.#problem(call, steps);
+    if (role === "store" && from !== to) return this.#addFromStore(call, steps);
+    if (last === undefined && from !== this.origin) return this.#addUncalled(call, steps);
+    if (call.arrow === "dotted" && to.kind !== "client") {
+      const remark = `this dotted arrow answers no call, so it was read as a hand-off, like \`-)\``;
+      this.#notes.remarks.push({ line: call.line, text: remark });
+    }
+    const outboxOf =
+      OUTBOX.test(text) && capacityOf(to).role === "broker" ? this.outbox() : undefined;
+    this.#push(call, steps, { parent: last, isHandOff: call.arrow !== "solid", outboxOf });
+  }
+
+  #deliver(call: Call): void {
+    const isToBroker = capacityOf(call.to).role === "broker";
+    const steps = capacityOf(call.to).role === "store" ? this.#steps.get(call) : undefined;
+    if (typeof steps === "string") return this.#problem(call, steps);
+    const verb = call.to.kind === "client" ? "push" : isToBroker ? "send" : "deliver";
+    const parent = this.reached.get(call.from);
+    this.#push(call, steps ?? [{ verb, name: "" }], { parent, isHandOff: true, isLater: true });
+  }
+
+  /** It loads nothing, and the queue has not been reached anew. */
+  #acknowledge(call: Call): void {
+    const parent = this.reached.get(call.from);
+    this.#push({ ...call, to: call.from }, [{ verb: "ack", name: "" }], {
+      parent,
+      isHandOff: false,
+    });
+  }
+
+  /** A cache may read through. Any other store calls only by way of its changes. */
+  #addFromStore(call: Call, steps: readonly Step[]): void {
+    const { from, to, text } = call;
+    const parent = this.reached.get(from);
+    const isSource = capacityOf(to).role === "store" || to.kind === "external";
+    if (from.kind === "cache" && parent !== undefined && isSource)
+      return this.#push(call, steps, { parent, isHandOff: call.arrow !== "solid" });
+    if (to.kind !== "client" && (from.kind === "object" || OUTBOX.test(text)))
+      return this.#push(call, steps, { parent, isHandOff: true, isLater: true, outboxOf: from });
+    const advice = /replic/i.test(text)
+      ? "copies are a column of the table, not a box of their own"
+      : "if it passes on its changes, write `outbox` or `CDC` in the message";
+    this.#problem(call, `${from.name} is a store, and calls nobody; ${advice}`);
+  }
+
+  /** A box that nothing has called can be another client, a provider's callback, or a worker that polls. */
+  #addUncalled(call: Call, steps: readonly Step[]): void {
+    const { from, to, frames } = call;
+    const written = this.hops.findLast((hop) => hop.to === to && hop.verb === "write");
+    if (capacityOf(from).role === "logic" && written !== undefined) {
+      const poll = { parent: written, isHandOff: true, isLater: true, outboxOf: to };
+      this.#push({ ...call, from: to, to: from }, [{ verb: "deliver", name: "" }], poll);
+      return this.#push(call, steps, { parent: this.reached.get(from), isHandOff: false });
+    }
+    if (
+      capacityOf(from).role === "outside" ||
+      timerOf(frames) !== undefined ||
+      from.kind === "worker"
+    )
+      return this.#push(call, steps, { parent: undefined, isHandOff: false, isLater: true });
+    const text = `nothing has called ${from.name} in this diagram; add the step that reaches it`;
+    this.#problem(call, text);
+    this.#push(call, steps, { parent: undefined, isHandOff: false, isLater: true });
+  }
+
+  #push(call: Call, steps: readonly Step[], link: Link<Hop>): void {
+    const { text, notes, from, to, frames } = call;
+    const timer = timerOf(frames);
+    const batchSeconds = BATCH.test(text)
+      ? (periodIn(text) ?? DEFAULT_BATCH_SECONDS)
+      : this.#batching.get(from);
+    if (from === to && batchSeconds !== undefined) this.#batching.set(from, batchSeconds);
+    const place = this.placeOf(call, link, timer);
+    for (const [part, step] of steps.entries()) {
+      const hop: Hop = {
+        ...place,
+        ...step,
+        part,
+        text,
+        labels: frames.map(({ label }) => label).join("; "),
+        notes: `${notes}; ${this.#clientReply}`,
+        attributes: {},
+        branch: branchOf(frames),
+        missBlocks: [],
+        everySeconds:
+          place.everySeconds ??
+          periodIn(text) ??
+          (step.verb === "write" ? batchSeconds : undefined),
+      };
+      this.record(hop, timer);
+    }
+    this.#clientReply = "";
+  }
+
+  #problem({ line }: Call, text: string): void {
+    this.#notes.problems.push({ line, text });
+  }
+}

@@ -1,0 +1,167 @@
+import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import { verbOf } from "./verbs.ts";
+
+/** A read or a write that a message names. */
+export interface Access {
+  /** Undefined if the message has no verb. */
+  readonly verb: "read" | "write" | undefined;
+  /** The ID of the task's data, or else the candidate's own word for it, which may be "". */
+  readonly name: string;
+  readonly isListed: boolean;
+}
+
+/** Each name of the task's data, as singular words, with its ID. */
+export type DataNames = ReadonlyMap<string, string>;
+
+const FILLER = new Set(
+  "a an the new its their all of for by with from to in into onto on up one each if not".split(" "),
+);
+const TARGETS = new Set(["to", "into", "in", "from", "onto"]);
+/** After the first clause, only these begin a step with data that is not listed. Others describe the first. */
+const PLAIN_VERB =
+  /^(?:read|write|select|insert|update|upsert|delete|append|add|put|set|store|record|mark|(?:in|de)crement)$/;
+const MAX_NAME_WORDS = 3;
+const MAX_TEXT_LENGTH = 300;
+
+/**
+ * The reads and writes in a message: `write payments + outbox`, `append the tweet to feeds`. What is in
+ * brackets, or follows `by`, `for`, `with` or `where`, only describes them.
+ */
+export function readAccesses(text: string, names: DataNames): Access[] {
+  const clauses = withoutDetails(withFilterNamed(text, names)).split(/[,;+&]|\b(?:and|then)\b/i);
+  const accesses: Access[] = [];
+  let verb: Access["verb"];
+  let isDescribing = false;
+  for (const clause of clauses) {
+    const [head = "", ...description] = clause.split(/\b(?:by|for|with|where|using|via|if|on)\b/i);
+    const words = nameKey(head).split(" ").filter(Boolean);
+    const verbAt = words.findIndex((word) => verbOf(word) !== undefined);
+    // In "seat holds", the last word is a noun.
+    const isNoun =
+      verbAt === words.length - 1 &&
+      (verb !== undefined || verbAt > 0) &&
+      nameIn(words.slice(-2), names) !== undefined &&
+      nameIn(words.slice(0, -1), names) === undefined;
+    const isAside =
+      accesses.some((it) => it.verb !== undefined && it.name !== "") &&
+      !PLAIN_VERB.test(words[verbAt] ?? "") &&
+      nameIn(words, names) === undefined;
+    const hasVerb = verbAt >= 0 && !isNoun && !isAside;
+    if (hasVerb) [verb, isDescribing] = [verbOf(words[verbAt] ?? ""), false];
+    const rest = hasVerb ? words.toSpliced(verbAt, 1) : words;
+    // "index the tweet" writes the index.
+    const named =
+      hasVerb && !rest.some((word) => TARGETS.has(word))
+        ? names.get(words[verbAt] ?? "")
+        : undefined;
+    const listed =
+      named !== undefined && (rest.length === 0 || nameKey(named) === words[verbAt])
+        ? named
+        : nameIn(rest, names);
+    const own = rest
+      .filter((word) => !FILLER.has(word))
+      .slice(0, MAX_NAME_WORDS)
+      .join(" ");
+    // Without a verb of its own, a clause is more data only if it says little else.
+    const isMore =
+      (listed !== undefined || own.includes("outbox")) &&
+      (verb === undefined || wordsBeforeManner(rest) <= MAX_NAME_WORDS);
+    // In `write seats if free + bookings`, the condition ends at the plus.
+    if (
+      verb === "write" &&
+      [listed, "outbox"].includes(clause.trim()) &&
+      text.includes(`+${clause}`)
+    )
+      isDescribing = false;
+    if (!isDescribing && (hasVerb || isMore || accesses.length === 0))
+      accesses.push({ verb, name: listed ?? own, isListed: listed !== undefined });
+    isDescribing ||= description.length > 0;
+  }
+  const remarked = /\((\w+)[,)]/.exec(text)?.[1] ?? "";
+  const [only] = accesses;
+  // "GET /queue/status (progress)": a listed name in parentheses outranks a synonym.
+  if (
+    only !== undefined &&
+    accesses.length === 1 &&
+    names.get(nameKey(remarked)) === remarked &&
+    !text.includes(` ${only.name} `)
+  )
+    return [{ ...only, name: remarked, isListed: true }];
+  return tidy(accesses, nameIn(nameKey(text).split(" "), names));
+}
+
+/** How many words come before `every 5 s` or `in one transaction`. */
+function wordsBeforeManner(words: readonly string[]): number {
+  return words
+    .join(" ")
+    .replace(/ (?:every|in (?:one|a|the same) transaction)\b.*/, "")
+    .split(" ").length;
+}
+
+/** `BF.EXISTS url` asks the filter, not the table of URLs. */
+function withFilterNamed(text: string, names: DataNames): string {
+  const filter = names.get("bloom filter");
+  if (filter === undefined) return text;
+  return text.replace(
+    /\b[bc]f\.m?(?:(exists)|add\w*|insert\w*)\b[^,;+]*/gi,
+    (_, exists?: string) => `${exists === undefined ? "write" : "read"} ${filter}`,
+  );
+}
+
+/** Without brackets, the columns of SQL, and whatever follows `read tweets:`. */
+function withoutDetails(text: string): string {
+  return text
+    .slice(0, MAX_TEXT_LENGTH)
+    .replace(/(?<=\w:\S{1,40})(?: \w+(?:_id|Id|ID)\b)+/g, "")
+    .replace(/\([^()]*\)|\{[^{}]*\}|\[[^[\]]*\]|\bpre-(?=\w)/gi, " ")
+    .replace(/['’]s\b|(?<=(?:^| )\w+s)['’](?= \w)/g, " onto ")
+    .replace(/^(\s*(?:read|write) \w+):.*/i, "$1")
+    .replace(/\bselect\b.*?\bfrom\b/gi, "select")
+    .replace(
+      /(\b(?:update|upsert) \w+) set\b(?:(?!\b(?:insert|update|delete|write)\b).)*/gi,
+      "$1, ",
+    );
+}
+
+/** Every kind of data that some words name. */
+export function namesIn(words: string, names: DataNames): string[] {
+  return words.split(" ").flatMap((word) => names.get(word) ?? []);
+}
+
+/** "check and update counters" names its data once. `anywhere` is data that only a description names. */
+function tidy(accesses: readonly Access[], anywhere: string | undefined): Access[] {
+  const named = accesses.flatMap((access, at): Access[] => {
+    if (access.name !== "") return [access];
+    const next = accesses.slice(at).find(({ name }) => name !== "");
+    if (next !== undefined) return [{ ...next, verb: access.verb ?? next.verb }];
+    // "check impressions, add if new"
+    const before = accesses[at - 1];
+    if (before?.verb === "read" && before.isListed && access.verb === "write")
+      return [{ ...before, verb: "write" }];
+    if (at > 0) return [];
+    return [anywhere === undefined ? access : { ...access, name: anywhere, isListed: true }];
+  });
+  const withVerb = named.some(({ verb }) => verb !== undefined)
+    ? named.filter(({ verb }) => verb !== undefined)
+    : named;
+  return [...new Map(withVerb.map((it) => [`${it.verb} ${it.name}`, it])).values()];
+}
+
+/** The data behind "to" or "from" if there is any, or else the last of the first run of names: "tweet index". */
+function nameIn(words: readonly string[], names: DataNames): string | undefined {
+  let found: { id: string; end: number; isKey: boolean } | undefined;
+  for (let at = 0; at < words.length; at += 1) {
+    for (let length = MAX_NAME_WORDS; length > 0; length -= 1) {
+      const id =
+        at + length > words.length ? undefined : names.get(words.slice(at, at + length).join(" "));
+      if (id === undefined) continue;
+      const isTarget = words.slice(found?.end ?? 0, at).some((word) => TARGETS.has(word));
+      const isKey = /^ids?$/.test(words[at + length] ?? "");
+      if (found === undefined || found.isKey || isTarget || (found.end === at && !isKey))
+        found = { id, end: at + length, isKey };
+      at += length - 1;
+      break;
+    }
+  }
+  return found?.id;
+}

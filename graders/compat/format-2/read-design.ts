@@ -1,0 +1,129 @@
+import { FILE_BYTES } from "../../worksheet/definition/capacities.ts";
+import type { DesignTask } from "../../worksheet/definition/design-parts.ts";
+import type { Box, Design, Partitioning } from "../../worksheet/design/design.ts";
+import { nameKey, plainWords } from "../../worksheet/design/read/guess-kind.ts";
+import { joinJobs } from "../../worksheet/design/read/join-jobs.ts";
+import { readAnswers } from "../../worksheet/design/read/read-answers.ts";
+import type { Notes } from "../../worksheet/design/read/read-boxes.ts";
+import { type Call, readDrawing } from "../../worksheet/design/read/read-drawing.ts";
+import { type SheetTables, sheetKeys } from "../../worksheet/design/read/sheet-keys.ts";
+import type { Subject } from "../../worksheet/design/subject.ts";
+import type { Worksheet } from "../../worksheet/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../../worksheet/document/read-design-parts.ts";
+import { addWork } from "./add-work.ts";
+import { factsIn } from "./facts-in-words.ts";
+import { PathTracer } from "./path-tracer.ts";
+import type { Step, Vocabulary } from "./read-steps.ts";
+import { type CallsFor, resolveSteps } from "./resolve-steps.ts";
+import { shardKeyIn } from "./shard-words.ts";
+import type { Hop } from "./worded-plan.ts";
+
+/** Reads a sheet's boxes, diagrams and answers. It never throws: what it cannot read is a problem. */
+export function readDesign(subject: Subject, sheet: Worksheet): Design {
+  const { system, task } = subject;
+  const parts = sheet.design ?? NO_DESIGN;
+  const notes: Notes = { problems: [], remarks: [] };
+  const keys = sheetKeys(system, sheet);
+  const { boxes, diagrams } = readDrawing(parts, task, notes);
+  const steps = resolveSteps(
+    diagrams.map(({ request, calls }) => ({ calls, ...wantedBy(task, request) })),
+    vocabularyOf(subject, keys, boxes),
+  );
+  const traced = diagrams.map(({ request, line, calls }) => {
+    const toClients = calls.filter(({ to }) => to.kind === "client");
+    const hops = addWork(trace(calls, steps, notes), workOf(task, request));
+    return { request, line, hops, toClients };
+  });
+  const paths = joinJobs(traced, task.requests);
+  // The hops refer to each other, so they are completed in place.
+  for (const hop of paths.flatMap(({ hops }) => hops as Hop[]))
+    Object.assign(hop, factsIn(hop, task));
+  const answers = readAnswers(parts.questions, Object.keys(task.questions), notes.problems);
+  const keyed = boxes.filter(({ shardKey }) => shardKey !== "");
+  const partitions = new Map(keyed.map((box) => [box, partitioningOf(box, task)]));
+  return { boxes, paths, answers, keys, partitions, proposals: [], ...notes };
+}
+
+function partitioningOf({ shardKey }: Box, task: DesignTask): Partitioning {
+  const byData = new Map(
+    Object.keys(task.data).flatMap((name) => {
+      const key = shardKeyIn(shardKey, task, name);
+      return key === undefined ? [] : [[name, key] as const];
+    }),
+  );
+  return { keys: [...byData.values()], byData };
+}
+
+/** Only the first problem of a diagram counts, since the later ones may follow from it. */
+function trace(
+  calls: readonly Call[],
+  steps: ReadonlyMap<Call, Step[] | string>,
+  { problems, remarks }: Notes,
+): readonly Hop[] {
+  const own: Notes = { problems: [], remarks };
+  const tracer = new PathTracer(steps, own);
+  for (const call of calls) tracer.add(call);
+  problems.push(...own.problems.filter(({ text }, at) => at === 0 || text.startsWith("say what")));
+  return tracer.hops;
+}
+
+function wantedBy({ requests }: DesignTask, id = ""): Omit<CallsFor, "calls"> {
+  const { devices, ways = [], counts = {} } = requests[id] ?? {};
+  return {
+    wanted: [...new Set([...ways, counts].flatMap((way) => Object.keys(way)))].filter((step) =>
+      /^(?:read|write) /.test(step),
+    ),
+    mayHold: devices !== undefined || ways.some((way) => "hold" in way),
+  };
+}
+
+/** A request does only the work that its task knows of, whatever words its messages use. Work that it must not wait for has to be named. */
+function workOf({ work, requests }: DesignTask, id: string | undefined): DesignTask["work"] {
+  const request = id === undefined ? undefined : requests[id];
+  if (request === undefined) return work;
+  const steps = [...request.ways, request.counts].flatMap((way) => Object.keys(way));
+  return Object.fromEntries(
+    Object.entries(work).flatMap(([name, it]) => {
+      if (steps.includes(`work ${name}`)) return [[name, it]];
+      return `work ${name}` in request.neverWaitsFor ? [[name, { ...it, synonyms: [] }]] : [];
+    }),
+  );
+}
+
+function vocabularyOf(
+  { system, task, amounts }: Subject,
+  keys: SheetTables,
+  boxes: readonly Box[],
+): Vocabulary {
+  const entries = Object.entries(task.data);
+  const named = (
+    namesOf: (data: DesignTask["data"][string], id: string) => (string | undefined)[],
+  ): [string, string][] =>
+    entries
+      .toReversed()
+      .flatMap(([id, data]) =>
+        namesOf(data, id).flatMap((name): [string, string][] =>
+          name === undefined ? [] : [[nameKey(name), id]],
+        ),
+      );
+  const synonyms = ["provider", ...(task.provider?.synonyms ?? [])].map(plainWords);
+  const isNamed = ({ name, kind }: Box): boolean =>
+    kind === "external" && synonyms.some((word) => ` ${plainWords(name)}`.includes(` ${word}`));
+  const hasNamed = boxes.some(isNamed);
+  return {
+    // Later names win: the listed ones over synonyms, and those over the names of tables.
+    data: new Map([
+      ...named(({ entity }) => [
+        entity,
+        ...(system.entities.find(({ id }) => id === entity)?.synonyms ?? []),
+      ]),
+      ...named(({ entity = "" }) => [keys.tableNames.get(entity)]),
+      ...named((data) => data.synonyms),
+      ...named((_, id) => [id]),
+    ]),
+    index: entries.find(([, { needs }]) => needs?.kinds.includes("search"))?.[0],
+    files: entries.filter(([, { size }]) => amounts(size).value >= FILE_BYTES).map(([id]) => id),
+    listed: entries.map(([id]) => id),
+    isProvider: (box) => (hasNamed ? isNamed(box) : !/\bdns\b/i.test(box.name)),
+  };
+}

@@ -1,0 +1,60 @@
+import type { Frame } from "../../worksheet/design/read/read-sequence.ts";
+import type { Hop } from "./worded-plan.ts";
+
+const MISS = /\bmiss(?:es|ed|ing)?\b|not (?:in (?:the )?cache|cached)|uncached|\bcold\b/i;
+const HIT = /\bhits?\b|\bcached\b|in (?:the )?cache/i;
+const RARE =
+  /\b(?:error|fail\w*|time[sd]? ?out|retr(?:y|ies)|duplicate|invalid|conflict|collision|reject\w*|declined|rare\w*|crash\w*|unavailable|unreachable|down|exceeded|already|not found|lost|gone|sold out)\b/i;
+const NOT_RARE = /\b(?:no|not|without|until|unless)\s+(?!found)|\b(?:new|first|ok|success)/i;
+const PERIOD =
+  /\b(?:every|each|per)\s*~?(\d+(?:\.\d+)?)?\s*(?:(?:-|–|to)\s*\d+\s*)?-?(ms|millisecond|s|sec|second|m|min|minute|h|hr|hour|d|day|night)s?\b/i;
+const WINDOW = /\b(?=\d+[ -]?[a-z]+ (?:tumbling |fixed )?windows?\b)/i;
+const SECONDS: Readonly<Record<string, number>> = {
+  s: 1,
+  m: 60,
+  h: 3_600,
+  d: 86_400,
+  n: 86_400,
+  w: 604_800,
+};
+
+/** When the steps in these blocks are taken. */
+export function branchOf(frames: readonly Frame[]): Hop["branch"] {
+  const choices = frames.filter(({ keyword }) => keyword !== "loop" && keyword !== "par");
+  if (choices.some(isRare)) return "rare";
+  return choices.some(isMiss) ? "miss" : "always";
+}
+
+function isRare({ keyword, label }: Frame): boolean {
+  return keyword === "break" || (RARE.test(label) && !NOT_RARE.test(label) && !MISS.test(label));
+}
+
+function isMiss({ label, firstLabel, branch }: Frame): boolean {
+  return MISS.test(label) || (branch > 0 && HIT.test(firstLabel) && !MISS.test(firstLabel));
+}
+
+/** The innermost `loop every …`. Any other loop says nothing, since the task knows its own fan-out. */
+export function timerOf(frames: readonly Frame[]): { block: number; seconds: number } | undefined {
+  const timers = frames.flatMap(({ keyword, label, block }) => {
+    const seconds = keyword === "loop" ? periodIn(label) : undefined;
+    return seconds === undefined ? [] : [{ block, seconds }];
+  });
+  return timers.at(-1);
+}
+
+/** `every 30 s`, `each minute`, `daily`, `1-minute tumbling window`. */
+export function periodIn(text: string): number | undefined {
+  const spelled = text
+    // "for every night" of a stay names rows, not a timer.
+    .replace(/\b(?:for|on) (?:every|each) night\b/gi, "")
+    .replace(/\b(?:daily|nightly)\b/i, "every day")
+    .replace(/\bhourly\b/i, "every hour")
+    .replace(WINDOW, /tumbling|aggregat|flush/i.test(text) ? "per " : "");
+  const [, count = "1", unit] = PERIOD.exec(spelled) ?? [];
+  return unit === undefined || Number(count) === 0 ? undefined : Number(count) * secondsIn(unit);
+}
+
+/** Of `ms`, `min`, `hours` and the like. */
+export function secondsIn(unit: string): number {
+  return /^m(?:s|illi)/i.test(unit) ? 0.001 : (SECONDS[unit.charAt(0).toLowerCase()] ?? 1);
+}

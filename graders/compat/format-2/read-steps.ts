@@ -1,0 +1,92 @@
+import { type Box, capacityOf } from "../../worksheet/design/design.ts";
+import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import type { Call } from "../../worksheet/design/read/read-drawing.ts";
+import { type DataNames, namesIn, readAccesses } from "./read-access.ts";
+import type { Hop } from "./worded-plan.ts";
+
+export type Step = Pick<Hop, "verb" | "name">;
+
+/** A read or write whose message may have left out its verb, or its data. */
+export interface LooseStep {
+  readonly verb: Step["verb"] | undefined;
+  readonly name: string;
+}
+
+/** What the task calls things. */
+export interface Vocabulary {
+  readonly data: DataNames;
+  /** The IDs of the task's data, as the sheet lists them. */
+  readonly listed: readonly string[];
+  /** The data that a search engine holds, whatever a message calls it. */
+  readonly index: string | undefined;
+  /** Those of them that are files. */
+  readonly files: readonly string[];
+  /** Whether an external box is the task's provider, and not some other. */
+  isProvider(box: Box): boolean;
+}
+
+const HOLD =
+  /\b(?:hold|web ?sockets?|wss?|long[ -]?poll\w*|sse|server[ -]sent|keep[ -]open|subscribe|connect|persistent|socket)\b/i;
+const ONLY_SIGNS =
+  /pre-?sign|signed (?:\w+ )?(?:url|link)|(?:upload|download) (?:url|link)|\bhead\b/i;
+const PUBLISH = /\b(?:publish|broadcast)/i;
+const NO_DATA = /^\s*(?:begin|start transaction|commit|rollback|subscribe\b.*|ack)\s*$/i;
+const LOCAL = /local|memory|cache|in-process|lru|keyed state|state store|rocks|\b(?:read|write)\b/i;
+/** Here, "cache" and "store" are no verbs. */
+const PLACE = /\b(local|in-process|in-memory|own|lru|state|from(?: the)?) (?:cache|store)\b/gi;
+const DEDUPES = /^\W*(?:de-?dup|drop dup)/i;
+const PASS: Step = { verb: "pass", name: "" };
+
+/** What a call says that it does. `mayHold` is for a request that may keep a connection open. */
+export function readSteps(
+  { from, to, text }: Call,
+  mayHold: boolean,
+  words: Vocabulary,
+): LooseStep[] {
+  const { role } = capacityOf(to);
+  if (to.kind === "client") return [from.kind === "client" ? PASS : { verb: "push", name: "" }];
+  if (to.kind === "external") {
+    if (!words.isProvider(to) || from === to) return [PASS];
+    return [{ verb: from.kind === "client" ? "visit" : "call", name: "provider" }];
+  }
+  if (role === "broker") return [from === to ? PASS : { verb: "send", name: "" }];
+  if (role === "store" || to.kind === "cdn") return from === to ? [PASS] : inStore(to, text, words);
+  if (from === to) return LOCAL.test(text) ? inMemory(text, words) : [PASS];
+  const isFromUser = from.kind === "client" || capacityOf(from).role === "proxy";
+  return [isFromUser && mayHold && HOLD.test(text) ? { verb: "hold", name: "" } : PASS];
+}
+
+function inStore(to: Box, text: string, { data, index }: Vocabulary): LooseStep[] {
+  if (to.kind === "cache" && PUBLISH.test(text)) return [{ verb: "send", name: "" }];
+  const accesses = readAccesses(text, data);
+  if (to.kind === "cdn") {
+    const named = accesses.filter(({ isListed }) => isListed);
+    return named.length === 0 ? [PASS] : named.map(({ verb = "read", name }) => ({ verb, name }));
+  }
+  if (NO_DATA.test(text) || (to.kind === "object" && isOnlySigning(text))) return [PASS];
+  const steps = accesses.map(({ verb, name }) => ({
+    verb,
+    name: to.kind === "search" ? (index ?? name) : name,
+  }));
+  return steps.length > 0 ? steps : [{ verb: undefined, name: "" }];
+}
+
+/** "PUT the photo to its signed URL" moves bytes, and "create a signed URL" does not. */
+function isOnlySigning(text: string): boolean {
+  return ONLY_SIGNS.test(text.replace(/\(.*|\b(?:via|with|using|to|by|from|through|at)\b.*/i, ""));
+}
+
+/** "check the in-process LRU for the link" names its data last. */
+function inMemory(text: string, { data }: Vocabulary): Step[] {
+  const [anywhere] = namesIn(nameKey(text.replace(DEDUPES, "")), data);
+  if (anywhere !== undefined && DEDUPES.test(text))
+    return (["read", "write"] as const).map((verb) => ({ verb, name: anywhere }));
+  const implied = /\bfrom\b/i.test(text) ? "read" : undefined;
+  const steps = readAccesses(text.replace(PLACE, "$1 memory"), data).flatMap(
+    ({ verb = implied, name, isListed }) => {
+      const listed = isListed ? name : anywhere;
+      return verb === undefined || listed === undefined ? [] : { verb, name: listed };
+    },
+  );
+  return steps.length === 0 ? [PASS] : steps;
+}

@@ -1,0 +1,122 @@
+import { capacityOf } from "../../worksheet/design/design.ts";
+import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import type { Call } from "../../worksheet/design/read/read-drawing.ts";
+import { namesIn } from "./read-access.ts";
+import { branchOf } from "./read-frames.ts";
+import { type LooseStep, type Step, type Vocabulary, readSteps } from "./read-steps.ts";
+
+/** A diagram, with the reads and writes that its task knows of. */
+export interface CallsFor {
+  readonly calls: readonly Call[];
+  readonly wanted: readonly string[];
+  readonly mayHold: boolean;
+}
+
+/** These are the candidate's own, even beside a missing step. */
+const BOOKKEEPING = /outbox|idem|dedup|session|auth|api key/;
+
+/**
+ * What each call does. Where a message leaves out its verb or names no listed data, the rest of the design
+ * may leave only one reading: `GetObject` at the store that holds the images. Otherwise it is a problem.
+ */
+export function resolveSteps(
+  diagrams: readonly CallsFor[],
+  words: Vocabulary,
+): Map<Call, Step[] | string> {
+  const read = diagrams.map(({ calls, mayHold }) =>
+    calls.map((call) => [call, readSteps(call, mayHold, words)] as const),
+  );
+  const held = new Map<Call["to"], Set<string>>();
+  for (const [{ to }, steps] of read.flat()) {
+    const names = held.get(to) ?? new Set(namesIn(nameKey(to.name), words.data));
+    held.set(to, names);
+    for (const { name } of steps) if (words.listed.includes(name)) names.add(name);
+  }
+  return new Map(
+    read.flatMap((own, at) => {
+      const taken = own.flatMap(([, steps]) => steps.map(({ verb, name }) => `${verb} ${name}`));
+      const wanted = diagrams[at]?.wanted ?? [];
+      const missing = new Set(wanted.filter((step) => !taken.includes(step)));
+      const all = own.map(([call, steps]) => {
+        const resolved = steps.map((step) =>
+          resolve(call, step, { wanted, missing, held: [...(held.get(call.to) ?? [])], words }),
+        );
+        const known = resolved.filter((step) => step !== undefined);
+        return [call, known.length > 0 ? known : question(call, words)] as const;
+      });
+      return all.map(([call, steps], index) => [
+        call,
+        fileFromEdge(call, steps, all.slice(index + 1), words) ?? steps,
+      ]);
+    }),
+  );
+}
+
+type Resolved = readonly [Call, Step[] | string];
+
+/** `GET /abc/640.jpg` asks a CDN for the file that it then fetches from its origin. */
+function fileFromEdge(
+  { to }: Call,
+  steps: Resolved[1],
+  later: readonly Resolved[],
+  { files }: Vocabulary,
+): Step[] | undefined {
+  if (to.kind !== "cdn" || typeof steps === "string" || steps[0]?.verb !== "pass") return undefined;
+  const isAsked = later[0]?.[0].from === to && branchOf(later[0][0].frames) === "miss";
+  const file = later
+    .flatMap(([, its]) => (typeof its === "string" ? [] : its))
+    .find(({ verb, name }) => verb === "read" && files.includes(name));
+  return isAsked && file !== undefined ? [file] : undefined;
+}
+
+interface Context {
+  readonly wanted: readonly string[];
+  /** Each is handed out once. */
+  readonly missing: Set<string>;
+  /** The listed data that the box holds, by its name and by the clear messages to it. */
+  readonly held: readonly string[];
+  readonly words: Vocabulary;
+}
+
+function resolve(
+  { from, to }: Call,
+  { verb, name }: LooseStep,
+  { wanted, missing, held, words }: Context,
+): Step | undefined {
+  if (verb !== undefined && verb !== "read" && verb !== "write") return { verb, name };
+  const isStore = capacityOf(to).role === "store";
+  const isListed = words.listed.includes(name);
+  const isFileStore = to.kind === "object";
+  const fitting = [...missing].filter((step) => {
+    const [itsVerb, data = ""] = step.split(" ");
+    const fitsBox = isFileStore
+      ? words.files.includes(data)
+      : held.includes(data) || (held.length === 0 && !words.files.includes(data));
+    const isOpen = isListed ? isFileStore && !words.files.includes(name) : !BOOKKEEPING.test(name);
+    return (verb ?? itsVerb) === itsVerb && (data === name || (isStore && isOpen && fitsBox));
+  });
+  const [only] = fitting;
+  if (
+    only !== undefined &&
+    (fitting.length === 1 || fitting.every((step) => step.endsWith(` ${name}`)))
+  ) {
+    missing.delete(only);
+    const [itsVerb, data = ""] = only.split(" ");
+    return { verb: itsVerb === "write" ? "write" : "read", name: data };
+  }
+  const isOnlyData =
+    held.length === 1 && !isListed && (name === "" || isFileStore || from.kind === "cdn");
+  const data = isOnlyData ? (held[0] ?? "") : name;
+  if (data === "") return undefined;
+  // Data of the candidate's own decides nothing, so it is not worth a question.
+  return {
+    verb:
+      verb ??
+      (wanted.includes(`write ${data}`) && !wanted.includes(`read ${data}`) ? "write" : "read"),
+    name: data,
+  };
+}
+
+function question({ to }: Call, { listed }: Vocabulary): string {
+  return `say what happens in ${to.name}: \`read <data>\` or \`write <data>\`; the data are ${listed.join(", ")}, or a name of your own`;
+}

@@ -1,0 +1,45 @@
+import type { DesignTask } from "../../worksheet/definition/design-parts.ts";
+import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+
+/** All that is new goes to the newest range. */
+const BY_TIME = /^(?:(?:\w+ )?(?:time|timestamp|date|day|month|at)|created|ts)$/;
+const BY_ITSELF = /^(?:id|pk|primary key|key|hash|uuid|random)$/;
+
+/** Undefined if the stated key says nothing about this data. `hash(x)` and `x, y` are both by `x`. */
+export function shardKeyIn(shardKey: string, task: DesignTask, name: string): string | undefined {
+  const keys = Object.entries(task.data[name]?.shardKeys ?? {});
+  const clauses = shardKey.split(/[,;/]|\band\b/).map((clause) => {
+    const [, owner = "", key = ""] = /^(?:(.*?)(?:\bby\b|[:.=]))?(.*)$/.exec(clause) ?? [];
+    const words = nameKey(key).replace(
+      /\b(?:consistent )?hash(?:ed|ing)? (?:of |on )?|\bthe /g,
+      "",
+    );
+    return { isFor: nameKey(owner).includes(nameKey(name)), words };
+  });
+  const own = clauses.filter(({ isFor }) => isFor);
+  for (const { words } of own.length > 0 ? own : clauses) {
+    const found = keys
+      .map(([key, { synonyms }]) => ({
+        key,
+        at: positionIn(words, [key, ...synonyms]),
+      }))
+      .filter(({ at }) => at < Infinity)
+      .toSorted((a, b) => a.at - b.at)[0];
+    const [first] = keys;
+    if (found !== undefined) return found.key;
+    if (first !== undefined && BY_ITSELF.test(words)) return first[0];
+    if (first !== undefined && BY_TIME.test(words) && clauses.length === 1) return words;
+  }
+  return undefined;
+}
+
+/** Where the first of the names stands, with or without `id`. Of two at one place, the longer wins. */
+function positionIn(words: string, names: readonly string[]): number {
+  const spaced = ` ${words.replace(/(?<=\w{3})id\b/g, " id").replace(/ id\b/g, "")} `;
+  const places = names.map((name) => {
+    const wanted = nameKey(name).replace(/ id\b/g, "");
+    const at = spaced.indexOf(` ${wanted} `);
+    return at === -1 ? Infinity : at - wanted.length / 1_000;
+  });
+  return Math.min(...places);
+}

@@ -1,0 +1,62 @@
+import { readFileSync } from "node:fs";
+import { brotliDecompressSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { loadSystem } from "../../worksheet/definition/load-system.ts";
+import { type Worksheet, parseWorksheet } from "../../worksheet/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../worksheet/grading/grade-worksheet.ts";
+import { unsizedAnswer, withChanges, withSizes } from "../../worksheet/verify/design-file.ts";
+import { format2System } from "../frozen-systems.ts";
+
+interface Stored {
+  name: string;
+  text: string;
+  grade: object;
+  designs: Stored[];
+}
+
+/** Every design that was shipped in format 2, with the grade that it got then. */
+const STORED: Record<string, Stored> = JSON.parse(
+  brotliDecompressSync(
+    readFileSync(`${PACKAGE_ROOT}/graders/fixtures/format-2-grades.json.br`),
+  ).toString(),
+);
+
+test("the record has 30 answers, and 274 right and wrong designs", () => {
+  expect(Object.keys(STORED)).toHaveLength(30);
+  expect(Object.values(STORED).flatMap(({ designs }) => designs)).toHaveLength(274);
+});
+
+test.each(Object.entries(STORED))(
+  "every design of %s keeps its grade",
+  (slug, { text, grade, designs }) => {
+    const [today, frozen] = [loadSystem(PACKAGE_ROOT, slug), format2System(slug)!];
+    const gradeOf = (sheet: Worksheet) => {
+      const { total, reached, variantHash, design } = gradeWorksheet(today, sheet, {
+        hints: false,
+        threshold: 60,
+      });
+      const checks = design!.checks.map(({ id, faults }) => [
+        id,
+        faults.map(({ isGate }) => isGate),
+      ]);
+      expect(design!.questions).toEqual([]);
+      return {
+        points: total.points,
+        reached,
+        variantHash,
+        dollars: design!.dollarsPerMonth ?? null,
+        checks,
+      };
+    };
+    const answer = parseWorksheet(text);
+    expect(gradeOf(answer)).toEqual(grade);
+    for (const it of designs) {
+      const changed = withChanges(unsizedAnswer(answer, frozen.design!), it.text);
+      expect([it.name, gradeOf(withSizes(frozen, frozen.design!, changed))]).toEqual([
+        it.name,
+        it.grade,
+      ]);
+    }
+  },
+);

@@ -1,0 +1,76 @@
+import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import { memoized } from "../../worksheet/text/memoized.ts";
+import { secondsIn } from "./read-frames.ts";
+
+/* What a message says about how its step is done. */
+
+const DENIED =
+  /\b(?:no|not|non|never|without|instead of|rather than)[ -](?:an? |any |the )?[\w-]+(?: n?or \w+)?/gi;
+const CONDITION =
+  /\b(?:if|unless|only|nx|h?setnx|cas|compare|condition(?:al\w*|expression)?|attribute_not_exists|atomic\w*|lua|eval\w*|script|optimistic\w*|serializable|unique|conflict|fenc\w+|version check\w*|(?:check\w*|expected|same) version)\b/i;
+/** A `WHERE` that only names the row stops nobody. */
+const TESTS_STATE =
+  /\bwhere\b.*(?:status|state|null|version|rev\b|free|avail|hold|held|reserved|owner|expir|lease|next_?run|[<>≥≤])/i;
+const LOCK =
+  /\b(?:for update|(?:red)?lock(?:s|ed|ing)?|watch|serializable|lua|eval\w*|atomic\w*)\b/i;
+const ADDS =
+  /\b(?:h?incr(?:by\w*|ement(?:s|ing)?)?|zincrby|add(?:s|ed)? (?:\w+ ){0,3}to)\b|\+=|\+\+|\b(\w+) ?= ?\1 ?\+/i;
+const ADD_COMMAND = /\bADD\b/;
+const OWNER =
+  /\b(?:routed|rout\w+ by|key(?:ed)? ?by|keyed|partition\w*|sharded|sticky|affinity|owner|owns|(?:consistent|by) hash\w*|single[ -](?:writer|threaded)|one (?:writer|at a time)|serially)\b/i;
+const AMOUNT = String.raw`(\d+(?:\.\d+)?)[ -]?(ms|s|sec|second|m|min|minute|h|hr|hour|d|day|week)s?\b`;
+const TTL = new RegExp(
+  String.raw`\b(?:ttl|expir\w*|max-?age|s-maxage|(?:cached?|keep|kept)\b[\w ]{0,20}? for)\b\D{0,12}${AMOUNT}|${AMOUNT} (?:ttl|expir)`,
+  "i",
+);
+const TTL_IN_SECONDS = /\b(?:ex|ttl|max-?age|s-maxage|(?:setex|expire) \S+)[ =:]+(\d+)(?![\w.])/i;
+const MAX_AGE = /(?<!\bs-)\bmax-?age\D{0,4}[\d.]+ ?[a-z]*/i;
+
+/** Without what it denies, as in "no lock" or "instead of a scan". */
+const claimed = memoized((text) => text.replace(DENIED, " "));
+const wordsOf = memoized((text) => ` ${nameKey(text)} `);
+
+/** Whether it has one of these phrases, and does not deny it. A `*` at the end matches any ending. */
+export function mentions(text: string, phrases: readonly string[]): boolean {
+  return phrases.some((phrase) => {
+    const words = wordsOf(claimed(phrase) === phrase ? claimed(text) : text);
+    return words.includes(phrase.endsWith("*") ? ` ${phrase.slice(0, -1)}` : wordsOf(phrase));
+  });
+}
+
+/** `if free`, `NX`, `WHERE status = 'free'` */
+export function isConditional(text: string): boolean {
+  return CONDITION.test(claimed(text)) || TESTS_STATE.test(text);
+}
+
+/** `FOR UPDATE`, `take the lock` */
+export function takesLock(text: string): boolean {
+  return LOCK.test(claimed(text));
+}
+
+/** Whether doing it twice counts twice: `INCRBY`, `n = n + 1`. */
+export function isAdding(text: string): boolean {
+  return ADDS.test(claimed(text)) || ADD_COMMAND.test(text);
+}
+
+/** Whether one key always goes to the same machine: `routed by key`, `partitioned by host`. */
+export function namesOwner(text: string): boolean {
+  return OWNER.test(claimed(text));
+}
+
+/** `TTL 24h`, `5 s TTL`, `SETEX key 600`, `max-age=2` */
+export function ttlSecondsIn(text: string): number | undefined {
+  if (/\bno (?:ttl|expir)|\bforever\b|never expires/i.test(text)) return Infinity;
+  const [count, unit] = TTL.exec(text)?.slice(1).filter(Boolean) ?? [];
+  if (unit !== undefined) return Number(count) * secondsIn(unit);
+  const seconds = TTL_IN_SECONDS.exec(text)?.[1];
+  return seconds === undefined ? undefined : Number(seconds);
+}
+
+/** How long a reply lets a browser cache it. `s-maxage` is only for shared caches. */
+export function maxAgeSecondsIn(text: string): number | undefined {
+  const [directive] = MAX_AGE.exec(text) ?? [];
+  return directive === undefined || /\bno-(?:cache|store)\b/i.test(text)
+    ? undefined
+    : ttlSecondsIn(directive);
+}

@@ -1,0 +1,26 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import { PACKAGE_ROOT } from "../content/catalog/paths.ts";
+import type { System } from "../worksheet/definition/system.ts";
+
+const archives = new Map<string, ReadonlyMap<string, System>>();
+
+/** The last definition of one of our systems that was graded by its diagram's labels. It never changes. */
+export function keywordSystem(slug: string): System | undefined {
+  return systemsIn("keyword-systems.json.br").get(slug);
+}
+
+/** The last definition of one of our systems whose steps were read as English. It never changes. */
+export function format2System(slug: string): System | undefined {
+  return systemsIn("format-2-systems.json.br").get(slug);
+}
+
+function systemsIn(name: string): ReadonlyMap<string, System> {
+  const known = archives.get(name);
+  if (known !== undefined) return known;
+  const json = brotliDecompressSync(readFileSync(join(PACKAGE_ROOT, "graders/compat", name)));
+  const systems = new Map(Object.entries(JSON.parse(json.toString()) as Record<string, System>));
+  archives.set(name, systems);
+  return systems;
+}

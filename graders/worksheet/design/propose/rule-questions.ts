@@ -1,0 +1,37 @@
+import { type DesignParts, designLines } from "../../document/read-design-parts.ts";
+import type { Check } from "../checks/check.ts";
+import type { OpenQuestion } from "../open-question.ts";
+import { withAttribute } from "../read/message.ts";
+
+/** What the checks have asked, in the order of the sheet. The same step in several requests is asked once. */
+export function ruleQuestions(checks: readonly Check[], parts: DesignParts): OpenQuestion[] {
+  const source = new Map(designLines(parts).map(({ line, text }) => [line, text]));
+  const all = checks
+    .flatMap(({ faults }) => faults)
+    .flatMap(({ text, line = 0, asks }) => (asks === undefined ? [] : { text, line, ...asks }));
+  const asked = [
+    ...new Map(
+      all.toReversed().map((it) => [`${it.line} ${it.part} ${it.attribute}`, it]),
+    ).values(),
+  ].toSorted((a, b) => a.line - b.line);
+  const keyOf = ({ text, choices }: (typeof all)[number]): string =>
+    [text, Object.keys(choices)].join();
+  return [...new Map(asked.map((it) => [keyOf(it), it]))].map(
+    ([key, { text, attribute, choices }]) => {
+      const places = asked.filter((it) => keyOf(it) === key);
+      return {
+        kind: "rule",
+        lines: places.map(({ line }) => line),
+        ask: text,
+        choices: Object.entries(choices).map(([value, meaning]) => ({
+          answer: `${attribute}=${value}`,
+          meaning,
+          edits: places.map(({ line, part }) => ({
+            line,
+            text: withAttribute(source.get(line) ?? "", part, attribute, value),
+          })),
+        })),
+      };
+    },
+  );
+}

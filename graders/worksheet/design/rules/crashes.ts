@@ -1,0 +1,87 @@
+import type { Plan, Route } from "../calculate/plan.ts";
+import { type Check, type Fault, ask, distinct, gate, stepText } from "../checks/check.ts";
+import { isBefore } from "../checks/shapes.ts";
+import { type Hop, ancestorsOf, capacityOf, isAwaited, isDurableWrite, stepOf } from "../design.ts";
+import { dualWrite } from "./dual-writes.ts";
+import { unawaitedWrite } from "./unawaited-writes.ts";
+
+/** A server dies between any two steps. */
+export function checkCrashes(plan: Plan): Check[] {
+  const faults = plan.routes.flatMap((route) => [
+    ...lostEffects(plan, route),
+    ...doneTooEarly(route),
+  ]);
+  return [{ id: "crash", label: "A server crashes midway", weight: 0, faults: distinct(faults) }];
+}
+
+/** Where a request takes a step in several ways, one safe way is enough. */
+function lostEffects(plan: Plan, route: Route): Fault[] {
+  const effects = route.hops.filter((hop) => mustHappen(plan, route, hop));
+  const faults = [...new Set(effects.map(stepOf))].flatMap((step) => {
+    const taken = effects.filter((hop) => stepOf(hop) === step);
+    const ways = (taken.some(isDurableWrite) ? taken.filter(isDurableWrite) : taken).map((hop) =>
+      faultsAt(plan, route, hop),
+    );
+    return (
+      ways.find((it) => it.length === 0) ?? ways.find(([it]) => it?.isQuestion) ?? ways[0] ?? []
+    );
+  });
+  // One gap often loses several effects.
+  const failure = faults.find(({ isQuestion }) => isQuestion !== true);
+  return faults.filter((it) => it.isQuestion === true || it === failure);
+}
+
+/** What the task says must follow, and each write of the request's data that may not be lost or left out. */
+function mustHappen(plan: Plan, { request = "", task, way }: Route, hop: Hop): boolean {
+  const { loss, writtenBy } = plan.data(hop.name);
+  if (task === undefined || hop.branch === "rare") return false;
+  if (task.mustFollow.includes(stepOf(hop))) return true;
+  const isKept = hop.verb === "write" && (isDurableWrite(hop) || hop.to.kind === "search");
+  return isKept && loss !== "harmless" && (writtenBy.includes(request) || stepOf(hop) in way);
+}
+
+function faultsAt(plan: Plan, route: Route, effect: Hop): Fault[] {
+  const chain = [effect, ...ancestorsOf(effect)];
+  const isCommitment = (hop: Hop): boolean => {
+    const { loss, isFile } = plan.data(hop.name);
+    // A file that no row refers to yet promises nothing, and neither does an earlier call of the client.
+    const isSameCall =
+      rootOf(hop) === rootOf(effect) || capacityOf(rootOf(effect).from).role !== "outside";
+    return (
+      isDurableWrite(hop) &&
+      hop.branch !== "rare" &&
+      (chain.includes(hop) ||
+        (isSameCall && loss !== "harmless" && !(isFile && hop.to.kind === "object")))
+    );
+  };
+  const first = route.hops.slice(0, route.hops.indexOf(effect)).find(isCommitment);
+  // A caller who gets an error for a vital write tries again. Nobody notices an index that has fallen behind.
+  const isReported =
+    isAwaited(effect) &&
+    plan.data(effect.name).loss === "never" &&
+    route.task?.mustFollow.includes(stepOf(effect)) !== true;
+  const isQueued = first?.verb === "send" && chain.every(({ outboxOf }) => outboxOf === undefined);
+  return first === undefined || isQueued || isReported || stepOf(first) === stepOf(effect)
+    ? unawaitedWrite(effect, route)
+    : dualWrite(plan, route, first, effect);
+}
+
+/** The call from outside that a hop belongs to. */
+function rootOf(hop: Hop): Hop {
+  return ancestorsOf(hop).at(-1) ?? hop;
+}
+
+function doneTooEarly(route: Route): Fault[] {
+  return Object.entries(route.task?.doneAfter ?? {}).flatMap(([name, step]) => {
+    const writes = route.hops.filter(
+      (hop) => stepOf(hop) === `write ${name}` && hop.branch !== "rare",
+    );
+    const early = writes.findLast((hop) => isBefore(hop, [step], route));
+    const state = early?.attributes.state;
+    if (early === undefined) return [];
+    if (state === undefined)
+      return writes.at(-1)?.attributes.state === "done" ? [] : ask(early, "state", "done pending");
+    const text = `\`${route.request}\` marks its ${name} as done too early: if it then fails to ${stepText(step)}, they stay done`;
+    return state === "done" ? gate(text, early) : [];
+  });
+}

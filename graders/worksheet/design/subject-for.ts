@@ -1,0 +1,46 @@
+import { FORMAT_2 } from "../../compat/worksheets.ts";
+import type { DesignTask } from "../definition/design-parts.ts";
+import type { System } from "../definition/system.ts";
+import type { Quantity } from "../quantity/dimension.ts";
+import { amountsOf } from "./calculate/amounts.ts";
+import { readDesign } from "./read/read-design.ts";
+import { collisions } from "./rules/collisions.ts";
+import { holds } from "./rules/conditions.ts";
+import { checkCrashes } from "./rules/crashes.ts";
+import { endlessCopies } from "./rules/endless-copies.ts";
+import { knownFlaws } from "./rules/known-flaws.ts";
+import { lateSteps } from "./rules/late-steps.ts";
+import { misroutedDeliveries } from "./rules/misrouted-deliveries.ts";
+import { missOnlyWork } from "./rules/miss-only-work.ts";
+import { checkRaces } from "./rules/races.ts";
+import { checkRepeats } from "./rules/repeated-effects.ts";
+import { checkTimeKeys } from "./rules/time-keys.ts";
+import { unownedData } from "./rules/unowned-data.ts";
+import type { StepFormat, Subject } from "./subject.ts";
+
+const FORMAT_3: StepFormat = {
+  read: readDesign,
+  checkPromises: (plan, route) =>
+    [
+      knownFlaws,
+      lateSteps,
+      missOnlyWork,
+      endlessCopies,
+      unownedData,
+      misroutedDeliveries,
+      collisions,
+    ].flatMap((rule) => rule(plan, route)),
+  checkRules: (plan) =>
+    [checkRaces, checkRepeats, checkCrashes, checkTimeKeys].flatMap((check) => check(plan)),
+  holds,
+};
+
+/** A task under these assumptions, with the reader and the rules of its format. */
+export function subjectFor(
+  system: System,
+  task: DesignTask,
+  assumptions: ReadonlyMap<string, Quantity>,
+): Subject {
+  const format = task.typedSince === undefined ? FORMAT_2 : FORMAT_3;
+  return { system, task, amounts: amountsOf(system, assumptions), format };
+}
