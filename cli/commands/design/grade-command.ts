@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
-  pathFrom,
   EXIT,
   type ExitCode,
   KataError,
   packageVersion,
+  pathFrom,
   readIndex,
 } from "../../../graders/index.ts";
 import { findWorkspace } from "../../../graders/practice/workspace/workspace.ts";
@@ -13,8 +13,8 @@ import { openSystem } from "../../../graders/worksheet/definition/open-system.ts
 import { readOverrides } from "../../../graders/worksheet/definition/read-overrides.ts";
 import type { Worksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { readWorksheetFile } from "../../../graders/worksheet/document/read-worksheet-file.ts";
+import { ENGLISH_FORMAT } from "../../../graders/worksheet/document/slots.ts";
 import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
-import type { Remark } from "../../../graders/worksheet/scoring/remark.ts";
 import {
   addRulings,
   readRulings,
@@ -22,8 +22,10 @@ import {
 } from "../../../graders/worksheet/grading/rulings-file.ts";
 import { type Ruling, findRuling, linesFor } from "../../../graders/worksheet/grading/rulings.ts";
 import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import type { Remark } from "../../../graders/worksheet/scoring/remark.ts";
 import type { CliContext } from "../../context.ts";
 import { writePage } from "../../ui/page/write-page.ts";
+import { wrap } from "../../ui/terminal/wrap.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { locateSheet } from "./locate-sheet.ts";
@@ -31,6 +33,8 @@ import { rulingsFromOptions } from "./rulings-from-options.ts";
 import type { WORKSHEET_GRADE } from "./usage.ts";
 
 const DEFAULT_THRESHOLD = 60;
+const UPGRADE_OFFER =
+  "This older sheet is read as English, which kata can misread. For a copy with typed steps and stricter rules, add --upgrade";
 
 /**
  * Grades a filled worksheet.
@@ -43,15 +47,23 @@ export async function run(
   const workspace = findWorkspace(ctx.cwd);
   const file = locate(ctx.cwd, workspace, args.file);
   const shown = pathFrom(ctx.cwd, file);
-  const worksheet = readWorksheetFile(file, shown);
+  let worksheet = readWorksheetFile(file, shown);
   const system = await openSystem(workspace, worksheet.front.system);
+  if (args.upgrade === true) {
+    const { writeUpgradedCopy } = await import("./upgrade-copy.ts");
+    const copy = writeUpgradedCopy(system, worksheet, file, shown);
+    ctx.stderr.write(
+      `Wrote ${pathFrom(ctx.cwd, copy)}. Notes outside its tables and blocks stay in the original.\n`,
+    );
+    return run(ctx, { ...args, file: copy, upgrade: false });
+  }
   const groupFile = locateRulings(ctx.cwd, args);
   const index = await readIndex(ctx);
   const ready = new Set(index.filter(({ status }) => status !== "draft").map(({ slug }) => slug));
-  const grade = (): WorksheetReport => {
+  const grade = (sheet: Worksheet = worksheet): WorksheetReport => {
     const own = readRulings(rulingsFile(file));
     const ofGroup = groupFile === undefined ? [] : readRulings(groupFile);
-    const graded = gradeWorksheet(system, worksheet, {
+    const graded = gradeWorksheet(system, sheet, {
       hints: args.hints !== false,
       reveal: args.reveal === true,
       threshold: args.threshold ?? DEFAULT_THRESHOLD,
@@ -60,7 +72,7 @@ export async function run(
       rulings: [...own, ...ofGroup.filter((ruling) => ruling.system === system.slug)],
       isReady: (slug) => ready.has(slug),
     });
-    return { ...graded, remarks: [...lapsedRemarks(worksheet, own), ...graded.remarks] };
+    return { ...graded, remarks: [...lapsedRemarks(sheet, own), ...graded.remarks] };
   };
   let report = grade();
   const given = rulingsFromOptions(ctx, args, worksheet, report);
@@ -68,9 +80,26 @@ export async function run(
     addRulings(groupFile ?? rulingsFile(file), given);
     report = grade();
   }
+  // Whoever rules on a sheet is reading somebody else's, and is not asked.
+  const isAuthor =
+    ctx.isTty &&
+    process.stdin.isTTY &&
+    args.json !== true &&
+    given.length === 0 &&
+    groupFile === undefined;
+  if (isAuthor && (report.design?.questions.length ?? 0) > 0) {
+    const { answerQuestions } = await import("./answer-questions.ts");
+    await answerQuestions(ctx, file, shown, (sheet) => grade(sheet).design?.questions ?? []);
+    ctx.stdout.write("\n");
+    worksheet = readWorksheetFile(file, shown);
+    report = grade();
+  }
   const json = (): string =>
     `${JSON.stringify({ kataVersion: packageVersion(), file, ...report }, null, 2)}\n`;
   ctx.stdout.write(args.json === true ? json() : worksheetText(report, shown, ctx));
+  const isOlder =
+    worksheet.front.format === ENGLISH_FORMAT && system.design?.typedSince !== undefined;
+  if (isOlder && args.json !== true) ctx.stdout.write(`${wrap(UPGRADE_OFFER, ctx.columns)}\n`);
   if (args.html !== undefined) {
     const { reportPage } = await import("../../ui/worksheet/report-page.ts");
     const page = writePage(

@@ -43,6 +43,7 @@ export const WORKSHEET_GRADE = {
   summary: "grade a filled worksheet",
   options: [
     { flags: "--reveal", help: "show the expected answers beside yours" },
+    { flags: "--upgrade", help: "copy an older sheet to one with typed steps, and grade that" },
     { flags: "--no-hints", help: "on a sheet with one diagram, skip the checklist for prose" },
     {
       flags: "--threshold <percent>",

@@ -15,22 +15,30 @@ export type NamedWorksheet = Worksheet & { readonly front: FrontMatter };
  * @throws KataError `worksheet-missing`, `worksheet-unreadable`
  */
 export function readWorksheetFile(file: string, shown: string): NamedWorksheet {
-  const fail = (why: string, cause?: unknown): KataError =>
-    new KataError("worksheet-unreadable", { file: shown, why }, cause);
-  let text: string;
+  const worksheet = parseWorksheet(readWorksheetText(file, shown));
+  const { front, problems } = worksheet;
+  if (front === undefined) {
+    throw unreadable(
+      shown,
+      problems.map(({ line, message }) => `line ${line}: ${message}`)[0] ?? "it is empty",
+    );
+  }
+  return { ...worksheet, front };
+}
+
+/** @throws KataError `worksheet-missing`, `worksheet-unreadable` */
+export function readWorksheetText(file: string, shown: string): string {
   try {
-    text = decodeWorksheet(readInput(file, MAX_BYTES.worksheetFile, MAX_BYTES.worksheet));
+    return decodeWorksheet(readInput(file, MAX_BYTES.worksheetFile, MAX_BYTES.worksheet));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" || code === "ENOTDIR") {
       throw new KataError("worksheet-missing", { file: shown, slug: "<system>" }, error);
     }
-    throw fail(code === "EACCES" ? "permission denied" : (code ?? message), error);
+    throw unreadable(shown, code === "EACCES" ? "permission denied" : (code ?? message), error);
   }
-  const worksheet = parseWorksheet(text);
-  const { front, problems } = worksheet;
-  if (front === undefined) {
-    throw fail(problems.map(({ line, message }) => `line ${line}: ${message}`)[0] ?? "it is empty");
-  }
-  return { ...worksheet, front };
+}
+
+function unreadable(file: string, why: string, cause?: unknown): KataError {
+  return new KataError("worksheet-unreadable", { file, why }, cause);
 }

@@ -77,7 +77,12 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   closed: { outcome: z.enum(OUTCOMES), text },
   remark: { text },
   spoken: {
-    answer: z.object({ part: z.enum(["estimate", "question"]), id: text, text, replaces: text }),
+    answer: z.object({
+      part: z.enum(["estimate", "question", "step"]),
+      id: text,
+      text,
+      replaces: text,
+    }),
   },
   snapshot: { of: z.enum(SNAPSHOTS), text },
   hint: { text },

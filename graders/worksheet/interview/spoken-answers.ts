@@ -2,9 +2,9 @@ import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { splitRow, tableRow } from "../document/slots.ts";
 import { tidyLines } from "../document/split-blocks.ts";
 
-/** An estimate or a letter that the candidate gave in the conversation, and not on the sheet. */
+/** An estimate, a letter or a completed line that the candidate gave in the conversation, and not on the sheet. */
 export interface SpokenAnswer {
-  readonly part: "estimate" | "question";
+  readonly part: "estimate" | "question" | "step";
   readonly id: string;
   readonly text: string;
   /** What the sheet said at the time. If it says anything else now, the sheet is newer. */
@@ -29,13 +29,28 @@ export function writtenAnswer(
 
 /** Writes spoken answers into a sheet, so that nobody has to give one twice. */
 export function withSpokenAnswers(sheet: string, answers: Iterable<SpokenAnswer>): string {
-  const lines = sheet.split("\n");
-  for (const answer of answers) {
-    if (writtenAnswer(sheet, answer) !== answer.replaces) continue;
+  const [lines, all] = [sheet.split("\n"), [...answers]];
+  for (const answer of all) {
+    if (answer.part === "step" || writtenAnswer(sheet, answer) !== answer.replaces) continue;
     if (answer.part === "question") tick(lines, answer);
     else fill(lines, (parseWorksheet(sheet).rows.get(answer.id)?.line ?? 0) - 1, answer);
   }
+  // These come last, because they can add lines.
+  for (const answer of all) if (answer.part === "step") rewrite(lines, answer);
   return lines.join("\n");
+}
+
+/** Lines may have moved since, so the line is found by its text, nearest to where it was. */
+function rewrite(lines: string[], { id, text, replaces }: SpokenAnswer): void {
+  const distance = (at: number): number => Math.abs(at + 1 - Number.parseInt(id, 10));
+  const isSaid = (line: string): boolean => line.trimEnd() === replaces || line.trimEnd() === text;
+  const [at] = lines
+    .flatMap((line, index) => (isSaid(line) ? index : []))
+    .toSorted((a, b) => distance(a) - distance(b));
+  const end = lines[at ?? 0]?.endsWith("\r") === true ? "\r" : "";
+  const isThere =
+    text.includes("\n") && lines.join("\n").includes(text.replaceAll("\n", `${end}\n`));
+  if (at !== undefined && !isThere) lines.splice(at, 1, ...text.split("\n").map((it) => it + end));
 }
 
 function fill(lines: string[], at: number, { text, replaces }: SpokenAnswer): void {

@@ -27,7 +27,11 @@ export function stepsBetween(
 ): string[] {
   const steps = operationsAt(arrow).flatMap((operation) => {
     if (operation === "call") return ["call", "call other"];
-    const names = isAccess(operation) ? data : operation === "work" ? work : { "": 0 };
+    const names = isAccess(operation)
+      ? { ...data, other: 0 }
+      : operation === "work"
+        ? work
+        : { "": 0 };
     return Object.keys(names).map((name) => `${operation} ${name}`.trim());
   });
   return [...steps, ""];
@@ -58,7 +62,9 @@ export function guessStep(
     .split(/[,+]|\b(?:and|then)\b/)
     .flatMap((clause, at) => {
       verb = verbIn(clause) ?? verb;
-      const name = dataIn(clause, subject) ?? /^ ?(?:read|write) (\w+)/.exec(clause)?.[1];
+      const name =
+        dataIn(clause, subject) ??
+        /^ ?(?:read|write|update|insert into) (?!an? |the )([a-z]\w+)/i.exec(clause)?.[1];
       if (name !== undefined && (verb !== undefined || from !== to))
         return `${verb ?? (wanted.includes(`write ${name}`) ? "write" : "read")} ${name}`;
       if (at > 0 || from === to) return [];

@@ -14,11 +14,21 @@ export function ruleQuestions(checks: readonly Check[], parts: DesignParts): Ope
       all.toReversed().map((it) => [`${it.line} ${it.part} ${it.attribute}`, it]),
     ).values(),
   ].toSorted((a, b) => a.line - b.line);
-  const keyOf = ({ text, choices }: (typeof all)[number]): string =>
-    [text, Object.keys(choices)].join();
-  return [...new Map(asked.map((it) => [keyOf(it), it]))].map(
+  const requestAt = (line: number): unknown =>
+    parts.requests.find(({ lines }) => lines.some((it) => it.line === line));
+  const keys = new Map(
+    asked.map((question) => {
+      const { text, line, choices } = question;
+      // Two such steps in one request are there to do different things.
+      const nth = asked.filter(
+        (it) => it.text === text && it.line < line && requestAt(it.line) === requestAt(line),
+      ).length;
+      return [question, [text, nth, Object.keys(choices)].join()];
+    }),
+  );
+  return [...new Map(asked.map((it) => [keys.get(it), it]))].map(
     ([key, { text, attribute, choices }]) => {
-      const places = asked.filter((it) => keyOf(it) === key);
+      const places = asked.filter((it) => keys.get(it) === key);
       return {
         kind: "rule",
         lines: places.map(({ line }) => line),

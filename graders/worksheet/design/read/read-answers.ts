@@ -1,7 +1,7 @@
 import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { Design, DesignNote } from "../design.ts";
 
-export const LETTERS = "abcdef";
+export const LETTERS = "abcdefghijklmnopqrstuvwxyz";
 
 const HEADING = /^#+\s*\W*(\w+)/;
 const TICKED = /^\s*(?:[-*+]\s*)?\\?\[\s*[^\]\s]\s*\\?\]\s*\W*([a-f])?\b/i;

@@ -7,7 +7,9 @@ const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
 
 /** Two new rows may get the same ID. Then the store must refuse the second. */
 export function collisions(_: Plan, { task, hops }: Route): Fault[] {
-  const writes = hops.filter((hop) => hop.verb === "write" && isDurableWrite(hop));
+  const writes = hops.filter(
+    (hop) => hop.verb === "write" && hop.branch !== "rare" && isDurableWrite(hop),
+  );
   return writes.flatMap((hop) => {
     const { id, mode, guard = "" } = hop.attributes;
     const creates =

@@ -1,5 +1,6 @@
+import { LETTERS } from "../../design/read/read-answers.ts";
 import type { Kind } from "../../quantity/dimension.ts";
-import { gradeNow } from "../grade-round.ts";
+import { completeSheet, gradeNow } from "../grade-round.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -23,7 +24,7 @@ const FIGURES: Readonly<Record<Kind, string>> = {
   duration: "a time, such as 200 ms",
 };
 const LETTER =
-  /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|go with)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*\(?([a-f])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
+  /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|go with)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
 const AT_A_LOSS =
   /^(?:i )?(?:don['’]?t know|do not know|dunno|no idea|(?:am |['’]m )?not sure|idk)\b/i;
 
@@ -76,7 +77,14 @@ export function* hearAnswer(
 ): Generator<UntimedEvent> {
   const { probe, isPredicting, answers } = open;
   const [family, id = ""] = subjectOf(probe).split(".");
-  const letter = family === "question" ? LETTER.exec(text)?.[1]?.toLowerCase() : undefined;
+  const letter = LETTER.exec(text)?.[1]?.toLowerCase() ?? "-";
+  const { question } =
+    weakPoints(gradeNow(session, sheet.text)).find(({ key }) => key === probe.key) ?? {};
+  const choice = question?.choices[LETTERS.indexOf(letter)];
+  const isTick =
+    family === "question" &&
+    question === undefined &&
+    session.system.design?.questions[id]?.at === undefined;
   const speak = (part: "estimate" | "question", said: string): UntimedEvent => ({
     kind: "spoken",
     answer: { part, id, text: said, replaces: writtenAnswer(sheet.text, { part, id }) },
@@ -90,7 +98,17 @@ export function* hearAnswer(
   } else if (family === "estimate" && /\d/.test(text)) {
     yield speak("estimate", spokenFigure(text, session.system.estimates[id]?.kind ?? "count"));
     yield settle(session, open, sheet) ?? judgeEstimate(session, open, id, sheet);
-  } else if (letter !== undefined) {
+  } else if (choice !== undefined) {
+    const lines = completeSheet(session, sheet.text).split("\n");
+    for (const { line, text: exact } of choice.edits) {
+      const replaces = lines[line - 1]?.trimEnd() ?? "";
+      yield {
+        kind: "spoken",
+        answer: { part: "step", id: `${line} ${replaces}`, text: exact, replaces },
+      };
+    }
+    yield settle(session, open, sheet) ?? remark("Noted.");
+  } else if (isTick && /[a-f]/.test(letter)) {
     yield speak("question", letter);
     const settled = settle(session, open, sheet);
     const point = weakPoints(gradeNow(session, sheet.text)).find(({ key }) => key === probe.key);

@@ -1,4 +1,5 @@
 import type { Check, Fault } from "../../design/checks/check.ts";
+import type { OpenQuestion } from "../../design/open-question.ts";
 import type { WorksheetReport } from "../../grading/worksheet-report.ts";
 import { keyOf } from "./probe.ts";
 
@@ -7,6 +8,8 @@ export interface WeakPoint {
   readonly key: string;
   readonly check: Check;
   readonly fault: Fault;
+  /** If it is a question at a step, or a line to confirm. */
+  readonly question?: OpenQuestion | undefined;
 }
 
 /** A broken path, then a broken promise, an overload, a single machine, the cost and the questions. */
@@ -27,13 +30,24 @@ export function familyOf(id: string): string {
   return id.replace(/\..*/s, "");
 }
 
-/** Worst first: whatever prevents a pass comes before whatever only costs points. */
+/** Open steps come before any criticism. Then, whatever prevents a pass comes before whatever only costs points. */
 export function weakPoints(report: WorksheetReport): WeakPoint[] {
-  const rank = ({ check, fault }: WeakPoint): number =>
-    (fault.isGate ? 0 : ORDER.length) + ORDER.indexOf(familyOf(check.id));
+  const rank = ({ check, fault, question }: WeakPoint): number =>
+    question !== undefined
+      ? -1
+      : (fault.isGate ? 0 : ORDER.length) + ORDER.indexOf(familyOf(check.id));
   return checksOf(report)
     .flatMap((check) =>
-      check.faults.map((fault) => ({ key: faultKey(check, fault), check, fault })),
+      check.faults.map((fault) => {
+        const question = report.design?.questions.find(
+          ({ ask, lines }) => ask === fault.text && lines.includes(fault.line ?? 0),
+        );
+        const key =
+          question === undefined
+            ? faultKey(check, fault)
+            : `${check.id}?${question.ask} ${question.choices.length}`;
+        return { key, check, fault, question };
+      }),
     )
     .toSorted((a, b) => rank(a) - rank(b));
 }
@@ -41,7 +55,9 @@ export function weakPoints(report: WorksheetReport): WeakPoint[] {
 /** Whether the sheet shows that a fault is gone. One that cannot be computed shows nothing. */
 export function isSettled(report: WorksheetReport, key: string): boolean {
   const isChecked =
-    report.design?.isComputed === true || checksOf(report).some(({ id }) => id === key);
+    report.design?.isComputed === true ||
+    (/\?./.test(key) && report.design?.problems.length === 0) ||
+    checksOf(report).some(({ id }) => id === key);
   return isChecked && weakPoints(report).every((it) => it.key !== key);
 }
 

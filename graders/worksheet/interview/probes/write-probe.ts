@@ -170,6 +170,16 @@ function leadIn({ system }: Session, { check, fault }: WeakPoint): string {
 
 function silenceText({ system }: Session, point: WeakPoint): string {
   const [family, name = ""] = point.check.id.split(".");
+  if (point.question !== undefined) {
+    const { kind, ask, choices } = point.question;
+    const texts = choices.map(
+      ({ answer, meaning }) => (kind === "rule" && meaning) || `\`${answer}\` ${meaning}`.trim(),
+    );
+    return [
+      ask,
+      ...texts.slice(0, LETTERS.length).map((text, at) => `  ${LETTERS[at]}. ${text}`),
+    ].join("\n");
+  }
   if (family === "request" && point.fault.text.includes("no steps"))
     return `Walk me through \`${name}\` on your sheet. ${system.design?.requests[name]?.task}`;
   if (family !== "question" || !point.fault.text.includes("tick one of")) return faultText(point);

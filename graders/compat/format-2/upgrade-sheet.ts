@@ -1,0 +1,74 @@
+import type { System } from "../../worksheet/definition/system.ts";
+import { withEdits } from "../../worksheet/design/open-question.ts";
+import { LETTERS, readAnswers } from "../../worksheet/design/read/read-answers.ts";
+import { type Worksheet, parseWorksheet } from "../../worksheet/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../../worksheet/document/read-design-parts.ts";
+import { splitRow, tableRow, writeSlot } from "../../worksheet/document/slots.ts";
+import type { NumberedLine } from "../../worksheet/text/numbered-line.ts";
+import { atVersion, versionOf } from "../worksheet-versions.ts";
+
+/**
+ * Carries the work on a format 2 sheet over to a blank sheet of today. Its steps stay in English, to be
+ * confirmed, so that nothing that the old reader assumed becomes a statement of the candidate's.
+ */
+export function upgradeSheet(system: System, old: Worksheet, blank: string): string {
+  const fresh = parseWorksheet(blank);
+  const [from = NO_DESIGN, to = NO_DESIGN] = [old.design, fresh.design];
+  const lines = blank.split("\n");
+  const rows = [...fresh.rows.values()].map(({ id, line }) => {
+    const { answer = "", how = "", given = "" } = old.rows.get(id) ?? {};
+    const [name = "", label = "", third = "", origin = ""] = splitRow(lines[line - 1] ?? "") ?? [];
+    const cells = Object.hasOwn(system.estimates, id)
+      ? [third, answer, how]
+      : [given || third, origin, answer];
+    return { line, text: tableRow([name, label, ...cells]) };
+  });
+  const isKnown = (name: string): boolean =>
+    to.requests.some((it) => it.name !== "" && it.name.toLowerCase() === name.toLowerCase());
+  const places: (readonly NumberedLine[])[][] = [
+    ...to.requests.map(({ name, lines: place }) => [
+      place,
+      from.requests
+        .filter((it) => it.name.toLowerCase() === name.toLowerCase())
+        .flatMap((it) => it.lines),
+    ]),
+    [
+      to.jobs,
+      [
+        ...from.jobs,
+        ...from.requests.filter(({ name }) => !isKnown(name)).flatMap((it) => it.lines),
+      ],
+    ],
+  ];
+  const diagrams = places.flatMap(([place, own = []]) =>
+    place?.[0] === undefined || own.length === 0
+      ? []
+      : {
+          line: place[0].line,
+          text: textOf(own).replace(/\n(?=\s*sequenceDiagram)/g, "\n```\n\n```mermaid\n"),
+        },
+  );
+  const [table = [], empty = []] = [from, to].map(({ boxes }) =>
+    boxes.filter(({ text }) => /\||\S\t/.test(text)),
+  );
+  let text = withEdits(blank, [...rows, ...diagrams, ...ticksOf(system, old, to.questions)]);
+  for (const { id, body } of old.slots.values())
+    text = text.replace(writeSlot(id, ""), () => writeSlot(id, body));
+  return text.replace(textOf(empty), (it) => textOf(table) || it);
+}
+
+/** A tick moves only to an option with the very same words. */
+function ticksOf(system: System, old: Worksheet, options: readonly NumberedLine[]): NumberedLine[] {
+  const { questions = {} } = atVersion(system, versionOf(system, old)).design ?? {};
+  const ticked = [...readAnswers(old.design?.questions ?? [], Object.keys(questions), [])].flatMap(
+    ([id, { letters }]) =>
+      letters.map((letter) => questions[id]?.options[LETTERS.indexOf(letter)]?.text),
+  );
+  return options
+    .filter(({ text }) => ticked.includes(text.replace(/^- \[ \] \w\. /, "")))
+    .map(({ line, text }) => ({ line, text: text.replace("[ ]", "[x]") }));
+}
+
+function textOf(lines: readonly NumberedLine[]): string {
+  return lines.map(({ text }) => text).join("\n");
+}
