@@ -30,12 +30,11 @@ interface Attribute {
   readonly form?: RegExp;
 }
 
-const DURATION = /^(\d+(?:\.\d+)?) ?(ms|s|min|m|h|d)$/;
+const DURATION = /^(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:(?:ec|econd|in|inute|our|ay)s?)?$/;
 const UNIT_SECONDS: Readonly<Record<string, number>> = {
   ms: 0.001,
   s: 1,
   m: 60,
-  min: 60,
   h: 3_600,
   d: 86_400,
 };
@@ -187,12 +186,17 @@ export function isAttributeName(name: string): name is AttributeName {
 }
 
 /** A general attribute, or the answer to one of the task's own questions. */
-export function attributeOf({ questions }: DesignTask, name: string): Attribute | undefined {
+export function attributeOf(
+  { questions, requests }: DesignTask,
+  name: string,
+): Attribute | undefined {
   if (isAttributeName(name)) return ATTRIBUTES[name];
   const needs = Object.values(questions).flatMap(({ options }) =>
     options.flatMap((it) => it.needs),
   );
-  if (needs.some(({ anyOf }) => anyOf.some((it) => "field" in it && it.field === name)))
+  const flaws = Object.values(requests).flatMap((request) => request.flaws);
+  const conditions = [...needs.map(({ anyOf }) => anyOf), ...flaws.map(({ unless }) => unless)];
+  if (conditions.flat().some((it) => "field" in it && it.field === name))
     return { ...ATTRIBUTES.column, ask: `What do you call the ${name}?` };
   const question = questions[name];
   if (question?.at === undefined) return undefined;

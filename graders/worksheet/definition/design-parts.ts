@@ -64,7 +64,15 @@ const Request = z.strictObject({
   rate: Amount.optional(),
   peak: Amount.optional(),
   /** How many devices wait for news, on a held connection or by asking again and again. */
-  devices: z.strictObject({ count: Amount, wokenBy: Id, maxDelay: Amount }).optional(),
+  devices: z
+    .strictObject({
+      count: Amount,
+      wokenBy: Id,
+      maxDelay: Amount,
+      /** Every machine that holds connections needs nearly every message. */
+      isBroadcast: z.boolean().optional(),
+    })
+    .optional(),
   maxLatency: Amount.optional(),
   /** For how many of 100 requests `maxLatency` must hold, if not for 99. */
   percentile: z.int().min(50).max(99).optional(),
@@ -83,6 +91,8 @@ const Request = z.strictObject({
   neverWaitsFor: z.record(Step, Text).default({}),
   /** Steps that no crash may separate from the request's first durable write. */
   mustFollow: z.array(Step).default([]),
+  /** Steps that a crash may skip, because the task accepts that or a question covers it. */
+  mayLose: z.array(Step).optional(),
   /** By data, the step before which its row must not say that it is done. */
   doneAfter: z.record(Id, Step).optional(),
   /** Data whose new rows get an ID that might collide. */

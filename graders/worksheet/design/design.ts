@@ -162,3 +162,19 @@ export function consumerOf(hop: Hop): Hop | undefined {
 export function isOneMessage(a: Hop, b: Hop): boolean {
   return a.line === b.line && a.to === b.to;
 }
+
+/** The call from outside, or the first step of a timer, that a hop goes back to. */
+export function rootOf(hop: Hop): Hop {
+  return ancestorsOf(hop).at(-1) ?? hop;
+}
+
+/** Whether `first` runs in a consumer that `next` neither follows nor waits for, whatever their lines. */
+export function mayOvertake(next: Hop, first: Hop): boolean {
+  const consumer = consumerOf(first);
+  return (
+    consumer !== undefined &&
+    next.from !== first.from &&
+    rootOf(next) === rootOf(first) &&
+    !ancestorsOf(next).includes(consumer)
+  );
+}

@@ -68,7 +68,7 @@ export function designRows(
     data: Object.entries(task.data).map(
       ([id, { label, size, total, hot, hitRate, loss, once, writtenBy, fresh, shared }]) => ({
         id,
-        label: `${label}; ${[LOSSES[loss], ...(once === undefined ? [] : ["is written only once"]), ...(fresh === undefined ? [] : [`a cached copy may be ${show(fresh.within, "duration")} old`]), ...(shared === undefined ? [] : ["holds for all servers"]), ...(writtenBy.length === 0 && loss === "never" ? ["is there already"] : [])].join(", ")}`,
+        label: `${label}; ${[LOSSES[loss], ...(once === undefined ? [] : ["a retry must not write it again"]), ...(fresh === undefined ? [] : [`a cached copy may be ${show(fresh.within, "duration")} old`]), ...(shared === undefined ? [] : ["holds for all servers"]), ...(writtenBy.length === 0 && loss === "never" ? ["is there already"] : [])].join(", ")}`,
         size: show(size, "bytes"),
         total: show(total, "bytes"),
         hot: `${show(hot ?? total, "bytes")} for ${percent(amounts(hitRate).value)}`,

@@ -121,6 +121,7 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
         ...[...ways, counts, waitsFor, neverWaitsFor, deadlines].flatMap((it) => Object.keys(it)),
         ...order.flatMap(({ first, next }) => [first, next]),
         ...mustFollow,
+        ...(request.mayLose ?? []),
         ...Object.values(request.doneAfter ?? {}),
       ];
       const times = [...ways, counts]

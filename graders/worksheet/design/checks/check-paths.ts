@@ -8,6 +8,7 @@ import {
   isAwaited,
   isCacheRead,
   isLocal,
+  mayOvertake,
   stepOf,
 } from "../design.ts";
 import { type Check, type Fault, distinct, gate, stepText } from "./check.ts";
@@ -51,7 +52,10 @@ function ownFault(plan: Plan, route: Route | undefined, request: Request): Fault
     return gate(`it starts at ${first.from.name}; a request starts at its client`, first);
   const illegal = route.hops.map((hop) => illegalHop(plan, hop)).find((it) => it !== undefined);
   return (
-    illegal ?? missingStep(plan, route) ?? wrongOrder(route, request) ?? wrongWait(route, request)
+    illegal ??
+    missingStep(plan, route) ??
+    wrongOrder(plan, route, request) ??
+    wrongWait(route, request)
   );
 }
 
@@ -128,7 +132,7 @@ function missingStep(plan: Plan, { missingSteps: [step], hops, line }: Route): F
     : fault;
 }
 
-function wrongOrder({ hops }: Route, { order }: Request): Fault | undefined {
+function wrongOrder(plan: Plan, { hops }: Route, { order }: Request): Fault | undefined {
   for (const { first, next, why } of order) {
     const at = hops.findIndex((hop) => stepOf(hop) === next && hop.branch !== "rare");
     const later = hops[at];
@@ -136,6 +140,7 @@ function wrongOrder({ hops }: Route, { order }: Request): Fault | undefined {
     const isDone = (hop: Hop): boolean =>
       stepOf(hop) === first &&
       !isBeside(hop, later) &&
+      !(plan.isTyped && mayOvertake(later, hop)) &&
       !hop.isHandOff &&
       (hop.isBeforeReply || !later.isBeforeReply);
     if (hops.some((hop) => stepOf(hop) === first) && !hops.slice(0, at).some(isDone))

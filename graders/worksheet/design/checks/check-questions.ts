@@ -5,7 +5,7 @@ import { LETTERS } from "../read/read-answers.ts";
 import { anyOf } from "../rules/conditions.ts";
 import type { StepFormat } from "../subject.ts";
 import { type Check, type Fault, askFor } from "./check.ts";
-import { hasShape } from "./shapes.ts";
+import { hasShape, mayBeBefore } from "./shapes.ts";
 
 type Finding = Pick<Fault, "text"> & Partial<Fault>;
 
@@ -37,7 +37,9 @@ function stepFault(
   { ask, at = [], options }: Question,
 ): Finding | undefined {
   const hops = at.flatMap((condition) =>
-    plan.routes.flatMap((route) => route.hops.filter((hop) => hasShape(hop, route, condition))),
+    plan.routes.flatMap((route) =>
+      route.hops.filter((hop) => hasShape(hop, route, condition, mayBeBefore)),
+    ),
   );
   const hop = hops.find(({ attributes }) => id in attributes) ?? hops[0];
   if (hop === undefined) return undefined;

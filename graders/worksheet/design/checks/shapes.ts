@@ -1,7 +1,7 @@
 import type { Condition, StepCondition } from "../../definition/condition.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { spreadOf } from "../calculate/shard-key.ts";
-import { type Hop, ancestorsOf, isAwaited, isLocal, stepOf } from "../design.ts";
+import { type Hop, ancestorsOf, isAwaited, isLocal, mayOvertake, stepOf } from "../design.ts";
 import { isBatched } from "./check-hot-keys.ts";
 
 /* The parts of a definition's conditions that boxes and arrows alone decide. */
@@ -17,20 +17,25 @@ const WAYS: Readonly<Record<string, (hop: Hop) => boolean>> = {
   owned: isLocal,
 };
 
-export function hasShape(hop: Hop, route: Route, condition: StepCondition): boolean {
+export function hasShape(
+  hop: Hop,
+  route: Route,
+  condition: StepCondition,
+  precedes: typeof isBefore = isBefore,
+): boolean {
   const { step, in: place, at, by, how, before } = condition;
   return (
     (place === undefined || place === (route.request ?? "job")) &&
     (step === undefined || stepOf(hop) === step) &&
     (at?.includes(hop.to.kind) ?? true) &&
     (by?.includes(hop.from.kind) ?? true) &&
-    (before.length === 0 || isBefore(hop, before, route)) &&
+    (before.length === 0 || precedes(hop, before, route)) &&
     (WAYS[how ?? ""]?.(hop) ?? true)
   );
 }
 
 /** Before the first of these steps, in a message of its own, and not in another branch than it. */
-export function isBefore(hop: Hop, steps: readonly string[], { hops }: Route): boolean {
+function isBefore(hop: Hop, steps: readonly string[], { hops }: Route): boolean {
   const next = hops.find((it) => steps.includes(stepOf(it)));
   if (next === undefined || next.line === hop.line) return false;
   const isApart = hop.lanes.some(({ block, branch }) =>
@@ -59,4 +64,10 @@ export function hasLayout(plan: Plan, condition: Condition): boolean {
       .map(({ to }) => to),
   );
   return !mine.some((queue) => theirs.includes(queue));
+}
+
+/** Before the first of these steps, or in a consumer that may be quicker. */
+export function mayBeBefore(hop: Hop, steps: readonly string[], route: Route): boolean {
+  const next = route.hops.find((it) => steps.includes(stepOf(it)));
+  return isBefore(hop, steps, route) || (next !== undefined && mayOvertake(hop, next));
 }

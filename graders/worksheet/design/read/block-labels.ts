@@ -34,5 +34,6 @@ export function timerIn(frames: readonly Frame[]): Timer | undefined {
 }
 
 function periodOf(label = ""): number {
-  return secondsOf(/^every (\d.*)/.exec(label)?.[1]) ?? 0;
+  const [, count = "1", unit] = /^every ([\d.]+)?(.*)/.exec(label) ?? [];
+  return secondsOf(count + unit) ?? 0;
 }

@@ -1,8 +1,16 @@
 import type { Plan, Route } from "../calculate/plan.ts";
 import { type Check, type Fault, ask, distinct, gate, stepText } from "../checks/check.ts";
-import { isBefore } from "../checks/shapes.ts";
-import { type Hop, ancestorsOf, capacityOf, isAwaited, isDurableWrite, stepOf } from "../design.ts";
-import { dualWrite } from "./dual-writes.ts";
+import { mayBeBefore } from "../checks/shapes.ts";
+import {
+  type Hop,
+  ancestorsOf,
+  capacityOf,
+  isAwaited,
+  isDurableWrite,
+  rootOf,
+  stepOf,
+} from "../design.ts";
+import { dualWrite, unlessRepaired } from "./dual-writes.ts";
 import { unawaitedWrite } from "./unawaited-writes.ts";
 
 /** A server dies between any two steps. */
@@ -17,11 +25,15 @@ export function checkCrashes(plan: Plan): Check[] {
 /** Where a request takes a step in several ways, one safe way is enough. */
 function lostEffects(plan: Plan, route: Route): Fault[] {
   const effects = route.hops.filter((hop) => mustHappen(plan, route, hop));
-  const faults = [...new Set(effects.map(stepOf))].flatMap((step) => {
-    const taken = effects.filter((hop) => stepOf(hop) === step);
-    const ways = (taken.some(isDurableWrite) ? taken.filter(isDurableWrite) : taken).map((hop) =>
-      faultsAt(plan, route, hop),
+  const faults = effects.flatMap((effect) => {
+    const taken = effects.filter((hop) => stepOf(hop) === stepOf(effect));
+    if (!isKept(effect) && taken.some(isKept)) return [];
+    // Vital data needs one safe home. Each copy of other data needs its own write.
+    const isVital = plan.data(effect.name).loss === "never" && isKept(effect);
+    const rivals = taken.filter((hop) =>
+      isVital ? isKept(hop) : effect.verb !== "write" || hop.to === effect.to,
     );
+    const ways = rivals[0] === effect ? rivals.map((hop) => faultsAt(plan, route, hop)) : [];
     return (
       ways.find((it) => it.length === 0) ?? ways.find(([it]) => it?.isQuestion) ?? ways[0] ?? []
     );
@@ -34,10 +46,19 @@ function lostEffects(plan: Plan, route: Route): Fault[] {
 /** What the task says must follow, and each write of the request's data that may not be lost or left out. */
 function mustHappen(plan: Plan, { request = "", task, way }: Route, hop: Hop): boolean {
   const { loss, writtenBy } = plan.data(hop.name);
-  if (task === undefined || hop.branch === "rare") return false;
+  if (task === undefined || hop.branch === "rare" || task.mayLose?.includes(stepOf(hop)))
+    return false;
   if (task.mustFollow.includes(stepOf(hop))) return true;
-  const isKept = hop.verb === "write" && (isDurableWrite(hop) || hop.to.kind === "search");
-  return isKept && loss !== "harmless" && (writtenBy.includes(request) || stepOf(hop) in way);
+  return (
+    hop.verb === "write" &&
+    isKept(hop) &&
+    loss !== "harmless" &&
+    (writtenBy.includes(request) || stepOf(hop) in way)
+  );
+}
+
+function isKept(hop: Hop): boolean {
+  return isDurableWrite(hop) || hop.to.kind === "search";
 }
 
 function faultsAt(plan: Plan, route: Route, effect: Hop): Fault[] {
@@ -58,17 +79,15 @@ function faultsAt(plan: Plan, route: Route, effect: Hop): Fault[] {
   // A caller who gets an error for a vital write tries again. Nobody notices an index that has fallen behind.
   const isReported =
     isAwaited(effect) &&
-    plan.data(effect.name).loss === "never" &&
+    (plan.data(effect.name).loss === "never" ||
+      (first?.attributes.key === "caller" && isDurableWrite(effect))) &&
     route.task?.mustFollow.includes(stepOf(effect)) !== true;
   const isQueued = first?.verb === "send" && chain.every(({ outboxOf }) => outboxOf === undefined);
+  if (first === undefined && rootOf(effect).verb === "deliver")
+    return unlessRepaired(plan, route, effect, effect, unawaitedWrite(effect, route));
   return first === undefined || isQueued || isReported || stepOf(first) === stepOf(effect)
     ? unawaitedWrite(effect, route)
     : dualWrite(plan, route, first, effect);
-}
-
-/** The call from outside that a hop belongs to. */
-function rootOf(hop: Hop): Hop {
-  return ancestorsOf(hop).at(-1) ?? hop;
 }
 
 function doneTooEarly(route: Route): Fault[] {
@@ -76,9 +95,12 @@ function doneTooEarly(route: Route): Fault[] {
     const writes = route.hops.filter(
       (hop) => stepOf(hop) === `write ${name}` && hop.branch !== "rare",
     );
-    const early = writes.findLast((hop) => isBefore(hop, [step], route));
+    const early = writes.findLast((hop) => mayBeBefore(hop, [step], route));
     const state = early?.attributes.state;
-    if (early === undefined) return [];
+    const isTogether = route.hops.some(
+      (it) => stepOf(it) === step && it.to === early?.to && it.attributes.commit === "together",
+    );
+    if (early === undefined || isTogether) return [];
     if (state === undefined)
       return writes.at(-1)?.attributes.state === "done" ? [] : ask(early, "state", "done pending");
     const text = `\`${route.request}\` marks its ${name} as done too early: if it then fails to ${stepText(step)}, they stay done`;

@@ -8,7 +8,17 @@ import { weakLinks } from "./unawaited-writes.ts";
  * by a repair job.
  */
 export function dualWrite(plan: Plan, route: Route, first: Hop, effect: Hop): Fault[] {
-  const faults = linkFaults(route, first, effect);
+  return unlessRepaired(plan, route, first, effect, linkFaults(route, first, effect));
+}
+
+/** These faults, unless a job looks for the state that a crash leaves behind. */
+export function unlessRepaired(
+  plan: Plan,
+  route: Route,
+  first: Hop,
+  effect: Hop,
+  faults: Fault[],
+): Fault[] {
   if (faults.length === 0) return [];
   const { hops } = route;
   const before = hops.slice(0, hops.indexOf(effect));
@@ -21,7 +31,7 @@ export function dualWrite(plan: Plan, route: Route, first: Hop, effect: Hop): Fa
   if (states.includes("gaps")) return [];
   if (states.includes("pending")) {
     const { state = last === first ? "pending" : undefined } = last.attributes;
-    if (state === "pending") return [];
+    if (state === "pending" || first === effect) return [];
     if (state === undefined && faults[0]?.isQuestion !== true)
       return [ask(last, "state", "done pending")];
   }
@@ -91,12 +101,16 @@ function isPolledAgain(effect: Hop, hops: readonly Hop[]): boolean {
 
 /** Where a job reads the first write's store, and then takes the step or queues it again. */
 function repairReads(plan: Plan, route: Route, first: Hop, effect: Hop): Hop[] {
-  const queues = ancestorsOf(effect).filter(({ verb }) => verb === "send");
+  const queues = ancestorsOf(effect).flatMap(({ from, to }) => [from, to]);
+  const left = route.hops
+    .slice(0, route.hops.indexOf(effect) + 1)
+    .filter(({ verb }) => verb === "write")
+    .map(({ name }) => name);
   const repairs = (hop: Hop): boolean =>
-    stepOf(hop) === stepOf(effect) ||
-    (hop.verb === "send" && queues.some(({ to }) => to === hop.to));
+    (stepOf(hop) === stepOf(effect) && (hop.verb !== "write" || hop.to === effect.to)) ||
+    (hop.verb === "send" && queues.includes(hop.to));
   return plan.routes
     .filter((it) => it !== route && it.task?.isInternal !== false)
     .flatMap(({ hops }) => hops.slice(0, hops.findLastIndex(repairs) + 1))
-    .filter(({ verb, to }) => verb === "read" && to === first.to);
+    .filter(({ verb, to, name }) => verb === "read" && to === first.to && left.includes(name));
 }

@@ -40,7 +40,8 @@ export function endlessCopies(plan: Plan, route: Route): Fault[] {
           ? ": readers go on asking for the old key"
           : "";
     const text = `${read.to.name} serves old ${read.name} for ${lasting(age)} after ${uncleared}, and may for ${seconds(limit)}${why}`;
-    return unlessExempt(plan, fresh.unless, [
+    // An exemption excuses an old copy, but not one that is said to stay for good.
+    return unlessExempt(plan, ttl === "forever" && age === Infinity ? [] : fresh.unless, [
       ttl === undefined && age === Infinity ? ask(fill ?? read, "ttl") : gate(text, read),
     ]);
   });

@@ -1,7 +1,7 @@
 import type { Plan, Route } from "../calculate/plan.ts";
 import { seconds } from "../checks/check-latency.ts";
 import { type Fault, GATE_FACTOR, gate, stepText } from "../checks/check.ts";
-import { type Hop, ancestorsOf, stepOf } from "../design.ts";
+import { type Hop, ancestorsOf, isLocal, stepOf } from "../design.ts";
 
 /** The longest timer on the way to a hop. */
 export function timerSeconds(hop: Hop): number {
@@ -9,7 +9,13 @@ export function timerSeconds(hop: Hop): number {
 }
 
 export function lateSteps(plan: Plan, route: Route): Fault[] {
-  return lateStepsBy(plan, route, timerSeconds);
+  // A buffer in memory that nobody reads shows the data to nobody.
+  const isRead = (hop: Hop): boolean =>
+    plan.routes.some(({ hops }) =>
+      hops.some((it) => it.to === hop.to && stepOf(it) === `read ${hop.name}`),
+    );
+  const hops = route.hops.filter((hop) => !isLocal(hop) || isRead(hop));
+  return lateStepsBy(plan, { ...route, hops }, timerSeconds);
 }
 
 /** The quickest way in which a step is taken decides. A job may take it on the request's behalf. */

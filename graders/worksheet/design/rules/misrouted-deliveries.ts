@@ -31,7 +31,8 @@ export function misroutedDeliveries(plan: Plan, route: Route): Fault[] {
       route.hops.findLast(({ to }) => to === holder);
     if (last === undefined) return [];
     const forwards = route.hops.filter(
-      ({ from, to, verb }) => verb === "pass" && from === holder && to === holder,
+      ({ from, to, attributes }) =>
+        attributes.route !== undefined && from === holder && to === holder,
     );
     const approach = approachOf(last);
     // How the sender's own request came in says nothing about the recipient.
@@ -42,7 +43,11 @@ export function misroutedDeliveries(plan: Plan, route: Route): Fault[] {
       steps.find(({ verb }) => verb !== "push") ??
       last;
     const question = `The recipient is connected to one machine of ${holder.name}. How does the message find it?`;
-    if (hop.attributes.route === undefined) return askFor(hop, "route", question, CHOICES);
+    // A key finds the machine only if the connection was placed by it too.
+    const { route: stated = "by:" } = hop.attributes;
+    const isShared =
+      stated in CHOICES || listener.hops.some(({ attributes }) => attributes.route === stated);
+    if (stated.startsWith("by:") && !isShared) return askFor(hop, "route", question, CHOICES);
     const why = whyLost(plan, route, listener, hop);
     return why === undefined
       ? []
@@ -70,6 +75,7 @@ function whyLost(plan: Plan, sender: Route, listener: Route, hop: Hop): string |
   const perSecond = requestRate(plan, sender, {});
   if (
     route !== "all" ||
+    listener.task?.devices?.isBroadcast === true ||
     isBatched(hop) ||
     perSecond <= GATE_FACTOR * (CAPACITIES.service.reads ?? 0)
   )

@@ -7,7 +7,8 @@ import { isSameKey } from "../read/read-partitions.ts";
 export function approachOf(hop: Hop): Hop[] {
   const chain = [hop, ...ancestorsOf(hop)];
   const sender = chain.findIndex(
-    ({ from }) => from !== hop.from && !["proxy", "broker"].includes(capacityOf(from).role),
+    ({ from, to }, at) =>
+      at > 0 && from !== to && !["proxy", "broker"].includes(capacityOf(from).role),
   );
   return sender === -1 ? chain : chain.slice(0, sender + 1);
 }

@@ -11,10 +11,12 @@ export function hasField(
   { field, of, holds, isUnique }: FieldCondition,
 ): boolean | Fault {
   const { tables, operations } = plan.design.keys;
-  const columns = tables
-    .get(of)
-    ?.filter((it) => it.isUnique || !isUnique)
-    .map(({ name }) => name);
+  const columns = operations.has(of)
+    ? undefined
+    : tables
+        .get(of)
+        ?.filter((it) => it.isUnique || !isUnique)
+        .map(({ name }) => name);
   const names = columns ?? operations.get(of)?.all.replaceAll("-", "_").match(/\w+/g) ?? [];
   const has = (name: string): boolean =>
     names.some((it) => it === name || normalizeName(it) === normalizeName(name));

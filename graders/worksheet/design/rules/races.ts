@@ -1,6 +1,6 @@
 import type { Plan, Route } from "../calculate/plan.ts";
 import { type Check, type Fault, ask, gate } from "../checks/check.ts";
-import { type Hop, isLocal } from "../design.ts";
+import { type Hop, isLocal, rootOf } from "../design.ts";
 import { routeTo } from "./owners.ts";
 
 const LOSES: Readonly<Record<string, string>> = {
@@ -14,13 +14,16 @@ const LOSES: Readonly<Record<string, string>> = {
 export function checkRaces(plan: Plan): Check[] {
   const contested = plan.routes.filter(({ task }) => (task?.contested.length ?? 0) > 0);
   const faults = contested.flatMap((route) => {
-    const write = route.hops.find(
+    const writes = route.hops.filter(
       (hop) =>
         hop.verb === "write" &&
         hop.branch !== "rare" &&
         route.task?.contested.includes(hop.name) === true &&
         !isLocal(hop),
     );
+    // Of several calls of a client, such as "begin" and "commit", the last decides.
+    const call = writes.map(rootOf).findLast(({ from }) => from.kind === "client");
+    const write = writes.find((hop) => rootOf(hop) === call) ?? writes[0];
     return (write && raceAt(write, route)) ?? [];
   });
   return contested.length === 0
