@@ -87,6 +87,22 @@ test("no file of the CLI or the engine is part of an import cycle, types include
   expect(cyclesIn(IMPORTS).filter((cycle) => /^(cli|graders)/.test(cycle))).toEqual([]);
 });
 
+test("the folders of worksheets import in one direction, and only one file of compat", () => {
+  const order = ["definition", "document", "design", "render", "grading"];
+  const rank = (file: string) =>
+    order.indexOf(/^graders\/worksheet\/([^/]+)/.exec(file)?.[1] ?? "");
+  const edges = [...IMPORTS]
+    .filter(([file]) => file.startsWith("graders/worksheet/") && !file.endsWith(".test.ts"))
+    .flatMap(([file, imports]) => imports.map(({ target }) => ({ file, target })));
+  expect(edges.filter(({ file, target }) => rank(file) >= 0 && rank(target) > rank(file))).toEqual(
+    [],
+  );
+  const ofCompat = edges
+    .map(({ target }) => target)
+    .filter((it) => it.startsWith("graders/compat/"));
+  expect([...new Set(ofCompat)]).toEqual(["graders/compat/worksheets.ts"]);
+});
+
 test("a cycle through a type and a dynamic import is found", () => {
   const sources = {
     "a.ts": 'import type { B } from "./b.ts"',

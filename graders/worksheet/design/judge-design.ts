@@ -3,7 +3,7 @@ import { NO_DESIGN } from "../document/read-design-parts.ts";
 import { sum } from "../scoring/score.ts";
 import { type Calculation, calculate } from "./calculate/calculation.ts";
 import type { Latency } from "./calculate/latency.ts";
-import { Plan, type Route } from "./calculate/plan.ts";
+import type { Plan, Route } from "./calculate/plan.ts";
 import { checkCost } from "./checks/check-cost.ts";
 import { checkHotKeys } from "./checks/check-hot-keys.ts";
 import { checkLatency, latenciesOf } from "./checks/check-latency.ts";

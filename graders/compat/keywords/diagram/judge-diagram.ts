@@ -13,7 +13,6 @@ export const DIAGRAM_POINTS = {
   forbidden: 2,
   singlePoints: 4,
 } as const;
-export type DiagramCheck = keyof typeof DIAGRAM_POINTS;
 
 /**
  * Credit for a path through generic boxes such as "Service" and "Cache", provided that another path

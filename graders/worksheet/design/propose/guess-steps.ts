@@ -9,7 +9,7 @@ import type { Subject } from "../subject.ts";
 /* The only place where the English of a step is read. It orders the choices, and the candidate decides. */
 
 const VERBS: Readonly<Record<string, RegExp>> = {
-  read: /^(?:read|[hm]?get\w*|select|fetch|load|look(?:up)?|query|find|check|scan|\w*search|list|download|\w*range\w*|\wcard|exist|hydrate)$/,
+  read: /^(?:read|[hm]?get\w*|select|fetch|load|look(?:up)?|query|find|check|scan|\w*search|list|download|\w*range\w*|\wcard|exist|hydrate|from)$/,
   write:
     /^(?:write|insert|put|[hm]?set(?:nx|ex|tle)?|update|upsert|save|store|append|\w*add|\w?[id][ne]cr\w*|create|record|[lr]?push|upload|mark|reserve|cache|fill|index|persist|hold|claim|flush)$/,
   delete: /^(?:del|delete|remove|evict|invalidate|purge|clear)$/,

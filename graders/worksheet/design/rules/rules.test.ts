@@ -1,0 +1,178 @@
+import { expect, test } from "vitest";
+import { outcomeOf } from "../../../fixtures/toy-design.ts";
+
+const HOLDS = /^holds$/;
+const asks = (attribute: string) => new RegExp(`^asks ${attribute}$`);
+const WRITE = "API->>DB: write rows";
+const INDEX = "Kafka-)Worker: deliver [ack=after]\nWorker->>Search: write index";
+
+test.each([
+  ["", asks("key")],
+  ["[] with the same idempotency key", asks("key")],
+  ["[key=offset]", asks("key")],
+  ["[key=none]", /writes rows twice: nothing recognizes/],
+  ["[key=fresh]", /another ID/],
+  ["[key=lookup]", /can look before/],
+  ["[key=same, mode=add]", /adds to the first/],
+  ["[key=caller]", asks("column")],
+  ["[key=caller, column=invented]", asks("column")],
+  ["[key=caller, column=none]", /no unique column/],
+  ["[key=row]", HOLDS],
+  ["+ write attempts [key=caller]", HOLDS],
+])("repeated effect: write rows %s", (rest, outcome) => {
+  expect(outcomeOf({ rows: { once: {} }, put: `${WRITE} ${rest}` })).toMatch(outcome);
+});
+
+test.each([
+  ["call [] generating a UUID for the Idempotency-Key header on each call", asks("key")],
+  ["call [key=query]", asks("key")],
+  ["call [key=fresh]", /the money moves twice/],
+  ["call [key=row]", HOLDS],
+])("repeated effect: %s", (step, outcome) => {
+  const putTask = { ways: [{ "call provider": 1 }] };
+  expect(outcomeOf({ putTask, put: `${WRITE}\nAPI->>Bank: ${step}` })).toMatch(outcome);
+});
+
+test.each([
+  ["API-)Worker: store it", /answers before anything is on disk/],
+  ["API->>Bus: send\nBus-)Worker: deliver", /answers before anything is on disk/],
+  ["API-->>Client: 202\nAPI->>Kafka: send\nKafka-)Worker: deliver", /answers before/],
+  ["API-)Kafka: send\nKafka-)Worker: deliver [ack=after]", asks("ack")],
+  ["API-)Kafka: send [ack=none]\nKafka-)Worker: deliver", /does not wait until Kafka/],
+  ["API->>Kafka: send\nKafka-)Worker: deliver", asks("ack")],
+  ["API->>Kafka: send\nKafka-)Worker: deliver [ack=before]", /acknowledges its message first/],
+  [
+    "API->>Kafka: send\nKafka-)Worker: deliver\nWorker->>Kafka: ack",
+    /acknowledges its message first/,
+  ],
+  ["API-)Kafka: send [ack=stored]\nWorker->>Kafka: deliver [ack=after]", HOLDS],
+])("unawaited write: %j", (steps, outcome) => {
+  expect(outcomeOf({ put: `${steps}\nWorker->>DB: write rows` })).toMatch(outcome);
+});
+
+test.each([
+  ["\nAPI->>Search: write index", "", /can die after its write to DB/],
+  [`\nAPI->>Kafka: send\n${INDEX}`, "", /can die after its write to DB/],
+  [`\nDB-)Kafka: relay\n${INDEX}`, "", HOLDS],
+  [`\nDB-)Kafka: relay\n${INDEX.replace("->>", "-)")}`, "", /nobody waits/],
+  [`\nAPI->>DB: write outbox\nDB-)Kafka: relay\n${INDEX}`, "", asks("commit")],
+  [`\nAPI->>DB: write outbox [commit=separate]\nDB-)Kafka: relay\n${INDEX}`, "", /can die/],
+  [" + write outbox", "read outbox", HOLDS],
+  ["\nAPI->>Search: write index", "read rows", asks("state")],
+  ["\nAPI->>Search: write index", "read rows [state=pending]", HOLDS],
+  ["\nAPI->>Search: write index", "read other [state=pending]", /can die/],
+  [" [state=done]\nAPI->>Search: write index", "read rows [state=pending]", /looks for other rows/],
+  [" [state=done]\nAPI->>Search: write index", "read rows [state=gaps]", HOLDS],
+  ["\nAPI-)DB: write clicks", "", HOLDS],
+])("dual write: %j, with a job that does %j", (rest, read, outcome) => {
+  const job = read && `Worker->>DB: ${read}\nWorker->>Search: write index`;
+  expect(outcomeOf({ put: WRITE + rest, job })).toMatch(outcome);
+});
+
+test.each([
+  ["", asks("id")],
+  ["id=short-hash", asks("mode")],
+  ["id=clock, mode=overwrite", /the same ID/],
+  ["id=local-counter, guard=check, mode=overwrite", /the same ID/],
+  ["id=short-random, mode=insert", HOLDS],
+  ["id=counter", HOLDS],
+])("collision: [%s]", (attributes, outcome) => {
+  expect(outcomeOf({ putTask: { creates: ["rows"] }, put: `${WRITE} [${attributes}]` })).toMatch(
+    outcome,
+  );
+});
+
+test.each([
+  ["", asks("route")],
+  ["DB-)Worker: relay\nWorker->>LB: [route=any]\nLB->>API: forward", /reaches any of them/],
+  ["DB-)Worker: relay\nWorker-)API: [route=by:messageID]", asks("route")],
+  ["API->>API: [route=registry]", /reads no record/],
+  ["API->>Redis: read sessions\nAPI->>API: [route=registry]", HOLDS],
+  ["API-)Bus: send\nBus-)API: deliver [route=subscription]", HOLDS],
+  ["API-)Bus: send\nBus-)API: deliver [route=all]", /gives each machine 15 K a second/],
+])("misrouted delivery: %j", (steps, outcome) => {
+  const getTask = {
+    ways: [{ hold: 1 }],
+    devices: { count: 9, wokenBy: "put", maxDelay: "second" },
+  };
+  const get = "Client->>API: hold\nAPI->>Redis: write sessions";
+  const put = `${WRITE}\n${steps}\nAPI-)Phone: push`;
+  expect(outcomeOf({ putTask: { rate: "15000 / second" }, getTask, get, put })).toMatch(outcome);
+});
+
+test.each([
+  ["API->>Redis: read rows", "", asks("ttl")],
+  ["API->>Redis: read rows [ttl=60s]", "", HOLDS],
+  ["API->>Redis: read rows [ttl=61s]", "", /serves old rows/],
+  ["API->>Redis: read rows [ttl=cleared]", "", /no step clears/],
+  ["API->>Redis: read rows [ttl=immutable]", "", /the old key/],
+  ["API->>Redis: read rows [ttl=1d]", "API->>Redis: delete rows", HOLDS],
+  [
+    "API->>API: read rows [ttl=1d]\nAPI->>Redis: read rows",
+    "API->>Redis: delete rows",
+    /^API serves old/,
+  ],
+  ["API->>API: read rows [ttl=1d]", "API->>API: delete rows", /^API serves old/],
+  ["API->>API: read rows [ttl=1d]", "DB-)API: relay [route=all]\nAPI->>API: delete rows", HOLDS],
+])("endless copy: %j, cleared by %j", (read, clear, outcome) => {
+  const rows = { fresh: { within: "minute", after: ["put"] } };
+  expect(
+    outcomeOf({ rows, get: `${read}\nAPI->>DB: read rows`, put: `${WRITE}\n${clear}` }),
+  ).toMatch(outcome);
+});
+
+test.each([
+  ["Kafka | queue | | | | time", /Kafka is partitioned by time/],
+  ["Worker | worker | 9 | | | time", /Worker is partitioned by time/],
+  ["Kafka | queue | | | | the minute", /Which key is that/],
+  ["DB | sql | | 4 | 3 | time", /gets 100% of the traffic/],
+  ["DB | sql | | 4 | 3 | createdAt", /Which key is that/],
+  ["DB | sql | | 4 | 3 | rows by user_id [not by time]", HOLDS],
+])("time-ordered key: %s", (box, outcome) => {
+  expect(
+    outcomeOf({
+      box,
+      rows: { shardKeys: { userID: {} } },
+      put: `${WRITE}\nDB-)Kafka: relay\n${INDEX}`,
+    }),
+  ).toMatch(outcome);
+});
+
+test.each([
+  [
+    "API->>Redis: read rows\nopt miss\nAPI->>DB: read rows\nAPI-)Kafka: send\nend",
+    /only when Redis misses/,
+  ],
+  ["API->>Redis: read rows\nopt miss\nAPI->>DB: read rows\nend\nAPI-)Kafka: send", HOLDS],
+  [
+    "Client->>CDN: read rows\nCDN->>API: get\nAPI->>DB: read rows\nAPI-)Kafka: send",
+    /only when CDN misses/,
+  ],
+  ["Client->>CDN: read rows\nCDN->>API: get\nAPI->>DB: read rows\nCDN-)Kafka: send", HOLDS],
+])("miss-only work: %j", (steps, outcome) => {
+  const getTask = { ways: [{ "read rows": 1, "write clicks": 1 }] };
+  expect(
+    outcomeOf({ getTask, get: `${steps}\nKafka-)Worker: deliver\nWorker->>DB: write clicks` }),
+  ).toMatch(outcome);
+});
+
+test.each([
+  [`${WRITE} [] if free, NX, FOR UPDATE`, asks("guard")],
+  [`${WRITE} [guard=check]`, /both pass the check/],
+  [`${WRITE} [guard=transaction]`, /default isolation level/],
+  [`${WRITE} [guard=owner, route=any]`, /different machines/],
+  [`${WRITE} [guard=state]`, HOLDS],
+  [`API->>DB: read rows [guard=lock]\n${WRITE}`, HOLDS],
+])("race: %j", (put, outcome) => {
+  expect(outcomeOf({ putTask: { contested: ["rows"] }, put })).toMatch(outcome);
+});
+
+test("two consumers of one message have no order, whatever their lines", () => {
+  const putTask = {
+    order: [{ first: "work resize", next: "write index", why: "it has no image" }],
+  };
+  const resize = `${WRITE}\nDB-)Kafka: relay\nKafka-)Resizer: work resize [ack=after]`;
+  const toy = { putTask, box: "Resizer | worker | 9" };
+  expect(outcomeOf({ ...toy, put: `${resize}\n${INDEX}` })).toMatch(/it has no image/);
+  expect(outcomeOf({ ...toy, put: `${resize}\nResizer->>Kafka: send\n${INDEX}` })).toBe("holds");
+});
