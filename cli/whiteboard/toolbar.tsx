@@ -1,5 +1,6 @@
 import { type ReactElement, useEffect, useEffectEvent, useRef } from "react";
 import { Icon, IconButton } from "./icon.tsx";
+import { OtherDrafts } from "./other-drafts.tsx";
 import { PAGE } from "./page.ts";
 import { MARKDOWN_FILES } from "./state/sheet-file.ts";
 import { useFile } from "./state/use-file.ts";
@@ -72,7 +73,6 @@ export function Toolbar(): ReactElement {
   const onEdit = useEffectEvent(() => sheet.undo !== undefined && file.say(""));
   useEffect(() => void onEdit(), [sheet.text]);
 
-  const { other } = sheet.drafts;
   return (
     <header className="toolbar">
       <h1>
@@ -95,11 +95,7 @@ export function Toolbar(): ReactElement {
       )}
       <p className="status" role="status">
         {file.status}
-        {file.status === "" && other !== undefined && sheet.text === PAGE.markdown && (
-          <button type="button" className="link" onClick={() => sheet.open(other)}>
-            Open your draft of another version of this sheet
-          </button>
-        )}
+        <OtherDrafts />
       </p>
       <div className="commands">
         <IconButton icon="undo" label="Undo" onClick={sheet.undo} />

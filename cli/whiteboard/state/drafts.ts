@@ -5,16 +5,15 @@ const PREFIX = `kata-draft:${PAGE.file}:`;
 /** Another variant is another worksheet. */
 const KEY = PREFIX + createHash("sha256").update(PAGE.markdown).digest("hex").slice(0, 16);
 
-/** This sheet's draft, and one that a page with other assumptions or of another version has left. */
-export function readDrafts(): { own: string | undefined; other: string | undefined } {
+/** This sheet's draft, and those that pages of other versions or with other assumptions have left. */
+export function readDrafts(): { own: string | undefined; others: string[] } {
   try {
-    const other = Object.keys(localStorage).find((key) => key.startsWith(PREFIX) && key !== KEY);
-    return {
-      own: localStorage.getItem(KEY) ?? undefined,
-      other: other === undefined ? undefined : (localStorage.getItem(other) ?? undefined),
-    };
+    const others = Object.keys(localStorage)
+      .filter((key) => key.startsWith(PREFIX) && key !== KEY)
+      .flatMap((key) => localStorage.getItem(key) ?? []);
+    return { own: localStorage.getItem(KEY) ?? undefined, others: [...new Set(others)] };
   } catch {
-    return { own: undefined, other: undefined };
+    return { own: undefined, others: [] };
   }
 }
 
