@@ -6,6 +6,8 @@ export interface ArrowShape {
   readonly line: string;
   readonly head: string;
   readonly middle: Point;
+  /** Where a label can make way to, best first. */
+  readonly spots: readonly Point[];
 }
 
 const HEAD = { length: 8, halfWidth: 4.5 };
@@ -52,7 +54,19 @@ export function arrowShape({ positions, waypoints }: Layout, link: Link): ArrowS
     line: curves.join(""),
     head: `M${at(tip.x, tip.y)}L${at(tip.x - HEAD.halfWidth, base)}L${at(tip.x + HEAD.halfWidth, base)}z`,
     middle: turn({ x: (p.x + q.x) / 2, y: (p.y + q.y) / 2 }),
+    spots: [
+      ...spotsOn(p, q),
+      ...points.slice(1).flatMap((end, index) => spotsOn(points[index] ?? end, end)),
+    ].map(turn),
   };
+}
+
+/** Points of the curve between two points, from its middle outward. */
+function spotsOn(start: Point, end: Point): Point[] {
+  return [0.5, 0.62, 0.38, 0.74, 0.26, 0.88, 0.14].map((t) => ({
+    x: start.x + (end.x - start.x) * t * t * (3 - 2 * t),
+    y: start.y + (end.y - start.y) * (1.5 * t * (1 - t) + t ** 3),
+  }));
 }
 
 function loopAt({ x, y }: Point): ArrowShape {
@@ -60,5 +74,10 @@ function loopAt({ x, y }: Point): ArrowShape {
     line: `M${x} ${y - 14}c26 0 26 28 8 28`,
     head: `M${x + 1} ${y + 14}l8 -4.5v9z`,
     middle: { x: x + 14, y: y - 28 },
+    spots: [
+      { x: x + 110, y },
+      { x: x + 30, y: y - 46 },
+      { x: x + 30, y: y + 46 },
+    ],
   };
 }

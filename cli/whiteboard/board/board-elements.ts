@@ -1,18 +1,26 @@
 import { duration } from "../../../graders/worksheet/design/checks/check-latency.ts";
+import type {
+  BoxVerdict,
+  DesignVerdict,
+} from "../../../graders/worksheet/design/design-verdict.ts";
 import type { Box } from "../../../graders/worksheet/design/design.ts";
 import type { PathOutcome } from "../../../graders/worksheet/design/what-if.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
+import { checksBesideQuestions, questionsAt } from "../steps/place-questions.ts";
+import { gistOf } from "../text/edit-message.ts";
 import type { Diagram } from "../text/read-board.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
 import { arrowShape } from "./arrow-shape.ts";
 import type { Arrow } from "./board-links.ts";
 import type { BoxNodeType } from "./box-node.tsx";
 import { type Layout, linkKey } from "./lay-out.ts";
+import { placeLabels } from "./place-labels.ts";
 
 export function outcomeOf(
   { outcome }: Whiteboard,
   diagram: Diagram | undefined,
 ): PathOutcome | undefined {
+  if (diagram?.steps.length === 0) return undefined;
   return outcome?.paths.find(
     ({ request }) => request?.toLowerCase() === diagram?.id.toLowerCase() && request !== null,
   );
@@ -23,22 +31,43 @@ function nodeId(boxes: readonly Box[], name: string): string {
   return String(boxes.findIndex((box) => box.name === name));
 }
 
+/** A size that kata has chosen for part of the load would mislead. */
+export function shownVerdict(
+  design: DesignVerdict | null | undefined,
+  name: string,
+): BoxVerdict | undefined {
+  const verdict = design?.boxes.find((it) => it.name === name);
+  if (design?.isComputed === true || verdict?.size?.isStated !== false) return verdict;
+  const { size: _size, use: _use, dollars: _dollars, ...rest } = verdict;
+  return rest;
+}
+
 /** What a box shows of the grade, the scenario and the selection. */
 export function boxLook(
-  { ui, run, outcome }: Whiteboard,
+  { ui, run, outcome, questions }: Whiteboard,
   box: Box,
   active: { caller: string | undefined; reached: string | undefined },
 ): Omit<BoxNodeType["data"], "onClick" | "onKeyDown"> {
   const { name } = box;
   const design = run?.report.design;
-  const faults = (design?.checks ?? [])
+  const faults = checksBesideQuestions(design)
     .flatMap((check) => check.faults)
     .filter((it) => it.box === name);
-  const isAsked = faults.some(({ isQuestion }) => isQuestion === true);
+  const isAsked =
+    faults.some(({ isQuestion }) => isQuestion === true) ||
+    questions.some(
+      ({ kind, lines }) => kind === "rule" && !box.isGuessed && lines.includes(box.line),
+    );
+  const verdict = shownVerdict(design, name);
+  const { trafficTimes = 1, emptyCache, deadBoxes = [], isRegionLost = false } = ui.scenario;
+  // The report counts the requests of an ordinary peak, and these events send them elsewhere.
+  const isDiverted = emptyCache !== undefined || deadBoxes.length > 0 || isRegionLost;
   const states = { ...active, highlighted: ui.highlight };
   return {
     box,
-    verdict: design?.boxes.find((it) => it.name === name),
+    verdict,
+    rate:
+      isDiverted || box.kind === "client" ? 0 : trafficTimes * (verdict?.requestsPerSecond ?? 0),
     outcome: outcome?.boxes.find((it) => it.name === name),
     mark: isAsked ? "question" : faults.length > 0 ? "fault" : undefined,
     events: [
@@ -57,17 +86,22 @@ export function edgesOf(
   layout: Layout,
   playing: number | undefined,
 ): ArrowEdgeType[] {
-  const { board, diagram, ui } = whiteboard;
+  const { board, diagram, ui, questions } = whiteboard;
+  const { menu } = ui;
+  const asked = menu && linkKey(menu);
+  const isNew = menu !== undefined && !arrows.some((it) => linkKey(it) === asked);
+  const all = isNew ? [...arrows, { ...menu, isHandOff: false }] : arrows;
   const times = outcomeOf(whiteboard, diagram)?.latency?.msByLine;
   const lit = [...(diagram?.steps ?? []).entries()].filter(
     ([at, { isReply }]) => !isReply && at <= (playing ?? Infinity),
   );
-  return arrows.flatMap((arrow, index) => {
+  const edges = all.flatMap((arrow, index) => {
     const shape = arrowShape(layout, arrow);
     if (shape === undefined) return [];
     const own = lit.filter(([, step]) => linkKey(step) === linkKey(arrow));
-    const ms = own.reduce((sum, [, { line }]) => sum + (times?.get(line) ?? 0), 0);
-    const isCurrent = own.some(([at]) => at === (playing ?? ui.step));
+    const isCurrent = menu
+      ? linkKey(arrow) === asked
+      : own.some(([at]) => at === (playing ?? ui.step));
     return {
       id: String(index),
       type: "arrow",
@@ -78,9 +112,27 @@ export function edgesOf(
         shape,
         isHandOff: own.length === 0 ? arrow.isHandOff : own.every(([, it]) => it.arrow !== "solid"),
         state: isCurrent ? "current" : own.length > 0 ? "lit" : lit.length > 0 ? "dimmed" : "",
-        numbers: own.map(([at]) => at + 1).join(", "),
-        time: ms > 0 ? duration(ms) : "",
+        labels: own.map(([at, step]) => {
+          const ms = times?.get(step.line) ?? 0;
+          return {
+            index: at,
+            text: gistOf(step.text),
+            time: ms > 0 ? duration(ms) : "",
+            isAsked: diagram !== undefined && questionsAt(questions, diagram, step).length > 0,
+          };
+        }),
       },
-    };
+    } as const;
   });
+  const places = placeLabels(
+    edges.map(({ data: { shape, labels } }) => ({
+      spots: shape.spots,
+      lines: labels.map(({ text, time }) => text + time),
+    })),
+    [...layout.positions.values()],
+  );
+  return edges.map((edge, at) => ({
+    ...edge,
+    data: { ...edge.data, labelsAt: places[at] ?? edge.data.shape.middle },
+  }));
 }

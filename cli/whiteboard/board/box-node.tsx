@@ -12,6 +12,8 @@ export type BoxNodeType = Node<
     readonly box: Box;
     readonly verdict: BoxVerdict | undefined;
     readonly outcome: BoxOutcome | undefined;
+    /** Its requests a second, which it shows until it has a size. */
+    readonly rate: number;
     /** What the report holds against it, or asks about it. */
     readonly mark: "fault" | "question" | undefined;
     /** What the scenario has done to it. */
@@ -27,10 +29,14 @@ export type BoxNodeType = Node<
 
 /** From here on, the loss of a zone would overload it. */
 const BUSY = 2 / 3;
+const RATE = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 2 });
 
 export function BoxNode({ data }: NodeProps<BoxNodeType>): ReactElement {
-  const { box, verdict, outcome, mark, events, isSelected, states, onClick, onKeyDown } = data;
-  const { use, isDown = false } = outcome ?? {};
+  const { box, verdict, outcome, rate, mark, events, isSelected, states, onClick, onKeyDown } =
+    data;
+  const { isDown = false } = outcome ?? {};
+  const use =
+    verdict?.size === undefined && outcome?.overload === undefined ? undefined : outcome?.use;
   const { shards = box.shards, copies = box.copies } = verdict?.size ?? {};
   const level = isDown
     ? "down"
@@ -62,6 +68,11 @@ export function BoxNode({ data }: NodeProps<BoxNodeType>): ReactElement {
           {verdict?.size?.isStated === false && <abbr title="sized by kata">*</abbr>}
         </span>
         {level !== "" && <span className="use">{isDown ? "down" : percent(use ?? 0)}</span>}
+        {level === "" && rate > 0 && (
+          <span className="use" title="requests a second">
+            {RATE.format(rate)}/s
+          </span>
+        )}
         {verdict?.regions !== undefined && (
           <span className="regions">
             {verdict.regions} region{verdict.regions === 1 ? "" : "s"}

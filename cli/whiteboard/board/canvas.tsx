@@ -5,6 +5,7 @@ import type { Box } from "../../../graders/worksheet/design/design.ts";
 import { IconButton } from "../icon.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { StepMenu } from "../steps/step-menu.tsx";
 import { removeBox } from "../text/edit-boxes.ts";
 import { type Point, writePositions } from "../text/positions.ts";
 import { ArrowEdge } from "./arrow-edge.tsx";
@@ -27,7 +28,8 @@ const MOVES: Readonly<Record<string, Point>> = {
 
 export function Canvas({ playing }: { readonly playing: number | undefined }): ReactElement {
   const whiteboard = useWhiteboard();
-  const { sheet, board, diagram, setUi } = whiteboard;
+  const { sheet, board, diagram, run, setUi } = whiteboard;
+  const design = run?.report.design;
   const tracing = useTracing();
   const addBox = useAddBox();
   const flow = useReactFlow();
@@ -114,6 +116,12 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
         onPaneClick={() => setUi({ box: undefined })}
       >
         <Background gap={20} size={1.4} />
+        {design?.hasLoad === true && !design.isComputed && (
+          <Panel position="top-left" className="partial">
+            Partial load: {design.requests.traced} of {design.requests.asked} requests traced
+            {design.requests.traced === design.requests.asked && ", but not all work yet"}
+          </Panel>
+        )}
         <Panel position="bottom-left" className="zoom">
           <IconButton icon="plus" label="Zoom in" onClick={() => void flow.zoomIn()} />
           <IconButton icon="minus" label="Zoom out" onClick={() => void flow.zoomOut()} />
@@ -125,6 +133,7 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
           )}
         </Panel>
       </ReactFlow>
+      <StepMenu layout={layout} />
     </div>
   );
 }

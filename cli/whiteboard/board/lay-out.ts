@@ -4,7 +4,7 @@ import type { Point, Positions } from "../text/positions.ts";
 export const BOX = { width: 184, height: 60 } as const;
 /** dagre takes seconds for a few hundred arrows. Any more are drawn, but move no box. */
 const MAX_LINKS = 150;
-const GAP = { row: 52, column: 26 };
+const GAP = { row: 68, column: 26 };
 
 /** An arrow between two boxes, by their names. */
 export interface Link {

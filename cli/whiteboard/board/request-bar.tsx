@@ -3,12 +3,15 @@ import { duration } from "../../../graders/worksheet/design/checks/check-latency
 import type { Outcome, PathOutcome } from "../../../graders/worksheet/design/what-if.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
+import { OpenCount } from "../steps/open-count.tsx";
+import { questionsIn } from "../steps/place-questions.ts";
+import { gistOf } from "../text/edit-message.ts";
 import { outcomeOf } from "./board-elements.ts";
 
 /** Above the board: each request with its time, and one line on what to do or what is happening. */
 export function RequestBar({ playing }: { readonly playing: number | undefined }): ReactElement {
   const whiteboard = useWhiteboard();
-  const { board, diagram, setUi } = whiteboard;
+  const { board, diagram, optional, questions, setUi } = whiteboard;
   const tracing = useTracing();
   const { isTracing, caller } = tracing;
   const step = diagram?.steps[playing ?? -1];
@@ -34,6 +37,13 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
                 }
               >
                 {it.id} {text !== "" && <b>{text}</b>}
+                {optional.includes(it.id) && <span className="soft"> optional</span>}
+                {questionsIn(questions, it).length > 0 && (
+                  <span className="mark" role="img" aria-label="has a question">
+                    {" "}
+                    ?
+                  </span>
+                )}
               </button>
             );
           })}
@@ -44,7 +54,7 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
         <p role="status" aria-busy={step !== undefined}>
           {!isTracing &&
             (step
-              ? `${(playing ?? 0) + 1}. ${step.from} → ${step.to}: ${step.text}`
+              ? `${(playing ?? 0) + 1}. ${step.from} → ${step.to}: ${gistOf(step.text)}`
               : hintOf(whiteboard))}
           {isTracing && caller === undefined && `Click the box where ${diagram?.id} starts.`}
           {isTracing && caller !== undefined && (
@@ -54,6 +64,7 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
             </>
           )}
         </p>
+        <OpenCount />
         {diagram !== undefined && (
           <button
             type="button"
@@ -82,18 +93,24 @@ function summaryOf(path: PathOutcome | undefined): { text: string; isBad: boolea
 function hintOf(whiteboard: Whiteboard): string {
   const { board, diagram, run, outcome, ui } = whiteboard;
   if (outcome !== undefined) return loadHint(whiteboard, outcome, outcomeOf(whiteboard, diagram));
-  const untraced = board.diagrams.find(({ isJob, steps }) => !isJob && steps.length === 0);
+  const untraced = nextToTrace(whiteboard);
   if (run !== undefined)
-    return "No load flows until every request works. Result says what is missing.";
+    return "Load flows as soon as you trace a request, and its lines are confirmed.";
   if (board.boxes.length < 2)
     return "Start with your boxes: drag them from the palette, or click them.";
   if (untraced !== undefined)
-    return `Pick ${untraced.id} above, and click the boxes that it passes through.`;
+    return `Pick ${untraced} above, and click the boxes that it passes through.`;
   return `Size your stores and your busiest service${ui.isRunLocked ? "" : ", then press Run"}.`;
 }
 
+function nextToTrace({ board, optional }: Whiteboard): string | undefined {
+  return board.diagrams.find(
+    ({ id, isJob, steps }) => !isJob && steps.length === 0 && !optional.includes(id),
+  )?.id;
+}
+
 function loadHint(
-  { run }: Whiteboard,
+  whiteboard: Whiteboard,
   { boxes, paths }: Outcome,
   own: PathOutcome | undefined,
 ): string {
@@ -106,7 +123,14 @@ function loadHint(
   const degraded = requests.find(({ degradedBy }) => degradedBy !== undefined);
   if (degraded !== undefined)
     return `${degraded.request} is still answered, but without what it needs ${degraded.degradedBy} for.`;
-  const unsized = run?.report.design?.checks.find(({ id }) => id === "sizes")?.faults[0]?.box;
+  const design = whiteboard.run?.report.design;
+  if (design?.isComputed === false) {
+    const next = nextToTrace(whiteboard);
+    return next === undefined
+      ? "Not every request works yet. Result says what is missing."
+      : `Pick ${next} above, and trace it to add its load.`;
+  }
+  const unsized = design?.checks.find(({ id }) => id === "sizes")?.faults[0]?.box;
   if (unsized !== undefined) return `Click ${unsized}, and answer the question about its size.`;
   if (own?.latency === undefined)
     return "Pick a request to follow it, turn up the traffic, or break something.";

@@ -9,18 +9,22 @@ import {
   CAPACITY_COLUMNS,
   capacityCells,
 } from "../../../graders/worksheet/render/capacity-table.ts";
+import { shownVerdict } from "../board/board-elements.ts";
 import { KINDS, countsOf } from "../board/kinds.ts";
 import { IconButton } from "../icon.tsx";
 import { TextInput } from "../sheet/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { checksBesideQuestions } from "../steps/place-questions.ts";
+import { QuestionCard } from "../steps/question-card.tsx";
 import { nameProblem, removeBox, renameBox, setBoxCell } from "../text/edit-boxes.ts";
 import { findBox } from "../text/read-board.ts";
 import { Findings } from "./findings.tsx";
+import { ShardKey } from "./shard-key.tsx";
 
 const LABELS = { machines: "Machines", shards: "Shards", copies: "Copies" } as const;
 
 export function BoxTab(): ReactElement {
-  const { sheet, board, subject, ui, run } = useWhiteboard();
+  const { sheet, board, subject, ui, run, questions } = useWhiteboard();
   const box = findBox(board, ui.box);
   if (box === undefined)
     return <p className="soft">Pick a box on the board to name and size it.</p>;
@@ -29,16 +33,10 @@ export function BoxTab(): ReactElement {
   const set = (column: BoxColumn, value: string): void =>
     sheet.edit((text) => setBoxCell(text, name, column, value), `${name} ${column}`);
   const counts = countsOf(kind);
-  const keys = Object.values(subject?.task.data ?? {}).flatMap(({ shardKeys }) =>
-    Object.keys(shardKeys),
-  );
+  const key = row?.["shard key"] ?? "";
   const design = run?.report.design;
-  const {
-    size,
-    fullness = 0,
-    dollars: cost = 0,
-  } = design?.boxes.find((it) => it.name === name) ?? {};
-  const faults = (design?.checks ?? []).flatMap(({ label, faults: own }) =>
+  const { size, fullness = 0, dollars: cost = 0 } = shownVerdict(design, name) ?? {};
+  const faults = checksBesideQuestions(design).flatMap(({ label, faults: own }) =>
     own.filter((it) => it.box === name).map((it) => ({ ...it, text: `${label}: ${it.text}` })),
   );
   return (
@@ -79,21 +77,14 @@ export function BoxTab(): ReactElement {
             </div>
           );
         })}
-      {counts.includes("shards") && (
-        <label>
-          Shard key
-          <TextInput
-            list="shard-keys"
-            value={row?.["shard key"] ?? ""}
-            onText={(it) => set("shard key", it)}
-          />
-          <datalist id="shard-keys">
-            {[...new Set(keys)].toSorted().map((key) => (
-              <option key={key} value={key} />
-            ))}
-          </datalist>
-        </label>
+      {subject && (counts.includes("shards") || kind === "queue" || key !== "") && (
+        <ShardKey task={subject.task} value={key} onText={(it) => set("shard key", it)} />
       )}
+      {questions
+        .filter((it) => row !== undefined && it.kind === "rule" && it.lines.includes(box.line))
+        .map((it) => (
+          <QuestionCard key={it.ask} question={it} />
+        ))}
       {subject?.task.regions !== undefined && isPlaced(box) && (
         <label>
           Regions

@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import type { Fault } from "../../../graders/worksheet/design/checks/check.ts";
 import type { ReportLine } from "../../ui/worksheet/report-line.ts";
+import { unescaped } from "../text/edit-message.ts";
 
 const MARKS = {
   good: ["✓", "right"],
@@ -48,5 +49,7 @@ export function Findings({
 
 /** The report marks names with backticks, and uses no other Markdown. */
 export function withCode(text: string): ReactNode {
-  return text.split(/`([^`]+)`/).map((it, at) => (at % 2 === 0 ? it : <code key={at}>{it}</code>));
+  return unescaped(text)
+    .split(/`([^`]+)`/)
+    .map((it, at) => (at % 2 === 0 ? it : <code key={at}>{it}</code>));
 }

@@ -2,12 +2,36 @@ import type { ReactNode } from "react";
 import { readParts } from "../sheet/read-parts.ts";
 import { SheetPart } from "../sheet/sheet-part.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { ConfirmAll, QuestionCard } from "../steps/question-card.tsx";
+import { diagramAt } from "../text/read-board.ts";
 
-/** The sheet's questions, beside the design that has to live up to the answers. */
+/** All that is open about the steps in one list, and then the sheet's own questions. */
 export function QuestionsTab({ isActive }: { readonly isActive: boolean }): ReactNode {
-  const { sheet } = useWhiteboard();
+  const { sheet, board, questions } = useWhiteboard();
   if (!isActive) return undefined;
-  return readParts(sheet.text)
-    .filter(({ section }) => section === "questions")
-    .map((part, index) => <SheetPart key={index} part={part} edit={sheet.edit} />);
+  const parts = readParts(sheet.text).filter(({ section }) => section === "questions");
+  const places = questions.map(({ lines: [line = 0] }) => diagramAt(board, line)?.id ?? "Boxes");
+  if (parts.length + questions.length === 0)
+    return (
+      <p className="soft">Nothing is open. kata asks when it needs to know more about a step.</p>
+    );
+  return (
+    <>
+      {questions.some(({ kind }) => kind === "proposal") && (
+        <p>
+          A line in English counts once you confirm what it does. Your words stay, as its comment.
+        </p>
+      )}
+      {questions.map((question, at) => (
+        <div key={`${question.lines[0]} ${question.ask}`}>
+          {places[at] !== places[at - 1] && <h2>{places[at]}</h2>}
+          <QuestionCard question={question} />
+        </div>
+      ))}
+      <ConfirmAll questions={questions} />
+      {parts.map((part, index) => (
+        <SheetPart key={index} part={part} edit={sheet.edit} />
+      ))}
+    </>
+  );
 }

@@ -1,18 +1,20 @@
 import type { ReactElement } from "react";
-import { PAGE } from "../page.ts";
+import { capacityOf } from "../../../graders/worksheet/design/design.ts";
 import { Prose } from "../sheet/prose.tsx";
 import { TextArea } from "../sheet/text-field.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { checksBesideQuestions, questionsIn } from "../steps/place-questions.ts";
+import { ConfirmAll } from "../steps/question-card.tsx";
+import { StepRow } from "../steps/step-row.tsx";
 import { fenceBody } from "../text/edit-lines.ts";
 import { addJob, setDiagramText } from "../text/edit-steps.ts";
-import { type Diagram, diagramAt } from "../text/read-board.ts";
+import { type Diagram, diagramAt, findBox } from "../text/read-board.ts";
 import { Findings } from "./findings.tsx";
-import { StepRow } from "./step-row.tsx";
 
 /** The task, and the steps of the selected request. */
 export function RequestsTab(): ReactElement {
-  const { sheet, board, diagram, subject, setUi } = useWhiteboard();
+  const { sheet, board, diagram, subject, optional, setUi } = useWhiteboard();
   const { select } = useTracing();
   const jobs = board.diagrams.filter(({ isJob }) => isJob);
   const emptyJob = jobs.find(({ steps }) => steps.length === 0);
@@ -23,7 +25,7 @@ export function RequestsTab(): ReactElement {
   };
   return (
     <>
-      <p className="prompt">{PAGE.system.prompt}</p>
+      <p className="prompt">{subject?.system.prompt}</p>
       {board.diagrams
         .filter((it) => it !== emptyJob || it === diagram)
         .map((it, index) => (
@@ -40,7 +42,9 @@ export function RequestsTab(): ReactElement {
                 <span>{it.isJob ? "In the background" : subject?.task.requests[it.id]?.label}</span>
                 <span className="soft">
                   {it.steps.length === 0
-                    ? "to do"
+                    ? optional.includes(it.id)
+                      ? "optional"
+                      : "to do"
                     : `${it.steps.length} step${it.steps.length === 1 ? "" : "s"}`}
                 </span>
               </button>
@@ -61,10 +65,11 @@ export function RequestsTab(): ReactElement {
 }
 
 function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
-  const { sheet, board, run, ui } = useWhiteboard();
-  const { start, stop, isTracing, caller, call } = useTracing();
+  const { sheet, board, run, ui, setUi, questions } = useWhiteboard();
+  const { start, stop, isTracing, caller, place, call } = useTracing();
+  const last = findBox(board, diagram.steps[(place?.count ?? 0) - 1]?.to);
   const design = run?.report.design;
-  const checks = (design?.checks ?? []).filter(({ id }) => /^(?:request\.|jobs)/.test(id));
+  const checks = checksBesideQuestions(design);
   const faults = [...(design ?? board).problems, ...checks.flatMap((check) => check.faults)].filter(
     ({ line = 0 }) => diagramAt(board, line) === diagram,
   );
@@ -78,6 +83,7 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
           <StepRow key={index} diagram={diagram} step={step} index={index} />
         ))}
       </ol>
+      {diagram.steps.length > 0 && <ConfirmAll questions={questionsIn(questions, diagram)} />}
       <Findings faults={faults} />
       <div className="row">
         <button
@@ -96,6 +102,15 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
           ["service", "worker", "gpu"].includes(caller.kind) && (
             <button type="button" onClick={() => call(caller, caller)}>
               Work inside {caller.name}
+            </button>
+          )}
+        {/* A click on a store calls it again, so its change stream needs a way in. */}
+        {isTracing &&
+          last !== undefined &&
+          last !== caller &&
+          capacityOf(last).role === "store" && (
+            <button type="button" onClick={() => setUi({ caller: last.name })}>
+              Go on from {last.name}
             </button>
           )}
       </div>

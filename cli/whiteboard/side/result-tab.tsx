@@ -4,9 +4,9 @@ import type { WorksheetReport } from "../../../graders/worksheet/grading/workshe
 import type { ReportLine } from "../../ui/worksheet/report-line.ts";
 import { type ReportSection, reportSections } from "../../ui/worksheet/report-sections.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
-import { type UiState, useWhiteboard } from "../state/whiteboard.ts";
-import { readParts } from "../sheet/read-parts.ts";
-import { type Board, diagramAt } from "../text/read-board.ts";
+import { placeOf } from "../state/place-of.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { OpenCount } from "../steps/open-count.tsx";
 import { Finding, withCode } from "./findings.tsx";
 
 type Show = (line: number) => void;
@@ -57,8 +57,10 @@ const Report = memo(function Report({
   // The points have a line of their own here, and the rest of the report comes after the verdict.
   const verdict = verdictText(report)
     .replace(/: [\d.]+ of \d+\./, report.design === null ? "$&" : ".")
-    .replace(" above, and grade again", " below")
+    .replace(" above, and grade again", report.design?.questions.length === 0 ? " below" : "")
     .replace(/ Start with line \d+\./, "");
+  // The board asks these at their steps.
+  const design = report.design && { ...report.design, questions: [] };
   return (
     <>
       <div className={report.reached ? "verdict good" : "verdict"}>
@@ -66,6 +68,7 @@ const Report = memo(function Report({
           <b>{toTenth(report.total.points)}</b> of {report.total.of}
         </p>
         <p role="status">{withCode(verdict)}</p>
+        <OpenCount />
       </div>
       <dl className="facts scores">
         {scoreRows(report)
@@ -77,7 +80,7 @@ const Report = memo(function Report({
             </div>
           ))}
       </dl>
-      {reportSections(report)
+      {reportSections({ ...report, design })
         .toSorted((a, b) => rank(a) - rank(b))
         .map(({ title, lines }) => (
           <section key={title}>
@@ -121,18 +124,4 @@ function Line({
       )}
     </Finding>
   );
-}
-
-/** Where the page shows a line of the sheet. */
-function placeOf(text: string, board: Board, line: number): Partial<UiState> {
-  const diagram = diagramAt(board, line);
-  if (diagram !== undefined) {
-    const step = diagram.steps.findIndex((it) => it.line === line);
-    const place = { diagram: diagram.id, step: step < 0 ? undefined : step, caller: undefined };
-    return { ...place, tab: "requests", isTracing: diagram.steps.length === 0 };
-  }
-  const box = board.boxes.find((it) => it.line === line);
-  if (box !== undefined) return { tab: "box", box: box.name };
-  const isQuestion = readParts(text).findLast((it) => it.line <= line)?.section === "questions";
-  return isQuestion ? { tab: "questions" } : { view: "sheet", goal: line };
 }

@@ -1,6 +1,14 @@
 import type { Box } from "../../../graders/worksheet/design/design.ts";
 import { type Diagram, findBox } from "../text/read-board.ts";
-import { isGoingBack, nextCaller, traceCall } from "../text/trace-click.ts";
+import {
+  type Ends,
+  type Meaning,
+  type Place,
+  isGoingBack,
+  meaningsOf,
+  nextCaller,
+  traceCall,
+} from "../text/trace-click.ts";
 import { useWhiteboard } from "./whiteboard.ts";
 
 export interface Tracing {
@@ -12,8 +20,11 @@ export interface Tracing {
   readonly start: () => void;
   readonly stop: () => void;
   readonly click: (box: Box) => void;
-  /** Adds a call behind the selected step. */
+  /** Behind the selected step. */
+  readonly place: Place | undefined;
+  /** Adds a call there, or first asks what it does. */
   readonly call: (from: Box, to: Box) => void;
+  readonly add: (ends: Ends, meaning: Meaning) => void;
 }
 
 export function useTracing(): Tracing {
@@ -21,10 +32,16 @@ export function useTracing(): Tracing {
   const length = diagram?.steps.length ?? 0;
   const place = diagram && { board, diagram, count: Math.min(length, (ui.step ?? length) + 1) };
   const caller = place && findBox(board, ui.caller ?? nextCaller(place));
+  const add = (ends: Ends, meaning: Meaning): void => {
+    if (place === undefined || subject === undefined) return;
+    sheet.edit((text) => traceCall(text, subject.task, place, ends, meaning));
+    setUi({ step: place.count, caller: undefined });
+  };
   const call = (from: Box, to: Box): void => {
     if (place === undefined || subject === undefined) return;
-    sheet.edit((text) => traceCall(text, subject, place, from, to));
-    setUi({ step: place.count, caller: undefined });
+    const [step = "", ...others] = meaningsOf(subject.task, place, { from, to });
+    if (others.length === 0) add({ from, to }, { step });
+    else setUi({ menu: { from: from.name, to: to.name } });
   };
   return {
     isTracing: ui.isTracing && diagram !== undefined,
@@ -45,6 +62,8 @@ export function useTracing(): Tracing {
       if (caller === undefined || isGoingBack(place, caller, box)) setUi({ caller: box.name });
       else call(caller, box);
     },
+    place,
     call,
+    add,
   };
 }

@@ -1,10 +1,11 @@
 import { createContext, use, useCallback, useDeferredValue, useMemo, useState } from "react";
+import type { OpenQuestion } from "../../../graders/worksheet/design/open-question.ts";
 import type { Subject } from "../../../graders/worksheet/design/subject.ts";
 import { type Outcome, type Scenario, whatIf } from "../../../graders/worksheet/design/what-if.ts";
 import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { PAGE } from "../page.ts";
 import { type Board, type Diagram, readBoard } from "../text/read-board.ts";
-import { type Run, runSheet, subjectOf } from "./run-sheet.ts";
+import { type Run, optionalRequests, questionsOn, runSheet, subjectOf } from "./run-sheet.ts";
 import { type Sheet, useSheet } from "./use-sheet.ts";
 
 /** What the user is looking at and doing. None of it is stored. */
@@ -19,6 +20,9 @@ export interface UiState {
   /** Whether a click on a box adds a step, and who makes that call if not the obvious box. */
   readonly isTracing: boolean;
   readonly caller?: string | undefined;
+  /** The arrow whose meaning is being chosen: a new one, or this part of the selected step. */
+  readonly menu?:
+    { readonly from: string; readonly to: string; readonly part?: number } | undefined;
   /** Whether the sheet is graded, anew after each edit. */
   readonly isRunning: boolean;
   readonly isRevealed: boolean;
@@ -40,6 +44,11 @@ export interface Whiteboard {
   readonly board: Board;
   readonly diagram: Diagram | undefined;
   readonly subject: Subject | undefined;
+  /** The IDs of the requests that need not be traced. */
+  readonly optional: readonly string[];
+  readonly questions: readonly OpenQuestion[];
+  /** False while the questions are still those of the text before the last edit. */
+  readonly isSettled: boolean;
   /** Undefined unless it is running. */
   readonly run: Run | undefined;
   readonly outcome: Outcome | undefined;
@@ -73,13 +82,20 @@ export function useWhiteboardState(): Whiteboard {
   );
   const { text } = sheet;
   const board = useMemo(() => readBoard(text), [text]);
-  const subject = useMemo(() => subjectOf(PAGE.system, parseWorksheet(text)), [text]);
+  const worksheet = useMemo(() => parseWorksheet(text), [text]);
+  const subject = useMemo(() => subjectOf(PAGE.system, worksheet), [worksheet]);
   const isRunning = ui.isRunning && !ui.isRunLocked;
   // A keystroke is shown before it is graded, but Run itself grades what is there.
   const settled = useDeferredValue(isRunning ? text : undefined) ?? text;
   const run = useMemo(
     () => (isRunning ? runSheet(PAGE.system, settled, ui.isRevealed) : undefined),
     [isRunning, settled, ui.isRevealed],
+  );
+  const deferred = useDeferredValue(text);
+  const asked = isRunning ? settled : deferred;
+  const questions = useMemo(
+    () => run?.report.design?.questions ?? questionsOn(PAGE.system, asked),
+    [run, asked],
   );
   const outcome = useMemo(
     () => run?.calculation && whatIf(run.calculation, ui.scenario),
@@ -93,6 +109,9 @@ export function useWhiteboardState(): Whiteboard {
     board,
     diagram: board.diagrams.find(({ id }) => id === ui.diagram),
     subject,
+    optional: optionalRequests(subject, worksheet),
+    questions,
+    isSettled: asked === text,
     run,
     outcome,
   };

@@ -1,27 +1,33 @@
-import { branchOf, timerOf } from "../../../graders/compat/format-2/read-frames.ts";
 import type { Frame } from "../../../graders/worksheet/design/read/read-sequence.ts";
+import type { Dialect } from "./dialect.ts";
 import { END, indentOf } from "./edit-steps.ts";
 import type { Diagram, Step } from "./read-board.ts";
 
-/** When a step is taken: what the blocks `opt miss` and `loop every 30 s` say. */
+/** When a step is taken: what the blocks `opt miss` and `loop every 30s` say. */
 export type Condition = "miss" | "timer";
 
-const SAYS: Readonly<Record<Condition, (frame: Frame) => boolean>> = {
-  miss: (frame) => branchOf([frame]) === "miss",
-  timer: (frame) => timerOf([frame]) !== undefined,
-};
-
 /** Not if that would cut through a block with branches, or through a line with several statements. */
-export function canSet({ steps }: Diagram, step: Step, condition: Condition): boolean {
+export function canSet(
+  { steps }: Diagram,
+  step: Step,
+  condition: Condition,
+  dialect: Dialect,
+): boolean {
   const isAlone =
     steps.filter(({ line }) => line === step.line).length === 1 &&
     step.frames.every(({ block }) => steps.every(({ line }) => line !== block));
   const isPlain = ({ keyword }: Frame): boolean => keyword === "opt" || keyword === "loop";
-  return isAlone && framesFrom(step, condition).every(isPlain);
+  return isAlone && framesFrom(step, condition, dialect).every(isPlain);
 }
 
-export function setMiss(text: string, diagram: Diagram, step: Step, isMiss: boolean): string {
-  return reframe(text, diagram, step, "miss", isMiss ? "opt miss" : undefined);
+export function setMiss(
+  text: string,
+  diagram: Diagram,
+  step: Step,
+  isMiss: boolean,
+  dialect: Dialect,
+): string {
+  return reframe(text, diagram, step, "miss", isMiss ? "opt miss" : undefined, dialect);
 }
 
 export function setTimer(
@@ -29,14 +35,17 @@ export function setTimer(
   diagram: Diagram,
   step: Step,
   seconds: number | undefined,
+  dialect: Dialect,
 ): string {
-  const opening = seconds === undefined ? undefined : `loop every ${seconds} s`;
-  return reframe(text, diagram, step, "timer", opening);
+  const opening = seconds === undefined ? undefined : `loop every ${seconds}s`;
+  return reframe(text, diagram, step, "timer", opening, dialect);
 }
 
 /** The block that states the condition, and those inside it. */
-function framesFrom({ frames }: Step, condition: Condition): readonly Frame[] {
-  const at = frames.findLastIndex(SAYS[condition]);
+function framesFrom({ frames }: Step, condition: Condition, dialect: Dialect): readonly Frame[] {
+  const at = frames.findLastIndex((frame) =>
+    condition === "miss" ? dialect.isMiss(frame) : dialect.secondsIn([frame]) !== undefined,
+  );
   return at === -1 ? [] : frames.slice(at);
 }
 
@@ -47,12 +56,13 @@ function reframe(
   step: Step,
   condition: Condition,
   opening: string | undefined,
+  dialect: Dialect,
 ): string {
-  if (!canSet(diagram, step, condition)) return text;
+  if (!canSet(diagram, step, condition, dialect)) return text;
   const lines = text.split("\n");
   const [above, below] = [lines.slice(0, step.line - 1), lines.slice(step.line)];
   const own = lines[step.line - 1] ?? "";
-  const old = framesFrom(step, condition).map(({ block }) => lines[block - 1] ?? "");
+  const old = framesFrom(step, condition, dialect).map(({ block }) => lines[block - 1] ?? "");
   for (const line of old.toReversed()) {
     if (above.at(-1) === line) above.pop();
     else above.push(`${indentOf(line)}end`);

@@ -1,3 +1,4 @@
+import { escapeForMermaid } from "../../../graders/worksheet/design/read/message.ts";
 import { STATEMENT_END } from "../../../graders/worksheet/design/read/read-sequence.ts";
 import { type Fence, appendToSection, lineAt, setFenceBody, spliceLines } from "./edit-lines.ts";
 import type { Diagram, Step } from "./read-board.ts";
@@ -104,5 +105,5 @@ function idOf({ steps }: Diagram, name: string): string {
 
 /** Without what would start a second statement or a comment. */
 function oneLine(message: string): string {
-  return message.split(STATEMENT_END).join(",").replace(/%{2,}/g, "%").replace(/\s+/g, " ").trim();
+  return escapeForMermaid(message).replace(/%{2,}/g, "%").replace(/\s+/g, " ").trim();
 }

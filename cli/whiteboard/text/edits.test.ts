@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { TYPED } from "./dialect.ts";
 import { addBox, freeName, nameProblem, removeBox, renameBox, setBoxCell } from "./edit-boxes.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
 import { addJob, addStep, changeStep, removeStep } from "./edit-steps.ts";
@@ -168,7 +169,7 @@ describe("steps", () => {
   test("a new step uses the diagram's aliases, stays one step, and follows the block before it", () => {
     const [text, diagram, fill] = at("redirect", 3);
     expect(addStep(text, diagram, STEP, fill)).toContain(
-      "    end\n    A-)Redis: a, B->>C: x % y\n    A-->>-Client",
+      "    end\n    A-)Redis: a#59; B->>C: x % y\n    A-->>-Client",
     );
   });
 
@@ -204,26 +205,30 @@ describe("steps", () => {
   });
 
   test("a step leaves a block, which its neighbor keeps, and joins it again", () => {
-    const out = setMiss(...at("redirect", 3), false);
+    const out = setMiss(...at("redirect", 3), false, TYPED);
     expect(framesIn(out).slice(1, 4)).toEqual(["", "miss", ""]);
-    expect(setMiss(...at("redirect", 3, out), true)).toBe(SHEET);
+    expect(setMiss(...at("redirect", 3, out), true, TYPED)).toBe(SHEET);
   });
 
   test("a timer nests in a miss, is changed, and outlives the miss", () => {
-    const timed = setTimer(...at("redirect", 2, setTimer(...at("redirect", 2), 1)), 10);
-    expect(framesIn(timed).slice(2, 4)).toEqual(["miss/every 10 s", "miss"]);
-    expect(framesIn(setMiss(...at("redirect", 2, timed), false)).slice(2, 4)).toEqual([
-      "every 10 s",
+    const timed = setTimer(
+      ...at("redirect", 2, setTimer(...at("redirect", 2), 1, TYPED)),
+      10,
+      TYPED,
+    );
+    expect(framesIn(timed).slice(2, 4)).toEqual(["miss/every 10s", "miss"]);
+    expect(framesIn(setMiss(...at("redirect", 2, timed), false, TYPED)).slice(2, 4)).toEqual([
+      "every 10s",
       "miss",
     ]);
-    expect(setTimer(...at("redirect", 2, timed), undefined)).toBe(SHEET);
+    expect(setTimer(...at("redirect", 2, timed), undefined, TYPED)).toBe(SHEET);
   });
 
   test("a branch of an `alt`, or a shared line, is not cut open", () => {
     const [, diagram, step] = at("redirect", 2, SHEET.replace("opt miss", "alt hit\nelse miss"));
-    expect(canSet(diagram, step, "miss")).toBe(false);
-    expect(canSet(diagram, step, "timer")).toBe(true);
-    expect(setMiss(...at("stats", 1), true)).toBe(SHEET);
+    expect(canSet(diagram, step, "miss", TYPED)).toBe(false);
+    expect(canSet(diagram, step, "timer", TYPED)).toBe(true);
+    expect(setMiss(...at("stats", 1), true, TYPED)).toBe(SHEET);
   });
 });
 

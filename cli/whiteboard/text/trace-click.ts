@@ -1,11 +1,10 @@
-import { branchOf } from "../../../graders/compat/format-2/read-frames.ts";
-import { FILE_BYTES } from "../../../graders/worksheet/definition/capacities.ts";
+import type { DesignTask } from "../../../graders/worksheet/definition/design-parts.ts";
 import { type Box, capacityOf } from "../../../graders/worksheet/design/design.ts";
-import { nameKey } from "../../../graders/worksheet/design/read/guess-kind.ts";
-import type { Subject } from "../../../graders/worksheet/design/subject.ts";
+import { stepsBetween } from "../../../graders/worksheet/design/propose/guess-steps.ts";
+import { dialectOf } from "./dialect.ts";
 import { setMiss } from "./edit-frames.ts";
 import { type NewStep, addStep } from "./edit-steps.ts";
-import { type Board, type Diagram, type Step, findBox, readBoard } from "./read-board.ts";
+import { type Board, type Diagram, findBox, readBoard } from "./read-board.ts";
 
 /** Where a request is being traced. */
 export interface Place {
@@ -15,7 +14,18 @@ export interface Place {
   readonly count: number;
 }
 
-type Proposal = Pick<NewStep, "arrow" | "text"> & { readonly isMiss?: boolean };
+export interface Ends {
+  readonly from: Box;
+  readonly to: Box;
+}
+
+/** What the user has said about a new arrow. */
+export interface Meaning {
+  /** An exact step, or "" for a plain call. */
+  readonly step: string;
+  readonly isMiss?: boolean;
+  readonly isHandOff?: boolean;
+}
 
 /** Who makes the next call: a store or a provider only answers, so its caller goes on. */
 export function nextCaller({ board, diagram, count }: Place): string | undefined {
@@ -35,97 +45,70 @@ export function isGoingBack({ diagram, count }: Place, caller: Box, box: Box): b
   return isReached && canCall && caller.kind !== "client";
 }
 
-/** Adds a call with the text that it most likely has. */
+/** What a new arrow can mean at this place. If that is more than one thing, the user has to say which. */
+export function meaningsOf(task: DesignTask, { diagram, count }: Place, ends: Ends): string[] {
+  const { from, to } = ends;
+  const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
+  const { ways = [], counts = {}, devices } = task.requests[diagram.id] ?? {};
+  const wanted = [...ways, counts].flatMap((it) => Object.keys(it));
+  const earlier = diagram.steps.slice(0, count);
+  const mayPull = caller === "logic" && !earlier.some((it) => it.to === from.name);
+  const isServer = (target === "logic" || target === "proxy") && to.kind !== "cdn";
+  const isHeld = wanted.includes("hold") || devices !== undefined;
+  // A subscription, or a look at whether a file is there, moves no data.
+  const mayBeEmpty =
+    dialectOf(task).isTyped &&
+    (to.kind === "object" || (isHeld && (target === "broker" || to.kind === "cache")));
+  const isPossible: Readonly<Record<string, boolean>> = {
+    "": (isServer || mayBeEmpty) && caller !== "broker" && caller !== "store",
+    hold: isHeld,
+    ack: earlier.some((it) => it.from === to.name && it.to === from.name),
+    deliver: target !== "broker" || caller === "store" || mayPull,
+    relay: caller === "store" || mayPull || (target === "broker" && from.kind === "worker"),
+    "call other": dialectOf(task).isTyped,
+  };
+  const steps = stepsBetween(ends, task).filter((step) =>
+    step.startsWith("work ")
+      ? from === to || diagram.isJob || wanted.includes(step)
+      : isPossible[step] !== false,
+  );
+  return steps.length > 0 ? steps : [""];
+}
+
+/** A queue or a database never waits for those that it feeds, and nobody waits for a client. */
+export function canWait({ from, to }: Ends): boolean {
+  const isReadThrough = from.kind === "cache" && capacityOf(to).role === "store";
+  return (
+    isReadThrough || (to.kind !== "client" && !["broker", "store"].includes(capacityOf(from).role))
+  );
+}
+
+/** Adds a call that says what the user has chosen, and no more. */
 export function traceCall(
   text: string,
-  subject: Subject,
+  task: DesignTask,
   place: Place,
-  from: Box,
-  to: Box,
+  ends: Ends,
+  { step, isMiss, isHandOff = false }: Meaning,
 ): string {
   const { diagram, count } = place;
-  const { isMiss = false, ...proposal } = propose(subject, place, from, to);
-  const step = { ...proposal, from: from.name, to: to.name };
-  const added = addStep(text, diagram, step, diagram.steps[count - 1]);
+  const dialect = dialectOf(task);
+  const name = diagram.isJob ? "run" : diagram.id;
+  // The request's name must not be taken for an operation that the user has passed over.
+  const isComment =
+    dialect.isTyped &&
+    (name === "hold" || ends.from === ends.to || meaningsOf(task, place, ends).length > 1);
+  const call: NewStep = {
+    from: ends.from.name,
+    to: ends.to.name,
+    arrow: canWait(ends) && !isHandOff ? "solid" : "open",
+    text: dialect.spell(step, ends.to) || (isComment ? `[] ${name}` : name),
+  };
+  const added = addStep(text, diagram, call, diagram.steps[count - 1]);
   const longer = readBoard(added).diagrams.find(({ id }) => id === diagram.id);
   const own = longer?.steps[count];
-  return isMiss && longer !== undefined && own !== undefined
-    ? setMiss(added, longer, own, true)
-    : added;
-}
-
-/** What a step to this box might say. */
-export function stepChoices({ task }: Subject, to: Box): string[] {
-  const data = Object.keys(task.data);
-  const { role } = capacityOf(to);
-  if (role === "store" || to.kind === "cdn")
-    return data.flatMap((name) => [`read ${name}`, `write ${name}`]);
-  if (role !== "logic") return [];
-  return [...Object.keys(task.work), "hold", ...data.map((it) => `read ${it} from local cache`)];
-}
-
-function propose(subject: Subject, place: Place, from: Box, to: Box): Proposal {
-  const { diagram, count } = place;
-  const request = subject.task.requests[diagram.id];
-  const wanted = [...(request?.ways ?? []), request?.counts ?? {}].flatMap((it) => Object.keys(it));
-  const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
-  const arrow = caller === "broker" || caller === "store" ? "open" : "solid";
-  if (to.kind === "client") return { arrow: "open", text: "push" };
-  if (target === "store" || to.kind === "cdn")
-    return { arrow, ...proposeAccess(subject, place, wanted, to) };
-  if (caller === "store") return { arrow, text: "outbox" };
-  if (target === "broker") return { arrow, text: "send" };
-  if (to.kind === "external") return { arrow, text: "call" };
-  const work = wanted
-    .flatMap((step) => /^work (.*)/.exec(step)?.[1] ?? [])
-    .find((name) => !diagram.steps.slice(0, count).some(({ text }) => text.includes(name)));
-  if (work !== undefined && (from === to || to.kind === "worker" || to.kind === "gpu"))
-    return { arrow, text: work };
-  if (caller === "broker") return { arrow, text: "deliver" };
-  const isHeld = caller !== "logic" && (wanted.includes("hold") || request?.devices !== undefined);
-  return { arrow, text: isHeld ? "hold" : diagram.isJob ? "run" : diagram.id };
-}
-
-/** After a cache's read comes its miss. Otherwise, the first step of the task that suits the box. */
-function proposeAccess(
-  { task, amounts }: Subject,
-  { board, diagram, count }: Place,
-  wanted: readonly string[],
-  to: Box,
-): Omit<Proposal, "arrow"> {
-  const dataOf = (text: string): string => /^(?:read|write) (\w+)/.exec(text)?.[1] ?? "";
-  const isCache = (name: string): boolean =>
-    ["cache", "cdn"].includes(findBox(board, name)?.kind ?? "");
-  const isReadOf = (step: Step): boolean => step.text.startsWith("read ");
-  const earlier = diagram.steps.slice(0, count);
-  const last = earlier.at(-1);
-  const held = board.diagrams
-    .flatMap(({ steps }) => steps.filter((step) => step.to === to.name))
-    .map(({ text }) => dataOf(text));
-  const suitability = (name: string): number => {
-    const data = task.data[name];
-    if (data === undefined) return 0;
-    const isFile = amounts(data.size).value >= FILE_BYTES;
-    const isForKind =
-      data.needs === undefined
-        ? to.kind !== "search" && isFile === (to.kind === "object" || to.kind === "cdn")
-        : data.needs.kinds.includes(to.kind);
-    const isNamed = nameKey(to.name).includes(nameKey(name));
-    return (isForKind ? 8 : 0) + (isNamed ? 4 : 0) + (held.includes(name) ? 1 : 0);
-  };
-  const accesses = wanted.filter((step) => dataOf(step) !== "");
-  if (last !== undefined && isReadOf(last)) {
-    const name = dataOf(last.text);
-    const isBest = accesses.every((it) => suitability(dataOf(it)) < suitability(name) + 4);
-    if (isCache(last.to) && to.kind !== "cache" && to.name !== last.to && isBest)
-      return { text: `read ${name}`, isMiss: true };
-    const isFill =
-      to.kind === "cache" && earlier.some((it) => it.to === to.name && dataOf(it.text) === name);
-    if (isFill && branchOf(last.frames) === "miss") return { text: `write ${name}`, isMiss: true };
-  }
-  const isOpen = (step: string): boolean => !earlier.some(({ text }) => text.startsWith(step));
-  const rank = (step: string): number => suitability(dataOf(step)) + (isOpen(step) ? 2 : 0);
-  const choices =
-    accesses.length > 0 ? accesses : Object.keys(task.data).map((it) => `write ${it}`);
-  return { text: choices.toSorted((a, b) => rank(b) - rank(a))[0] ?? "read" };
+  if (longer === undefined || own === undefined || isMiss === undefined) return added;
+  return own.frames.some(dialect.isMiss) === isMiss
+    ? added
+    : setMiss(added, longer, own, isMiss, dialect);
 }

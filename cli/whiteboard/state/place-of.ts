@@ -1,0 +1,17 @@
+import { readParts } from "../sheet/read-parts.ts";
+import { type Board, diagramAt } from "../text/read-board.ts";
+import type { UiState } from "./whiteboard.ts";
+
+/** Where the page shows a line of the sheet. */
+export function placeOf(text: string, board: Board, line: number): Partial<UiState> {
+  const diagram = diagramAt(board, line);
+  if (diagram !== undefined) {
+    const step = diagram.steps.findIndex((it) => it.line === line);
+    const place = { diagram: diagram.id, step: step < 0 ? undefined : step, caller: undefined };
+    return { ...place, tab: "requests", isTracing: diagram.steps.length === 0 };
+  }
+  const box = board.boxes.find((it) => it.line === line);
+  if (box !== undefined) return { tab: "box", box: box.name };
+  const isQuestion = readParts(text).findLast((it) => it.line <= line)?.section === "questions";
+  return isQuestion ? { tab: "questions" } : { view: "sheet", goal: line };
+}

@@ -1,0 +1,15 @@
+/** Only within the side column: on a phone, the board must stay where it is. */
+export function keepInView(form: HTMLElement | null): void {
+  const panel = form?.closest("[role=tabpanel]");
+  if (!form || !panel) return;
+  const hidden = form.getBoundingClientRect().bottom - panel.getBoundingClientRect().bottom;
+  if (hidden > 0) panel.scrollBy(0, hidden + 8);
+}
+
+/** A control that is about to vanish leaves the focus with its step, or else with its tab. */
+export function keepFocus(control: HTMLElement | null): void {
+  const heir =
+    control?.closest("li")?.querySelector<HTMLElement>(".step") ??
+    control?.closest<HTMLElement>("[role=tabpanel]");
+  heir?.focus({ preventScroll: true });
+}

@@ -1,0 +1,88 @@
+import type { ReactElement } from "react";
+import { TextInput } from "../sheet/text-field.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { dialectOf } from "../text/dialect.ts";
+import { canSet, setMiss, setTimer } from "../text/edit-frames.ts";
+import { unescaped } from "../text/edit-message.ts";
+import { type NewStep, changeStep } from "../text/edit-steps.ts";
+import type { Diagram, Step } from "../text/read-board.ts";
+import { keepInView } from "./keep-in-view.ts";
+
+export interface StepProps {
+  readonly diagram: Diagram;
+  readonly step: Step;
+  readonly index: number;
+}
+
+export const ARROWS = { solid: "waits", open: "hands off", dotted: "replies" } as const;
+
+/** A step's text, its arrow, and when it is taken. */
+export function StepForm({ diagram, step, index }: StepProps): ReactElement {
+  const { sheet, board, subject } = useWhiteboard();
+  const change = (part: Partial<NewStep>, source?: string): void =>
+    sheet.edit((text) => changeStep(text, diagram, step, part), source);
+  const dialect = dialectOf(subject?.task);
+  const isMiss = step.frames.some(dialect.isMiss);
+  const boxSelect = (end: "from" | "to", label: string): ReactElement => (
+    <select
+      aria-label={label}
+      value={step[end]}
+      onChange={({ target }) => change({ [end]: target.value })}
+    >
+      {[...new Set([...board.boxes.map(({ name }) => name), step[end]])].map((name) => (
+        <option key={name}>{name}</option>
+      ))}
+    </select>
+  );
+  return (
+    <div className="step-form" ref={keepInView}>
+      <TextInput
+        aria-label="What the step does"
+        value={unescaped(step.text)}
+        onText={(text) => change({ text }, `step ${step.line}`)}
+      />
+
+      <div className="row ends">
+        {boxSelect("from", "Caller")} → {boxSelect("to", "Called box")}
+      </div>
+      <div className="row">
+        <select
+          aria-label="Whether the caller waits"
+          value={step.arrow}
+          onChange={({ target }) => change({ arrow: target.value as Step["arrow"] })}
+        >
+          {Object.entries(ARROWS).map(([arrow, label]) => (
+            <option key={arrow} value={arrow}>
+              {label}
+            </option>
+          ))}
+        </select>
+        <label className="check">
+          <input
+            type="checkbox"
+            checked={isMiss}
+            disabled={!canSet(diagram, step, "miss", dialect)}
+            onChange={() => sheet.edit((text) => setMiss(text, diagram, step, !isMiss, dialect))}
+          />
+          on a miss
+        </label>
+        <label className="check period">
+          every
+          <TextInput
+            inputMode="numeric"
+            disabled={!canSet(diagram, step, "timer", dialect)}
+            value={String(dialect.secondsIn(step.frames) ?? "")}
+            onText={(typed) => {
+              const seconds = Number(typed.replace(/\D/g, "").slice(0, 7)) || undefined;
+              sheet.edit(
+                (text) => setTimer(text, diagram, step, seconds, dialect),
+                `timer ${diagram.id} ${index}`,
+              );
+            }}
+          />
+          s
+        </label>
+      </div>
+    </div>
+  );
+}
