@@ -1,9 +1,41 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Locator, Page } from "playwright-core";
+import { pathToFileURL } from "node:url";
+import type { Locator, Page, ViewportSize } from "playwright-core";
 import { expect } from "vitest";
+import { verdictText } from "../../ui/worksheet/report-summary.ts";
+import { PATIENTLY } from "./chromium.ts";
+import { runCli } from "./run-cli.ts";
 
 const MAX_TABS = 80;
+const DESKTOP = { width: 1280, height: 800 };
+
+/** Text that must stay text, and an expression that gives `["safe", 2]` if it has. */
+export const TAG = "<img src=x onerror='window.hit = 1'>";
+export const SAFE = "[window.hit ?? 'safe', document.querySelectorAll('img, script').length]";
+
+export function expectText(it: Locator): ReturnType<typeof expect.poll<string | null>> {
+  return expect.poll(() => it.textContent(), PATIENTLY);
+}
+
+/** Writes `page.html` with these arguments of `kata worksheet`, and opens it. */
+export async function openBoard(
+  page: Page,
+  folder: string,
+  args: string,
+  screen: ViewportSize = DESKTOP,
+): Promise<WhiteboardPage> {
+  const file = join(folder, "page.html");
+  const words = ["worksheet", ...args.split(" "), "--format", "html", "--out", file];
+  expect((await runCli(folder, words)).stderr).toBe("");
+  await page.setViewportSize(screen);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  // Nobody is there to pick a file, so the page falls back to a download.
+  await page.addInitScript("window.showSaveFilePicker = undefined");
+  await page.goto(pathToFileURL(file).href);
+  await page.locator("h1").first().waitFor({ state: "attached" });
+  return new WhiteboardPage(page, folder);
+}
 
 /** The controls of a worksheet's page, and what takes a person several steps there. */
 export class WhiteboardPage {
@@ -16,7 +48,7 @@ export class WhiteboardPage {
     this.#folder = folder;
   }
 
-  button(name: string): Locator {
+  button(name: string | RegExp): Locator {
     return this.#page.getByRole("button", { name, exact: true });
   }
 
@@ -40,6 +72,23 @@ export class WhiteboardPage {
 
   box(name: string): Locator {
     return this.#page.locator(".canvas").getByTitle(name, { exact: true });
+  }
+
+  /** Clicks boxes in turn. A list stands for a box, what to tick in its menu, and the step to pick. */
+  async trace(...clicks: readonly (string | readonly string[])[]): Promise<void> {
+    const menu = this.#page.getByRole("dialog");
+    for (const [box = "", ...choices] of clicks.map((it) => [it].flat())) {
+      await this.box(box).click();
+      for (const choice of choices) await menu.getByLabel(choice, { exact: true }).click();
+    }
+  }
+
+  /** Follows the count of open questions to the next one, and clicks these buttons there. */
+  async answer(...buttons: readonly (string | RegExp)[]): Promise<void> {
+    await this.button(/open question/)
+      .first()
+      .click();
+    for (const name of buttons) await this.button(name).first().click();
   }
 
   async say(line: string): Promise<void> {
@@ -81,6 +130,15 @@ export class WhiteboardPage {
     const [download] = await Promise.all([this.#page.waitForEvent("download"), action()]);
     await download.saveAs(join(this.#folder, download.suggestedFilename()));
     return download.suggestedFilename();
+  }
+
+  async expectTerminalGrade(name: string): Promise<void> {
+    const { stdout } = await runCli(this.#folder, ["worksheet", "grade", name, "--json"]);
+    const report = JSON.parse(stdout);
+    const [verdict = ""] = verdictText(report).split(":");
+    await expectText(this.#page.locator(".verdict")).toContain(
+      `${Math.round(10 * report.total.points) / 10} of ${report.total.of}${verdict}`,
+    );
   }
 
   /** Saves the sheet, which must get this name, and returns its text. */

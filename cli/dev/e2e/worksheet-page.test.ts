@@ -1,91 +1,39 @@
-import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
-import type { Locator, Page } from "playwright-core";
+import type { Page, ViewportSize } from "playwright-core";
 import { describe, expect, onTestFinished } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
-import { verdictText } from "../../ui/worksheet/report-summary.ts";
 import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
 import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
-import { WhiteboardPage } from "./whiteboard-page.ts";
+import { SAFE, TAG, type WhiteboardPage, expectText, openBoard } from "./whiteboard-page.ts";
 
-const MAX_BYTES = 1_500_000;
-const DESKTOP = { width: 1280, height: 800 };
 const PHONE = { width: 375, height: 667 };
-const TAG = "<img src=x onerror='window.hit = 1'>";
-const SAFE = "[window.hit ?? 'safe', document.querySelectorAll('img, script').length]";
 const read = (...path: string[]): string => readFileSync(join(...path), "utf8");
-const expectText = (it: Locator) => expect.poll(() => it.textContent(), PATIENTLY);
+
+/** A round's sheet with one copy of its database, and one open question. */
+function firstDesign(): string {
+  const figures = ["40/s", "6 TB", "35 GB"];
+  const core = [
+    "Client->>Web: shorten\nWeb->>MySQL: write links\n",
+    "Client->>Web: redirect [browser=0s]\nWeb->>Redis: read links [ttl=30s]\nWeb->>MySQL: read links\nWeb-)Kafka: send\nKafka-)Counter: deliver\nloop every 10s\nCounter->>MySQL: write clicks\nend\n",
+  ];
+  return shortenerSheet({ copies: "1", hasEstimates: false })
+    .replace(/(?<=\| (?:per second|bytes) \|) /g, () => ` ${figures.shift() ?? ""} `)
+    .replace(/(?<=sequenceDiagram\n)Client[^`]*/g, (steps) => core.shift() ?? steps);
+}
 
 describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
   const folder = awkwardFolder();
-  const file = join(folder, "page.html");
 
   test.afterEach(async ({ page }) => {
     await page.emulateMedia({ colorScheme: "light" });
     if (page.url().startsWith("file:")) await page.evaluate("localStorage.clear()");
   });
 
-  async function open(page: Page, args: string, screen = DESKTOP): Promise<WhiteboardPage> {
-    const words = ["worksheet", ...args.split(" "), "--format", "html", "--out", file];
-    expect((await runCli(folder, words)).stderr).toBe("");
-    await page.setViewportSize(screen);
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    // Nobody is there to pick a file, so the page falls back to a download.
-    await page.addInitScript("window.showSaveFilePicker = undefined");
-    await page.goto(pathToFileURL(file).href);
-    await page.locator("h1").first().waitFor({ state: "attached" });
-    return new WhiteboardPage(page, folder);
-  }
-
-  async function expectTerminalGrade(page: Page, name: string): Promise<void> {
-    const { stdout } = await runCli(folder, ["worksheet", "grade", name, "--json"]);
-    const report = JSON.parse(stdout);
-    const [verdict = ""] = verdictText(report).split(":");
-    await expectText(page.locator(".verdict")).toContain(
-      `${Math.round(10 * report.total.points) / 10} of ${report.total.of}${verdict}`,
-    );
-  }
-
-  test("a design made by clicks is run and broken, and gets the terminal's grade", async ({
-    page,
-  }) => {
-    const board = await open(page, "url-shortener");
-    expect(statSync(file).size).toBeLessThan(MAX_BYTES);
-    expect(read(file)).toMatch(/default-src 'none'[^]*--- @xyflow\/react [^]*--- react-dom /);
-    await board
-      .kind("Service")
-      .dragTo(page.locator("body"), { targetPosition: { x: 400, y: 650 } });
-    await board.field("Machines").fill("4");
-    await board.kind("SQL database").click();
-    await board.field("Copies").fill("3");
-    await board.field("Name").fill(TAG);
-    await page.keyboard.press("Enter");
-    await board.button("Tidy up").click();
-    for (const request of ["shorten", "redirect", "stats", "remove"]) {
-      await board.request(request).click();
-      for (const box of ["Client", "Service", TAG]) await board.box(box).click();
-      if (request !== "redirect") continue;
-      await board.box(TAG).click();
-      await board.field("every").fill("10");
-      expect(await seriousFaults(page)).toEqual([]);
-    }
-    await board.button("Run").click();
-    await expectText(board.box("Service")).toMatch(/4 machines6\d%/);
-    await page.getByRole("slider", { name: "Traffic" }).click();
-    await expectText(page.locator(".box.over")).toMatch(/^Service/);
-    await board.box(TAG).click();
-    await board.button("Kill this box").click();
-    await expectText(page.locator(".hint p")).toBe(`remove fails without ${TAG}.`);
-    expect(await page.evaluate(SAFE)).toEqual(["safe", 2]);
-    expect(await page.evaluate("performance.getEntriesByType('resource').length")).toBe(0);
-    expect(await board.save("url-shortener.md")).toContain(
-      `loop every 10 s\n    Service->>${TAG}: write clicks`,
-    );
-    await expectTerminalGrade(page, "url-shortener.md");
-  });
+  const open = (page: Page, args: string, screen?: ViewportSize): Promise<WhiteboardPage> =>
+    openBoard(page, folder, args, screen);
 
   test("an opened sheet changes only where it is edited, and keeps secrets until asked", async ({
     page,
@@ -105,7 +53,7 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     await board.dropFile("mine.md");
     await board.box("Redis").click();
     await page.keyboard.press("Control+Enter");
-    await expectTerminalGrade(page, "mine.md");
+    await board.expectTerminalGrade("mine.md");
     await expectText(page.locator("#panel-result")).toContain("12K/s, which is too low");
     await page.getByRole("checkbox", { name: "Reveal" }).check();
     await expectText(page.locator("#panel-result")).toContain("12K/s, expected 2.31 M/s");
@@ -121,20 +69,27 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     page,
   }) => {
     const board = await open(page, "payments");
-    const boxes = [board.box("Client"), board.box("Service")];
-    for (const control of [board.kind("Service"), board.request("pay"), ...boxes]) {
+    const boxes = [board.box("Client"), board.box("Service"), board.box("Cache")];
+    for (const control of [
+      board.kind("Service"),
+      board.kind("Cache"),
+      board.request("pay"),
+      ...boxes,
+    ]) {
       await board.tabTo(control);
       await page.keyboard.press("Enter");
     }
-    await page.keyboard.press("Escape");
+    // The menu is cancelled once, and its Enter picks nothing by itself.
+    for (const key of ["Escape", "Enter", "Enter", "ArrowDown", "ArrowDown", "Enter", "Escape"])
+      await page.keyboard.press(key);
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("Delete");
-    await expect.poll(() => page.locator(".box").count(), PATIENTLY).toBe(1);
+    await expect.poll(() => page.locator(".box").count(), PATIENTLY).toBe(2);
     await page.keyboard.press("Control+z");
     await page.reload();
     await expectText(page.locator(".status")).toBe("Restored your draft.");
     expect(await board.save("payments.md")).toMatch(
-      /\n-?\d+ -?\d+ Service\n-->[^]*Client->>Service: pay\n/,
+      /\n-?\d+ -?\d+ Cache\n-->[^]*Client->>Service: pay\n  Service->>Cache: read payments\n`/,
     );
   });
 
@@ -145,10 +100,11 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     onTestFinished(() => page.close());
     const board = await open(page, "uber", PHONE);
     await board.kind("Gateway").tap();
-    await board.request("ping").tap();
+    await board.request("listen").tap();
     await board.box("Client").tap();
     await board.box("Gateway").tap();
-    await expectText(page.locator(".step")).toBe("1Client → Gatewayping");
+    await board.button("Keep the connection open").tap();
+    await expectText(page.locator(".step")).toBe("1Client → Gatewayhold");
     await board.swipeRight(board.box("Gateway"), 80);
     await board.button("Tidy up").tap({ trial: true });
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(375);
@@ -176,7 +132,9 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
       await board.request("redirect").click();
       const hops = async () =>
         (await page.locator(".hop").allInnerTexts()).map((it) => it.replace(/\s/g, " "));
-      await expect.poll(hops, PATIENTLY).toEqual(expect.arrayContaining(["1 1 ms", "2 9 ms"]));
+      await expect
+        .poll(hops, PATIENTLY)
+        .toEqual(expect.arrayContaining(["2 redirect 9 ms", "3 read links 1 ms"]));
       await board.box("Redis").click();
       await board.button("Empty this cache").click();
       await expectText(board.box("URL store").locator(".use")).toBe("20%");
@@ -214,7 +172,7 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     await expectText(page.locator(".picture")).toBe("PhoneNotes DB");
     await board.button("Run").click();
     await board.save("note-keeper.md");
-    await expectTerminalGrade(page, "note-keeper.md");
+    await board.expectTerminalGrade("note-keeper.md");
     await page.evaluate("document.querySelector('textarea').removeAttribute('aria-label')");
     // The one fault that was just made shows that axe would find any other.
     expect(await seriousFaults(page)).toEqual([expect.stringMatching(/^label: <textarea/)]);
@@ -228,10 +186,11 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     const conversation = page.getByRole("log", { name: "Conversation" });
     await board.tab("Interview").click();
     await board.button("Start the interview").click();
+    await expectText(board.request("stats")).toContain("optional");
     await board.say(`how many new links are there ${TAG}`);
-    writeFileSync(join(folder, "first.md"), shortenerSheet({ copies: "1" }));
+    writeFileSync(join(folder, "first.md"), firstDesign());
     await board.dropFile("first.md");
-    await board.box("MySQL").waitFor();
+    await board.answer(/One shared counter/);
     for (let section = 0; section < 5; section += 1) await board.button("Ready").click();
     await expectText(conversation).toContain("I pull the plug");
     await page.reload();

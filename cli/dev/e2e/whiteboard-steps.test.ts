@@ -1,0 +1,134 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect } from "vitest";
+import { PACKAGE_ROOT } from "../../../graders/index.ts";
+import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { awkwardFolder } from "./run-cli.ts";
+import { seriousFaults } from "./serious-faults.ts";
+import { SAFE, TAG, expectText, openBoard } from "./whiteboard-page.ts";
+
+const MAX_BYTES = 1_500_000;
+const FILE = "url-shortener.md";
+const WRITTEN = {
+  "writeRps: your": "40/s",
+  "storage: your": "6 TB",
+  "peakReadRps: your": "12K/s",
+  "Data model":
+    "urls(key pk, originalUrl, userId fk, createdAt, expiresAt)\nusers(id pk, name, email)",
+  API: "POST /urls {originalUrl, expiresAt} -> 201 {key}\nGET /{key} -> 302\nDELETE /urls/{key}",
+};
+
+describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
+  const folder = awkwardFolder();
+
+  test.afterEach(({ page }) => page.evaluate("localStorage.clear()"));
+
+  test("a design made by clicks passes as in the terminal, and is run and broken", async ({
+    page,
+  }) => {
+    const board = await openBoard(page, folder, "url-shortener");
+    const html = readFileSync(join(folder, "page.html"));
+    expect(html.length).toBeLessThan(MAX_BYTES);
+    expect(html.toString()).toMatch(/default-src 'none'[^]*--- @xyflow\/react [^]*--- react-dom /);
+    await board
+      .kind("Service")
+      .dragTo(page.locator("body"), { targetPosition: { x: 400, y: 650 } });
+    await board.kind("Cache").click();
+    await board.field("Copies").fill("2");
+    await board.kind("SQL database").click();
+    await board.field("Copies").fill("3");
+    await board.button("key").click();
+    await board.field("Name").fill(TAG);
+    await page.keyboard.press("Enter");
+    await board.button("Tidy up").click();
+
+    await board.request("shorten").click();
+    await board.trace("Client", "Service", TAG);
+    expect(await seriousFaults(page)).toEqual([]);
+    await board.button("write links").click();
+    await board.button("Run").click();
+    await expectText(page.locator(".partial")).toContain("1 of 4 requests traced");
+    await expectText(board.box("Service")).toBe("Serviceservice120/s");
+    await board.request("redirect").click();
+    await board.trace("Client", "Service", ["Cache", "read links"]);
+    await board.trace(
+      [TAG, "Only on a miss", "read links"],
+      [TAG, "Without waiting", "write clicks"],
+    );
+    await board.field("every").fill("10");
+    for (const [request, step] of Object.entries({
+      stats: "read clicks",
+      remove: "delete links",
+    })) {
+      await board.request(request).click();
+      await board.trace("Client", "Service", [TAG, step]);
+    }
+
+    await board.answer("The time");
+    expect(await seriousFaults(page)).toEqual([]);
+    await board.button(/row's ID The time/).click();
+    await board.button(/One shared counter/).click();
+    await board.answer(/At once/);
+    await board.answer("After 30 seconds");
+    await board.answer();
+    await board.field("Machines").fill("6");
+    await board.tab("Questions").click();
+    for (const name of [/302/, /The cached entry/])
+      await page.getByRole("tabpanel").getByLabel(name).check();
+    await board.button("Sheet").click();
+    for (const [name, text] of Object.entries(WRITTEN)) await board.field(name).fill(text);
+    await expectText(page.locator(".verdict")).toContain("This design holds up.");
+
+    await board.button("Board").click();
+    await page.getByRole("slider", { name: "Traffic" }).click();
+    await expectText(page.locator(".box.over").first()).toMatch(/^Service/);
+    await board.box(TAG).click();
+    await board.button("Kill this box").click();
+    await board.request("remove").click();
+    await expectText(page.locator(".hint p")).toBe(`remove fails without ${TAG}.`);
+    expect(await page.evaluate(SAFE)).toEqual(["safe", 2]);
+    expect(await page.evaluate("performance.getEntriesByType('resource').length")).toBe(0);
+    expect(await board.save(FILE)).toContain(`loop every 10s\n    Service-)${TAG}: write clicks`);
+    await board.expectTerminalGrade(FILE);
+  });
+
+  test("English is confirmed and given details, and an older draft outlives that", async ({
+    page,
+  }) => {
+    const board = await openBoard(page, folder, "url-shortener");
+    const old = readFileSync(
+      join(PACKAGE_ROOT, "cli/dev/e2e/released/116d2fa/practice/worksheets", FILE),
+      "utf8",
+    );
+    await page.evaluate(`localStorage.setItem("kata-draft:${FILE}:old", ${JSON.stringify(old)})`);
+    await board.kind("Service").click();
+    await board.request("shorten").click();
+    await page.getByText("Edit as Mermaid").click();
+    await board
+      .field("Mermaid text")
+      .fill("Client->>Service: go\nService->>MySQL: count it\nService->>MySQL: INSERT the link");
+    await board.button("Something else").first().click();
+    await board.button("write clicks").click();
+    await board.button("2 lines to confirm").click();
+    await board.button("Confirm all 2 proposals").click();
+    await page.locator(".hop", { hasText: "write clicks" }).click();
+    await board.field("What the step does").fill("write clicks [fail=skip] # one; soon");
+    await expectText(page.locator(".selected .step")).toContain("# one; soon");
+    await board.button("Remove: If it fails").click();
+    await page.getByLabel("Add a detail").selectOption("Which machine or partition");
+    await board.button(/One key is split/).click();
+    await board.button("Add a write to the same transaction").click();
+    await page.getByRole("textbox", { name: "Your own data" }).fill("outbox");
+    await board.button("write outbox").click();
+    expect(await board.save(FILE)).toContain(
+      "write clicks [route=salted] + write outbox [] #35; one#59; soon\nService->>MySQL: write links [] INSERT the link",
+    );
+
+    await board.button("New").click();
+    await page.reload();
+    await board.button("Open your draft of version 3").click();
+    await board.button("Run").click();
+    expect(await board.save(FILE)).toBe(old);
+    await board.expectTerminalGrade(FILE);
+  });
+});
