@@ -37,7 +37,7 @@ export function reportSections(report: WorksheetReport): ReportSection[] {
           {
             title: design.isComputed
               ? "Boxes at peak (over 100% costs points, and over 200% the pass)"
-              : `Boxes at peak: a partial load, with ${design.requests.traced} of ${design.requests.asked} requests traced`,
+              : `Boxes at peak: a partial load until every request works (${design.requests.traced} of ${design.requests.asked} traced)`,
             lines: boxLines(design),
           },
           { title: "Events", lines: eventLines(design) },

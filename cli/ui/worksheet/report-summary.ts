@@ -100,7 +100,14 @@ export function verdictText(report: WorksheetReport): string {
 
 function designVerdictText(
   { total, reached, threshold, emptyParts, diagram }: WorksheetReport,
-  { problems, checks, missedGates, credit, questions }: NonNullable<WorksheetReport["design"]>,
+  {
+    problems,
+    checks,
+    missedGates,
+    credit,
+    questions,
+    requests,
+  }: NonNullable<WorksheetReport["design"]>,
 ): string {
   const points = `${toTenth(total.points)} of ${total.of}`;
   const faults = checks.flatMap((check) =>
@@ -120,11 +127,13 @@ function designVerdictText(
   const proposals = questions.filter(({ kind }) => kind === "proposal").length;
   if (proposals > 0)
     return `No verdict yet: ${points}. Confirm the ${proposals === 1 ? "line" : `${proposals} lines`} above, and grade again.${more}`;
+  if (requests.traced < requests.asked)
+    return `No verdict yet: ${points}. You have traced ${requests.traced} of ${requests.asked} requests; go on with the next.${more}`;
   const open =
     questions.length +
     faults.filter(({ asks, check }) => asks === undefined && check.id !== "exact").length;
   if (missedGates.length > 0)
-    return `No verdict yet: ${points}. Answer the ${open === 1 ? "open question" : `${open} open questions`} above, and grade again.${more}`;
+    return `No verdict yet: ${points}. Answer the ${open === 1 ? "open question" : `${open} open questions`} marked "!" above, and grade again.${more}`;
   if (100 * credit < threshold)
     return `This design has too many weak points: ${points}. It needs ${threshold} % of its own points.${more}`;
   return reached

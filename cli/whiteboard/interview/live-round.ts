@@ -1,3 +1,4 @@
+import { atVersion } from "../../../graders/compat/worksheet-versions.ts";
 import { conductSession } from "../../../graders/worksheet/interview/conduct-session.ts";
 import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
 import { Session } from "../../../graders/worksheet/interview/session.ts";
@@ -36,7 +37,7 @@ export class LiveRound {
 
   /** Replays what has happened so far. */
   constructor(started: SessionEvent & { readonly kind: "started" }, rest: readonly SessionEvent[]) {
-    this.session = new Session(PAGE.system, started);
+    this.session = new Session(atVersion(PAGE.system, started.setup.version), started);
     this.turns.push(
       { tone: "spoken", label: "The task:", text: PAGE.system.prompt },
       ...speechFor(this.session, started),
@@ -64,7 +65,7 @@ export class LiveRound {
       now,
       nextLine: (ms) => this.#nextLine(ms),
       sheet: () => this.#look(),
-      keep: (event) => keepRound([...session.events, event]),
+      keep: (event) => keepRound(session.system.version, [...session.events, event]),
       show: (event) => {
         this.#lastEventAt = now();
         this.turns.push(...speechFor(session, event));

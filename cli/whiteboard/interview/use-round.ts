@@ -1,4 +1,4 @@
-import { createContext, useEffect, useEffectEvent, useReducer, useState } from "react";
+import { createContext, useEffect, useEffectEvent, useMemo, useReducer, useState } from "react";
 import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { completeSheet } from "../../../graders/worksheet/interview/grade-round.ts";
 import { roundSheet } from "../../../graders/worksheet/interview/round-sheet.ts";
@@ -27,9 +27,17 @@ export const RoundContext = createContext<Round | undefined>(undefined);
 /** Ties an interview to the board: it sees the sheet, points at boxes, and switches Run off. */
 export function useRound(): Round {
   const { sheet, setUi } = useWhiteboard();
-  const [live, setLive] = useState(() =>
-    PAGE.audience === "candidate" ? roundFrom(readRound()) : undefined,
-  );
+  const stated = useMemo(() => parseWorksheet(sheet.text).front?.version, [sheet.text]);
+  const version = stated ?? PAGE.system.version;
+  const stored = (): LiveRound | undefined =>
+    PAGE.audience === "candidate" ? roundFrom(readRound(version)) : undefined;
+  const [live, setLive] = useState(stored);
+  const [seenVersion, setSeenVersion] = useState(version);
+  // Opening the draft of an earlier version brings its round back.
+  if (version !== seenVersion) {
+    setSeenVersion(version);
+    if (live === undefined) setLive(stored());
+  }
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const onChange = useEffectEvent((event?: SessionEvent): void => {
     redraw();
@@ -48,7 +56,7 @@ export function useRound(): Round {
       text: completeSheet(session, sheet.text),
       at: event.at,
     });
-    keepRound(session.events);
+    keepRound(session.system.version, session.events);
     setUi({ isRunLocked: false, tab: "interview" });
   });
   useEffect(() => live?.setSheet(sheet.text), [live, sheet.text]);
@@ -73,7 +81,7 @@ export function useRound(): Round {
       const overrides = parseWorksheet(PAGE.markdown).front?.set ?? {};
       const { events } = startSession(PAGE.system, { ...choices, role: "solo", seed, overrides });
       sheet.open(roundSheet(PAGE.system, PAGE.markdown));
-      keepRound(events);
+      keepRound(PAGE.system.version, events);
       setLive(roundFrom(events));
     },
     say(line) {
@@ -81,7 +89,7 @@ export function useRound(): Round {
       redraw();
     },
     close() {
-      keepRound([]);
+      keepRound(live?.session.system.version ?? version, []);
       setLive(undefined);
     },
   };

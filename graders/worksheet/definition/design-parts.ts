@@ -49,6 +49,8 @@ const Data = z.strictObject({
     .optional(),
   /** What goes wrong if each server has its own. Routing `by` one of these keys gives each row one owner. */
   shared: z.strictObject({ why: Text, by: z.array(Id).optional(), unless: Conditions }).optional(),
+  /** Its rows make later work stop as a duplicate, as those of a `guard` do. */
+  isMarker: z.boolean().optional(),
   /** The other steps that a hit in a cache of this data makes needless. */
   replaces: z.array(Step).optional(),
   /** The first is the one that `id` means. */

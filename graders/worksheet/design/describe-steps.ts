@@ -73,10 +73,17 @@ function remarksOn(
     count !== 1 && count !== 0 && `×${formatQuantity(count, "count")}`,
     isData && !plan.data(name).isListed && "your own data",
     isMiss && `on a miss: ${percent(share)}`,
-    hop.branch === "always" &&
+    count === 1 &&
+      hop.branch === "always" &&
       hop.lanes.some(({ isParallel }) => !isParallel) &&
       "each branch counts in full",
-    hop.branch === "rare" && (plan.isTyped ? "rarely: 1%" : "after a failure"),
+    hop.isOptional === true && "counted as if its condition always held",
+    plan.isTyped && verb === "write" && hop.part > 0 && "in the same transaction",
+    verb === "pass" &&
+      hop.parent?.verb === "hold" &&
+      hop.from.kind === "balancer" &&
+      "the connection stays open",
+    hop.branch === "rare" && (plan.isTyped ? "on a failure, or rarely: 1%" : "after a failure"),
     scatters === true && "all shards",
     leader !== undefined && (leader === "home" ? "in the home region" : "at the one leader"),
     isQuorum && "by quorum",

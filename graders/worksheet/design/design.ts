@@ -65,6 +65,8 @@ export interface Hop {
   readonly branch: "always" | "miss" | "rare";
   /** The lines that open the `miss` blocks around it, outermost first. */
   readonly missBlocks: readonly number[];
+  /** Whether it is in an `opt` whose condition kata cannot compute. */
+  readonly isOptional?: boolean;
   readonly isAfterTimeout?: boolean;
   readonly lanes: readonly Lane[];
   /** The period of its timer, poll or batch. */
@@ -86,7 +88,10 @@ export interface Path {
 /** What the rest of the sheet says about keys. Names are normalized. */
 export interface SheetKeys {
   /** By entity ID, and by the table's own name. */
-  readonly tables: ReadonlyMap<string, readonly { name: string; isUnique: boolean }[]>;
+  readonly tables: ReadonlyMap<
+    string,
+    readonly { name: string; written: string; isUnique: boolean }[]
+  >;
   /** The text of each operation, by its ID. `input` leaves out the response. */
   readonly operations: ReadonlyMap<string, { input: string; all: string }>;
 }

@@ -49,7 +49,10 @@ export function judgeDesign(
     const route = plan.routes.find(({ request }) => `request.${request}` === check.id);
     return route === undefined
       ? check
-      : { ...check, faults: [...check.faults, ...distinct(format.checkPromises(plan, route))] };
+      : {
+          ...check,
+          faults: [...check.faults, ...distinct(format.checkPromises(plan, route, isComputed))],
+        };
   };
   const checks = ruled([
     ...checkExact(plan),
@@ -63,7 +66,11 @@ export function judgeDesign(
         ]
       : [
           ...paths.map((check) =>
-            proposals.some(({ kind }) => kind === "proposal") ? asQuestion(check) : check,
+            proposals.some(({ kind }) => kind === "proposal")
+              ? asQuestion(check)
+              : plan.isTyped && check.faults.length === 0
+                ? withPromises(check)
+                : check,
           ),
           ...(plan.isTyped ? earlyRules(format.checkRules(plan)) : []),
         ]),

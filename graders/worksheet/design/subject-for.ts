@@ -8,6 +8,7 @@ import { collisions } from "./rules/collisions.ts";
 import { holds } from "./rules/conditions.ts";
 import { checkCrashes } from "./rules/crashes.ts";
 import { endlessCopies } from "./rules/endless-copies.ts";
+import { hotPartitions } from "./rules/hot-partitions.ts";
 import { knownFlaws } from "./rules/known-flaws.ts";
 import { lateSteps } from "./rules/late-steps.ts";
 import { misroutedDeliveries } from "./rules/misrouted-deliveries.ts";
@@ -18,18 +19,18 @@ import { checkTimeKeys } from "./rules/time-keys.ts";
 import { unownedData } from "./rules/unowned-data.ts";
 import type { StepFormat, Subject } from "./subject.ts";
 
+const OF_ONE_REQUEST = [missOnlyWork, collisions, hotPartitions];
+/** A request that is not traced yet may still satisfy these. */
+const OF_THE_WHOLE = [knownFlaws, lateSteps, endlessCopies, unownedData, misroutedDeliveries];
+
 const FORMAT_3: StepFormat = {
   read: readDesign,
-  checkPromises: (plan, route) =>
-    [
-      knownFlaws,
-      lateSteps,
-      missOnlyWork,
-      endlessCopies,
-      unownedData,
-      misroutedDeliveries,
-      collisions,
-    ].flatMap((rule) => rule(plan, route)),
+  checkPromises: (plan, route, isWhole) => [
+    ...OF_ONE_REQUEST.flatMap((rule) => rule(plan, route)),
+    ...OF_THE_WHOLE.flatMap((rule) => rule(plan, route)).filter(
+      ({ asks }) => isWhole || asks !== undefined,
+    ),
+  ],
   checkRules: (plan) =>
     [checkRaces, checkRepeats, checkCrashes, checkTimeKeys].flatMap((check) => check(plan)),
   holds,

@@ -20,7 +20,7 @@ export interface StepFormat {
   /** It never throws: what it cannot read is a problem. */
   read(subject: Subject, sheet: Worksheet): Design;
   /** What a request promises beyond its steps: how fresh, how soon, and for how many servers. */
-  checkPromises(plan: Plan, route: Route): Fault[];
+  checkPromises(plan: Plan, route: Route, isWhole: boolean): Fault[];
   /** Races, retries and crashes. */
   checkRules(plan: Plan): Check[];
   /** Whether a design has what a definition asks for, or the question that would decide it. */

@@ -40,17 +40,26 @@ export function withSpokenAnswers(sheet: string, answers: Iterable<SpokenAnswer>
   return lines.join("\n");
 }
 
-/** Lines may have moved since, so the line is found by its text, nearest to where it was. */
+/** Names a line in a way that survives edits elsewhere: by its heading, its arrow, and which of those arrows it is. */
+export function lineId(lines: readonly string[], at: number): string {
+  const heading = Math.max(
+    0,
+    lines.slice(0, at).findLastIndex((line) => line.startsWith("#")),
+  );
+  const arrows = lines.slice(heading, at + 1).map((line) => line.split(":")[0]);
+  const nth = arrows.filter((arrow) => arrow === arrows.at(-1)).length;
+  return [lines[heading]?.trim(), nth, lines[at]?.trim()].join(" ");
+}
+
 function rewrite(lines: string[], { id, text, replaces }: SpokenAnswer): void {
-  const distance = (at: number): number => Math.abs(at + 1 - Number.parseInt(id, 10));
-  const isSaid = (line: string): boolean => line.trimEnd() === replaces || line.trimEnd() === text;
-  const [at] = lines
-    .flatMap((line, index) => (isSaid(line) ? index : []))
-    .toSorted((a, b) => distance(a) - distance(b));
-  const end = lines[at ?? 0]?.endsWith("\r") === true ? "\r" : "";
-  const isThere =
-    text.includes("\n") && lines.join("\n").includes(text.replaceAll("\n", `${end}\n`));
-  if (at !== undefined && !isThere) lines.splice(at, 1, ...text.split("\n").map((it) => it + end));
+  const at = lines.findIndex(
+    (line, index) => line.trimEnd() === replaces && lineId(lines, index) === id,
+  );
+  const end = lines[at]?.endsWith("\r") === true ? "\r" : "";
+  const exact = text.split("\n").map((line) => line + end);
+  // An answer that adds a row leaves its own line as it was.
+  const isThere = exact.length > 1 && exact.every((line) => lines.includes(line));
+  if (at >= 0 && !isThere) lines.splice(at, 1, ...exact);
 }
 
 function fill(lines: string[], at: number, { text, replaces }: SpokenAnswer): void {

@@ -188,7 +188,7 @@ function requestFigures(
     peak === undefined ? "" : `Its own peak: ${show(peak, "ratio")} times that.`,
     devices === undefined
       ? ""
-      : `Devices: ${show(devices.count, "count")}. News may wait ${show(devices.maxDelay, "duration")}.`,
+      : `Devices: ${show(devices.count, "count")}. News may wait ${show(devices.maxDelay, "duration")}.${isTyped ? ` If they hold a connection, draw how \`${devices.wokenBy}\` finds its machine.` : ""}`,
     maxLatency === undefined
       ? ""
       : `Answer ${percentile === undefined ? "" : `${percentile}% of them `}within ${show(maxLatency, "duration")}.`,

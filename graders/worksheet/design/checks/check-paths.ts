@@ -144,7 +144,10 @@ function wrongOrder(plan: Plan, { hops }: Route, { order }: Request): Fault | un
       !hop.isHandOff &&
       (hop.isBeforeReply || !later.isBeforeReply);
     if (hops.some((hop) => stepOf(hop) === first) && !hops.slice(0, at).some(isDone))
-      return gate(`it must ${stepText(first)} before it can ${stepText(next)}: ${why}`, later);
+      return gate(
+        `it must ${stepText(first)} before it can ${stepText(next)}${hops.slice(0, at).some((hop) => stepOf(hop) === first) ? ", and nothing waits for that" : ""}: ${why}`,
+        later,
+      );
   }
   return undefined;
 }

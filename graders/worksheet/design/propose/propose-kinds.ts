@@ -12,12 +12,16 @@ export function proposeKinds(
   proposals: Proposals,
 ): void {
   const table = readTableLines(lines);
+  // A line takes one proposal, so each new row goes below another row, filled ones first.
+  const rows = table.filter(
+    ({ row, line }) => row !== undefined && !boxes.some((it) => it.isGuessed && it.line === line),
+  );
+  const free = rows.toSorted((a, b) => Number(a.row?.box !== "") - Number(b.row?.box !== ""));
   for (const { name, kind, line } of boxes.filter(
     (box) => box.isGuessed && box.kind !== "client",
   )) {
     const own = table.find((it) => it.line === line);
-    // A new row goes below the last one that is filled.
-    const place = own ?? table.findLast(({ row }) => row?.box !== "");
+    const place = own ?? free.pop() ?? table.at(-1);
     const { columns = BOX_COLUMNS, line: at = lines[0]?.line } = place ?? {};
     if (at === undefined) continue;
     proposals.add(

@@ -3,6 +3,9 @@ import type { Check } from "../checks/check.ts";
 import type { OpenQuestion } from "../open-question.ts";
 import { withAttribute } from "../read/message.ts";
 
+/** The same step often has different values of these in different requests. */
+const BY_REQUEST = ["copy", "guard", "fail"];
+
 /** What the checks have asked, in the order of the sheet. The same step in several requests is asked once. */
 export function ruleQuestions(checks: readonly Check[], parts: DesignParts): OpenQuestion[] {
   const source = new Map(designLines(parts).map(({ line, text }) => [line, text]));
@@ -18,12 +21,20 @@ export function ruleQuestions(checks: readonly Check[], parts: DesignParts): Ope
     parts.requests.find(({ lines }) => lines.some((it) => it.line === line));
   const keys = new Map(
     asked.map((question) => {
-      const { text, line, choices } = question;
-      // Two such steps in one request are there to do different things.
+      const { text, line, choices, attribute } = question;
+      if (BY_REQUEST.includes(attribute)) return [question, `${text} ${line}`];
+      // Two such steps in one request are there to do different things, but its calls share a key.
       const nth = asked.filter(
         (it) => it.text === text && it.line < line && requestAt(it.line) === requestAt(line),
       ).length;
-      return [question, [text, nth, Object.keys(choices)].join()];
+      return [
+        question,
+        [
+          text,
+          "query" in choices && requestAt(line) !== undefined ? "call" : nth,
+          Object.keys(choices),
+        ].join(),
+      ];
     }),
   );
   return [...new Map(asked.map((it) => [keys.get(it), it]))].map(

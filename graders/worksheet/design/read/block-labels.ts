@@ -18,12 +18,15 @@ export function labelOf({ keyword, label, firstLabel, branch }: Frame): string |
 /** When the steps in these blocks are taken. */
 export function branchesOf(
   frames: readonly Frame[],
-): Pick<Hop, "branch" | "missBlocks" | "isAfterTimeout"> {
+): Pick<Hop, "branch" | "missBlocks" | "isAfterTimeout" | "isOptional"> {
   const labels = frames.map(labelOf);
   const missBlocks = frames.filter((_, at) => labels[at] === "miss").map(({ line }) => line);
   const isRare = ["failure", "timeout", "rarely"].some((label) => labels.includes(label));
   const branch = isRare ? "rare" : missBlocks.length > 0 ? "miss" : "always";
-  return { branch, missBlocks, isAfterTimeout: labels.includes("timeout") };
+  const isOptional = frames.some(
+    ({ keyword }, at) => keyword === "opt" && ["", "hit"].includes(labels[at] ?? ""),
+  );
+  return { branch, isOptional, missBlocks, isAfterTimeout: labels.includes("timeout") };
 }
 
 /** The innermost `loop every …`. Any other loop says nothing, since the task knows its own fan-out. */

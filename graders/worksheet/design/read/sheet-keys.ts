@@ -47,7 +47,11 @@ function readKeys({ entities, operations }: System, model: string, api: string):
     tables: new Map(
       named.map(([id, { columns }]) => [
         id,
-        columns.map(({ name, isUnique }) => ({ name: normalizeName(name), isUnique })),
+        columns.map(({ name, isUnique }) => ({
+          name: normalizeName(name),
+          written: name.replace(/\W/g, "_"),
+          isUnique,
+        })),
       ]),
     ),
     operations: new Map(

@@ -1,6 +1,5 @@
 import type { Plan, Route } from "../calculate/plan.ts";
-import { type Check, type Fault, ask, distinct, gate, stepText } from "../checks/check.ts";
-import { mayBeBefore } from "../checks/shapes.ts";
+import { type Check, type Fault, distinct } from "../checks/check.ts";
 import {
   type Hop,
   ancestorsOf,
@@ -10,6 +9,7 @@ import {
   rootOf,
   stepOf,
 } from "../design.ts";
+import { doneTooEarly, markedTooEarly } from "./done-too-early.ts";
 import { dualWrite, unlessRepaired } from "./dual-writes.ts";
 import { unawaitedWrite } from "./unawaited-writes.ts";
 
@@ -18,6 +18,7 @@ export function checkCrashes(plan: Plan): Check[] {
   const faults = plan.routes.flatMap((route) => [
     ...lostEffects(plan, route),
     ...doneTooEarly(route),
+    ...markedTooEarly(plan, route),
   ]);
   return [{ id: "crash", label: "A server crashes midway", weight: 0, faults: distinct(faults) }];
 }
@@ -88,22 +89,4 @@ function faultsAt(plan: Plan, route: Route, effect: Hop): Fault[] {
   return first === undefined || isQueued || isReported || stepOf(first) === stepOf(effect)
     ? unawaitedWrite(effect, route)
     : dualWrite(plan, route, first, effect);
-}
-
-function doneTooEarly(route: Route): Fault[] {
-  return Object.entries(route.task?.doneAfter ?? {}).flatMap(([name, step]) => {
-    const writes = route.hops.filter(
-      (hop) => stepOf(hop) === `write ${name}` && hop.branch !== "rare",
-    );
-    const early = writes.findLast((hop) => mayBeBefore(hop, [step], route));
-    const state = early?.attributes.state;
-    const isTogether = route.hops.some(
-      (it) => stepOf(it) === step && it.to === early?.to && it.attributes.commit === "together",
-    );
-    if (early === undefined || isTogether) return [];
-    if (state === undefined)
-      return writes.at(-1)?.attributes.state === "done" ? [] : ask(early, "state", "done pending");
-    const text = `\`${route.request}\` marks its ${name} as done too early: if it then fails to ${stepText(step)}, they stay done`;
-    return state === "done" ? gate(text, early) : [];
-  });
 }

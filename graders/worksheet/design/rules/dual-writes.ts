@@ -57,9 +57,14 @@ function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
         ({ verb, name, to }) =>
           verb === "write" && name === "outbox" && to === chain[relay]?.outboxOf,
       );
-    const isOwnRow = outbox !== undefined && consumerOf(outbox) === undefined;
+    // A relay carries only what has reached its store.
+    const row = outbox ?? chain[relay + 1];
+    const isSecond =
+      row?.verb === "write" &&
+      hops.indexOf(row) > hops.indexOf(first) &&
+      (row === outbox || consumerOf(row) !== consumerOf(first));
     return [
-      ...(isOwnRow ? linkFaults(route, first, outbox) : []),
+      ...(isSecond ? linkFaults(route, first, row) : []),
       ...weakLinks(chain.slice(0, relay + 1), route),
     ];
   }
@@ -73,7 +78,11 @@ function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
   const earlier = hops.slice(0, hops.indexOf(effect));
   const isBeside = (it: Hop): boolean =>
     it !== effect && it.verb === "write" && it.to === effect.to && it.from === effect.from;
-  if (effect.to === first.to && effect.verb === "write") {
+  if (
+    effect.to === first.to &&
+    effect.verb === "write" &&
+    consumerOf(effect) === consumerOf(first)
+  ) {
     if (hops.some((it) => isBeside(it) && isOneMessage(it, effect))) return weakLinks(chain, route);
     const { commit } = effect.attributes;
     if (earlier.some(isBeside) && commit !== "separate")

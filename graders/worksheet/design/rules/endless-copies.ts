@@ -5,17 +5,21 @@ import { type Fault, ask, gate } from "../checks/check.ts";
 import { type Hop, isCacheRead, isLocal, stepOf } from "../design.ts";
 import { unlessExempt } from "./conditions.ts";
 import { timerSeconds } from "./late-steps.ts";
+import { cachesBefore } from "./miss-only-work.ts";
 import { approachOf, routeTo } from "./owners.ts";
 
 /** A cached copy of data that changes must expire soon, be renewed often, or be cleared by every change. */
 export function endlessCopies(plan: Plan, route: Route): Fault[] {
   const all = plan.routes.flatMap(({ hops }) => hops);
-  const ofCaches = route.hops.filter(isCacheRead).flatMap((read) => {
-    const { fresh } = plan.data(read.name);
+  const copies = route.hops
+    .filter(isCacheRead)
+    .flatMap((read) => [...contentsOf(plan, read, route)].map((data) => ({ read, data })));
+  const ofCaches = copies.flatMap(({ read, data }) => {
+    const { fresh } = plan.data(data);
     const own = all.filter(({ to, name }) => to === read.to && name === read.name);
-    if (fresh === undefined || own.find(isCacheRead) !== read) return [];
+    if (fresh === undefined || (data === read.name && own.find(isCacheRead) !== read)) return [];
     const limit = plan.value(fresh.within);
-    const uncleared = unclearedBy(plan, read, limit);
+    const uncleared = unclearedBy(plan, read, data, limit);
     const renewals = all
       .filter((hop) => isRenewal(hop, read))
       .map(timerSeconds)
@@ -39,7 +43,7 @@ export function endlessCopies(plan: Plan, route: Route): Fault[] {
         : ttl === "immutable"
           ? ": readers go on asking for the old key"
           : "";
-    const text = `${read.to.name} serves old ${read.name} for ${lasting(age)} after ${uncleared}, and may for ${seconds(limit)}${why}`;
+    const text = `${read.to.name} serves ${data === read.name ? "" : `${read.name} made from `}old ${data} for ${lasting(age)} after ${uncleared}, but the limit is ${seconds(limit)}${why}`;
     // An exemption excuses an old copy, but not one that is said to stay for good.
     return unlessExempt(plan, ttl === "forever" && age === Infinity ? [] : fresh.unless, [
       ttl === undefined && age === Infinity ? ask(fill ?? read, "ttl") : gate(text, read),
@@ -48,9 +52,22 @@ export function endlessCopies(plan: Plan, route: Route): Fault[] {
   return [...ofCaches, ...staleClients(plan, route)];
 }
 
+/** A cached answer is as old as all that only its misses read. A cache that its writers keep current is no answer. */
+function contentsOf(plan: Plan, cache: Hop, { hops }: Route): Set<string> {
+  if (plan.fallbackOf(cache) === "rebuild" && plan.isFilled(cache)) return new Set([cache.name]);
+  const reads = hops.filter(({ verb }) => verb === "read");
+  const onHit = reads
+    .filter((hop) => !cachesBefore(plan, hop, hops).includes(cache))
+    .map(({ name }) => name);
+  return new Set([
+    cache.name,
+    ...reads.map(({ name }) => name).filter((name) => !onHit.includes(name)),
+  ]);
+}
+
 /** The change that leaves this copy as it is, if there is one. */
-function unclearedBy(plan: Plan, read: Hop, limit: number): string | undefined {
-  const after = plan.data(read.name).fresh?.after ?? [];
+function unclearedBy(plan: Plan, read: Hop, data: string, limit: number): string | undefined {
+  const after = plan.data(data).fresh?.after ?? [];
   const isWrite = (hop: Hop): boolean =>
     stepOf(hop) === `write ${read.name}` && hop.branch === "always";
   const clears = ({ hops }: Route): boolean =>
@@ -60,7 +77,9 @@ function unclearedBy(plan: Plan, read: Hop, limit: number): string | undefined {
     );
   if (plan.routes.some((route) => route.task === undefined && clears(route))) return undefined;
   const routes = after.flatMap((id) => plan.route(id) ?? []);
-  const changers = routes.filter(({ hops }) => hops.some(isWrite));
+  const changers = routes.filter(({ hops }) =>
+    hops.some((hop) => isWrite(hop) || stepOf(hop) === `write ${data}`),
+  );
   const isSketched = after.some((id) => plan.sketched.includes(id));
   if ((changers.length > 0 || isSketched) && changers.every(clears)) return undefined;
   const [changer] = [...changers, ...routes].filter((route) => !clears(route));
@@ -84,7 +103,7 @@ function staleClients(plan: Plan, { task, hops }: Route): Fault[] {
   if (task?.maxAge === undefined || first === undefined) return [];
   const [age, limit] = [secondsOf(first.attributes.browser), plan.value(task.maxAge)];
   if (age === undefined) return [ask(first, "browser")];
-  const text = `a client keeps this answer for ${lasting(age)}, where no purge reaches it, and may for ${limit === 0 ? "no time at all" : seconds(limit)}`;
+  const text = `a client keeps this answer for ${lasting(age)}, where no purge reaches it, but ${limit === 0 ? "it must ask every time" : `the limit is ${seconds(limit)}`}`;
   return age > limit ? [gate(text, first)] : [];
 }
 

@@ -10,7 +10,7 @@ import { approachOf } from "./owners.ts";
 
 const CHOICES = {
   any: "It goes to whichever is next or free, or stays where it is",
-  registry: "A stored record says which machine has the connection",
+  registry: "This request reads a record of which machine has the connection",
   all: "It goes to every machine",
   subscription: "That machine has subscribed to a channel for its connections",
   "by:key": "Connections and messages are routed by the same key",
@@ -66,11 +66,11 @@ function whyLost(plan: Plan, sender: Route, listener: Route, hop: Hop): string |
       plan.routes.some(
         (it) =>
           it !== sender &&
-          (it === listener || it.task === undefined || read.to.kind === "cache") &&
+          (it === listener || it.task === undefined) &&
           it.hops.some((write) => stepOf(write) === `write ${read.name}` && write.to === read.to),
       );
     if (!sender.hops.some((it) => it.verb === "read" && isRecorded(it)))
-      return `it reads no record that \`${listener.request}\` has written`;
+      return `it reads no record that \`${listener.request}\` has written. Draw both steps, such as \`write sessions\` and \`read sessions\``;
   }
   const perSecond = requestRate(plan, sender, {});
   if (

@@ -19,7 +19,7 @@ export function missOnlyWork(plan: Plan, { way, task, hops }: Route): Fault[] {
 }
 
 /** The reads that must have missed for a hop to be taken. */
-function cachesBefore(plan: Plan, hop: Hop, hops: readonly Hop[]): Hop[] {
+export function cachesBefore(plan: Plan, hop: Hop, hops: readonly Hop[]): Hop[] {
   const chain = [hop, ...ancestorsOf(hop)];
   // A queue that a hit sends to as well delivers for both.
   const joint = chain.findIndex(

@@ -16,7 +16,7 @@ export function hasField(
     : tables
         .get(of)
         ?.filter((it) => it.isUnique || !isUnique)
-        .map(({ name }) => name);
+        .map(({ written }) => written);
   const names = columns ?? operations.get(of)?.all.replaceAll("-", "_").match(/\w+/g) ?? [];
   const has = (name: string): boolean =>
     names.some((it) => it === name || normalizeName(it) === normalizeName(name));

@@ -99,7 +99,7 @@ function columnFault(
 ): Fault | undefined {
   const { tables, operations } = plan.design.keys;
   const uniqueIn = (table: string): string[] =>
-    (tables.get(table) ?? []).filter(({ isUnique }) => isUnique).map(({ name }) => name);
+    (tables.get(table) ?? []).filter(({ isUnique }) => isUnique).map(({ written }) => written);
   const input = (operations.get(task?.operation ?? "")?.input ?? "")
     .split(/[^\w-]+/)
     .map(normalizeName);
@@ -110,8 +110,8 @@ function columnFault(
   const own = uniqueIn(plan.data(hop.name).entity ?? normalizeName(hop.name));
   if (
     column === undefined
-      ? own.some((it) => input.includes(it))
-      : all.some((it) => it === column || it === normalizeName(column))
+      ? own.some((it) => input.includes(normalizeName(it)))
+      : all.some((it) => normalizeName(it) === normalizeName(column))
   )
     return undefined;
   const choices = {

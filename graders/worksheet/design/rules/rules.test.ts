@@ -176,3 +176,46 @@ test("two consumers of one message have no order, whatever their lines", () => {
   expect(outcomeOf({ ...toy, put: `${resize}\n${INDEX}` })).toMatch(/it has no image/);
   expect(outcomeOf({ ...toy, put: `${resize}\nResizer->>Kafka: send\n${INDEX}` })).toBe("holds");
 });
+
+test.each(["write rows + write index", "write outbox\nDB-)Search: write index"])(
+  "a safe %j does not mend a gap before it",
+  (step) => {
+    const put = `${WRITE}\nAPI->>Kafka: send\nKafka-)Worker: deliver [ack=after]\nWorker->>DB: ${step}`;
+    expect(outcomeOf({ put })).toMatch(/can die after its write to DB/);
+  },
+);
+
+test.each([
+  [`API->>Redis: write clicks [key=caller]\n${WRITE}`, asks("state")],
+  [`API->>Redis: write clicks [key=caller, state=done]\n${WRITE}`, /the retry is dropped/],
+  [`${WRITE} + write clicks [key=caller]`, HOLDS],
+])("marked too early: %j", (put, outcome) => {
+  expect(outcomeOf({ rows: { once: { guard: "clicks" } }, put })).toMatch(outcome);
+});
+
+test.each([
+  ["", asks("ttl")],
+  ["ttl=1h", /pages made from old rows/],
+  ["ttl=30s", HOLDS],
+])("a cached answer is as old as what it was made from: [%s]", (ttl, outcome) => {
+  const get = `API->>Redis: read pages [${ttl}]\nopt miss\nAPI->>DB: read rows\nend`;
+  expect(outcomeOf({ rows: { fresh: { within: "minute", after: ["put"] } }, get })).toMatch(
+    outcome,
+  );
+});
+
+test.each([
+  ["adID", /one partition gets 12 K messages/],
+  ["userID", HOLDS],
+])("hot partition: a queue by %s", (key, outcome) => {
+  const rows = { shardKeys: { userID: {}, adID: { hotShare: 0.8 } } };
+  const put = "API->>Kafka: send\nKafka-)Worker: deliver [ack=after]\nWorker->>DB: write rows";
+  expect(
+    outcomeOf({
+      rows,
+      put,
+      putTask: { rate: "15000 / second" },
+      box: `Kafka | queue | | | | ${key}`,
+    }),
+  ).toMatch(outcome);
+});

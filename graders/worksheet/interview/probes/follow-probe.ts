@@ -4,7 +4,7 @@ import { completeSheet, gradeNow } from "../grade-round.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
-import { writtenAnswer } from "../spoken-answers.ts";
+import { lineId, writtenAnswer } from "../spoken-answers.ts";
 import { namedBoxes } from "./named-boxes.ts";
 import { isAboutRight, snapshot } from "./next-probe.ts";
 import { subjectOf } from "./probe.ts";
@@ -104,7 +104,7 @@ export function* hearAnswer(
       const replaces = lines[line - 1]?.trimEnd() ?? "";
       yield {
         kind: "spoken",
-        answer: { part: "step", id: `${line} ${replaces}`, text: exact, replaces },
+        answer: { part: "step", id: lineId(lines, line - 1), text: exact, replaces },
       };
     }
     yield settle(session, open, sheet) ?? remark("Noted.");
