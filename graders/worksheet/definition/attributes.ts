@@ -7,7 +7,7 @@ export type AttributeName =
   | "mode"
   | "guard"
   | "key"
-  | "column"
+  | "column" | "param"
   | "id"
   | "state"
   | "commit"
@@ -91,6 +91,8 @@ export const ATTRIBUTES: Readonly<Record<AttributeName, Attribute>> = {
     choices: { none: "None of them" },
     form: /^\w+$/,
   },
+  param: {
+ ask: "Which part of your API's operation carries the client's key?", choices: { none: "None of them" }, form: /^\w+$/ },
   id: {
     ask: "Where does the new row's ID come from?",
     choices: {

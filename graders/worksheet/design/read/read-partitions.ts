@@ -32,10 +32,10 @@ export function readPartitioning(
     .flatMap((entity) => entity.columns)
     .filter(({ type }) => !/time|date/i.test(type));
   const known = [...listed, "time", "other", "id", ...columns.map(({ name }) => name)];
-  const clauses = (box.shardKey.match(/(?:\([^()]*\)|\[[^[\]]*\]|[^,;])+/g) ?? []).map((clause) => {
+  const clauses = [...box.shardKey.matchAll(/(?:\([^()[\]]*\)|\[[^[\]]*\]|[^,;])+/g)].filter(([clause]) => /\p{L}/u.test(clause)).map(({ 0: clause, index: at }) => {
     const [, data, written = ""] = /^(?:(\w+)(?: by |: ?))?(.*)$/s.exec(clause.trim()) ?? [];
     const bare = written.replace(/\[.*/, "").replace(/^hash\((.*)\)$/, "$1");
-    return { clause, data, written, key: known.find((it) => isSameKey(it, bare)) };
+    return { clause, at, data, written, key: known.find((it) => isSameKey(it, bare)) };
   });
   const byData = new Map<string, string>();
   for (const name of held.filter((it) => keysOf(it).length > 0)) {
@@ -62,7 +62,7 @@ export function readPartitioning(
     const answers = keys.map((key) => [key, MEANINGS[key] ?? ""] as const);
     const rewrite = (source: string, key: string): string => {
       const [row, { clause, written }] = [source.replace(/[*`]/g, ""), open];
-      const at = row.lastIndexOf(clause) + clause.lastIndexOf(written);
+      const at = row.lastIndexOf(box.shardKey) + open.at + clause.lastIndexOf(written);
       return `${row.slice(0, at)}${key} [${written.replace(/[[\]]/g, "")}]${row.slice(at + written.length)}`;
     };
     proposals.add(

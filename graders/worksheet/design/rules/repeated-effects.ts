@@ -87,36 +87,6 @@ function keyFault(plan: Plan, route: Route, hop: Hop, effect: Hop): Fault | unde
   if (key === "same" && (mode === "add" || hop !== effect))
     return twice("the second attempt adds to the first");
   if (isLocal(hop)) return ownerFault(plan, hop);
-  return key === "caller" && hop === effect ? columnFault(plan, route, hop, twice) : undefined;
+  return key === "caller" && hop === effect ? callerKeyFault(plan, route, hop, twice) : undefined;
 }
 
-/** The client's key needs a unique column. One that the API's operation names is taken without asking. */
-function columnFault(
-  plan: Plan,
-  { task }: Route,
-  hop: Hop,
-  twice: (why: string) => Fault,
-): Fault | undefined {
-  const { tables, operations } = plan.design.keys;
-  const uniqueIn = (table: string): string[] =>
-    (tables.get(table) ?? []).filter(({ isUnique }) => isUnique).map(({ written }) => written);
-  const input = (operations.get(task?.operation ?? "")?.input ?? "")
-    .split(/[^\w-]+/)
-    .map(normalizeName);
-  const all = [...tables.keys()].flatMap(uniqueIn);
-  const { column } = hop.attributes;
-  if (column === "none")
-    return twice("no unique column of your data model refuses the client's key the second time");
-  const own = uniqueIn(plan.data(hop.name).entity ?? normalizeName(hop.name));
-  if (
-    column === undefined
-      ? own.some((it) => input.includes(normalizeName(it)))
-      : all.some((it) => normalizeName(it) === normalizeName(column))
-  )
-    return undefined;
-  const choices = {
-    ...Object.fromEntries([...own, ...all].map((name) => [name, ""])),
-    ...ATTRIBUTES.column.choices,
-  };
-  return askFor(hop, "column", ATTRIBUTES.column.ask, choices);
-}
