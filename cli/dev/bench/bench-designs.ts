@@ -40,10 +40,14 @@ function gradeMs(system: System, text: string): number {
 /** Each job has the most steps that a diagram may, and two boxes of its own. */
 function withJobs(text: string, count: number): string {
   const jobs = Array.from({ length: count }, (_, at) => {
-    const step = `J${at} worker->>J${at} table (sql): read rows\n`;
+    const step = `J${at} worker->>J${at} table: read rows\n`;
     return `\`\`\`\n${step.repeat(MAX_COUNT.diagramSteps)}\`\`\``;
   });
-  return [text, "## Background jobs", ...jobs].join("\n\n");
+  const boxes = jobs.map(
+    (_, at) => `| J${at} worker | worker |\n| J${at} table | sql | | 1 | 3 |\n`,
+  );
+  const withBoxes = text.replace(/^\| Client +\|/m, (row) => boxes.join("") + row);
+  return [withBoxes, "## Background jobs", ...jobs].join("\n\n");
 }
 
 const systems = [...findSystems(PACKAGE_ROOT).keys()].map((slug) => loadSystem(PACKAGE_ROOT, slug));
