@@ -16,7 +16,9 @@ const FAST_E2E = [
   "released-116d2fa",
   "start",
   "worksheet-claims",
+  "worksheet-formats",
   "worksheet-grade",
+  "worksheet-questions",
 ].map((name) => `${name}.test.ts`);
 
 /** What `npm run test:e2e` runs. `npm test` runs all other files. */

@@ -15,7 +15,7 @@ beforeAll(async () => {
   const final = shortenerSheet({ hasEstimates: false });
   const lines: Line[] = [
     [0, "next"],
-    ...["4K/s", "12 billion", "6 TB"].map((text): Line => [1, text]),
+    ...["40/s", "6 TB", "35 GB"].map((text): Line => [1, text]),
     ...["next", "next", "next", "ready", "MySQL", "<img src=x> replicas | please"].map(
       (text): Line => [2, text],
     ),

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { keywordSystem } from "../../../graders/compat/frozen-systems.ts";
+import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
 import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
@@ -18,7 +18,7 @@ const IS_LONG_RUN = process.env["npm_lifecycle_event"] === "fuzz:worksheets";
  * Mutated worksheets: a report, never a crash and never a hang. `npm run fuzz:worksheets` does 10 000;
  * here are a few of them.
  */
-const RUNS = Number(process.env["KATA_FUZZ_RUNS"] ?? (IS_LONG_RUN ? 10_000 : 150));
+const RUNS = Number(process.env["KATA_FUZZ_RUNS"] ?? (IS_LONG_RUN ? 10_000 : 225));
 /** Only the long run draws a new seed, so that the suite takes the same inputs every time. */
 const SEED = process.env["KATA_FUZZ_SEED"] ?? (IS_LONG_RUN ? undefined : "2");
 /** Of processor time, so that a busy machine fails nothing: ten times the slowest, far below a hang. */
@@ -32,9 +32,9 @@ function spentMs(since: NodeJS.CpuUsage): number {
 const SLUGS = IS_LONG_RUN
   ? [...findSystems(PACKAGE_ROOT).keys()]
   : ["twitter", "payments", "whatsapp"];
-/** Each with a design, and with one diagram. */
+/** Each with typed steps, with steps in English, and with one diagram. */
 const SYSTEMS = SLUGS.flatMap((slug) =>
-  [loadSystem(PACKAGE_ROOT, slug), keywordSystem(slug) ?? []].flat(),
+  [loadSystem(PACKAGE_ROOT, slug), format2System(slug) ?? [], keywordSystem(slug) ?? []].flat(),
 );
 const TEXTS = SYSTEMS.flatMap((system) =>
   (["answers", "candidate"] as const).map((audience) => {
@@ -59,6 +59,9 @@ const PIECES = [
     " ",
   ),
   ..."sequenceDiagram ->> -) -->> par and alt else opt loop participant as miss [x] ### RF=0".split(
+    " ",
+  ),
+  ..."[] + = [key=caller] [guard= [ttl=0s] [route=by:time] [column=id] relay deliver hold push work".split(
     " ",
   ),
   "A->>A: read tweets\n",
@@ -253,10 +256,12 @@ test.each([
   ["Questions", "- [x] a.\n"],
 ])("a megabyte under %j of %j ends soon", (heading, text) => {
   const system = loadSystem(PACKAGE_ROOT, "twitter");
-  const front = `---\nkata-worksheet: 2\nsystem: twitter\nversion: ${system.version}\n---\n`;
-  const sheet = `${front}## ${heading}\n${text.repeat(Math.floor(990_000 / text.length))}`;
-  const start = process.cpuUsage();
-  const report = gradeWorksheet(system, parseWorksheet(sheet), { hints: true, threshold: 60 });
-  expect(spentMs(start)).toBeLessThan(TIMEOUT_MS);
-  expect(report.reached).toBe(false);
+  for (const format of [2, 3]) {
+    const front = `---\nkata-worksheet: ${format}\nsystem: twitter\nversion: ${system.version}\n---\n`;
+    const sheet = `${front}## ${heading}\n${text.repeat(Math.floor(990_000 / text.length))}`;
+    const start = process.cpuUsage();
+    const report = gradeWorksheet(system, parseWorksheet(sheet), { hints: true, threshold: 60 });
+    expect(spentMs(start)).toBeLessThan(TIMEOUT_MS);
+    expect(report.reached).toBe(false);
+  }
 });

@@ -59,25 +59,25 @@ describe("kata worksheet grade", () => {
   test("a blank one by its slug: exit 1, and it tells no answer that was not tried", async () => {
     const run = await runCli(dir, ["worksheet", "grade", "twitter"]);
     expect(run).toMatchObject({ code: 1, stderr: "" });
-    expect(run.stdout).toContain("filled: 0 of 12 estimates, 0 of 6 sections");
+    expect(run.stdout).toContain("filled: 0 of 5 estimates, 0 of 6 sections");
     expect(run.stdout).not.toMatch(/expected \d|no operation found|no entity found/);
   });
 
   test("one slip: its line, what was written and why, and what was expected only with --reveal", async () => {
-    const slip = readFileSync(file("answers.md"), "utf8").replace("| 59 MB/s |", "| 472 MB/s |");
+    const slip = readFileSync(file("answers.md"), "utf8").replace("| 1.28 TB |", "| 10.2 TB |");
     writeFileSync(file("slip.md"), slip);
-    const line = slip.split("\n").findIndex((text) => text.includes("472 MB/s")) + 1;
+    const line = slip.split("\n").findIndex((text) => text.includes("10.2 TB")) + 1;
     const hidden = await runCli(dir, ["worksheet", "grade", "slip.md", "--html", "slip.html"]);
     for (const text of [hidden.stdout, readFileSync(file("slip.html"), "utf8")]) {
-      expect(text).toContain("ingress: 472 MB/s, which is too high");
+      expect(text).toContain("feedCache: 10.2 TB, which is too high");
       expect(text).not.toMatch(/expected \d/);
     }
     const { stdout } = await runCli(dir, ["worksheet", "grade", "slip.md", "--reveal"]);
     expect(stdout).toContain(
-      `line ${line} ingress: 472 MB/s, expected 59 MB/s (8 times off), 50 %`,
+      `line ${line} feedCache: 10.2 TB, expected 1.28 TB (8 times off), 50 %`,
     );
     // 40 % for the number; the formula beside it is right, which is worth 50.
-    expect(stdout).toContain("bits and bytes mixed up; your formula gives 59 MB/s");
+    expect(stdout).toContain("bits and bytes mixed up; your formula gives 1.28 TB");
   });
 
   test("--json is the report, and --threshold moves the mark", async () => {

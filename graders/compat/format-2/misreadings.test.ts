@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { judgeChanged, stepsOf } from "../../fixtures/design-sheet.ts";
+import { judgeEnglish, stepsOf } from "../../fixtures/design-sheet.ts";
 
 const steps = (slug: string, request: string, ...lines: string[]): string[] =>
-  stepsOf(judgeChanged(slug, { requests: { [request]: lines.join("\n") } }), request);
+  stepsOf(judgeEnglish(slug, { requests: { [request]: lines.join("\n") } }), request);
 
 test.each([
   ["Feed service: hot tweets from local cache", ["reads tweets"]],
@@ -58,7 +58,7 @@ test("a lost hold is rare, and a window is a batch", () => {
 });
 
 test("a column store is said to be computed as kv", () => {
-  const { remarks } = judgeChanged("twitter", { boxes: "| Stats | ClickHouse |", isUnsized: true });
+  const { remarks } = judgeEnglish("twitter", { boxes: "| Stats | ClickHouse |", isUnsized: true });
   expect(remarks.map(({ text }) => text).join()).toContain("Stats is computed as `kv`");
 });
 
@@ -66,7 +66,7 @@ test("a timer does not hide the last name of a write", () => {
   const boxes = "| Host | client |\n| Intake | service |\n| Bucket | object |";
   const ship = "Host->>Intake: ship\nIntake->>Bucket: write logs + pointers every 5 s";
   expect(
-    stepsOf(judgeChanged("log-pipeline", { boxes, requests: { ship } }), "ship").join(),
+    stepsOf(judgeEnglish("log-pipeline", { boxes, requests: { ship } }), "ship").join(),
   ).toContain("writes pointers");
 });
 
@@ -85,7 +85,7 @@ test("a cache may fetch its misses from the provider", () => {
 
 test("a gateway that reads a database is asked whether it is a service", () => {
   const requests = { fetch: "Visitor->>Edge: get\nEdge->>Control DB: read sites" };
-  const { checks } = judgeChanged("global-cdn", { boxes: "| Edge | gateway |", requests });
+  const { checks } = judgeEnglish("global-cdn", { boxes: "| Edge | gateway |", requests });
   expect(checks[0]!.faults).toMatchObject([
     { isQuestion: true, text: expect.stringContaining("`service`") },
   ]);
@@ -97,7 +97,7 @@ test.each([
 ])("%s has three writes, and no timer", (text) => {
   const boxes = "| Me | client |\n| Desk | service |\n| Ledger | sql |";
   const requests = { book: `Me->>Desk: book\nDesk->>Ledger: ${text}` };
-  const read = stepsOf(judgeChanged("hotel-booking", { boxes, requests }), "book").join();
+  const read = stepsOf(judgeEnglish("hotel-booking", { boxes, requests }), "book").join();
   expect(read).toMatch(/writes inventory.*writes bookings.*writes outbox/);
   expect(read).not.toContain("every");
 });

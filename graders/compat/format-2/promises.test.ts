@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { type Changes, faultsOf, judgeChanged } from "../../fixtures/design-sheet.ts";
+import { type Changes, faultsOf, judgeEnglish } from "../../fixtures/design-sheet.ts";
 
 /** What one check makes of a design: it holds, it asks, or it fails. */
 function outcome(slug: string, id: string, changes: Changes): string {
-  const { checks, problems, isComputed } = judgeChanged(slug, changes);
+  const { checks, problems, isComputed } = judgeEnglish(slug, changes);
   expect({ problems, isComputed }).toEqual({ problems: [], isComputed: true });
   const [fault] = checks.find((check) => check.id === id)!.faults;
   return fault === undefined ? "holds" : fault.isQuestion === true ? "asks" : "fails";
@@ -140,7 +140,7 @@ test("an answer that no step shows is asked about, and a note may show it", () =
     },
   });
   expect(outcome("search-engine", "question.slow", search(""))).toBe("asks");
-  expect(faultsOf(judgeChanged("search-engine", search("")), "question.slow")).toEqual([
+  expect(faultsOf(judgeEnglish("search-engine", search("")), "question.slow")).toEqual([
     "you chose c: where is the request to a second copy? Say it in the step: `read index (hedged)`",
   ]);
   const noted = search("Note over Index: hedged at p95");
@@ -167,12 +167,12 @@ test.each([
 });
 
 test("a box that is over its limit at peak does not survive a lost zone", () => {
-  const verdict = judgeChanged("twitter", { boxes: "| Feed service | service | 2 |" });
+  const verdict = judgeEnglish("twitter", { boxes: "| Feed service | service | 2 |" });
   expect(faultsOf(verdict, "zone")).toContain("Feed service is over its limit even with all three");
 });
 
 test("the cost names the box with the excess, and that it is traffic", () => {
-  const verdict = judgeChanged("file-sync", {
+  const verdict = judgeEnglish("file-sync", {
     requests: {
       fetch: `Other device->>Gateway: fetch\nGateway->>Sync service: fetch\n${from("Sync service", "Metadata DB: read files", "Object storage: read chunks")}`,
     },
@@ -181,7 +181,7 @@ test("the cost names the box with the excess, and that it is traffic", () => {
 });
 
 test("Envoy may count in a cache, and poll for its rules", () => {
-  const verdict = judgeChanged("rate-limiter", {
+  const verdict = judgeEnglish("rate-limiter", {
     boxes: "| Gateway | Envoy |",
     jobs: "loop every 10 s\nGateway->>Rules DB: read rules\nend",
   });

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { judgeChanged, stepsOf } from "../../fixtures/design-sheet.ts";
+import { judgeEnglish, stepsOf } from "../../fixtures/design-sheet.ts";
 import { numberLines } from "../../worksheet/text/numbered-line.ts";
 import { readAccesses } from "./read-access.ts";
 import { readAnswers } from "../../worksheet/design/read/read-answers.ts";
 import { readBoxes } from "../../worksheet/design/read/read-boxes.ts";
 
 const follow = (steps: string, boxes = "") =>
-  judgeChanged("twitter", { boxes, requests: { follow: steps }, isUnsized: true });
+  judgeEnglish("twitter", { boxes, requests: { follow: steps }, isUnsized: true });
 
 test.each([
   ["| DB | sql | | 8 | 3 |", "sql", 8, 3],
@@ -71,7 +71,7 @@ test("a message without a verb or a listed name gets the only reading that is le
     follow: "Client->>Feed service: a\nFeed service->>Follows DB: follows",
     view: "Client->>CDN: read media\nCDN->>Media store: GetObject",
   };
-  const verdict = judgeChanged("twitter", { requests });
+  const verdict = judgeEnglish("twitter", { requests });
   expect([stepsOf(verdict, "follow")[1], stepsOf(verdict, "view")[1]]).toEqual([
     "Feed service writes follows to Follows DB",
     "CDN reads media from Media store (on a miss: 5%)",
@@ -93,7 +93,7 @@ test("a consumer that pulls, or that is drawn as a job, is part of the request",
   const consumer =
     "Fan-out->>Kafka: poll\nKafka-->>Fan-out: event\nFan-out->>Follows DB: read follows\nFan-out->>Feed cache: write feeds";
   const inOne = stepsOf(
-    judgeChanged("twitter", { requests: { post: `${post}\n${consumer}` } }),
+    judgeEnglish("twitter", { requests: { post: `${post}\n${consumer}` } }),
     "post",
   );
   expect(inOne.slice(3)).toEqual([
@@ -101,7 +101,7 @@ test("a consumer that pulls, or that is drawn as a job, is part of the request",
     "Fan-out reads follows from Follows DB (not waited for)",
     "Fan-out writes feeds to Feed cache (×200, not waited for)",
   ]);
-  expect(stepsOf(judgeChanged("twitter", { requests: { post }, jobs: consumer }), "post")).toEqual(
+  expect(stepsOf(judgeEnglish("twitter", { requests: { post }, jobs: consumer }), "post")).toEqual(
     inOne,
   );
 });

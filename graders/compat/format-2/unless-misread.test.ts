@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { judgeChanged } from "../../fixtures/design-sheet.ts";
+import { judgeEnglish } from "../../fixtures/design-sheet.ts";
 
 const faultOf = (message: string) =>
-  judgeChanged("url-shortener", {
+  judgeEnglish("url-shortener", {
     requests: { stats: `Owner->>Web servers: stats\nWeb servers->>URL store: ${message}` },
   }).checks.find(({ id }) => id === "request.stats")!.faults[0];
 

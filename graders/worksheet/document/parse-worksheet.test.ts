@@ -34,13 +34,17 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
     const system = SYSTEMS[index]!;
     const hasDesign = system.design !== undefined;
     const slots = SLOT_IDS.filter((id) => !hasDesign || id !== "diagram");
-    const ids = [...Object.keys(system.assumptions), ...Object.keys(system.estimates)];
+    const estimates = new Set([
+      ...(system.design?.leadEstimates ?? []),
+      ...Object.keys(system.estimates),
+    ]);
+    const ids = [...Object.keys(system.assumptions), ...estimates];
 
     test("a blank sheet parses as empty, without problems", () => {
       const sheet = parseWorksheet(render(index, "candidate"));
       expect(sheet.problems).toEqual([]);
       expect(sheet.front).toEqual({
-        format: hasDesign ? 2 : 1,
+        format: hasDesign ? 3 : 1,
         system: slug,
         version: system.version,
         set: {},
@@ -143,7 +147,7 @@ describe("unreadable input is reported with its line", () => {
       "another format",
       `${head.replace("worksheet: 1", "worksheet: 9")}${allSlots}`,
       1,
-      /"kata-worksheet" .* must be 2, or 1/,
+      /"kata-worksheet" .* must be 3, or 1 or 2/,
     ],
     ["no system", `${head.replace("system: x\n", "")}${allSlots}`, 1, /no system/],
     [

@@ -111,10 +111,10 @@ const twitter = loadSystem(PACKAGE_ROOT, "twitter");
 const ANSWERS = render(twitter, "answers");
 
 test("one slip loses points only in its own part, and the threshold is a share of the total", () => {
-  const slip = ANSWERS.replace("| 59 MB/s |", "| 472 MB/s |");
+  const slip = ANSWERS.replace("| 1.28 TB |", "| 10.24 TB |");
   const report = grade(twitter, slip);
   const lost = report.estimates.rows.filter(({ credit }) => credit < 1).map(({ id }) => id);
-  expect(lost).toEqual(["ingress"]);
+  expect(lost).toEqual(["feedCache"]);
   expect(report.total.points).toBeCloseTo(80 + report.estimates.points);
   expect([report.reached, grade(twitter, slip, { threshold: 100 }).reached]).toEqual([true, false]);
 });

@@ -107,16 +107,16 @@ describe("about a design", () => {
     const { said, session } = await hold(
       [
         [1, "/done"],
-        [2, "b, a unique key"],
+        [2, "c, a temporary redirect"],
         [2.5, "/done"],
-        [2.6, "c"],
+        [2.6, "a"],
         [3, "/done"],
       ],
       sheet,
     );
-    expect(said[1]).toContain("What keeps them from using the same key?\n  a. Each looks");
+    expect(said[1]).toContain("What does the redirect answer?\n  a. 301");
     expect(session.isDone).toBe(true);
-    expect(completeSheet(session, sheet)).toContain("- [x] b. The store refuses");
+    expect(completeSheet(session, sheet)).toContain("- [x] c. 302");
     expect(scoreRound(session, sheet).final.design?.missedGates).toEqual([]);
   });
 
@@ -190,41 +190,47 @@ test("a note gets a reply, and a risky one a question", async () => {
 
 describe("estimates", () => {
   test("it asks for three, and those that were spoken count", async () => {
-    // 100M links a month, read 100 times each, kept for 10 years at 500 B.
-    const answers = ["40/s", "about 4K/s", "12 billion", "6 TB?"].map((text): Line => [1, text]);
+    // 100M links a month, read 100 times each, kept for 10 years at 500 B. A fifth of a day's reads is cached.
+    const answers = ["0.4/s", "about 40/s", "6 TB?", "35 GB"].map((text): Line => [1, text]);
     const { said, session } = await hold([[0, "ready"], ...answers], BLANK_ROUND, []);
     expect(said.filter((text) => text.startsWith("Estimate"))).toHaveLength(3);
     expect(said[1]).toMatch(/^That is too low.*Try once more\.$/);
     const { estimates } = gradeSheet(session, completeSheet(session, BLANK_ROUND));
     expect(estimates.rows.map(({ id, credit }) => [id, credit])).toEqual([
-      ["readRps", 1],
-      ["records", 1],
+      ["writeRps", 1],
       ["storage", 1],
+      ["cache", 1],
     ]);
     expect(estimates.points).toBe(estimates.of);
   });
 
-  test("a size is no answer where a count is asked for", async () => {
-    const answers = ["4K/s", "6 TB"].map((text): Line => [1, text]);
-    const { said } = await hold([[0, "ready"], ...answers], BLANK_ROUND, []);
-    expect(said.at(-1)).toMatch(/^I need a count/);
+  test("a size is no answer where a rate is asked for", async () => {
+    const { said } = await hold(
+      [
+        [0, "ready"],
+        [1, "6 TB"],
+      ],
+      BLANK_ROUND,
+      [],
+    );
+    expect(said.at(-1)).toMatch(/^I need a rate/);
   });
 
   test("a later figure on the sheet replaces a spoken one", async () => {
     const { session } = await hold(
       [
         [0, "ready"],
-        [1, "40/s"],
+        [1, "4K/s"],
       ],
       BLANK_ROUND,
       [],
     );
-    const edited = BLANK_ROUND.replace("| per second | | |", "| per second | 3.9K/s | |");
+    const edited = BLANK_ROUND.replace("| per second | | |", "| per second | 39/s | |");
     expect(completeSheet(session, edited)).toBe(edited);
   });
 
   test("the sheet explains the IDs that its task uses", () => {
-    expect(BLANK_ROUND).toContain("- `writeRps`: New links per second");
+    expect(BLANK_ROUND).toContain("- `readRps`: Redirects per second");
     expect(BLANK_ROUND).not.toContain("kgsStorage");
   });
 });

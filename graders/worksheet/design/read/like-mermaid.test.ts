@@ -51,7 +51,7 @@ function theirs(text: string) {
 
 function ours(text: string) {
   const problems: DesignNote[] = [];
-  const [read] = readSequences(numberLines(text, 1), { problems, remarks: [] });
+  const [read] = readSequences(numberLines(text, 1), { problems, remarks: problems });
   const labelOf = (id: string) => wordsOf(read?.participants.get(id)?.label ?? id);
   const messages = (read?.messages ?? []).map(({ from, to, arrow, text: said, frames }) => {
     const blocks = frames.map(

@@ -7,7 +7,7 @@ import { readAssumptions } from "./own-assumptions.ts";
 
 type Cells = Readonly<Record<string, string | { readonly answer: string; readonly how: string }>>;
 
-/** Grades the rows given here; all others are blank. */
+/** Grades the rows given here, whether they lead or not; all others are blank. */
 function grade(slug: string, cells: Cells): Map<string, EstimateGrade> {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const ids = new Set([...Object.keys(system.estimates), ...Object.keys(cells)]);
@@ -18,7 +18,7 @@ function grade(slug: string, cells: Cells): Map<string, EstimateGrade> {
     rows.set(id, { id, line: rows.size + 1, given: "", ...written });
   }
   const { values } = readAssumptions(system, { front: undefined, rows });
-  return new Map(gradeEstimates(system, rows, values).map((it) => [it.id, it]));
+  return new Map(gradeEstimates(system, rows, values, () => true).map((it) => [it.id, it]));
 }
 
 function one(slug: string, id: string, cell: Cells[string]): EstimateGrade | undefined {

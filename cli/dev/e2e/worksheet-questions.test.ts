@@ -1,0 +1,88 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
+import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
+import { awkwardFolder, runCli } from "./run-cli.ts";
+
+const [ENTER, DOWN, ESCAPE] = ["\r", "\u001B[B", "\u001B"];
+const GRADE = ["worksheet", "grade", "sheet.md"];
+const SOUND = `${shortenerSheet()}\nMy note: naïve,\twith spaces at its end.  `;
+const SILENT = SOUND.replace(", mode=insert", "");
+const dir = awkwardFolder();
+const save = (text: string): void => writeFileSync(join(dir, "sheet.md"), text);
+const saved = (): string => readFileSync(join(dir, "sheet.md"), "utf8");
+
+const inEnglish = (sheet: string): string =>
+  sheet
+    .replace("MySQL: read links", "MySQL: SELECT the link")
+    .replace("MySQL: write clicks", "MySQL: UPDATE the clicks");
+const confirmed = (sheet: string): string =>
+  inEnglish(sheet).replace("SELECT", "read links [] $&").replace("UPDATE", "write clicks [] $&");
+
+function gradeInTerminal(text: string): LiveCli {
+  save(text);
+  const cli = new LiveCli(dir, GRADE, { KATA_HOME: join(dir, "home"), TERM: "xterm" }, "terminal");
+  onTestFinished(() => cli.stop());
+  return cli;
+}
+
+test.each([
+  ["proposals", inEnglish(SOUND), "Web->>MySQL: read links [] SELECT the link\n"],
+  ["questions", SILENT, "mode=insert"],
+])(
+  "without a terminal, %s are printed exactly, and the file is untouched",
+  async (_, text, line) => {
+    save(text);
+    const run = await runCli(dir, GRADE);
+    expect(run).toMatchObject({ code: 1, stderr: "" });
+    expect(run.stdout).toContain(line);
+    expect(saved()).toBe(text);
+  },
+);
+
+describe.runIf(HAS_TERMINAL)("in a terminal", () => {
+  test("answers are saved and graded, and line ends and all other text are kept", async () => {
+    const cli = gradeInTerminal(inEnglish(SILENT).replaceAll("\n", "\r\n"));
+    await cli.read(/Yes, confirm all 2/);
+    cli.type(DOWN + ENTER);
+    await cli.read(/Skip for now/);
+    cli.type(DOWN + DOWN + ENTER);
+    await cli.read(/This design holds up/);
+    expect(await cli.exitCode).toBe(0);
+    expect(saved()).toBe(confirmed(SOUND).replaceAll("\n", "\r\n"));
+  });
+
+  test("Enter alone picks no attribute", async () => {
+    const cli = gradeInTerminal(SILENT);
+    await cli.read(/Skip for now/);
+    cli.type(ENTER);
+    await cli.read(/No verdict yet/);
+    expect([await cli.exitCode, saved()]).toEqual([1, SILENT]);
+  });
+
+  test("Escape keeps the answers so far, and goes to the report", async () => {
+    const cli = gradeInTerminal(inEnglish(SOUND));
+    await cli.read(/Yes, confirm all 2/);
+    cli.type(ENTER);
+    await cli.read(/Skip for now/);
+    cli.type(ENTER);
+    await cli.read(/Skip for now/);
+    cli.type(ESCAPE);
+    await cli.read(/No verdict yet/);
+    expect(await cli.exitCode).toBe(1);
+    expect(saved()).toBe(inEnglish(SOUND).replace("SELECT", "read links [] $&"));
+  });
+
+  test("a file that has changed meanwhile is kept, and the question is asked again", async () => {
+    const [silent = "", sound] = [SILENT, SOUND].map((it) => it.replace("## Boxes", "New.\n\n$&"));
+    const cli = gradeInTerminal(SILENT);
+    await cli.read(/Skip for now/);
+    save(silent);
+    cli.type(DOWN + DOWN + ENTER);
+    await cli.read(/that answer was not saved[^]*Skip for now/);
+    expect(saved()).toBe(silent);
+    cli.type(DOWN + DOWN + ENTER);
+    expect([await cli.exitCode, saved()]).toEqual([0, sound]);
+  });
+});

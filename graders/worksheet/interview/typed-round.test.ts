@@ -1,0 +1,141 @@
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
+import { type Line, newSession, type } from "../../fixtures/typed-session.ts";
+import { completeSheet, gradeNow, gradeSheet } from "./grade-round.ts";
+import { weakPoints } from "./probes/weak-points.ts";
+import { appendSessionEvent, readSessionLog } from "./session-log.ts";
+import { Session } from "./session.ts";
+import { speechFor } from "./speech.ts";
+
+const SOUND = shortenerSheet();
+const SILENT = SOUND.replace(", mode=insert", "");
+const WORDS = "INSERT the link if it is new";
+const ENGLISH = SOUND.replace("write links [id=short-random, mode=insert]", WORDS);
+
+/** A round whose design is ready. `say` returns the interviewer's reply. */
+async function begin(sheet: string) {
+  const session = newSession({ level: "mid" }, SHORTENER);
+  const say = async (...texts: string[]): Promise<string> =>
+    (
+      await type(
+        session,
+        texts.map((text): Line => [0, text]),
+        { sheet },
+      )
+    )
+      .flatMap((event) => speechFor(session, event))
+      .flatMap(({ tone, text }) => (tone === "spoken" ? text : []))
+      .join("\n");
+  await say("next", "next", "next", "next");
+  return { session, say, question: await say("ready") };
+}
+
+function resumed({ events }: Session): Session {
+  const file = join(mkdtempSync(join(tmpdir(), "round-")), "session.jsonl");
+  for (const event of events) appendSessionEvent(file, event);
+  const [started, ...rest] = readSessionLog(file);
+  const session = new Session(SHORTENER, started);
+  for (const event of rest) session.apply(event);
+  return session;
+}
+
+describe("a question at a step", () => {
+  test.each(["\n", "\r\n"])(
+    "has letters, and the spoken one goes into the step (%j)",
+    async (end) => {
+      const sheet = SILENT.replaceAll("\n", end);
+      const { session, say, question } = await begin(sheet);
+      expect(question).toMatch(/if that ID is taken\?\n {2}a\. .+\n {2}b\. .+$/);
+      expect(await say("b, so that nothing is lost")).toMatch(/^Thank you, I have that\./);
+      expect(completeSheet(session, sheet)).toBe(SOUND.replaceAll("\n", end));
+    },
+  );
+
+  test.each(["with a unique index", "z"])("%j chooses nothing", async (answer) => {
+    const { session, say } = await begin(SILENT);
+    expect(await say(answer)).toBe("Which letter comes closest to that?");
+    expect(completeSheet(session, SILENT)).toBe(SILENT);
+  });
+
+  test("its answer follows a line that moves, and gives way to a later edit", async () => {
+    const { session, say } = await begin(SILENT);
+    await say("b");
+    const [silent, sound] = [SILENT, SOUND].map((it) => it.replace("## Boxes", "A note.\n\n$&"));
+    expect(completeSheet(session, silent!)).toBe(sound);
+    const edited = SILENT.replace("short-random", "counter");
+    expect(completeSheet(session, edited)).toBe(edited);
+  });
+
+  test("a wrong answer is written down too, and becomes a weak point", async () => {
+    const { session, say } = await begin(SILENT);
+    const reply = await say("a", "ready");
+    expect(completeSheet(session, SILENT)).toBe(SOUND.replace("=insert", "=overwrite"));
+    expect(weakPoints(gradeNow(session, SILENT))[0]).toMatchObject({
+      question: undefined,
+      fault: { isGate: true, text: expect.stringContaining("can get the same ID") },
+    });
+    expect(reply).toContain("can get the same ID");
+  });
+});
+
+describe("a proposal", () => {
+  test("has letters, and a spoken one keeps the words and adds no attribute", async () => {
+    const { session, say, question } = await begin(ENGLISH);
+    expect(question).toMatch(/\n {2}a\. `write links/);
+    await say("a");
+    expect(completeSheet(session, ENGLISH)).toBe(ENGLISH.replace(WORDS, "write links [] $&"));
+  });
+
+  test("for a box adds its row only once", async () => {
+    const sheet = SOUND.replace("| Kafka | queue | | | | |\n", "");
+    const { session, say } = await begin(sheet);
+    await say("a");
+    const complete = completeSheet(session, sheet);
+    expect(complete.match(/^\| Kafka \| queue /gm)).toHaveLength(1);
+    expect(completeSheet(session, complete)).toBe(complete);
+  });
+});
+
+test("the log alone restores several answers at one step", async () => {
+  const { session, say } = await begin(ENGLISH);
+  await say("a");
+  await say("a");
+  const complete = completeSheet(session, ENGLISH);
+  expect(complete).toMatch(/write links \[id=[\w-]+\] INSERT the link/);
+  expect(completeSheet(resumed(session), ENGLISH)).toBe(complete);
+});
+
+describe("the core requests", () => {
+  const session = newSession({}, SHORTENER);
+  const withStats = (steps: string): string =>
+    SOUND.replace(/Client->>Web: stats\n.*/, steps).replace(/Client->>Web: remove\n.*/, "");
+
+  test.each([
+    ["alone", ""],
+    ["beside a half-drawn sketch", "Client->>Web: stats\nWeb->>MySQL: look up the numbers somehow"],
+    ["beside an unfinished block", "Client->>Web: stats\nopt if it is theirs\nWeb->>"],
+  ])("pass a round %s, but no ordinary sheet", (_, steps) => {
+    const sheet = withStats(steps);
+    expect(gradeSheet(session, sheet)).toMatchObject({
+      reached: true,
+      design: { missedGates: [], questions: [], problems: [] },
+    });
+    const ordinary = gradeSheet(session, sheet.replace("estimates: 3\n", ""));
+    expect([ordinary.reached, ordinary.emptyParts]).toEqual([false, []]);
+  });
+
+  // A known fault: kata still asks for the kind of a box that only the sketch names.
+  test.fails("pass a round beside a sketch with a box of its own", () => {
+    const sheet = withStats("Client->>Web: stats\nWeb->>Analytics DB: sum it up");
+    expect(gradeSheet(session, sheet).reached).toBe(true);
+  });
+
+  test("are all needed", () => {
+    const { reached, design } = gradeSheet(session, SOUND.replace(/Client->>Web: shorten\n.*/, ""));
+    expect(reached).toBe(false);
+    expect(design?.missedGates).toContain("request.shorten");
+  });
+});
