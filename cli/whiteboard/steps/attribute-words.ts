@@ -13,6 +13,7 @@ const TOPICS: Readonly<Record<AttributeName, string>> = {
   mode: "If the row exists",
   guard: "Against two writers",
   key: "Against a second attempt",
+  param: "Key in the API",
   column: "Unique column",
   id: "A new row's ID",
   state: "The row's state",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { atVersion } from "../../../graders/compat/worksheet-versions.ts";
+import { atVersion } from "../../../graders/index.ts";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
 

@@ -92,6 +92,8 @@ export interface SheetKeys {
     string,
     readonly { name: string; written: string; isUnique: boolean }[]
   >;
+  /** By entity ID, the names of our columns that hold content, and so are no key for retries. */
+  readonly contents: ReadonlyMap<string, readonly string[]>;
   /** The text of each operation, by its ID. `input` leaves out the response. */
   readonly operations: ReadonlyMap<string, { input: string; all: string }>;
 }

@@ -165,7 +165,7 @@ function retryFaults(table: string, input: string, column: string): string {
 test.each([
   ["payments(id pk, requestId unique)", "{requestId}", "", /^$/],
   ["payments(paymentId pk)", "{paymentId, amount}", "", /^$/],
-  ["payments(id pk, idem_key unique)", "{requestId}", ", column=idem_key", /^$/],
+  ["payments(id pk, idem_key unique)", "{requestId}", ", column=idem_key, param=requestId", /^$/],
   ["payments(paymentId pk)", "{amount} -> 201 {paymentId}", "", /column.*\?/],
   ["payments(id pk, requestId)", "{requestId}", "", /column.*\?/],
   ["payments(id pk, requestId unique)", "{amount}", "", /column.*\?/],
@@ -174,8 +174,7 @@ test.each([
   expect(retryFaults(table, input, column)).toMatch(fault);
 });
 
-// Known faults: format 2 refuses both, and typed steps pass them without a question.
-test.fails.each([
+test.each([
   ["payments(id pk, amount unique)", ""],
   ["payments(id pk, requestId unique)", ", column=requestId"],
 ])("an API that takes only an amount has no key for %s%s", (table, column) => {

@@ -1,4 +1,5 @@
 import type { Worksheet } from "../document/parse-worksheet.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
 import { Plan } from "./calculate/plan.ts";
 import { checkPaths } from "./checks/check-paths.ts";
 import type { Subject } from "./subject.ts";

@@ -127,8 +127,7 @@ describe("the core requests", () => {
     expect([ordinary.reached, ordinary.emptyParts]).toEqual([false, []]);
   });
 
-  // A known fault: kata still asks for the kind of a box that only the sketch names.
-  test.fails("pass a round beside a sketch with a box of its own", () => {
+  test("pass a round beside a sketch with a box of its own", () => {
     const sheet = withStats("Client->>Web: stats\nWeb->>Analytics DB: sum it up");
     expect(gradeSheet(session, sheet).reached).toBe(true);
   });

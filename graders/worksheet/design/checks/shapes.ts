@@ -57,10 +57,14 @@ export function hasLayout(plan: Plan, condition: Condition): boolean {
     );
   }
   if (!("noSharedQueue" in condition)) return false;
+  // A queue behind the provider holds nothing up.
   const [mine = [], theirs = []] = condition.noSharedQueue.map((id) =>
     plan
       .route(id)
-      ?.hops.filter(({ verb, branch }) => verb === "send" && branch !== "rare")
+      ?.hops.filter(
+        (_, at, all) => !plan.isTyped || !all.slice(0, at).some(({ verb }) => verb === "call"),
+      )
+      .filter(({ verb, branch }) => verb === "send" && branch !== "rare")
       .map(({ to }) => to),
   );
   return !mine.some((queue) => theirs.includes(queue));

@@ -44,6 +44,14 @@ function readKeys({ entities, operations }: System, model: string, api: string):
     .filter((text) => /\b(?:all|every|each)\b|\bheaders?\b/i.test(text) && !/\//.test(text));
   return {
     tableNames: new Map(matched.map(([id, { name }]) => [id, name])),
+    contents: new Map(
+      entities.map(({ id, columns }) => [
+        id,
+        columns
+          .filter(({ key }) => key !== "pk" && key !== "unique")
+          .flatMap(({ name, synonyms }) => [name, ...synonyms]),
+      ]),
+    ),
     tables: new Map(
       named.map(([id, { columns }]) => [
         id,

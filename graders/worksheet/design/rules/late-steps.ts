@@ -14,7 +14,11 @@ export function lateSteps(plan: Plan, route: Route): Fault[] {
     plan.routes.some(({ hops }) =>
       hops.some((it) => it.to === hop.to && stepOf(it) === `read ${hop.name}`),
     );
-  const hops = route.hops.filter((hop) => !isLocal(hop) || isRead(hop));
+  // Neither does clearing a cache before its store has the change.
+  const isCleared = (hop: Hop): boolean =>
+    hop.isDelete === true &&
+    route.hops.some((it) => stepOf(it) === stepOf(hop) && it.isDelete !== true);
+  const hops = route.hops.filter((hop) => (!isLocal(hop) || isRead(hop)) && !isCleared(hop));
   return lateStepsBy(plan, { ...route, hops }, timerSeconds);
 }
 

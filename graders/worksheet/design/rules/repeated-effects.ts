@@ -1,7 +1,5 @@
-import { normalizeName } from "../../data-model/match-entities.ts";
-import { ATTRIBUTES } from "../../definition/attributes.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
-import { type Check, type Fault, ask, askFor, distinct, gate } from "../checks/check.ts";
+import { type Check, type Fault, ask, distinct, gate } from "../checks/check.ts";
 import {
   type Hop,
   capacityOf,
@@ -10,6 +8,7 @@ import {
   isLocal,
   isOneMessage,
 } from "../design.ts";
+import { callerKeyFault } from "./caller-key.ts";
 import { ownerFault } from "./owners.ts";
 
 const REPEATS: Readonly<Record<string, string>> = {
@@ -89,4 +88,3 @@ function keyFault(plan: Plan, route: Route, hop: Hop, effect: Hop): Fault | unde
   if (isLocal(hop)) return ownerFault(plan, hop);
   return key === "caller" && hop === effect ? callerKeyFault(plan, route, hop, twice) : undefined;
 }
-
