@@ -226,7 +226,10 @@ function unfilledRead(plan: Plan, hop: Hop): Fault | undefined {
     );
   if (writtenBy.length === 0) return undefined;
   const advice =
-    capacityOf(to).isDurable === true && !isWritten
+    capacityOf(to).isDurable === true &&
+    plan.design.boxes.some(
+      (box) => box !== to && box.kind === to.kind && plan.writersOf(box, name).size > 0,
+    )
       ? "; if it is a replica, count it under the copies of its primary instead"
       : "";
   return gate(

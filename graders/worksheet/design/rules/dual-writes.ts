@@ -85,7 +85,9 @@ function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
   ) {
     if (hops.some((it) => isBeside(it) && isOneMessage(it, effect))) return weakLinks(chain, route);
     const { commit } = effect.attributes;
-    if (earlier.some(isBeside) && commit !== "separate")
+    // No transaction stays open while the provider is called.
+    const sinceCall = earlier.slice(earlier.findLastIndex(({ verb }) => verb === "call") + 1);
+    if (sinceCall.some(isBeside) && commit !== "separate")
       return commit === undefined ? [ask(effect, "commit")] : [];
   }
   return [

@@ -57,6 +57,7 @@ test.each([
   [`\nDB-)Kafka: relay\n${INDEX.replace("->>", "-)")}`, "", /nobody waits/],
   [`\nAPI->>DB: write outbox\nDB-)Kafka: relay\n${INDEX}`, "", asks("commit")],
   [`\nAPI->>DB: write outbox [commit=separate]\nDB-)Kafka: relay\n${INDEX}`, "", /can die/],
+  ["\nAPI->>Bank: call [key=row]\nAPI->>DB: write index [commit=together]", "", /can die/],
   [" + write outbox", "read outbox", HOLDS],
   ["\nAPI->>Search: write index", "read rows", asks("state")],
   ["\nAPI->>Search: write index", "read rows [state=pending]", HOLDS],
