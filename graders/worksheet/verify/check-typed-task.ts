@@ -29,7 +29,8 @@ function problemsIn(task: DesignTask, value: unknown, place: Place): [Place, str
   const [parent, field] = place.slice(-2).map(String);
   if (Array.isArray(value) && parent === "has") {
     const texts = value.flatMap(
-      (it: string) => attributeProblem(task, field ?? "", it === "by" ? "by:key" : it) ?? [],
+      (it: string) =>
+        attributeProblem(task, field ?? "", it === "by" ? "by:key" : it.replace(/^>/, "")) ?? [],
     );
     return texts.map((text) => [place, text]);
   }

@@ -1,4 +1,4 @@
-import { attributeOf } from "../../definition/attributes.ts";
+import { attributeOf, secondsOf } from "../../definition/attributes.ts";
 import type { Condition, StepCondition } from "../../definition/condition.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { type Fault, askFor } from "../checks/check.ts";
@@ -55,8 +55,13 @@ function fits(plan: Plan, route: Route, hop: Hop, { step, how, has = {} }: StepC
     const value = hop.attributes[name];
     const { ask = "", choices = {} } = attributeOf(plan.task, name) ?? {};
     if (value === undefined) return step !== undefined && askFor(hop, name, ask, choices);
-    // `by` stands for `by:` with any key.
-    if (!values.some((it) => isSameKey(value, it) || value.startsWith(`${it}:`))) return false;
+    if (!values.some((it) => isValue(value, it))) return false;
   }
   return true;
+}
+
+/** `by` stands for `by:` with any key, and `>1s` for any longer duration. */
+function isValue(value: string, wanted: string): boolean {
+  if (wanted.startsWith(">")) return (secondsOf(value) ?? 0) > (secondsOf(wanted.slice(1)) ?? 0);
+  return isSameKey(value, wanted) || value.startsWith(`${wanted}:`);
 }

@@ -102,7 +102,8 @@ function staleClients(plan: Plan, { task, hops }: Route): Fault[] {
   const first = hops.find(({ from, to }) => from !== to);
   if (task?.maxAge === undefined || first === undefined) return [];
   const [age, limit] = [secondsOf(first.attributes.browser), plan.value(task.maxAge)];
-  if (age === undefined) return [ask(first, "browser")];
+  // A request that caches nothing on its way is not asked.
+  if (age === undefined) return hops.some(isCacheRead) ? [ask(first, "browser")] : [];
   const text = `a client keeps this answer for ${lasting(age)}, where no purge reaches it, but ${limit === 0 ? "it must ask every time" : `the limit is ${seconds(limit)}`}`;
   return age > limit ? [gate(text, first)] : [];
 }
