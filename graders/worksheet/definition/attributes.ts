@@ -7,7 +7,8 @@ export type AttributeName =
   | "mode"
   | "guard"
   | "key"
-  | "column" | "param"
+  | "column"
+  | "param"
   | "id"
   | "state"
   | "commit"
@@ -92,7 +93,10 @@ export const ATTRIBUTES: Readonly<Record<AttributeName, Attribute>> = {
     form: /^\w+$/,
   },
   param: {
- ask: "Which part of your API's operation carries the client's key?", choices: { none: "None of them" }, form: /^\w+$/ },
+    ask: "Which part of your API's operation carries the client's key?",
+    choices: { none: "None of them" },
+    form: /^\w+$/,
+  },
   id: {
     ask: "Where does the new row's ID come from?",
     choices: {

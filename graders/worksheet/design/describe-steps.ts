@@ -76,7 +76,8 @@ function remarksOn(
     count === 1 &&
       hop.branch === "always" &&
       hop.lanes.some(({ isParallel }) => !isParallel) &&
-      "each branch counts in full",
+      "its branch counts in full",
+    plan.isTyped && verb === "call" && hop.attributes.timeout === undefined && "no timeout",
     hop.isOptional === true && "counted as if its condition always held",
     plan.isTyped && verb === "write" && hop.part > 0 && "in the same transaction",
     verb === "pass" &&

@@ -10,6 +10,7 @@ import { checkCrashes } from "./rules/crashes.ts";
 import { endlessCopies } from "./rules/endless-copies.ts";
 import { hotPartitions } from "./rules/hot-partitions.ts";
 import { knownFlaws } from "./rules/known-flaws.ts";
+import { lateSources } from "./rules/late-sources.ts";
 import { lateSteps } from "./rules/late-steps.ts";
 import { misroutedDeliveries } from "./rules/misrouted-deliveries.ts";
 import { missOnlyWork } from "./rules/miss-only-work.ts";
@@ -21,7 +22,14 @@ import type { StepFormat, Subject } from "./subject.ts";
 
 const OF_ONE_REQUEST = [missOnlyWork, collisions, hotPartitions];
 /** A request that is not traced yet may still satisfy these. */
-const OF_THE_WHOLE = [knownFlaws, lateSteps, endlessCopies, unownedData, misroutedDeliveries];
+const OF_THE_WHOLE = [
+  knownFlaws,
+  lateSteps,
+  lateSources,
+  endlessCopies,
+  unownedData,
+  misroutedDeliveries,
+];
 
 const FORMAT_3: StepFormat = {
   read: readDesign,

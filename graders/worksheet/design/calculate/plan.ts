@@ -1,5 +1,5 @@
-import type { DesignTask } from "../../definition/design-parts.ts";
 import { FILE_BYTES } from "../../definition/capacities.ts";
+import type { DesignTask } from "../../definition/design-parts.ts";
 import {
   type Box,
   type Design,
@@ -7,6 +7,7 @@ import {
   type Path,
   capacityOf,
   isCacheRead,
+  isDurableWrite,
   isLocal,
   stepOf,
 } from "../design.ts";
@@ -121,7 +122,13 @@ export class Plan {
 
   /** How often a hop is taken for each request. */
   countOf({ way, task }: Route, hop: Hop): number {
-    return this.value(way[stepOf(hop)] ?? task?.counts[stepOf(hop)] ?? "1");
+    const countOf = (step: string): string | undefined => way[step] ?? task?.counts[step];
+    // Each read that has missed is filled.
+    const isFill =
+      this.isTyped && hop.verb === "write" && hop.branch === "miss" && !isDurableWrite(hop);
+    return this.value(
+      countOf(stepOf(hop)) ?? (isFill ? countOf(`read ${hop.name}`) : undefined) ?? "1",
+    );
   }
 
   #figuresOf({ size, total, hot = total, hitRate, ...rest }: Data): Stored {

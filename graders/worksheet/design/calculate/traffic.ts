@@ -91,7 +91,8 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
       lastMiss = { share: share * (1 - hitRateOf(plan, hop, conditions)), isListed };
       pending.set(name, lastMiss.share);
       missed.set(name, lastMiss.share);
-      if (hop.to.kind === "cache") missedAt.set(`${hop.to.name} ${name}`, lastMiss.share);
+      if (hop.to.kind === "cache" || plan.isTyped)
+        missedAt.set(`${hop.to.name} ${name}`, lastMiss.share);
       passed.set(hop, lastMiss.share);
     }
     if (conditions.deadBoxes?.has(hop.to) === true && hop.to.kind !== "cache") passed.set(hop, 0);

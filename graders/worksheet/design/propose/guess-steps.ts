@@ -11,8 +11,8 @@ import type { Subject } from "../subject.ts";
 const VERBS: Readonly<Record<string, RegExp>> = {
   read: /^(?:read|[hm]?get\w*|select|fetch|load|look(?:up)?|query|find|check|scan|\w*search|list|download|\w*range\w*|\wcard|exist|hydrate|from)$/,
   write:
-    /^(?:write|insert|put|[hm]?set(?:nx|ex|tle)?|update|upsert|save|store|append|\w*add|\w?[id][ne]cr\w*|create|record|[lr]?push|upload|mark|reserve|cache|fill|index|persist|hold|claim|flush)$/,
-  delete: /^(?:del|delete|remove|evict|invalidate|purge|clear)$/,
+    /^(?:write|insert|put|[hm]?set(?:nx|ex|tle)?|update|upsert|save|store|append|\w*add|\w?[id][ne]cr\w*|create|record|[lr]?push|upload|mark|reserve|cache|fill|index|persist|hold|claim|flush|keep|register|remember|refresh|reindex)$/,
+  delete: /^(?:del|delete|remove|evict|invalidate|purge|clear|drop|tombstone)$/,
   send: /^(?:send|publish|enqueue|produce|emit)$/,
   deliver: /^(?:consume|poll|pull|receive|dequeue)$/,
   ack: /^(?:ack|acknowledge|commit)$/,
@@ -55,6 +55,13 @@ export function guessStep(
   if (BOOKKEEPING.test(nameKey(text))) return "";
   if (!operations.includes("read") || verbIn(text) === "send")
     return verbIn(text) ?? operations[0] ?? "";
+  const index =
+    to.kind === "search"
+      ? Object.entries(subject.task.data).find(
+          ([id, { needs }]) => id === "index" || needs?.kinds.includes("search"),
+        )
+      : undefined;
+  if (index !== undefined) return `${verbIn(text) ?? "read"} ${index[0]}`;
   const untaken = wanted.filter((step) => !earlier.some((hop) => stepOf(hop) === step));
   let verb = verbIn(text);
   const steps = text
@@ -63,14 +70,15 @@ export function guessStep(
     .flatMap((clause, at) => {
       verb = verbIn(clause) ?? verb;
       const name =
-        dataIn(clause, subject) ??
+        dataIn(clause, subject, at === 0 ? wanted : []) ??
         /^ ?(?:read|write|update|insert into) (?!an? |the )([a-z]\w+)/i.exec(clause)?.[1];
       if (name !== undefined && (verb !== undefined || from !== to))
         return `${verb ?? (wanted.includes(`write ${name}`) ? "write" : "read")} ${name}`;
       if (at > 0 || from === to) return [];
       const isMiss = call.frames.some(({ label }) => /miss/i.test(label));
       const near =
-        (isMiss ? earlier.findLast(isCacheRead)?.name : undefined) ?? dataIn(to.name, subject);
+        (isMiss ? earlier.findLast(isCacheRead)?.name : undefined) ??
+        dataIn(to.name, subject, wanted);
       if (near !== undefined)
         return `${verb ?? (wanted.includes(`write ${near}`) ? "write" : "read")} ${near}`;
       return (
@@ -87,13 +95,17 @@ export function workIn(text: string, names: readonly string[]): string | undefin
   );
 }
 
-/** The first data that a clause names, or the first after "to" or "from". IDs outrank the names of tables. */
-function dataIn(clause: string, { system, task }: Subject): string | undefined {
+/** The first data that a clause names, or the first after "to" or "from". A table's name stands only for wanted data. */
+function dataIn(
+  clause: string,
+  { system, task }: Subject,
+  wanted: readonly string[],
+): string | undefined {
   const words = ` ${nameKey(clause)} `;
   const ids = [...Object.keys(task.data), "outbox"].map((id) => ({ id, name: id }));
   const tables = Object.entries(task.data).flatMap(([id, { entity }]) =>
     system.entities
-      .filter((it) => it.id === entity)
+      .filter((it) => it.id === entity && wanted.some((step) => step.endsWith(` ${id}`)))
       .flatMap((it) => [it.id, ...it.synonyms].map((name) => ({ id, name }))),
   );
   const firstIn = (text: string, names: typeof ids): string | undefined =>

@@ -98,9 +98,7 @@ test("a step after an inner miss block gets the misses of the outer one", () => 
 
 test("the steps say that every branch of an alt counts", () => {
   const get = "alt new\nAPI->>DB: read rows\nelse old\nAPI->>Worker: fetch\nend";
-  expect(stepsOf(judgeToy({ get }), "get")[2]).toBe(
-    "API calls Worker (each branch counts in full)",
-  );
+  expect(stepsOf(judgeToy({ get }), "get")[2]).toBe("API calls Worker (its branch counts in full)");
 });
 
 test("a step that must not be waited for is told about the arrow", () => {
@@ -128,4 +126,12 @@ test("one traced request has a load, but no pass and no bill", () => {
   // 1,000 writes a second, of the 10,000 that a shard takes.
   expect(verdict.boxes.find(({ name }) => name === "DB")!.use).toBeCloseTo(0.1);
   expect(verdict.dollarsPerMonth).toBeUndefined();
+});
+
+test("a server's memory is filled on each of its own misses, for each read", () => {
+  const get =
+    "API->>API: read rows\nopt miss\nAPI->>Redis: read rows\nopt miss\nAPI->>DB: read rows\nend\nAPI->>API: write rows\nend";
+  expect(stepsOf(judgeToy({ get, getTask: { ways: [{ "read rows": 20 }] } }), "get").at(-1)).toBe(
+    "API writes rows to its own memory (×20, on a miss: 10%)",
+  );
 });

@@ -32,11 +32,13 @@ export function readPartitioning(
     .flatMap((entity) => entity.columns)
     .filter(({ type }) => !/time|date/i.test(type));
   const known = [...listed, "time", "other", "id", ...columns.map(({ name }) => name)];
-  const clauses = [...box.shardKey.matchAll(/(?:\([^()[\]]*\)|\[[^[\]]*\]|[^,;])+/g)].filter(([clause]) => /\p{L}/u.test(clause)).map(({ 0: clause, index: at }) => {
-    const [, data, written = ""] = /^(?:(\w+)(?: by |: ?))?(.*)$/s.exec(clause.trim()) ?? [];
-    const bare = written.replace(/\[.*/, "").replace(/^hash\((.*)\)$/, "$1");
-    return { clause, at, data, written, key: known.find((it) => isSameKey(it, bare)) };
-  });
+  const clauses = [...box.shardKey.matchAll(/(?:\([^()[\]]*\)|\[[^[\]]*\]|[^,;])+/g)]
+    .filter(([clause]) => /\p{L}/u.test(clause))
+    .map(({ 0: clause, index: at }) => {
+      const [, data, written = ""] = /^(?:(\w+)(?: by |: ?))?(.*)$/s.exec(clause.trim()) ?? [];
+      const bare = written.replace(/\[.*/, "").replace(/^hash\((.*)\)$/, "$1");
+      return { clause, at, data, written, key: known.find((it) => isSameKey(it, bare)) };
+    });
   const byData = new Map<string, string>();
   for (const name of held.filter((it) => keysOf(it).length > 0)) {
     const own = clauses.filter(({ data = "" }) => [name, task.data[name]?.entity].includes(data));

@@ -164,7 +164,7 @@ function impliedSteps(
     opening !== undefined &&
     !isPoll &&
     ways.some((way) => "hold" in way) &&
-    !said.includes("hold")
+    !said.some((words) => /^hold(?: connection)?$/.test(words))
   )
     implied.set(opening, "hold");
   return implied;

@@ -91,7 +91,7 @@ export function typedSteps(
 function takesName(operation: Operation, name: string, { data, work }: DesignTask): boolean {
   if (operation === "work") return Object.hasOwn(work, name);
   if (operation === "call") return ["", "provider", "other"].includes(name);
-  if (operation === "hold") return name === "";
+  if (operation === "hold") return name === "" || name === "connection";
   if (!isAccess(operation) || Object.hasOwn(data, name)) return true;
   // `read link` is neither the task's links nor clearly other data.
   const known = Object.entries(data).flatMap(([id, { entity = id }]) => [id, entity]);

@@ -3,6 +3,7 @@ import { ATTRIBUTES } from "../../definition/attributes.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { type Fault, askFor } from "../checks/check.ts";
 import type { Hop } from "../design.ts";
+import { namesIn } from "./picked-fields.ts";
 
 /**
  * A client's key comes in through the API, and ends in a unique column. Where both use one name for it,
@@ -25,9 +26,7 @@ export function callerKeyFault(
   const own = uniqueIn(entity);
   const columns = [...own, ...[...tables.keys()].flatMap(uniqueIn)];
   const { input = "", all = "" } = operations.get(task?.operation ?? "") ?? {};
-  const [taken = [], named = []] = [input, all].map(
-    (text) => text.replaceAll("-", "_").match(/[A-Za-z]\w+/g) ?? [],
-  );
+  const [taken = [], named = []] = [input, all].map((text) => namesIn(text));
   if (
     column === undefined &&
     own.some((it) => hasName(taken, it) && !hasName(contents.get(entity) ?? [], it))

@@ -6,6 +6,7 @@ import { requestRate } from "../calculate/traffic.ts";
 import { isBatched } from "../checks/check-hot-keys.ts";
 import { type Fault, GATE_FACTOR, askFor, gate } from "../checks/check.ts";
 import { type Hop, stepOf } from "../design.ts";
+import { isSameKey } from "../read/read-partitions.ts";
 import { approachOf } from "./owners.ts";
 
 const CHOICES = {
@@ -46,8 +47,19 @@ export function misroutedDeliveries(plan: Plan, route: Route): Fault[] {
     // A key finds the machine only if the connection was placed by it too.
     const { route: stated = "by:" } = hop.attributes;
     const isShared =
-      stated in CHOICES || listener.hops.some(({ attributes }) => attributes.route === stated);
-    if (stated.startsWith("by:") && !isShared) return askFor(hop, "route", question, CHOICES);
+      stated in CHOICES ||
+      plan.design.partitions.get(holder)?.keys.some((key) => isSameKey(`by:${key}`, stated)) ===
+        true ||
+      listener.hops.some(({ attributes }) => attributes.route === stated);
+    if (stated.startsWith("by:") && !isShared)
+      return askFor(
+        hop,
+        "route",
+        stated === "by:"
+          ? question
+          : `${question} No step routes the connection \`${stated}\` too.`,
+        CHOICES,
+      );
     const why = whyLost(plan, route, listener, hop);
     return why === undefined
       ? []

@@ -24,11 +24,13 @@ export function ownerFault(plan: Plan, hop: Hop): Fault | undefined {
   const { by = ["key"], why = "they disagree" } = plan.data(name).shared ?? {};
   const isOwnKey = (key: string): boolean => by.some((it) => isSameKey(it, key));
   const route = routeTo(hop);
-  const keys = approachOf(hop).flatMap(({ from }) =>
-    from === to || capacityOf(from).role === "broker"
-      ? (plan.design.partitions.get(from)?.keys ?? [])
-      : [],
-  );
+  // A queue deals its messages out by its own key, whatever key its consumers have.
+  const boxes = approachOf(hop)
+    .map(({ from }) => from)
+    .filter((box) => box === to || capacityOf(box).role === "broker");
+  const keys =
+    boxes.map((box) => plan.design.partitions.get(box)?.keys).findLast((it) => it !== undefined) ??
+    [];
   const isOwned =
     route === undefined
       ? keys.some(isOwnKey)
@@ -41,5 +43,10 @@ export function ownerFault(plan: Plan, hop: Hop): Fault | undefined {
   };
   return route === "any" || route === "by:other"
     ? gate(`each machine of ${to.name} has its own ${name}, so ${why}`, hop)
-    : askFor(hop, "route", "Each machine has its own memory. Which machine gets this?", choices);
+    : askFor(
+        hop,
+        "route",
+        `Each machine has its own memory${keys.length === 0 ? "" : `, and its work is partitioned by ${keys.join(" and ")}`}. Which machine gets this?`,
+        choices,
+      );
 }

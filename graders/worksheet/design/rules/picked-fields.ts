@@ -17,7 +17,7 @@ export function hasField(
         .get(of)
         ?.filter((it) => it.isUnique || !isUnique)
         .map(({ written }) => written);
-  const names = columns ?? operations.get(of)?.all.replaceAll("-", "_").match(/\w+/g) ?? [];
+  const names = columns ?? namesIn(operations.get(of)?.all ?? "");
   const has = (name: string): boolean =>
     names.some((it) => it === name || normalizeName(it) === normalizeName(name));
   const hops = plan.routes.flatMap((route) => route.hops);
@@ -37,4 +37,10 @@ export function hasField(
     ...ATTRIBUTES.column.choices,
   };
   return askFor(place, field, `Which ${what} holds ${holds}?`, choices);
+}
+
+/** The names in an operation, without its method and the fixed parts of its path. */
+export function namesIn(operation: string): string[] {
+  const rest = operation.replace(/\b[A-Z]+ (?=\/)|\/[\w-]+/g, " ");
+  return rest.replace(/\b-\b/g, "_").match(/[A-Za-z]\w*/g) ?? [];
 }

@@ -1,6 +1,6 @@
 import type { Plan, Route } from "../calculate/plan.ts";
 import { type Check, type Fault, ask, gate } from "../checks/check.ts";
-import { type Hop, isLocal, rootOf } from "../design.ts";
+import { type Hop, isDurableWrite, isLocal, rootOf } from "../design.ts";
 import { routeTo } from "./owners.ts";
 
 const LOSES: Readonly<Record<string, string>> = {
@@ -26,13 +26,23 @@ export function checkRaces(plan: Plan): Check[] {
     const write = writes.find((hop) => rootOf(hop) === call) ?? writes[0];
     return (write && raceAt(write, route)) ?? [];
   });
+  // A job that finishes a request after the provider's answer is later still, and races with the others too.
+  const rows = contested.flatMap(({ task }) => task?.contested ?? []);
+  for (const job of plan.routes.filter(({ task }) => task === undefined)) {
+    const call = job.hops.findIndex(({ verb }) => verb === "call");
+    const write = job.hops.find(
+      (hop, at) => call >= 0 && at > call && isDurableWrite(hop) && rows.includes(hop.name),
+    );
+    const fault = write && raceAt(write, job);
+    if (fault !== undefined) faults.push(fault);
+  }
   return contested.length === 0
     ? []
     : [{ id: "race", label: "Two requests race", weight: 0, faults }];
 }
 
 /** Undefined if only one of two such writes can win. */
-export function raceAt(write: Hop, { request = "the job", hops }: Route): Fault | undefined {
+export function raceAt(write: Hop, { request, hops }: Route): Fault | undefined {
   const earlier = hops.slice(0, hops.indexOf(write));
   const isLocked = earlier.some((hop) => hop.attributes.guard === "lock" && !isLocal(hop));
   const { guard = isLocked ? "lock" : undefined } = write.attributes;
@@ -41,5 +51,8 @@ export function raceAt(write: Hop, { request = "the job", hops }: Route): Fault 
   const why = isSpread ? `they reach different machines of ${write.from.name}` : LOSES[guard];
   return why === undefined || isLocked
     ? undefined
-    : gate(`two of \`${request}\` want the same ${write.name}: ${why}`, write);
+    : gate(
+        `${request === undefined ? "a job and a request" : `two of \`${request}\``} want the same ${write.name}: ${why}`,
+        write,
+      );
 }

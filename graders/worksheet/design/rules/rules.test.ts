@@ -220,3 +220,20 @@ test.each([
     }),
   ).toMatch(outcome);
 });
+
+test("a job that finishes a request needs a guard too", () => {
+  const job = "Worker->>Bank: call [key=row]\nWorker->>DB: write rows [guard=none]";
+  expect(
+    outcomeOf({ putTask: { contested: ["rows"] }, put: `${WRITE} [guard=state]`, job }),
+  ).toMatch(/a job and a request want the same rows/);
+});
+
+test.each([
+  ["5m", /only every 5 min/],
+  ["30s", HOLDS],
+])("late source: written every %s", (period, outcome) => {
+  const put = `API->>Kafka: send\nKafka-)Worker: deliver [ack=after]\nloop every ${period}\nWorker->>DB: write rows\nend`;
+  expect(outcomeOf({ rows: { fresh: { within: "minute", after: ["put"] } }, put })).toMatch(
+    outcome,
+  );
+});
