@@ -1,6 +1,7 @@
 import type { DesignTask } from "../../definition/design-parts.ts";
 import { type Hop, isCacheRead, stepOf } from "../design.ts";
 import { nameKey, plainWords } from "../read/guess-kind.ts";
+import { parseMessage } from "../read/message.ts";
 import type { Call } from "../read/read-drawing.ts";
 import type { Frame } from "../read/read-sequence.ts";
 import { isAccess, operationsAt } from "../read/typed-steps.ts";
@@ -44,7 +45,9 @@ export function guessStep(
   earlier: readonly Hop[],
   wanted: readonly string[],
 ): string {
-  const { from, to, text } = call;
+  const { from, to } = call;
+  const { parts, comment } = parseMessage(call.text);
+  const text = parts.map(({ words }) => words).join(" + ") || comment;
   const operations: readonly string[] = operationsAt(call);
   const verbIn = (clause: string): string | undefined =>
     nameKey(clause)
@@ -61,11 +64,12 @@ export function guessStep(
           ([id, { needs }]) => id === "index" || needs?.kinds.includes("search"),
         )
       : undefined;
-  if (index !== undefined) return `${verbIn(text) ?? "read"} ${index[0]}`;
+  if (index !== undefined)
+    return `${verbIn(text) ?? (wanted.includes(`read ${index[0]}`) ? "read" : "write")} ${index[0]}`;
   const untaken = wanted.filter((step) => !earlier.some((hop) => stepOf(hop) === step));
   let verb = verbIn(text);
   const steps = text
-    .replace(/\(.*?\)|\[.*?\]/g, "")
+    .replace(/\(.*?\)|\b(?:by|since) [^,+]*/g, "")
     .split(/[,+]|\b(?:and|then)\b/)
     .flatMap((clause, at) => {
       verb = verbIn(clause) ?? verb;

@@ -1,6 +1,6 @@
 import type { Plan, Route } from "../calculate/plan.ts";
 import { type Fault, ask, gate, stepText } from "../checks/check.ts";
-import { type Hop, ancestorsOf, consumerOf, isOneMessage, stepOf } from "../design.ts";
+import { type Hop, ancestorsOf, consumerOf, isOneMessage, rootOf, stepOf } from "../design.ts";
 import { weakLinks } from "./unawaited-writes.ts";
 
 /**
@@ -110,7 +110,7 @@ function isPolledAgain(effect: Hop, hops: readonly Hop[]): boolean {
     );
 }
 
-/** Where a job reads the first write's store, and then takes the step or queues it again. */
+/** Where a job reads the first write's store, and then takes the step or queues it again. A consumer sees only what was sent. */
 function repairReads(plan: Plan, route: Route, first: Hop, effect: Hop): Hop[] {
   const queues = ancestorsOf(effect).flatMap(({ from, to }) => [from, to]);
   const left = route.hops
@@ -123,5 +123,6 @@ function repairReads(plan: Plan, route: Route, first: Hop, effect: Hop): Hop[] {
   return plan.routes
     .filter((it) => it !== route && it.task?.isInternal !== false)
     .flatMap(({ hops }) => hops.slice(0, hops.findLastIndex(repairs) + 1))
+    .filter((hop) => rootOf(hop).verb !== "deliver")
     .filter(({ verb, to, name }) => verb === "read" && to === first.to && left.includes(name));
 }

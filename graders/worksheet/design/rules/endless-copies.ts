@@ -2,7 +2,7 @@ import { secondsOf } from "../../definition/attributes.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { seconds } from "../checks/check-latency.ts";
 import { type Fault, ask, gate } from "../checks/check.ts";
-import { type Hop, isCacheRead, isLocal, stepOf } from "../design.ts";
+import { type Hop, consumerOf, isCacheRead, isLocal, stepOf } from "../design.ts";
 import { unlessExempt } from "./conditions.ts";
 import { timerSeconds } from "./late-steps.ts";
 import { cachesBefore } from "./miss-only-work.ts";
@@ -86,8 +86,10 @@ function unclearedBy(plan: Plan, read: Hop, data: string, limit: number): string
   return changer === undefined ? "a change" : `\`${changer.request}\``;
 }
 
-/** A server that clears its own memory leaves that of the others as it is. */
+/** A server that clears its own memory, or its region's cache, leaves the others as they are. */
 function reachesEveryCopy(hop: Hop): boolean {
+  if ((hop.to.regions ?? 1) > 1 && consumerOf(hop) === undefined && routeTo(hop) !== "all")
+    return false;
   const isOwnRequest = approachOf(hop).at(-1)?.from.kind === "client" && hop.to.shardKey === "";
   return !isLocal(hop) || (routeTo(hop) ?? (isOwnRequest ? "any" : "all")) !== "any";
 }

@@ -33,7 +33,7 @@ export function lateStepsBy(plan: Plan, route: Route, delaySeconds: (hop: Hop) =
     const [quickest] = taken.toSorted((a, b) => delaySeconds(a) - delaySeconds(b));
     const limit = plan.value(within);
     if (quickest === undefined || delaySeconds(quickest) <= GATE_FACTOR * limit) return [];
-    const text = `it waits up to ${seconds(delaySeconds(quickest))} to ${stepText(step)}, and may wait ${seconds(limit)}`;
+    const text = `it waits up to ${seconds(delaySeconds(quickest))} to ${stepText(step)}, and may wait ${plan.isTyped ? "at most " : ""}${seconds(limit)}`;
     return gate(text, quickest);
   });
 }

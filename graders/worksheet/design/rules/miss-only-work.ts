@@ -1,11 +1,15 @@
 import type { Plan, Route } from "../calculate/plan.ts";
+import { isBatched } from "../checks/check-hot-keys.ts";
 import { type Fault, gate, stepText } from "../checks/check.ts";
 import { type Hop, ancestorsOf, isCacheRead, isDurableWrite, stepOf } from "../design.ts";
 
 /** A required step may be left to a cache's misses only if a hit makes it needless. */
 export function missOnlyWork(plan: Plan, { way, task, hops }: Route): Fault[] {
   return [...Object.keys(way), ...(task?.mustFollow ?? [])].flatMap((step) => {
-    const taken = hops.filter((hop) => stepOf(hop) === step && hop.branch !== "rare");
+    const all = hops.filter((hop) => stepOf(hop) === step && hop.branch !== "rare");
+    // A timer only passes on what the requests have collected.
+    const direct = all.filter((hop) => hop.everySeconds === undefined && !isBatched(hop));
+    const taken = direct.length > 0 ? direct : all;
     const skipping = taken.map((hop) =>
       cachesBefore(plan, hop, hops).find((read) => !replaces(plan, read, hop)),
     );

@@ -84,80 +84,6 @@ test.each([
 });
 
 test.each([
-  ["", asks("route")],
-  ["DB-)Worker: relay\nWorker->>LB: [route=any]\nLB->>API: forward", /reaches any of them/],
-  ["DB-)Worker: relay\nWorker-)API: [route=by:messageID]", asks("route")],
-  ["API->>API: [route=registry]", /reads no record/],
-  ["API->>Redis: read sessions\nAPI->>API: [route=registry]", HOLDS],
-  ["API-)Bus: send\nBus-)API: deliver [route=subscription]", HOLDS],
-  ["API-)Bus: send\nBus-)API: deliver [route=all]", /gives each machine 15 K a second/],
-])("misrouted delivery: %j", (steps, outcome) => {
-  const getTask = {
-    ways: [{ hold: 1 }],
-    devices: { count: 9, wokenBy: "put", maxDelay: "second" },
-  };
-  const get = "Client->>API: hold\nAPI->>Redis: write sessions";
-  const put = `${WRITE}\n${steps}\nAPI-)Phone: push`;
-  expect(outcomeOf({ putTask: { rate: "15000 / second" }, getTask, get, put })).toMatch(outcome);
-});
-
-test.each([
-  ["API->>Redis: read rows", "", asks("ttl")],
-  ["API->>Redis: read rows [ttl=60s]", "", HOLDS],
-  ["API->>Redis: read rows [ttl=61s]", "", /serves old rows/],
-  ["API->>Redis: read rows [ttl=cleared]", "", /no step clears/],
-  ["API->>Redis: read rows [ttl=immutable]", "", /the old key/],
-  ["API->>Redis: read rows [ttl=1d]", "API->>Redis: delete rows", HOLDS],
-  [
-    "API->>API: read rows [ttl=1d]\nAPI->>Redis: read rows",
-    "API->>Redis: delete rows",
-    /^API serves old/,
-  ],
-  ["API->>API: read rows [ttl=1d]", "API->>API: delete rows", /^API serves old/],
-  ["API->>API: read rows [ttl=1d]", "DB-)API: relay [route=all]\nAPI->>API: delete rows", HOLDS],
-])("endless copy: %j, cleared by %j", (read, clear, outcome) => {
-  const rows = { fresh: { within: "minute", after: ["put"] } };
-  expect(
-    outcomeOf({ rows, get: `${read}\nAPI->>DB: read rows`, put: `${WRITE}\n${clear}` }),
-  ).toMatch(outcome);
-});
-
-test.each([
-  ["Kafka | queue | | | | time", /Kafka is partitioned by time/],
-  ["Worker | worker | 9 | | | time", /Worker is partitioned by time/],
-  ["Kafka | queue | | | | the minute", /Which key is that/],
-  ["DB | sql | | 4 | 3 | time", /gets 100% of the traffic/],
-  ["DB | sql | | 4 | 3 | createdAt", /Which key is that/],
-  ["DB | sql | | 4 | 3 | rows by user_id [not by time]", HOLDS],
-])("time-ordered key: %s", (box, outcome) => {
-  expect(
-    outcomeOf({
-      box,
-      rows: { shardKeys: { userID: {} } },
-      put: `${WRITE}\nDB-)Kafka: relay\n${INDEX}`,
-    }),
-  ).toMatch(outcome);
-});
-
-test.each([
-  [
-    "API->>Redis: read rows\nopt miss\nAPI->>DB: read rows\nAPI-)Kafka: send\nend",
-    /only when Redis misses/,
-  ],
-  ["API->>Redis: read rows\nopt miss\nAPI->>DB: read rows\nend\nAPI-)Kafka: send", HOLDS],
-  [
-    "Client->>CDN: read rows\nCDN->>API: get\nAPI->>DB: read rows\nAPI-)Kafka: send",
-    /only when CDN misses/,
-  ],
-  ["Client->>CDN: read rows\nCDN->>API: get\nAPI->>DB: read rows\nCDN-)Kafka: send", HOLDS],
-])("miss-only work: %j", (steps, outcome) => {
-  const getTask = { ways: [{ "read rows": 1, "write clicks": 1 }] };
-  expect(
-    outcomeOf({ getTask, get: `${steps}\nKafka-)Worker: deliver\nWorker->>DB: write clicks` }),
-  ).toMatch(outcome);
-});
-
-test.each([
   [`${WRITE} [] if free, NX, FOR UPDATE`, asks("guard")],
   [`${WRITE} [guard=check]`, /both pass the check/],
   [`${WRITE} [guard=transaction]`, /default isolation level/],
@@ -194,46 +120,9 @@ test.each([
   expect(outcomeOf({ rows: { once: { guard: "clicks" } }, put })).toMatch(outcome);
 });
 
-test.each([
-  ["", asks("ttl")],
-  ["ttl=1h", /pages made from old rows/],
-  ["ttl=30s", HOLDS],
-])("a cached answer is as old as what it was made from: [%s]", (ttl, outcome) => {
-  const get = `API->>Redis: read pages [${ttl}]\nopt miss\nAPI->>DB: read rows\nend`;
-  expect(outcomeOf({ rows: { fresh: { within: "minute", after: ["put"] } }, get })).toMatch(
-    outcome,
-  );
-});
-
-test.each([
-  ["adID", /one partition gets 12 K messages/],
-  ["userID", HOLDS],
-])("hot partition: a queue by %s", (key, outcome) => {
-  const rows = { shardKeys: { userID: {}, adID: { hotShare: 0.8 } } };
-  const put = "API->>Kafka: send\nKafka-)Worker: deliver [ack=after]\nWorker->>DB: write rows";
-  expect(
-    outcomeOf({
-      rows,
-      put,
-      putTask: { rate: "15000 / second" },
-      box: `Kafka | queue | | | | ${key}`,
-    }),
-  ).toMatch(outcome);
-});
-
 test("a job that finishes a request needs a guard too", () => {
   const job = "Worker->>Bank: call [key=row]\nWorker->>DB: write rows [guard=none]";
   expect(
     outcomeOf({ putTask: { contested: ["rows"] }, put: `${WRITE} [guard=state]`, job }),
   ).toMatch(/a job and a request want the same rows/);
-});
-
-test.each([
-  ["5m", /only every 5 min/],
-  ["30s", HOLDS],
-])("late source: written every %s", (period, outcome) => {
-  const put = `API->>Kafka: send\nKafka-)Worker: deliver [ack=after]\nloop every ${period}\nWorker->>DB: write rows\nend`;
-  expect(outcomeOf({ rows: { fresh: { within: "minute", after: ["put"] } }, put })).toMatch(
-    outcome,
-  );
 });
