@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect } from "vitest";
+import { format2System } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
+import { startSession } from "../../../graders/worksheet/interview/start-session.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
@@ -130,5 +132,15 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.button("Run").click();
     expect(await board.save(FILE)).toBe(old);
     await board.expectTerminalGrade(FILE);
+
+    const setup = { minutes: 45, level: "mid", role: "solo", seed: 1, overrides: {} } as const;
+    const { events } = startSession(format2System("url-shortener")!, setup);
+    await page.evaluate(
+      `localStorage.setItem("kata-round:${FILE}:3", ${JSON.stringify(JSON.stringify(events))})`,
+    );
+    await board.button("New").click();
+    await page.reload();
+    await board.button("Open your draft of version 3").click();
+    await expectText(page.locator(".turns")).toContain("The task:");
   });
 });

@@ -45,7 +45,9 @@ const LIFETIMES: Choices = {
   "1d": "After a day",
   "1h": "After an hour",
   "5m": "After five minutes",
+  "1m": "After a minute",
   "30s": "After 30 seconds",
+  "5s": "After five seconds",
   "1s": "After a second",
 };
 

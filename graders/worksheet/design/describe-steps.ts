@@ -78,6 +78,7 @@ function remarksOn(
       hop.lanes.some(({ isParallel }) => !isParallel) &&
       "its branch counts in full",
     plan.isTyped && verb === "call" && hop.attributes.timeout === undefined && "no timeout",
+    plan.isTyped && hop.lanes.some(({ isParallel }) => isParallel) && "side by side",
     hop.isOptional === true && "counted as if its condition always held",
     plan.isTyped && verb === "write" && hop.part > 0 && "in the same transaction",
     verb === "pass" &&

@@ -185,3 +185,11 @@ export function mayOvertake(next: Hop, first: Hop): boolean {
     !ancestorsOf(next).includes(consumer)
   );
 }
+
+/** In different branches of one `par`. */
+export function isParallel(a: Hop, b: Hop): boolean {
+  return a.lanes.some(
+    (lane) =>
+      lane.isParallel && b.lanes.some((it) => it.block === lane.block && it.branch !== lane.branch),
+  );
+}

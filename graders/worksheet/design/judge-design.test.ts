@@ -128,7 +128,7 @@ test("an empty cache sends all reads to the store", () => {
 test("a key that the reader does not know is a read of all shards", () => {
   const verdict = judgeChanged("twitter", { boxes: "| Feed cache | kv | | 800 | 3 | tweetID |" });
   expect(stepsOf(verdict, "feed")).toContain(
-    "Feed service reads feeds from Feed cache (all shards)",
+    "Feed service reads feeds from Feed cache (side by side, all shards)",
   );
   expect(faultsOf(verdict, "shardKeys")).toEqual([
     "with feeds by tweetID, `feed` has to read all 800 shards of Feed cache",

@@ -8,6 +8,7 @@ import {
   isAwaited,
   isCacheRead,
   isLocal,
+  isParallel,
   mayOvertake,
   stepOf,
 } from "../design.ts";
@@ -139,7 +140,7 @@ function wrongOrder(plan: Plan, { hops }: Route, { order }: Request): Fault | un
     if (later === undefined) continue;
     const isDone = (hop: Hop): boolean =>
       stepOf(hop) === first &&
-      !isBeside(hop, later) &&
+      !isParallel(hop, later) &&
       !(plan.isTyped && mayOvertake(later, hop)) &&
       !hop.isHandOff &&
       (hop.isBeforeReply || !later.isBeforeReply);
@@ -150,14 +151,6 @@ function wrongOrder(plan: Plan, { hops }: Route, { order }: Request): Fault | un
       );
   }
   return undefined;
-}
-
-/** In different branches of one `par`. */
-function isBeside(a: Hop, b: Hop): boolean {
-  return a.lanes.some(
-    (lane) =>
-      lane.isParallel && b.lanes.some((it) => it.block === lane.block && it.branch !== lane.branch),
-  );
 }
 
 function wrongWait({ hops }: Route, { waitsFor, neverWaitsFor }: Request): Fault | undefined {

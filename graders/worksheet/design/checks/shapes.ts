@@ -1,7 +1,15 @@
 import type { Condition, StepCondition } from "../../definition/condition.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { spreadOf } from "../calculate/shard-key.ts";
-import { type Hop, ancestorsOf, isAwaited, isLocal, mayOvertake, stepOf } from "../design.ts";
+import {
+  type Hop,
+  ancestorsOf,
+  isAwaited,
+  isLocal,
+  isParallel,
+  mayOvertake,
+  stepOf,
+} from "../design.ts";
 import { isBatched } from "./check-hot-keys.ts";
 
 /* The parts of a definition's conditions that boxes and arrows alone decide. */
@@ -70,8 +78,11 @@ export function hasLayout(plan: Plan, condition: Condition): boolean {
   return !mine.some((queue) => theirs.includes(queue));
 }
 
-/** Before the first of these steps, or in a consumer that may be quicker. */
+/** Before the first of these steps, or in a consumer or a branch that may be quicker. */
 export function mayBeBefore(hop: Hop, steps: readonly string[], route: Route): boolean {
   const next = route.hops.find((it) => steps.includes(stepOf(it)));
-  return isBefore(hop, steps, route) || (next !== undefined && mayOvertake(hop, next));
+  return (
+    isBefore(hop, steps, route) ||
+    (next !== undefined && (mayOvertake(hop, next) || isParallel(hop, next)))
+  );
 }

@@ -135,3 +135,9 @@ test("a server's memory is filled on each of its own misses, for each read", () 
     "API writes rows to its own memory (×20, on a miss: 10%)",
   );
 });
+
+test("the parts of a message count toward the limit on steps", () => {
+  expect(outcomeOf({ put: `API->>DB: write rows${" + write rows".repeat(100)}` })).toMatch(
+    /at most 100 steps/,
+  );
+});

@@ -1,3 +1,4 @@
+import { MAX_COUNT } from "../../../content/model/input-limits.ts";
 import { attributeProblem } from "../../definition/attributes.ts";
 import type { DesignTask } from "../../definition/design-parts.ts";
 import type { Request } from "../calculate/plan.ts";
@@ -27,6 +28,13 @@ export function readPath(
 ): Path {
   const { subject, notes, proposals } = context;
   const { task } = subject;
+  if (calls.flatMap(({ text }) => parseMessage(text).parts).length > MAX_COUNT.diagramSteps) {
+    notes.problems.push({
+      line,
+      text: `a diagram has at most ${MAX_COUNT.diagramSteps} steps, and each \`+\` adds one`,
+    });
+    return { request, line, hops: [] };
+  }
   const { ways = [], counts = {}, order = [] } = task.requests[request ?? ""] ?? {};
   const wanted = [
     ...[...ways, counts].flatMap((way) => Object.keys(way)),

@@ -83,11 +83,14 @@ function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
     effect.verb === "write" &&
     consumerOf(effect) === consumerOf(first)
   ) {
-    if (hops.some((it) => isBeside(it) && isOneMessage(it, effect))) return weakLinks(chain, route);
-    const { commit } = effect.attributes;
+    const firstRows = hops.filter((it) => isOneMessage(it, first)).map(({ name }) => name);
+    const others = hops.filter((it) => isBeside(it) && isOneMessage(it, effect));
+    if (others.some(({ name }) => effect.name === "outbox" || firstRows.includes(name)))
+      return weakLinks(chain, route);
+    const [commit] = [effect, ...others].flatMap(({ attributes }) => attributes.commit ?? []);
     // No transaction stays open while the provider is called.
     const sinceCall = earlier.slice(earlier.findLastIndex(({ verb }) => verb === "call") + 1);
-    if (sinceCall.some(isBeside) && commit !== "separate")
+    if (sinceCall.some((it) => isBeside(it) && !others.includes(it)) && commit !== "separate")
       return commit === undefined ? [ask(effect, "commit")] : [];
   }
   return [

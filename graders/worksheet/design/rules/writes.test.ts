@@ -58,6 +58,7 @@ test.each([
   [`\nAPI->>DB: write outbox\nDB-)Kafka: relay\n${INDEX}`, "", asks("commit")],
   [`\nAPI->>DB: write outbox [commit=separate]\nDB-)Kafka: relay\n${INDEX}`, "", /can die/],
   ["\nAPI->>Bank: call [key=row]\nAPI->>DB: write index [commit=together]", "", /can die/],
+  ["\nAPI->>DB: write index + write outbox", "", asks("commit")],
   [" + write outbox", "read outbox", HOLDS],
   ["\nAPI->>Search: write index", "read rows", asks("state")],
   ["\nAPI->>Search: write index", "read rows [state=pending]", HOLDS],
@@ -125,4 +126,11 @@ test("a job that finishes a request needs a guard too", () => {
   expect(
     outcomeOf({ putTask: { contested: ["rows"] }, put: `${WRITE} [guard=state]`, job }),
   ).toMatch(/a job and a request want the same rows/);
+});
+
+test("a row that is written beside its work may be done too early", () => {
+  const put = `par\nAPI->>Worker: work resize\nand\n${WRITE} [state=done]\nend`;
+  expect(outcomeOf({ put, putTask: { doneAfter: { rows: "work resize" } } })).toMatch(
+    /as done too early/,
+  );
 });
