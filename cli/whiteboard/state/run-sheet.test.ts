@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BLANK_ROUND, SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
+import { optionalRequests } from "../../../graders/worksheet/design/plan-for.ts";
 import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
-import { optionalRequests, questionsOn, subjectOf } from "./run-sheet.ts";
+import { questionsOn, subjectOf } from "./run-sheet.ts";
 
 const STORED = readFileSync(
   `${PACKAGE_ROOT}/cli/dev/e2e/released/116d2fa/practice/worksheets/url-shortener.md`,

@@ -47,10 +47,3 @@ export function subjectOf(definition: System, sheet: Worksheet): Subject | undef
   const { values } = readAssumptions(system, sheet);
   return subjectFor(system, system.design, values);
 }
-
-/** The requests that a round does not ask for. */
-export function optionalRequests(subject: Subject | undefined, { front }: Worksheet): string[] {
-  const { requests = {}, coreRequests } = subject?.task ?? {};
-  if (front?.hasKeyEstimates !== true || coreRequests === undefined) return [];
-  return Object.keys(requests).filter((id) => !coreRequests.includes(id));
-}

@@ -1,11 +1,12 @@
 import { createContext, use, useCallback, useDeferredValue, useMemo, useState } from "react";
 import type { OpenQuestion } from "../../../graders/worksheet/design/open-question.ts";
+import { optionalRequests } from "../../../graders/worksheet/design/plan-for.ts";
 import type { Subject } from "../../../graders/worksheet/design/subject.ts";
 import { type Outcome, type Scenario, whatIf } from "../../../graders/worksheet/design/what-if.ts";
 import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { PAGE } from "../page.ts";
 import { type Board, type Diagram, readBoard } from "../text/read-board.ts";
-import { type Run, optionalRequests, questionsOn, runSheet, subjectOf } from "./run-sheet.ts";
+import { type Run, questionsOn, runSheet, subjectOf } from "./run-sheet.ts";
 import { type Sheet, useSheet } from "./use-sheet.ts";
 
 /** What the user is looking at and doing. None of it is stored. */

@@ -5,7 +5,7 @@ import type { Hop as EngineHop } from "../../worksheet/design/design.ts";
 
 export interface Hop extends EngineHop {
   readonly text: string;
-  /** The labels of the blocks around it, and the notes next to it. */
+  /** The labels of its enclosing blocks, and the text of adjacent Mermaid `Note` lines. */
   readonly labels: string;
   readonly notes: string;
 }

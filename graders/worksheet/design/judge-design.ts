@@ -39,10 +39,9 @@ export function judgeDesign(
   const ruled = (checks: readonly Check[]): Check[] =>
     checks.map((check) => withRuling(check, overruled));
   const paths = problems.length > 0 ? [] : [...checkPaths(plan), ...checkJobs(plan)];
+  const hasUnconfirmed = proposals.some(({ kind }) => kind === "proposal");
   const isComputed =
-    problems.length === 0 &&
-    missedGatesOf(ruled(paths)).length === 0 &&
-    proposals.every(({ kind }) => kind === "rule");
+    problems.length === 0 && missedGatesOf(ruled(paths)).length === 0 && !hasUnconfirmed;
   const calculation = calculate(plan);
   const latencies = latenciesOf(calculation);
   const withPromises = (check: Check): Check => {
@@ -54,6 +53,10 @@ export function judgeDesign(
           faults: [...check.faults, ...distinct(format.checkPromises(plan, route, isComputed))],
         };
   };
+  const whilePartial = (check: Check): Check => {
+    if (hasUnconfirmed) return asQuestion(check);
+    return plan.isTyped && check.faults.length === 0 ? withPromises(check) : check;
+  };
   const checks = ruled([
     ...checkExact(plan),
     ...(isComputed
@@ -64,16 +67,7 @@ export function judgeDesign(
           checkCost(calculation, calculateOurs(subject).costs),
           ...checkQuestions(plan, format),
         ]
-      : [
-          ...paths.map((check) =>
-            proposals.some(({ kind }) => kind === "proposal")
-              ? asQuestion(check)
-              : plan.isTyped && check.faults.length === 0
-                ? withPromises(check)
-                : check,
-          ),
-          ...(plan.isTyped ? earlyRules(format.checkRules(plan)) : []),
-        ]),
+      : [...paths.map(whilePartial), ...(plan.isTyped ? earlyRules(format.checkRules(plan)) : [])]),
   ]);
   const traced = plan.routes.filter(
     ({ task, hops }) => task !== undefined && hops.length > 0,
@@ -126,7 +120,7 @@ function asQuestion(check: Check): Check {
   return { ...check, faults: check.faults.map((fault) => ({ ...fault, isQuestion: true })) };
 }
 
-/** Races and retries show within one request. What a crash loses, a job that is not drawn yet may repair. */
+/** Races and retries show within one request. Crashes wait, because their repair job may not be drawn yet. */
 function earlyRules(checks: readonly Check[]): Check[] {
   return checks.filter(({ id, faults }) => id !== "crash" && faults.length > 0);
 }

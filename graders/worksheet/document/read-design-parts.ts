@@ -65,7 +65,7 @@ export function designLines({ boxes, requests, jobs, questions }: DesignParts): 
 }
 
 export function isDrawn({ requests }: DesignParts): boolean {
-  return requests.some(({ lines }) => lines.some(({ text }) => /-[>)]/.test(text)));
+  return requests.some(({ lines }) => lines.some(({ text }) => /[-–—][>)]/.test(text)));
 }
 
 function splitAtHeadings(blocks: readonly Block[]): DesignParts["requests"] {
@@ -81,7 +81,7 @@ function splitAtHeadings(blocks: readonly Block[]): DesignParts["requests"] {
 /** Each fenced block is a diagram. Steps that were typed outside of one count too. */
 function diagramLines(blocks: readonly Block[]): NumberedLine[] {
   const hasFenced = blocks.some(
-    ({ kind, lines }) => kind === "fence" && lines.some((it) => /-[>)]/.test(it)),
+    ({ kind, lines }) => kind === "fence" && lines.some((it) => /[-–—][>)]/.test(it)),
   );
   return blocks.flatMap((block) => {
     if (block.kind === "text") return !hasFenced && STEP.test(textOf(block)) ? linesOf(block) : [];

@@ -53,7 +53,10 @@ export function guessStep(
     nameKey(clause)
       .split(" ")
       .flatMap((word) => operations.filter((it) => VERBS[it]?.test(word)))[0];
-  const work = from === to ? workIn(text, Object.keys(subject.task.work)) : undefined;
+  const work =
+    from === to || text.startsWith("work ")
+      ? workIn(text, Object.keys(subject.task.work))
+      : undefined;
   if (work !== undefined && operations.includes("work")) return `work ${work}`;
   if (BOOKKEEPING.test(nameKey(text))) return "";
   if (!operations.includes("read") || verbIn(text) === "send")

@@ -123,7 +123,7 @@ export class Proposals {
     );
   }
 
-  /** Each statement gets a line of its own, without the characters that Mermaid stumbles over. */
+  /** Each statement gets a line of its own, with `;` and `#` escaped for Mermaid. */
   addEscapes({ line, text }: NumberedLine): void {
     const [, indent = "", code = "", hidden = ""] = /^(\s*)(.*?)(%%.*)?$/s.exec(text) ?? [];
     const statements = code

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { stepsOf } from "../../../fixtures/design-sheet.ts";
 import { type Toy, judgeToy, outcomeOf, toySheet } from "../../../fixtures/toy-design.ts";
+import { parseDesignFile } from "../../document/parse-worksheet.ts";
+import { isDrawn } from "../../document/read-design-parts.ts";
 import { withEdits } from "../open-question.ts";
 
 const proposed = (toy: Toy) =>
@@ -140,4 +142,17 @@ test("the parts of a message count toward the limit on steps", () => {
   expect(outcomeOf({ put: `API->>DB: write rows${" + write rows".repeat(100)}` })).toMatch(
     /at most 100 steps/,
   );
+});
+
+test("a diagram whose dashes are all long is drawn, and its dashes are named", () => {
+  const put = "Client–>>API: put\nAPI–>>DB: write rows\nAPI––>>Client: 201";
+  const toy = { put, get: "" };
+  expect(isDrawn(parseDesignFile(toySheet(toy)).design!)).toBe(true);
+  expect(judgeToy(toy).remarks[0]!.text).toContain("long dashes");
+  expect(proposed(toy).slice(0, 2)).toEqual(["Client->>API: put", "API->>DB: write rows"]);
+});
+
+test("a part that a delivery cannot take is asked about, not dropped", () => {
+  const put = "API->>Kafka: send\nKafka-)Worker: deliver + delete clicks\nWorker->>DB: write rows";
+  expect(judgeToy({ put }).missedGates).toContain("exact");
 });

@@ -70,6 +70,12 @@ export function readSequences(lines: readonly NumberedLine[], notes: Notes): Seq
     notes.problems.push({ line: (other ?? first).line, text });
     return [];
   }
+  const dashed = lines.find(({ text }) => /^[^:]*[—–]>/.test(text));
+  if (dashed !== undefined) {
+    const text =
+      "this diagram has long dashes in its arrows, which are read as `--`; type `->>` for a call that waits";
+    notes.remarks.push({ line: dashed.line, text });
+  }
   const reader = new SequenceReader(notes);
   for (const { text, line } of withoutFrontMatter(lines)) {
     for (const statement of statementsOf(text)) reader.read(statement, line);
@@ -90,7 +96,7 @@ function statementsOf(text: string): string[] {
   return text
     .replace(/\s{20,}/g, " ")
     .replace(/(?:^|\s)%%.*/, "")
-    .replace(/[—–](?=[>)])/g, "--")
+    .replace(/[-—–]?[—–](?=[>)])/g, "--")
     .replaceAll("→", "->>")
     .split(STATEMENT_END)
     .map((it) => it.trim())

@@ -23,7 +23,7 @@ export class StepTracer extends CallChain<Hop> {
     const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
     const parent = this.reached.get(from);
     const later = { parent, isHandOff: true, isLater: true };
-    // An acknowledgment loads nothing, and does not reach the queue anew.
+    // An acknowledgment adds no load, and is not a new message to the queue.
     if (operation === "ack" || from === to)
       return this.#link({ ...call, to: from }, steps, { parent, isHandOff: false });
     const isPull = operation === (target === "broker" ? "deliver" : "relay") && target !== "logic";

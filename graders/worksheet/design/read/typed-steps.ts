@@ -84,7 +84,8 @@ export function typedSteps(
   const [{ words, pairs } = { words: "", pairs: [] }] = parts;
   const isNothing =
     words === "" && pairs !== undefined && (pairs.length === 0 || arrow.from === arrow.to);
-  if (needsOperation(arrow) && !isNothing) return undefined;
+  // A message that begins with an exact step must not silently lose its other parts.
+  if (steps.length > 0 || (needsOperation(arrow) && !isNothing)) return undefined;
   return [{ operation: undefined, name: "", part: parts.length - 1, attributes: all }];
 }
 

@@ -91,7 +91,7 @@ function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
     // No transaction stays open while the provider is called.
     const sinceCall = earlier.slice(earlier.findLastIndex(({ verb }) => verb === "call") + 1);
     if (sinceCall.some((it) => isBeside(it) && !others.includes(it)) && commit !== "separate")
-      return commit === undefined ? [ask(effect, "commit")] : [];
+      return commit === undefined ? [ask(effect, "commit")] : weakLinks(chain, route);
   }
   return [
     gate(

@@ -3,7 +3,7 @@ import { type Fault, askFor, gate } from "../checks/check.ts";
 import { type Hop, ancestorsOf, capacityOf } from "../design.ts";
 import { isSameKey } from "../read/read-partitions.ts";
 
-/** The hops that choose the machine for this one, nearest first. Each queue deals its messages out anew. */
+/** The hops that choose the machine for this one, nearest first. Routing before the last sender does not count. */
 export function approachOf(hop: Hop): Hop[] {
   const chain = [hop, ...ancestorsOf(hop)];
   const sender = chain.findIndex(
@@ -24,7 +24,7 @@ export function ownerFault(plan: Plan, hop: Hop): Fault | undefined {
   const { by = ["key"], why = "they disagree" } = plan.data(name).shared ?? {};
   const isOwnKey = (key: string): boolean => by.some((it) => isSameKey(it, key));
   const route = routeTo(hop);
-  // A queue deals its messages out by its own key, whatever key its consumers have.
+  // A queue partitions its messages by its own key, whatever key its consumers have.
   const boxes = approachOf(hop)
     .map(({ from }) => from)
     .filter((box) => box === to || capacityOf(box).role === "broker");

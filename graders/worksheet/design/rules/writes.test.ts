@@ -59,6 +59,7 @@ test.each([
   [`\nAPI->>DB: write outbox [commit=separate]\nDB-)Kafka: relay\n${INDEX}`, "", /can die/],
   ["\nAPI->>Bank: call [key=row]\nAPI->>DB: write index [commit=together]", "", /can die/],
   ["\nAPI->>DB: write index + write outbox", "", asks("commit")],
+  ["\nAPI-)DB: write index [commit=together]", "", /nobody waits/],
   [" + write outbox", "read outbox", HOLDS],
   ["\nAPI->>Search: write index", "read rows", asks("state")],
   ["\nAPI->>Search: write index", "read rows [state=pending]", HOLDS],
@@ -106,7 +107,7 @@ test("two consumers of one message have no order, whatever their lines", () => {
 });
 
 test.each(["write rows + write index", "write outbox\nDB-)Search: write index"])(
-  "a safe %j does not mend a gap before it",
+  "a safe %j does not hide an earlier dual write",
   (step) => {
     const put = `${WRITE}\nAPI->>Kafka: send\nKafka-)Worker: deliver [ack=after]\nWorker->>DB: ${step}`;
     expect(outcomeOf({ put })).toMatch(/can die after its write to DB/);
