@@ -86,7 +86,7 @@ export {
   type BudgetResult,
   type PropertyResult,
 } from "./content/model/grade-report.ts";
-export { MAX_BYTES } from "./content/model/input-limits.ts";
+export { formatLimit, MAX_BYTES } from "./content/model/input-limits.ts";
 export { instantOf } from "./content/model/instant.ts";
 export { KataError } from "./content/model/kata-error.ts";
 export { KataManifest, type KataLevel } from "./content/model/kata-manifest.ts";

@@ -11,7 +11,7 @@ const CATALOG = `${FILES} ${engine("content/catalog", "compat")}`;
 const BELOW_RUN = `${CATALOG} ${engine("kit", "harness", "grading/judge")}`;
 const BELOW_USERS = `${CATALOG} ${engine("content", "grading/judge", "grading/grade", "grading/batch")}`;
 const UI = `cli/ui/* cli/context.ts node:* graders/index.ts ${engine("practice", "class", "worksheet", "compat/keywords", "compat/format-2")}`;
-const FLOWS = `${UI} cli/flows/*`;
+const FLOWS = `${UI} cli/flows/* cli/workspace/api/*`;
 const HARNESS = "kata/kit kata/harness kata/harness/* fast-check";
 const STUB = "type:katas/OWN/stub.ts";
 
@@ -55,13 +55,17 @@ const MAY_IMPORT = {
   "graders/class/*": `${BELOW_USERS} graders/practice/workspace/workspace.ts zod yaml yauzl csv-parse/sync`,
   "graders/index.ts": engine("content", "compat", "grading", "verify"),
   "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/frozen-systems.ts vitest fast-check type:playwright-core prettier csv-parse/sync yaml yazl string-width rolldown/utils postgres ioredis ws`,
-  "cli/whiteboard/*": `cli/ui/worksheet/* ${MODEL} ${engine("worksheet", "compat")} react react-dom react-dom/client
+  "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${MODEL} ${engine("worksheet", "compat")} react react-dom react-dom/client
+    wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6 minisearch
     @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width wrap-ansi`,
+  "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
+  "cli/workspace/local/*": `${FLOWS} zod marked`,
   "cli/dev/docs/*": "graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
     "cli/* graders/* node:* fast-check rolldown mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync",
-  "cli/ui/*": `${UI} handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
+  "cli/ui/*": `${UI} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
   "cli/flows/*": `${FLOWS} chokidar`,
+  "cli/commands/open/*": `${FLOWS} cli/workspace/local/* cli/commands/(args-of|usage|integer-from).ts ws zod`,
   "cli/(?=commands/)OWN/*": `${FLOWS} cli/commands/args-of.ts cli/commands/usage.ts cli/commands/integer-from.ts
     type:cli/commands/command-entry.ts cli/node-version.ts @clack/prompts d3-scale handlebars marked zod yazl`,
   "cli/commands/*": FLOWS,
@@ -158,8 +162,8 @@ test.each([
   ["cli/commands/solve/one.ts", 'import type { COMMANDS } from "../table.ts"'],
   ["cli/flows/one.ts", 'import "../commands/solve/usage.ts"'],
   ["cli/ui/one.ts", 'import "../flows/consent.ts"'],
-  ["cli/whiteboard/one.tsx", 'import "node:fs"'],
-  ["cli/ui/one.ts", 'import "../whiteboard/app.tsx"'],
+  ["cli/app/one.tsx", 'import "node:fs"'],
+  ["cli/ui/one.ts", 'import "../app/main.tsx"'],
   ["cli/program.ts", 'import "./dev/demo.ts"'],
 ])("%s may not: %s", (file, source) => {
   expect(violations(file, importsOf(file, source))).toHaveLength(1);

@@ -9,6 +9,7 @@ import {
   WORKSHEET_VERIFY,
 } from "./design/usage.ts";
 import { COMPARE, GROUP, INIT, SHARE } from "./group/usage.ts";
+import { OPEN } from "./open/usage.ts";
 import { PACK } from "./pack/usage.ts";
 import { CARDS, DRILL, HUNT, INTERVIEW, MOCK, PRACTICE, REPAIR } from "./practice/usage.ts";
 import { HISTORY, LIST, NEXT, PLAN, STATUS } from "./progress/usage.ts";
@@ -29,6 +30,7 @@ import {
 } from "./solve/usage.ts";
 
 const solve = [
+  { ...OPEN, load: () => import("./open/open-command.ts") },
   { ...START, load: () => import("./solve/start-command.ts") },
   { ...SHOW, load: () => import("./solve/show/show-command.ts") },
   { ...TEST, load: () => import("./solve/test-command.ts") },

@@ -13,6 +13,7 @@ import { packageFolder, writeNotices } from "./bundled-packages.ts";
  */
 const BUNDLED = [
   "@clack/prompts",
+  "@lezer",
   "chokidar",
   "commander",
   "csv-parse",
@@ -22,6 +23,8 @@ const BUNDLED = [
   "handlebars",
   "jsonc-parser",
   "marked",
+  "react",
+  "react-dom",
   "ts-fsrs",
   "zod",
 ];
@@ -31,6 +34,7 @@ const { output } = await build({
   platform: "node",
   // jsonc-parser's `main` is a UMD module, whose imports a bundler cannot follow.
   resolve: { mainFields: ["module", "main"] },
+  transform: { define: { "process.env.NODE_ENV": '"production"' } },
   external: (id, importer = "") => !isBundled(id, importer),
   // Otherwise one import from graders/index.ts would load all that it exports.
   treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },

@@ -1,43 +1,18 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { resolve } from "node:path";
+import { writeFileSync } from "node:fs";
 import { build } from "rolldown";
 import { PAGE_SCRIPT, PAGE_STYLE } from "../../commands/design/page/page-assets.ts";
-import { licenseNotices, packageFolder } from "./bundled-packages.ts";
+import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
+import { licenseNotices } from "./bundled-packages.ts";
 
 /*
  * Build step: bundles a worksheet's page with the grader, so that users need not install React.
  * Every page embeds the script, so the notices go into the script itself.
  */
-const SOURCE = "cli/whiteboard";
-
-/** What a browser lacks, by how the import ends. */
-const STAND_INS = {
-  "node:crypto": "crypto.ts",
-  "node:module": "module.ts",
-  "/frozen-systems.ts": "frozen-systems.ts",
-};
 
 const { output } = await build({
-  input: `${SOURCE}/main.tsx`,
-  platform: "browser",
+  ...FOR_BROWSERS,
+  input: "cli/app/single-file/main.tsx",
   write: false,
-  // React 19 has what this package adds to older versions.
-  resolve: { alias: { "react-compiler-runtime": "react/compiler-runtime" } },
-  tsconfig: `${SOURCE}/tsconfig.json`,
-  transform: { define: { "process.env.NODE_ENV": '"production"' } },
-  treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
-  // "use client" means nothing here.
-  checks: { moduleLevelDirective: false },
-  plugins: [
-    {
-      name: "stand-ins",
-      resolveId(id) {
-        const file = Object.entries(STAND_INS).find(([ending]) => id.endsWith(ending))?.[1];
-        if (file !== undefined) return resolve(SOURCE, "stand-ins", file);
-        return id.startsWith("node:") ? { id, external: true, moduleSideEffects: false } : null;
-      },
-    },
-  ],
   output: { minify: true, codeSplitting: false, comments: false },
 });
 const [{ code, imports }] = output;
@@ -51,15 +26,9 @@ writeFileSync(
   withUnixLines(`/*! Includes these packages.\n\n${notices}\n*/\n${inlined}`),
 );
 
-const styles = [
-  "node_modules/@xyflow/react/dist/base.css",
-  ...readdirSync(`${SOURCE}/styles`)
-    .toSorted()
-    .map((file) => `${SOURCE}/styles/${file}`),
-];
 writeFileSync(
   PAGE_STYLE,
-  withUnixLines(styles.map((file) => readFileSync(file, "utf8")).join("\n")),
+  withUnixLines(joinStyles(BOARD_LIBRARY_STYLE, "cli/app/controls", "cli/app/whiteboard")),
 );
 
 /** A browser does the same before it compares the hashes of the page's policy. */

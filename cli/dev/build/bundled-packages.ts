@@ -26,8 +26,10 @@ export function packageFolder(file: string): string | undefined {
 
 function licenseNotice(folder: string): string {
   const read = (file: string): string => readFileSync(join(folder, file), "utf8");
-  const { name, version } = JSON.parse(read("package.json")) as { name: string; version: string };
+  const { name, version, license } = JSON.parse(read("package.json")) as Record<string, string>;
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file));
-  if (files.length === 0) throw new Error(`${name} is bundled, but has no license file`);
+  // Code in the public domain needs no notice.
+  if (files.length === 0 && license !== "Unlicense")
+    throw new Error(`${name} is bundled, but has no license file`);
   return [`--- ${name} ${version} ---`, ...files.map((file) => read(file).trim())].join("\n\n");
 }

@@ -204,7 +204,9 @@ describe.runIf(HAS_CHROMIUM)("in a browser", () => {
     const storage = () =>
       page
         .locator(".storage li")
-        .evaluateAll((items) => items.map((it) => [it.textContent, it.className]));
+        .evaluateAll((items: { textContent: string; className: string }[]) =>
+          items.map((it) => [it.textContent, it.className]),
+        );
     const next = page.getByRole("button", { name: "Next" });
     await next.click();
     expect(await storage()).toEqual([

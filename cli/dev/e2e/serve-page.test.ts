@@ -84,7 +84,7 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
       await page.locator(".items p", { hasText: target }).waitFor();
       const link = await page
         .getByRole("link", { name: "/s/sale" })
-        .evaluate((it): string => it.href);
+        .evaluate((it: { href: string }) => it.href);
       expect((await fetch(link)).url).toBe(new URL(target).href);
       await page.getByLabel("Alias").fill("sale");
       await submit(page.getByLabel("Long URL"), address);

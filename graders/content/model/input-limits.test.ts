@@ -36,6 +36,7 @@ const ROWS: Record<Limit, string> = {
   studentArchiveEntries: "class: entries of each of those zips",
   gradescopeMetadata: "class: Gradescope's metadata",
   classState: "class: each file in `state/`",
+  appMessage: "`kata open`: a message from the page",
   servedRequest: "`kata serve`: a request's body, or a socket's message",
   designBoxes: "design: boxes",
   designDiagrams: "design: diagrams",

@@ -21,6 +21,8 @@ export const MAX_BYTES = {
   gradescopeMetadata: 256 * MIB,
   classState: 200 * MB,
   state: 20 * MB,
+  /** Room for two versions of a worksheet, as JSON. */
+  appMessage: 8 * MB,
   servedRequest: 64 * KB,
   typeCheckMemory: 1_024 * MIB,
 } as const;

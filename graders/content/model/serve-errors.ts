@@ -1,6 +1,6 @@
 import { EXIT } from "./exit-code.ts";
 
-/** Errors for `kata serve`; part of the table in error-table.ts. */
+/** Errors for `kata serve` and `kata open`; part of the table in error-table.ts. */
 export const SERVE_ERRORS = {
   "not-a-system": {
     exit: EXIT.usage,
@@ -21,5 +21,20 @@ export const SERVE_ERRORS = {
     exit: EXIT.ungradable,
     title: "Your service does not start: {why}",
     hint: "Find the cause: kata test {slug}",
+  },
+  "unknown-page": {
+    exit: EXIT.usage,
+    title: 'There is no kata, system or lesson called "{name}".',
+    hint: "{next}",
+  },
+  "not-editable": {
+    exit: EXIT.usage,
+    title: "The app cannot edit {path}: {why}.",
+    hint: "You can still use your own editor and the terminal.",
+  },
+  "bad-request": {
+    exit: EXIT.usage,
+    title: "kata cannot do what the page asked for: {why}.",
+    hint: "Reload the page, and try again.",
   },
 } as const;

@@ -7,11 +7,7 @@ import { RequestMeter } from "./request-meter.ts";
 import { Router } from "./router.ts";
 import { answer, type Site } from "./routes.ts";
 import { serveSockets } from "./sockets.ts";
-
-const WHY: Readonly<Record<string, string>> = {
-  EADDRINUSE: "another program listens there",
-  EACCES: "it needs more rights",
-};
+import { whyPortFails } from "./why-port-fails.ts";
 
 /** A server that is listening. */
 export interface Listening {
@@ -30,8 +26,7 @@ export async function listen(plan: Site["plan"], fleet: Fleet, port: number): Pr
   try {
     await once(server.listen({ port, host: "127.0.0.1", backlog: 4_096 }), "listening");
   } catch (error) {
-    const { code = "", message } = error as NodeJS.ErrnoException;
-    throw new ServeError("port-unusable", { port: String(port), why: WHY[code] ?? message });
+    throw new ServeError("port-unusable", { port: String(port), why: whyPortFails(error) });
   }
   return {
     port: (server.address() as AddressInfo).port,

@@ -1,0 +1,66 @@
+import type { ReactElement } from "react";
+
+/** Outlines on a grid of 24: one for each kind of box, and those of buttons. */
+const PATHS = {
+  client: "M5 5h14v10H5zM2 19h20",
+  cdn: "M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M3 12h18M12 3c-5 5-5 13 0 18M12 3c5 5 5 13 0 18",
+  balancer: "M12 3v18M12 10H5v11M12 10h7v11M3 18l2 3 2-3M10 18l2 3 2-3M17 18l2 3 2-3",
+  gateway: "M5 21V10a7 7 0 0 1 14 0v11M2 21h20M9 14h6M13 11l3 3-3 3",
+  service: "M4 4h16v7H4zM4 13h16v7H4zM7.5 7.5h1M7.5 16.5h1",
+  worker:
+    "M6 12a6 6 0 1 0 12 0a6 6 0 1 0-12 0M11 12h2M12 2v4M12 18v4M2 12h4M18 12h4M5 5l3 3M16 16l3 3M19 5l-3 3M8 16l-3 3",
+  gpu: "M6 6h12v12H6zM10 10h4v4h-4zM9 2v4M15 2v4M9 18v4M15 18v4M2 9h4M2 15h4M18 9h4M18 15h4",
+  cache: "M13 2L5 14h6l-1 8 9-13h-6z",
+  sql: "M4 6c0-4 16-4 16 0s-16 4-16 0v12c0 4 16 4 16 0V6M4 12c0 4 16 4 16 0",
+  kv: "M3 12a4 4 0 1 0 8 0a4 4 0 1 0-8 0M11 12h10v4M17 12v3",
+  search: "M4 10a6 6 0 1 0 12 0a6 6 0 1 0-12 0M14.5 14.5L21 21",
+  object: "M4 6c0-4 16-4 16 0s-16 4-16 0l2 13c0 3 12 3 12 0l2-13",
+  queue: "M2 7h20v10H2zM8 7v10M13 7v10M18 7v10",
+  bus: "M2 12h20M6 12V5M18 12V5M12 12v7M4 5h4M16 5h4M10 19h4",
+  external: "M7 19a5 5 0 0 1-1-10a6 6 0 0 1 12 1a4.5 4.5 0 0 1 0 9z",
+  today: "M4 6h16v14H4zM4 10h16M8 3v4M16 3v4M9 15l2 2 4-4",
+  lessons: "M12 6c-2-2-6-2-9-1v14c3-1 7-1 9 1c2-2 6-2 9-1V5c-3-1-7-1-9 1v14",
+  katas: "M8 7l-5 5 5 5M16 7l5 5-5 5M13.5 5l-3 14",
+  designs: "M9 3h6v5H9zM3 16h6v5H3zM15 16h6v5h-6zM12 8v4M6 16v-4h12v4",
+  cards: "M3 8h14v12H3zM7 8V4h14v12h-4",
+  progress: "M4 4v16h16M8 15l4-5 3 3 5-7",
+  check: "M5 12l5 5 9-10",
+  undo: "M8 5L3 10l5 5M3 10h12a5 5 0 0 1 0 10h-3",
+  redo: "M16 5l5 5-5 5M21 10H9a5 5 0 0 0 0 10h3",
+  run: "M7 4l13 8-13 8z",
+  stop: "M6 6h12v12H6z",
+  remove: "M6 6l12 12M18 6L6 18",
+  plus: "M12 5v14M5 12h14",
+  minus: "M5 12h14",
+  fit: "M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5",
+} as const;
+
+export function Icon({ name }: { readonly name: keyof typeof PATHS }): ReactElement {
+  return (
+    <svg className="icon" viewBox="0 0 24 24" aria-hidden="true">
+      <path d={PATHS[name]} />
+    </svg>
+  );
+}
+
+interface IconButtonProps {
+  readonly icon: keyof typeof PATHS;
+  readonly label: string;
+  /** Without it, the button is disabled, but keeps the focus. */
+  readonly onClick: (() => void) | undefined;
+}
+
+export function IconButton({ icon, label, onClick }: IconButtonProps): ReactElement {
+  return (
+    <button
+      type="button"
+      className="icon-button"
+      aria-label={label}
+      title={label}
+      aria-disabled={onClick === undefined}
+      onClick={onClick}
+    >
+      <Icon name={icon} />
+    </button>
+  );
+}

@@ -1,0 +1,47 @@
+import { type ReactElement, useSyncExternalStore } from "react";
+import { WorkspaceError } from "../../workspace/api/operation.ts";
+import type { SyncedFile } from "../data/synced-file.ts";
+import { ErrorNotice } from "./error-notice.tsx";
+import { useWindowEvent } from "./use-window-event.ts";
+
+/** Says whether a file is saved. A conflict or a failed save floats above the page. */
+export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElement {
+  const { isSaved, error, conflict, setAside } = useSyncExternalStore(
+    file.subscribe,
+    () => file.state,
+  );
+  useWindowEvent("keydown", (event) => {
+    if (event.key !== "s" || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    void file.sync();
+  });
+  const isOffline = error instanceof WorkspaceError && error.code === "offline";
+  const pending = (error ?? conflict) === undefined ? "Saving…" : "Not saved yet";
+  const where =
+    setAside === undefined ? ` in ${file.path}` : `. The other version is in ${setAside}`;
+  const status = isSaved ? `Saved${where}` : pending;
+  return (
+    <>
+      <span className="save-status" title={status}>
+        {status}
+      </span>
+      <div className="floating">
+        {!isOffline && <ErrorNotice error={error} />}
+        {conflict && (
+          <div className="notice" data-tone="warn" role="alert">
+            <p>
+              <strong>{file.path} was also changed somewhere else.</strong> Which version do you
+              want to continue with? The other is kept in <code>{conflict.copy}</code>.
+            </p>
+            <button type="button" onClick={() => void file.choose("mine")}>
+              The one on this page
+            </button>
+            <button type="button" onClick={() => void file.choose("theirs")}>
+              The one in the file
+            </button>
+          </div>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,78 @@
+import type { Operation } from "../../workspace/api/operation.ts";
+import type { Operations, Workspace, WorkspaceEvent } from "../../workspace/api/workspace.ts";
+import { readStored, store } from "./browser-storage.ts";
+import { Connection } from "./connection.ts";
+
+const SECRET = "kata-secret";
+/** Browsers delay a socket after repeated failures, so a new secret is what usually reconnects a tab. */
+const RETRY_MS = 5_000;
+
+/**
+ * The workspace that `kata open` serves. Tabs share the secret, so after a restart, opening the new
+ * link brings all of them back.
+ * @param onRefused called while the first connection does not succeed
+ */
+export function connectToServer(onRefused: () => void): Promise<Workspace> {
+  const listeners = new Set<(event: WorkspaceEvent) => void>();
+  const emit = (event: WorkspaceEvent): void => listeners.forEach((listener) => listener(event));
+  const subscribe: Workspace["subscribe"] = (listener) => {
+    listeners.add(listener);
+    return () => void listeners.delete(listener);
+  };
+  let current: Connection;
+  let ownName: string | undefined;
+
+  return new Promise((resolve) => {
+    const connect = (key: string): void => {
+      const connection = new Connection(key, {
+        onEvent: emit,
+        onWelcome({ name, secret, operations }) {
+          // Another workspace now has this port, and must not receive this tab's edits.
+          if (name !== (ownName ??= name)) return connection.close();
+          current = connection;
+          key = secret;
+          store(SECRET, secret);
+          emit({ kind: "connection", isOnline: true });
+          resolve({ ...remoteOperations(operations, () => current), name, subscribe });
+        },
+        onClose() {
+          if (ownName === undefined) onRefused();
+          emit({ kind: "connection", isOnline: false });
+          void nextKey(key).then(connect);
+        },
+      });
+    };
+    connect(takeKeyFromLink() ?? readStored(SECRET) ?? "");
+  });
+}
+
+/** Removes the key from the address, so that no bookmark or shared screen shows it. */
+function takeKeyFromLink(): string | undefined {
+  const key = new URLSearchParams(location.search).get("key");
+  history.replaceState(null, "", location.pathname + location.hash);
+  return key ?? undefined;
+}
+
+/** A key that another tab has stored, or after a while, the failed key again. */
+async function nextKey(failed: string): Promise<string> {
+  if ((readStored(SECRET) ?? failed) === failed) {
+    const waiting = new AbortController();
+    await new Promise<void>((resolve) => {
+      addEventListener("storage", ({ key }) => key === SECRET && resolve(), {
+        signal: waiting.signal,
+      });
+      setTimeout(resolve, RETRY_MS);
+    });
+    waiting.abort();
+  }
+  return readStored(SECRET) ?? failed;
+}
+
+function remoteOperations(names: readonly string[], connection: () => Connection): Operations {
+  const areas: Record<string, Record<string, Operation<unknown, unknown, unknown>>> = {};
+  for (const name of names) {
+    const [area = "", operation = ""] = name.split(".");
+    (areas[area] ??= {})[operation] = (input, options) => connection().call(name, input, options);
+  }
+  return areas as unknown as Operations;
+}

@@ -1,0 +1,149 @@
+import type { FilesApi } from "../../workspace/api/files.ts";
+import { WorkspaceError } from "../../workspace/api/operation.ts";
+
+const SAVE_DELAY_MS = 150;
+
+/** Edits, and the text of the file that they were made to. */
+export interface Edits {
+  readonly text: string;
+  readonly base: string | null;
+}
+
+export interface FileState {
+  readonly text: string;
+  readonly isSaved: boolean;
+  /** Why the last save or read failed. */
+  readonly error?: Error | undefined;
+  /** The file was changed both here and elsewhere. Until the user chooses, this text is saved in `copy`. */
+  readonly conflict?: { readonly theirs: string; readonly copy: string } | undefined;
+  /** Where the version is that the user did not choose. */
+  readonly setAside?: string | undefined;
+}
+
+export interface FilePorts {
+  readonly files: FilesApi;
+  /** Receives the edits that are not on disk yet, so that they survive the tab. */
+  readonly keepUnsaved: (edits: Edits | undefined) => void;
+  /** Names a copy. */
+  readonly newLabel: () => string;
+}
+
+/** A file that is being edited. It saves as one types, follows changes from elsewhere, and never overwrites them. */
+export class SyncedFile {
+  readonly path: string;
+  readonly #ports: FilePorts;
+  readonly #listeners = new Set<() => void>();
+  readonly #editors = new Set<(text: string) => void>();
+  #state: FileState;
+  #base: string | null;
+  #label: string;
+  #queue: Promise<void> = Promise.resolve();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** @param blank the text of a file that does not exist yet */
+  constructor(path: string, ports: FilePorts, blank: string, unsaved?: Edits) {
+    this.path = path;
+    this.#ports = ports;
+    this.#label = ports.newLabel();
+    this.#base = unsaved?.base ?? null;
+    this.#state = { text: unsaved?.text ?? blank, isSaved: unsaved === undefined };
+  }
+
+  get state(): FileState {
+    return this.#state;
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  };
+
+  /** Tells an editor of each text that did not come from `edit`. */
+  onReplace(editor: (text: string) => void): () => void {
+    this.#editors.add(editor);
+    return () => void this.#editors.delete(editor);
+  }
+
+  edit(text: string): void {
+    if (text === this.#state.text) return;
+    this.#set({ text, isSaved: false });
+    this.#timer ??= setTimeout(() => void this.sync(), SAVE_DELAY_MS);
+  }
+
+  /** Saves the edits, or reads the file if there are none. A failure goes into `state.error`. */
+  sync(): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    return this.#inTurn(() => (this.#state.isSaved ? this.#read() : this.#write()));
+  }
+
+  /** Resolves once the file holds what is on the screen. */
+  async flush(): Promise<void> {
+    await this.sync();
+    const { error, conflict } = this.#state;
+    if (error !== undefined) throw error;
+    if (conflict === undefined) return;
+    throw new WorkspaceError({
+      code: "conflict",
+      message: `There are two versions of ${this.path}.`,
+      hint: "Choose one of them first.",
+    });
+  }
+
+  /** Ends a conflict. The other version is kept as a copy. */
+  choose(version: "mine" | "theirs"): Promise<void> {
+    return this.#inTurn(async () => {
+      const { conflict, text } = this.#state;
+      if (conflict === undefined) return;
+      const { theirs } = conflict;
+      const setAside = await this.#keepCopy(version === "mine" ? theirs : text);
+      this.#label = this.#ports.newLabel();
+      // What was typed meanwhile is not in the copy, so the conflict stands.
+      if (version === "theirs" && text !== this.#state.text) return;
+      this.#base = theirs;
+      this.#set({ conflict: undefined, setAside });
+      if (version === "mine") await this.#write();
+      else this.#replace(theirs);
+    });
+  }
+
+  async #read(): Promise<void> {
+    const stored = await this.#ports.files.read({ path: this.path });
+    // After an edit meanwhile, the next write finds any conflict.
+    if (!this.#state.isSaved) return;
+    this.#base = stored;
+    if (stored !== null && stored !== this.#state.text) this.#replace(stored);
+  }
+
+  async #write(): Promise<void> {
+    const { text } = this.#state;
+    const stored = await this.#ports.files.write({ path: this.path, text, base: this.#base });
+    if (stored !== text)
+      return this.#set({ conflict: { theirs: stored, copy: await this.#keepCopy(text) } });
+    this.#base = text;
+    this.#set({ isSaved: text === this.#state.text, conflict: undefined });
+  }
+
+  #keepCopy(text: string): Promise<string> {
+    return this.#ports.files.keepCopy({ path: this.path, text, label: this.#label });
+  }
+
+  #replace(text: string): void {
+    this.#set({ text, isSaved: true });
+    for (const editor of this.#editors) editor(text);
+  }
+
+  #inTurn(task: () => Promise<void>): Promise<void> {
+    return (this.#queue = this.#queue.then(task).then(
+      () => this.#state.error && this.#set({ error: undefined }),
+      (error: unknown) => this.#set({ error: error as Error }),
+    ));
+  }
+
+  #set(change: Partial<FileState>): void {
+    this.#state = { ...this.#state, ...change };
+    const { text, isSaved } = this.#state;
+    this.#ports.keepUnsaved(isSaved ? undefined : { text, base: this.#base });
+    for (const listener of this.#listeners) listener();
+  }
+}

@@ -1,0 +1,29 @@
+import { readStored, store, storedKeys } from "./browser-storage.ts";
+import type { Edits } from "./synced-file.ts";
+
+/* Edits that have not reached the disk wait in the browser, by file and tab. */
+
+const TAB = crypto.randomUUID();
+// The browser releases this lock when the tab closes, reloads or crashes.
+void navigator.locks.request(TAB, () => new Promise(() => {}));
+
+export function keepUnsaved(file: string, edits: Edits | undefined): void {
+  store(prefixOf(file) + TAB, edits && JSON.stringify(edits));
+}
+
+/** Takes over the edits of one tab that is gone. Those of any other wait for the next visit. */
+export async function takeAbandonedEdits(file: string): Promise<Edits | undefined> {
+  const { held = [] } = await navigator.locks.query();
+  const prefix = prefixOf(file);
+  const key = storedKeys(prefix).find((it) => !held.some(({ name }) => it === prefix + name));
+  const stored = key && readStored(key);
+  if (key === undefined || stored === undefined) return undefined;
+  store(key, undefined);
+  const edits = JSON.parse(stored) as Edits;
+  keepUnsaved(file, edits);
+  return edits;
+}
+
+function prefixOf(file: string): string {
+  return `kata-unsaved:${file}:`;
+}

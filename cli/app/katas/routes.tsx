@@ -1,0 +1,9 @@
+import type { ReactElement } from "react";
+
+export function Routes(): ReactElement {
+  return (
+    <div className="page">
+      <h1>Katas</h1>
+    </div>
+  );
+}

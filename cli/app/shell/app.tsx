@@ -1,0 +1,60 @@
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
+import { type ReactElement, Suspense, useEffect, useState } from "react";
+import { Router } from "wouter";
+import { useHashLocation } from "wouter/use-hash-location";
+import type { Workspace } from "../../workspace/api/workspace.ts";
+import { WorkspaceContext } from "../data/use-workspace.ts";
+import { Navigation } from "./navigation.tsx";
+import { PageFrame } from "./page-frame.tsx";
+import { Pages } from "./pages.tsx";
+
+// The workspace is on this machine, so being without a network changes nothing.
+const QUERIES = new QueryClient({
+  defaultOptions: {
+    queries: { networkMode: "always", retry: false, refetchOnMount: "always" },
+    mutations: { networkMode: "always" },
+  },
+});
+
+export function App({ workspace }: { readonly workspace: Workspace }): ReactElement {
+  const [isOnline, setOnline] = useState(true);
+  useEffect(
+    () =>
+      workspace.subscribe((event) => {
+        if (event.kind === "connection") setOnline(event.isOnline);
+        if (event.kind !== "file") void QUERIES.invalidateQueries();
+      }),
+    [workspace],
+  );
+  return (
+    <WorkspaceContext value={workspace}>
+      <QueryClientProvider client={QUERIES}>
+        <Router hook={useHashLocation}>
+          <Navigation />
+          <PageFrame isOnline={isOnline}>
+            <Suspense
+              fallback={
+                <p className="page loading" role="status">
+                  Loading…
+                </p>
+              }
+            >
+              <Pages />
+            </Suspense>
+          </PageFrame>
+          {!isOnline && (
+            <div className="floating">
+              <div className="notice" data-tone="warn" role="alert">
+                <p>
+                  <strong>kata is no longer running.</strong> This browser keeps your edits. To save
+                  them, run <code>kata open</code> again in <code>{workspace.name}</code>, and open
+                  its new link.
+                </p>
+              </div>
+            </div>
+          )}
+        </Router>
+      </QueryClientProvider>
+    </WorkspaceContext>
+  );
+}

@@ -1,0 +1,42 @@
+import { useQueryErrorResetBoundary } from "@tanstack/react-query";
+import type { ReactElement, ReactNode } from "react";
+import { ErrorBoundary, type FallbackProps } from "react-error-boundary";
+import { useLocation } from "wouter";
+import { ErrorNotice } from "../controls/error-notice.tsx";
+
+interface Props {
+  readonly isOnline: boolean;
+  readonly children: ReactNode;
+}
+
+/** Holds the current page, or the reason why it cannot be shown. */
+export function PageFrame({ isOnline, children }: Props): ReactElement {
+  const [address] = useLocation();
+  const { reset } = useQueryErrorResetBoundary();
+  return (
+    <main className="page-frame" tabIndex={-1}>
+      <ErrorBoundary
+        FallbackComponent={FailedPage}
+        resetKeys={[address, isOnline]}
+        onError={reset}
+        onReset={reset}
+      >
+        {children}
+      </ErrorBoundary>
+    </main>
+  );
+}
+
+function FailedPage({ error }: FallbackProps): ReactElement {
+  return (
+    <div className="page">
+      <h1>This page cannot be shown</h1>
+      <ErrorNotice error={error as Error} />
+      <p>
+        <button type="button" onClick={() => location.reload()}>
+          Try again
+        </button>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+import { type ComponentType, lazy, type ReactElement } from "react";
+import { Route, Switch } from "wouter";
+import { NotFound } from "../controls/not-found.tsx";
+
+const SECTIONS = [
+  section(/^\/(plan.*)?$/, () => import("../today/routes.tsx")),
+  section(/^\/lessons\b/, () => import("../lessons/routes.tsx")),
+  section(/^\/katas\b/, () => import("../katas/routes.tsx")),
+  section(/^\/(designs|rounds)\b/, () => import("../designs/routes.tsx")),
+  section(/^\/cards\b/, () => import("../cards/routes.tsx")),
+  section(/^\/progress\b/, () => import("../progress/routes.tsx")),
+];
+
+export function Pages(): ReactElement {
+  return (
+    <Switch>
+      {SECTIONS}
+      <Route component={NotFound} />
+    </Switch>
+  );
+}
+
+function section(path: RegExp, load: () => Promise<{ Routes: ComponentType }>): ReactElement {
+  const Routes = lazy(async () => ({ default: (await load()).Routes }));
+  return (
+    <Route key={path.source} path={path}>
+      <Routes />
+    </Route>
+  );
+}

@@ -1,0 +1,25 @@
+import type { ReactElement } from "react";
+import { createRoot } from "react-dom/client";
+import { provideFrozenSystems } from "../stand-ins/frozen-systems.ts";
+import { useSheet } from "../whiteboard/state/use-sheet.ts";
+import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
+import { readDrafts } from "./drafts.ts";
+import { FileCommands } from "./file-commands.tsx";
+import { PAGE } from "./page.ts";
+
+const FIRST_TEXT = readDrafts().own ?? PAGE.markdown;
+
+/** The page of `kata worksheet --format html`: a whiteboard without a workspace. */
+function SingleFilePage(): ReactElement {
+  const sheet = useSheet(FIRST_TEXT);
+  return (
+    <main>
+      <WhiteboardView page={PAGE} sheet={sheet}>
+        <FileCommands />
+      </WhiteboardView>
+    </main>
+  );
+}
+
+provideFrozenSystems(PAGE);
+createRoot(document.getElementById("root") ?? document.body).render(<SingleFilePage />);

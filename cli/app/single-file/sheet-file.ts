@@ -1,0 +1,84 @@
+import { decodeWorksheet } from "../../../graders/worksheet/document/decode-worksheet.ts";
+import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { MAX_BYTES } from "../../../graders/content/model/input-limits.ts";
+import { PAGE } from "./page.ts";
+
+declare global {
+  // Only some browsers have these.
+  interface Window {
+    showOpenFilePicker?: (options: object) => Promise<FileSystemFileHandle[]>;
+    showSaveFilePicker?: (options: object) => Promise<FileSystemFileHandle>;
+  }
+  interface DataTransferItem {
+    getAsFileSystemHandle?: () => Promise<FileSystemHandle | null>;
+  }
+}
+
+/** Where a sheet came from, or was last saved. */
+export interface SheetFile {
+  readonly name: string;
+  /** What it holds, with "\n" for its line breaks. */
+  readonly text: string;
+  readonly lineBreak: "\n" | "\r\n";
+  /** Undefined where the browser can only download. */
+  readonly handle: FileSystemFileHandle | undefined;
+}
+
+export const MARKDOWN_FILES = {
+  types: [{ description: "Markdown", accept: { "text/markdown": [".md"] } }],
+};
+
+/** @throws Error if it is no sheet for this page, with what to do instead. */
+export async function readSheetFile(file: File, handle?: FileSystemFileHandle): Promise<SheetFile> {
+  const fail = (why: string): Error => new Error(`Cannot open ${file.name}: ${why}.`);
+  if (file.size > MAX_BYTES.worksheetFile) throw fail("it is too large for a worksheet");
+  const written = await textOf(file);
+  const { front, problems } = parseWorksheet(written);
+  if (front === undefined) throw fail(problems[0]?.message ?? "it is empty");
+  if (front.system !== PAGE.system.slug)
+    throw fail(`it is for another system. Run: kata worksheet ${front.system} --format html`);
+  const lineBreak = written.includes("\r\n") ? "\r\n" : "\n";
+  return { name: file.name, text: withUnixLines(written), lineBreak, handle };
+}
+
+/** To the same file where the browser allows it, or else as a download. Undefined if the user declines. */
+export async function writeSheetFile(
+  file: SheetFile,
+  text: string,
+): Promise<SheetFile | undefined> {
+  const content = text.replaceAll("\n", file.lineBreak);
+  if (file.handle !== undefined) {
+    const onDisk = withUnixLines(await textOf(await file.handle.getFile()));
+    const question = `${file.name} has changed since this page read it. Overwrite those changes?`;
+    if (onDisk !== file.text && !confirm(question)) return undefined;
+  }
+  const handle =
+    file.handle ??
+    (await window.showSaveFilePicker?.({ ...MARKDOWN_FILES, suggestedName: file.name }));
+  if (handle === undefined) return downloadSheet(file, text);
+  const stream = await handle.createWritable();
+  await stream.write(content);
+  await stream.close();
+  return { ...file, name: handle.name, text, handle };
+}
+
+export function downloadSheet(file: SheetFile, text: string): SheetFile {
+  download(file.name, text.replaceAll("\n", file.lineBreak), "text/markdown");
+  return { ...file, text, handle: undefined };
+}
+
+export function download(name: string, content: string, type: string): void {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([content], { type }));
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 1_000);
+}
+
+async function textOf(file: File): Promise<string> {
+  return decodeWorksheet(new Uint8Array(await file.arrayBuffer()));
+}
+
+function withUnixLines(text: string): string {
+  return text.replace(/\r\n?/g, "\n");
+}

@@ -1,0 +1,57 @@
+import { useState } from "react";
+import { PAGE } from "./page.ts";
+import { type SheetFile, downloadSheet, readSheetFile, writeSheetFile } from "./sheet-file.ts";
+import type { Sheet } from "../whiteboard/state/use-sheet.ts";
+
+export interface FileActions {
+  readonly isSaved: boolean;
+  /** What the last action has to say. */
+  readonly status: string;
+  readonly say: (status: string) => void;
+  readonly save: () => Promise<void>;
+  readonly open: (file: File, handle?: FileSystemFileHandle) => Promise<void>;
+  readonly startOver: () => void;
+}
+
+const BLANK: SheetFile = {
+  name: PAGE.file,
+  text: PAGE.markdown,
+  lineBreak: "\n",
+  handle: undefined,
+};
+
+export function useFile(sheet: Sheet): FileActions {
+  const [file, setFile] = useState(BLANK);
+  const [status, say] = useState(sheet.text === PAGE.markdown ? "" : "Restored your draft.");
+  const { text } = sheet;
+  const isSaved = text === file.text;
+  const replaceWith = (next: SheetFile, done: string): void => {
+    if (!isSaved && !confirm("Your changes are not saved. Discard them?")) return;
+    setFile(next);
+    sheet.open(next.text);
+    say(done);
+  };
+  const save = async (): Promise<void> => {
+    const saved = await writeSheetFile(file, text).catch((error: unknown) =>
+      // Unless the user has cancelled, the file is gone or may not be written.
+      (error as Error).name === "AbortError" ? undefined : downloadSheet(file, text),
+    );
+    if (saved === undefined) return say("Not saved.");
+    setFile(saved);
+    const next =
+      PAGE.audience === "candidate" ? ` In a terminal: kata worksheet grade ${saved.name}` : "";
+    say(`${saved.handle === undefined ? "Downloaded" : "Saved"} ${saved.name}.${next}`);
+  };
+  return {
+    isSaved,
+    status,
+    say,
+    save,
+    open: (chosen, handle) =>
+      readSheetFile(chosen, handle).then(
+        (opened) => replaceWith(opened, `Opened ${opened.name}.`),
+        (error: unknown) => say((error as Error).message),
+      ),
+    startOver: () => replaceWith(BLANK, "This is a blank sheet."),
+  };
+}

@@ -1,0 +1,138 @@
+import { duration } from "../../../../graders/worksheet/design/checks/check-latency.ts";
+import type {
+  BoxVerdict,
+  DesignVerdict,
+} from "../../../../graders/worksheet/design/design-verdict.ts";
+import type { Box } from "../../../../graders/worksheet/design/design.ts";
+import type { PathOutcome } from "../../../../graders/worksheet/design/what-if.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
+import { checksBesideQuestions, questionsAt } from "../steps/place-questions.ts";
+import { gistOf } from "../text/edit-message.ts";
+import type { Diagram } from "../text/read-board.ts";
+import type { ArrowEdgeType } from "./arrow-edge.tsx";
+import { arrowShape } from "./arrow-shape.ts";
+import type { Arrow } from "./board-links.ts";
+import type { BoxNodeType } from "./box-node.tsx";
+import { type Layout, linkKey } from "./lay-out.ts";
+import { placeLabels } from "./place-labels.ts";
+
+export function outcomeOf(
+  { outcome }: Whiteboard,
+  diagram: Diagram | undefined,
+): PathOutcome | undefined {
+  if (diagram?.steps.length === 0) return undefined;
+  return outcome?.paths.find(
+    ({ request }) => request?.toLowerCase() === diagram?.id.toLowerCase() && request !== null,
+  );
+}
+
+/** A name may be any text, and React Flow puts its IDs into selectors. */
+function nodeId(boxes: readonly Box[], name: string): string {
+  return String(boxes.findIndex((box) => box.name === name));
+}
+
+/** A size that kata has chosen for part of the load would mislead. */
+export function shownVerdict(
+  design: DesignVerdict | null | undefined,
+  name: string,
+): BoxVerdict | undefined {
+  const verdict = design?.boxes.find((it) => it.name === name);
+  if (design?.isComputed === true || verdict?.size?.isStated !== false) return verdict;
+  const { size: _size, use: _use, dollars: _dollars, ...rest } = verdict;
+  return rest;
+}
+
+/** What a box shows of the grade, the scenario and the selection. */
+export function boxLook(
+  { ui, run, outcome, questions }: Whiteboard,
+  box: Box,
+  active: { caller: string | undefined; reached: string | undefined },
+): Omit<BoxNodeType["data"], "onClick" | "onKeyDown"> {
+  const { name } = box;
+  const design = run?.report.design;
+  const faults = checksBesideQuestions(design)
+    .flatMap((check) => check.faults)
+    .filter((it) => it.box === name);
+  const isAsked =
+    faults.some(({ isQuestion }) => isQuestion === true) ||
+    questions.some(
+      ({ kind, lines }) => kind === "rule" && !box.isGuessed && lines.includes(box.line),
+    );
+  const verdict = shownVerdict(design, name);
+  const { trafficTimes = 1, emptyCache, deadBoxes = [], isRegionLost = false } = ui.scenario;
+  // The report counts the requests of an ordinary peak, and these events send them elsewhere.
+  const isDiverted = emptyCache !== undefined || deadBoxes.length > 0 || isRegionLost;
+  const states = { ...active, highlighted: ui.highlight };
+  return {
+    box,
+    verdict,
+    rate:
+      isDiverted || box.kind === "client" ? 0 : trafficTimes * (verdict?.requestsPerSecond ?? 0),
+    outcome: outcome?.boxes.find((it) => it.name === name),
+    mark: isAsked ? "question" : faults.length > 0 ? "fault" : undefined,
+    events: [
+      ...(ui.scenario.lostMachines?.includes(name) === true ? ["one machine lost"] : []),
+      ...(ui.scenario.emptyCache === name ? ["empty"] : []),
+    ],
+    isSelected: ui.box === name,
+    states: Object.entries(states).flatMap(([state, it]) => (it === name ? state : [])),
+  };
+}
+
+/** The arrows, with the selected request lit up to the step that is playing. */
+export function edgesOf(
+  whiteboard: Whiteboard,
+  arrows: readonly Arrow[],
+  layout: Layout,
+  playing: number | undefined,
+): ArrowEdgeType[] {
+  const { board, diagram, ui, questions } = whiteboard;
+  const { menu } = ui;
+  const asked = menu && linkKey(menu);
+  const isNew = menu !== undefined && !arrows.some((it) => linkKey(it) === asked);
+  const all = isNew ? [...arrows, { ...menu, isHandOff: false }] : arrows;
+  const times = outcomeOf(whiteboard, diagram)?.latency?.msByLine;
+  const lit = [...(diagram?.steps ?? []).entries()].filter(
+    ([at, { isReply }]) => !isReply && at <= (playing ?? Infinity),
+  );
+  const edges = all.flatMap((arrow, index) => {
+    const shape = arrowShape(layout, arrow);
+    if (shape === undefined) return [];
+    const own = lit.filter(([, step]) => linkKey(step) === linkKey(arrow));
+    const isCurrent = menu
+      ? linkKey(arrow) === asked
+      : own.some(([at]) => at === (playing ?? ui.step));
+    return {
+      id: String(index),
+      type: "arrow",
+      source: nodeId(board.boxes, arrow.from),
+      target: nodeId(board.boxes, arrow.to),
+      ariaLabel: `${arrow.from} calls ${arrow.to}`,
+      data: {
+        shape,
+        isHandOff: own.length === 0 ? arrow.isHandOff : own.every(([, it]) => it.arrow !== "solid"),
+        state: isCurrent ? "current" : own.length > 0 ? "lit" : lit.length > 0 ? "dimmed" : "",
+        labels: own.map(([at, step]) => {
+          const ms = times?.get(step.line) ?? 0;
+          return {
+            index: at,
+            text: gistOf(step.text),
+            time: ms > 0 ? duration(ms) : "",
+            isAsked: diagram !== undefined && questionsAt(questions, diagram, step).length > 0,
+          };
+        }),
+      },
+    } as const;
+  });
+  const places = placeLabels(
+    edges.map(({ data: { shape, labels } }) => ({
+      spots: shape.spots,
+      lines: labels.map(({ text, time }) => text + time),
+    })),
+    [...layout.positions.values()],
+  );
+  return edges.map((edge, at) => ({
+    ...edge,
+    data: { ...edge.data, labelsAt: places[at] ?? edge.data.shape.middle },
+  }));
+}

@@ -1,0 +1,100 @@
+import { Handle, type Node, type NodeProps, Position } from "@xyflow/react";
+import type { KeyboardEvent, ReactElement } from "react";
+import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
+import type { BoxVerdict } from "../../../../graders/worksheet/design/design-verdict.ts";
+import type { Box } from "../../../../graders/worksheet/design/design.ts";
+import type { BoxOutcome } from "../../../../graders/worksheet/design/what-if.ts";
+import { Icon } from "../../controls/icon.tsx";
+import { KINDS, countsOf } from "./kinds.ts";
+
+export type BoxNodeType = Node<
+  {
+    readonly box: Box;
+    readonly verdict: BoxVerdict | undefined;
+    readonly outcome: BoxOutcome | undefined;
+    /** Its requests a second, which it shows until it has a size. */
+    readonly rate: number;
+    /** What the report holds against it, or asks about it. */
+    readonly mark: "fault" | "question" | undefined;
+    /** What the scenario has done to it. */
+    readonly events: readonly string[];
+    readonly isSelected: boolean;
+    /** Classes for its part in what is going on. */
+    readonly states: readonly string[];
+    readonly onClick: () => void;
+    readonly onKeyDown: (event: KeyboardEvent) => void;
+  },
+  "box"
+>;
+
+/** From here on, the loss of a zone would overload it. */
+const BUSY = 2 / 3;
+const RATE = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 2 });
+
+export function BoxNode({ data }: NodeProps<BoxNodeType>): ReactElement {
+  const { box, verdict, outcome, rate, mark, events, isSelected, states, onClick, onKeyDown } =
+    data;
+  const { isDown = false } = outcome ?? {};
+  const use =
+    verdict?.size === undefined && outcome?.overload === undefined ? undefined : outcome?.use;
+  const { shards = box.shards, copies = box.copies } = verdict?.size ?? {};
+  const level = isDown
+    ? "down"
+    : use === undefined
+      ? ""
+      : use > 1
+        ? "over"
+        : use > BUSY
+          ? "busy"
+          : "calm";
+  const isMany = (shards ?? 0) * (copies ?? 1) > 1;
+  const classes = ["box", KINDS[box.kind].family, level, isMany ? "many" : "", ...states];
+  return (
+    <>
+      <button
+        type="button"
+        className={classes.join(" ")}
+        data-box={box.name}
+        title={box.name}
+        aria-pressed={isSelected}
+        onClick={onClick}
+        onKeyDown={onKeyDown}
+      >
+        <span className="fill" style={{ backgroundSize: `${100 * Math.min(1, use ?? 0)}% 100%` }} />
+        <Icon name={box.kind} />
+        <span className="name">{box.name}</span>
+        <span className="size">
+          {sizeText(box, shards, copies)}
+          {verdict?.size?.isStated === false && <abbr title="sized by kata">*</abbr>}
+        </span>
+        {level !== "" && <span className="use">{isDown ? "down" : percent(use ?? 0)}</span>}
+        {level === "" && rate > 0 && (
+          <span className="use" title="requests a second">
+            {RATE.format(rate)}/s
+          </span>
+        )}
+        {verdict?.regions !== undefined && (
+          <span className="regions">
+            {verdict.regions} region{verdict.regions === 1 ? "" : "s"}
+          </span>
+        )}
+        {events.length > 0 && <span className="events">{events.join(", ")}</span>}
+        {mark !== undefined && (
+          <span className={`flag ${mark}`} role="img" aria-label={`has a ${mark}`}>
+            {mark === "fault" ? "!" : "?"}
+          </span>
+        )}
+      </button>
+      <Handle type="target" position={Position.Top} isConnectableStart={false} />
+      <Handle type="source" position={Position.Bottom} isConnectableEnd={false} />
+    </>
+  );
+}
+
+function sizeText({ kind }: Box, shards: number | undefined, copies: number | undefined): string {
+  const count = (amount: number, noun: string): string =>
+    `${Math.round(amount).toLocaleString("en")} ${noun}${amount === 1 ? "" : "s"}`;
+  if (countsOf(kind).includes("shards") && (shards ?? copies) !== undefined)
+    return `${shards === undefined ? "? shards" : count(shards, "shard")} × ${copies ?? "?"}`;
+  return shards === undefined || copies === undefined ? kind : count(shards * copies, "machine");
+}

@@ -1,0 +1,139 @@
+import { Background, Panel, ReactFlow, useReactFlow } from "@xyflow/react";
+import { type KeyboardEvent, type ReactElement, useRef, useState } from "react";
+import { BOX_KINDS } from "../../../../graders/worksheet/definition/capacities.ts";
+import type { Box } from "../../../../graders/worksheet/design/design.ts";
+import { IconButton } from "../../controls/icon.tsx";
+import { useTracing } from "../state/use-tracing.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { StepMenu } from "../steps/step-menu.tsx";
+import { removeBox } from "../text/edit-boxes.ts";
+import { type Point, writePositions } from "../text/positions.ts";
+import { ArrowEdge } from "./arrow-edge.tsx";
+import { boxLook, edgesOf } from "./board-elements.ts";
+import { BoxNode, type BoxNodeType } from "./box-node.tsx";
+import { BOX, withPinned } from "./lay-out.ts";
+import { KIND_TYPE, useAddBox } from "./palette.tsx";
+import { useFit } from "./use-fit.ts";
+import { useLayout } from "./use-layout.ts";
+
+const NODE_TYPES = { box: BoxNode };
+const EDGE_TYPES = { arrow: ArrowEdge };
+const KEY_STEP = 20;
+const MOVES: Readonly<Record<string, Point>> = {
+  ArrowLeft: { x: -KEY_STEP, y: 0 },
+  ArrowRight: { x: KEY_STEP, y: 0 },
+  ArrowUp: { x: 0, y: -KEY_STEP },
+  ArrowDown: { x: 0, y: KEY_STEP },
+};
+
+export function Canvas({ playing }: { readonly playing: number | undefined }): ReactElement {
+  const whiteboard = useWhiteboard();
+  const { sheet, board, diagram, run, setUi } = whiteboard;
+  const design = run?.report.design;
+  const tracing = useTracing();
+  const addBox = useAddBox();
+  const flow = useReactFlow();
+  const frame = useRef<HTMLDivElement>(null);
+  const { arrows, layout: resting, pinned } = useLayout();
+  const fit = useFit(frame, resting, pinned);
+  const [dragged, setDragged] = useState<readonly [string, Point]>();
+  const layout = dragged ? withPinned(resting, new Map([...resting.positions, dragged])) : resting;
+
+  // All boxes are pinned with the first, or the others would rearrange themselves around it.
+  const move = (name: string, to: Point, source?: string): void =>
+    sheet.edit((text) => writePositions(text, new Map([...resting.positions, [name, to]])), source);
+  const onKeyDown = ({ name }: Box, event: KeyboardEvent): void => {
+    const [step, at] = [MOVES[event.key], layout.positions.get(name)];
+    if (step !== undefined && at !== undefined) {
+      event.preventDefault();
+      move(name, { x: at.x + step.x, y: at.y + step.y }, `move ${name}`);
+    } else if (event.key === "Delete" || event.key === "Backspace") {
+      sheet.edit((text) => removeBox(text, name));
+      frame.current?.focus();
+    }
+  };
+
+  const active = {
+    caller: tracing.isTracing ? tracing.caller?.name : undefined,
+    reached: diagram?.steps[playing ?? -1]?.to,
+  };
+  const nodes = board.boxes.map((box, index): BoxNodeType => ({
+    id: String(index),
+    type: "box",
+    position: layout.positions.get(box.name) ?? { x: 0, y: 0 },
+    ...BOX,
+    measured: BOX,
+    data: {
+      ...boxLook(whiteboard, box, active),
+      onClick: () =>
+        tracing.isTracing ? tracing.click(box) : setUi({ box: box.name, tab: "box" }),
+      onKeyDown: (event) => onKeyDown(box, event),
+    },
+  }));
+
+  return (
+    <div
+      ref={frame}
+      className={tracing.isTracing ? "canvas tracing" : "canvas"}
+      tabIndex={-1}
+      onDragOver={(event) => event.preventDefault()}
+      onDrop={({ dataTransfer, clientX, clientY }) => {
+        const kind = BOX_KINDS.find((it) => it === dataTransfer.getData(KIND_TYPE));
+        if (kind === undefined) return;
+        const { x, y } = flow.screenToFlowPosition({ x: clientX, y: clientY });
+        const corner = { x: x - BOX.width / 2, y: y - BOX.height / 2 };
+        addBox(kind, (name) => new Map([...resting.positions, [name, corner]]));
+      }}
+    >
+      <ReactFlow
+        aria-label="Board. Enter picks a box, the arrow keys move it, and Delete removes it."
+        nodes={nodes}
+        edges={edgesOf(whiteboard, arrows, layout, playing)}
+        nodeTypes={NODE_TYPES}
+        edgeTypes={EDGE_TYPES}
+        // A box is a button, which does its own selecting and keys.
+        nodesFocusable={false}
+        edgesFocusable={false}
+        elementsSelectable={false}
+        disableKeyboardA11y
+        deleteKeyCode={null}
+        panActivationKeyCode={null}
+        nodesConnectable={diagram !== undefined}
+        connectOnClick={false}
+        connectionRadius={BOX.width / 2}
+        nodeDragThreshold={5}
+        zoomOnDoubleClick={false}
+        minZoom={0.15}
+        onNodeDrag={(_, { data, position }) => setDragged([data.box.name, position])}
+        onNodeDragStop={(_, { data, position }) => {
+          move(data.box.name, position);
+          setDragged(undefined);
+        }}
+        onConnect={({ source, target }) => {
+          const [from, to] = [board.boxes[Number(source)], board.boxes[Number(target)]];
+          if (from !== undefined && to !== undefined) tracing.call(from, to);
+        }}
+        onPaneClick={() => setUi({ box: undefined })}
+      >
+        <Background gap={20} size={1.4} />
+        {design?.hasLoad === true && !design.isComputed && (
+          <Panel position="top-left" className="partial">
+            Partial load: {design.requests.traced} of {design.requests.asked} requests traced
+            {design.requests.traced === design.requests.asked && ", but not all work yet"}
+          </Panel>
+        )}
+        <Panel position="bottom-left" className="zoom">
+          <IconButton icon="plus" label="Zoom in" onClick={() => void flow.zoomIn()} />
+          <IconButton icon="minus" label="Zoom out" onClick={() => void flow.zoomOut()} />
+          <IconButton icon="fit" label="Show all boxes" onClick={fit} />
+          {pinned.size > 0 && (
+            <button type="button" onClick={() => sheet.edit((it) => writePositions(it, new Map()))}>
+              Tidy up
+            </button>
+          )}
+        </Panel>
+      </ReactFlow>
+      <StepMenu layout={layout} />
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+import { type ReactElement, useEffect, useReducer, useRef, useState } from "react";
+import { clockText, titleOf } from "../../../../graders/worksheet/interview/speech.ts";
+import type { LiveRound } from "./live-round.ts";
+import { withCode } from "./with-code.tsx";
+
+const TICK_MS = 1000;
+
+interface Props {
+  readonly live: LiveRound;
+  readonly say: (line: string) => void;
+}
+
+/** Stays in view beside the board and under any tab, since the candidate draws while they talk. */
+export function Conversation({ live, say }: Props): ReactElement {
+  const { turns, session } = live;
+  const [draft, setDraft] = useState("");
+  const log = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    log.current?.scrollTo({ top: log.current.scrollHeight });
+  }, [turns.length]);
+  const commands = {
+    Ready: "ready",
+    Hint: "hint",
+    Pass: "pass",
+    [session.isPaused ? "Resume" : "Pause"]: "pause",
+  };
+  return (
+    <section className="conversation" aria-label="Interview">
+      <Clock live={live} />
+      <div className="turns" role="log" aria-label="Conversation" tabIndex={0} ref={log}>
+        {turns.map(({ tone, label, text }, at) => (
+          <p key={at} className={tone}>
+            {label !== "" && label !== "Interviewer:" && <strong>{label} </strong>}
+            {withCode(text)}
+          </p>
+        ))}
+      </div>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (draft.trim() !== "") say(draft.trim());
+          setDraft("");
+        }}
+      >
+        <input
+          type="text"
+          aria-label="Say something"
+          placeholder="Say something"
+          enterKeyHint="send"
+          autoComplete="off"
+          value={draft}
+          onChange={({ target }) => setDraft(target.value)}
+        />
+        <button type="submit">Send</button>
+      </form>
+      <div className="row">
+        {Object.entries(commands).map(([label, line]) => (
+          <button
+            key={line}
+            type="button"
+            className={line === "ready" ? "primary" : ""}
+            onClick={() => say(line)}
+          >
+            {label}
+          </button>
+        ))}
+        <button type="button" onClick={() => confirm("End the interview?") && say("/done")}>
+          End
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function Clock({ live }: Pick<Props, "live">): ReactElement {
+  const [, tick] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    const timer = setInterval(tick, TICK_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const { section, visit, totalMs } = live.session;
+  const leftMs = visit.until - live.elapsedMs;
+  return (
+    <p className="clock" role="timer">
+      <strong>{titleOf(section.id)}</strong> {leftMs < 0 ? "is over" : `${clockText(leftMs)} left`}
+      <span className="soft">
+        {clockText(live.elapsedMs)} of {clockText(totalMs)}
+      </span>
+    </p>
+  );
+}

@@ -1,0 +1,114 @@
+import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
+import { conductSession } from "../../../../graders/worksheet/interview/conduct-session.ts";
+import type { SessionEvent } from "../../../../graders/worksheet/interview/session-event.ts";
+import { Session } from "../../../../graders/worksheet/interview/session.ts";
+import { type SheetView, viewSheet } from "../../../../graders/worksheet/interview/sheet-view.ts";
+import {
+  type Speech,
+  idleReply,
+  speechFor,
+  timeText,
+} from "../../../../graders/worksheet/interview/speech.ts";
+import { PAGE } from "../../single-file/page.ts";
+import { keepRound } from "../../single-file/round-store.ts";
+
+/** The interviewer does not look at a design in the middle of an edit. */
+const SETTLE_MS = 6000;
+const HELP =
+  "Type what you would say aloud, or use the buttons. You can also type next, back, more, skip, twist or /done.";
+
+export interface Turn extends Omit<Speech, "tone"> {
+  readonly tone: Speech["tone"] | "candidate";
+}
+
+// oxlint-disable-next-line no-restricted-properties -- the page's one clock
+const now = (): number => performance.now();
+
+/** An interview in the page. The terminal's interviewer runs it, through the page's clock, input and sheet. */
+export class LiveRound {
+  readonly session: Session;
+  readonly turns: Turn[] = [];
+  readonly #typed: string[] = [];
+  #view: SheetView = viewSheet("");
+  #edit = { text: "", at: -Infinity };
+  #lastEventAt = now();
+  #wake = (): void => {};
+  #isStopped = false;
+
+  /** Replays what has happened so far. */
+  constructor(started: SessionEvent & { readonly kind: "started" }, rest: readonly SessionEvent[]) {
+    this.session = new Session(atVersion(PAGE.system, started.setup.version), started);
+    this.turns.push(
+      { tone: "spoken", label: "The task:", text: PAGE.system.prompt },
+      ...speechFor(this.session, started),
+    );
+    for (const event of rest) {
+      this.session.apply(event);
+      if (event.kind === "note" || event.kind === "question") this.#add("candidate", event.text);
+      this.turns.push(...speechFor(this.session, event));
+    }
+  }
+
+  get elapsedMs(): number {
+    const { at, isPaused, isDone } = this.session;
+    return at + (isPaused || isDone ? 0 : now() - this.#lastEventAt);
+  }
+
+  /** Runs until the interview ends or `stop` is called. */
+  async run(onChange: (event?: SessionEvent) => void): Promise<void> {
+    const { session } = this;
+    const reply = (text: string): void => {
+      this.#add("quiet", text);
+      onChange();
+    };
+    await conductSession(session, {
+      now,
+      nextLine: (ms) => this.#nextLine(ms),
+      sheet: () => this.#look(),
+      keep: (event) => keepRound(session.system.version, [...session.events, event]),
+      show: (event) => {
+        this.#lastEventAt = now();
+        this.turns.push(...speechFor(session, event));
+        onChange(event);
+      },
+      answer: ({ kind }, at) => reply(kind === "time" ? timeText(session, at) : HELP),
+      idle: (command) => reply(idleReply(command)),
+    });
+  }
+
+  say(line: string): void {
+    this.#add("candidate", line);
+    this.#typed.push(line);
+    this.#edit.at = -Infinity;
+    this.#wake();
+  }
+
+  setSheet(text: string): void {
+    this.#edit = { text, at: this.#view.text === "" ? -Infinity : now() };
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#wake();
+  }
+
+  #look(): SheetView {
+    const { text, at } = this.#edit;
+    if (text !== this.#view.text && now() - at >= SETTLE_MS) this.#view = viewSheet(text);
+    return this.#view;
+  }
+
+  async #nextLine(ms: number): Promise<string | undefined | null> {
+    if (this.#typed.length === 0) {
+      await new Promise<void>((resolve) => {
+        this.#wake = resolve;
+        setTimeout(resolve, ms);
+      });
+    }
+    return this.#isStopped ? null : this.#typed.shift();
+  }
+
+  #add(tone: Turn["tone"], text: string): void {
+    this.turns.push({ tone, label: "", text });
+  }
+}

@@ -1,0 +1,41 @@
+import { type ReactElement, useDeferredValue, useMemo } from "react";
+import { parseDiagram } from "../../../../graders/compat/keywords/diagram/parse-diagram.ts";
+import { layOut } from "../board/lay-out.ts";
+import { Picture } from "../board/picture.tsx";
+
+/** By the brackets of a Mermaid shape. */
+const FAMILIES: Readonly<Record<string, string>> = {
+  "[(": "store",
+
+  "([": "outside",
+};
+
+/** The picture of a sheet with one diagram, as the grader reads it. */
+export function Flowchart({ source }: { readonly source: string }): ReactElement {
+  const settled = useDeferredValue(source);
+  return useMemo(() => {
+    const { boxes, arrows, problems } = parseDiagram(settled);
+    const drawn = arrows.flatMap(({ from, to, label, async: isHandOff, both }) => [
+      { from, to, label, isHandOff },
+      ...(both ? [{ from: to, to: from, isHandOff }] : []),
+    ]);
+    const [problem] = settled.trim() === "" ? [] : problems;
+    return (
+      <figure>
+        <p className="problem" role="status">
+          {problem && `Line ${problem.line}: ${problem.text}`}
+        </p>
+        {boxes.length > 0 && (
+          <Picture
+            boxes={boxes.map((box) => ({ ...box, family: FAMILIES[box.shape] ?? "logic" }))}
+            arrows={drawn}
+            layout={layOut(
+              boxes.map(({ id }) => id),
+              arrows,
+            )}
+          />
+        )}
+      </figure>
+    );
+  }, [settled]);
+}

@@ -1,0 +1,121 @@
+import { Lexer, type Tokens } from "marked";
+import { type ReactElement, type ReactNode, memo } from "react";
+import type { Audience } from "../../../../graders/worksheet/render/render-markdown.ts";
+import { usePage } from "../state/page.ts";
+import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
+import { noteAt, setFenceBody, setNote, setTick } from "../text/edit-lines.ts";
+import { setDiagramText } from "../text/edit-steps.ts";
+import { Flowchart } from "./flowchart.tsx";
+import { renderTokens } from "./prose.tsx";
+import type { Part } from "./read-parts.ts";
+import { SheetTable } from "./sheet-table.tsx";
+import { TextArea } from "./text-field.tsx";
+
+interface PartProps {
+  readonly part: Part;
+  readonly edit: Whiteboard["sheet"]["edit"];
+}
+
+const NOTE = /^<!-- note: (.*) -->/;
+const FIELD_SECTIONS = /^(?:requirements|data model|api|diagram|decisions|bottlenecks)$/;
+
+/** One part of the sheet, with fields where it asks for something. It is redrawn only if it has changed. */
+export const SheetPart = memo(
+  function SheetPart({ part, edit }: PartProps): ReactNode {
+    const { audience } = usePage();
+    const { token, raw, line } = part;
+    if (token === undefined) return <FencedBlock part={part} edit={edit} />;
+    if (token.type === "table")
+      return <SheetTable part={part} edit={audience === "candidate" ? edit : undefined} />;
+    if (token.type === "list" && (token as Tokens.List).items.some(({ task }) => task))
+      return <Ticks part={part} edit={edit} />;
+    if (audience !== "interviewer") return renderTokens([token]);
+    const note = NOTE.exec(raw)?.[1];
+    return note === undefined ? renderTokens([token]) : <Note line={line} label={note} />;
+  },
+  ({ part: a }, { part: b }) =>
+    (["raw", "line", "length", "heading", "section", "slot"] as const).every(
+      (key) => a[key] === b[key],
+    ),
+);
+
+/** Whether the part is the text of the note above it, which that field shows. */
+export function isNoteText(
+  { token }: Part,
+  previous: Part | undefined,
+  audience: Audience,
+): boolean {
+  return (
+    token?.type === "blockquote" && audience === "interviewer" && NOTE.test(previous?.raw ?? "")
+  );
+}
+
+function FencedBlock({ part, edit }: PartProps): ReactElement {
+  const { audience } = usePage();
+  const { raw, line, slot, section, heading } = part;
+  const isSequence = section === "requests" || section === "background jobs";
+  const isField =
+    audience === "candidate" && (slot !== undefined || isSequence || FIELD_SECTIONS.test(section));
+  const write = isSequence ? setDiagramText : setFenceBody;
+  return (
+    <>
+      {isField ? (
+        <TextArea
+          className="slot"
+          rows={isSequence ? 4 : 7}
+          aria-label={heading}
+          data-line={line - 1}
+          value={raw}
+          onText={(typed) => edit((text) => write(text, part, typed), `fence ${line}`)}
+        />
+      ) : (
+        <pre>{raw}</pre>
+      )}
+      {slot === "diagram" && <Flowchart source={raw} />}
+    </>
+  );
+}
+
+/** The answers to a question, of which one is ticked, or the levels of a rubric. */
+function Ticks({ part, edit }: PartProps): ReactElement {
+  const { audience } = usePage();
+  const { items } = part.token as Tokens.List;
+  const written = part.raw.split("\n");
+  const lines = items.map(
+    ({ raw }) => part.line + written.findIndex((it) => it.trim() === raw.split("\n")[0]?.trim()),
+  );
+  return (
+    <ul className="ticks" data-line={part.line}>
+      {items.map(({ text, checked = false }, at) => (
+        <li key={at}>
+          <label>
+            <input
+              type="checkbox"
+              checked={checked}
+              disabled={audience === "answers"}
+              onChange={() =>
+                edit((it) =>
+                  setTick(it, lines[at] ?? 0, !checked, audience === "candidate" ? lines : []),
+                )
+              }
+            />
+            <span>{renderTokens(Lexer.lexInline(text.replace(/^\[.\]\s*/, "")))}</span>
+          </label>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Note({ line, label }: { readonly line: number; readonly label: string }): ReactElement {
+  const { sheet } = useWhiteboard();
+  return (
+    <TextArea
+      className="note"
+      rows={3}
+      aria-label={`Notes: ${label}`}
+      value={noteAt(sheet.text, line).join("\n")}
+      onText={(typed) => sheet.edit((text) => setNote(text, line, typed), `note ${line}`)}
+    />
+  );
+}

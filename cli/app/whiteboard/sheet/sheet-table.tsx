@@ -1,0 +1,80 @@
+import type { Tokens } from "marked";
+import type { KeyboardEvent, ReactElement } from "react";
+import { COLUMNS, splitRow } from "../../../../graders/worksheet/document/slots.ts";
+import type { Sheet } from "../state/use-sheet.ts";
+import { setCell } from "../text/edit-lines.ts";
+import { renderTokens } from "./prose.tsx";
+import type { Part } from "./read-parts.ts";
+import { TextArea } from "./text-field.tsx";
+
+const FIELDS: readonly string[] = [COLUMNS.yours, COLUMNS.answer, COLUMNS.how];
+
+interface SheetTableProps {
+  readonly part: Part;
+  /** Undefined if nothing can be filled in. */
+  readonly edit: Sheet["edit"] | undefined;
+}
+
+export function SheetTable({ part, edit }: SheetTableProps): ReactElement {
+  const { header, rows } = part.token as Tokens.Table;
+  const names = header.map(({ text }) => text.toLowerCase());
+  const written = part.raw.split("\n").slice(2);
+  const isBoxes = part.section === "boxes";
+  return (
+    <div className="scroll" tabIndex={0} role="group" aria-label={`Table: ${part.heading}`}>
+      <table className={isBoxes ? "boxes" : ""}>
+        <thead>
+          <tr>
+            {header.map(({ tokens }, column) => (
+              <th key={column} scope="col">
+                {renderTokens(tokens)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, index) => {
+            const line = part.line + 2 + index;
+            const id = row[0]?.text.replaceAll("`", "") || `row ${index + 1}`;
+            const cells = splitRow((written[index] ?? "").replace(/^(?!\s*\|)/, "|")) ?? [];
+            return (
+              <tr key={index} data-line={line}>
+                {row.map(({ tokens }, column) => (
+                  // On a phone a row is a card, and each cell shows the name of its column.
+                  <td key={column} data-name={names[column]}>
+                    {edit !== undefined && (isBoxes || FIELDS.includes(names[column] ?? "")) ? (
+                      <TextArea
+                        className="cell"
+                        rows={1}
+                        enterKeyHint="next"
+                        aria-label={`${id}: ${names[column]}`}
+                        value={cells[column] ?? ""}
+                        onText={(typed) =>
+                          edit(
+                            (text) => setCell(text, line, column, typed),
+                            `cell ${line} ${column}`,
+                          )
+                        }
+                        onKeyDown={(event) => moveDown(event, column)}
+                      />
+                    ) : (
+                      renderTokens(tokens)
+                    )}
+                  </td>
+                ))}
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** A cell is one line of Markdown, so Enter goes to the same column of the next row. */
+function moveDown(event: KeyboardEvent, column: number): void {
+  if (event.key !== "Enter" || event.nativeEvent.isComposing) return;
+  event.preventDefault();
+  const below = event.currentTarget.closest("tr")?.nextElementSibling;
+  below?.children[column]?.querySelector("textarea")?.focus();
+}

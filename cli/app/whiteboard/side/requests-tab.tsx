@@ -1,0 +1,133 @@
+import type { ReactElement } from "react";
+import { capacityOf } from "../../../../graders/worksheet/design/design.ts";
+import { Prose } from "../sheet/prose.tsx";
+import { TextArea } from "../sheet/text-field.tsx";
+import { useTracing } from "../state/use-tracing.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { checksBesideQuestions, questionsIn } from "../steps/place-questions.ts";
+import { ConfirmAll } from "../steps/question-card.tsx";
+import { StepRow } from "../steps/step-row.tsx";
+import { fenceBody } from "../text/edit-lines.ts";
+import { addJob, setDiagramText } from "../text/edit-steps.ts";
+import { type Diagram, diagramAt, findBox } from "../text/read-board.ts";
+import { Findings } from "./findings.tsx";
+
+/** The task, and the steps of the selected request. */
+export function RequestsTab(): ReactElement {
+  const { sheet, board, diagram, subject, optional, setUi } = useWhiteboard();
+  const { select } = useTracing();
+  const jobs = board.diagrams.filter(({ isJob }) => isJob);
+  const emptyJob = jobs.find(({ steps }) => steps.length === 0);
+  const startJob = (): void => {
+    if (emptyJob === undefined) sheet.edit(addJob);
+    const id = emptyJob?.id ?? `job ${jobs.length + 1}`;
+    setUi({ diagram: id, isTracing: true, step: undefined, caller: undefined, view: "board" });
+  };
+  return (
+    <>
+      <p className="prompt">{subject?.system.prompt}</p>
+      {board.diagrams
+        .filter((it) => it !== emptyJob || it === diagram)
+        .map((it, index) => (
+          <section key={index} className="request">
+            <h2>
+              <button
+                type="button"
+                aria-expanded={it === diagram}
+                onClick={() =>
+                  it === diagram ? setUi({ diagram: undefined, isTracing: false }) : select(it)
+                }
+              >
+                <code>{it.id}</code>
+                <span>{it.isJob ? "In the background" : subject?.task.requests[it.id]?.label}</span>
+                <span className="soft">
+                  {it.steps.length === 0
+                    ? optional.includes(it.id)
+                      ? "optional"
+                      : "to do"
+                    : `${it.steps.length} step${it.steps.length === 1 ? "" : "s"}`}
+                </span>
+              </button>
+            </h2>
+            {it === diagram && <Steps diagram={it} />}
+          </section>
+        ))}
+      <p>
+        <button type="button" className="link" onClick={startJob}>
+          Add a background job
+        </button>
+      </p>
+      <p className="soft">
+        The load, the data, and your estimates, tables and API are under Sheet.
+      </p>
+    </>
+  );
+}
+
+function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
+  const { sheet, board, run, ui, setUi, questions } = useWhiteboard();
+  const { start, stop, isTracing, caller, place, call } = useTracing();
+  const last = findBox(board, diagram.steps[(place?.count ?? 0) - 1]?.to);
+  const design = run?.report.design;
+  const checks = checksBesideQuestions(design);
+  const faults = [...(design ?? board).problems, ...checks.flatMap((check) => check.faults)].filter(
+    ({ line = 0 }) => diagramAt(board, line) === diagram,
+  );
+  return (
+    <div className="request-body">
+      <div className="soft">
+        <Prose text={diagram.prose} />
+      </div>
+      <ol className="steps">
+        {diagram.steps.map((step, index) => (
+          <StepRow key={index} diagram={diagram} step={step} index={index} />
+        ))}
+      </ol>
+      {diagram.steps.length > 0 && <ConfirmAll questions={questionsIn(questions, diagram)} />}
+      <Findings faults={faults} />
+      <div className="row">
+        <button
+          type="button"
+          className={isTracing ? "primary" : ""}
+          onClick={isTracing ? stop : start}
+        >
+          {isTracing
+            ? "Done"
+            : ui.step === undefined
+              ? "Add steps"
+              : `Add steps after step ${ui.step + 1}`}
+        </button>
+        {isTracing &&
+          caller !== undefined &&
+          ["service", "worker", "gpu"].includes(caller.kind) && (
+            <button type="button" onClick={() => call(caller, caller)}>
+              Work inside {caller.name}
+            </button>
+          )}
+        {/* A click on a store calls it again, so its change stream needs a way in. */}
+        {isTracing &&
+          last !== undefined &&
+          last !== caller &&
+          capacityOf(last).role === "store" && (
+            <button type="button" onClick={() => setUi({ caller: last.name })}>
+              Go on from {last.name}
+            </button>
+          )}
+      </div>
+      <details>
+        <summary>Edit as Mermaid</summary>
+        {diagram.fences.map((fence, index) => (
+          <TextArea
+            key={index}
+            className="slot"
+            aria-label={`Mermaid text of ${diagram.id}`}
+            value={fenceBody(sheet.text, fence)}
+            onText={(typed) =>
+              sheet.edit((text) => setDiagramText(text, fence, typed), `fence ${fence.line}`)
+            }
+          />
+        ))}
+      </details>
+    </div>
+  );
+}

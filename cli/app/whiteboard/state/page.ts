@@ -1,0 +1,11 @@
+import { createContext, use } from "react";
+import type { PageData } from "../../../ui/worksheet/page-data.ts";
+
+export const PageContext = createContext<PageData | undefined>(undefined);
+
+/** The system on the board. Unlike `useWhiteboard`, this causes no redraw after an edit. */
+export function usePage(): PageData {
+  const page = use(PageContext);
+  if (page === undefined) throw new Error("no whiteboard encloses this component");
+  return page;
+}

@@ -1,0 +1,28 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { BLANK_ROUND, SHORTENER } from "../../../../graders/fixtures/round-sheets.ts";
+import { PACKAGE_ROOT } from "../../../../graders/index.ts";
+import { optionalRequests } from "../../../../graders/worksheet/design/plan-for.ts";
+import { parseWorksheet } from "../../../../graders/worksheet/document/parse-worksheet.ts";
+import { questionsOn, subjectOf } from "./run-sheet.ts";
+
+const STORED = readFileSync(
+  `${PACKAGE_ROOT}/cli/dev/e2e/released/116d2fa/practice/worksheets/url-shortener.md`,
+  "utf8",
+);
+
+test("a sheet of format 2 has the task of its version, and nothing to confirm", () => {
+  const { system, task } = subjectOf(SHORTENER, parseWorksheet(STORED))!;
+  expect([system.version, task.typedSince]).toEqual([3, undefined]);
+  expect(questionsOn(SHORTENER, STORED)).toEqual([]);
+});
+
+test("only a round has optional requests", () => {
+  const sheets = [BLANK_ROUND, BLANK_ROUND.replace(/^estimates: .*/m, "")].map((it) =>
+    parseWorksheet(it),
+  );
+  const [round, whole] = sheets.map((it) => optionalRequests(subjectOf(SHORTENER, it), it));
+  expect(round).toContain("stats");
+  expect(round).not.toContain("redirect");
+  expect(whole).toEqual([]);
+});

@@ -1,0 +1,100 @@
+import {
+  type AttributeName,
+  type Choices,
+  attributeOf,
+  isAttributeName,
+} from "../../../../graders/worksheet/definition/attributes.ts";
+import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
+import type { TypedStep } from "../../../../graders/worksheet/design/read/typed-steps.ts";
+import type { Ends } from "../text/trace-click.ts";
+import { isWrite } from "./typed-parts.ts";
+
+const TOPICS: Readonly<Record<AttributeName, string>> = {
+  mode: "If the row exists",
+  guard: "Against two writers",
+  key: "Against a second attempt",
+  param: "Key in the API",
+  column: "Unique column",
+  id: "A new row's ID",
+  state: "The row's state",
+  commit: "One transaction with the last write",
+  route: "Which machine or partition",
+  ttl: "The cached copy ends",
+  browser: "The client's copy ends",
+  ack: "Acknowledged",
+  copy: "Which region",
+  timeout: "Timeout",
+  fail: "If it fails",
+};
+
+/** What an attribute is about, in a few words. */
+export function topicOf(task: DesignTask, name: string): string {
+  return isAttributeName(name) ? TOPICS[name] : (attributeOf(task, name)?.ask ?? name);
+}
+
+export function meaningOf(task: DesignTask, name: string, value: string): string {
+  const { choices = {} } = attributeOf(task, name) ?? {};
+  if (Object.hasOwn(choices, value)) return choices[value] ?? value;
+  if (name === "route")
+    return value
+      .replace(/^by:(.*)/, "Always the same one for each $1")
+      .replace(/^salted:(.*)/, "Each $1 is split over many rows or partitions");
+  if (!isDuration(name)) return value;
+  const spaced = value.replace(/^([\d.]+) ?/, "$1 ").replace(/ m$/, " min");
+  return Number.parseFloat(value) === 0 ? "At once" : `After ${spaced}`;
+}
+
+export function isDuration(name: string): boolean {
+  return ["ttl", "browser", "timeout"].includes(name);
+}
+
+/** The keys by which the task's data can be divided. */
+export function keysOf({ data }: DesignTask): string[] {
+  const keys = Object.values(data).flatMap(({ shardKeys, shared }) => [
+    ...Object.keys(shardKeys),
+    ...(shared?.by ?? []),
+  ]);
+  return [...new Set(keys)].toSorted();
+}
+
+/** The values of an attribute that no rule asks for at this step. */
+export function choicesOf(
+  task: DesignTask,
+  name: string,
+  operation: TypedStep["operation"],
+): Choices {
+  const values =
+    name === "ack"
+      ? operation === "send"
+        ? ["none", "stored"]
+        : ["before", "after"]
+      : Object.keys(attributeOf(task, name)?.choices ?? {});
+  const byKey = name === "route" ? keysOf(task).map((key) => `by:${key}`) : [];
+  return Object.fromEntries([...values, ...byKey].map((it) => [it, meaningOf(task, name, it)]));
+}
+
+/** What is worth offering for a step. kata asks for `column` and `commit` where they matter. */
+export function attributesFor(
+  task: DesignTask,
+  { from, to }: Ends,
+  { operation }: TypedStep,
+): AttributeName[] {
+  const [writes, isRemote] = [isWrite(operation), from !== to];
+  const isData = writes || operation === "read";
+  const isCopy = !isRemote || to.kind === "cache" || to.kind === "cdn";
+  const offers: [AttributeName, boolean][] = [
+    ["timeout", isRemote],
+    ["fail", isRemote],
+    ["route", isRemote],
+    ["copy", isData && task.regions !== undefined],
+    ["ttl", isData && isCopy],
+    ["browser", from.kind === "client"],
+    ["ack", operation === "send" || operation === "deliver"],
+    ["key", writes || operation === "call" || operation === "send"],
+    ["guard", isData],
+    ["mode", operation === "write"],
+    ["id", operation === "write"],
+    ["state", isData && !isCopy],
+  ];
+  return offers.flatMap(([name, isOffered]) => (isOffered ? name : []));
+}

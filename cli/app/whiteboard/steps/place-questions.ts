@@ -1,0 +1,41 @@
+import type { Check } from "../../../../graders/worksheet/design/checks/check.ts";
+import type { DesignVerdict } from "../../../../graders/worksheet/design/design-verdict.ts";
+import type { OpenQuestion } from "../../../../graders/worksheet/design/open-question.ts";
+import { gistOf } from "../text/edit-message.ts";
+import type { Diagram, Step } from "../text/read-board.ts";
+
+export function questionsIn(
+  questions: readonly OpenQuestion[],
+  { line, endLine }: Diagram,
+): OpenQuestion[] {
+  return questions.filter(({ lines }) => lines.some((it) => it >= line && it < endLine));
+}
+
+/** A question about a block's label or a note goes to the step below it. */
+export function questionsAt(
+  questions: readonly OpenQuestion[],
+  diagram: Diagram,
+  step: Step,
+): OpenQuestion[] {
+  const { line, endLine, steps } = diagram;
+  const isOwn = (at: number): boolean =>
+    at >= line && at < endLine && (steps.find((it) => it.line >= at) ?? steps.at(-1)) === step;
+  return questions.filter(({ lines }) => lines.some(isOwn));
+}
+
+/** Without what the step itself shows. In a transaction, it still names its part. */
+export function askAtStep({ ask }: OpenQuestion, { from, to, text }: Step): string {
+  const arrow = [`${from} → ${to}`, `In ${to}`].find((it) => ask.startsWith(it));
+  if (arrow === undefined) return ask;
+  const rest = ask
+    .slice(arrow.length)
+    .replace(gistOf(text).includes(" + ") ? /^[,:] / : /^(?:, `.*?`)?: /, "");
+  return rest.charAt(0).toUpperCase() + rest.slice(1);
+}
+
+/** The checks, without the faults that only repeat an open question. */
+export function checksBesideQuestions(design: DesignVerdict | null | undefined): Check[] {
+  return (design?.checks ?? [])
+    .filter(({ id }) => id !== "exact")
+    .map((check) => ({ ...check, faults: check.faults.filter(({ asks }) => asks === undefined) }));
+}

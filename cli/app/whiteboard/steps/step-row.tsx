@@ -1,0 +1,75 @@
+import type { ReactElement } from "react";
+import type { OpenQuestion } from "../../../../graders/worksheet/design/open-question.ts";
+import { parseMessage } from "../../../../graders/worksheet/design/read/message.ts";
+import { IconButton } from "../../controls/icon.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { gistOf, unescaped } from "../text/edit-message.ts";
+import { removeStep } from "../text/edit-steps.ts";
+import type { Step } from "../text/read-board.ts";
+import { questionsAt } from "./place-questions.ts";
+import { QuestionCard } from "./question-card.tsx";
+import { StepDetails } from "./step-details.tsx";
+import { ARROWS, StepForm, type StepProps } from "./step-form.tsx";
+
+/** One step, with kata's questions about it. The selected one can be changed. */
+export function StepRow({ diagram, step, index }: StepProps): ReactElement {
+  const { sheet, ui, setUi, subject, questions } = useWhiteboard();
+  const task = subject?.task.typedSince === undefined ? undefined : subject.task;
+  const gist = task ? gistOf(step.text) : unescaped(step.text);
+  const comment = task ? unescaped(parseMessage(step.text).comment) : "";
+  const isSelected = ui.step === index;
+  const remarks = [
+    ...(step.arrow === "solid" ? [] : [ARROWS[step.arrow]]),
+    ...step.frames.map(frameText),
+  ];
+  const remove = (): void => {
+    sheet.edit((text) => removeStep(text, step));
+    setUi({ step: undefined, caller: undefined });
+  };
+  const cards = (kind: OpenQuestion["kind"]): ReactElement[] =>
+    questionsAt(questions, diagram, step)
+      .filter((it) => it.kind === kind)
+      .map((it) => <QuestionCard key={`${it.lines[0]} ${it.ask}`} question={it} step={step} />);
+  return (
+    <li className={isSelected ? "selected" : ""}>
+      <button
+        type="button"
+        className="step"
+        aria-expanded={isSelected}
+        onClick={() => setUi({ step: isSelected ? undefined : index, caller: undefined })}
+      >
+        <b>{index + 1}</b>
+        <span>
+          {step.from} → {step.to}
+        </span>
+        <span className="soft">
+          <code>{gist}</code>
+          {comment !== "" && comment !== gist && <i> {comment}</i>}
+          {remarks.map((remark, at) => (
+            <span key={at} className="tag">
+              {remark}
+            </span>
+          ))}
+        </span>
+      </button>
+      <IconButton icon="remove" label={`Delete step ${index + 1}`} onClick={remove} />
+      {cards("rule")}
+      {task && <StepDetails task={task} diagram={diagram} step={step} isSelected={isSelected} />}
+      {isSelected && <StepForm diagram={diagram} step={step} index={index} />}
+      {/* Proposals come and go with each key, and must not move the field that is typed in. */}
+      {cards("proposal")}
+    </li>
+  );
+}
+
+function frameText({ keyword, label, branch }: Step["frames"][number]): string {
+  if (keyword === "par") return `side by side: ${branch + 1}`;
+  const words = unescaped(label).replace(/^miss(?= *(?:$|\[\]))/, "on a miss");
+  return (
+    words
+      .split("[]")
+      .map((it) => it.trim())
+      .filter(Boolean)
+      .join(": ") || keyword
+  );
+}

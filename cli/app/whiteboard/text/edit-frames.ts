@@ -1,0 +1,91 @@
+import type { Frame } from "../../../../graders/worksheet/design/read/read-sequence.ts";
+import type { Dialect } from "./dialect.ts";
+import { END, indentOf } from "./edit-steps.ts";
+import type { Diagram, Step } from "./read-board.ts";
+
+/** When a step is taken: what the blocks `opt miss` and `loop every 30s` say. */
+export type Condition = "miss" | "timer";
+
+/** Not if that would cut through a block with branches, or through a line with several statements. */
+export function canSet(
+  { steps }: Diagram,
+  step: Step,
+  condition: Condition,
+  dialect: Dialect,
+): boolean {
+  const isAlone =
+    steps.filter(({ line }) => line === step.line).length === 1 &&
+    step.frames.every(({ block }) => steps.every(({ line }) => line !== block));
+  const isPlain = ({ keyword }: Frame): boolean => keyword === "opt" || keyword === "loop";
+  return isAlone && framesFrom(step, condition, dialect).every(isPlain);
+}
+
+export function setMiss(
+  text: string,
+  diagram: Diagram,
+  step: Step,
+  isMiss: boolean,
+  dialect: Dialect,
+): string {
+  return reframe(text, diagram, step, "miss", isMiss ? "opt miss" : undefined, dialect);
+}
+
+export function setTimer(
+  text: string,
+  diagram: Diagram,
+  step: Step,
+  seconds: number | undefined,
+  dialect: Dialect,
+): string {
+  const opening = seconds === undefined ? undefined : `loop every ${seconds}s`;
+  return reframe(text, diagram, step, "timer", opening, dialect);
+}
+
+/** The block that states the condition, and those inside it. */
+function framesFrom({ frames }: Step, condition: Condition, dialect: Dialect): readonly Frame[] {
+  const at = frames.findLastIndex((frame) =>
+    condition === "miss" ? dialect.isMiss(frame) : dialect.secondsIn([frame]) !== undefined,
+  );
+  return at === -1 ? [] : frames.slice(at);
+}
+
+/** Takes the step out of its block, which its neighbors keep, and puts it into a new one. */
+function reframe(
+  text: string,
+  diagram: Diagram,
+  step: Step,
+  condition: Condition,
+  opening: string | undefined,
+  dialect: Dialect,
+): string {
+  if (!canSet(diagram, step, condition, dialect)) return text;
+  const lines = text.split("\n");
+  const [above, below] = [lines.slice(0, step.line - 1), lines.slice(step.line)];
+  const own = lines[step.line - 1] ?? "";
+  const old = framesFrom(step, condition, dialect).map(({ block }) => lines[block - 1] ?? "");
+  for (const line of old.toReversed()) {
+    if (above.at(-1) === line) above.pop();
+    else above.push(`${indentOf(line)}end`);
+    if (END.test(below[0] ?? "")) below.shift();
+    else below.unshift(line);
+  }
+  const openings = [...(opening === undefined ? [] : [opening]), ...old.slice(1)];
+  const indent = (depth: number): string => indentOf(old[0] ?? own) + "  ".repeat(depth);
+  const block = [
+    ...openings.map((it, depth) => indent(depth) + it.trim()),
+    indent(openings.length) + own.trim(),
+    ...openings.map((_, depth) => `${indent(depth)}end`).toReversed(),
+  ];
+  // It joins a block of the same kind that ends just above it.
+  const previous = diagram.steps.findLast(({ line }) => line < step.line);
+  const frame = previous?.frames.at(-1);
+  const isJoined =
+    previous?.line === above.length - 1 &&
+    END.test(above.at(-1) ?? "") &&
+    `${frame?.keyword} ${frame?.label}` === opening;
+  return [
+    ...(isJoined ? above.slice(0, -1) : above),
+    ...block.slice(isJoined ? 1 : 0),
+    ...below,
+  ].join("\n");
+}

@@ -1,0 +1,109 @@
+import { cell } from "../../../../graders/worksheet/document/slots.ts";
+import { type Block, splitBlocks } from "../../../../graders/worksheet/document/split-blocks.ts";
+
+/* Edits of single lines, cells and blocks. Lines count from 1, as in a report, and end with "\n". */
+
+/** The inside of a fenced block. */
+export interface Fence {
+  readonly line: number;
+  readonly length: number;
+}
+
+const TICKS = /^\s*(`{3,}|~{3,})/;
+
+/** As the grader splits them. */
+export function blocksOf(text: string): Block[] {
+  return splitBlocks(text.split("\n"), 0, () => {});
+}
+
+export function lineAt(text: string, line: number): string {
+  return text.split("\n")[line - 1] ?? "";
+}
+
+export function spliceLines(
+  text: string,
+  line: number,
+  count: number,
+  added: readonly string[] = [],
+): string {
+  return text
+    .split("\n")
+    .toSpliced(line - 1, count, ...added)
+    .join("\n");
+}
+
+/** The other cells keep their padding. Columns count from 0. */
+export function setCell(text: string, line: number, column: number, value: string): string {
+  const written = lineAt(text, line);
+  const row = written.includes("|") ? written : `| ${written.replaceAll("\t", " | ")} |`;
+  const cells = row
+    .replace(/^(?!\s*\|)/, "| ")
+    .replace(/(?<!\\)\|\s*$/, "")
+    .split(/(?<!\\)\|/);
+  while (cells.length <= column + 1) cells.push(" ");
+  cells[column + 1] = value.trim() === "" ? " " : ` ${cell(value.trim())} `;
+  return spliceLines(text, line, 1, [`${cells.join("|")}|`]);
+}
+
+export function fenceBody(text: string, { line, length }: Fence): string {
+  return text
+    .split("\n")
+    .slice(line - 1, line - 1 + length)
+    .join("\n");
+}
+
+/** The fence grows longer than any inside, so that nothing typed can end the block. */
+export function setFenceBody(text: string, { line, length }: Fence, body: string): string {
+  const opening = lineAt(text, line - 1);
+  const runs = [...body.matchAll(/`{3,}/g)].map(([run]) => run.length + 1);
+  const quotesSlot = /<!--\s*slot:/.test(body);
+  const ticks = "`".repeat(Math.max(quotesSlot ? 4 : 3, ...runs));
+  const isClosed = TICKS.test(lineAt(text, line + length));
+  const inside = body === "" ? [] : body.split("\n");
+  const block = [opening.replace(TICKS, ticks), ...inside, ticks];
+  return spliceLines(text, line - 1, length + (isClosed ? 2 : 1), block);
+}
+
+/** Ticks or clears the item in one line, and clears its rivals. */
+export function setTick(
+  text: string,
+  line: number,
+  isTicked: boolean,
+  rivals: readonly number[] = [],
+): string {
+  const mark = (it: string, at: number): string => {
+    if (at + 1 !== line && !rivals.includes(at + 1)) return it;
+    return it.replace(/\\?\[.\\?\]/, at + 1 === line && isTicked ? "[x]" : "[ ]");
+  };
+  return text.split("\n").map(mark).join("\n");
+}
+
+/** An interviewer's note is the quotation below its marker. */
+export function noteAt(text: string, markerLine: number): string[] {
+  const [gap, ...rest] = text.split("\n").slice(markerLine);
+  const end = [...rest, ""].findIndex((it) => !it.startsWith(">"));
+  return gap === "" ? rest.slice(0, end).map((it) => it.replace(/^> ?/, "")) : [];
+}
+
+export function setNote(text: string, markerLine: number, note: string): string {
+  const { length } = noteAt(text, markerLine);
+  const quoted = note === "" ? [] : ["", ...note.split("\n").map((it) => `> ${it}`)];
+  return spliceLines(text, markerLine + 1, length === 0 ? 0 : length + 1, quoted);
+}
+
+/** Adds a paragraph to the end of a section, and a missing section before any closing comment. */
+export function appendToSection(text: string, title: string, added: readonly string[]): string {
+  const headings = blocksOf(text).filter(
+    ({ kind, lines: [first = ""] }) => kind === "text" && first.startsWith("## "),
+  );
+  const at = headings.findIndex(
+    ({ lines: [first = ""] }) => first.slice(3).trim().toLowerCase() === title.toLowerCase(),
+  );
+  const next = at === -1 ? undefined : headings[at + 1];
+  const above =
+    next === undefined
+      ? text.slice(0, text.trimEnd().endsWith("-->") ? text.lastIndexOf("<!--") : undefined)
+      : fenceBody(text, { line: 1, length: next.line - 1 });
+  const heading = at === -1 ? ["", `## ${title}`] : [];
+  return spliceLines(text, above.trimEnd().split("\n").length + 1, 0, [...heading, "", ...added]);
+}

@@ -1,0 +1,114 @@
+import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
+import { type Box, capacityOf } from "../../../../graders/worksheet/design/design.ts";
+import { stepsBetween } from "../../../../graders/worksheet/design/propose/guess-steps.ts";
+import { dialectOf } from "./dialect.ts";
+import { setMiss } from "./edit-frames.ts";
+import { type NewStep, addStep } from "./edit-steps.ts";
+import { type Board, type Diagram, findBox, readBoard } from "./read-board.ts";
+
+/** Where a request is being traced. */
+export interface Place {
+  readonly board: Board;
+  readonly diagram: Diagram;
+  /** How many of its steps come before the new one. */
+  readonly count: number;
+}
+
+export interface Ends {
+  readonly from: Box;
+  readonly to: Box;
+}
+
+/** What the user has said about a new arrow. */
+export interface Meaning {
+  /** An exact step, or "" for a plain call. */
+  readonly step: string;
+  readonly isMiss?: boolean;
+  readonly isHandOff?: boolean;
+}
+
+/** Who makes the next call: a store or a provider only answers, so its caller goes on. */
+export function nextCaller({ board, diagram, count }: Place): string | undefined {
+  const step = diagram.steps.slice(0, count).findLast(({ isReply }) => !isReply);
+  const to = findBox(board, step?.to);
+  const isEnd = to === undefined || ["store", "outside"].includes(capacityOf(to).role);
+  return isEnd ? step?.from : to.name;
+}
+
+/** Whether a click on a box goes back to it, to make its next call, instead of calling it. */
+export function isGoingBack({ diagram, count }: Place, caller: Box, box: Box): boolean {
+  if (box === caller) return true;
+  const isReached = diagram.steps
+    .slice(0, count)
+    .some(({ from, to }) => from === box.name || to === box.name);
+  const canCall = box.kind === "client" || ["logic", "proxy"].includes(capacityOf(box).role);
+  return isReached && canCall && caller.kind !== "client";
+}
+
+/** What a new arrow can mean at this place. If that is more than one thing, the user has to say which. */
+export function meaningsOf(task: DesignTask, { diagram, count }: Place, ends: Ends): string[] {
+  const { from, to } = ends;
+  const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
+  const { ways = [], counts = {}, devices } = task.requests[diagram.id] ?? {};
+  const wanted = [...ways, counts].flatMap((it) => Object.keys(it));
+  const earlier = diagram.steps.slice(0, count);
+  const mayPull = caller === "logic" && !earlier.some((it) => it.to === from.name);
+  const isServer = (target === "logic" || target === "proxy") && to.kind !== "cdn";
+  const isHeld = wanted.includes("hold") || devices !== undefined;
+  // A subscription, or a look at whether a file is there, moves no data.
+  const mayBeEmpty =
+    dialectOf(task).isTyped &&
+    (to.kind === "object" || (isHeld && (target === "broker" || to.kind === "cache")));
+  const isPossible: Readonly<Record<string, boolean>> = {
+    "": (isServer || mayBeEmpty) && caller !== "broker" && caller !== "store",
+    hold: isHeld,
+    ack: earlier.some((it) => it.from === to.name && it.to === from.name),
+    deliver: target !== "broker" || caller === "store" || mayPull,
+    relay: caller === "store" || mayPull || (target === "broker" && from.kind === "worker"),
+    "call other": dialectOf(task).isTyped,
+  };
+  const steps = stepsBetween(ends, task).filter((step) =>
+    step.startsWith("work ")
+      ? from === to || diagram.isJob || wanted.includes(step)
+      : isPossible[step] !== false,
+  );
+  return steps.length > 0 ? steps : [""];
+}
+
+/** A queue or a database never waits for those that it feeds, and nobody waits for a client. */
+export function canWait({ from, to }: Ends): boolean {
+  const isReadThrough = from.kind === "cache" && capacityOf(to).role === "store";
+  return (
+    isReadThrough || (to.kind !== "client" && !["broker", "store"].includes(capacityOf(from).role))
+  );
+}
+
+/** Adds a call that says what the user has chosen, and no more. */
+export function traceCall(
+  text: string,
+  task: DesignTask,
+  place: Place,
+  ends: Ends,
+  { step, isMiss, isHandOff = false }: Meaning,
+): string {
+  const { diagram, count } = place;
+  const dialect = dialectOf(task);
+  const name = diagram.isJob ? "run" : diagram.id;
+  // The request's name must not be taken for an operation that the user has passed over.
+  const isComment =
+    dialect.isTyped &&
+    (name === "hold" || ends.from === ends.to || meaningsOf(task, place, ends).length > 1);
+  const call: NewStep = {
+    from: ends.from.name,
+    to: ends.to.name,
+    arrow: canWait(ends) && !isHandOff ? "solid" : "open",
+    text: dialect.spell(step, ends.to) || (isComment ? `[] ${name}` : name),
+  };
+  const added = addStep(text, diagram, call, diagram.steps[count - 1]);
+  const longer = readBoard(added).diagrams.find(({ id }) => id === diagram.id);
+  const own = longer?.steps[count];
+  if (longer === undefined || own === undefined || isMiss === undefined) return added;
+  return own.frames.some(dialect.isMiss) === isMiss
+    ? added
+    : setMiss(added, longer, own, isMiss, dialect);
+}

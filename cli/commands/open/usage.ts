@@ -1,0 +1,18 @@
+import { integerFrom } from "../integer-from.ts";
+import type { Usage } from "../usage.ts";
+
+export const OPEN = {
+  name: "open",
+  positional: "[name]",
+  summary: "learn, draw and solve in your browser",
+  options: [
+    { flags: "--no-browser", help: "only print the link, for SSH and containers" },
+    {
+      flags: "--port <n>",
+      help: "the port on 127.0.0.1 (default: 5282, or the next free one)",
+      parse: integerFrom("open", "--port", { min: 0, max: 65_535 }),
+    },
+    { flags: "--json", help: "print the link as JSON" },
+  ],
+  examples: ["kata open", "kata open lru-cache", "kata open twitter", "kata open caching"],
+} as const satisfies Usage;

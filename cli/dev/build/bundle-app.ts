@@ -1,0 +1,22 @@
+import { copyFileSync, writeFileSync } from "node:fs";
+import { build } from "rolldown";
+import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
+import { writeNotices } from "./bundled-packages.ts";
+
+/* Build step: bundles the app, split by page, and the style of the reports that the CLI writes. */
+const OUT = "dist/app";
+
+const { output } = await build({
+  ...FOR_BROWSERS,
+  input: "cli/app/main.tsx",
+  output: { dir: OUT, minify: true, comments: false },
+});
+const missing = output
+  .flatMap((file) => (file.type === "chunk" ? file.imports : []))
+  .filter((id) => id.startsWith("node:"));
+if (missing.length > 0) throw new Error(`the app would need ${missing.join(", ")}`);
+
+writeNotices(OUT, output);
+writeFileSync(`${OUT}/app.css`, joinStyles(BOARD_LIBRARY_STYLE, "cli/ui", "cli/app"));
+writeFileSync(`${OUT}/reports.css`, joinStyles("cli/ui"));
+for (const file of ["index.html", "icon.svg"]) copyFileSync(`cli/app/${file}`, `${OUT}/${file}`);

@@ -1,0 +1,16 @@
+/** The address of each page of the app. A pack's slug has a slash, which stays. */
+export const ADDRESS = {
+  today: "/",
+  lessons: "/lessons",
+  lesson: (name: string): string => `/lessons/${name}`,
+  katas: "/katas",
+  kata: (slug: string): string => `/katas/${slug}`,
+  designs: "/designs",
+  design: (system: string): string => `/designs/${system}`,
+  /** Where a round on this system is started. */
+  newRound: (system: string): string => `/designs/${system}/round`,
+  round: (id: string): string => `/rounds/${id}`,
+  cards: "/cards",
+  chapterCards: (chapter: string): string => `/cards/${chapter}`,
+  progress: "/progress",
+} as const;

@@ -1,0 +1,1 @@
+export type CardsApi = Record<string, never>;

@@ -1,0 +1,1 @@
+export type DesignsApi = Record<string, never>;

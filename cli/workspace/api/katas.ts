@@ -1,0 +1,1 @@
+export type KatasApi = Record<string, never>;

@@ -1,0 +1,1 @@
+export type LessonsApi = Record<string, never>;

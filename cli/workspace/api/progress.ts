@@ -1,0 +1,1 @@
+export type ProgressApi = Record<string, never>;

@@ -1,0 +1,33 @@
+import type { CardsApi } from "./cards.ts";
+import type { DesignsApi } from "./designs.ts";
+import type { FilesApi } from "./files.ts";
+import type { KatasApi } from "./katas.ts";
+import type { LessonsApi } from "./lessons.ts";
+import type { PlanApi } from "./plan.ts";
+import type { ProgressApi } from "./progress.ts";
+
+/** Everything that the app can ask for. */
+export interface Operations {
+  readonly cards: CardsApi;
+  readonly designs: DesignsApi;
+  readonly files: FilesApi;
+  readonly katas: KatasApi;
+  readonly lessons: LessonsApi;
+  readonly plan: PlanApi;
+  readonly progress: ProgressApi;
+}
+
+/** The app's only way to the user's work, wherever that is stored. */
+export interface Workspace extends Operations {
+  /** Tells workspaces apart: the folder, for a local one. */
+  readonly name: string;
+  /** @returns a function that ends the subscription */
+  readonly subscribe: (listener: (event: WorkspaceEvent) => void) => () => void;
+}
+
+export type WorkspaceEvent =
+  /** A file has changed since `files.read` returned it. */
+  | { readonly kind: "file"; readonly path: string }
+  /** The history, the plan or another record has changed. */
+  | { readonly kind: "records" }
+  | { readonly kind: "connection"; readonly isOnline: boolean };

@@ -1,0 +1,35 @@
+import { findWorkspace } from "../../../graders/practice/workspace/workspace.ts";
+import type { CliContext } from "../../context.ts";
+import type { Workspace } from "../api/workspace.ts";
+import { ChangeWatch } from "./change-watch.ts";
+import { localCards } from "./cards.ts";
+import { localDesigns } from "./designs.ts";
+import { localFiles } from "./files.ts";
+import { localKatas } from "./katas.ts";
+import { localLessons } from "./lessons.ts";
+import { localPlan } from "./plan.ts";
+import { localProgress } from "./progress.ts";
+
+/** The workspace on disk that the terminal's commands use too. */
+export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace {
+  const ctx = {
+    ...cli,
+    cwd: findWorkspace(cli.cwd),
+    isTty: false,
+    stderrIsTty: false,
+    color: false,
+    closed,
+  };
+  const changes = new ChangeWatch(ctx.cwd, closed);
+  return {
+    name: ctx.cwd,
+    subscribe: (listener) => changes.subscribe(listener),
+    cards: localCards(ctx),
+    designs: localDesigns(ctx),
+    files: localFiles(ctx, changes),
+    katas: localKatas(ctx),
+    lessons: localLessons(ctx),
+    plan: localPlan(ctx),
+    progress: localProgress(ctx),
+  };
+}
