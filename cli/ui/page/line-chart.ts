@@ -1,3 +1,4 @@
+// Replaced by ../chart/line-chart.tsx and ../chart/chart-frame.tsx.
 import { line, symbol, symbolCircle, symbolDiamond, symbolSquare } from "d3-shape";
 import { escapeMarkup } from "./escape-markup.ts";
 import {
