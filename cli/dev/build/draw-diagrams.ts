@@ -4,21 +4,22 @@ import { sequence } from "@mermaid-js/diagram-sequence";
 import mermaid from "mermaid/slim";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { lessonNames, readLesson } from "../../../graders/practice/plan/lesson.ts";
-import { DRAWN_DIAGRAMS } from "../../commands/solve/show/drawn-diagrams.ts";
+import { DRAWN_DIAGRAMS } from "../../ui/markdown/drawn-diagrams.ts";
+import type { Picture } from "../../ui/markdown/markdown-document.ts";
 
-/* Build step: draws the lessons' diagrams for `kata show --html`. One that does not parse fails the build. */
+/* Build step: draws the lessons' diagrams. One that does not parse fails the build. */
 const CONFIG = {
   theme: "default",
   sequence: { mirrorActors: false, width: 110, height: 40, actorMargin: 24 },
 } as const;
 
 await mermaid.registerPlugins([flowchart, sequence]);
-const drawn: Record<string, { svg: string; width: number; height: number }> = {};
+const drawn: Picture[] = [];
 for (const name of lessonNames(PACKAGE_ROOT)) {
   const markdown = readLesson(PACKAGE_ROOT, name).markdown.replaceAll("\r\n", "\n");
   for (const [, source = ""] of markdown.matchAll(/^```mermaid\n([^]*?)\n```/gm)) {
     const { svg, width, height } = await mermaid.render("diagram", source, { config: CONFIG });
-    drawn[source] = { svg, width, height };
+    drawn.push({ source, svg, width, height });
   }
 }
 writeFileSync(DRAWN_DIAGRAMS, JSON.stringify(drawn));

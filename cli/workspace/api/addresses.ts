@@ -3,6 +3,8 @@ export const ADDRESS = {
   today: "/",
   lessons: "/lessons",
   lesson: (name: string): string => `/lessons/${name}`,
+  /** `section` is the anchor of a heading, or a word of it. */
+  lessonSection: (name: string, section: string): string => `/lessons/${name}/${section}`,
   katas: "/katas",
   kata: (slug: string): string => `/katas/${slug}`,
   designs: "/designs",

@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { Marked, type Tokens } from "marked";
 import { PACKAGE_ROOT } from "../../../../graders/index.ts";
 import { escapeMarkup } from "../../../ui/page/escape-markup.ts";
-import { DRAWN_DIAGRAMS } from "./drawn-diagrams.ts";
+import { DRAWN_DIAGRAMS } from "../../../ui/markdown/drawn-diagrams.ts";
 
 type Drawn = Readonly<
   Record<string, { readonly svg: string; readonly width: number; readonly height: number }>

@@ -1,0 +1,21 @@
+/** Markdown with everything that showing it needs. It survives JSON. */
+export interface MarkdownDocument {
+  readonly text: string;
+  /** A link that is neither listed here nor on the web is shown as its words. */
+  readonly links?: readonly AppLink[];
+  readonly pictures?: readonly Picture[];
+}
+
+export interface AppLink {
+  /** The target as the text gives it. */
+  readonly href: string;
+  readonly address: string;
+}
+
+export interface Picture {
+  /** An image's target as the text gives it, or the code of a Mermaid diagram. */
+  readonly source: string;
+  readonly svg: string;
+  readonly width: number;
+  readonly height: number;
+}

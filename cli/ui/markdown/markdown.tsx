@@ -1,0 +1,77 @@
+import { Lexer, type MarkedToken } from "marked";
+import { type ReactElement, type ReactNode, createElement, useMemo } from "react";
+import { CodeBlock } from "./code-block.tsx";
+import { headingId } from "./heading-id.ts";
+import type { MarkdownDocument, Picture } from "./markdown-document.ts";
+import { renderTokens } from "./render-tokens.tsx";
+
+/** Below this share of its size a picture's labels are unreadable, so it scrolls instead. */
+const MIN_SCALE = 0.6;
+
+/** A lesson, statement, hint or note. Text with no pictures or links to files can be given as it is. */
+export function Markdown({
+  document,
+}: {
+  readonly document: MarkdownDocument | string;
+}): ReactElement {
+  const content = useMemo(() => {
+    const whole = typeof document === "string" ? { text: document } : document;
+    return renderTokens(Lexer.lex(whole.text), (token, children) => render(token, children, whole));
+  }, [document]);
+  return <div className="markdown">{content}</div>;
+}
+
+function render(
+  token: MarkedToken,
+  children: ReactNode,
+  { links = [], pictures = [] }: MarkdownDocument,
+): ReactNode {
+  switch (token.type) {
+    case "def":
+      return "";
+    case "heading":
+      return createElement(`h${token.depth}`, { id: headingId(token.text) }, children);
+    case "table":
+      return (
+        <div className="scrolls" tabIndex={0}>
+          <table>{children}</table>
+        </div>
+      );
+    case "code": {
+      const diagram = pictures.find(({ source }) => source === token.text);
+      if (diagram === undefined) return <CodeBlock code={token.text} language={token.lang ?? ""} />;
+      return renderPicture(diagram, "A diagram, which the next line describes");
+    }
+    case "image": {
+      const picture = pictures.find(({ source }) => source === token.href);
+      return picture === undefined ? token.text : renderPicture(picture, token.text);
+    }
+    case "link": {
+      if (/^https?:\/\//.test(token.href))
+        return (
+          <a href={token.href} target="_blank" rel="noreferrer">
+            {children}
+          </a>
+        );
+      const link = links.find(({ href }) => href === token.href);
+      return link === undefined ? children : <a href={`#${link.address}`}>{children}</a>;
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** An SVG that is shown as an image runs no script and fetches nothing. */
+function renderPicture({ svg, width, height }: Picture, description: string): ReactElement {
+  return (
+    <span className="picture scrolls" tabIndex={0}>
+      <img
+        alt={description}
+        src={`data:image/svg+xml,${encodeURIComponent(svg)}`}
+        width={width}
+        height={height}
+        style={{ minWidth: Math.round(width * MIN_SCALE) }}
+      />
+    </span>
+  );
+}
