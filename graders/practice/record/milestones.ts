@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { appendLine } from "../../content/files/append-line.ts";
 import { readInput } from "../../content/files/read-input.ts";
+import { saveFile } from "../../content/files/save-file.ts";
 import { MAX_BYTES } from "../../content/model/input-limits.ts";
 import { STATE } from "../workspace/workspace.ts";
 
@@ -25,6 +26,12 @@ export function addMilestone(workspace: string, milestone: Milestone): void {
   } catch {
     // A read-only workspace can still show a lesson.
   }
+}
+
+/** Ticks or unticks on the user's request. @throws KataError `cannot-write` */
+export function setMilestone(workspace: string, milestone: Milestone, isReached: boolean): void {
+  const others = [...readMilestones(workspace)].filter((it) => it !== "" && it !== milestone);
+  saveFile(fileIn(workspace), [...others, ...(isReached ? [milestone] : []), ""].join("\n"));
 }
 
 function fileIn(workspace: string): string {

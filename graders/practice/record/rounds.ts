@@ -34,3 +34,8 @@ export interface MockEnd {
 
 /** A result with its task and time. */
 export type Dated<Result> = Result & { readonly kata: string; readonly at: string };
+
+/** A round that earned no points. It stays in the history, but completes nothing. */
+export function isEmptyRound({ points }: Pick<MockEnd, "points">): boolean {
+  return points <= 0;
+}
