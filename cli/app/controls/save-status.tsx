@@ -19,7 +19,8 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
   const pending = (error ?? conflict) === undefined ? "Saving…" : "Not saved yet";
   const where =
     setAside === undefined ? ` in ${file.path}` : `. The other version is in ${setAside}`;
-  const status = isSaved ? `Saved${where}` : pending;
+  const saved = file.exists ? `Saved${where}` : "Your work is saved as you go";
+  const status = isSaved ? saved : pending;
   return (
     <>
       <span className="save-status" title={status}>

@@ -53,6 +53,10 @@ export class SyncedFile {
     return this.#state;
   }
 
+  get exists(): boolean {
+    return this.#base !== null;
+  }
+
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
@@ -104,6 +108,19 @@ export class SyncedFile {
       this.#set({ conflict: undefined, setAside });
       if (version === "mine") await this.#write();
       else this.#replace(theirs);
+    });
+  }
+
+  /** Replaces the text, and keeps the old one as a copy. */
+  startOver(blank: string): Promise<void> {
+    return this.#inTurn(async () => {
+      const { text } = this.#state;
+      const setAside = await this.#keepCopy(text);
+      if (text !== this.#state.text) return;
+      this.#set({ setAside });
+      this.#label = this.#ports.newLabel();
+      this.edit(blank);
+      for (const editor of this.#editors) editor(blank);
     });
   }
 

@@ -1,8 +1,9 @@
 import { useQueryErrorResetBoundary } from "@tanstack/react-query";
-import type { ReactElement, ReactNode } from "react";
+import { type ReactElement, type ReactNode, useRef } from "react";
 import { ErrorBoundary, type FallbackProps } from "react-error-boundary";
 import { useLocation } from "wouter";
 import { ErrorNotice } from "../controls/error-notice.tsx";
+import { useArrival } from "./use-arrival.ts";
 
 interface Props {
   readonly isOnline: boolean;
@@ -12,9 +13,11 @@ interface Props {
 /** Holds the current page, or the reason why it cannot be shown. */
 export function PageFrame({ isOnline, children }: Props): ReactElement {
   const [address] = useLocation();
+  const content = useRef<HTMLElement>(null);
+  useArrival(address, content);
   const { reset } = useQueryErrorResetBoundary();
   return (
-    <main className="page-frame" tabIndex={-1}>
+    <main className="page-frame" tabIndex={-1} ref={content}>
       <ErrorBoundary
         FallbackComponent={FailedPage}
         resetKeys={[address, isOnline]}

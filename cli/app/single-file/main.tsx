@@ -5,16 +5,24 @@ import { useSheet } from "../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
 import { readDrafts } from "./drafts.ts";
 import { FileCommands } from "./file-commands.tsx";
+import { InterviewPanel } from "./interview-panel.tsx";
 import { PAGE } from "./page.ts";
+import { useKeptRound } from "./use-kept-round.ts";
 
 const FIRST_TEXT = readDrafts().own ?? PAGE.markdown;
 
 /** The page of `kata worksheet --format html`: a whiteboard without a workspace. */
 function SingleFilePage(): ReactElement {
   const sheet = useSheet(FIRST_TEXT);
+  const { live, ...commands } = useKeptRound(sheet);
   return (
     <main>
-      <WhiteboardView page={PAGE} sheet={sheet}>
+      <WhiteboardView
+        page={PAGE}
+        sheet={sheet}
+        live={live}
+        interviewTab={<InterviewPanel {...commands} />}
+      >
         <FileCommands />
       </WhiteboardView>
     </main>

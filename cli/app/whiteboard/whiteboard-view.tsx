@@ -2,7 +2,7 @@ import { ReactFlowProvider } from "@xyflow/react";
 import type { ReactElement, ReactNode } from "react";
 import type { PageData } from "../../ui/worksheet/page-data.ts";
 import { BoardView } from "./board/board-view.tsx";
-import { RoundContext, useRound } from "./interview/use-round.ts";
+import { RoundContext, type RoundProps, useRound } from "./interview/use-round.ts";
 import { SheetView } from "./sheet/sheet-view.tsx";
 import { SideColumn } from "./side/side-column.tsx";
 import { PageContext } from "./state/page.ts";
@@ -10,7 +10,7 @@ import type { Sheet } from "./state/use-sheet.ts";
 import { WhiteboardContext, useWhiteboardState } from "./state/whiteboard.ts";
 import { Toolbar } from "./toolbar.tsx";
 
-interface Props {
+interface Props extends RoundProps {
   readonly page: PageData;
   readonly sheet: Sheet;
   /** The part of the toolbar that depends on where the sheet is stored. */
@@ -18,9 +18,9 @@ interface Props {
 }
 
 /** The whole whiteboard, for the app and for the single-file page. */
-export function WhiteboardView({ page, sheet, children }: Props): ReactElement {
+export function WhiteboardView({ page, sheet, children, ...interview }: Props): ReactElement {
   const whiteboard = useWhiteboardState(page, sheet);
-  const round = useRound(whiteboard);
+  const round = useRound(whiteboard, interview);
 
   const { hasBoard, ui } = whiteboard;
   const isOnBoard = hasBoard && ui.view === "board";

@@ -52,6 +52,11 @@ export class LiveCli {
     this.#child.stdin.write(keys);
   }
 
+  async signal(name: NodeJS.Signals): Promise<number | null> {
+    this.#child.kill(name);
+    return await this.exitCode;
+  }
+
   async stop(): Promise<void> {
     // Told to end, script sleeps for 2 s. Killed, it hangs up, as a terminal does that is closed.
     this.#child.kill(this.#child.spawnfile === "script" ? "SIGKILL" : "SIGTERM");

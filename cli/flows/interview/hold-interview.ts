@@ -8,29 +8,25 @@ import {
   EXIT,
   type ExitCode,
 } from "../../../graders/index.ts";
-import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
 import { conductSession } from "../../../graders/worksheet/interview/conduct-session.ts";
-import { createFolder, readSheet } from "../../../graders/worksheet/interview/interview-folder.ts";
-import { roundSheet } from "../../../graders/worksheet/interview/round-sheet.ts";
+import { readSheet } from "../../../graders/worksheet/interview/interview-folder.ts";
 import { type SheetView, viewSheet } from "../../../graders/worksheet/interview/sheet-view.ts";
 import { clockText, idleReply, timeText } from "../../../graders/worksheet/interview/speech.ts";
 import type { Command } from "../../../graders/worksheet/interview/read-command.ts";
 import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
-import { appendSessionEvent } from "../../../graders/worksheet/interview/session-log.ts";
-import { kataRows } from "../../../graders/worksheet/render/kata-rows.ts";
-import { renderMarkdown } from "../../../graders/worksheet/render/render-markdown.ts";
 import type { CliContext } from "../../context.ts";
 import type { LineSource } from "../../ui/terminal/line-source.ts";
 import { createStyle } from "../../ui/terminal/style.ts";
 import { wrap } from "../../ui/terminal/wrap.ts";
 import { gradeCommand } from "./interview-report.ts";
 import { openSession, type InterviewOptions, type OpenSession } from "./open-session.ts";
-import { keepEvent, writeReport } from "./round-files.ts";
+import { createRoundFiles, keepEvent, writeReport } from "./round-files.ts";
 import {
   type Page,
   commandsText,
   eventText,
   interviewerText,
+  openingText,
   scheduleText,
 } from "./session-text.ts";
 import { setFlags } from "./set-flags.ts";
@@ -56,10 +52,7 @@ export async function holdInterview(
     }
     return EXIT.ok;
   }
-  if (isNew) {
-    createFolder(folder, await blankSheet(ctx, open), pathFrom(ctx.cwd, folder.dir));
-    for (const event of session.events) appendSessionEvent(folder.log, event);
-  }
+  if (isNew) await createRoundFiles(ctx, open);
   // The report of a finished session may hold a rubric that somebody has filled in.
   const hasReport = session.isDone && existsSync(folder.report);
   if (!session.isDone) await runSession(ctx, open, lines());
@@ -99,20 +92,8 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
 function answer({ session }: OpenSession, command: Command, at: number): string {
   if (command.kind === "time") return timeText(session, at);
   const commands = commandsText(session.setup.role);
-  if (command.kind !== "unknown") return commands;
+  if (command.kind !== "unknown") return `${scheduleText(session)}\n\n${commands}`;
   return `There is no /${withoutControls(command.word)}.\n${commands}`;
-}
-
-async function blankSheet(ctx: CliContext, { session }: OpenSession): Promise<string> {
-  const { system, setup } = session;
-  const blank = renderMarkdown({
-    variant: createVariant(system, setup.overrides),
-    audience: "candidate",
-    prefix: system.conventions.prefix,
-    hints: false,
-    katas: await kataRows(ctx, system),
-  });
-  return session.isReactive ? roundSheet(system, blank) : blank;
 }
 
 function pageOf(ctx: CliContext): Page {
@@ -126,21 +107,19 @@ function welcomeText(ctx: CliContext, open: OpenSession): string {
   const currentSection: SessionEvent = { kind: "section", id: session.section.id, at: session.at };
   const question =
     session.open && session.events.findLast(({ kind }) => kind === "probe" || kind === "figure");
-  const whiteboard = `kata worksheet ${session.system.slug} --format html`;
   return [
-    scheduleText(session),
-    "",
-    commandsText(session.setup.role),
+    wrap(`The task: ${session.system.prompt}`, page.width),
     "",
     `Fill in: ${pathFrom(ctx.cwd, folder.worksheet)}`,
     ...(session.isReactive
       ? [
           "         Keep it open in your editor. The interviewer sees what you save.",
-          `Or draw: ${whiteboard} has the same interviewer`,
+          `Or draw: press Ctrl-C, and continue with: kata open ${session.system.slug}/round`,
         ]
       : []),
     ...interviewerNotes(ctx, open),
-    wrap(`The task: ${session.system.prompt}`, page.width),
+    "",
+    wrap(openingText(session), page.width),
     ...(isNew ? [] : ["", `Resuming at ${timeText(session, session.at)}`]),
     show(ctx, open, isNew && started !== undefined ? started : currentSection),
     ...(question === undefined ? [] : [show(ctx, open, question)]),

@@ -1,12 +1,29 @@
-import { saveFile } from "../../../graders/index.ts";
+import { pathFrom, saveFile } from "../../../graders/index.ts";
 import { completeSheet } from "../../../graders/worksheet/interview/grade-round.ts";
-import { readSheet } from "../../../graders/worksheet/interview/interview-folder.ts";
+import { createFolder, readSheet } from "../../../graders/worksheet/interview/interview-folder.ts";
+import { roundSheet } from "../../../graders/worksheet/interview/round-sheet.ts";
 import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
 import { appendSessionEvent } from "../../../graders/worksheet/interview/session-log.ts";
 import { kataRows } from "../../../graders/worksheet/render/kata-rows.ts";
 import type { CliContext } from "../../context.ts";
+import { defaultSheet } from "../default-sheet.ts";
 import { interviewReport } from "./interview-report.ts";
 import type { OpenSession } from "./open-session.ts";
+
+/** Writes a new round's blank sheet, and begins its log. @throws KataError `session-exists`, `cannot-write` */
+export async function createRoundFiles(
+  ctx: CliContext,
+  { session, folder }: OpenSession,
+): Promise<void> {
+  const { system, setup, isReactive } = session;
+  const blank = await defaultSheet(ctx, system, "candidate", setup.overrides);
+  createFolder(
+    folder,
+    isReactive ? roundSheet(system, blank) : blank,
+    pathFrom(ctx.cwd, folder.dir),
+  );
+  for (const event of session.events) appendSessionEvent(folder.log, event);
+}
 
 /** Logs an event. Before a twist, it also keeps a copy of the worksheet. */
 export function keepEvent({ session, folder }: OpenSession, event: SessionEvent): void {

@@ -15,7 +15,7 @@ export interface Page {
 }
 
 const COMMANDS = [
-  "ready  I can look, or go on          pass   leave this question open",
+  "ready  you have finished this step   pass   leave this question open",
   "next   go to the next section        back   go to the previous one",
   "more   two more minutes here         skip   skip this section",
   "ask    the next follow-up            hint   a hint (counted)",
@@ -31,6 +31,13 @@ export function commandsText(role: SessionRole): string {
       ? "Otherwise, type what you would say aloud: questions, answers and thoughts."
       : "Anything else you type is saved as a note.",
   ].join("\n");
+}
+
+/** All that a candidate needs to know at the start. */
+export function openingText({ setup }: Session): string {
+  const typing =
+    setup.role === "solo" ? "Type what you would say aloud." : "What you type is saved as a note.";
+  return `You have ${setup.minutes} minutes. ${typing} Type "ready" when you have finished a step, and "help" for the schedule and all commands.`;
 }
 
 /** The schedule: when each section begins, and when the twist comes. */

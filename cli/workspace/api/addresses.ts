@@ -9,6 +9,7 @@ export const ADDRESS = {
   kata: (slug: string): string => `/katas/${slug}`,
   designs: "/designs",
   design: (system: string): string => `/designs/${system}`,
+  ourDesign: (system: string): string => `/designs/${system}/answer`,
   /** Where a round on this system is started. */
   newRound: (system: string): string => `/designs/${system}/round`,
   round: (id: string): string => `/rounds/${id}`,

@@ -5,6 +5,7 @@ import type { KatasApi } from "./katas.ts";
 import type { LessonsApi } from "./lessons.ts";
 import type { PlanApi } from "./plan.ts";
 import type { ProgressApi } from "./progress.ts";
+import type { RoundsApi } from "./rounds.ts";
 
 /** Everything that the app can ask for. */
 export interface Operations {
@@ -15,6 +16,7 @@ export interface Operations {
   readonly lessons: LessonsApi;
   readonly plan: PlanApi;
   readonly progress: ProgressApi;
+  readonly rounds: RoundsApi;
 }
 
 /** The app's only way to the user's work, wherever that is stored. */

@@ -1,6 +1,40 @@
-import type { DesignsApi } from "../api/designs.ts";
+import { z } from "zod";
+import { KataError } from "../../../graders/index.ts";
+import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
+import { openSystem } from "../../../graders/worksheet/definition/open-system.ts";
+import { pageData } from "../../flows/page-data.ts";
+import type { DesignsApi, DesignSummary } from "../api/designs.ts";
+import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
 
-export function localDesigns(_ctx: LocalContext): DesignsApi {
-  return {};
+const Wanted = z.object({
+  system: z.string().max(100),
+  audience: z.enum(["candidate", "answers"]),
+});
+
+export function localDesigns(ctx: LocalContext): DesignsApi {
+  return {
+    list: () => listDesigns(ctx.cwd),
+    open: checked(Wanted, async ({ system: slug, audience }) => {
+      const { defaultSheet } = await import("../../flows/default-sheet.ts");
+      const system = await openSystem(ctx.cwd, slug);
+      return pageData(system, audience, await defaultSheet(ctx, system, audience));
+    }),
+  };
+}
+
+async function listDesigns(workspace: string): Promise<DesignSummary[]> {
+  const { worksheetsIn } = await import("../../../graders/practice/status/design-work.ts");
+  const sheets = await worksheetsIn(workspace);
+  const summaries = [...findSystems(workspace).keys()].map(async (slug): Promise<DesignSummary> => {
+    const sheet = sheets.find(({ name }) => name === `${slug}.md`);
+    const state = sheet && (sheet.holdsUp ? "holds" : "begun");
+    const { title, level, prompt } = await openSystem(workspace, slug).catch((error: unknown) => {
+      if (error instanceof KataError)
+        return { title: slug, level: "unreadable", prompt: error.message };
+      throw error;
+    });
+    return { slug, title, level, prompt, state: state ?? "new" };
+  });
+  return await Promise.all(summaries);
 }

@@ -8,6 +8,7 @@ import {
   KataError,
   readInput,
   replaceChosenFile,
+  replaceFile,
   saveFile,
   withCrlf,
   withLf,
@@ -37,7 +38,9 @@ export function localFiles({ cwd }: LocalContext, changes: ChangeWatch): FilesAp
       const stored = readStored(cwd, path);
       if (stored !== null && normalized(stored) !== base) return normalized(stored);
       try {
-        replaceChosenFile(file, inStyleOf(stored ?? "", text));
+        // A link to nowhere is replaced, since its target has not been checked.
+        const replace = stored === null ? replaceFile : replaceChosenFile;
+        replace(file, inStyleOf(stored ?? "", text));
       } catch (error) {
         throw cannotWrite(path, error);
       }
@@ -47,7 +50,7 @@ export function localFiles({ cwd }: LocalContext, changes: ChangeWatch): FilesAp
       Text.extend({ label: z.string().regex(/^[\w-]{1,60}$/) }),
       ({ path, text, label }) => {
         writableFile(cwd, { path, text });
-        const copy = `${STATE}/conflicts/${path.replace(/\.\w+$/, `.${label}$&`)}`;
+        const copy = `${STATE}/other-versions/${path.replace(/\.\w+$/, `.${label}$&`)}`;
         saveFile(confined(cwd, copy), text);
         return copy;
       },

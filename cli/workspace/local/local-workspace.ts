@@ -9,6 +9,7 @@ import { localKatas } from "./katas.ts";
 import { localLessons } from "./lessons.ts";
 import { localPlan } from "./plan.ts";
 import { localProgress } from "./progress.ts";
+import { localRounds } from "./rounds.ts";
 
 /** The workspace on disk that the terminal's commands use too. */
 export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace {
@@ -31,5 +32,6 @@ export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace 
     lessons: localLessons(ctx),
     plan: localPlan(ctx),
     progress: localProgress(ctx),
+    rounds: localRounds(ctx),
   };
 }

@@ -22,6 +22,11 @@ export const ROUND_ERRORS = {
     title: "No mock round is under way.",
     hint: "Start one: kata mock",
   },
+  "round-moved-on": {
+    exit: EXIT.usage,
+    title: "This round has gone on in another tab, or in the terminal.",
+    hint: "Reload the page to continue from there.",
+  },
   "no-task": {
     exit: EXIT.usage,
     title: "There is no task for a {format} round: {why}.",

@@ -100,10 +100,15 @@ const SCHEMAS = new Map(
   Object.entries(FIELDS).map(([kind, fields]) => [kind, z.object({ at: z.number(), ...fields })]),
 );
 
+export function isSessionEvent(value: unknown): value is SessionEvent {
+  const { kind = "" } = (value ?? {}) as { kind?: string };
+  return SCHEMAS.get(kind)?.safeParse(value).success === true;
+}
+
 function parseEvent(line: string): SessionEvent[] {
   try {
-    const event = JSON.parse(line) as SessionEvent;
-    return SCHEMAS.get(event.kind)?.safeParse(event).success === true ? [event] : [];
+    const event: unknown = JSON.parse(line);
+    return isSessionEvent(event) ? [event] : [];
   } catch {
     return [];
   }

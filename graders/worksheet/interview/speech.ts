@@ -29,7 +29,7 @@ const PROMPTS: Readonly<Partial<Record<SectionId, string>>> = {
     "Ask me whatever you need to know: who uses it, how much, and what must never happen. Say ready when you have enough.",
   estimates: `I want only ${KEY_ESTIMATES} figures, and rough ones. Tell me, or write them on your sheet.`,
   highLevel:
-    "Draw a first design: list the boxes, and trace each request through them. It need not be perfect. Say ready when I can look.",
+    "Draw a first design: list the boxes, and trace each request through them. It need not be perfect. Say ready when you want me to look at it.",
   deepDive: "Now I try to break your design. You can change it at any time.",
   bottlenecks: "We stay with your design a little longer.",
 };

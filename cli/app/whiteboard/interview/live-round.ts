@@ -1,4 +1,5 @@
 import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
+import type { System } from "../../../../graders/worksheet/definition/system.ts";
 import { conductSession } from "../../../../graders/worksheet/interview/conduct-session.ts";
 import type { SessionEvent } from "../../../../graders/worksheet/interview/session-event.ts";
 import { Session } from "../../../../graders/worksheet/interview/session.ts";
@@ -9,8 +10,6 @@ import {
   speechFor,
   timeText,
 } from "../../../../graders/worksheet/interview/speech.ts";
-import { PAGE } from "../../single-file/page.ts";
-import { keepRound } from "../../single-file/round-store.ts";
 
 /** The interviewer does not look at a design in the middle of an edit. */
 const SETTLE_MS = 6000;
@@ -28,6 +27,7 @@ const now = (): number => performance.now();
 export class LiveRound {
   readonly session: Session;
   readonly turns: Turn[] = [];
+  readonly #keep: (events: readonly SessionEvent[]) => void;
   readonly #typed: string[] = [];
   #view: SheetView = viewSheet("");
   #edit = { text: "", at: -Infinity };
@@ -35,11 +35,17 @@ export class LiveRound {
   #wake = (): void => {};
   #isStopped = false;
 
-  /** Replays what has happened so far. */
-  constructor(started: SessionEvent & { readonly kind: "started" }, rest: readonly SessionEvent[]) {
-    this.session = new Session(atVersion(PAGE.system, started.setup.version), started);
+  /** Replays what has happened so far. @param keep receives the whole log after each new event */
+  constructor(
+    system: System,
+    [started, ...rest]: readonly SessionEvent[],
+    keep: (events: readonly SessionEvent[]) => void,
+  ) {
+    if (started?.kind !== "started") throw new Error("this is not the log of a round");
+    this.#keep = keep;
+    this.session = new Session(atVersion(system, started.setup.version), started);
     this.turns.push(
-      { tone: "spoken", label: "The task:", text: PAGE.system.prompt },
+      { tone: "spoken", label: "The task:", text: system.prompt },
       ...speechFor(this.session, started),
     );
     for (const event of rest) {
@@ -65,7 +71,7 @@ export class LiveRound {
       now,
       nextLine: (ms) => this.#nextLine(ms),
       sheet: () => this.#look(),
-      keep: (event) => keepRound(session.system.version, [...session.events, event]),
+      keep: (event) => this.#keep([...session.events, event]),
       show: (event) => {
         this.#lastEventAt = now();
         this.turns.push(...speechFor(session, event));
@@ -85,6 +91,13 @@ export class LiveRound {
 
   setSheet(text: string): void {
     this.#edit = { text, at: this.#view.text === "" ? -Infinity : now() };
+  }
+
+  /** Adds the sheet to the log of an interview that has ended. */
+  handIn(text: string): void {
+    const { session } = this;
+    session.apply({ kind: "snapshot", of: "final", text, at: session.at });
+    this.#keep(session.events);
   }
 
   stop(): void {

@@ -1,5 +1,5 @@
-import { useCallback, useState } from "react";
-import { record, redo, startHistory, undo } from "../text/history.ts";
+import { useCallback, useRef, useState } from "react";
+import { type History, record, redo, startHistory, undo } from "../text/history.ts";
 
 /** The Markdown, which is all that the page stores. */
 export interface Sheet {
@@ -14,8 +14,15 @@ export interface Sheet {
   readonly openCount: number;
 }
 
-export function useSheet(initial: string): Sheet {
-  const [history, setHistory] = useState(() => startHistory(initial));
+/** @param onChange hears of each change before it is drawn, so that a slow redraw never saves an old text */
+export function useSheet(initial: string, onChange?: (text: string) => void): Sheet {
+  const [history, show] = useState(() => startHistory(initial));
+  const latest = useRef(history);
+  const setHistory = (change: (history: History) => History): void => {
+    latest.current = change(latest.current);
+    onChange?.(latest.current.text);
+    show(latest.current);
+  };
   const [openCount, setOpenCount] = useState(0);
   const { text, past, future } = history;
   const edit = useCallback<Sheet["edit"]>(
@@ -28,7 +35,7 @@ export function useSheet(initial: string): Sheet {
     undo: past.length === 0 ? undefined : () => setHistory(undo),
     redo: future.length === 0 ? undefined : () => setHistory(redo),
     open(opened) {
-      setHistory(startHistory(opened));
+      setHistory(() => startHistory(opened));
       setOpenCount((count) => count + 1);
     },
     openCount,

@@ -1,11 +1,10 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { format2System, keywordSystem } from "../../../../graders/index.ts";
 import { PAGE_MARK } from "../../../../graders/worksheet/document/page-mark.ts";
 import { fillTemplate } from "../../../../graders/worksheet/render/fill-template.ts";
 import type { MarkdownRequest } from "../../../../graders/worksheet/render/render-markdown.ts";
 import { escapeMarkup } from "../../../ui/page/escape-markup.ts";
-import type { PageData } from "../../../ui/worksheet/page-data.ts";
+import { pageData } from "../../../flows/page-data.ts";
 import { PAGE_SCRIPT, PAGE_STYLE } from "./page-assets.ts";
 
 const READERS = {
@@ -19,14 +18,6 @@ export function renderPage(markdown: string, { variant, audience }: MarkdownRequ
   const { system } = variant;
   const style = readFileSync(PAGE_STYLE, "utf8");
   const script = readFileSync(PAGE_SCRIPT, "utf8");
-  const data: PageData = {
-    audience,
-    file: audience === "candidate" ? `${system.slug}.md` : `${system.slug}.${audience}.md`,
-    markdown,
-    system,
-    format2System: audience === "candidate" ? format2System(system.slug) : undefined,
-    keywordSystem: audience === "candidate" ? keywordSystem(system.slug) : undefined,
-  };
   return fillTemplate("page/page.html.hbs", {
     mark: PAGE_MARK,
     title: escapeMarkup(`${system.title}: ${READERS[audience]}`),
@@ -35,7 +26,7 @@ export function renderPage(markdown: string, { variant, audience }: MarkdownRequ
     script,
     markdown: escapeMarkup(markdown),
     // A `<` could close the enclosing script element.
-    data: JSON.stringify(data).replaceAll("<", String.raw`\u003c`),
+    data: JSON.stringify(pageData(system, audience, markdown)).replaceAll("<", String.raw`\u003c`),
   });
 }
 

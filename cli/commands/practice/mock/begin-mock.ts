@@ -1,7 +1,5 @@
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { writeState, KataError, findKata, readLevels } from "../../../../graders/index.ts";
-import { mockStateFile } from "../../../../graders/practice/mock/mock-state-file.ts";
+import { KataError, findKata, readLevels } from "../../../../graders/index.ts";
+import { startMock } from "../../../../graders/practice/mock/start-mock.ts";
 import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
 import { designLevel } from "../../../../graders/practice/mock/choose-system.ts";
 import { readRecords } from "../../../../graders/practice/record/records.ts";
@@ -40,15 +38,8 @@ export async function beginMock(ctx: CliContext, args: ArgsOf<typeof MOCK>): Pro
   if (format === "design")
     await openSession(ctx, workspace, { ...args, system: task, minutes: plannedMinutes });
   else await writeTask(ctx, format, task, plannedMinutes, args);
-  const startedAt = ctx.now().toISOString();
-  const name = `mocks/${startedAt.slice(0, 16).replace(/[-:]/g, "").replace("T", "-")}-${format}`;
-  let folder = name;
-  for (let number = 2; existsSync(join(workspace, folder)); number += 1)
-    folder = `${name}-${number}`;
   if (why !== undefined) ctx.stderr.write(`${wrap(why, ctx.columns)}\n`);
-  const mock = { ...round, startedAt, folder };
-  writeState(mockStateFile(workspace), mock);
-  return mock;
+  return startMock(ctx, round);
 }
 
 /** The round that the options ask for, with defaults filled in. Nothing is written. */

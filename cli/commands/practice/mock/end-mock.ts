@@ -1,8 +1,7 @@
 import { join } from "node:path";
 import { pathFrom, saveFile, KataError, isMissingOrEmpty } from "../../../../graders/index.ts";
-import { mockStateFile } from "../../../../graders/practice/mock/mock-state-file.ts";
-import { type OpenMock, readMock } from "../../../../graders/practice/mock/open-mock.ts";
-import { closeRound } from "../../../../graders/practice/record/close-round.ts";
+import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
+import { recordMock } from "../../../../graders/practice/mock/record-mock.ts";
 import { readRecords } from "../../../../graders/practice/record/records.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
@@ -14,7 +13,7 @@ import { resultOf } from "./round-result.ts";
 
 /** Grades the work, asks the follow-ups, and writes and records the report. */
 export async function endMock(ctx: CliContext, mock: OpenMock, json: boolean): Promise<void> {
-  const { format, task, plannedMinutes } = mock;
+  const { format, task } = mock;
   const workspace = findWorkspace(ctx.cwd);
   const result = await resultOf(ctx, mock);
   const lines =
@@ -27,20 +26,13 @@ export async function endMock(ctx: CliContext, mock: OpenMock, json: boolean): P
   const followUps = await asking.finally(() => lines?.close());
   const report = mockReport(mock, result, followUps, readRecords(ctx).of(task).isUnlocked);
   const file = join(folder, "report.md");
-  const { facts, ...score } = result;
-  const end = { kata: task, at: ctx.now().toISOString(), format, plannedMinutes, ...score };
-  const isFirst = closeRound(ctx, {
-    stateFile: mockStateFile(workspace),
-    isStillOpen: () => readMock(workspace)?.startedAt === mock.startedAt,
-    save: () => {
-      if (format !== "design" || isMissingOrEmpty(file)) saveFile(file, report);
-    },
-    event: { event: "mock", ...end, folder: mock.folder },
+  const end = recordMock(ctx, mock, result, () => {
+    if (format !== "design" || isMissingOrEmpty(file)) saveFile(file, report);
   });
-  if (!isFirst) throw new KataError("no-mock", {});
+  if (end === undefined) throw new KataError("no-mock", {});
   ctx.stdout.write(
     json
-      ? `${JSON.stringify({ schemaVersion: 1, state: "ended", ...end, facts, followUps, report: file }, null, 2)}\n`
+      ? `${JSON.stringify({ schemaVersion: 1, state: "ended", ...end, facts: result.facts, followUps, report: file }, null, 2)}\n`
       : `\n${renderMarkdown(report, ctx)}\nReport:  ${pathFrom(ctx.cwd, file)}\n`,
   );
 }

@@ -1,7 +1,7 @@
 import { plural } from "../../../../graders/index.ts";
 import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
 import type { FollowUp } from "./follow-ups.ts";
-import type { RoundResult } from "./round-result.ts";
+import type { RoundResult } from "../../../../graders/practice/mock/record-mock.ts";
 
 /** The report of a round as Markdown. @param isUnlocked whether answers to the follow-ups may be shown */
 export function mockReport(

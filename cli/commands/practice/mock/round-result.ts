@@ -1,39 +1,21 @@
-import { join } from "node:path";
-import { KataError, isMissingOrEmpty, loadKata } from "../../../../graders/index.ts";
+import { KataError, loadKata } from "../../../../graders/index.ts";
 import { gradeInLevels } from "../../../../graders/practice/levels/grade-in-levels.ts";
 import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
 import { levelMinutes, minutesBetween } from "../../../../graders/practice/record/attempts.ts";
 import { bestOf, failingIn, isPass, isSolving } from "../../../../graders/practice/record/grade.ts";
 import { appendReport } from "../../../../graders/practice/record/history-file.ts";
 import { readRecords } from "../../../../graders/practice/record/records.ts";
-import type { MockEnd } from "../../../../graders/practice/record/rounds.ts";
+import type { RoundResult } from "../../../../graders/practice/mock/record-mock.ts";
 import { readRepair } from "../../../../graders/practice/repair/read-repair.ts";
 import { locateAttempt } from "../../../../graders/practice/workspace/locate-attempt.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
-import {
-  pointsOf,
-  scoreRound,
-} from "../../../../graders/worksheet/interview/report/score-round.ts";
-import {
-  interviewFolder,
-  readSheet,
-} from "../../../../graders/worksheet/interview/interview-folder.ts";
 import type { CliContext } from "../../../context.ts";
-import { openSession } from "../../../flows/interview/open-session.ts";
+import { designResult } from "../../../flows/interview/design-result.ts";
 import { GradeProgressLine } from "../../../ui/grade/grade-progress.ts";
 import { levelMinutesText } from "../../../ui/grade/level-text.ts";
 import { untilInterrupted } from "../../../ui/terminal/interrupt.ts";
-import { verdictText } from "../../../ui/worksheet/report-summary.ts";
 import { checkRepair, endRepair } from "../repair/end-repair.ts";
 import { scoreText } from "../repair/repair-text.ts";
-
-export interface RoundResult extends Pick<
-  MockEnd,
-  "points" | "minutes" | "hints" | "seed" | "level" | "firstPoints"
-> {
-  /** One sentence each. */
-  readonly facts: readonly string[];
-}
 
 export function resultOf(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
   if (mock.format === "design") return designResult(ctx, mock);
@@ -113,28 +95,4 @@ async function repairResult(ctx: CliContext, { task, startedAt }: OpenMock): Pro
     seed: end.seed,
     facts: [`${scoreText(end)}.`, ...mistakes],
   };
-}
-
-async function designResult(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
-  const workspace = findWorkspace(ctx.cwd);
-  const dir = join(workspace, mock.folder);
-  if (isMissingOrEmpty(interviewFolder(dir).log))
-    return { points: 0, minutes: 0, hints: 0, facts: ["The interview did not take place."] };
-  const { session, folder } = await openSession(ctx, workspace, { resume: dir });
-  const time = {
-    minutes: Math.round(session.at / 60_000),
-    hints: session.hints,
-    level: session.setup.level,
-  };
-  const sheet = readSheet(folder.worksheet);
-  if (sheet === undefined)
-    return { ...time, points: 0, facts: ["The worksheet could not be read."] };
-  const { points, first, best } = scoreRound(session, sheet);
-  if (first === undefined) return { ...time, points, facts: [verdictText(best)] };
-  const firstPoints = pointsOf(first);
-  const facts = [
-    verdictText(best).replace(/ Answer the .* grade again\./, ""),
-    `Before any criticism, your sheet had ${firstPoints} points.`,
-  ];
-  return { ...time, points, firstPoints, facts };
 }

@@ -1,0 +1,39 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import { ADDRESS } from "../../workspace/api/addresses.ts";
+import { SaveStatus } from "../controls/save-status.tsx";
+import { useSyncedFile } from "../data/use-synced-file.ts";
+import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
+import { useFileSheet } from "./use-file-sheet.ts";
+import { useSystem } from "./use-system.ts";
+
+/** The user's own design of a system. */
+export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
+  const page = useSystem(slug);
+  const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
+  const sheet = useFileSheet(file);
+  const isBlank = sheet.text === page.markdown;
+  return (
+    <WhiteboardView page={page} sheet={sheet}>
+      <title>{`${page.system.title} · kata`}</title>
+      <SaveStatus file={file} />
+      <div className="commands">
+        {!isBlank && (
+          <button
+            type="button"
+            title="Clears the board. Undo brings your design back."
+            onClick={() => void file.startOver(page.markdown)}
+          >
+            Start over
+          </button>
+        )}
+        <Link className="button" href={ADDRESS.ourDesign(slug)}>
+          See our answer
+        </Link>
+        <Link className="button" href={ADDRESS.newRound(slug)}>
+          Timed round
+        </Link>
+      </div>
+    </WhiteboardView>
+  );
+}

@@ -1,0 +1,68 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import { ADDRESS } from "../../workspace/api/addresses.ts";
+import type { DesignSummary } from "../../workspace/api/designs.ts";
+import { useData } from "../data/use-workspace.ts";
+import { OpenRoundNotice } from "./open-round-notice.tsx";
+
+const LEVELS = {
+  beginner: "Start with these",
+  intermediate: "Intermediate",
+  advanced: "Advanced",
+  unreadable: "Cannot be opened",
+};
+
+export function DesignList(): ReactElement {
+  const [designs, { open }] = useData(["designs"], ({ designs, rounds }) =>
+    Promise.all([designs.list(), rounds.overview()]),
+  );
+  return (
+    <div className="page designs-page">
+      <title>Design · kata</title>
+      <h1>Design a system</h1>
+      <p className="lead">
+        Draw the boxes, trace each request, and see where the load breaks your design. Then try it
+        in a timed round, with an interviewer.
+      </p>
+      {open?.format === "design" && <OpenRoundNotice open={open} />}
+      {Object.entries(LEVELS).map(([level, heading]) => {
+        const ofLevel = designs.filter((it) => it.level === level);
+        return (
+          ofLevel.length > 0 && (
+            <section key={level}>
+              <h2>{heading}</h2>
+              <ul className="tiles">
+                {ofLevel.map((it) => (
+                  <DesignTile key={it.slug} {...it} />
+                ))}
+              </ul>
+            </section>
+          )
+        );
+      })}
+    </div>
+  );
+}
+
+function DesignTile({ slug, title, prompt, state }: DesignSummary): ReactElement {
+  return (
+    <li>
+      <Link className="tile" href={ADDRESS.design(slug)}>
+        <h3>
+          {title}
+          {state === "holds" && (
+            <span className="pill" data-tone="good">
+              Holds up
+            </span>
+          )}
+          {state === "begun" && (
+            <span className="pill" data-tone="strong">
+              In progress
+            </span>
+          )}
+        </h3>
+        <p>{prompt}</p>
+      </Link>
+    </li>
+  );
+}

@@ -1,0 +1,53 @@
+import { type ReactElement, use, useState } from "react";
+import type { Session } from "../../../graders/worksheet/interview/session.ts";
+import { RoundChoices } from "../whiteboard/interview/round-choices.tsx";
+import { RoundReport } from "../whiteboard/interview/round-report.tsx";
+import { RoundContext } from "../whiteboard/interview/use-round.ts";
+import { download } from "./sheet-file.ts";
+import type { KeptRound } from "./use-kept-round.ts";
+
+/** Before a round, its choices. After it, its report. */
+export function InterviewPanel({ start, close }: Omit<KeptRound, "live">): ReactElement {
+  const session = use(RoundContext)?.live?.session;
+  if (session === undefined) return <RoundChoices start={start} />;
+  if (session.isDone) return <EndedRound session={session} close={close} />;
+  return <p>The interview is under way. Its report will be here.</p>;
+}
+
+function EndedRound({
+  session,
+  close,
+}: Pick<KeptRound, "close"> & { readonly session: Session }): ReactElement {
+  const [isSaved, setSaved] = useState(false);
+  const name = `${session.setup.system}-round-${session.setup.seed}.jsonl`;
+  const save = (): void => {
+    download(
+      name,
+      session.events.map((event) => `${JSON.stringify(event)}\n`).join(""),
+      "application/jsonl",
+    );
+    setSaved(true);
+  };
+  return (
+    <>
+      {" "}
+      <div className="row">
+        <button type="button" className="primary" onClick={save}>
+          Save the round
+        </button>
+        <button
+          type="button"
+          onClick={() =>
+            (isSaved || confirm("This round is not saved. Close its report?")) && close()
+          }
+        >
+          Close the report
+        </button>
+      </div>
+      <p className="soft">
+        To put it into your history: <code>kata mock --resume {name}</code>
+      </p>
+      <RoundReport session={session} sheet={session.snapshots.get("final") ?? ""} />
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+import { useMemo, useState } from "react";
+import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { roundSheet } from "../../../graders/worksheet/interview/round-sheet.ts";
+import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
+import { startSession } from "../../../graders/worksheet/interview/start-session.ts";
+import { LiveRound } from "../whiteboard/interview/live-round.ts";
+import type { Choices } from "../whiteboard/interview/round-choices.tsx";
+import type { Sheet } from "../whiteboard/state/use-sheet.ts";
+import { PAGE } from "./page.ts";
+import { keepRound, readRound } from "./round-store.ts";
+
+const SEEDS = 100_000;
+
+export interface KeptRound {
+  /** Undefined before a round. One that has ended stays, for its report. */
+  readonly live: LiveRound | undefined;
+  readonly start: (choices: Choices) => void;
+  readonly close: () => void;
+}
+
+/** The round that the browser keeps for this page. */
+export function useKeptRound(sheet: Sheet): KeptRound {
+  const stated = useMemo(() => parseWorksheet(sheet.text).front?.version, [sheet.text]);
+  const version = stated ?? PAGE.system.version;
+  const stored = (): LiveRound | undefined =>
+    PAGE.audience === "candidate" ? roundFrom(version, readRound(version)) : undefined;
+  const [live, setLive] = useState(stored);
+  const [seenVersion, setSeenVersion] = useState(version);
+  // Opening the draft of an earlier version brings its round back.
+  if (version !== seenVersion) {
+    setSeenVersion(version);
+    if (live === undefined) setLive(stored());
+  }
+  return {
+    live,
+    start(choices) {
+      if (
+        sheet.text !== PAGE.markdown &&
+        !confirm("A round starts from a blank sheet. Discard what is here?")
+      )
+        return;
+      const seed = (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % SEEDS;
+      const overrides = parseWorksheet(PAGE.markdown).front?.set ?? {};
+      const { events } = startSession(PAGE.system, { ...choices, role: "solo", seed, overrides });
+      sheet.open(roundSheet(PAGE.system, PAGE.markdown));
+      keepRound(PAGE.system.version, events);
+      setLive(roundFrom(PAGE.system.version, events));
+    },
+    close() {
+      keepRound(live?.session.system.version ?? version, []);
+      setLive(undefined);
+    },
+  };
+}
+
+function roundFrom(version: number, events: readonly SessionEvent[]): LiveRound | undefined {
+  try {
+    return new LiveRound(PAGE.system, events, (log) => keepRound(version, log));
+  } catch {
+    return undefined; // A missing or damaged round must not keep the board from opening.
+  }
+}

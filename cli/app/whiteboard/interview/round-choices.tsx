@@ -1,0 +1,57 @@
+import { type ReactElement, useState } from "react";
+import {
+  LENGTHS,
+  LEVELS,
+  type Level,
+  type SessionSetup,
+} from "../../../../graders/worksheet/interview/session-event.ts";
+
+export type Choices = Pick<SessionSetup, "level" | "minutes">;
+
+interface Props {
+  readonly suggestedLevel?: Level;
+  readonly start: (choices: Choices) => void;
+}
+
+export function RoundChoices({ suggestedLevel = "mid", start }: Props): ReactElement {
+  const [level, setLevel] = useState(suggestedLevel);
+  const [minutes, setMinutes] = useState(45);
+  return (
+    <>
+      <p>
+        Design this system against the clock. The interviewer answers your questions, asks for three
+        estimates and a first design, and then looks for its weakest point.
+      </p>
+      <p>
+        You start from a blank board. As in a real interview, it shows no figures until the end.
+      </p>
+      <div className="row">
+        <select
+          aria-label="Level"
+          value={level}
+          onChange={({ target }) => setLevel(target.value as Level)}
+        >
+          {LEVELS.map((it) => (
+            <option key={it} value={it}>
+              {it} level
+            </option>
+          ))}
+        </select>
+        <select
+          aria-label="Length"
+          value={minutes}
+          onChange={({ target }) => setMinutes(Number(target.value))}
+        >
+          {LENGTHS.map((it) => (
+            <option key={it} value={it}>
+              {it} minutes
+            </option>
+          ))}
+        </select>
+        <button type="button" className="primary" onClick={() => start({ level, minutes })}>
+          Start the interview
+        </button>
+      </div>
+    </>
+  );
+}

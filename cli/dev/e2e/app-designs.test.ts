@@ -1,0 +1,83 @@
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { describe, expect } from "vitest";
+import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { openApp } from "./opened-app.ts";
+import { runCli } from "./run-cli.ts";
+import { seriousFaults } from "./serious-faults.ts";
+
+const add = (page: Page, kind: string) =>
+  page.locator(".palette").getByRole("button", { name: kind }).click();
+const box = (page: Page, name: string) => page.locator(".react-flow__node", { hasText: name });
+
+describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
+  test("two tabs and an editor share one file, and a killed server loses no edit", async ({
+    ownPage: page,
+  }) => {
+    const first = await openApp();
+    const { cwd } = first;
+    const file = join(cwd, "worksheets/twitter.md");
+    const sheet = () => readFileSync(file, "utf8");
+    const restart = () => openApp(cwd, ["--port", new URL(first.link).port]);
+    await first.visit(page, "/designs");
+    await page.getByRole("link", { name: /^Twitter/ }).click();
+    await page.locator(".palette").waitFor();
+    expect(page.url()).not.toContain("key");
+    const other = await page.context().newPage();
+    await other.goto(page.url());
+    await other.locator(".palette").waitFor();
+    expect(readdirSync(cwd)).toEqual([]);
+
+    await add(page, "Cache");
+    await box(other, "Cache").waitFor();
+    writeFileSync(file, sheet().replace("| Cache ", "| Redis "));
+    await box(page, "Redis").waitFor();
+    await box(other, "Redis").waitFor();
+
+    // The tab with the edit closes before the server is back.
+    await first.cli.signal("SIGKILL");
+    await add(other, "Queue");
+    await other.getByText("kata is no longer running").waitFor();
+    await other.close();
+    const second = await restart();
+    const fresh = await page.context().newPage();
+    await second.visit(fresh, "/designs/twitter");
+    await box(page, "Queue").waitFor();
+    expect(sheet()).toMatch(/Redis[^]*\| Queue /);
+
+    // Both the page and an editor change the sheet while the server is away.
+    expect(await second.cli.signal("SIGINT")).toBe(0);
+    await add(page, "Worker");
+    writeFileSync(file, sheet().replace("| Redis ", "| Memcached "));
+    await (await restart()).visit(fresh, "/designs");
+    await page.getByRole("button", { name: "The one on this page" }).click();
+    await expect.poll(sheet, PATIENTLY).toMatch(/Redis[^]*\| Worker /);
+    const copies = join(cwd, ".kata/other-versions/worksheets");
+    expect(readFileSync(join(copies, readdirSync(copies)[0]!), "utf8")).toContain("| Memcached ");
+    await page.goBack();
+    await page.getByRole("link", { name: /^Twitter.*In progress/ }).waitFor();
+    expect(await seriousFaults(page)).toEqual([]);
+  });
+
+  test("a round survives a reload, and goes into the history by itself", async ({
+    ownPage: page,
+  }) => {
+    const { visit, cwd } = await openApp();
+    await visit(page, "/designs/url-shortener/round");
+    await page.getByRole("button", { name: "Start the interview" }).click();
+    await page.getByLabel("Say something").fill("<b>Reads dominate</b>");
+    await page.keyboard.press("Enter");
+    await add(page, "Cache");
+    await page.reload();
+    await page.getByText("<b>Reads dominate</b>").waitFor();
+    await box(page, "Cache").waitFor();
+    expect(await seriousFaults(page)).toEqual([]);
+    page.once("dialog", (dialog) => void dialog.accept());
+    await page.getByRole("button", { name: "End", exact: true }).click();
+    await page.getByText("does not count for your plan").waitFor();
+    expect(await seriousFaults(page)).toEqual([]);
+    const { mocks } = JSON.parse((await runCli(cwd, ["history", "--json"])).stdout);
+    expect(mocks).toMatchObject([{ kata: "url-shortener", format: "design", points: 0 }]);
+  });
+});

@@ -1,0 +1,38 @@
+import { join } from "node:path";
+import { isMissingOrEmpty } from "../../../graders/index.ts";
+import type { OpenMock } from "../../../graders/practice/mock/open-mock.ts";
+import type { RoundResult } from "../../../graders/practice/mock/record-mock.ts";
+import { findWorkspace } from "../../../graders/practice/workspace/workspace.ts";
+import { pointsOf, scoreRound } from "../../../graders/worksheet/interview/report/score-round.ts";
+import {
+  interviewFolder,
+  readSheet,
+} from "../../../graders/worksheet/interview/interview-folder.ts";
+import type { CliContext } from "../../context.ts";
+import { verdictText } from "../../ui/worksheet/report-summary.ts";
+import { openSession } from "./open-session.ts";
+
+/** Scores a design round from its files. */
+export async function designResult(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
+  const workspace = findWorkspace(ctx.cwd);
+  const dir = join(workspace, mock.folder);
+  if (isMissingOrEmpty(interviewFolder(dir).log))
+    return { points: 0, minutes: 0, hints: 0, facts: ["The interview did not take place."] };
+  const { session, folder } = await openSession(ctx, workspace, { resume: dir });
+  const time = {
+    minutes: Math.round(session.at / 60_000),
+    hints: session.hints,
+    level: session.setup.level,
+  };
+  const sheet = readSheet(folder.worksheet);
+  if (sheet === undefined)
+    return { ...time, points: 0, facts: ["The worksheet could not be read."] };
+  const { points, first, best } = scoreRound(session, sheet);
+  if (first === undefined) return { ...time, points, facts: [verdictText(best)] };
+  const firstPoints = pointsOf(first);
+  const facts = [
+    verdictText(best).replace(/ Answer the .* grade again\./, ""),
+    `Before any criticism, your sheet had ${firstPoints} points.`,
+  ];
+  return { ...time, points, firstPoints, facts };
+}

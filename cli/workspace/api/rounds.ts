@@ -1,0 +1,47 @@
+import type { OpenMock } from "../../../graders/practice/mock/open-mock.ts";
+import type {
+  Level,
+  SessionEvent,
+  SessionSetup,
+} from "../../../graders/worksheet/interview/session-event.ts";
+import type { Operation } from "./operation.ts";
+
+interface ById {
+  /** The name of the round's folder in mocks/. */
+  readonly id: string;
+}
+
+export interface StoredRound extends ById {
+  readonly events: readonly [SessionEvent & { readonly kind: "started" }, ...SessionEvent[]];
+  readonly sheetPath: string;
+  /** A round that is `empty` is in the history, but completes nothing in the plan. */
+  readonly state: "open" | "recorded" | "empty" | "dropped";
+}
+
+export interface RoundsOverview {
+  /** The round under way, of any format. */
+  readonly open: (ById & Pick<OpenMock, "format" | "task">) | undefined;
+  readonly suggestedLevel: Level;
+  /** The newest first. */
+  readonly past: readonly (ById & {
+    readonly system: string;
+    readonly at: string;
+    readonly points: number;
+  })[];
+}
+
+/** Design rounds, in the same files as those of `kata mock`. */
+export interface RoundsApi {
+  readonly overview: Operation<void, RoundsOverview>;
+  readonly start: Operation<Pick<SessionSetup, "system" | "level" | "minutes">, ById>;
+  readonly read: Operation<ById, StoredRound>;
+  /** Logs the events from this position on. A repeated call adds nothing; a log that differs is refused. */
+  readonly log: Operation<
+    ById & { readonly position: number; readonly events: readonly SessionEvent[] },
+    void
+  >;
+  /** Scores a round whose interview has ended, and records it once. */
+  readonly finish: Operation<ById, void>;
+  /** Abandons the round under way. Its files stay. */
+  readonly drop: Operation<ById, void>;
+}

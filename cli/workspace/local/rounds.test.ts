@@ -1,0 +1,48 @@
+import { expect, test } from "vitest";
+import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
+import { runCli } from "../../dev/e2e/run-cli.ts";
+import { testWorkspace } from "../../dev/e2e/test-workspace.ts";
+
+const SETUP = { system: "url-shortener", level: "mid", minutes: 45 } as const;
+const note = (text: string) => ({ kind: "note", text, at: 1 }) as const;
+const DONE = { kind: "done", at: 30 * 60_000 } as const;
+
+test("a round that two tabs finish is in the terminal's history once, with its sheet's points", async () => {
+  const { rounds, files, name } = testWorkspace();
+  const { id } = await rounds.start(SETUP);
+  const { sheetPath: path } = await rounds.read({ id });
+  await files.write({ path, text: shortenerSheet({}), base: await files.read({ path }) });
+  await expect(rounds.finish({ id })).rejects.toThrow("has not ended");
+  await rounds.log({ id, position: 1, events: [DONE] });
+  await Promise.all([rounds.finish({ id }), rounds.finish({ id })]);
+  const json = async (...args: string[]) =>
+    JSON.parse((await runCli(name, [...args, "--json"])).stdout);
+  const { total } = await json("worksheet", "grade", path);
+  expect((await json("history")).mocks).toMatchObject([
+    { kata: "url-shortener", minutes: 30, points: Math.round(total.points) },
+  ]);
+  expect((await rounds.read({ id })).state).toBe("recorded");
+});
+
+test("a log takes a repeated call once, and refuses another conversation, a gap and nonsense", async () => {
+  const { rounds } = testWorkspace();
+  const { id } = await rounds.start(SETUP);
+  await rounds.log({ id, position: 1, events: [note("a")] });
+  await rounds.log({ id, position: 1, events: [note("a"), note("b")] });
+  for (const position of [2, 4])
+    await expect(rounds.log({ id, position, events: [note("c")] })).rejects.toThrow("another tab");
+  await expect(rounds.log({ id, position: 3, events: [null as never] })).rejects.toThrow(
+    "not events",
+  );
+  expect((await rounds.read({ id })).events.slice(1)).toEqual([note("a"), note("b")]);
+});
+
+test("only one round is open at a time, and bad choices open none", async () => {
+  const { rounds } = testWorkspace();
+  await expect(rounds.start({ ...SETUP, minutes: 1 })).rejects.toThrow("--minutes");
+  const { id } = await rounds.start(SETUP);
+  await expect(rounds.start(SETUP)).rejects.toThrow("under way");
+  await rounds.drop({ id });
+  expect((await rounds.start(SETUP)).id).not.toBe(id);
+  expect((await rounds.read({ id })).state).toBe("dropped");
+});

@@ -1,0 +1,122 @@
+import { basename, join } from "node:path";
+import { KataError, removeState } from "../../../graders/index.ts";
+import { designLevel } from "../../../graders/practice/mock/choose-system.ts";
+import { mockStateFile } from "../../../graders/practice/mock/mock-state-file.ts";
+import { type OpenMock, readMock } from "../../../graders/practice/mock/open-mock.ts";
+import { recordMock } from "../../../graders/practice/mock/record-mock.ts";
+import { startMock } from "../../../graders/practice/mock/start-mock.ts";
+import { mocksOf, readRecords } from "../../../graders/practice/record/records.ts";
+import { isEmptyRound } from "../../../graders/practice/record/rounds.ts";
+import {
+  type InterviewFolder,
+  interviewFolder,
+} from "../../../graders/worksheet/interview/interview-folder.ts";
+import type { SessionSetup } from "../../../graders/worksheet/interview/session-event.ts";
+import {
+  isSessionEvent,
+  readSessionLog,
+} from "../../../graders/worksheet/interview/session-log.ts";
+import { designResult } from "../../flows/interview/design-result.ts";
+import { openSession } from "../../flows/interview/open-session.ts";
+import { createRoundFiles, keepEvent, writeReport } from "../../flows/interview/round-files.ts";
+import type { RoundsOverview, StoredRound } from "../api/rounds.ts";
+import { confined } from "./editable-file.ts";
+import type { LocalContext } from "./local-context.ts";
+
+export function roundsOverview(ctx: LocalContext): RoundsOverview {
+  const open = readMock(ctx.cwd);
+  const records = readRecords(ctx);
+  const past = mocksOf(records).flatMap(({ format, folder, kata, at, points }) =>
+    format === "design" && folder !== undefined
+      ? { id: basename(folder), system: kata, at, points }
+      : [],
+  );
+  return {
+    open: open && { id: basename(open.folder), format: open.format, task: open.task },
+    suggestedLevel: designLevel(records),
+    past: past.toReversed(),
+  };
+}
+
+/** @throws KataError `no-task`, `unknown-system`, `bad-option` */
+export async function startRound(
+  ctx: LocalContext,
+  setup: Pick<SessionSetup, "system" | "level" | "minutes">,
+): Promise<{ id: string }> {
+  const opened = await openSession(ctx, ctx.cwd, setup);
+  if (readMock(ctx.cwd) !== undefined)
+    throw new KataError("no-task", {
+      format: "design",
+      why: "another round is under way",
+      next: "Finish or abandon that round first.",
+    });
+  confined(ctx.cwd, "mocks");
+  const { system: task, level, minutes: plannedMinutes } = setup;
+  const id = basename(startMock(ctx, { format: "design", task, level, plannedMinutes }).folder);
+  await createRoundFiles(ctx, { ...opened, folder: folderOf(ctx, id) });
+  return { id };
+}
+
+/** @throws KataError `session-unreadable` */
+export function readRound(ctx: LocalContext, id: string): StoredRound {
+  return {
+    id,
+    events: readSessionLog(folderOf(ctx, id).log),
+    sheetPath: `mocks/${id}/worksheet.md`,
+    state: stateOf(ctx, id),
+  };
+}
+
+/** @throws KataError `round-moved-on`, `bad-request` */
+export async function logEvents(
+  ctx: LocalContext,
+  id: string,
+  position: number,
+  events: readonly unknown[],
+): Promise<void> {
+  if (!events.every(isSessionEvent))
+    throw new KataError("bad-request", { why: "these are not events of a round" });
+  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
+  const logged = opened.session.events.slice(position);
+  const continuesLog =
+    position <= opened.session.events.length &&
+    JSON.stringify(logged) === JSON.stringify(events.slice(0, logged.length));
+  if (!continuesLog || ifOpen(ctx, id) === undefined) throw new KataError("round-moved-on");
+  for (const event of events.slice(logged.length)) {
+    opened.session.apply(event);
+    keepEvent(opened, event);
+  }
+}
+
+export async function finishRound(ctx: LocalContext, id: string): Promise<void> {
+  const mock = ifOpen(ctx, id);
+  if (mock === undefined) return;
+  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
+  if (!opened.session.isDone)
+    throw new KataError("bad-request", { why: "the interview has not ended" });
+  await writeReport(ctx, opened);
+  recordMock(ctx, mock, await designResult(ctx, mock));
+}
+
+export function dropRound(ctx: LocalContext, id: string): void {
+  if (ifOpen(ctx, id) !== undefined) removeState(mockStateFile(ctx.cwd));
+}
+
+function stateOf(ctx: LocalContext, id: string): StoredRound["state"] {
+  if (ifOpen(ctx, id) !== undefined) return "open";
+  const end = mocksOf(readRecords(ctx)).find(({ folder }) => folder === `mocks/${id}`);
+  if (end === undefined) return "dropped";
+  return isEmptyRound(end) ? "empty" : "recorded";
+}
+
+function ifOpen({ cwd }: LocalContext, id: string): OpenMock | undefined {
+  const mock = readMock(cwd);
+  return mock?.folder === `mocks/${id}` ? mock : undefined;
+}
+
+function folderOf({ cwd }: LocalContext, id: string): InterviewFolder {
+  const folder = interviewFolder(join(cwd, "mocks", id));
+  for (const file of [folder.log, folder.worksheet, folder.beforeTwist])
+    confined(cwd, `mocks/${id}/${basename(file)}`);
+  return folder;
+}

@@ -1,0 +1,35 @@
+import type { Context } from "../../content/model/context.ts";
+import { closeRound } from "../record/close-round.ts";
+import type { Dated, MockEnd } from "../record/rounds.ts";
+import { findWorkspace } from "../workspace/workspace.ts";
+import { mockStateFile } from "./mock-state-file.ts";
+import { type OpenMock, readMock } from "./open-mock.ts";
+
+export interface RoundResult extends Pick<
+  MockEnd,
+  "points" | "minutes" | "hints" | "seed" | "level" | "firstPoints"
+> {
+  /** One sentence each. */
+  readonly facts: readonly string[];
+}
+
+/**
+ * Ends the open round, and puts it into the history. Undefined if it was ended elsewhere first.
+ * @param save writes the files that must exist before the round is recorded
+ */
+export function recordMock(
+  ctx: Context,
+  { format, task, plannedMinutes, startedAt, folder }: OpenMock,
+  { facts: _, ...score }: RoundResult,
+  save: () => void = () => {},
+): Dated<MockEnd> | undefined {
+  const workspace = findWorkspace(ctx.cwd);
+  const end = { kata: task, at: ctx.now().toISOString(), format, plannedMinutes, ...score };
+  const isFirst = closeRound(ctx, {
+    stateFile: mockStateFile(workspace),
+    isStillOpen: () => readMock(workspace)?.startedAt === startedAt,
+    save,
+    event: { event: "mock", ...end, folder },
+  });
+  return isFirst ? end : undefined;
+}
