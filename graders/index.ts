@@ -24,6 +24,7 @@ export {
   PACKAGE_ROOT,
   chapterFamilies,
   chapterPage,
+  docsPage,
   filesUnder,
   isBuiltIn,
   kataPaths,

@@ -69,6 +69,8 @@ export const CARDS = {
       help: "ask this many, with more new ones if needed",
       parse: integerFrom("practice cards", "--count", { min: 1, max: 1000 }),
     },
+    { flags: "--ahead [date]", help: "practice ahead of an interview (default: the plan's end)" },
+    { flags: "--undo", help: "take back your last rating first" },
     { flags: "--export <format>", help: "write a deck instead: anki", values: ["anki"] },
     { flags: "--out <file>", help: "where to write it (default: kata-anki.txt)" },
     GIVE_UP,

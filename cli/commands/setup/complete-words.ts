@@ -85,7 +85,7 @@ function skipGlobals(words: readonly string[]): readonly string[] {
   return words.slice(index);
 }
 
-/** The values of `action` depend on the command. */
+/** The values of `action` and `name` depend on the command. */
 function kindAt(command: string, kind: string): string {
-  return kind === "action" ? `${command} action` : kind;
+  return kind === "action" || kind === "name" ? `${command} ${kind}` : kind;
 }

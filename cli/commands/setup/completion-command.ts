@@ -12,6 +12,7 @@ import {
 import { findWorkspace } from "../../../graders/practice/workspace/workspace.ts";
 import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
 import type { CliContext } from "../../context.ts";
+import { appPages } from "../../flows/app-pages.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { CommandEntry } from "../command-entry.ts";
 import { completeWords, type Choices } from "./complete-words.ts";
@@ -87,6 +88,8 @@ function choicesOf(
         return [...new Set(index.map(({ chapter }) => chapter))];
       case "system":
         return [...findSystems(findWorkspace(ctx.cwd)).keys()];
+      case "open name":
+        return appPages(ctx, index).map(([name]) => name);
       case "pack action":
         return ["add", "build", "list", "new", "remove"];
       case "shell":

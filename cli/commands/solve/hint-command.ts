@@ -1,13 +1,13 @@
 import { EXIT, findKata, type ExitCode } from "../../../graders/index.ts";
 import { takeHints } from "../../../graders/practice/record/take-hints.ts";
-import { requireSlug } from "../../../graders/practice/workspace/locate-attempt.ts";
+import { currentSlug } from "../../../graders/practice/workspace/locate-attempt.ts";
 import type { CliContext } from "../../context.ts";
 import { hintsText } from "../../ui/hints-text.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { HINT } from "./usage.ts";
 
 export async function run(ctx: CliContext, args: ArgsOf<typeof HINT>): Promise<ExitCode> {
-  const kata = await findKata(ctx, await requireSlug(ctx, args.slug, "hint"));
+  const kata = await findKata(ctx, args.slug ?? (await currentSlug(ctx, "hint")));
   ctx.stdout.write(hintsText(takeHints(ctx, kata), kata, ctx));
   return EXIT.ok;
 }

@@ -54,7 +54,7 @@ export const SHOW = {
   options: [
     {
       flags: "--html",
-      help: "open it in the browser, with its pictures; the pages go to lessons/",
+      help: "open it in the browser, with its pictures; the page goes to lessons/",
     },
     { flags: "--all-levels", help: "for a kata with levels: also those that are not open yet" },
     { flags: "--rules", help: "print the rules and budgets without the task and its interface" },

@@ -4,7 +4,7 @@ import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import type { CliContext } from "../../context.ts";
 import { runCommandLine } from "../../run-command-line.ts";
 import { gradedLine } from "./graded-line.ts";
-import { awkwardFolder } from "./run-cli.ts";
+import { awkwardFolder, NO_BROWSER } from "./run-cli.ts";
 
 /** A user whose clock is ours. */
 export class Candidate {
@@ -20,7 +20,7 @@ export class Candidate {
     const out = { write: (part: string): void => void (text += part) };
     const ctx: CliContext = {
       cwd: this.dir,
-      env: {},
+      env: NO_BROWSER,
       stdout: out,
       stderr: out,
       isTty: false,

@@ -32,6 +32,10 @@ const SHARED = ["group share --as ada --to ../our-group"];
 /** Its stub does not boot. serve.test.ts and serve-check.test.ts run services that do. */
 const SHORTENER = "start url-shortener-service";
 const CASES: Record<string, Case> = {
+  open: { until: /http:\S+#\/\s/ },
+  "open lru-cache": { until: /#\/katas\/lru-cache/ },
+  "open twitter": { until: /#\/designs\/twitter/ },
+  "open caching": { until: /#\/lessons\/caching/ },
   "start bloom-filter": { cwd: "../../empty" },
   "test lru-cache --watch": { until: /Tests +\d+ failed/ },
   "test -t evicts": { cwd: "attempts/lru-cache", exit: 1 },

@@ -1,7 +1,7 @@
 import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
 import { shellWord } from "../../../graders/content/files/shell-word.ts";
-import { MAIN } from "./run-cli.ts";
+import { MAIN, NO_BROWSER } from "./run-cli.ts";
 
 /** A terminal to type in: util-linux's script. */
 export const HAS_TERMINAL: boolean =
@@ -22,7 +22,7 @@ export class LiveCli {
   ) {
     const options = {
       cwd,
-      env: { PATH: process.env["PATH"], NO_COLOR: "1", ...env },
+      env: { PATH: process.env["PATH"], NO_COLOR: "1", ...NO_BROWSER, ...env },
       timeout: 55_000,
     };
     const line = [process.execPath, MAIN, ...args].map(shellWord).join(" ");

@@ -16,6 +16,8 @@ const IS_ROOT = process.getuid?.() === 0;
 
 export const MAIN: string = join(PACKAGE_ROOT, "dist/cli/main.js");
 
+/** A program that does not exist, so that a test opens no window. */
+export const NO_BROWSER = { BROWSER: "no-browser-in-tests" } as const;
 const WARM_CLI = join(PACKAGE_ROOT, "cli/dev/e2e/warm-cli.mjs");
 const idle: ChildProcess[] = [];
 
@@ -37,7 +39,10 @@ export function runCli(
       idle.push(cli.off("exit", died));
       resolve(run as CliRun);
     });
-    cli.send({ cwd, args, env: { PATH, HOME, ...env } }, (error) => error && died(error));
+    cli.send(
+      { cwd, args, env: { PATH, HOME, ...NO_BROWSER, ...env } },
+      (error) => error && died(error),
+    );
   });
 }
 
@@ -54,7 +59,12 @@ export function spawnCli(
 ): Promise<CliRun> {
   if (!existsSync(MAIN)) throw new Error("the CLI is not built: npm run build");
   const { PATH = "", HOME = "" } = process.env;
-  const options = { cwd, ...user, env: { PATH, HOME, ...env }, maxBuffer: 32 * 1024 * 1024 };
+  const options = {
+    cwd,
+    ...user,
+    env: { PATH, HOME, ...NO_BROWSER, ...env },
+    maxBuffer: 32 * 1024 * 1024,
+  };
   return new Promise((resolve) => {
     execFile(process.execPath, [MAIN, ...args], options, (error, stdout, stderr) => {
       const code = error === null ? 0 : typeof error.code === "number" ? error.code : -1;

@@ -58,8 +58,8 @@ function terminalRenderer(style: Style, columns: number): RendererObject {
       const text = this.parser.parse(tokens).trim();
       return `${style.dim(text && QUOTE_INDENT + text.replaceAll("\n", `\n${QUOTE_INDENT}`))}\n\n`;
     },
-    code({ text }) {
-      return `${wrapCode(text, width, style)}\n\n`;
+    code({ text, lang = "" }) {
+      return `${wrapCode(text, lang, width, style)}\n\n`;
     },
     strong({ tokens }) {
       return style.bold(this.parser.parseInline(tokens));

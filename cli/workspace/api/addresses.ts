@@ -15,5 +15,7 @@ export const ADDRESS = {
   round: (id: string): string => `/rounds/${id}`,
   cards: "/cards",
   chapterCards: (chapter: string): string => `/cards/${chapter}`,
+  cardsAhead: (date: string, chapter?: string): string =>
+    `/cards${chapter === undefined ? "" : `/${chapter}`}/ahead/${date}`,
   progress: "/progress",
 } as const;

@@ -1,1 +1,53 @@
-export type CardsApi = Record<string, never>;
+import type { Card } from "../../../graders/content/cards/card.ts";
+import type { CalendarDate } from "../../../graders/practice/schedule/calendar-date.ts";
+import type { Rating } from "../../../graders/practice/schedule/rate-attempt.ts";
+import type { CardTurn, RatingChoice } from "../../../graders/practice/schedule/rate-card.ts";
+import type { Operation } from "./operation.ts";
+
+export interface QueueRequest {
+  /** A chapter, a topic or a kata. Without it, all cards. */
+  readonly deck?: string | undefined;
+  readonly aheadOf?: CalendarDate | undefined;
+}
+
+export interface AskedCard
+  extends CardTurn, Pick<Card, "question" | "answer" | "tradeOff" | "source"> {
+  readonly subject: string;
+  readonly choices: readonly RatingChoice[];
+}
+
+export interface CardQueue {
+  readonly title: string | undefined;
+  /** What to ask now. A card leaves the queue when it is rated. */
+  readonly cards: readonly AskedCard[];
+  /** How many cards to ask before a break. */
+  readonly sessionSize: number;
+  /** How many cards are hidden, because they give a kata's solution away. */
+  readonly locked: number;
+  readonly nextDue: CalendarDate | undefined;
+  /** The first lesson that would bring new cards, if there are none without it. */
+  readonly awaitedLesson: { readonly name: string; readonly title: string } | undefined;
+  readonly today: CalendarDate;
+  readonly defaultAheadOf: CalendarDate;
+}
+
+export interface ChapterCards {
+  readonly name: string;
+  readonly title: string;
+  readonly total: number;
+  readonly seen: number;
+  readonly due: number;
+}
+
+export interface CardsApi {
+  /** In the plan's order. */
+  readonly chapters: Operation<void, readonly ChapterCards[]>;
+  /** Null if there is no such deck. */
+  readonly queue: Operation<QueueRequest, CardQueue | null>;
+  /** False if the turn was already rated, in another tab or in the terminal. */
+  readonly rate: Operation<
+    CardTurn & { readonly rating: Rating; readonly seconds: number },
+    boolean
+  >;
+  readonly undo: Operation<CardTurn, void>;
+}

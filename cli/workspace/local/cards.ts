@@ -1,6 +1,32 @@
+import { z } from "zod";
+import { KataError } from "../../../graders/index.ts";
+import { isCalendarDate } from "../../../graders/practice/schedule/calendar-date.ts";
+import { RATINGS } from "../../../graders/practice/schedule/rate-attempt.ts";
+import { rateCard, undoRating } from "../../../graders/practice/schedule/rate-card.ts";
 import type { CardsApi } from "../api/cards.ts";
+import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
 
-export function localCards(_ctx: LocalContext): CardsApi {
-  return {};
+const Request = z.object({
+  deck: z.string().optional(),
+  aheadOf: z.string().refine(isCalendarDate, "it must be a date such as 2027-01-31").optional(),
+});
+const Turn = z.object({ card: z.string(), turn: z.int().min(0) });
+
+export function localCards(ctx: LocalContext): CardsApi {
+  return {
+    chapters: async () => (await import("./read-decks.ts")).readChapters(ctx),
+    queue: checked(Request, async (request) =>
+      (await import("./read-decks.ts")).readQueue(ctx, request),
+    ),
+    rate: checked(Turn.extend({ rating: z.enum(RATINGS), seconds: z.number() }), async (answer) => {
+      const { readCardCollection } =
+        await import("../../../graders/practice/schedule/card-collection.ts");
+      const { open } = await readCardCollection(ctx);
+      if (!open.some(({ id }) => id === answer.card))
+        throw new KataError("bad-request", { why: "card: it is unknown or still locked" });
+      return rateCard(ctx.cwd, { ...answer, at: ctx.now() });
+    }),
+    undo: checked(Turn, (turn) => undoRating(ctx.cwd, turn)),
+  };
 }

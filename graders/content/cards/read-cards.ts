@@ -8,10 +8,8 @@ import { readInput } from "../files/read-input.ts";
 import { MAX_BYTES } from "../model/input-limits.ts";
 import { KataError } from "../model/kata-error.ts";
 import type { Library } from "../model/pack.ts";
+import { JUDGMENT } from "./card-topic.ts";
 import { type Card, CardEntry } from "./card.ts";
-
-/** The chapter for questions that no kata covers, such as SQL versus NoSQL. */
-const JUDGMENT = "judgment";
 
 /** By the text of their file. Parsing the YAML takes most of the time of reading cards again. */
 const parsedCards = new Map<string, readonly z.infer<typeof CardEntry>[]>();

@@ -21,8 +21,10 @@ const COMPILER_OPTIONS = {
   allowImportingTsExtensions: true,
   noEmit: true,
   skipLibCheck: true,
-  paths: { "kata/kit": [BUILT.kitTypes] },
 };
+
+/** A solution imports the stub's types by a relative path, which leads nowhere once it is copied into an attempt. */
+const STUB_FALLBACK = 'declare module "*/stub.ts" { export type * from "#stub"; }';
 
 /**
  * Errors that do not stop a grade: an implicit `any`, and a write to something `readonly`. Turning
@@ -118,8 +120,14 @@ async function compile(
       writeFileSync(conformance, conformanceModule(file, comparison));
     }
     const project = join(dir, "tsconfig.json");
-    const files = [...subjects.map(({ conformance }) => conformance), ATTEMPT_GLOBALS];
-    writeFileSync(project, JSON.stringify({ compilerOptions: COMPILER_OPTIONS, files }));
+    const fallback = join(dir, "stub-fallback.d.ts");
+    writeFileSync(fallback, STUB_FALLBACK);
+    const paths = { "kata/kit": [BUILT.kitTypes], "#stub": [comparison.stub] };
+    const files = [...subjects.map(({ conformance }) => conformance), ATTEMPT_GLOBALS, fallback];
+    writeFileSync(
+      project,
+      JSON.stringify({ compilerOptions: { ...COMPILER_OPTIONS, paths }, files }),
+    );
     const end = await runCompiler(["--project", project, "--pretty", "false"], dir, signal);
     const others = new Set([...modules, ...subjects.map(({ conformance }) => conformance)]);
     return new Map(

@@ -44,22 +44,16 @@ async function firstKnown(library: Library, names: readonly string[]): Promise<s
   return [...packSlugs, ...names].find((slug) => known.has(slug));
 }
 
-/** The given slug, or else the current folder's. @throws KataError `no-slug`. */
-export async function requireSlug(
-  ctx: LookupContext,
-  slug: string | undefined,
-  command: string,
-): Promise<string> {
-  const found = slug ?? (await inferSlug(ctx));
-  if (found === undefined) throw new KataError("no-slug", { command });
-  return found;
-}
-
 /**
  * The kata of the current folder, or else of the most recently modified attempt.
- * @throws KataError `no-slug`.
+ * @param mayGuess false for a step that cannot be undone, which takes an attempt only if there is no other
+ * @throws KataError `no-slug`, `missing-argument`
  */
-export async function currentSlug(ctx: LookupContext, command: string): Promise<string> {
+export async function currentSlug(
+  ctx: LookupContext,
+  command: string,
+  { mayGuess = true } = {},
+): Promise<string> {
   const inferred = await inferSlug(ctx);
   if (inferred !== undefined) return inferred;
   const workspace = findWorkspace(ctx.cwd);
@@ -71,6 +65,12 @@ export async function currentSlug(ctx: LookupContext, command: string): Promise<
   const [last] = touched.toSorted((a, b) => b.atMs - a.atMs);
   if (last === undefined) throw new KataError("no-slug", { command });
   const isOnly = touched.every(({ slug }) => slug === last.slug);
+  if (!isOnly && !mayGuess)
+    throw new KataError("missing-argument", {
+      command,
+      what: "a kata, since you have several attempts",
+      example: last.slug,
+    });
   ctx.stderr?.write(
     `Using ${last.slug}, ${isOnly ? "your only attempt" : "the attempt you touched last"}.\n`,
   );
@@ -91,7 +91,8 @@ export async function locateAttempt(
   if (file !== undefined) {
     const path = resolve(ctx.cwd, file);
     const found = slug ?? (await slugOfFile(ctx, path)) ?? (await inferSlug(ctx));
-    const known = await findKata(ctx, await requireSlug(ctx, found, command));
+    if (found === undefined) throw new KataError("no-slug", { command });
+    const known = await findKata(ctx, found);
     return requireFile({ slug: known.slug, file: path, workspace }, ctx.cwd);
   }
   const known = await findKata(ctx, slug ?? (await currentSlug(ctx, command)));

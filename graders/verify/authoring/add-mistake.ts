@@ -1,3 +1,4 @@
+import { docsPage } from "../../content/catalog/paths.ts";
 import { shortestEdit } from "../../content/mistakes/convert-mistake.ts";
 import { saveEntries, type Entry } from "../../content/mistakes/mistakes-page.ts";
 import { readMistakes } from "../../content/mistakes/read-mistakes.ts";
@@ -25,7 +26,7 @@ export async function addMistake(
   const refuse = (why: string, next: string): KataError =>
     new KataError("mistake-refused", { id, why, next });
   if (kata.pack?.format === 1) {
-    const next = "Put the file into wrong/, or upgrade the pack to format 2: see docs/packs.md";
+    const next = `Put the file into wrong/, or upgrade the pack to format 2: see ${docsPage("packs.md")}`;
     throw refuse("a pack of format 1 has no MISTAKES.md", next);
   }
   const taken = readMistakes(kata).find((mistake) => mistake.id === id);

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import { SHARED_RULES } from "../../content/catalog/paths.ts";
 import { citedIds, sharedRules } from "../../content/catalog/shared-rules.ts";
 import {
   declarationsOf,
@@ -37,7 +38,7 @@ export const statement: FileCheck = {
     });
     if (found.rules.size === 0) add(1, "has no rules", "Number them 1. 2. 3. under ## Contract.");
     for (const id of citedIds(markdown).filter((cited) => !sharedRules().has(cited))) {
-      add(lineOf(markdown, id), `there is no shared rule ${id}`, "Cite one from katas/RULES.md.");
+      add(lineOf(markdown, id), `there is no shared rule ${id}`, `Cite one from ${SHARED_RULES}`);
     }
     if (found.hints.length < MIN_HINTS) {
       const message = `${found.hints.length} hints, at least ${MIN_HINTS} are needed`;

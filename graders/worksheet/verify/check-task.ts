@@ -1,3 +1,4 @@
+import { docsPage } from "../../content/catalog/paths.ts";
 import { assumptionValues } from "../definition/assumption-values.ts";
 import type { Condition } from "../definition/condition.ts";
 import type { Place } from "../definition/definition-text.ts";
@@ -256,6 +257,6 @@ function problem(place: Place, message: string): Problem {
     check: "task",
     place: ["design", ...place],
     message,
-    fix: "See docs/writing-a-worksheet.md.",
+    fix: `See ${docsPage("writing-a-worksheet.md")}`,
   };
 }

@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { atVersion, checkWords } from "../../compat/worksheets.ts";
-import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { PACKAGE_ROOT, docsPage } from "../../content/catalog/paths.ts";
 import type { Finding } from "../../content/model/finding.ts";
 import type { Library } from "../../content/model/pack.ts";
 import { DefinitionText } from "../definition/definition-text.ts";
@@ -41,7 +41,7 @@ export async function verifySystem(
   });
   const system = checkDefinition(file, text);
   if (Array.isArray(system)) {
-    const fix = "The fields are explained in docs/writing-a-worksheet.md.";
+    const fix = `The fields are explained in ${docsPage("writing-a-worksheet.md")}`;
     const findings = system.map((problem) => ({ check: "schema", file, ...problem, fix }));
     return { system: slug, estimates: 0, wrongWorksheets: 0, salad: 0, findings };
   }

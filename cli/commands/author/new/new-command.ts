@@ -8,6 +8,7 @@ import {
   KataError,
   type ExitCode,
   createFile,
+  docsPage,
   slugIn,
 } from "../../../../graders/index.ts";
 import type { CliContext } from "../../../context.ts";
@@ -65,8 +66,10 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
         ? [`Measure your designs:         ${command} author docs ${slug}`]
         : []),
       ...(pack === undefined ? [`Try it as a candidate would:  kata start ${slug}`] : []),
-      "The guide:                    docs/writing-a-kata.md",
-      ...(guide === undefined ? [] : [`For this kind of kata:        docs/${guide}`]),
+      `The guide:                    ${pathFrom(ctx.cwd, docsPage("writing-a-kata.md"))}`,
+      ...(guide === undefined
+        ? []
+        : [`For this kind of kata:        ${pathFrom(ctx.cwd, docsPage(guide))}`]),
       "",
     ].join("\n"),
   );

@@ -1,23 +1,29 @@
 import {
   topicOf,
   pathFrom,
-  type Card,
   EXIT,
   type ExitCode,
   KataError,
   findKata,
-  plural,
   readCards,
-  readIndex,
 } from "../../../../graders/index.ts";
-import { type Records, readRecords } from "../../../../graders/practice/record/records.ts";
-import { unlockSolution } from "../../../../graders/practice/record/unlock-solution.ts";
-import { type CardPlan, planCards } from "../../../../graders/practice/schedule/plan-cards.ts";
-import { readReviews } from "../../../../graders/practice/schedule/review-log.ts";
+import { lessonsInPlanOrder } from "../../../../graders/practice/plan/lesson-order.ts";
 import { lessonOf } from "../../../../graders/practice/plan/most-asked.ts";
-import { loadPlan } from "../../../../graders/practice/plan/plan.ts";
-import { readMilestones } from "../../../../graders/practice/record/milestones.ts";
-import { touchedChapters } from "../../../../graders/practice/status/coverage.ts";
+import { readRecords } from "../../../../graders/practice/record/records.ts";
+import { unlockSolution } from "../../../../graders/practice/record/unlock-solution.ts";
+import { defaultAheadDate } from "../../../../graders/practice/schedule/ahead-date.ts";
+import {
+  type CalendarDate,
+  dateOf,
+  isCalendarDate,
+} from "../../../../graders/practice/schedule/calendar-date.ts";
+import {
+  type CardCollection,
+  readCardCollection,
+} from "../../../../graders/practice/schedule/card-collection.ts";
+import { isInDeck } from "../../../../graders/practice/schedule/deck.ts";
+import { type CardRequest, planCards } from "../../../../graders/practice/schedule/plan-cards.ts";
+import { appendUndo, readReviews } from "../../../../graders/practice/schedule/review-log.ts";
 import { claimWorkspace, findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireOneOf } from "../../../flows/require-one-of.ts";
@@ -28,125 +34,102 @@ import type { ArgsOf } from "../../args-of.ts";
 import type { CARDS } from "../usage.ts";
 import { DECK_MARK, ankiDeck } from "./anki-deck.ts";
 import { askCards } from "./ask-cards.ts";
+import { countOf, lessonFirstText, lockedText, upcomingText } from "./upcoming-text.ts";
 
 /** Asks the cards that are due, or lists or exports them. A kata's cards are locked with its solution. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof CARDS>): Promise<ExitCode> {
   if (args.export !== undefined && args.export !== "anki")
     throw badOption("--export", args.export, "the only format is anki");
-  const workspace = findWorkspace(ctx.cwd);
-  const chosen = await chooseCards(ctx, args);
-  const records = readRecords(ctx);
-  const open = chosen.filter((card) => isUnlocked(card, records));
-  const locked = lockedText(
-    chosen.filter((card) => !isUnlocked(card, records)),
-    ctx,
-  );
+  const request = { ...args, aheadOf: aheadDate(ctx, args) };
+  await openDeck(ctx, args);
+  if (args.undo === true) await undoLastRating(ctx);
+  const collection = await readCardCollection(ctx);
+  const locked = collection.locked.filter((card) => isInDeck(card, args));
+  const { cards, today } = await planCards(collection, request, ctx.now());
   if (args.export !== undefined) {
-    const file = pathFrom(
-      ctx.cwd,
-      writePage(ctx.cwd, args.out ?? "kata-anki.txt", ankiDeck(open), DECK_MARK),
-    );
+    const file = writePage(ctx.cwd, args.out ?? "kata-anki.txt", ankiDeck(cards), DECK_MARK);
     ctx.stdout.write(
-      `Wrote ${file} with ${countOf(open)}. In Anki, choose File > Import.\n${locked}`,
+      `Wrote ${pathFrom(ctx.cwd, file)} with ${countOf(cards)}. In Anki, choose File > Import.\n${lockedText(locked, ctx)}`,
     );
     return EXIT.ok;
   }
-  const count = args.count ?? (args.topic === undefined ? undefined : open.length);
-  const reviews = readReviews(workspace, ctx);
-  // Whoever names the cards, or their number, knows what they want.
-  const isChosen = (args.slug ?? args.chapter ?? count) !== undefined;
-  const taught = touchedChapters(await readIndex(ctx), records, readMilestones(workspace));
-  for (const card of open)
-    if (reviews.some((it) => it.card === card.id)) taught.add(lessonOf(card));
-  const isTaught = (card: Card): boolean =>
-    isChosen || card.kata !== undefined || taught.has(lessonOf(card));
-  const plan = await planCards(open, reviews, ctx.now(), { count, isTaught });
   if (args.json === true) {
     const facts = {
-      locked: chosen.length - open.length,
-      today: plan.today.map(({ id }) => id),
-      cards: plan.cards,
+      locked: locked.length,
+      today: today.map(({ id }) => id),
+      cards: cards.map(({ reviews: _reviews, ...card }) => card),
     };
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...facts }, null, 2)}\n`);
     return EXIT.ok;
   }
-  if (plan.today.length > 0) {
+  if (today.length > 0) {
     const lines = readLines(
       process.stdin,
       ctx.isTty && process.stdin.isTTY ? process.stdout : undefined,
     );
-    const ratings = await askCards(ctx, workspace, plan.today, lines).finally(() => lines.close());
-    ctx.stdout.write(`\nYou rated ${countOf(ratings)}. `);
+    const rated = await askCards(ctx, today, args, lines).finally(() => lines.close());
+    if (rated.length > 0)
+      ctx.stdout.write("\nTo take back your last rating: kata practice cards --undo");
+    ctx.stdout.write(`\nYou rated ${countOf(rated)}. `);
   }
-  const after = await planCards(open, readReviews(workspace), ctx.now(), { isTaught });
-  const fresh = after.cards.filter(({ due }) => due === undefined);
-  const [untaught] = after.today.length > 0 || fresh.some(isTaught) ? [] : fresh;
-  // A lesson counts as read only inside a workspace.
-  if (untaught !== undefined) claimWorkspace(workspace);
-  ctx.stdout.write(
-    untaught === undefined ? `${upcomingText(after)}\n${locked}` : lessonFirstText(fresh),
-  );
+  await sayWhatIsNext(ctx, { ...collection, locked }, request);
   return EXIT.ok;
 }
 
-/** @throws KataError `unknown-kata`, `solution-locked`, `bad-option` */
-async function chooseCards(
+async function sayWhatIsNext(
+  ctx: CliContext,
+  before: CardCollection,
+  request: CardRequest,
+): Promise<void> {
+  const workspace = findWorkspace(ctx.cwd);
+  const collection = { ...before, reviews: readReviews(workspace) };
+  const plan = await planCards(collection, { ...request, count: undefined }, ctx.now());
+  const lesson = lessonsInPlanOrder(ctx.root).find((name) => plan.awaitedLessons.includes(name));
+  if (plan.today.length > 0 || lesson === undefined) {
+    ctx.stdout.write(upcomingText(plan, request) + lockedText(collection.locked, ctx));
+    return;
+  }
+  // A lesson counts as read only inside a workspace.
+  claimWorkspace(workspace);
+  ctx.stdout.write(lessonFirstText(lesson));
+}
+
+/** Checks that the deck exists, and unlocks a kata's. @throws KataError `unknown-kata`, `solution-locked`, `bad-option` */
+async function openDeck(
   ctx: CliContext,
   { slug, chapter, topic, giveUp }: ArgsOf<typeof CARDS>,
-): Promise<Card[]> {
+): Promise<void> {
   const all = await readCards(ctx);
   if (slug !== undefined) {
     await findKata(ctx, slug);
-    const kataCards = all.filter(({ kata }) => kata === slug);
-    if (kataCards.length === 0)
+    if (!all.some(({ kata }) => kata === slug))
       throw badOption("kata practice cards", slug, "that kata has no cards");
     const record = readRecords(ctx).of(slug);
     if (!record.isUnlocked) unlockSolution(ctx, record, giveUp === true, "practice cards");
-    return kataCards;
-  }
-  if (topic !== undefined) {
+  } else if (topic !== undefined) {
     const topics = [...new Set(all.flatMap((card) => topicOf(card) ?? []))];
     requireOneOf("practice cards", "--topic", topic, topics);
-    return all.filter((card) => topicOf(card) === topic);
+  } else if (chapter !== undefined) {
+    const chapters = [...new Set(all.flatMap((card) => [card.chapter, lessonOf(card)]))];
+    requireOneOf("practice cards", "--chapter", chapter, chapters);
   }
-  const chapters = [...new Set(all.flatMap((card) => [card.chapter, lessonOf(card)]))];
-  if (chapter === undefined) return all;
-  requireOneOf("practice cards", "--chapter", chapter, chapters);
-  return all.filter((card) => card.chapter === chapter || lessonOf(card) === chapter);
 }
 
-function isUnlocked({ kata }: Card, records: Records): boolean {
-  return kata === undefined || records.of(kata).isUnlocked;
+function aheadDate(ctx: CliContext, { ahead }: ArgsOf<typeof CARDS>): CalendarDate | undefined {
+  if (ahead === undefined) return undefined;
+  const today = dateOf(ctx.now());
+  if (typeof ahead !== "string") return defaultAheadDate(findWorkspace(ctx.cwd), today);
+  if (isCalendarDate(ahead) && ahead >= today) return ahead;
+  throw badOption("--ahead", ahead, `it must be a date, ${today} or later`);
 }
 
-function upcomingText({ cards, today }: CardPlan): string {
-  if (today.length > 0) return `${countOf(today)} left for today: kata practice cards`;
-  const [next] = cards.flatMap(({ due }) => due ?? []).toSorted();
-  const hasNew = cards.some(({ due }) => due === undefined);
-  const later = hasNew
-    ? " New ones come tomorrow.\nTo get some now: kata practice cards --count 5"
-    : ` The next is due on ${next}.`;
-  return `No more cards today.${cards.length === 0 ? "" : later}`;
-}
-
-function lessonFirstText(waiting: readonly Card[]): string {
-  const lessons = waiting.map(lessonOf);
-  const lesson =
-    loadPlan()
-      .days.flatMap((day) => day.lessons ?? [])
-      .find((it) => lessons.includes(it)) ?? lessons[0];
-  return `New cards come after their lesson.\nRead one:         kata show ${lesson}\nIf you know it:   kata practice cards --chapter ${lesson}\n`;
-}
-
-function lockedText(locked: readonly Card[], { columns }: CliContext): string {
-  const [first] = locked;
-  if (first === undefined) return "";
-  const text = `${countOf(locked)} would give a solution away. Each opens when you solve its kata, or give it up:`;
-  return `${wrap(text, columns)}\n  kata practice cards ${first.kata} --give-up\n`;
-}
-
-function countOf(cards: readonly unknown[]): string {
-  return `${cards.length} ${plural(cards.length, "card")}`;
+async function undoLastRating(ctx: CliContext): Promise<void> {
+  const workspace = findWorkspace(ctx.cwd);
+  const last = readReviews(workspace).at(-1);
+  if (last === undefined) return void ctx.stderr.write("There is no rating to take back.\n");
+  appendUndo(workspace, last.card);
+  const question = (await readCards(ctx)).find(({ id }) => id === last.card)?.question ?? last.card;
+  ctx.stderr.write(`${wrap(`Took back "${last.rating}" for: ${question}`, ctx.columns)}\n`);
 }
 
 function badOption(option: string, value: string, why: string): KataError {

@@ -21,7 +21,7 @@ import { scoreHunt } from "../../../../graders/practice/hunt/score-hunt.ts";
 import { appendEvent } from "../../../../graders/practice/record/history-file.ts";
 import type { Hunt, HuntStep } from "../../../../graders/practice/record/hunts.ts";
 import { readRecords } from "../../../../graders/practice/record/records.ts";
-import { requireSlug } from "../../../../graders/practice/workspace/locate-attempt.ts";
+import { currentSlug } from "../../../../graders/practice/workspace/locate-attempt.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireProof } from "../../../flows/packs/require-proof.ts";
@@ -42,7 +42,7 @@ interface HuntContext {
 
 /** Picks a wrong answer to hunt, runs the user's hunt against it, or reveals it. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof HUNT>): Promise<ExitCode> {
-  const slug = await requireSlug(ctx, args.slug, "practice hunt");
+  const slug = args.slug ?? (await currentSlug(ctx, "practice hunt", { mayGuess: false }));
   const kata = loadKata(ctx, slug);
   requireSolutions(kata);
   await requireProof(ctx, kata);

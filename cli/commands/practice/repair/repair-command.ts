@@ -10,7 +10,7 @@ import {
 } from "../../../../graders/index.ts";
 import { readRepair } from "../../../../graders/practice/repair/read-repair.ts";
 import { type Repair, repairFile } from "../../../../graders/practice/repair/repair-folder.ts";
-import { requireSlug } from "../../../../graders/practice/workspace/locate-attempt.ts";
+import { currentSlug } from "../../../../graders/practice/workspace/locate-attempt.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireProof } from "../../../flows/packs/require-proof.ts";
@@ -26,7 +26,10 @@ import { failingText, resultText, taskText } from "./repair-text.ts";
  * properties hold.
  */
 export async function run(ctx: CliContext, args: ArgsOf<typeof REPAIR>): Promise<ExitCode> {
-  const kata = await findKata(ctx, await requireSlug(ctx, args.slug, "practice repair"));
+  const kata = await findKata(
+    ctx,
+    args.slug ?? (await currentSlug(ctx, "practice repair", { mayGuess: false })),
+  );
   requireSolutions(kata);
   await requireProof(ctx, kata);
   const { slug } = kata;

@@ -14,7 +14,7 @@ import { unlockSolution } from "../../../../graders/practice/record/unlock-solut
 import { nearestMistakes } from "../../../../graders/practice/review/nearest-mistakes.ts";
 import { readDesigns } from "../../../../graders/practice/review/read-designs.ts";
 import { splitNotes } from "../../../../graders/practice/review/split-notes.ts";
-import { requireSlug } from "../../../../graders/practice/workspace/locate-attempt.ts";
+import { currentSlug } from "../../../../graders/practice/workspace/locate-attempt.ts";
 import type { CliContext } from "../../../context.ts";
 import { mistakeJson, mistakeText } from "../../../ui/grade/mistake-text.ts";
 import { renderMarkdown } from "../../../ui/terminal/markdown.ts";
@@ -27,7 +27,7 @@ import { designsText } from "./review-text.ts";
  * Compares an attempt with our designs, then shows mistakes, notes, hints and follow-up questions.
  */
 export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
-  const slug = await requireSlug(ctx, args.slug, "review");
+  const slug = args.slug ?? (await currentSlug(ctx, "review", { mayGuess: false }));
   const kata = loadKata(ctx, slug);
   requireSolutions(kata);
   const { statement, notes: notesFile, reference } = kata.paths;

@@ -10,7 +10,7 @@ import {
 } from "../../../../graders/index.ts";
 import { readRecords } from "../../../../graders/practice/record/records.ts";
 import { unlockSolution } from "../../../../graders/practice/record/unlock-solution.ts";
-import { requireSlug } from "../../../../graders/practice/workspace/locate-attempt.ts";
+import { currentSlug } from "../../../../graders/practice/workspace/locate-attempt.ts";
 import type { CliContext } from "../../../context.ts";
 import { renderMarkdown } from "../../../ui/terminal/markdown.ts";
 import { createStyle } from "../../../ui/terminal/style.ts";
@@ -21,7 +21,8 @@ const COMMAND = "review --solution";
 
 /** Prints the reference and its notes, once the user has solved it or given up. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
-  const { slug, paths, pack } = await findKata(ctx, await requireSlug(ctx, args.slug, COMMAND));
+  const wanted = args.slug ?? (await currentSlug(ctx, COMMAND, { mayGuess: false }));
+  const { slug, paths, pack } = await findKata(ctx, wanted);
   requireSolutions({ slug, pack });
   for (const file of [paths.reference, paths.notes]) {
     if (!existsSync(file))

@@ -26,20 +26,21 @@ import { lessonText } from "./lesson-text.ts";
 /** Prints a kata's task, its rules alone, or a lesson. The hints are left to `kata hint`. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<ExitCode> {
   const { slug: wanted, section, html, raw } = args;
-  const slug = wanted ?? (html === true ? "" : await currentSlug(ctx, "show"));
+  if (html === true && wanted === undefined) {
+    (await import("./open-page.ts")).openAllLessons(ctx);
+    return EXIT.ok;
+  }
+  const slug = wanted ?? (await currentSlug(ctx, "show"));
   const isKata = (await readIndex(ctx)).some((entry) => entry.slug === slug);
   const isLesson = !isKata && isSlug(slug) && existsSync(chapterPage(ctx.root, slug));
-  if (!isLesson && slug !== "") await findKata(ctx, slug);
+  if (!isLesson) await findKata(ctx, slug);
   if (!isLesson && section !== undefined) throw noSection(section, "only a lesson has sections");
-  const lesson = isLesson ? lessonMarkdown(ctx, slug, section) : undefined;
-  if (html === true) {
-    const { openPages } = await import("./open-pages.ts");
-    await openPages(ctx, slug);
-  } else if (lesson === undefined) {
-    ctx.stdout.write(await statementText(ctx, slug, args));
-  } else {
-    ctx.stdout.write(raw === true ? withoutControls(lesson) : lessonText(lesson, slug, ctx));
-  }
+  const markdown = isLesson
+    ? lessonMarkdown(ctx, slug, section)
+    : await statementMarkdown(ctx, slug, args);
+  if (html === true) (await import("./open-page.ts")).openText(ctx, slug, markdown);
+  else if (raw === true) ctx.stdout.write(withoutControls(markdown));
+  else ctx.stdout.write(isLesson ? lessonText(markdown, slug, ctx) : renderMarkdown(markdown, ctx));
   if (isLesson)
     addMilestone(
       findWorkspace(ctx.cwd),
@@ -69,22 +70,19 @@ function noSection(word: string, why: string): KataError {
   });
 }
 
-async function statementText(
+async function statementMarkdown(
   ctx: CliContext,
   slug: string,
   { raw, rules, allLevels }: ArgsOf<typeof SHOW>,
 ): Promise<string> {
   const { paths } = await findKata(ctx, slug);
   const markdown = readFileSync(paths.statement, "utf8");
-  if (raw === true) return withoutControls(markdown);
+  if (raw === true) return markdown;
   if (allLevels !== true && readLevels(paths).length > 0) {
     const { shownLevels } = await import("../../../../graders/practice/levels/shown-levels.ts");
     const shown = shownLevels(ctx, { slug, paths });
-    if (shown !== undefined) return renderMarkdown(shown, ctx);
+    if (shown !== undefined) return shown;
   }
   const statement = fullStatement(markdown, slug);
-  return renderMarkdown(
-    rules === true ? rulesOf(statement) : `${taskOf(statement)}Stuck? \`kata hint ${slug}\`\n`,
-    ctx,
-  );
+  return rules === true ? rulesOf(statement) : `${taskOf(statement)}Stuck? \`kata hint ${slug}\`\n`;
 }

@@ -1,0 +1,50 @@
+import { type ReactElement, useEffect } from "react";
+import { Link } from "wouter";
+import { Markdown } from "../../ui/markdown/markdown.tsx";
+import { ADDRESS } from "../../workspace/api/addresses.ts";
+import { NotFound } from "../controls/not-found.tsx";
+import { useData } from "../data/use-workspace.ts";
+import { Contents, goToSection } from "./contents.tsx";
+import { NextSteps } from "./next-steps.tsx";
+import { ReadMark } from "./read-mark.tsx";
+
+interface Props {
+  readonly name: string;
+  /** The anchor of a heading, or a word of it. */
+  readonly section: string | undefined;
+}
+
+export function LessonPage({ name, section }: Props): ReactElement {
+  const lesson = useData(["lesson", name], ({ lessons }) => lessons.read({ name }));
+  const ids = lesson?.sections.map(({ id }) => id) ?? [];
+  const wanted =
+    section &&
+    (ids.includes(section) ? section : ids.find((id) => `-${id}`.includes(`-${section}`)));
+  useEffect(() => {
+    if (wanted !== undefined) goToSection(wanted);
+  }, [wanted]);
+  if (lesson === null) return <NotFound />;
+  return (
+    <div className="page lesson-page">
+      <title>{`${lesson.title} · kata`}</title>
+      <header>
+        <p className="soft">
+          <Link href={ADDRESS.lessons}>Lessons</Link> · {lesson.minutes} min read
+        </p>
+        <h1>{lesson.title}</h1>
+      </header>
+      <Contents lesson={lesson} />
+      <article className="reading">
+        <Markdown document={lesson.introduction} />
+        {lesson.sections.map(({ id, document, planName }) => (
+          <section key={id}>
+            <Markdown document={document} />
+            {planName !== undefined && <ReadMark name={planName} kind="section" />}
+          </section>
+        ))}
+        <ReadMark name={name} kind="lesson" />
+        <NextSteps lesson={lesson} />
+      </article>
+    </div>
+  );
+}

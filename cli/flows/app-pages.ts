@@ -1,0 +1,24 @@
+import type { LibraryEntry } from "../../graders/index.ts";
+import { lessonNames } from "../../graders/practice/plan/lesson.ts";
+import { findWorkspace } from "../../graders/practice/workspace/workspace.ts";
+import { findSystems } from "../../graders/worksheet/definition/find-systems.ts";
+import type { CliContext } from "../context.ts";
+import { ADDRESS } from "../workspace/api/addresses.ts";
+
+/** Each name that `kata open` takes, with the address of its page. */
+export function appPages(
+  ctx: CliContext,
+  index: readonly LibraryEntry[],
+): (readonly [name: string, address: string])[] {
+  return [
+    ...index.map(({ slug }) => [slug, ADDRESS.kata(slug)] as const),
+    ...[...findSystems(findWorkspace(ctx.cwd)).keys()].flatMap((slug) => [
+      [slug, ADDRESS.design(slug)] as const,
+      [`${slug}/round`, ADDRESS.newRound(slug)] as const,
+    ]),
+    ...lessonNames(ctx.root).map((lesson) => [lesson, ADDRESS.lesson(lesson)] as const),
+    ...(["today", "lessons", "katas", "designs", "cards", "progress"] as const).map(
+      (section) => [section, ADDRESS[section]] as const,
+    ),
+  ];
+}

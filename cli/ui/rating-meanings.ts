@@ -1,0 +1,9 @@
+import type { Rating } from "../../graders/practice/schedule/rate-attempt.ts";
+
+/** When to give a card each rating. */
+export const RATING_MEANINGS: Readonly<Record<Rating, string>> = {
+  again: "I did not know it",
+  hard: "I barely got it",
+  good: "I knew it",
+  easy: "I knew it at once",
+};

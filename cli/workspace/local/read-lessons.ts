@@ -1,0 +1,83 @@
+import { chapterPage, readIndex } from "../../../graders/index.ts";
+import {
+  lessonsInPlanOrder,
+  plannedReadings,
+} from "../../../graders/practice/plan/lesson-order.ts";
+import {
+  type Lesson,
+  findSection,
+  readLesson,
+  sectionsOf,
+} from "../../../graders/practice/plan/lesson.ts";
+import { isCoreKata } from "../../../graders/practice/plan/most-asked.ts";
+import { headingId } from "../../ui/markdown/heading-id.ts";
+import { plainText } from "../../ui/markdown/plain-text.ts";
+import { ADDRESS } from "../api/addresses.ts";
+import type { LessonSummary, Passage, WholeLesson } from "../api/lessons.ts";
+import { prepareMarkdown } from "./prepare-markdown.ts";
+
+/** Sections that are lists of links. */
+const APPENDICES = new Set(["Sources", "Katas"]);
+
+export function listLessons(root: string): LessonSummary[] {
+  return readAll(root).map(summarize);
+}
+
+export async function readWholeLesson(root: string, name: string): Promise<WholeLesson | null> {
+  const lessons = readAll(root);
+  const lesson = lessons.find((it) => it.name === name);
+  if (lesson === undefined) return null;
+  const next = lessons[lessons.indexOf(lesson) + 1];
+  const file = chapterPage(root, name);
+  const planNames = new Map(
+    plannedReadings()
+      .filter((reading) => reading.startsWith(`${name}/`))
+      .map((reading) => [findSection(lesson, reading.slice(name.length + 1))?.title, reading]),
+  );
+  return {
+    ...summarize(lesson),
+    introduction: prepareMarkdown(bodyOf(lesson), file),
+    sections: sectionsOf(lesson).map(({ title, markdown }) => ({
+      id: headingId(title),
+      title,
+      planName: planNames.get(title),
+      document: prepareMarkdown(markdown, file),
+    })),
+    katas: (await readIndex({ root }))
+      .filter((kata) => kata.chapter === name && isCoreKata(kata))
+      .map(({ slug, title, minutes }) => ({ slug, title, minutes })),
+    next: next && summarize(next),
+  };
+}
+
+export function readPassages(root: string): Passage[] {
+  return readAll(root).flatMap((lesson) =>
+    [lesson, ...mainSections(lesson)].map((part) => ({
+      address:
+        part === lesson
+          ? ADDRESS.lesson(lesson.name)
+          : ADDRESS.lessonSection(lesson.name, headingId(part.title)),
+      lesson: lesson.title,
+      heading: part.title,
+      text: plainText(bodyOf(part)),
+    })),
+  );
+}
+
+function readAll(root: string): Lesson[] {
+  return lessonsInPlanOrder(root).map((name) => readLesson(root, name));
+}
+
+function summarize(lesson: Lesson): LessonSummary {
+  const { name, title, minutes } = lesson;
+  return { name, title, minutes, topics: mainSections(lesson).map((section) => section.title) };
+}
+
+function mainSections(lesson: Lesson): Lesson[] {
+  return sectionsOf(lesson).filter(({ title }) => !APPENDICES.has(title));
+}
+
+/** What comes after the heading, up to the next section. */
+function bodyOf({ markdown }: Lesson): string {
+  return markdown.replace(/^#.*/, "").replace(/^## [^]*/m, "");
+}
