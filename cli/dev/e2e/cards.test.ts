@@ -1,5 +1,9 @@
 import { parse } from "csv-parse/sync";
 import { beforeEach, expect, test } from "vitest";
+import { lessonOf } from "../../../graders/practice/plan/most-asked.ts";
+import type { Rating } from "../../../graders/practice/schedule/rate-attempt.ts";
+import { rateCard, undoRating } from "../../../graders/practice/schedule/rate-card.ts";
+import { readReviews } from "../../../graders/practice/schedule/review-log.ts";
 import { Candidate } from "./candidate.ts";
 import { LiveCli } from "./live-cli.ts";
 
@@ -16,6 +20,9 @@ beforeEach(() => {
 const list = async (...args: string[]) =>
   JSON.parse((await user.kata("cards", ...args, "--json")).replace(/^Warning.*/, "")) as Listed;
 
+const rate = (card: string, rating: Rating, turn = 0) =>
+  rateCard(user.dir, { card, turn, rating, at: user.at(11, 0), seconds: 9 });
+
 test("asks, reveals only then, and keeps each rating at once", async () => {
   const cli = new LiveCli(user.dir, ["cards", "--chapter", "caching"], {}, "pipes");
   await cli.read(/1 of 5, caching[^]*press Enter/);
@@ -26,6 +33,54 @@ test("asks, reveals only then, and keeps each rating at once", async () => {
   await cli.read(/You rated 1 card\. 4 cards left/);
   expect(await cli.exitCode).toBe(0);
   expect(JSON.parse(user.read(".kata/cards.ndjson"))).toMatchObject({ rating: "good" });
+});
+
+test("a mistyped rating is taken back, during the session or after it", async () => {
+  const cli = new LiveCli(user.dir, ["cards", "--chapter", "interview"], {}, "pipes");
+  cli.type("\n1\nu\n\n3\n\n4\nq\n");
+  await cli.read(/1 of 5, interview[^]*Took back[^]*1 of 5, interview[^]*You rated 2 cards/);
+  expect(readReviews(user.dir)).toMatchObject([{ rating: "good" }, { rating: "easy" }]);
+  expect(await user.kata("practice", "cards", "--undo", "--json")).toContain('Took back "easy"');
+  expect(readReviews(user.dir)).toMatchObject([{ rating: "good" }]);
+});
+
+test("two windows rate a turn once, and undo it once", () => {
+  const card = "caching/any";
+  expect([rate(card, "good"), rate(card, "easy"), rate(card, "hard", 1)]).toEqual([
+    true,
+    false,
+    true,
+  ]);
+  undoRating(user.dir, { card, turn: 1 });
+  undoRating(user.dir, { card, turn: 1 });
+  expect(readReviews(user.dir)).toMatchObject([{ rating: "good" }]);
+});
+
+test("practice ahead asks what is due by the date, then new cards, then what was forgotten today", async () => {
+  const queue = async (...args: string[]) => (await list("--chapter", "caching", ...args)).today;
+  const ahead = (...date: string[]) => queue("--count", "99", "--ahead", ...date);
+  const [forgotten = "", known = "", ...easy] = await queue();
+  rate(forgotten, "again");
+  rate(known, "good");
+  for (const card of easy) rate(card, "easy");
+  expect(await queue()).toEqual([]);
+  const fresh = await queue("--count", "99");
+  expect(await queue("--ahead")).toContain(fresh[0]);
+  expect(await ahead()).toEqual([...fresh, forgotten]);
+  user.today = "2026-11-22";
+  expect(await ahead("2026-11-23")).toEqual([forgotten, ...fresh]);
+  expect(await ahead()).toEqual(expect.arrayContaining(easy));
+  user.write(".kata/plan.json", JSON.stringify({ start: "2026-11-20", days: 7, edition: 2 }));
+  expect(await ahead()).toEqual([forgotten, known, ...fresh]);
+  expect(await user.kata("cards", "--ahead", "friday")).toContain("2026-11-22 or later");
+});
+
+test("a chapter's new cards are those that the plan counts for its lesson", async () => {
+  for (const card of (await list("--chapter", "interview")).today) rate(card, "good");
+  const { today } = await list("--chapter", "case-studies");
+  expect(today.map((id) => lessonOf({ id, chapter: "case-studies" }))).toEqual(
+    Array(5).fill("case-studies"),
+  );
 });
 
 test("five new cards a day; one that was forgotten comes back before one that was easy", async () => {

@@ -110,3 +110,10 @@ test("kata alone follows a plan from its first minute", async () => {
   await user.kata("plan", "--start", "today");
   expect(await user.kata()).toContain("Next: kata plan");
 });
+
+test("the shell completes the katas, systems, lessons and sections that the app opens", async () => {
+  const words = await new Candidate().kata("completion", "words", "--", "open", "");
+  expect(words.split("\n")).toEqual(
+    expect.arrayContaining(["lru-cache", "twitter", "caching", "cards"]),
+  );
+});

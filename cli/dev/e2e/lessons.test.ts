@@ -1,8 +1,9 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { CORE } from "../../../graders/practice/plan/most-asked.ts";
 import { Candidate } from "./candidate.ts";
+import { runCli } from "./run-cli.ts";
 
 test("new cards wait for their lesson, and then core ones come first", async () => {
   const user = new Candidate();
@@ -24,25 +25,31 @@ test("the terminal gets a picture's caption, and reading makes no workspace", as
   expect(await user.kata("show", "caching", "zzz")).toContain("The stale refill; Eviction");
 });
 
-test("the pages link to each other, have every picture, and give away no hint or later level", async () => {
+test("a page is one file with its pictures, and gives away no hint or later level", async () => {
   const user = new Candidate();
-  expect(await user.kata("show", "caching", "--html")).toContain("caching.html");
-  const names = readdirSync(join(user.dir, "lessons"));
-  const broken = names.flatMap((name) =>
-    [...user.read(`lessons/${name}`).matchAll(/href="(?!https?:)([^"#]*)(?:#([^"]*))?"/g)]
-      .filter(
-        ([, page, anchor]) =>
-          !names.includes(page || name) ||
-          (anchor && !user.read(`lessons/${page || name}`).includes(`id="${anchor}"`)),
-      )
-      .map(([link]) => `${name}: ${link}`),
-  );
-  expect(broken).toEqual([]);
-  for (const lesson of Object.keys(CORE.cards))
-    expect(user.read(`lessons/${lesson}.html`), lesson).toContain('src="data:image/svg');
+  const names = ["caching", "lru-cache", "url-shortener-service"];
+  for (const name of names) await user.kata("show", name, "--html");
+  expect(readdirSync(join(user.dir, "lessons"))).toEqual(names.map((name) => `${name}.html`));
+  expect(user.read("lessons/caching.html")).toContain('src="data:image/svg');
+  expect(user.read("lessons/caching.html")).not.toMatch(/href="(?!https?:)/);
   expect(user.read("lessons/lru-cache.html")).not.toContain("dummy node");
   expect(user.read("lessons/url-shortener-service.html")).not.toContain("Level 2");
+  await user.kata("show", "--html");
+  expect(user.read("lessons/_contents.html")).toMatch(/href="#lesson-geo"[^]*id="lesson-geo"/);
 });
+
+test.skipIf(process.platform === "win32")(
+  "the page opens, with or without a terminal",
+  async () => {
+    const user = new Candidate();
+    const BROWSER = join(user.dir, "browser");
+    writeFileSync(BROWSER, '#!/bin/sh\necho "$1" > "$0.log"\n', { mode: 0o755 });
+    await runCli(user.dir, ["show", "caching", "--html"], { BROWSER });
+    await expect
+      .poll(() => user.read("browser.log"), { timeout: 30_000 })
+      .toMatch(/^file:.*lessons\/caching\.html/);
+  },
+);
 
 test("the list fits a screen, a word finds katas, and a solved core makes a chapter strong", async () => {
   const user = new Candidate();

@@ -1,9 +1,12 @@
 import { lessonNames } from "./lesson.ts";
 import { loadPlan } from "./plan.ts";
 
-/** What the plan gives to read: a lesson such as `caching`, or a section such as `caching/stale`. */
+/** What the plans give to read: a lesson such as `caching`, or a section such as `caching/stale`. */
 export function plannedReadings(): string[] {
-  return loadPlan().days.flatMap(({ lessons = [] }) => lessons);
+  const { days, shortPlans, tracks } = loadPlan();
+  return [days, ...Object.values(shortPlans), ...tracks.map((track) => track.days)]
+    .flat()
+    .flatMap(({ lessons = [] }) => lessons);
 }
 
 /** Lessons that the plan leaves out come last. */

@@ -1,0 +1,45 @@
+import { expect } from "vitest";
+import { readMilestones } from "../../../graders/practice/record/milestones.ts";
+import { readReviews } from "../../../graders/practice/schedule/review-log.ts";
+import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { openApp } from "./opened-app.ts";
+import { seriousFaults } from "./serious-faults.ts";
+
+test.skipIf(!HAS_CHROMIUM)(
+  "on a phone: find a section, finish its lesson, and practice its cards",
+  async ({ page }) => {
+    const { cwd, visit } = await openApp();
+    const expectUsable = async () => {
+      expect(await seriousFaults(page)).toEqual([]);
+      expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(375);
+    };
+    await page.setViewportSize({ width: 375, height: 667 });
+    await visit(page, "/lessons");
+    await page.getByRole("searchbox").fill("stale refull");
+    const result = page.getByRole("link", { name: /^Caching The stale refill/ });
+    await result.click();
+    await page.locator("#the-stale-refill:focus").waitFor();
+    await page.goBack();
+    await result.click();
+    await page.getByRole("button", { name: "Mark as read" }).last().click();
+    await page.getByText("You have read this lesson.").waitFor();
+    expect(readMilestones(cwd)).toContain("read caching");
+    await expectUsable();
+
+    await page.getByRole("link", { name: "Cards on this lesson" }).click();
+    await page.getByRole("button", { name: "Show the answer" }).click();
+    await expectUsable();
+    const question = await page.locator(".card-session h2").innerText();
+    await page.getByRole("button", { name: "I did not know it" }).click();
+    await page.getByText("Card 2 of 5").waitFor();
+    await page.keyboard.press("u");
+    await page.getByText(question).waitFor();
+    await page.keyboard.press("Space");
+    await page.getByText("Trade-off:").waitFor();
+    await page.keyboard.press("3");
+    await page.getByText("Card 2 of 5").waitFor();
+    expect(readReviews(cwd)).toMatchObject([{ rating: "good" }]);
+    await page.getByRole("button", { name: "Practice ahead" }).click();
+    await page.getByText("You are practicing ahead of").waitFor();
+  },
+);

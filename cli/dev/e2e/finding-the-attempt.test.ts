@@ -1,0 +1,36 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT, loadKata } from "../../../graders/index.ts";
+import { Candidate } from "./candidate.ts";
+import { runCli } from "./run-cli.ts";
+
+test.each(["hint", "show", "review", "review --solution", "practice hunt", "practice repair"])(
+  "kata %s finds the only attempt",
+  async (command) => {
+    const user = new Candidate();
+    await user.kata("start", "bloom-filter");
+    expect(await user.kata(...command.split(" "))).toMatch(
+      /^Using bloom-filter, your only attempt/,
+    );
+  },
+);
+
+test("among several attempts, none is given up on a guess", async () => {
+  const user = new Candidate();
+  for (const slug of ["bloom-filter", "lru-cache"]) await user.kata("start", slug);
+  expect(await user.kata("review", "--give-up")).toContain("you have several attempts");
+  expect(user.read(".kata/history.ndjson")).not.toContain("gave-up");
+});
+
+test("a solution that is copied into an attempt still has the stub's types", async () => {
+  const user = new Candidate();
+  const solution = readFileSync(
+    loadKata({ root: PACKAGE_ROOT }, "bloom-filter").paths.reference,
+    "utf8",
+  );
+  user.write(
+    "attempts/bloom-filter/bloom-filter.ts",
+    `${solution}\n// @ts-expect-error\nconst wrong: BloomOptions = 1;\n`,
+  );
+  expect(await runCli(user.dir, ["grade", "--only", "sizing"])).toMatchObject({ code: 0 });
+});
