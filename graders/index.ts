@@ -34,6 +34,7 @@ export {
   packProof,
 } from "./content/catalog/paths.ts";
 export { LEVEL_ORDER, findKata, readIndex, type KataOnDisk } from "./content/catalog/read-index.ts";
+export { isOversized } from "./content/catalog/attempt-size.ts";
 export { refuseOversized } from "./content/catalog/refuse-oversized.ts";
 export { render } from "./content/catalog/render-template.ts";
 export { taskOf, rulesOf, fullStatement } from "./content/catalog/statement-text.ts";
@@ -69,7 +70,7 @@ export { readMistakes, type Mistake } from "./content/mistakes/read-mistakes.ts"
 export { readTags } from "./content/mistakes/subject-tags.ts";
 export { findMistake, mistakeAsModule, pageAsModules } from "./content/mistakes/convert-mistake.ts";
 export { withWrongAnswers } from "./content/mistakes/with-wrong-answers.ts";
-export { stubParts } from "./content/catalog/levels/stub-parts.ts";
+export { stubAtLevel, stubParts } from "./content/catalog/levels/stub-parts.ts";
 export { formatManifest } from "./content/catalog/write-manifest.ts";
 export type {
   ActReport,
@@ -87,7 +88,7 @@ export {
   type BudgetResult,
   type PropertyResult,
 } from "./content/model/grade-report.ts";
-export { formatLimit, MAX_BYTES } from "./content/model/input-limits.ts";
+export { formatLimit, MAX_BYTES, MAX_COUNT } from "./content/model/input-limits.ts";
 export { instantOf } from "./content/model/instant.ts";
 export { KataError } from "./content/model/kata-error.ts";
 export { KataManifest, type KataLevel } from "./content/model/kata-manifest.ts";
@@ -105,6 +106,7 @@ export { withoutControls } from "./content/model/without-controls.ts";
 export { debugPlan } from "./grading/grade/debug-plan.ts";
 export { gradeAttempt, type GradeProgress } from "./grading/grade/grade-attempt.ts";
 export { traceExample } from "./grading/grade/trace-example.ts";
+export { tryExamples, type ExampleRun } from "./grading/grade/try-examples.ts";
 export { meanCost } from "./grading/grade/add-costs.ts";
 export { ideaHolds, polishLeft } from "./grading/judge/idea.ts";
 export { BUDGET_POINTS, PROPERTY_POINTS, worthOf } from "./grading/judge/score.ts";

@@ -63,7 +63,7 @@ const MAY_IMPORT = {
   "cli/dev/docs/*": "graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
     "cli/* graders/* node:* fast-check rolldown mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync",
-  "cli/ui/*": `${UI} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
+  "cli/ui/*": `${UI} ${MODEL} ${engine("grading/judge")} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
   "cli/flows/*": `${FLOWS} chokidar`,
   "cli/commands/open/*": `${FLOWS} cli/workspace/local/* cli/commands/(args-of|usage|integer-from).ts ws zod`,
   "cli/(?=commands/)OWN/*": `${FLOWS} cli/commands/args-of.ts cli/commands/usage.ts cli/commands/integer-from.ts

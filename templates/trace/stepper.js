@@ -1,5 +1,5 @@
 // Steps through a trace's rows, and shows each node's storage after the current one.
-const stepper = document.querySelector(".stepper");
+const stepper = document.querySelector(".trace-stepper");
 const steps = JSON.parse(stepper.dataset.steps);
 const rows = [...stepper.querySelectorAll(".story li")];
 const panel = stepper.querySelector("aside");

@@ -1,9 +1,17 @@
-import type { ReactElement } from "react";
+import { lazy, type ReactElement } from "react";
+import { Route, Switch } from "wouter";
+import { ADDRESS } from "../../workspace/api/addresses.ts";
+import { NotFound } from "../controls/not-found.tsx";
+import { KataList } from "./list/kata-list.tsx";
+
+const KataPage = lazy(async () => ({ default: (await import("./kata-page.tsx")).KataPage }));
 
 export function Routes(): ReactElement {
   return (
-    <div className="page">
-      <h1>Katas</h1>
-    </div>
+    <Switch>
+      <Route path={ADDRESS.katas} component={KataList} />
+      <Route path="/katas/*">{({ "*": slug }) => <KataPage key={slug} slug={slug} />}</Route>
+      <Route component={NotFound} />
+    </Switch>
   );
 }

@@ -58,7 +58,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof GRADE>): Promise<
   }
   appendReport(ctx, workspace, report);
   if (args.html !== undefined) {
-    const { gradeHtml } = await import("../../ui/grade/grade-html.ts");
+    const { gradeHtml } = await import("../../ui/report/grade-html.tsx");
     const page = writePage(ctx.cwd, args.html, gradeHtml(report, ctx.cwd));
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }

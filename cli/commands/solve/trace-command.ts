@@ -44,7 +44,7 @@ export async function run(ctx: CliContext, given: ArgsOf<typeof DEBUG>): Promise
   }
   const { title, story, remark } = traced;
   if (args.html !== undefined && story !== undefined) {
-    const { traceHtml } = await import("../../ui/trace/trace-html.ts");
+    const { traceHtml } = await import("../../ui/trace/trace-html.tsx");
     const page = writePage(ctx.cwd, args.html, traceHtml(title, story, remark));
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }

@@ -11,7 +11,7 @@ import {
 } from "../../../graders/kit/sim/protocols/raft.ts";
 import { simulate } from "../../../graders/kit/sim/simulate.ts";
 import type { EventKind, Invariant } from "../../../graders/kit/sim/trace-event.ts";
-import { traceDiagram } from "../../ui/trace/trace-diagram.ts";
+import { traceHtml } from "../../ui/trace/trace-html.tsx";
 import { benchCheckers } from "./bench-checkers.ts";
 import { killRates } from "./kill-rates.ts";
 import { specTimes } from "./spec-times.ts";
@@ -109,7 +109,7 @@ function explainOne(): void {
   const { counterexample } = fc.check(property, { numRuns: 2_000, seed: 20_260_101 });
   if (counterexample === null) throw new Error("the planted bug survived");
   const explained = explainFailure(counterexample[0], raft("forgets-vote"), () => false);
-  if (explained === undefined || traceDiagram(explained.story).length === 0)
+  if (explained === undefined || traceHtml("raft", explained.story).length === 0)
     throw new Error("no diagram");
 }
 

@@ -2,7 +2,7 @@ import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, describe, expect } from "vitest";
-import { traceHtml } from "../../ui/trace/trace-html.ts";
+import { traceHtml } from "../../ui/trace/trace-html.tsx";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";

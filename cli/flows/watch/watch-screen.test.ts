@@ -14,7 +14,7 @@ const SCREEN = { cwd: "/here", columns: 100, color: false };
 
 test.each([
   ["grading", "Checking…"],
-  ["timing", "The idea holds. Timing…"],
+  ["timing", "The main rules hold. Timing…"],
   ["done", "Watching lru-cache.ts"],
   ["gone", "lru-cache.ts is gone. Waiting for it to come back."],
   ["broken", "Grading failed. Press r to try again, or save the file."],

@@ -38,7 +38,7 @@ export function watchScreen(
   const { state, report, focus, note } = view;
   const status = {
     grading: "Checking…",
-    timing: "The idea holds. Timing…",
+    timing: "The main rules hold. Timing…",
     done: `Watching ${pathFrom(ctx.cwd, file)}`,
     gone: `${pathFrom(ctx.cwd, file)} is gone. Waiting for it to come back.`,
     broken: "Grading failed. Press r to try again, or save the file.",

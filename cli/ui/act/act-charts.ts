@@ -1,7 +1,8 @@
 import { scaleLinear } from "d3-scale";
-import { formatMeasure, type ActReport } from "../../../graders/index.ts";
-import { PLOT } from "../page/frame.ts";
-import { lineChart, type LineChart, type Series } from "../page/line-chart.ts";
+import { formatMeasure } from "../../../graders/content/model/measure.ts";
+import type { ActReport } from "../../../graders/index.ts";
+import { PLOT } from "../chart/plot.ts";
+import type { LineChartProps, Series } from "../chart/line-chart.tsx";
 import { logAxis } from "../page/log-axis.ts";
 import { backlogText, percentText } from "./act-facts.ts";
 
@@ -17,13 +18,12 @@ export function eventsOf({ events, fromMs, toMs }: ActReport): ActReport["events
 }
 
 /** Latency and the hottest node's load over time, and the queue's backlog if there was one. */
-export function actCharts(id: string, act: ActReport): string[] {
+export function actCharts(id: string, act: ActReport): LineChartProps[] {
   if (act.series.length === 0) return [];
   const backlog = backlogText(act);
   return [
     latencyChart(id, act),
     linearChart(act, {
-      id: `load-${id}`,
       title: `load on ${act.hottest}, % of its capacity`,
       description: `It peaks at ${percentText(Math.max(...act.series.map(({ load }) => load)))}.`,
       series: [
@@ -35,7 +35,6 @@ export function actCharts(id: string, act: ActReport): string[] {
       ? []
       : [
           linearChart(act, {
-            id: `backlog-${id}`,
             title: "messages that wait in the queue",
             description: backlog,
             series: [{ name: "backlog", look: "mine", points: pointsOf(act, (it) => it.backlog) }],
@@ -44,7 +43,7 @@ export function actCharts(id: string, act: ActReport): string[] {
   ];
 }
 
-function latencyChart(id: string, act: ActReport): string {
+function latencyChart(id: string, act: ActReport): LineChartProps {
   const sampled = { ...act, series: act.series.filter(({ requests }) => requests > 0) };
   const heightOf = (ms: number | null): number => Math.max(1, ms ?? UNANSWERED_MS);
   const failed = { ...act, series: act.series.filter(({ p99Ms }) => p99Ms === null) };
@@ -63,8 +62,7 @@ function latencyChart(id: string, act: ActReport): string {
   ];
   const heights = [1, ...series.flatMap(({ points }) => points.map(({ y }) => y))];
   const highest = Math.max(...act.series.map(({ p99Ms }) => p99Ms ?? 0));
-  return lineChart({
-    id: `latency-${id}`,
+  return {
     title: `${id}: latency over time`,
     description: `The p99 of answered requests peaks at ${formatMeasure(highest, "ms")}.`,
     ...timeAxis(act),
@@ -72,19 +70,19 @@ function latencyChart(id: string, act: ActReport): string {
       formatMeasure(ms, "ms"),
     ),
     series,
-  });
+  };
 }
 
-function linearChart(act: ActReport, chart: Omit<LineChart, "x" | "y">): string {
+function linearChart(act: ActReport, chart: Omit<LineChartProps, "x" | "y">): LineChartProps {
   const highest = Math.max(...chart.series.flatMap(({ points }) => points.map(({ y }) => y)));
   const scale = scaleLinear([0, highest], [PLOT.bottom, PLOT.top]).nice(5);
   const ticks = scale
     .ticks(5)
     .map((value) => ({ at: scale(value), text: value.toLocaleString("en") }));
-  return lineChart({ ...chart, ...timeAxis(act), y: { label: chart.title, scale, ticks } });
+  return { ...chart, ...timeAxis(act), y: { label: chart.title, scale, ticks } };
 }
 
-function timeAxis(act: ActReport): Pick<LineChart, "x" | "markers"> {
+function timeAxis(act: ActReport): Pick<LineChartProps, "x" | "markers"> {
   const scale = scaleLinear([0, act.toMs], [PLOT.left, PLOT.right]);
   const ticks = scale.ticks(6).map((ms) => ({ at: scale(ms), text: `${ms / 1_000} s` }));
   const events = eventsOf(act);

@@ -2,11 +2,8 @@ import {
   formatMeasure,
   shareOfLimit,
   worstMeasure,
-  type ActReport,
-  type Flow,
-  type Measure,
-  type SlowRequest,
-} from "../../../graders/index.ts";
+} from "../../../graders/content/model/measure.ts";
+import type { ActReport, Flow, Measure, SlowRequest } from "../../../graders/index.ts";
 
 const MAX_FLOWS = 3;
 const MIN_SHARE = 0.05;

@@ -10,11 +10,12 @@ import { MARKS } from "../terminal/marks.ts";
 import { textWidth, type Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { timeChartLines } from "../time-chart/time-chart-text.ts";
-import { condenseTrace } from "../trace/condense-trace.ts";
 import { traceText } from "../trace/trace-text.ts";
 import { aroundDifference } from "./around-difference.ts";
 import { breakLongWords } from "./break-long-words.ts";
-import { frameIn, replayCommand, stripMarkdown } from "./grade-facts.ts";
+import { setupOf, shortTrace } from "./failure-facts.ts";
+import { frameIn, replayCommand } from "./attempt-pointers.ts";
+import { stripMarkdown } from "./grade-facts.ts";
 import { foldRepeats } from "./fold-repeats.ts";
 
 /** How much of each part of a failure is shown. */
@@ -66,8 +67,8 @@ export function failureBlock(
     lines.push(field("Expected", shown.expected, width), field("Got", shown.actual, width));
     lines.push(field("Thrown", frameIn(report.subject.file, stack), width));
     if (failure.chart !== undefined) lines.push(...timeChartLines(failure.chart, style, width));
-    if (failure.story !== undefined) {
-      const brief = condenseTrace(failure.story, `${what} ${failure.actual ?? ""}`);
+    const brief = shortTrace(failure);
+    if (brief !== undefined) {
       lines.push(traceText(brief, style, width, { truncatesRows: true }));
       const more =
         "(shortened; for the full trace, use kata debug --trace with the same --replay token)";
@@ -102,7 +103,7 @@ function stepLines(
   max: number,
   width: number,
 ): string[] {
-  const setup = /^\{"?setup"?:([\s\S]*?),"?steps"?:\[/.exec(input ?? "")?.[1];
+  const setup = setupOf(input);
   const rows = foldRepeats(steps).slice(-max);
   const skipped = earlierSteps + (rows[0]?.index ?? 0);
   const numbered = rows.map(({ text, index }) => {

@@ -1,4 +1,5 @@
-import { withoutControls, type GradeReport, type KataLevel } from "../../../graders/index.ts";
+import { withoutControls } from "../../../graders/content/model/without-controls.ts";
+import type { GradeReport, KataLevel } from "../../../graders/index.ts";
 import type { BudgetedRule } from "../../../graders/practice/levels/budgeted-rules.ts";
 import { MARKS } from "../terminal/marks.ts";
 import type { Style } from "../terminal/style.ts";

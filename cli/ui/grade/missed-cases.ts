@@ -1,4 +1,5 @@
-import { type Failure, withoutControls } from "../../../graders/index.ts";
+import { withoutControls } from "../../../graders/content/model/without-controls.ts";
+import type { Failure } from "../../../graders/index.ts";
 
 /** Cases that fail in the same way. */
 export interface MissedCases {

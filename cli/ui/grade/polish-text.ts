@@ -9,7 +9,8 @@ import { MARKS } from "../terminal/marks.ts";
 import type { Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { breakLongWords } from "./break-long-words.ts";
-import { formatPoints, replayCommand } from "./grade-facts.ts";
+import { replayCommand } from "./attempt-pointers.ts";
+import { formatPoints } from "./grade-facts.ts";
 import { missedCases } from "./missed-cases.ts";
 
 /** A line for each case, cases packed into paragraphs, or only the first few of them. */

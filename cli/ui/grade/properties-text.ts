@@ -3,7 +3,9 @@ import { ellipsize, padEnd } from "../terminal/fit.ts";
 import { MARKS } from "../terminal/marks.ts";
 import { textWidth, type Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
-import { formatPoints, frameIn } from "./grade-facts.ts";
+import { unwrittenMethod } from "./failure-facts.ts";
+import { frameIn } from "./attempt-pointers.ts";
+import { formatPoints } from "./grade-facts.ts";
 
 /** The columns that a property's line needs besides its ID and mark: points and the longest outcome. */
 const RESULT_WIDTH = 28;
@@ -53,12 +55,6 @@ export function otherFailures(
   return [wrap(title, width), ...lines].join("\n");
 }
 
-const UNWRITTEN = /^(?:threw|rejects with|rejected with) Error: unimplemented: (.+)$/;
-
-export function isUnwritten({ failure }: PropertyResult): boolean {
-  return UNWRITTEN.test(failure?.actual ?? "");
-}
-
 /** Groups the properties that only hit the stub's `unimplemented` error, by method. */
 export function unwrittenBlock(
   { subject }: GradeReport,
@@ -68,7 +64,7 @@ export function unwrittenBlock(
 ): string {
   const byMethod = new Map<string, { line: string; ids: string[] }>();
   for (const { id, failure } of properties) {
-    const name = UNWRITTEN.exec(failure?.actual ?? "")?.[1] ?? "";
+    const name = unwrittenMethod(failure) ?? "";
     const line = /:(\d+):\d+\)?$/.exec(frameIn(subject.file, failure?.stack) ?? "")?.[1];
     const known = byMethod.get(name) ?? { line: "", ids: [] };
     byMethod.set(name, { line: line ?? known.line, ids: [...known.ids, id] });

@@ -1,5 +1,28 @@
-import { ideaHolds, type GradeReport } from "../../../graders/index.ts";
+import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
+import type { GradeReport } from "../../../graders/index.ts";
 import { scopeOf } from "../../../graders/practice/record/grade.ts";
+
+const VERDICT_TEXT = {
+  passed: "Passed",
+  failed: "Not solved yet",
+  ungradable: "Not graded",
+  inconclusive: "No verdict",
+};
+
+const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> = {
+  rejected: "your code breaks a rule",
+  "too-slow": "a check took too long",
+  "over-budget": "correct, but over a budget",
+  "timed-out": "your code did not finish in time",
+  "memory-limit": "your code ran out of memory",
+  "output-limit": "your code printed too much",
+  crashed: "your code crashed",
+  tampered: "your code interfered with the grader",
+  "static-denied": "your code uses something that is not allowed",
+  "does-not-compile": "your code does not compile",
+  "missing-export": "an export is missing",
+  noisy: "the machine was too busy",
+};
 
 /** Whether nothing that this grade judged is in the candidate's way. Polish may be left. */
 export function isAccepted(report: GradeReport): boolean {
@@ -16,8 +39,9 @@ export function isSolved(report: GradeReport): boolean {
 export function headline(report: GradeReport): string {
   const { verdict, reason, options, levels } = report;
   if (isSolved(report)) return "Solved";
-  if (!isAccepted(report)) return reason === undefined ? verdict : `${verdict}: ${reason}`;
+  if (!isAccepted(report))
+    return VERDICT_TEXT[verdict] + (reason === undefined ? "" : `: ${REASON_TEXT[reason]}`);
   if (levels !== undefined && levels.judged < levels.of) return `level ${levels.judged} passed`;
-  if (verdict !== "passed") return "the idea holds";
+  if (verdict !== "passed") return "the main rules hold";
   return !options.budget && scopeOf(report) === "properties" ? "properties passed" : "passed";
 }

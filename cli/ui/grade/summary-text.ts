@@ -1,5 +1,4 @@
 import {
-  ideaHolds,
   polishLeft,
   withoutControls,
   type GradeReport,
@@ -10,16 +9,10 @@ import { scopeOf } from "../../../graders/practice/record/grade.ts";
 import { MARKS } from "../terminal/marks.ts";
 import type { Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
+import { budgetAdvice, unmeasuredNote } from "./budget-notes.ts";
 import { formatPoints } from "./grade-facts.ts";
 import { levelStep, levelsText } from "./level-text.ts";
 import { headline, isAccepted, isSolved } from "./standing.ts";
-
-const OVER_BUDGET = {
-  time: "Look for work that every call repeats.",
-  growth: "Look for a scan or copy that gets longer as the data grows.",
-  count: "Look for calls or messages that you could skip or combine.",
-  memory: "Look for data that you keep longer, or in a larger form, than you need.",
-};
 
 /** The end of a grade: verdict, score and what to do next. */
 export function summaryBlock(
@@ -66,7 +59,7 @@ function partsOf({ score, isSystem }: GradeReport): string {
   const earned = `${formatPoints(score.properties)}/${PROPERTY_POINTS}`;
   const bonus = `${formatPoints(score.budgets)}/${BUDGET_POINTS}`;
   return isSystem === true
-    ? `(properties and acts ${earned}, all of them at once ${bonus})`
+    ? `(properties and acts ${earned}, bonus for passing them all ${bonus})`
     : `(properties ${earned}, budgets ${bonus})`;
 }
 
@@ -79,22 +72,21 @@ function paintTitle(report: GradeReport, title: string, style: Style): string {
 
 function polishNote({ properties, detail }: GradeReport): string | undefined {
   const left = polishLeft(properties).map(({ id }) => id);
-  return left.length === 0 ? detail : `Left to polish, which blocks nothing: ${left.join(", ")}.`;
+  return left.length === 0
+    ? detail
+    : `Left to polish (optional, for the remaining points): ${left.join(", ")}.`;
 }
 
 /** Why this grade cannot be a pass, or has no budgets. */
 function scopeNote(report: GradeReport): string | undefined {
-  const { options, verdict } = report;
+  const { options } = report;
   if (options.runs !== undefined)
     return `With --runs ${options.runs} this grade is a trial: it does not count as a pass.`;
   if (options.pins === false)
     return "With --no-pins this grade is a trial: it does not count as a pass.";
   if (isAccepted(report) && !options.budget && scopeOf(report) === "properties")
-    return "Without budgets, it does not count as a pass.";
-  const awaitsBudgets = verdict === "failed" && scopeOf(report) === "whole" && !ideaHolds(report);
-  return awaitsBudgets && report.isSystem !== true
-    ? "Budgets are measured once the idea holds."
-    : undefined;
+    return "Speed and memory were not measured, so it does not count as a pass.";
+  return unmeasuredNote(report);
 }
 
 function nextStep(report: GradeReport, retryCommand: string): string {
@@ -103,12 +95,7 @@ function nextStep(report: GradeReport, retryCommand: string): string {
     return report.advisory === true ? "" : `Compare with ours: kata review ${kata}`;
   if (isAccepted(report)) return `For a full grade: kata grade ${kata}`;
   if (reason === "over-budget") {
-    const kinds = report.budgets
-      .filter(({ outcome }) => outcome === "over")
-      .map(({ kind }) => kind);
-    // Work that grows also explains a slow time.
-    const kind = kinds.includes("growth") ? "growth" : (kinds[0] ?? "time");
-    return `${OVER_BUDGET[kind]} Stuck? kata hint ${kata}`;
+    return `${budgetAdvice(report)} Stuck? kata hint ${kata}`;
   }
   if (verdict === "ungradable") return `Fix it and grade again: kata ${retryCommand} ${kata}`;
   if (reason === "rejected" && score.properties === 0) return `Read the rules: kata show ${kata}`;

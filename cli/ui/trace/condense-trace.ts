@@ -1,4 +1,5 @@
-import { plural, type Trace } from "../../../graders/index.ts";
+import { plural } from "../../../graders/content/model/plural.ts";
+import type { Trace } from "../../../graders/index.ts";
 import { failureTerms, wordsIn, type FailureTerms } from "./failure-terms.ts";
 
 type Row = Trace["rows"][number];

@@ -3,7 +3,7 @@ import type { Trace } from "../../../graders/index.ts";
 import { createStyle } from "../terminal/style.ts";
 import { foldIdleTimers } from "./fold-idle-timers.ts";
 import { traceDiagram } from "./trace-diagram.ts";
-import { traceHtml } from "./trace-html.ts";
+import { traceHtml } from "./trace-html.tsx";
 import { traceMermaid } from "./trace-mermaid.ts";
 import { traceText } from "./trace-text.ts";
 

@@ -1,1 +1,97 @@
-export type KatasApi = Record<string, never>;
+import type { ExampleRun, GradeReport } from "../../../graders/index.ts";
+import type { BudgetedRule } from "../../../graders/practice/levels/budgeted-rules.ts";
+import type { Design } from "../../../graders/practice/review/read-designs.ts";
+import type { MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
+import type { Operation } from "./operation.ts";
+
+interface Slug {
+  readonly slug: string;
+}
+
+export interface KatasApi {
+  readonly list: Operation<void, readonly KataChapter[]>;
+  readonly read: Operation<Slug, OpenKata>;
+  /** Writes the attempt's files. Returns the folder that an earlier attempt was moved to. */
+  readonly start: Operation<Slug & { readonly again: boolean }, string | null>;
+  /** Gets the grader ready, so that the first grade is as fast as later ones. */
+  readonly warmUp: Operation<void, void>;
+  /** Nothing is scored or recorded. */
+  readonly runExamples: Operation<Slug, ExampleRun>;
+  /** Calls that overlap on the same code share one recorded grade. It stops once all are cancelled. */
+  readonly grade: Operation<Slug, GradeReport, GradeStep>;
+  /** Records the next hint, which `read` then includes. */
+  readonly takeHint: Operation<Slug, void>;
+  readonly giveUp: Operation<Slug, void>;
+  /** Refused until the attempt is solved or given up. */
+  readonly review: Operation<Slug, KataReview>;
+}
+
+export interface KataChapter {
+  /** In a pack, it starts with the pack's name. */
+  readonly name: string;
+  readonly title: string;
+  readonly hasLesson: boolean;
+  readonly katas: readonly ListedKata[];
+}
+
+export interface ListedKata extends Slug {
+  readonly title: string;
+  readonly level: string;
+  readonly minutes: number;
+  /** Whether it is among those that interviews ask most. */
+  readonly isCore: boolean;
+  readonly state: "new" | "started" | "solved" | "gave-up";
+  readonly bestPoints: number | undefined;
+}
+
+/** As much of a kata as the user may see now. */
+export interface OpenKata extends ListedKata {
+  readonly chapter: Omit<KataChapter, "katas">;
+  readonly statement: MarkdownDocument;
+  readonly stub: string;
+  readonly examples: string;
+  readonly openLevel: OpenLevel | undefined;
+  readonly hints: { readonly open: readonly string[]; readonly total: number };
+  /** A pack for students has no solutions. */
+  readonly review: "open" | "locked" | "none";
+  /** How many attempts there have been, including this one. */
+  readonly attempts: number;
+  /** The attempt's code, with the main file first. Empty before the start. */
+  readonly files: readonly string[];
+  readonly lastGrade: LastGrade | undefined;
+}
+
+export interface OpenLevel {
+  readonly number: number;
+  readonly of: number;
+  readonly title: string;
+  /** The open rules that only the last level measures. */
+  readonly budgetedRules: readonly BudgetedRule[];
+}
+
+export interface LastGrade {
+  readonly report: GradeReport;
+  /** The main file as it was graded; undefined if it has changed since. */
+  readonly code: string | undefined;
+}
+
+export type GradeStep =
+  | { readonly kind: "waiting" | "compiling" }
+  | { readonly kind: "property" | "budget"; readonly id: string };
+
+export interface KataReview {
+  readonly designs: readonly (Omit<Design, "file"> & { readonly code: string })[];
+  readonly notes: MarkdownDocument;
+  readonly followUps: readonly string[];
+  readonly answers: MarkdownDocument;
+  readonly mistakes: readonly KnownMistake[];
+}
+
+export interface KnownMistake {
+  readonly id: string;
+  readonly bug: string;
+  /** The change to one of our solutions that makes it. */
+  readonly diff: string | undefined;
+  /** Whether it fails where the user's code did. */
+  readonly isNear: boolean;
+}

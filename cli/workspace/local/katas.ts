@@ -1,6 +1,52 @@
+import { z } from "zod";
+import { findKata, type KataOnDisk, requireSolutions } from "../../../graders/index.ts";
+import { readRecords } from "../../../graders/practice/record/records.ts";
+import { takeHints } from "../../../graders/practice/record/take-hints.ts";
+import { unlockSolution } from "../../../graders/practice/record/unlock-solution.ts";
 import type { KatasApi } from "../api/katas.ts";
+import { checked } from "./checked.ts";
+import { refuseLinks } from "./katas/attempt-files.ts";
+import type { AttemptRunner } from "./katas/attempt-runner.ts";
+import { listKatas } from "./katas/list-katas.ts";
 import type { LocalContext } from "./local-context.ts";
 
-export function localKatas(_ctx: LocalContext): KatasApi {
-  return {};
+const Slug = z.object({ slug: z.string().max(200) });
+
+export function localKatas(ctx: LocalContext): KatasApi {
+  let loading: Promise<AttemptRunner> | undefined;
+  const runner = (): Promise<AttemptRunner> =>
+    (loading ??= import("./katas/attempt-runner.ts").then(
+      ({ AttemptRunner }) => new AttemptRunner(ctx),
+    ));
+  const find = async (slug: string): Promise<KataOnDisk> => {
+    const kata = await findKata(ctx, slug);
+    refuseLinks(ctx.cwd, kata.slug);
+    return kata;
+  };
+  return {
+    list: () => listKatas(ctx),
+    read: checked(Slug, async ({ slug }) => {
+      const { readKata } = await import("./katas/read-kata.ts");
+      return await readKata(ctx, await find(slug));
+    }),
+    start: checked(Slug.extend({ again: z.boolean() }), async ({ slug, again }) =>
+      (await runner()).start(await find(slug), again),
+    ),
+    warmUp: async () => (await runner()).warmUp(),
+    runExamples: checked(Slug, async ({ slug }, { signal }) =>
+      (await runner()).runExamples(await find(slug), signal),
+    ),
+    grade: checked(Slug, async ({ slug }, options) =>
+      (await runner()).grade(await find(slug), options),
+    ),
+    takeHint: checked(Slug, async ({ slug }) => void takeHints(ctx, await find(slug))),
+    giveUp: checked(Slug, async ({ slug }) => {
+      requireSolutions(await find(slug));
+      unlockSolution(ctx, readRecords(ctx).of(slug), true);
+    }),
+    review: checked(Slug, async ({ slug }) => {
+      const { readReview } = await import("./katas/read-review.ts");
+      return await readReview(ctx, await find(slug));
+    }),
+  };
 }

@@ -13,11 +13,12 @@ export async function runExamples(
   { slug, paths }: Kata,
   subjects: readonly Subject[],
   signal: AbortSignal,
+  testsFor: (module: string) => string = (module) => exampleTestsFor(paths, module),
 ): Promise<SpecEnd> {
   const dir = makeScratchFolder("examples");
   try {
     const suites = subjects.map(({ name, file }, index) => {
-      writeFileSync(join(dir, `${index}.ts`), exampleTestsFor(paths, file));
+      writeFileSync(join(dir, `${index}.ts`), testsFor(file));
       return `describe(${JSON.stringify(name)}, () => import("./${index}.ts"));`;
     });
     const spec = join(dir, "all.test.ts");

@@ -4,38 +4,10 @@ import { ATTEMPT_GLOBALS, BUILT } from "../../content/catalog/paths.ts";
 import { valueExports } from "../../content/catalog/stub-exports.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../content/files/scratch-folder.ts";
 import type { TypeProblem } from "../../content/model/grade-report.ts";
+import { compilerOptions, isHarmless, STUB_FALLBACK } from "../../content/model/type-rules.ts";
 import { LOOSE_TYPES, withoutLooseNames } from "./loose-types.ts";
 import { runCompiler } from "./run-compiler.ts";
 
-/** Attempts are checked with `strict`, less what no interviewer would ask for. */
-const COMPILER_OPTIONS = {
-  strict: true,
-  strictPropertyInitialization: false,
-  useUnknownInCatchVariables: false,
-  target: "es2023",
-  lib: ["es2023"],
-  types: [],
-  module: "esnext",
-  moduleResolution: "bundler",
-  moduleDetection: "force",
-  allowImportingTsExtensions: true,
-  noEmit: true,
-  skipLibCheck: true,
-};
-
-/** A solution imports the stub's types by a relative path, which leads nowhere once it is copied into an attempt. */
-const STUB_FALLBACK = 'declare module "*/stub.ts" { export type * from "#stub"; }';
-
-/**
- * Errors that do not stop a grade: an implicit `any`, and a write to something `readonly`. Turning
- * `noImplicitAny` off instead would make `const list = []` a `never[]`.
- */
-const HARMLESS_CODES: ReadonlySet<string> = new Set(
-  [
-    7005, 7006, 7008, 7010, 7011, 7015, 7018, 7019, 7022, 7023, 7024, 7031, 7034, 7053, 2540, 2542,
-  ].map((code) => `TS${code}`),
-);
-const READONLY_AS_MUTABLE = /is 'readonly' and cannot be assigned to the mutable type .*$/;
 const NEWER_LIBRARY = "TS2550";
 
 /** What the compiler mentions when an export may differ from the stub's in form only. */
@@ -122,11 +94,10 @@ async function compile(
     const project = join(dir, "tsconfig.json");
     const fallback = join(dir, "stub-fallback.d.ts");
     writeFileSync(fallback, STUB_FALLBACK);
-    const paths = { "kata/kit": [BUILT.kitTypes], "#stub": [comparison.stub] };
     const files = [...subjects.map(({ conformance }) => conformance), ATTEMPT_GLOBALS, fallback];
     writeFileSync(
       project,
-      JSON.stringify({ compilerOptions: { ...COMPILER_OPTIONS, paths }, files }),
+      JSON.stringify({ compilerOptions: compilerOptions(BUILT.kitTypes, comparison.stub), files }),
     );
     const end = await runCompiler(["--project", project, "--pretty", "false"], dir, signal);
     const others = new Set([...modules, ...subjects.map(({ conformance }) => conformance)]);
@@ -187,7 +158,7 @@ function readProblems(
     const source = resolve(where.dir, path);
     if (where.others.has(source) && source !== where.file && source !== where.conformance) continue;
     if (source !== where.conformance) {
-      if (HARMLESS_CODES.has(code) || READONLY_AS_MUTABLE.test(text)) continue;
+      if (isHarmless(code, text)) continue;
       problems.push({
         file: source,
         line: Number(line),

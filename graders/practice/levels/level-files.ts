@@ -14,19 +14,20 @@ import { additionsText, levelPart } from "./level-statement.ts";
 
 type Kata = Pick<KataOnDisk, "slug" | "paths">;
 
-/** The example tests of one level. */
+/** The example tests of one level, or of those from `first` up to it. They import `module`. */
 export function levelExamples(
   { slug, paths }: Kata,
   levels: readonly KataLevel[],
   level: number,
+  { first = level, module = `./${nameOf(slug)}.ts` }: { first?: number; module?: string } = {},
 ): string {
   const later = stubParts(readFileSync(paths.stub, "utf8"), levels).filter(
     (part) => part.level > level,
   );
-  const source = exampleTestsFor(paths, `./${nameOf(slug)}.ts`);
+  const source = exampleTestsFor(paths, module);
   return onlyExamples(
     source,
-    levels[level - 1]?.examples ?? [],
+    levels.slice(first - 1, level).flatMap(({ examples }) => examples),
     later.map(({ name }) => name),
   );
 }

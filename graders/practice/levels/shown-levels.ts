@@ -10,9 +10,16 @@ export function shownLevels(
   ctx: Context,
   kata: Pick<KataOnDisk, "slug" | "paths">,
 ): string | undefined {
-  const levels = readLevels(kata.paths);
-  if (levels.length === 0) return undefined;
+  const level = shownLevel(ctx, kata);
+  return level === undefined ? undefined : statementUpTo(kata, readLevels(kata.paths), level);
+}
+
+/** The last level that the user may see; undefined for the whole kata. */
+export function shownLevel(
+  ctx: Context,
+  kata: Pick<KataOnDisk, "slug" | "paths">,
+): number | undefined {
+  if (readLevels(kata.paths).length === 0) return undefined;
   const isNew = readRecords(ctx).of(kata.slug).attempts.length === 0;
-  const level = isNew ? 1 : openLevel(ctx, kata)?.level;
-  return level === undefined ? undefined : statementUpTo(kata, levels, level);
+  return isNew ? 1 : openLevel(ctx, kata)?.level;
 }

@@ -6,6 +6,7 @@ import type { Context } from "../../content/model/context.ts";
 import { KataError } from "../../content/model/kata-error.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
 import { appendEvent } from "./history-file.ts";
+import type { KataRecord } from "./kata-record.ts";
 import { readRecords } from "./records.ts";
 
 export interface TakenHints {
@@ -36,4 +37,11 @@ export function takeHints(ctx: Context, { slug, paths }: KataOnDisk): TakenHints
   }
   record(hintLevel + 1);
   return { hints: hints.slice(hintLevel, hintLevel + 1), total, remaining: total - hintLevel - 1 };
+}
+
+/** The hints that can be shown without recording anything. A repeated attempt starts with none. */
+export function openHints(hints: readonly string[], record: KataRecord): readonly string[] {
+  const { hintLevel, isSolved, grades, isBegun, isUnlocked, attempts } = record;
+  if (isBegun && isUnlocked && attempts.at(-1)?.hints === 0) return [];
+  return isSolved || grades.some(isV1Pass) ? hints : hints.slice(0, hintLevel);
 }

@@ -17,8 +17,13 @@ export function unlockSolution(
   givesUp: boolean,
   command = "review",
 ): void {
-  const { kata, isUnlocked, isBegun, attempts } = record;
+  const { kata, isUnlocked } = record;
   if (!isUnlocked && !givesUp) throw new KataError("solution-locked", { slug: kata, command });
-  if (isUnlocked && (!isBegun || attempts.at(-1)?.grades.some(isV1Pass))) return;
+  if (isSolutionOpen(record)) return;
   appendEvent(ctx, findWorkspace(ctx.cwd), { event: "gave-up", kata, at: ctx.now().toISOString() });
+}
+
+/** Whether the solution can be seen without giving up an attempt. */
+export function isSolutionOpen({ isUnlocked, isBegun, attempts }: KataRecord): boolean {
+  return isUnlocked && (!isBegun || attempts.at(-1)?.grades.some(isV1Pass) === true);
 }

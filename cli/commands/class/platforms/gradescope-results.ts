@@ -59,7 +59,7 @@ function testsOf({ kata, report, maximum, notes }: Mark, cwd: string): object[] 
 function budgetsOf(report: GradeReport): { id: string; isWithin: boolean; output: string }[] {
   if (!report.options.budget) return [];
   if (report.budgets.length === 0) {
-    const output = "Budgets count once the idea holds.";
+    const output = "Speed and memory count once your code follows the main rules.";
     return [{ id: "budgets", isWithin: report.score.budgets > 0, output }];
   }
   return report.budgets.map((budget) => {

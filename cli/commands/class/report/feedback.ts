@@ -1,6 +1,6 @@
 import type { Mark, StudentMarks } from "../../../../graders/class/gradebook/gradebook.ts";
 import { plural } from "../../../../graders/index.ts";
-import { gradeHtml } from "../../../ui/grade/grade-html.ts";
+import { gradeHtml } from "../../../ui/report/grade-html.tsx";
 import { renderPage } from "../../../ui/page/render-page.ts";
 import { TRACE_CSS } from "../../../ui/page/trace-css.ts";
 import { PAGE_MARK } from "../../../ui/page/write-page.ts";

@@ -1,0 +1,50 @@
+import { acceptCompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { typescriptLanguage } from "@codemirror/lang-javascript";
+import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
+import { lintKeymap } from "@codemirror/lint";
+import { searchKeymap } from "@codemirror/search";
+import type { Extension } from "@codemirror/state";
+import {
+  EditorView,
+  highlightActiveLine,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from "@codemirror/view";
+import { classHighlighter } from "@lezer/highlight";
+
+/** What one expects of an editor for TypeScript, apart from types. */
+export function editing(path: string): Extension {
+  return [
+    EditorView.cspNonce.of(
+      document.querySelector<HTMLElement>("meta[name=style-nonce]")?.nonce ?? "",
+    ),
+    EditorView.contentAttributes.of({
+      "aria-label": `Code of ${path}`,
+      "aria-description": "To leave the editor, press Escape and then Tab.",
+      tabindex: "0",
+    }),
+    EditorView.lineWrapping,
+    typescriptLanguage,
+    syntaxHighlighting(classHighlighter),
+    lineNumbers(),
+    highlightActiveLine(),
+    highlightSpecialChars(),
+    history(),
+    indentOnInput(),
+    bracketMatching(),
+    closeBrackets(),
+    keymap.of([
+      // The page grades on this key, so it must not insert a line.
+      { key: "Mod-Enter", run: () => true },
+      { key: "Tab", run: acceptCompletion },
+      indentWithTab,
+      ...closeBracketsKeymap,
+      ...defaultKeymap,
+      ...historyKeymap,
+      ...searchKeymap,
+      ...lintKeymap,
+    ]),
+  ];
+}

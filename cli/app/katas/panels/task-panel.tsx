@@ -1,0 +1,19 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { OpenKata } from "../../../workspace/api/katas.ts";
+
+export function TaskPanel({ chapter, statement }: OpenKata): ReactElement {
+  return (
+    <>
+      {chapter.hasLesson && (
+        <p className="soft">
+          New to this? Read the lesson first:{" "}
+          <Link href={ADDRESS.lesson(chapter.name)}>{chapter.title}</Link>
+        </p>
+      )}
+      <Markdown document={statement} />
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+import type { ReactNode } from "react";
+import { costRangeText, costText, headroomText } from "../act/act-facts.ts";
+import { isAccepted } from "../grade/standing.ts";
+import { PropertyCard } from "./property-card.tsx";
+import type { ReportProps } from "./report-props.ts";
+import { ReportTable } from "./report-table.tsx";
+
+/** Every act's headroom and cost, and the details of those that passed. */
+export function ActResults(props: ReportProps): ReactNode {
+  const { properties, cost } = props.report;
+  const played = properties.flatMap(({ act, ...property }) => (act ? { ...property, act } : []));
+  if (played.length === 0) return undefined;
+  const passed = played.filter(({ outcome }) => outcome === "held");
+  return (
+    <section>
+      <h2>Under load</h2>
+      <ReportTable
+        columns={["Act", "Nearest limit", "Your cost", "Our designs"]}
+        rows={played.map(({ id, act }) => [
+          id,
+          headroomText(act),
+          costText(act.cost),
+          act.ourCosts && costRangeText(act.ourCosts),
+        ])}
+      />
+      <p className="soft">
+        {cost && `Your design costs ${costText(cost.dollars)} on average. `}
+        {cost?.ours && `Ours cost ${costRangeText(cost.ours)}. `}Costs are per million requests, at
+        invented prices.
+      </p>
+      {passed.map((property) => (
+        <PropertyCard
+          key={property.id}
+          {...props}
+          property={property}
+          isOpen={isAccepted(props.report) && property === passed.at(-1)}
+        />
+      ))}
+    </section>
+  );
+}

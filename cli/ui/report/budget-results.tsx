@@ -1,0 +1,65 @@
+import type { ReactNode } from "react";
+import type { BudgetResult, GradeReport } from "../../../graders/index.ts";
+import { LineChart } from "../chart/line-chart.tsx";
+import { budgetAdvice } from "../grade/budget-notes.ts";
+import { measurementText } from "../grade/budget-text.ts";
+import { ADVISORY } from "../grade/grade-facts.ts";
+import { duration, growthChart } from "./growth-chart.ts";
+import { MultiplesChart } from "./multiples-chart.tsx";
+import { OutcomePill } from "./outcome-pill.tsx";
+import { ReportTable } from "./report-table.tsx";
+
+/** The measured budgets, with those that are over first. */
+export function BudgetResults({ report }: { readonly report: GradeReport }): ReactNode {
+  const { budgets, advisory, reason } = report;
+  if (budgets.length === 0) return undefined;
+  const sorted = budgets.toSorted(
+    (a, b) => Number(b.outcome === "over") - Number(a.outcome === "over"),
+  );
+  return (
+    <section>
+      <h2>Speed and memory</h2>
+      <p className="soft">
+        Each budget compares your code with our solution, the reference. {advisory && ADVISORY}{" "}
+        {reason === "over-budget" && <strong>{budgetAdvice(report)}</strong>}
+      </p>
+      {sorted.map((budget) => (
+        <BudgetCard key={budget.id} {...budget} />
+      ))}
+      <MultiplesChart budgets={budgets} />
+    </section>
+  );
+}
+
+function BudgetCard(budget: BudgetResult): ReactNode {
+  const { id, what, rule, outcome, points = [] } = budget;
+  const numbers = measurementText(budget);
+  const chart = growthChart(budget, numbers);
+  return (
+    <details className="check" open={outcome === "over"}>
+      <summary>
+        <h3>{id}</h3> <OutcomePill outcome={outcome} />
+        <span className="claim">{numbers}</span>
+      </summary>
+      <p>
+        Measured for rule {rule}: {what}.
+      </p>
+      {chart && (
+        <>
+          <LineChart {...chart} />
+          <p className="soft">
+            A flat line is constant time. The steeper it is, the worse it scales.
+          </p>
+          <ReportTable
+            columns={["Size", "Yours", "Reference"]}
+            rows={points.map(({ size, attemptMs, referenceMs }) => [
+              size.toLocaleString("en"),
+              duration(attemptMs),
+              duration(referenceMs),
+            ])}
+          />
+        </>
+      )}
+    </details>
+  );
+}

@@ -1,0 +1,85 @@
+import type { ReactNode } from "react";
+import type { Failure } from "../../../graders/index.ts";
+import { LineChart } from "../chart/line-chart.tsx";
+import { aroundDifference } from "../grade/around-difference.ts";
+import { setupOf, shortTrace } from "../grade/failure-facts.ts";
+import { foldRepeats } from "../grade/fold-repeats.ts";
+import { missedCases } from "../grade/missed-cases.ts";
+import { timeCharts } from "../time-chart/time-charts.ts";
+import { TraceDiagram, TraceSetting } from "../trace/trace-diagram.tsx";
+import { clip, MAX_VALUE_LENGTH } from "./clip.ts";
+import { Fact } from "./fact.tsx";
+
+const MAX_STEPS = 200;
+
+interface Props {
+  readonly failure: Failure;
+  /** Where an exception came from. */
+  readonly thrownAt: ReactNode;
+}
+
+/** The smallest input that the grader found to fail, in the order in which things happened. */
+export function Counterexample({ failure, thrownAt }: Props): ReactNode {
+  const { what, input, steps, chart, printed, otherCases } = failure;
+  const { expected, actual } = aroundDifference(failure.expected, failure.actual, MAX_VALUE_LENGTH);
+  const setup = steps && setupOf(input);
+  const trace = shortTrace(failure);
+  return (
+    <>
+      <dl className="counterexample">
+        {setup !== "{}" && <Fact name="Setup">{clip(setup)}</Fact>}
+        {(setup ?? trace) === undefined && input !== what && (
+          <Fact name="Input">{clip(input)}</Fact>
+        )}
+        <Steps {...failure} />
+        <Fact name="Checked">{clip(what)}</Fact>
+        <Fact name="Expected" tone="good">
+          {clip(expected)}
+        </Fact>
+        <Fact name="Got" tone="bad">
+          {clip(actual)}
+        </Fact>
+        <Fact name="Thrown at">{thrownAt}</Fact>
+        <Fact name="Printed">{clip(printed, Infinity)}</Fact>
+      </dl>
+      {otherCases &&
+        missedCases(failure).map(({ label, cases }) => (
+          <div key={label}>
+            {label}:
+            <ul>
+              {cases.map((text, at) => (
+                <li key={at}>
+                  <code>{text}</code>
+                </li>
+              ))}
+            </ul>
+          </div>
+        ))}
+      {chart && timeCharts(chart).map((panel, at) => <LineChart key={at} {...panel} />)}
+      {trace && (
+        <>
+          <TraceSetting {...trace} />
+          <TraceDiagram {...trace} />
+        </>
+      )}
+    </>
+  );
+}
+
+function Steps({ steps = [], earlierSteps = 0 }: Failure): ReactNode {
+  const rows = foldRepeats(steps).slice(-MAX_STEPS);
+  if (rows[0] === undefined) return undefined;
+  const skipped = earlierSteps + rows[0].index;
+  return (
+    <Fact name="Steps">
+      {skipped > 0 && `after ${skipped} more:`}
+      <ol>
+        {rows.map(({ text, index }) => (
+          <li key={index} value={earlierSteps + index + 1}>
+            {clip(text)}
+          </li>
+        ))}
+      </ol>
+    </Fact>
+  );
+}

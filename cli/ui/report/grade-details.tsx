@@ -1,0 +1,87 @@
+import type { ReactNode } from "react";
+import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
+import type { PropertyResult } from "../../../graders/index.ts";
+import { isUnwritten } from "../grade/failure-facts.ts";
+import { formatPoints } from "../grade/grade-facts.ts";
+import { rankFailures } from "../grade/rank-failures.ts";
+import { ActResults } from "./act-results.tsx";
+import { BudgetResults } from "./budget-results.tsx";
+import { clip } from "./clip.ts";
+import { CodeProblems } from "./code-problems.tsx";
+import { duration } from "./growth-chart.ts";
+import { OutcomePill } from "./outcome-pill.tsx";
+import { PropertyCard } from "./property-card.tsx";
+import type { ReportProps } from "./report-props.ts";
+import { ReportTable } from "./report-table.tsx";
+
+const MAX_OUTPUT_LENGTH = 20_000;
+
+/** What a grade found, in the order in which to fix it. Only the most telling failure starts open. */
+export function GradeDetails(props: ReportProps): ReactNode {
+  const { report } = props;
+  const failed = rankFailures(report.properties).filter((property) => !isUnwritten(property));
+  const [first, ...others] = failed.filter(({ polish }) => !polish);
+  const polish = failed.filter((property) => property.polish);
+  const output = clip(report.output.trim(), MAX_OUTPUT_LENGTH);
+  const card = (property: PropertyResult): ReactNode => (
+    <PropertyCard
+      key={property.id}
+      {...props}
+      property={property}
+      isOpen={property === failed[0] && !ideaHolds(report)}
+    />
+  );
+  return (
+    <div className="grade-details">
+      <CodeProblems {...props} />
+      {first && (
+        <section>
+          <h2>Fix this first</h2>
+          {card(first)}
+        </section>
+      )}
+      {others.length > 0 && (
+        <section>
+          <h2>Also failing</h2>
+          {others.map(card)}
+        </section>
+      )}
+      <ActResults {...props} />
+      <BudgetResults report={report} />
+      {polish.length > 0 && (
+        <section>
+          <h2>Left to polish</h2>
+          <p className="soft">
+            These edge cases cost a few points. You can solve the kata without them.
+          </p>
+          {polish.map(card)}
+        </section>
+      )}
+      {first === undefined && output !== "" && (
+        <section>
+          <h2>Your code printed</h2>
+          <pre>{output}</pre>
+        </section>
+      )}
+      {report.properties.length > 0 && (
+        <section>
+          <h2>All properties checked</h2>
+          <ReportTable
+            columns={["Property", "Result", "Points", "Inputs tried", "Time"]}
+            rows={report.properties.map(cellsOf)}
+          />
+        </section>
+      )}
+    </div>
+  );
+}
+
+function cellsOf({ id, outcome, polish, worth, runs, ms }: PropertyResult): ReactNode[] {
+  return [
+    id,
+    <OutcomePill key={id} outcome={outcome} polish={polish} />,
+    `${formatPoints(outcome === "held" ? worth : 0)} of ${formatPoints(worth)}`,
+    runs.toLocaleString("en"),
+    duration(Math.max(0.001, ms)),
+  ];
+}

@@ -1,0 +1,92 @@
+import type { ReactNode } from "react";
+import { type GradeReport, pathFrom, type PropertyResult } from "../../../graders/index.ts";
+import { shortTrace } from "../grade/failure-facts.ts";
+import { replayCommand } from "../grade/attempt-pointers.ts";
+import { headline } from "../grade/standing.ts";
+import { staticPage } from "../page/static-page.tsx";
+import { TraceSources } from "../trace/trace-sources.tsx";
+import { Fact } from "./fact.tsx";
+import { GradeDetails } from "./grade-details.tsx";
+import { GradeSummary } from "./grade-summary.tsx";
+import { ReportTable } from "./report-table.tsx";
+
+/** Renders the full report as a self-contained page, with `notes` at the top. */
+export function gradeHtml(report: GradeReport, cwd: string, notes: readonly string[] = []): string {
+  return staticPage(
+    `${report.kata} · ${headline(report)}`,
+    <>
+      <h1>{report.kata}</h1>
+      <GradeSummary report={report} />
+      {notes.map((note) => (
+        <p key={note}>{note}</p>
+      ))}
+      <GradeDetails
+        report={report}
+        renderPlace={({ file, line, column }) => <code>{`${file}:${line}:${column}`}</code>}
+        renderMore={(property) => <Reproduction report={report} {...property} />}
+      />
+      <Circumstances {...report} cwd={cwd} />
+    </>,
+  );
+}
+
+function Reproduction({
+  report,
+  replay,
+  failure,
+}: PropertyResult & { report: GradeReport }): ReactNode {
+  const trace = failure && shortTrace(failure);
+  return (
+    <>
+      {trace !== failure?.story && (
+        <p className="soft">
+          Shortened. To step through the whole trace, add <code>--html trace.html</code> to the
+          debug command.
+        </p>
+      )}
+      {trace && <TraceSources {...trace} />}
+      {replay && (
+        <dl>
+          <Fact name="Replay">
+            <code>{replayCommand(report, replay)}</code>
+          </Fact>
+          <Fact name="Debug">
+            <code>{replayCommand(report, replay, "debug")}</code>
+          </Fact>
+        </dl>
+      )}
+    </>
+  );
+}
+
+function Circumstances(report: GradeReport & { cwd: string }): ReactNode {
+  const { times, subject, seed, freshSeed, specHash, environment, protections, cwd } = report;
+  return (
+    <section className="grade-details">
+      <h2>How it was graded</h2>
+      <dl>
+        <Fact name="When">
+          {times.startedAt}, {(times.totalMs / 1000).toFixed(1)} s
+        </Fact>
+        <Fact name="File">
+          <code>{pathFrom(cwd, subject.file)}</code>, hash {subject.hash}
+        </Fact>
+        <Fact name="Seed">{freshSeed === undefined ? seed : `${seed}, then ${freshSeed}`}</Fact>
+        <Fact name="Spec">{specHash}: scores from the same spec are comparable</Fact>
+        {Object.entries(environment).map(([name, value]) => (
+          <Fact key={name} name={name}>
+            {value}
+          </Fact>
+        ))}
+      </dl>
+      <ReportTable
+        columns={["Protection while your code ran", "State", "Detail"]}
+        rows={protections.map(({ id, active, detail }) => [
+          id,
+          active ? "active" : "not active",
+          detail,
+        ])}
+      />
+    </section>
+  );
+}

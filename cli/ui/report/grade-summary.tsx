@@ -1,0 +1,38 @@
+import type { ReactNode } from "react";
+import { BUDGET_POINTS, PROPERTY_POINTS } from "../../../graders/grading/judge/score.ts";
+import type { GradeReport } from "../../../graders/index.ts";
+import { unmeasuredNote } from "../grade/budget-notes.ts";
+import { formatPoints } from "../grade/grade-facts.ts";
+import { levelsText } from "../grade/level-text.ts";
+import { headline, isAccepted } from "../grade/standing.ts";
+
+export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
+  const { verdict, score, detail, isSystem } = report;
+  const tone = isAccepted(report) ? "good" : verdict === "failed" ? "bad" : "warn";
+  const hasScore = verdict !== "ungradable";
+  return (
+    <div className="grade-summary" data-tone={tone}>
+      {hasScore && (
+        <p className="score">
+          {formatPoints(score.points)}
+          <small> of 100</small>
+        </p>
+      )}
+      <div>
+        <p className="headline">{headline(report)}</p>
+        <p>
+          {levelsText(report)} {!isAccepted(report) && detail} {unmeasuredNote(report)}
+        </p>
+        {hasScore && (
+          <p className="soft">
+            Correctness: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
+            {isSystem ? "Bonus for passing everything" : "Speed and memory"}:{" "}
+            {formatPoints(score.budgets)} of {BUDGET_POINTS}.
+            {score.judged < 100 &&
+              ` This grade covered ${formatPoints(score.judged)} of the 100 points.`}
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}

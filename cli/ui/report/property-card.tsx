@@ -1,0 +1,42 @@
+import type { ReactNode } from "react";
+import type { PropertyResult } from "../../../graders/index.ts";
+import { ActDetails } from "../act/act-details.tsx";
+import { thrownAt } from "./code-place.ts";
+import { Counterexample } from "./counterexample.tsx";
+import { OutcomePill } from "./outcome-pill.tsx";
+import type { ReportProps } from "./report-props.ts";
+import { RuleText } from "./rule-text.tsx";
+
+interface Props extends ReportProps {
+  readonly property: PropertyResult;
+  readonly isOpen: boolean;
+}
+
+/** One check: what it claims, the evidence, and the rules behind it. */
+export function PropertyCard({
+  report,
+  property,
+  isOpen,
+  renderPlace,
+  renderMore,
+}: Props): ReactNode {
+  const { id, claim, rules, rulesText, failure, act } = property;
+  const place = thrownAt(report, failure?.stack);
+  return (
+    <details className="check" open={isOpen}>
+      <summary>
+        <h3>{id}</h3> <OutcomePill {...property} />
+        {claim && <span className="claim">{claim}</span>}
+      </summary>
+      {act ? (
+        <ActDetails id={id} act={act} failure={failure} />
+      ) : (
+        failure && <Counterexample failure={failure} thrownAt={place && renderPlace(place)} />
+      )}
+      {renderMore(property)}
+      {rules.map((rule, at) => (
+        <RuleText key={rule} rule={rule} text={rulesText[at] ?? ""} />
+      ))}
+    </details>
+  );
+}
