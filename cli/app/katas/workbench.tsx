@@ -1,5 +1,6 @@
 import { Tabs } from "@base-ui/react/tabs";
 import { type ReactElement, useState } from "react";
+import { headline } from "../../ui/grade/standing.ts";
 import { CodeBlock } from "../../ui/markdown/code-block.tsx";
 import type { OpenKata } from "../../workspace/api/katas.ts";
 import { useWindowEvent } from "../controls/use-window-event.ts";
@@ -54,6 +55,7 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
   };
   return (
     <div className="workbench">
+<span className="visually-hidden" role="status">{attempt.grade.result && headline(attempt.grade.result)}</span>
       <Tabs.Root className="pane" value={tab} onValueChange={setTab}>
         <Tabs.List className="bar" aria-label="About this kata" activateOnFocus>
           {TABS.map((name) => (

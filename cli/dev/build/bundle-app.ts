@@ -1,6 +1,7 @@
 import { copyFileSync, writeFileSync } from "node:fs";
 import { build } from "rolldown";
 import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
+import { bundleTypesWorker } from "./bundle-types-worker.ts";
 import { writeNotices } from "./bundled-packages.ts";
 
 /* Build step: bundles the app, split by page, and the style of the reports that the CLI writes. */
@@ -16,7 +17,8 @@ const missing = output
   .filter((id) => id.startsWith("node:"));
 if (missing.length > 0) throw new Error(`the app would need ${missing.join(", ")}`);
 
-writeNotices(OUT, output);
+const worker = await bundleTypesWorker(OUT);
+writeNotices(OUT, [...output, ...worker.output]);
 writeFileSync(`${OUT}/app.css`, joinStyles(BOARD_LIBRARY_STYLE, "cli/ui", "cli/app"));
 writeFileSync(`${OUT}/reports.css`, joinStyles("cli/ui"));
 for (const file of ["index.html", "icon.svg"]) copyFileSync(`cli/app/${file}`, `${OUT}/${file}`);
