@@ -15,7 +15,9 @@ export function writeNotices(dir: string, output: RolldownOutput["output"]): voi
 /** One for each package that a bundle includes. */
 export function licenseNotices(output: RolldownOutput["output"]): string[] {
   const modules = output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
-  const folders = new Set(modules.flatMap((file) => packageFolder(file) ?? []));
+  // The bundler starts the names of its own virtual modules with a null character.
+  const files = modules.filter((id) => !id.startsWith("\0"));
+  const folders = new Set(files.flatMap((file) => packageFolder(file) ?? []));
   return [...folders].toSorted().map(licenseNotice);
 }
 
@@ -27,7 +29,9 @@ export function packageFolder(file: string): string | undefined {
 function licenseNotice(folder: string): string {
   const read = (file: string): string => readFileSync(join(folder, file), "utf8");
   const { name, version, license } = JSON.parse(read("package.json")) as Record<string, string>;
-  const files = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file));
+  const files = readdirSync(folder).filter((file) =>
+    /^(licen[cs]e|notice|thirdpartynotice)/i.test(file),
+  );
   // Code in the public domain needs no notice.
   if (files.length === 0 && license !== "Unlicense")
     throw new Error(`${name} is bundled, but has no license file`);
