@@ -10,17 +10,11 @@ const VIEWS = { board: "Board", sheet: "Sheet" } as const;
 export function Toolbar({ children }: { readonly children: ReactNode }): ReactElement {
   const { sheet, ui, setUi, hasBoard, run } = useWhiteboard();
   const page = usePage();
-  const canRun = hasBoard || page.audience === "candidate";
+  const canRun = !hasBoard && page.audience === "candidate";
   const toggleRun = (): void => {
     if (!canRun || ui.isRunLocked) return;
-    if (run !== undefined) return setUi({ isRunning: false, isRevealed: false, scenario: {} });
-    setUi({
-      isRunning: true,
-      isTracing: false,
-      step: undefined,
-      tab: "result",
-      plays: ui.plays + 1,
-    });
+    if (run !== undefined) return setUi({ isRunning: false });
+    setUi({ isRunning: true, tab: "result" });
   };
   useWindowEvent("keydown", (event) => {
     if (!event.ctrlKey && !event.metaKey) return;

@@ -9,6 +9,7 @@ import { PageContext } from "./state/page.ts";
 import type { Sheet } from "./state/use-sheet.ts";
 import { WhiteboardContext, useWhiteboardState } from "./state/whiteboard.ts";
 import { Toolbar } from "./toolbar.tsx";
+import { Coach } from "./coach/coach.tsx";
 
 interface Props extends RoundProps {
   readonly page: PageData;
@@ -31,6 +32,7 @@ export function WhiteboardView({ page, sheet, children, ...interview }: Props): 
         <RoundContext value={round}>
           <div className={isOnBoard ? "whiteboard on-board" : "whiteboard"}>
             <Toolbar>{children}</Toolbar>
+            <Coach />
             <div className="stage">
               {isOnBoard && (
                 <ReactFlowProvider key={sheet.openCount}>

@@ -83,9 +83,9 @@ export class WhiteboardPage {
     }
   }
 
-  /** Follows the count of open questions to the next one, and clicks these buttons there. */
+  /** Goes to the next open question, and clicks these buttons there. */
   async answer(...buttons: readonly (string | RegExp)[]): Promise<void> {
-    await this.button(/open question/)
+    await this.button(/open question|Show the choices/)
       .first()
       .click();
     for (const name of buttons) await this.button(name).first().click();
@@ -135,6 +135,7 @@ export class WhiteboardPage {
   async expectTerminalGrade(name: string): Promise<void> {
     const { stdout } = await runCli(this.#folder, ["worksheet", "grade", name, "--json"]);
     const report = JSON.parse(stdout);
+    await this.tab("Result").click();
     const [verdict = ""] = verdictText(report).split(":");
     await expectText(this.#page.locator(".verdict")).toContain(
       `${Math.round(10 * report.total.points) / 10} of ${report.total.of}${verdict}`,

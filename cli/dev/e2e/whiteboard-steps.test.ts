@@ -12,9 +12,9 @@ import { SAFE, TAG, expectText, openBoard } from "./whiteboard-page.ts";
 const MAX_BYTES = 1_500_000;
 const FILE = "url-shortener.md";
 const WRITTEN = {
-  "writeRps: your": "40/s",
-  "storage: your": "6 TB",
-  "peakReadRps: your": "12K/s",
+  "New links per second: your": "40/s",
+  "Storage for all links: your": "6 TB",
+  "Peak redirects per second: your": "12K/s",
   "Data model":
     "urls(key pk, originalUrl, userId fk, createdAt, expiresAt)\nusers(id pk, name, email)",
   API: "POST /urls {originalUrl, expiresAt} -> 201 {key}\nGET /{key} -> 302\nDELETE /urls/{key}",
@@ -41,29 +41,31 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.field("Copies").fill("3");
     await board.button("key").click();
     await board.field("Name").fill(TAG);
-    await page.keyboard.press("Enter");
+    // A name is kept as it is typed.
+    await page.reload();
     await board.button("Tidy up").click();
 
     await board.request("shorten").click();
-    await board.trace("Client", "Service", TAG);
+    await board.trace("Service", TAG);
     expect(await seriousFaults(page)).toEqual([]);
     await board.button("write links").click();
-    await board.button("Run").click();
-    await expectText(page.locator(".partial")).toContain("1 of 4 requests traced");
+    await board.button("Done").click();
+    await expectText(page.locator(".hint")).toContain("1 of 4 requests");
     await expectText(board.box("Service")).toBe("Serviceservice120/s");
     await board.request("redirect").click();
-    await board.trace("Client", "Service", ["Cache", "read links"]);
+    await board.trace("Service", ["Cache", "read links"]);
     await board.trace(
       [TAG, "Only on a miss", "read links"],
       [TAG, "Without waiting", "write clicks"],
     );
+    await page.locator(".step").last().click();
     await board.field("every").fill("10");
     for (const [request, step] of Object.entries({
       stats: "read clicks",
       remove: "delete links",
     })) {
       await board.request(request).click();
-      await board.trace("Client", "Service", [TAG, step]);
+      await board.trace("Service", [TAG, step]);
     }
 
     await board.answer("The time");
@@ -72,12 +74,12 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.button(/One shared counter/).click();
     await board.answer(/At once/);
     await board.answer("After 30 seconds");
-    await board.answer();
+    await board.button("Show me").click();
     await board.field("Machines").fill("6");
     await board.tab("Questions").click();
     for (const name of [/302/, /The cached entry/])
       await page.getByRole("tabpanel").getByLabel(name).check();
-    await board.button("Sheet").click();
+    await board.button("Fill in the estimates").click();
     for (const [name, text] of Object.entries(WRITTEN)) await board.field(name).fill(text);
     await expectText(page.locator(".verdict")).toContain("This design holds up.");
 
@@ -92,6 +94,27 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     expect(await page.evaluate("performance.getEntriesByType('resource').length")).toBe(0);
     expect(await board.save(FILE)).toContain(`loop every 10s\n    Service-)${TAG}: write clicks`);
     await board.expectTerminalGrade(FILE);
+  });
+
+  test("the guided start overloads three boxes and fixes them, and no box moves", async ({
+    page,
+  }) => {
+    const board = await openBoard(page, folder, "url-shortener", { width: 1280, height: 720 });
+    const title = page.getByLabel("What to do next").getByRole("heading");
+    await board.button("Add a service").click();
+    const place = await board.box("Service").boundingBox();
+    for (const name of ["Add a database", "Draw the request"]) await board.button(name).click();
+    await board.trace("Service");
+    await expectText(board.box("Service")).toContain("12K/s");
+    await board.trace(["SQL database", "read links"]);
+    await board.button("Try one machine").click();
+    expect(await board.box("Service").boundingBox()).toEqual(place);
+    await page.reload();
+    await expectText(title).toBe("Service is overloaded, at 243%");
+    await board.button("Add a machine").dblclick();
+    await expectText(title).toBe("Service keeps up, at 81%");
+    await board.button("Go on with the design").click();
+    await expectText(title).toBe("Draw “Shorten a URL”");
   });
 
   test("English is confirmed and given details, and an older draft outlives that", async ({
@@ -111,9 +134,11 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
       .fill("Client->>Service: go\nService->>MySQL: count it\nService->>MySQL: INSERT the link");
     await board.button("Something else").first().click();
     await board.button("write clicks").click();
-    await board.button("2 lines to confirm").click();
+    await board.button("Show me").click();
     await board.button("Confirm all 2 proposals").click();
     await page.locator(".hop", { hasText: "write clicks" }).click();
+    await board.button("read clicks").click();
+    await expectText(page.locator(".selected .step")).toContain("read clicks");
     await board.field("What the step does").fill("write clicks [fail=skip] # one; soon");
     await expectText(page.locator(".selected .step")).toContain("# one; soon");
     await board.button("Remove: If it fails").click();
@@ -129,7 +154,6 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.button("New").click();
     await page.reload();
     await board.button("Open your draft of version 3").click();
-    await board.button("Run").click();
     expect(await board.save(FILE)).toBe(old);
     await board.expectTerminalGrade(FILE);
 

@@ -52,11 +52,10 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     }`);
     await board.dropFile("mine.md");
     await board.box("Redis").click();
-    await page.keyboard.press("Control+Enter");
     await board.expectTerminalGrade("mine.md");
-    await expectText(page.locator("#panel-result")).toContain("12K/s, which is too low");
+    await expectText(page.getByRole("tabpanel")).toContain("12K/s, which is too low");
     await page.getByRole("checkbox", { name: "Reveal" }).check();
-    await expectText(page.locator("#panel-result")).toContain("12K/s, expected 2.31 M/s");
+    await expectText(page.getByRole("tabpanel")).toContain("12K/s, expected 2.31 M/s");
     await board.tab("Box").click();
     await board.button("More copies").click();
     await page.keyboard.press("Control+s");
@@ -69,7 +68,7 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     page,
   }) => {
     const board = await open(page, "payments");
-    const boxes = [board.box("Client"), board.box("Service"), board.box("Cache")];
+    const boxes = [board.box("Service"), board.box("Cache")];
     for (const control of [
       board.kind("Service"),
       board.kind("Cache"),
@@ -101,7 +100,6 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     const board = await open(page, "uber", PHONE);
     await board.kind("Gateway").tap();
     await board.request("listen").tap();
-    await board.box("Client").tap();
     await board.box("Gateway").tap();
     await board.button("Keep the connection open").tap();
     await expectText(page.locator(".step")).toBe("1Client → Gatewayhold");
@@ -110,14 +108,14 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(375);
     await board.button("Sheet").click();
     const long = "(drivers * pingsPerDriver * pingSize + rides * rideSize) * retention | day";
-    await board.field("rideRps: how").fill(long);
+    await board.field(".*: how").first().fill(long);
     const cut = `[...document.querySelectorAll("textarea")].filter((it) => it.getBoundingClientRect().right > 375 || it.scrollHeight > it.clientHeight + 1).length`;
     expect(await page.evaluate(`[document.documentElement.scrollWidth, ${cut}]`)).toEqual([375, 0]);
     await board.button("Board").click();
     await page.emulateMedia({ media: "print" });
     const printed = await page.evaluate(`{
       dispatchEvent(new Event("beforeprint"));
-      const field = document.querySelector('[aria-label^="rideRps: how"]').parentElement;
+      const field = document.querySelector('[aria-label*=": how"]').parentElement;
       const { content, visibility } = getComputedStyle(field, "::after");
       [content, visibility, ...[".picture", ".board"].map((it) => document.querySelector(it).checkVisibility())];
     }`);

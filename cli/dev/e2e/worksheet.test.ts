@@ -56,7 +56,7 @@ describe("writing", () => {
   test("the answers show formulas with figures, whose figure it is, and what differs", async () => {
     const { stdout } = await kata("url-shortener", "--for", "answers", "--out", "-");
     expect(stdout).toContain(
-      "| 3.86 K/s | `writeRps * readWriteRatio` | 38.6/s × 100 | source | 4000/s (+3.7%) |",
+      "| 3.86 K/s | `writeRps * readWriteRatio` | 38.6/s × 100 | a cited source | 4000/s (+3.7%) |",
     );
     expect(stdout).toMatch(/`peakReadRps` .* ours \|/);
     expect(stdout).toContain("- `kgsStorage`: the source gives two numbers");
@@ -88,7 +88,7 @@ describe("writing", () => {
     expect(stderr).toBe("");
     expect(stdout).toContain('set: { dau: "100M" }');
     expect(stdout).toContain("| 1.16 M/s |");
-    expect(stdout).toContain("set; source: 200M");
+    expect(stdout).toContain("your setting; a cited source has 200M");
   });
 
   test("from a file, and --set wins", async () => {

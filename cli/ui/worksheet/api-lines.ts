@@ -13,7 +13,7 @@ export function apiLines({
     return [
       {
         mark: "warning",
-        text: "no operation was read; write one a line, like POST /orders or createOrder(items)",
+        text: "no operation was read; write each on a line of its own, like POST /orders or createOrder(items)",
       },
     ];
   }
@@ -48,6 +48,6 @@ function operationLine(
     id,
     mark: markOf(credit),
     text,
-    more: lacking.length === 0 ? "" : `does not show ${lacking.join(", ")}`,
+    more: lacking.length === 0 ? "" : `add what it does not show yet: ${lacking.join(", ")}`,
   };
 }

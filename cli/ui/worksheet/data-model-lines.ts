@@ -1,4 +1,7 @@
-import type { EntityVerdict } from "../../../graders/worksheet/data-model/judge-data-model.ts";
+import {
+  type EntityVerdict,
+  PRIMARY,
+} from "../../../graders/worksheet/data-model/judge-data-model.ts";
 import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
 import { type ReportLine, markOf, quoted } from "./report-line.ts";
 
@@ -13,7 +16,7 @@ export function dataModelLines({
     return [
       {
         mark: "warning",
-        text: "no table was read; write one a line, like orders(id pk, userId, total)",
+        text: "no table was read; write each on a line of its own, like orders(id pk, userId, total)",
       },
     ];
   }
@@ -45,7 +48,7 @@ function entityLine(entity: EntityVerdict, isRevealed: boolean): ReportLine {
   if (line === undefined) {
     const why = merged
       ? "its columns are in another table, but it needs one of its own"
-      : "no table found";
+      : "no table found; add one with this name";
     return {
       id,
       mark: "bad",
@@ -65,7 +68,13 @@ function entityLine(entity: EntityVerdict, isRevealed: boolean): ReportLine {
       : [
           `lacks ${missingColumns.length === 1 ? "a column" : `${missingColumns.length} columns`} that its requests need (--reveal says which)`,
         ]),
-    ...(missingKeys.length === 0 ? [] : ["lacks a key to find its rows by"]),
+    ...new Set(
+      missingKeys.map((key) =>
+        key === PRIMARY
+          ? "write `pk` after the column or columns that identify a row, as in `id pk`"
+          : "write `index` after the column that its rows are looked up by, as in `customerId index`",
+      ),
+    ),
   ];
   return { id, mark: markOf(credit), text, more: (isRevealed ? lacks : counts).join("; ") };
 }

@@ -84,6 +84,11 @@ function designScoreRows({
 
 const PART_NAMES: Partial<Record<Part, string>> = { dataModel: "data model", api: "API" };
 
+/** `the estimates and the API` */
+export function partsInWords(parts: readonly Part[]): string {
+  return new Intl.ListFormat("en").format(parts.map((part) => `the ${PART_NAMES[part] ?? part}`));
+}
+
 /** Whether the passing score is reached, and if not, why. */
 export function verdictText(report: WorksheetReport): string {
   const { computed, matched, threshold, reached, emptyParts, design } = report;
@@ -114,7 +119,7 @@ function designVerdictText(
     check.faults.filter(({ isGate }) => isGate).map((it) => ({ ...it, check })),
   );
   const failure = faults.find(({ isQuestion }) => isQuestion !== true);
-  const thin = `A pass needs half of: ${emptyParts.map((part) => PART_NAMES[part] ?? part).join(", ")}.`;
+  const thin = `To pass, you also need at least half of the points for ${partsInWords(emptyParts)}.`;
   const more = emptyParts.length === 0 ? "" : ` ${thin}`;
   if (!diagram.isDrawn)
     return `No design yet: ${points}. List your boxes, and trace each request.${more}`;

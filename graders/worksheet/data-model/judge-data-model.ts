@@ -38,7 +38,7 @@ export interface DataModelVerdict {
 
 export const DATA_MODEL_POINTS = 15;
 const SHARE = { entities: 0.6, columns: 0.25, keys: 0.15 } as const;
-const PRIMARY = "a primary key";
+export const PRIMARY = "a primary key";
 
 /** Matches entities, their columns and keys by name and synonym. Each needs its own table, unless another says that it holds it. */
 export function judgeDataModel(

@@ -129,22 +129,27 @@ function hasEnoughColumns({ entities }: System, { dataModel }: ReadParts): boole
   return missing.length <= MAX_MISSING_COLUMNS * wanted.length;
 }
 
+export function holdsUp({ missedGates, credit }: DesignVerdict, threshold: number): boolean {
+  return missedGates.length === 0 && 100 * credit >= threshold;
+}
+
 /** A sheet that does not pass never has the points of one that does. */
 function markOf(
   scores: Readonly<Record<(typeof READ_PARTS)[number], Score>>,
-  { credit, missedGates }: DesignVerdict,
+  design: DesignVerdict,
   hasColumns: boolean,
   threshold: number,
 ): Mark {
   const of = sum(Object.values(POINTS));
-  const earned = POINTS.diagram * credit + sum(READ_PARTS.map((part) => scores[part].points));
+  const earned =
+    POINTS.diagram * design.credit + sum(READ_PARTS.map((part) => scores[part].points));
   const needed = pointsNeeded(threshold, of);
   const emptyParts = READ_PARTS.filter(
     (part) =>
       toTenth(scores[part].points) < scores[part].of / 2 || (part === "dataModel" && !hasColumns),
   );
-  const holdsUp = missedGates.length === 0 && 100 * credit >= threshold;
   const reached =
-    threshold === 0 || (holdsUp && emptyParts.length === 0 && toTenth(earned) >= needed);
+    threshold === 0 ||
+    (holdsUp(design, threshold) && emptyParts.length === 0 && toTenth(earned) >= needed);
   return { ...score(reached ? earned : Math.min(earned, needed - 1), of), emptyParts, reached };
 }

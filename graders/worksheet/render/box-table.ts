@@ -14,7 +14,7 @@ export function boxTable(calculation: Calculation): string[] {
     plan.routes.flatMap(({ hops }) => hops.flatMap(({ from, to }) => [from, to])),
   );
   const hasRegions = plan.task.regions !== undefined;
-  const head = [...(hasRegions ? REGIONAL_BOX_COLUMNS : BOX_COLUMNS), "at peak", "a month"];
+  const head = [...(hasRegions ? REGIONAL_BOX_COLUMNS : BOX_COLUMNS), "at peak", "monthly cost"];
   const rows = plan.design.boxes
     .filter((box) => used.has(box))
     .map((box) => {

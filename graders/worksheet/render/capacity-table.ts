@@ -4,11 +4,11 @@ import { formatQuantity } from "../quantity/format-quantity.ts";
 
 export const CAPACITY_COLUMNS = [
   "kind",
-  "a second",
-  "one key, a second",
+  "limit per second",
+  "limit for one key",
   "holds",
   "latency",
-  "a month",
+  "monthly cost",
 ];
 
 /** What one machine of each kind can do, as Markdown. */

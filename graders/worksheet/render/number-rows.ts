@@ -10,9 +10,9 @@ import { parseQuantity } from "../quantity/parse-quantity.ts";
 /** Assumptions and estimates as text, for every audience. */
 
 const ORIGIN: Readonly<Record<Source, string>> = {
-  seed: "source",
-  course: "source",
-  kata: "ours",
+  seed: "a cited source",
+  course: "a cited source",
+  kata: "kata",
 };
 
 const UNITS: Readonly<Record<Kind, string>> = {
@@ -39,7 +39,8 @@ export function assumptionRows({ system, overrides }: Variant): AssumptionRow[] 
       id,
       label,
       given: override ?? value,
-      origin: override === undefined ? ORIGIN[source] : `set; ${ORIGIN[source]}: ${value}`,
+      origin:
+        override === undefined ? ORIGIN[source] : `your setting; ${ORIGIN[source]} has ${value}`,
       note: note ?? "",
     };
   });

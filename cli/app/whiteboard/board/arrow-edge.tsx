@@ -3,21 +3,18 @@ import type { ReactElement } from "react";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Point } from "../text/positions.ts";
 import type { ArrowShape } from "./arrow-shape.ts";
+import type { StepLabel } from "./step-labels.ts";
 
-interface StepLabel {
-  readonly index: number;
-  readonly text: string;
-  readonly time: string;
-  readonly isAsked: boolean;
-}
+const SIGNS = { "": "", asked: " ?", faulty: " !" } as const;
 
 export type ArrowEdgeType = Edge<
   {
     readonly shape: ArrowShape;
     readonly isHandOff: boolean;
+    readonly hasFault: boolean;
+    readonly hasLoad: boolean;
     /** Its part in the selected request. */
     readonly state: "" | "dimmed" | "lit" | "current";
-    /** The request's steps along it. */
     readonly labels: readonly StepLabel[];
     readonly labelsAt: Point;
   },
@@ -26,12 +23,13 @@ export type ArrowEdgeType = Edge<
 
 export function ArrowEdge({ data }: EdgeProps<ArrowEdgeType>): ReactElement | undefined {
   if (data === undefined) return undefined;
-  const { shape, isHandOff, state, labels } = data;
+  const { shape, isHandOff, hasFault, hasLoad, state, labels } = data;
   const { x, y } = data.labelsAt;
   return (
-    <g className={`arrow ${state}`}>
+    <g className={`arrow ${state} ${hasFault ? "faulty" : ""}`}>
       <path className={isHandOff ? "line hand-off" : "line"} d={shape.line} />
       <path className="head" d={shape.head} />
+      {hasLoad && state !== "dimmed" && <path className="load" d={shape.line} />}
       {state === "current" && (
         <path key={labels.length} className="pulse" d={shape.line} pathLength={1} />
       )}
@@ -41,8 +39,8 @@ export function ArrowEdge({ data }: EdgeProps<ArrowEdgeType>): ReactElement | un
             className={`hops nopan ${state}`}
             style={{ transform: `translate(${x}px, ${y}px) translate(-50%, -50%)` }}
           >
-            {labels.map((label) => (
-              <Hop key={label.index} {...label} />
+            {labels.map((label, at) => (
+              <Hop key={at} {...label} />
             ))}
           </span>
         </EdgeLabelRenderer>
@@ -52,18 +50,15 @@ export function ArrowEdge({ data }: EdgeProps<ArrowEdgeType>): ReactElement | un
 }
 
 /** A shortcut for the pointer. The keyboard finds the same steps in the list beside the board. */
-function Hop({ index, text, time, isAsked }: StepLabel): ReactElement {
+function Hop({ number, text, time, mark, place }: StepLabel): ReactElement {
   const { setUi } = useWhiteboard();
   return (
     <span
-      className={isAsked ? "hop asked" : "hop"}
+      className={`hop ${mark}`}
       title={text}
-      onClick={() => setUi({ step: index, tab: "requests", caller: undefined })}
+      onClick={() => setUi({ ...place, tab: "requests", caller: undefined })}
     >
-      <b>
-        {index + 1}
-        {isAsked && " ?"}
-      </b>
+      {number + mark !== "" && <b>{number + SIGNS[mark]}</b>}
       <span className="text">{text}</span>
       {time !== "" && <span className="soft">{time}</span>}
     </span>

@@ -1,4 +1,3 @@
-import { duration } from "../../../../graders/worksheet/design/checks/check-latency.ts";
 import type {
   BoxVerdict,
   DesignVerdict,
@@ -6,8 +5,6 @@ import type {
 import type { Box } from "../../../../graders/worksheet/design/design.ts";
 import type { PathOutcome } from "../../../../graders/worksheet/design/what-if.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import { checksBesideQuestions, questionsAt } from "../steps/place-questions.ts";
-import { gistOf } from "../text/edit-message.ts";
 import type { Diagram } from "../text/read-board.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
 import { arrowShape } from "./arrow-shape.ts";
@@ -15,6 +12,7 @@ import type { Arrow } from "./board-links.ts";
 import type { BoxNodeType } from "./box-node.tsx";
 import { type Layout, linkKey } from "./lay-out.ts";
 import { placeLabels } from "./place-labels.ts";
+import { labelsOn } from "./step-labels.ts";
 
 export function outcomeOf(
   { outcome }: Whiteboard,
@@ -50,9 +48,7 @@ export function boxLook(
 ): Omit<BoxNodeType["data"], "onClick" | "onKeyDown"> {
   const { name } = box;
   const design = run?.report.design;
-  const faults = checksBesideQuestions(design)
-    .flatMap((check) => check.faults)
-    .filter((it) => it.box === name);
+  const faults = run?.findings.filter((it) => it.box === name) ?? [];
   const isAsked =
     faults.some(({ isQuestion }) => isQuestion === true) ||
     questions.some(
@@ -69,7 +65,11 @@ export function boxLook(
     rate:
       isDiverted || box.kind === "client" ? 0 : trafficTimes * (verdict?.requestsPerSecond ?? 0),
     outcome: outcome?.boxes.find((it) => it.name === name),
-    mark: isAsked ? "question" : faults.length > 0 ? "fault" : undefined,
+    mark: faults.some(({ isQuestion }) => isQuestion !== true)
+      ? "fault"
+      : isAsked
+        ? "question"
+        : undefined,
     events: [
       ...(ui.scenario.lostMachines?.includes(name) === true ? ["one machine lost"] : []),
       ...(ui.scenario.emptyCache === name ? ["empty"] : []),
@@ -79,22 +79,26 @@ export function boxLook(
   };
 }
 
-/** The arrows, with the selected request lit up to the step that is playing. */
+/** The arrows, with the selected request lit. */
 export function edgesOf(
   whiteboard: Whiteboard,
   arrows: readonly Arrow[],
   layout: Layout,
   playing: number | undefined,
 ): ArrowEdgeType[] {
-  const { board, diagram, ui, questions } = whiteboard;
+  const { board, diagram, ui, run, outcome } = whiteboard;
   const { menu } = ui;
   const asked = menu && linkKey(menu);
   const isNew = menu !== undefined && !arrows.some((it) => linkKey(it) === asked);
   const all = isNew ? [...arrows, { ...menu, isHandOff: false }] : arrows;
-  const times = outcomeOf(whiteboard, diagram)?.latency?.msByLine;
-  const lit = [...(diagram?.steps ?? []).entries()].filter(
-    ([at, { isReply }]) => !isReply && at <= (playing ?? Infinity),
+  const lit = [...(diagram?.steps ?? []).entries()].filter(([, { isReply }]) => !isReply);
+  const steps = board.diagrams.flatMap((it) => it.steps);
+  const faulty = new Set(
+    run?.findings.filter(({ isQuestion }) => isQuestion !== true).map(({ line }) => line),
   );
+  const isUp = (name: string): boolean =>
+    outcome?.boxes.find((it) => it.name === name)?.isDown === false;
+  const times = outcomeOf(whiteboard, diagram)?.latency?.msByLine;
   const edges = all.flatMap((arrow, index) => {
     const shape = arrowShape(layout, arrow);
     if (shape === undefined) return [];
@@ -112,15 +116,9 @@ export function edgesOf(
         shape,
         isHandOff: own.length === 0 ? arrow.isHandOff : own.every(([, it]) => it.arrow !== "solid"),
         state: isCurrent ? "current" : own.length > 0 ? "lit" : lit.length > 0 ? "dimmed" : "",
-        labels: own.map(([at, step]) => {
-          const ms = times?.get(step.line) ?? 0;
-          return {
-            index: at,
-            text: gistOf(step.text),
-            time: ms > 0 ? duration(ms) : "",
-            isAsked: diagram !== undefined && questionsAt(questions, diagram, step).length > 0,
-          };
-        }),
+        hasFault: steps.some((it) => faulty.has(it.line) && linkKey(it) === linkKey(arrow)),
+        hasLoad: isUp(arrow.from) && isUp(arrow.to),
+        labels: labelsOn(whiteboard, arrow, faulty, times),
       },
     } as const;
   });

@@ -3,13 +3,12 @@ import { useTracing } from "../state/use-tracing.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { Canvas } from "./canvas.tsx";
-import { EventBar } from "./event-bar.tsx";
 import { Palette } from "./palette.tsx";
 import { RequestBar } from "./request-bar.tsx";
 import { usePlayback } from "./use-playback.ts";
 
 export function BoardView(): ReactElement {
-  const { run, setUi } = useWhiteboard();
+  const { setUi } = useWhiteboard();
   const { isTracing, stop } = useTracing();
   const playing = usePlayback();
   useWindowEvent("keydown", ({ key, target }) => {
@@ -22,7 +21,6 @@ export function BoardView(): ReactElement {
       <Palette />
       <RequestBar playing={playing} />
       <Canvas playing={playing} />
-      {run?.calculation !== undefined && <EventBar calculation={run.calculation} />}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { Background, Panel, ReactFlow, useReactFlow } from "@xyflow/react";
+import { Background, ReactFlow, useReactFlow } from "@xyflow/react";
 import { type KeyboardEvent, type ReactElement, useRef, useState } from "react";
 import { BOX_KINDS } from "../../../../graders/worksheet/definition/capacities.ts";
 import type { Box } from "../../../../graders/worksheet/design/design.ts";
@@ -11,10 +11,12 @@ import { type Point, writePositions } from "../text/positions.ts";
 import { ArrowEdge } from "./arrow-edge.tsx";
 import { boxLook, edgesOf } from "./board-elements.ts";
 import { BoxNode, type BoxNodeType } from "./box-node.tsx";
-import { BOX, withPinned } from "./lay-out.ts";
+import { BOX, routed } from "./lay-out.ts";
 import { KIND_TYPE, useAddBox } from "./palette.tsx";
 import { useFit } from "./use-fit.ts";
 import { useLayout } from "./use-layout.ts";
+import { EventBar } from "./event-bar.tsx";
+import { keepingPlaces } from "./keep-places.ts";
 
 const NODE_TYPES = { box: BoxNode };
 const EDGE_TYPES = { arrow: ArrowEdge };
@@ -28,16 +30,15 @@ const MOVES: Readonly<Record<string, Point>> = {
 
 export function Canvas({ playing }: { readonly playing: number | undefined }): ReactElement {
   const whiteboard = useWhiteboard();
-  const { sheet, board, diagram, run, setUi } = whiteboard;
-  const design = run?.report.design;
+  const { sheet, board, diagram, setUi } = whiteboard;
   const tracing = useTracing();
   const addBox = useAddBox();
   const flow = useReactFlow();
   const frame = useRef<HTMLDivElement>(null);
   const { arrows, layout: resting, pinned } = useLayout();
-  const fit = useFit(frame, resting, pinned);
+  const fit = useFit(frame, resting, pinned.size === 0);
   const [dragged, setDragged] = useState<readonly [string, Point]>();
-  const layout = dragged ? withPinned(resting, new Map([...resting.positions, dragged])) : resting;
+  const layout = dragged ? routed(new Map([...resting.positions, dragged]), arrows) : resting;
 
   // All boxes are pinned with the first, or the others would rearrange themselves around it.
   const move = (name: string, to: Point, source?: string): void =>
@@ -48,7 +49,7 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
       event.preventDefault();
       move(name, { x: at.x + step.x, y: at.y + step.y }, `move ${name}`);
     } else if (event.key === "Delete" || event.key === "Backspace") {
-      sheet.edit((text) => removeBox(text, name));
+      sheet.edit(keepingPlaces((text) => removeBox(text, name)));
       frame.current?.focus();
     }
   };
@@ -72,68 +73,67 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
   }));
 
   return (
-    <div
-      ref={frame}
-      className={tracing.isTracing ? "canvas tracing" : "canvas"}
-      tabIndex={-1}
-      onDragOver={(event) => event.preventDefault()}
-      onDrop={({ dataTransfer, clientX, clientY }) => {
-        const kind = BOX_KINDS.find((it) => it === dataTransfer.getData(KIND_TYPE));
-        if (kind === undefined) return;
-        const { x, y } = flow.screenToFlowPosition({ x: clientX, y: clientY });
-        const corner = { x: x - BOX.width / 2, y: y - BOX.height / 2 };
-        addBox(kind, (name) => new Map([...resting.positions, [name, corner]]));
-      }}
-    >
-      <ReactFlow
-        aria-label="Board. Enter picks a box, the arrow keys move it, and Delete removes it."
-        nodes={nodes}
-        edges={edgesOf(whiteboard, arrows, layout, playing)}
-        nodeTypes={NODE_TYPES}
-        edgeTypes={EDGE_TYPES}
-        // A box is a button, which does its own selecting and keys.
-        nodesFocusable={false}
-        edgesFocusable={false}
-        elementsSelectable={false}
-        disableKeyboardA11y
-        deleteKeyCode={null}
-        panActivationKeyCode={null}
-        nodesConnectable={diagram !== undefined}
-        connectOnClick={false}
-        connectionRadius={BOX.width / 2}
-        nodeDragThreshold={5}
-        zoomOnDoubleClick={false}
-        minZoom={0.15}
-        onNodeDrag={(_, { data, position }) => setDragged([data.box.name, position])}
-        onNodeDragStop={(_, { data, position }) => {
-          move(data.box.name, position);
-          setDragged(undefined);
+    <>
+      <div
+        ref={frame}
+        className={tracing.isTracing ? "canvas tracing" : "canvas"}
+        tabIndex={-1}
+        onDragOver={(event) => event.preventDefault()}
+        onDrop={({ dataTransfer, clientX, clientY }) => {
+          const kind = BOX_KINDS.find((it) => it === dataTransfer.getData(KIND_TYPE));
+          if (kind === undefined) return;
+          const { x, y } = flow.screenToFlowPosition({ x: clientX, y: clientY });
+          const corner = { x: x - BOX.width / 2, y: y - BOX.height / 2 };
+          addBox(kind, (name) => new Map([...resting.positions, [name, corner]]));
         }}
-        onConnect={({ source, target }) => {
-          const [from, to] = [board.boxes[Number(source)], board.boxes[Number(target)]];
-          if (from !== undefined && to !== undefined) tracing.call(from, to);
-        }}
-        onPaneClick={() => setUi({ box: undefined })}
       >
-        <Background gap={20} size={1.4} />
-        {design?.hasLoad === true && !design.isComputed && (
-          <Panel position="top-left" className="partial">
-            Partial load: {design.requests.traced} of {design.requests.asked} requests traced
-            {design.requests.traced === design.requests.asked && ", but not all work yet"}
-          </Panel>
-        )}
-        <Panel position="bottom-left" className="zoom">
-          <IconButton icon="plus" label="Zoom in" onClick={() => void flow.zoomIn()} />
-          <IconButton icon="minus" label="Zoom out" onClick={() => void flow.zoomOut()} />
-          <IconButton icon="fit" label="Show all boxes" onClick={fit} />
-          {pinned.size > 0 && (
-            <button type="button" onClick={() => sheet.edit((it) => writePositions(it, new Map()))}>
-              Tidy up
-            </button>
-          )}
-        </Panel>
-      </ReactFlow>
-      <StepMenu layout={layout} />
-    </div>
+        <ReactFlow
+          aria-label="Board. Enter picks a box, the arrow keys move it, and Delete removes it."
+          nodes={nodes}
+          edges={edgesOf(whiteboard, arrows, layout, playing)}
+          nodeTypes={NODE_TYPES}
+          edgeTypes={EDGE_TYPES}
+          // A box is a button, which does its own selecting and keys.
+          nodesFocusable={false}
+          edgesFocusable={false}
+          elementsSelectable={false}
+          disableKeyboardA11y
+          deleteKeyCode={null}
+          panActivationKeyCode={null}
+          nodesConnectable={diagram !== undefined}
+          connectOnClick={false}
+          connectionRadius={BOX.width / 2}
+          nodeDragThreshold={5}
+          zoomOnDoubleClick={false}
+          minZoom={0.1}
+          onNodeDrag={(_, { data, position }) => setDragged([data.box.name, position])}
+          onNodeDragStop={(_, { data, position }) => {
+            move(data.box.name, position);
+            setDragged(undefined);
+          }}
+          onConnect={({ source, target }) => {
+            const [from, to] = [board.boxes[Number(source)], board.boxes[Number(target)]];
+            if (from !== undefined && to !== undefined) tracing.call(from, to);
+          }}
+          onPaneClick={() => setUi({ box: undefined })}
+        >
+          <Background gap={20} size={1.4} />
+        </ReactFlow>
+        <StepMenu layout={layout} />
+      </div>
+      <div className="board-foot">
+        <IconButton icon="plus" label="Zoom in" onClick={() => void flow.zoomIn()} />
+        <IconButton icon="minus" label="Zoom out" onClick={() => void flow.zoomOut()} />
+        <IconButton icon="fit" label="Show all boxes" onClick={fit} />
+        <button
+          type="button"
+          aria-disabled={pinned.size === 0}
+          onClick={() => sheet.edit((it) => writePositions(it, new Map()))}
+        >
+          Tidy up
+        </button>
+        <EventBar />
+      </div>
+    </>
   );
 }

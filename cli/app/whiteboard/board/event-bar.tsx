@@ -1,5 +1,5 @@
-import type { ReactElement } from "react";
-import type { Calculation } from "../../../../graders/worksheet/design/calculate/calculation.ts";
+import type { ReactElement, ReactNode } from "react";
+import type { Box } from "../../../../graders/worksheet/design/design.ts";
 import type { Scenario } from "../../../../graders/worksheet/design/what-if.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
@@ -7,47 +7,24 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 const TIMES = [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 7, 10, 15, 20, 30, 50, 100];
 
 /** Below the board: the dial for traffic, and a switch for each event. */
-export function EventBar({ calculation }: { readonly calculation: Calculation }): ReactElement {
-  const { ui, setUi } = useWhiteboard();
-  const { scenario } = ui;
-  const { trafficTimes = 1, isZoneLost = false, isProviderSlow = false, emptyCache } = scenario;
-  const { isRegionLost = false } = scenario;
-  const change = (part: Scenario): void => setUi({ scenario: { ...scenario, ...part } });
-  const boxes = calculation.plan.design.boxes.filter(({ kind }) => kind !== "client");
-  const box = boxes.find(({ name }) => name === ui.box);
-  const name = box?.name ?? "";
-  const toggle = (
+export function EventBar(): ReactNode {
+  const {
+    ui: { scenario },
+    setUi,
+    run,
+    outcome,
+  } = useWhiteboard();
+  if (run?.calculation === undefined) return undefined;
+  const { lostRegion, slowProvider } = run.calculation.loads;
+  const { trafficTimes = 1 } = scenario;
+  const event = (
     label: string,
-    isOn: boolean,
-    next: Scenario,
-    isPossible = true,
+    key: "isZoneLost" | "isRegionLost" | "isProviderSlow",
   ): ReactElement => (
-    <button
-      type="button"
-      className="event"
-      aria-pressed={isOn}
-      disabled={!isPossible}
-      onClick={() => change(next)}
-    >
-      {label}
-    </button>
+    <Switch label={label} isOn={scenario[key] === true} next={{ [key]: scenario[key] !== true }} />
   );
-  const listToggle = (
-    label: string,
-    key: "lostMachines" | "deadBoxes",
-    isPossible: boolean,
-  ): ReactElement => {
-    const names = scenario[key] ?? [];
-    const isOn = names.includes(name);
-    return toggle(
-      label,
-      isOn,
-      { [key]: isOn ? names.filter((it) => it !== name) : [...names, name] },
-      isPossible,
-    );
-  };
   return (
-    <div className="event-bar" role="group" aria-label="What if">
+    <fieldset className="event-bar" aria-label="What if" disabled={outcome === undefined}>
       <label className="dial">
         Traffic
         <input
@@ -56,42 +33,80 @@ export function EventBar({ calculation }: { readonly calculation: Calculation })
           max={TIMES.length - 1}
           value={TIMES.indexOf(trafficTimes)}
           aria-valuetext={`${trafficTimes} times the peak`}
-          onChange={({ target }) => change({ trafficTimes: TIMES[target.valueAsNumber] ?? 1 })}
+          onChange={({ target }) =>
+            setUi({ scenario: { ...scenario, trafficTimes: TIMES[target.valueAsNumber] ?? 1 } })
+          }
         />
         <b aria-hidden="true">{trafficTimes}× peak</b>
       </label>
-      {toggle("Lose a zone", isZoneLost, { isZoneLost: !isZoneLost })}
-      {calculation.loads.lostRegion !== undefined &&
-        toggle("Lose a region", isRegionLost, { isRegionLost: !isRegionLost })}
-      {calculation.loads.slowProvider !== undefined &&
-        toggle("Slow provider", isProviderSlow, { isProviderSlow: !isProviderSlow })}
+      {event("Lose a zone", "isZoneLost")}
+      {lostRegion && event("Lose a region", "isRegionLost")}
+      {slowProvider && event("Slow provider", "isProviderSlow")}
       <button type="button" className="link" onClick={() => setUi({ scenario: {} })}>
         Reset
       </button>
-      <div className="victim">
-        <select
-          aria-label="Box to break"
-          value={name}
-          onChange={({ target }) => setUi({ box: target.value })}
-        >
-          <option value="">Pick a box</option>
-          {boxes.map((it) => (
-            <option key={it.name}>{it.name}</option>
-          ))}
-        </select>
-        {listToggle(
-          "Kill one machine",
-          "lostMachines",
-          box !== undefined && calculation.sizes.has(box),
-        )}
-        {listToggle("Kill this box", "deadBoxes", box !== undefined)}
-        {toggle(
-          "Empty this cache",
-          emptyCache === name,
-          { emptyCache: emptyCache === name ? undefined : name },
-          box !== undefined && calculation.loads.emptyCaches.has(box),
+    </fieldset>
+  );
+}
+
+/** The events that strike one box. */
+export function BoxEvents({ box: { name, kind } }: { readonly box: Box }): ReactNode {
+  const {
+    ui: { scenario },
+    run,
+    outcome,
+  } = useWhiteboard();
+  if (run?.calculation === undefined || outcome === undefined || kind === "client")
+    return undefined;
+  const { sizes, loads } = run.calculation;
+  const isIn = (boxes: ReadonlyMap<Box, unknown>): boolean =>
+    [...boxes.keys()].some((it) => it.name === name);
+  const isEmpty = scenario.emptyCache === name;
+  const event = (label: string, key: "lostMachines" | "deadBoxes"): ReactElement => {
+    const names = scenario[key] ?? [];
+    const isOn = names.includes(name);
+    return (
+      <Switch
+        label={label}
+        isOn={isOn}
+        next={{ [key]: isOn ? names.filter((it) => it !== name) : [...names, name] }}
+      />
+    );
+  };
+  return (
+    <>
+      <h2>See what happens</h2>
+      <div className="row">
+        {isIn(sizes) && event("Kill one machine", "lostMachines")}
+        {event("Kill this box", "deadBoxes")}
+        {isIn(loads.emptyCaches) && (
+          <Switch
+            label="Empty this cache"
+            isOn={isEmpty}
+            next={{ emptyCache: isEmpty ? undefined : name }}
+          />
         )}
       </div>
-    </div>
+    </>
+  );
+}
+
+interface SwitchProps {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly next: Scenario;
+}
+
+function Switch({ label, isOn, next }: SwitchProps): ReactElement {
+  const { ui, setUi } = useWhiteboard();
+  return (
+    <button
+      type="button"
+      className="event"
+      aria-pressed={isOn}
+      onClick={() => setUi({ scenario: { ...ui.scenario, ...next } })}
+    >
+      {label}
+    </button>
   );
 }

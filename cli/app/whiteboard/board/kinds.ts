@@ -3,6 +3,7 @@ import { type BoxKind, CAPACITIES } from "../../../../graders/worksheet/definiti
 interface KindLook {
   /** In the palette, and as the name of a new box. */
   readonly name: string;
+  readonly purpose: string;
   /** How far from the client it usually is. That places a box which has no arrow yet. */
   readonly tier: number;
   /** A class for its color. */
@@ -10,21 +11,81 @@ interface KindLook {
 }
 
 export const KINDS: Readonly<Record<BoxKind, KindLook>> = {
-  client: { name: "Client", tier: 0, family: "outside" },
-  cdn: { name: "CDN", tier: 1, family: "edge" },
-  balancer: { name: "Load balancer", tier: 1, family: "edge" },
-  gateway: { name: "Gateway", tier: 2, family: "edge" },
-  service: { name: "Service", tier: 3, family: "logic" },
-  worker: { name: "Worker", tier: 5, family: "logic" },
-  gpu: { name: "GPU pool", tier: 5, family: "logic" },
-  cache: { name: "Cache", tier: 4, family: "memory" },
-  sql: { name: "SQL database", tier: 4, family: "store" },
-  kv: { name: "Key-value store", tier: 4, family: "store" },
-  search: { name: "Search index", tier: 4, family: "store" },
-  object: { name: "Object store", tier: 4, family: "store" },
-  queue: { name: "Queue", tier: 4, family: "broker" },
-  bus: { name: "Pub/sub bus", tier: 4, family: "broker" },
-  external: { name: "Provider", tier: 4, family: "outside" },
+  client: { name: "Client", purpose: "A user's browser or phone", tier: 0, family: "outside" },
+  cdn: {
+    name: "CDN",
+    purpose: "Keeps copies of files close to the users",
+    tier: 1,
+    family: "edge",
+  },
+  balancer: {
+    name: "Load balancer",
+    purpose: "Spreads requests over many machines",
+    tier: 1,
+    family: "edge",
+  },
+  gateway: {
+    name: "Gateway",
+    purpose: "One front door for many services",
+    tier: 2,
+    family: "edge",
+  },
+  service: {
+    name: "Service",
+    purpose: "Runs your code, and answers requests",
+    tier: 3,
+    family: "logic",
+  },
+  worker: {
+    name: "Worker",
+    purpose: "Runs your code in the background, usually behind a queue",
+    tier: 5,
+    family: "logic",
+  },
+  gpu: { name: "GPU pool", purpose: "Runs heavy models", tier: 5, family: "logic" },
+  cache: {
+    name: "Cache",
+    purpose: "Keeps data in memory: fast, but it can be lost",
+    tier: 4,
+    family: "memory",
+  },
+  sql: {
+    name: "SQL database",
+    purpose: "Keeps rows safe, with transactions",
+    tier: 4,
+    family: "store",
+  },
+  kv: {
+    name: "Key-value store",
+    purpose: "Keeps rows safe, and finds them by their key",
+    tier: 4,
+    family: "store",
+  },
+  search: {
+    name: "Search index",
+    purpose: "Finds documents by their words",
+    tier: 4,
+    family: "store",
+  },
+  object: {
+    name: "Object store",
+    purpose: "Keeps files, such as images",
+    tier: 4,
+    family: "store",
+  },
+  queue: {
+    name: "Queue",
+    purpose: "Keeps messages until a worker has handled them",
+    tier: 4,
+    family: "broker",
+  },
+  bus: {
+    name: "Pub/sub bus",
+    purpose: "Passes messages to whoever listens, and keeps none",
+    tier: 4,
+    family: "broker",
+  },
+  external: { name: "Provider", purpose: "Another company's service", tier: 4, family: "outside" },
 };
 
 /** The columns of the table that mean something for a kind. */

@@ -4,7 +4,7 @@ import type { Point, Positions } from "../text/positions.ts";
 export const BOX = { width: 184, height: 60 } as const;
 /** dagre takes seconds for a few hundred arrows. Any more are drawn, but move no box. */
 const MAX_LINKS = 150;
-const GAP = { row: 68, column: 26 };
+export const GAP = { row: 68, column: 26 } as const;
 
 /** An arrow between two boxes, by their names. */
 export interface Link {
@@ -12,9 +12,11 @@ export interface Link {
   readonly to: string;
 }
 
+export type Area = Point & Record<"width" | "height", number>;
+
 export interface Layout {
   readonly positions: Positions;
-  /** Where an arrow passes between the boxes of a row, by `linkKey`. Only for boxes that nobody has moved. */
+  /** Where an arrow passes between the boxes of a row, by `linkKey`.  */
   readonly waypoints: ReadonlyMap<string, readonly Point[]>;
 }
 
@@ -53,30 +55,35 @@ export function layOut(names: readonly string[], links: readonly Link[]): Layout
   };
 }
 
-/** Boxes stay where the user has put them, and the others make room. */
-export function withPinned(automatic: Layout, pinned: Positions): Layout {
-  const positions = new Map([...pinned].filter(([name]) => automatic.positions.has(name)));
-  for (const [name, { x, y }] of automatic.positions) {
-    if (positions.has(name)) continue;
-    const place = { x, y };
-    const covers = (it: Point): boolean =>
-      Math.abs(it.x - place.x) < BOX.width + 8 && Math.abs(it.y - place.y) < BOX.height + 8;
-    while ([...positions.values()].some(covers)) place.x += BOX.width + GAP.column;
-    positions.set(name, place);
-  }
-  const isUnmoved = (name: string): boolean => {
-    const [now, before] = [positions.get(name), automatic.positions.get(name)];
-    return now?.x === before?.x && now?.y === before?.y;
+/** Leads each arrow past the boxes in the rows between its ends. */
+export function routed(positions: Positions, links: readonly Link[]): Layout {
+  const centerOf = ({ x, y }: Point): Point => ({ x: x + BOX.width / 2, y: y + BOX.height / 2 });
+  const centers = [...positions.values()].map(centerOf);
+  const reach = (BOX.width + GAP.column) / 2;
+  const between = (from: Point, to: Point): Point[] => {
+    const sign = Math.sign(to.y - from.y);
+    const [y] = centers
+      .map((it) => it.y)
+      .filter((it) => Math.min(sign * (it - from.y), sign * (to.y - it)) > BOX.height)
+      .toSorted((a, b) => sign * (a - b));
+    if (y === undefined) return [];
+    const row = centers.filter((it) => Math.abs(it.y - y) < BOX.height);
+    const straight = from.x + ((to.x - from.x) * (y - from.y)) / (to.y - from.y);
+    const [x = straight] = [straight, ...row.flatMap((it) => [it.x + reach, it.x - reach])]
+      .filter((free) => row.every((it) => Math.abs(it.x - free) > reach - 1))
+      .toSorted((a, b) => Math.abs(a - straight) - Math.abs(b - straight));
+    return [{ x, y }, ...between({ x, y }, to)];
   };
-  const waypoints = [...automatic.waypoints].filter(([key]) => key.split("\n").every(isUnmoved));
+  const waypoints = links.flatMap((link) => {
+    const [from, to] = [positions.get(link.from), positions.get(link.to)];
+    const points = from && to ? between(centerOf(from), centerOf(to)) : [];
+    return points.length === 0 ? [] : [[linkKey(link), points] as const];
+  });
   return { positions, waypoints: new Map(waypoints) };
 }
 
 /** Of all boxes and waypoints. */
-export function boundsOf({
-  positions,
-  waypoints,
-}: Layout): Point & Record<"width" | "height", number> {
+export function boundsOf({ positions, waypoints }: Layout): Area {
   const corners = [...positions.values()].flatMap(({ x, y }) => [
     { x, y },
     { x: x + BOX.width, y: y + BOX.height },

@@ -5,6 +5,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { addBox, freeName } from "../text/edit-boxes.ts";
 import { type Positions, writePositions } from "../text/positions.ts";
 import { KINDS } from "./kinds.ts";
+import { keepingPlaces } from "./keep-places.ts";
 
 /** The type of what is dragged from the palette. */
 export const KIND_TYPE = "application/x-box-kind";
@@ -14,10 +15,10 @@ export function useAddBox(): (kind: BoxKind, place?: (name: string) => Positions
   return (kind, place) => {
     const name = freeName(sheet.text, KINDS[kind].name);
     sheet.edit((text) => {
-      const added = addBox(text, name, kind);
+      const added = keepingPlaces((it) => addBox(it, name, kind))(text);
       return place === undefined ? added : writePositions(added, place(name));
     });
-    if (!ui.isTracing) setUi({ box: name, tab: "box" });
+    if (!ui.isTracing) setUi({ box: name, tab: "box", view: "board" });
   };
 }
 
@@ -32,6 +33,7 @@ export function Palette(): ReactElement {
           key={kind}
           type="button"
           className={KINDS[kind].family}
+          title={KINDS[kind].purpose}
           draggable
           onDragStart={({ dataTransfer }) => dataTransfer.setData(KIND_TYPE, kind)}
           onClick={() => add(kind)}

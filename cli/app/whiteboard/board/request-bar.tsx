@@ -7,13 +7,16 @@ import { OpenCount } from "../steps/open-count.tsx";
 import { questionsIn } from "../steps/place-questions.ts";
 import { gistOf } from "../text/edit-message.ts";
 import { outcomeOf } from "./board-elements.ts";
+import { needsOf, undrawnSteps } from "../../../../graders/worksheet/advice/request-needs.ts";
+import { TracePrompt } from "./trace-prompt.tsx";
+import type { Diagram } from "../text/read-board.ts";
 
 /** Above the board: each request with its time, and one line on what to do or what is happening. */
 export function RequestBar({ playing }: { readonly playing: number | undefined }): ReactElement {
   const whiteboard = useWhiteboard();
   const { board, diagram, optional, questions, setUi } = whiteboard;
   const tracing = useTracing();
-  const { isTracing, caller } = tracing;
+  const { isTracing } = tracing;
   const step = diagram?.steps[playing ?? -1];
   const isBroken =
     whiteboard.outcome?.boxes.some(({ isDown, use = 0 }) => isDown || use > 1) === true;
@@ -23,17 +26,16 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
         {board.diagrams
           .filter(({ isJob, steps }) => !isJob || steps.length > 0)
           .map((it) => {
-            const { text, isBad } = summaryOf(outcomeOf(whiteboard, it));
+            const { text, isBad } = summaryOf(whiteboard, it);
             return (
               <button
                 key={it.line}
+                title={whiteboard.subject?.task.requests[it.id]?.label}
                 type="button"
                 className={`chip ${isBad ? "bad" : ""} ${it.steps.length === 0 ? "empty" : ""}`}
                 aria-pressed={it === diagram}
                 onClick={() =>
-                  it === diagram && whiteboard.outcome === undefined && !isTracing
-                    ? setUi({ diagram: undefined })
-                    : tracing.select(it)
+                  it === diagram && !isTracing ? setUi({ diagram: undefined }) : tracing.select(it)
                 }
               >
                 {it.id} {text !== "" && <b>{text}</b>}
@@ -56,22 +58,12 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
             (step
               ? `${(playing ?? 0) + 1}. ${step.from} → ${step.to}: ${gistOf(step.text)}`
               : hintOf(whiteboard))}
-          {isTracing && caller === undefined && `Click the box where ${diagram?.id} starts.`}
-          {isTracing && caller !== undefined && (
-            <>
-              Click the box that <b>{caller.name}</b> calls next, or an earlier box to go on from
-              there.
-            </>
-          )}
+          {isTracing && <TracePrompt />}
         </p>
-        <OpenCount />
+        {whiteboard.ui.isRunLocked && <OpenCount />}
         {diagram !== undefined && (
-          <button
-            type="button"
-            className={isTracing ? "primary" : ""}
-            onClick={isTracing ? tracing.stop : tracing.start}
-          >
-            {isTracing ? "Done" : "Trace"}
+          <button type="button" onClick={isTracing ? tracing.stop : tracing.start}>
+            {isTracing ? "Done" : "Add steps"}
           </button>
         )}
       </div>
@@ -79,28 +71,33 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
   );
 }
 
-function summaryOf(path: PathOutcome | undefined): { text: string; isBad: boolean } {
-  const { stoppedBy, overloadedBy, degradedBy, latency } = path ?? {};
+function summaryOf(whiteboard: Whiteboard, diagram: Diagram): { text: string; isBad: boolean } {
+  const { stoppedBy, overloadedBy, degradedBy, latency } = outcomeOf(whiteboard, diagram) ?? {};
+  const { calculation, findings = [], report } = whiteboard.run ?? {};
+  const plan = report?.design?.isComputed === false ? calculation?.plan : undefined;
   if (stoppedBy !== undefined) return { text: "fails", isBad: true };
   if (overloadedBy !== undefined) return { text: "overloaded", isBad: true };
   if (degradedBy !== undefined) return { text: "degraded", isBad: true };
-  if (latency === undefined) return { text: "", isBad: false };
+  if (findings.some(({ check }) => check === `request.${diagram.id}`))
+    return { text: "to fix", isBad: true };
+  const isUnfinished =
+    plan !== undefined && undrawnSteps(needsOf(plan.task, diagram.id, plan)).length > 0;
+  if (latency === undefined || isUnfinished) return { text: "", isBad: false };
   const isSlow = latency.ms > latency.limitMs;
   return { text: duration(latency.ms) + (isSlow ? ", too slow" : ""), isBad: isSlow };
 }
 
-/** The most pressing thing to say about the load, or else the next thing to do. */
+/** The most pressing thing to say about the load, or else, in a round, what is left to draw. */
 function hintOf(whiteboard: Whiteboard): string {
-  const { board, diagram, run, outcome, ui } = whiteboard;
+  const { board, diagram, run, outcome } = whiteboard;
   if (outcome !== undefined) return loadHint(whiteboard, outcome, outcomeOf(whiteboard, diagram));
   const untraced = nextToTrace(whiteboard);
-  if (run !== undefined)
-    return "Load flows as soon as you trace a request, and its lines are confirmed.";
+  if (run !== undefined) return "Load flows as soon as you draw the first arrow of a request.";
   if (board.boxes.length < 2)
     return "Start with your boxes: drag them from the palette, or click them.";
   if (untraced !== undefined)
     return `Pick ${untraced} above, and click the boxes that it passes through.`;
-  return `Size your stores and your busiest service${ui.isRunLocked ? "" : ", then press Run"}.`;
+  return "Size your stores and your busiest service.";
 }
 
 function nextToTrace({ board, optional }: Whiteboard): string | undefined {
@@ -124,14 +121,8 @@ function loadHint(
   if (degraded !== undefined)
     return `${degraded.request} is still answered, but without what it needs ${degraded.degradedBy} for.`;
   const design = whiteboard.run?.report.design;
-  if (design?.isComputed === false) {
-    const next = nextToTrace(whiteboard);
-    return next === undefined
-      ? "Not every request works yet. Result says what is missing."
-      : `Pick ${next} above, and trace it to add its load.`;
-  }
-  const unsized = design?.checks.find(({ id }) => id === "sizes")?.faults[0]?.box;
-  if (unsized !== undefined) return `Click ${unsized}, and answer the question about its size.`;
+  if (design?.isComputed === false)
+    return `This is the load of what you have drawn so far: ${design.requests.traced} of ${design.requests.asked} requests.`;
   if (own?.latency === undefined)
     return "Pick a request to follow it, turn up the traffic, or break something.";
   const { ms, limitMs, msByLine } = own.latency;

@@ -1,47 +1,65 @@
 import { useReactFlow } from "@xyflow/react";
 import { type RefObject, useEffect, useEffectEvent } from "react";
-import type { Positions } from "../text/positions.ts";
-import { type Layout, boundsOf } from "./lay-out.ts";
+import { startingArea } from "./free-place.ts";
+import { type Area, type Layout, boundsOf } from "./lay-out.ts";
 
-const MARGIN = 22;
+const MARGIN = 18;
 const MAX_ZOOM = 1.1;
-/** On a narrow board, a large design starts legible and is panned, instead of fitting. */
-const NARROW = { width: 600, minZoom: 0.55 };
+/** A narrower board has no room to keep free for boxes to come. */
+const NARROW = 600;
 
-/** Keeps all boxes in view when the frame or the automatic layout changes. Returns a function that does so too. */
+/** Shows all boxes when the frame changes, after tidying up, and when a new one is out of sight. Returns a function that does so too. */
 export function useFit(
   frame: RefObject<HTMLElement | null>,
   layout: Layout,
-  pinned: Positions,
+  isTidy: boolean,
 ): () => void {
   const flow = useReactFlow();
-  const fit = (mayCrop: boolean): void => {
+  const bounds = boundsOf(layout);
+  const fit = (): void => {
     const { clientWidth = 0, clientHeight = 0 } = frame.current ?? {};
     if (Math.min(clientWidth, clientHeight) <= 2 * MARGIN) return;
-    const { x, y, width, height } = boundsOf(layout);
-    const room = { width: clientWidth - 2 * MARGIN, height: clientHeight - 2 * MARGIN };
-    const fitting = Math.min(MAX_ZOOM, room.width / width, room.height / height);
-    const zoom =
-      mayCrop && clientWidth < NARROW.width ? Math.max(NARROW.minZoom, fitting) : fitting;
+    const start = startingArea(layout.positions);
+    const { x, y, width, height } =
+      clientWidth >= NARROW && contains(start, bounds) ? start : bounds;
+    const zoom = Math.min(
+      MAX_ZOOM,
+      (clientWidth - 2 * MARGIN) / width,
+      (clientHeight - 2 * MARGIN) / height,
+    );
     void flow.setViewport({
       x: (clientWidth - zoom * width) / 2 - zoom * x,
-      y: Math.max(MARGIN, (clientHeight - zoom * height) / 2) - zoom * y,
+      y: (clientHeight - zoom * height) / 2 - zoom * y,
       zoom,
     });
   };
-  const refit = useEffectEvent(() => fit(true));
+  const onResize = useEffectEvent(fit);
+  const onBoxes = useEffectEvent(() => {
+    const { clientWidth = 0, clientHeight = 0 } = frame.current ?? {};
+    const { x, y, zoom } = flow.getViewport();
+    const view = {
+      x: -x / zoom,
+      y: -y / zoom,
+      width: clientWidth / zoom,
+      height: clientHeight / zoom,
+    };
+    if (isTidy || !contains(view, bounds)) fit();
+  });
   const isReady = flow.viewportInitialized;
   useEffect(() => {
-    const observer = new ResizeObserver(() => refit());
+    const observer = new ResizeObserver(() => onResize());
     if (isReady && frame.current !== null) observer.observe(frame.current);
     return () => observer.disconnect();
   }, [frame, isReady]);
-  // What the user has placed is in view already.
-  const placed = [...layout.positions]
-    .flatMap(([name, at]) => (pinned.has(name) ? [] : [at.x, at.y]))
-    .join();
-  useEffect(() => {
-    if (placed !== "") refit();
-  }, [placed]);
-  return () => fit(false);
+  useEffect(() => onBoxes(), [layout.positions.size, isTidy]);
+  return fit;
+}
+
+function contains(outer: Area, { x, y, width, height }: Area): boolean {
+  return (
+    x >= outer.x &&
+    y >= outer.y &&
+    x + width <= outer.x + outer.width &&
+    y + height <= outer.y + outer.height
+  );
 }

@@ -1,18 +1,20 @@
-import { useEffect, useState } from "react";
+import { useEffect, useEffectEvent, useState } from "react";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 const STEP_MS = 550;
 
-/** The index of the selected request's step that is lighting up, or undefined once all are lit. */
+/** The index of the selected request's step that is lighting up, or undefined after the last. */
 export function usePlayback(): number | undefined {
   const { ui, diagram, outcome } = useWhiteboard();
   const [current, setCurrent] = useState<number>();
-  const length = diagram?.steps.length ?? 0;
-  const isPlaying = outcome !== undefined && !ui.isTracing;
+  const stepsToPlay = useEffectEvent(() =>
+    outcome === undefined || ui.isTracing ? 0 : (diagram?.steps.length ?? 0),
+  );
   useEffect(() => {
-    if (!isPlaying || matchMedia("(prefers-reduced-motion: reduce)").matches) return undefined;
+    if (matchMedia("(prefers-reduced-motion: reduce)").matches) return undefined;
     let index = 0;
     const advance = (): void => {
+      const length = stepsToPlay();
       setCurrent(index < length ? index : undefined);
       if (index >= length) clearInterval(timer);
       index += 1;
@@ -23,6 +25,6 @@ export function usePlayback(): number | undefined {
       clearInterval(timer);
       setCurrent(undefined);
     };
-  }, [isPlaying, length, ui.plays]);
+  }, [ui.plays]);
   return current;
 }

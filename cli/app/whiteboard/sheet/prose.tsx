@@ -1,5 +1,7 @@
 import { Lexer, type MarkedToken, type Token } from "marked";
 import { Fragment, type ReactElement, type ReactNode, createElement } from "react";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { formulaWords } from "../words/formula-words.ts";
 
 /** Markdown as elements. HTML and the addresses of links stay text, so a sheet can run and fetch nothing. */
 export function renderTokens(tokens: readonly Token[] = []): ReactNode {
@@ -10,6 +12,11 @@ export function renderTokens(tokens: readonly Token[] = []): ReactNode {
 
 export function Prose({ text }: { readonly text: string }): ReactElement {
   return <>{renderTokens(Lexer.lex(text))}</>;
+}
+
+function Code({ text }: { readonly text: string }): ReactNode {
+  const { subject } = useWhiteboard();
+  return (subject && formulaWords(subject, text)) ?? <code>{text}</code>;
 }
 
 function render(token: MarkedToken): ReactNode {
@@ -34,7 +41,7 @@ function render(token: MarkedToken): ReactNode {
     case "code":
       return <pre>{token.text}</pre>;
     case "codespan":
-      return <code>{token.text}</code>;
+      return <Code text={token.text} />;
     case "link":
       return token.text === token.href ? (
         token.href

@@ -6,10 +6,11 @@ import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
 import { noteAt, setFenceBody, setNote, setTick } from "../text/edit-lines.ts";
 import { setDiagramText } from "../text/edit-steps.ts";
 import { Flowchart } from "./flowchart.tsx";
-import { renderTokens } from "./prose.tsx";
+import { Prose, renderTokens } from "./prose.tsx";
 import type { Part } from "./read-parts.ts";
 import { SheetTable } from "./sheet-table.tsx";
 import { TextArea } from "./text-field.tsx";
+import { EXAMPLES, forThePage } from "../words/sheet-words.ts";
 
 interface PartProps {
   readonly part: Part;
@@ -29,7 +30,7 @@ export const SheetPart = memo(
       return <SheetTable part={part} edit={audience === "candidate" ? edit : undefined} />;
     if (token.type === "list" && (token as Tokens.List).items.some(({ task }) => task))
       return <Ticks part={part} edit={edit} />;
-    if (audience !== "interviewer") return renderTokens([token]);
+    if (audience !== "interviewer") return <Prose text={forThePage(raw)} />;
     const note = NOTE.exec(raw)?.[1];
     return note === undefined ? renderTokens([token]) : <Note line={line} label={note} />;
   },
@@ -64,6 +65,7 @@ function FencedBlock({ part, edit }: PartProps): ReactElement {
           className="slot"
           rows={isSequence ? 4 : 7}
           aria-label={heading}
+          placeholder={EXAMPLES[slot ?? ""]}
           data-line={line - 1}
           value={raw}
           onText={(typed) => edit((text) => write(text, part, typed), `fence ${line}`)}
@@ -85,7 +87,7 @@ function Ticks({ part, edit }: PartProps): ReactElement {
     ({ raw }) => part.line + written.findIndex((it) => it.trim() === raw.split("\n")[0]?.trim()),
   );
   return (
-    <ul className="ticks" data-line={part.line}>
+    <ul className="ticks" tabIndex={-1} data-line={part.line}>
       {items.map(({ text, checked = false }, at) => (
         <li key={at}>
           <label>

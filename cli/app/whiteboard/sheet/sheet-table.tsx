@@ -20,48 +20,54 @@ export function SheetTable({ part, edit }: SheetTableProps): ReactElement {
   const names = header.map(({ text }) => text.toLowerCase());
   const written = part.raw.split("\n").slice(2);
   const isBoxes = part.section === "boxes";
+  // The column after the IDs says the same in words.
+  const first = names[0] === COLUMNS.id ? 1 : 0;
   return (
     <div className="scroll" tabIndex={0} role="group" aria-label={`Table: ${part.heading}`}>
       <table className={isBoxes ? "boxes" : ""}>
         <thead>
           <tr>
-            {header.map(({ tokens }, column) => (
-              <th key={column} scope="col">
-                {renderTokens(tokens)}
-              </th>
-            ))}
+            {header
+              .map(({ tokens }, column) => (
+                <th key={column} scope="col">
+                  {renderTokens(tokens)}
+                </th>
+              ))
+              .slice(first)}
           </tr>
         </thead>
         <tbody>
           {rows.map((row, index) => {
             const line = part.line + 2 + index;
-            const id = row[0]?.text.replaceAll("`", "") || `row ${index + 1}`;
+            const id = row[first]?.text.replaceAll("`", "") || `row ${index + 1}`;
             const cells = splitRow((written[index] ?? "").replace(/^(?!\s*\|)/, "|")) ?? [];
             return (
               <tr key={index} data-line={line}>
-                {row.map(({ tokens }, column) => (
-                  // On a phone a row is a card, and each cell shows the name of its column.
-                  <td key={column} data-name={names[column]}>
-                    {edit !== undefined && (isBoxes || FIELDS.includes(names[column] ?? "")) ? (
-                      <TextArea
-                        className="cell"
-                        rows={1}
-                        enterKeyHint="next"
-                        aria-label={`${id}: ${names[column]}`}
-                        value={cells[column] ?? ""}
-                        onText={(typed) =>
-                          edit(
-                            (text) => setCell(text, line, column, typed),
-                            `cell ${line} ${column}`,
-                          )
-                        }
-                        onKeyDown={(event) => moveDown(event, column)}
-                      />
-                    ) : (
-                      renderTokens(tokens)
-                    )}
-                  </td>
-                ))}
+                {row
+                  .map(({ tokens }, column) => (
+                    // On a phone a row is a card, and each cell shows the name of its column.
+                    <td key={column} data-name={names[column]}>
+                      {edit !== undefined && (isBoxes || FIELDS.includes(names[column] ?? "")) ? (
+                        <TextArea
+                          className="cell"
+                          rows={1}
+                          enterKeyHint="next"
+                          aria-label={`${id}: ${names[column]}`}
+                          value={cells[column] ?? ""}
+                          onText={(typed) =>
+                            edit(
+                              (text) => setCell(text, line, column, typed),
+                              `cell ${line} ${column}`,
+                            )
+                          }
+                          onKeyDown={(event) => moveDown(event, column - first)}
+                        />
+                      ) : (
+                        renderTokens(tokens)
+                      )}
+                    </td>
+                  ))
+                  .slice(first)}
               </tr>
             );
           })}

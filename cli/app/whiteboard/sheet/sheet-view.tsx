@@ -6,19 +6,20 @@ import { useLayout } from "../board/use-layout.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { usePage } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { readParts } from "./read-parts.ts";
+import { type Part, readParts } from "./read-parts.ts";
 import { SheetPart, isNoteText } from "./sheet-part.tsx";
+import { SheetSection } from "./sheet-section.tsx";
 
 /** The whole sheet as a form. It is also what gets printed, from either view. */
 export function SheetView({ isShown }: { readonly isShown: boolean }): ReactElement | false {
   const [isPrinting, setPrinting] = useState(false);
   useWindowEvent("beforeprint", () => flushSync(() => setPrinting(true)));
   useWindowEvent("afterprint", () => setPrinting(false));
-  return (isShown || isPrinting) && <SheetParts />;
+  return (isShown || isPrinting) && <SheetParts isPrinting={isPrinting} />;
 }
 
-function SheetParts(): ReactElement {
-  const { sheet, ui, setUi } = useWhiteboard();
+function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElement {
+  const { sheet, ui, setUi, hasBoard } = useWhiteboard();
   const { audience } = usePage();
   const parts = useMemo(() => readParts(sheet.text), [sheet.text]);
   const root = useRef<HTMLElement>(null);
@@ -30,24 +31,36 @@ function SheetParts(): ReactElement {
     const lineOf = (it: HTMLElement): number =>
       Number(it.dataset["line"]) - (it.matches("tr") ? 0 : 2);
     const place = places.findLast((it) => lineOf(it) <= goal);
+    place?.closest("details")?.setAttribute("open", "");
     (place?.querySelector<HTMLElement>("textarea, input") ?? place)?.focus();
     place?.scrollIntoView({ block: "center" });
     setUi({ goal: undefined });
   }, [goal, setUi]);
   const picturePlace = parts.findLast(({ section }) => section === "boxes");
+  const render = (part: Part): ReactElement | undefined => {
+    const index = parts.indexOf(part);
+    if (isNoteText(part, parts[index - 1], audience)) return undefined;
+    // Unlike its index, this stays the same while a note above it comes and goes.
+    const above = parts.slice(0, index).filter(({ token }) => token?.type !== "blockquote");
+    return (
+      <Fragment key={part.token?.type === "blockquote" ? `quote ${index}` : above.length}>
+        <SheetPart part={part} edit={sheet.edit} />
+        {part === picturePlace && <DesignPicture />}
+      </Fragment>
+    );
+  };
+  const sections = [...new Set(parts.map(({ section }) => section))];
   return (
     <article className="sheet" ref={root}>
-      {parts.map((part, index) => {
-        if (isNoteText(part, parts[index - 1], audience)) return undefined;
-        // Unlike its index, this stays the same while a note above it comes and goes.
-        const above = parts.slice(0, index).filter(({ token }) => token?.type !== "blockquote");
-        return (
-          <Fragment key={part.token?.type === "blockquote" ? `quote ${index}` : above.length}>
-            <SheetPart part={part} edit={sheet.edit} />
-            {part === picturePlace && <DesignPicture />}
-          </Fragment>
-        );
-      })}
+      {hasBoard && audience === "candidate" && !isPrinting
+        ? sections.map((name) => (
+            <SheetSection
+              key={name}
+              parts={parts.filter(({ section }) => section === name)}
+              render={render}
+            />
+          ))
+        : parts.map(render)}
     </article>
   );
 }

@@ -1,4 +1,4 @@
-import { type ReactElement, useState } from "react";
+import type { ReactElement } from "react";
 import { dollars } from "../../../../graders/worksheet/design/calculate/cost.ts";
 import { isPlaced } from "../../../../graders/worksheet/design/calculate/regions.ts";
 import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
@@ -14,12 +14,15 @@ import { KINDS, countsOf } from "../board/kinds.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { TextInput } from "../sheet/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { checksBesideQuestions } from "../steps/place-questions.ts";
 import { QuestionCard } from "../steps/question-card.tsx";
-import { nameProblem, removeBox, renameBox, setBoxCell } from "../text/edit-boxes.ts";
+import { removeBox, setBoxCell } from "../text/edit-boxes.ts";
 import { findBox } from "../text/read-board.ts";
-import { Findings } from "./findings.tsx";
+import { Problems } from "./findings.tsx";
 import { ShardKey } from "./shard-key.tsx";
+import { keepingPlaces } from "../board/keep-places.ts";
+import { BoxEvents } from "../board/event-bar.tsx";
+import { FindingList } from "./finding-list.tsx";
+import { NameField } from "./name-field.tsx";
 
 const LABELS = { machines: "Machines", shards: "Shards", copies: "Copies" } as const;
 
@@ -36,12 +39,10 @@ export function BoxTab(): ReactElement {
   const key = row?.["shard key"] ?? "";
   const design = run?.report.design;
   const { size, fullness = 0, dollars: cost = 0 } = shownVerdict(design, name) ?? {};
-  const faults = checksBesideQuestions(design).flatMap(({ label, faults: own }) =>
-    own.filter((it) => it.box === name).map((it) => ({ ...it, text: `${label}: ${it.text}` })),
-  );
   return (
     <div className="form">
-      <NameField key={box.line} box={box} />
+      <p className="soft">{KINDS[kind].purpose}.</p>
+      <NameField name={name} />
       <label>
         Kind
         <select value={kind} onChange={({ target }) => set("kind", target.value)}>
@@ -96,14 +97,15 @@ export function BoxTab(): ReactElement {
         </label>
       )}
       {counts.includes("copies") && (
-        <p className="soft">Copies count the primary. Reads spread over them, and writes do not.</p>
+        <p className="soft">
+          Shards split the data and the writes. Copies of each shard, the primary included, share
+          its reads and survive a crash.
+        </p>
       )}
-      <Findings
-        faults={[
-          ...board.problems.filter(({ line }) => row !== undefined && line === box.line),
-          ...faults,
-        ]}
+      <Problems
+        notes={board.problems.filter(({ line }) => row !== undefined && line === box.line)}
       />
+      <FindingList isOwn={(it) => it.box === name} />
       {size?.isStated === false && (
         <p className="soft">* kata has sized this box, since you have not.</p>
       )}
@@ -113,52 +115,16 @@ export function BoxTab(): ReactElement {
           {fullness < 0.01 ? "" : `, and is ${percent(fullness)} full`}.
         </p>
       )}
+      <BoxEvents box={box} />
       {capacityOf(box).role !== "outside" && <Capacity box={box} />}
       <button
         type="button"
         className="danger"
-        onClick={() => sheet.edit((it) => removeBox(it, name))}
+        onClick={() => sheet.edit(keepingPlaces((it) => removeBox(it, name)))}
       >
         Delete this box and its steps
       </button>
     </div>
-  );
-}
-
-/** A name changes every diagram, so it counts only once it is complete. */
-function NameField({ box: { name } }: { readonly box: Box }): ReactElement {
-  const { sheet, setUi } = useWhiteboard();
-  const [typed, setTyped] = useState<string>();
-  const wanted = (typed ?? name).replace(/\s+/g, " ").trim();
-  const problem = wanted === name ? undefined : nameProblem(sheet.text, name, wanted);
-  const commit = (): void => {
-    if (problem !== undefined) return;
-    setTyped(undefined);
-    if (wanted === name) return;
-    sheet.edit((text) => renameBox(text, name, wanted));
-    setUi({ box: wanted });
-  };
-  return (
-    <>
-      <label>
-        Name
-        <input
-          type="text"
-          className={typed === undefined ? "bound" : ""}
-          value={typed ?? name}
-          aria-invalid={problem !== undefined}
-          onFocus={({ target }) => target.select()}
-          onChange={({ target }) => setTyped(target.value)}
-          onBlur={commit}
-          onKeyDown={({ key }) =>
-            key === "Enter" ? commit() : key === "Escape" && setTyped(undefined)
-          }
-        />
-      </label>
-      <p className="problem" role="status">
-        {problem}
-      </p>
-    </>
   );
 }
 

@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import type { Fault } from "../../../../graders/worksheet/design/checks/check.ts";
+import type { DesignNote } from "../../../../graders/worksheet/design/design.ts";
 import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
 import { unescaped } from "../text/edit-message.ts";
 
@@ -11,12 +11,12 @@ const MARKS = {
   none: ["·", "note"],
 } as const;
 
-interface FindingProps {
+interface MarkedProps {
   readonly mark: ReportLine["mark"];
   readonly children: ReactNode;
 }
 
-export function Finding({ mark, children }: FindingProps): ReactElement {
+export function Marked({ mark, children }: MarkedProps): ReactElement {
   const [glyph, word] = MARKS[mark];
   return (
     <li>
@@ -28,22 +28,16 @@ export function Finding({ mark, children }: FindingProps): ReactElement {
   );
 }
 
-/** Faults of a design, and lines that cannot be read. */
-export function Findings({
-  faults,
-}: {
-  readonly faults: readonly (Partial<Fault> & { text: string })[];
-}): ReactNode {
+/** Lines that cannot be read. */
+export function Problems({ notes }: { readonly notes: readonly DesignNote[] }): ReactElement {
   return (
-    faults.length > 0 && (
-      <ul className="findings">
-        {faults.map(({ text, isGate = true, isQuestion = false }, index) => (
-          <Finding key={index} mark={isQuestion ? "warning" : isGate ? "bad" : "part"}>
-            {withCode(text)}
-          </Finding>
-        ))}
-      </ul>
-    )
+    <ul className="findings">
+      {notes.map(({ text }, index) => (
+        <Marked key={index} mark="bad">
+          {withCode(text)}
+        </Marked>
+      ))}
+    </ul>
   );
 }
 

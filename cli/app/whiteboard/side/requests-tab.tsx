@@ -4,13 +4,17 @@ import { Prose } from "../sheet/prose.tsx";
 import { TextArea } from "../sheet/text-field.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { checksBesideQuestions, questionsIn } from "../steps/place-questions.ts";
+import { questionsIn } from "../steps/place-questions.ts";
 import { ConfirmAll } from "../steps/question-card.tsx";
 import { StepRow } from "../steps/step-row.tsx";
 import { fenceBody } from "../text/edit-lines.ts";
 import { addJob, setDiagramText } from "../text/edit-steps.ts";
 import { type Diagram, diagramAt, findBox } from "../text/read-board.ts";
-import { Findings } from "./findings.tsx";
+import { Problems } from "./findings.tsx";
+import { keepingPlaces } from "../board/keep-places.ts";
+import { NeedsList } from "../steps/needs-list.tsx";
+import { FindingList } from "./finding-list.tsx";
+import { showRequest } from "../steps/keep-in-view.ts";
 
 /** The task, and the steps of the selected request. */
 export function RequestsTab(): ReactElement {
@@ -25,7 +29,7 @@ export function RequestsTab(): ReactElement {
   };
   return (
     <>
-      <p className="prompt">{subject?.system.prompt}</p>
+      {diagram === undefined && <p className="prompt">{subject?.system.prompt}</p>}
       {board.diagrams
         .filter((it) => it !== emptyJob || it === diagram)
         .map((it, index) => (
@@ -69,12 +73,10 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
   const { start, stop, isTracing, caller, place, call } = useTracing();
   const last = findBox(board, diagram.steps[(place?.count ?? 0) - 1]?.to);
   const design = run?.report.design;
-  const checks = checksBesideQuestions(design);
-  const faults = [...(design ?? board).problems, ...checks.flatMap((check) => check.faults)].filter(
-    ({ line = 0 }) => diagramAt(board, line) === diagram,
-  );
+  const isInside = (line = 0): boolean => diagramAt(board, line) === diagram;
   return (
-    <div className="request-body">
+    <div className="request-body" ref={showRequest}>
+      <NeedsList />
       <div className="soft">
         <Prose text={diagram.prose} />
       </div>
@@ -84,13 +86,12 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
         ))}
       </ol>
       {diagram.steps.length > 0 && <ConfirmAll questions={questionsIn(questions, diagram)} />}
-      <Findings faults={faults} />
+      <Problems notes={(design ?? board).problems.filter(({ line }) => isInside(line))} />
+      <FindingList
+        isOwn={({ line }) => isInside(line) && diagram.steps.every((it) => it.line !== line)}
+      />
       <div className="row">
-        <button
-          type="button"
-          className={isTracing ? "primary" : ""}
-          onClick={isTracing ? stop : start}
-        >
+        <button type="button" onClick={isTracing ? stop : start}>
           {isTracing
             ? "Done"
             : ui.step === undefined
@@ -123,7 +124,10 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
             aria-label={`Mermaid text of ${diagram.id}`}
             value={fenceBody(sheet.text, fence)}
             onText={(typed) =>
-              sheet.edit((text) => setDiagramText(text, fence, typed), `fence ${fence.line}`)
+              sheet.edit(
+                keepingPlaces((text) => setDiagramText(text, fence, typed)),
+                `${diagram.id} ${index}`,
+              )
             }
           />
         ))}

@@ -1,36 +1,56 @@
-import { type ReactElement, memo, useCallback } from "react";
+import type { ReactElement, ReactNode } from "react";
 import { toTenth } from "../../../../graders/worksheet/grading/mark.ts";
 import type { WorksheetReport } from "../../../../graders/worksheet/grading/worksheet-report.ts";
-import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
-import { type ReportSection, reportSections } from "../../../ui/worksheet/report-sections.ts";
+import { eventLines } from "../../../ui/worksheet/design-lines.ts";
+import { reportSections } from "../../../ui/worksheet/report-sections.ts";
 import { scoreRows, verdictText } from "../../../ui/worksheet/report-summary.ts";
-import { placeOf } from "../state/place-of.ts";
+import { useShow } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { OpenCount } from "../steps/open-count.tsx";
-import { Finding, withCode } from "./findings.tsx";
+import { FindingList } from "./finding-list.tsx";
+import { ReportLines } from "./report-lines.tsx";
 
-type Show = (line: number) => void;
+/** The sections of the terminal's report that the board shows as findings, or at their steps. */
+const ON_THE_BOARD = /^(?:Events|Your requests|Questions|Lines to confirm)/;
 
-/** Beside the board, the design comes first. */
-const ORDER = ["Problems", "Events", "Your requests", "Questions", "Boxes"];
-/** The page shows no line numbers, but goes to the line. */
-const LINE = /^line (\d+):? | \(line (\d+)\)/;
-
-/** The terminal's report. */
-export function ResultTab(): ReactElement {
-  const { run, ui, setUi, board, sheet } = useWhiteboard();
-  const { text } = sheet;
-  const show = useCallback<Show>((line) => setUi(placeOf(text, board, line)), [text, board, setUi]);
-  if (run === undefined) {
-    const advice = ui.isRunLocked
-      ? "Run is off for now."
-      : "Press Run to grade the sheet and put your design under load.";
-    return <p className="soft">{advice}</p>;
-  }
+/** The grade. It waits until every request works, since what is not drawn yet is no failure. */
+export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNode {
+  const { run, ui, setUi } = useWhiteboard();
+  const show = useShow();
+  if (!isActive) return undefined;
+  if (run === undefined)
+    return <p className="soft">The result stays hidden until the round ends.</p>;
+  const { report } = run;
+  const { design } = report;
+  const isGraded = design?.isComputed !== false;
+  const sections = [
+    {
+      title: "What it withstands",
+      lines: design ? eventLines(design).filter(({ mark }) => mark === "good") : [],
+    },
+    ...reportSections(report),
+  ].filter(
+    ({ title, lines }) =>
+      lines.length > 0 && (isGraded ? !ON_THE_BOARD.test(title) : title.startsWith("Problems")),
+  );
   return (
     <>
-      <Report report={run.report} show={show} />
-      {run.report.design !== null && (
+      {isGraded ? (
+        <Score report={report} />
+      ) : (
+        <p>
+          You get a score once every request works. So far, you have started{" "}
+          {design.requests.traced} of {design.requests.asked}.
+        </p>
+      )}
+      <FindingList />
+      {sections.map(({ title, lines }) => (
+        <section key={title}>
+          <h2>{title}</h2>
+          <ReportLines lines={lines} show={show} />
+        </section>
+      ))}
+      {design !== null && (
         <label className="check">
           <input
             type="checkbox"
@@ -44,30 +64,16 @@ export function ResultTab(): ReactElement {
   );
 }
 
-/** It is long, and the dial does not change it. */
-const Report = memo(function Report({
-  report,
-  show,
-}: {
-  readonly report: WorksheetReport;
-  readonly show: Show;
-}): ReactElement {
-  const rank = ({ title }: ReportSection): number =>
-    [...ORDER, ""].findIndex((start) => title.startsWith(start));
-  // The points have a line of their own here, and the rest of the report comes after the verdict.
-  const verdict = verdictText(report)
-    .replace(/: [\d.]+ of \d+\./, report.design === null ? "$&" : ".")
-    .replace(" above, and grade again", report.design?.questions.length === 0 ? " below" : "")
-    .replace(/ Start with line \d+\./, "");
-  // The board asks these at their steps.
-  const design = report.design && { ...report.design, questions: [] };
+function Score({ report }: { readonly report: WorksheetReport }): ReactElement {
+  const verdict = verdictText(report);
   return (
     <>
       <div className={report.reached ? "verdict good" : "verdict"}>
         <p className="score">
           <b>{toTenth(report.total.points)}</b> of {report.total.of}
         </p>
-        <p role="status">{withCode(verdict)}</p>
+        {/* The reasons for a design's verdict follow as findings. */}
+        <p role="status">{report.design === null ? verdict : `${verdict.split(":")[0]}.`}</p>
         <OpenCount />
       </div>
       <dl className="facts scores">
@@ -80,48 +86,6 @@ const Report = memo(function Report({
             </div>
           ))}
       </dl>
-      {reportSections({ ...report, design })
-        .toSorted((a, b) => rank(a) - rank(b))
-        .map(({ title, lines }) => (
-          <section key={title}>
-            <h2>{title}</h2>
-            <ul className="findings">
-              {lines.map((line, index) => (
-                <Line key={index} {...line} show={show} />
-              ))}
-            </ul>
-          </section>
-        ))}
     </>
-  );
-});
-
-function Line({
-  mark,
-  text,
-  steps = [],
-  more = "",
-  show,
-}: ReportLine & { readonly show: Show }): ReactElement {
-  const [, first, last] = LINE.exec(text) ?? [];
-  const line = Number(first ?? last ?? 0);
-  return (
-    <Finding mark={mark}>
-      {withCode(text.replace(LINE, "").replace(/ \(line \d+\)/g, ""))}{" "}
-      {line > 1 && (
-        <button type="button" className="link" onClick={() => show(line)}>
-          Show
-        </button>
-      )}
-      {more !== "" && <p className="soft">{withCode(more)}</p>}
-      {steps.length > 0 && (
-        <details>
-          <summary>{steps[0]?.startsWith("1. ") === true ? "Steps" : "Text"}</summary>
-          {steps.map((step, index) => (
-            <p key={index}>{withCode(step)}</p>
-          ))}
-        </details>
-      )}
-    </Finding>
   );
 }

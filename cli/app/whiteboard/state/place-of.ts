@@ -8,10 +8,16 @@ export function placeOf(text: string, board: Board, line: number): Partial<UiSta
   if (diagram !== undefined) {
     const step = diagram.steps.findIndex((it) => it.line === line);
     const place = { diagram: diagram.id, step: step < 0 ? undefined : step, caller: undefined };
-    return { ...place, tab: "requests", isTracing: diagram.steps.length === 0 };
+    return {
+      ...place,
+      view: "board",
+      box: undefined,
+      tab: "requests",
+      isTracing: diagram.steps.length === 0,
+    };
   }
   const box = board.boxes.find((it) => it.line === line);
-  if (box !== undefined) return { tab: "box", box: box.name };
+  if (box !== undefined) return { view: "board", tab: "box", box: box.name, isTracing: false };
   const isQuestion = readParts(text).findLast((it) => it.line <= line)?.section === "questions";
-  return isQuestion ? { tab: "questions" } : { view: "sheet", goal: line };
+  return isQuestion ? { tab: "questions", isTracing: false } : { view: "sheet", goal: line };
 }

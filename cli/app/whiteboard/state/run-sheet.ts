@@ -16,11 +16,15 @@ import {
 import { readAssumptions } from "../../../../graders/worksheet/grading/estimates/own-assumptions.ts";
 import { gradeWorksheet } from "../../../../graders/worksheet/grading/grade-worksheet.ts";
 import type { WorksheetReport } from "../../../../graders/worksheet/grading/worksheet-report.ts";
+import { type Finding, findingsOf } from "../../../../graders/worksheet/advice/findings.ts";
+import { type Repair, repairsFor } from "../../../../graders/worksheet/advice/repairs.ts";
 
 export interface Run {
   readonly report: WorksheetReport;
-  /** Undefined until a step of a request can be read. */
+  /** Undefined for a sheet with one drawn diagram. */
   readonly calculation: Calculation | undefined;
+  readonly findings: readonly Finding[];
+  readonly repairOf: (finding: Finding) => Repair | undefined;
 }
 
 /** Grades a sheet as `kata worksheet grade` does by default. */
@@ -28,12 +32,18 @@ export function runSheet(definition: System, text: string, reveal: boolean): Run
   const sheet = parseWorksheet(text);
   const report = gradeWorksheet(definition, sheet, { hints: true, threshold: 60, reveal });
   const subject = subjectOf(definition, sheet);
-  if (subject === undefined || report.design?.hasLoad !== true)
-    return { report, calculation: undefined };
-  return { report, calculation: calculate(planFor(subject, sheet)) };
+  if (subject === undefined || report.design === null)
+    return { report, calculation: undefined, findings: [], repairOf: () => undefined };
+  const calculation = calculate(planFor(subject, sheet));
+  return {
+    report,
+    calculation,
+    findings: findingsOf(report.design, calculation),
+    repairOf: repairsFor(subject, text, calculation.plan),
+  };
 }
 
-/** What kata asks about a sheet's steps. That gives no grade away, so it needs no Run. */
+/** What kata asks about a sheet's steps. That gives no grade away, so a round asks it too. */
 export function questionsOn(definition: System, text: string): readonly OpenQuestion[] {
   const sheet = parseWorksheet(text);
   const subject = subjectOf(definition, sheet);

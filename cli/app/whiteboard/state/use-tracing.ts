@@ -10,14 +10,18 @@ import {
   traceCall,
 } from "../text/trace-click.ts";
 import { useWhiteboard } from "./whiteboard.ts";
+import { originOf } from "../../../../graders/worksheet/advice/request-needs.ts";
+import { keepingPlaces } from "../board/keep-places.ts";
 
 export interface Tracing {
   readonly isTracing: boolean;
-  /** Who makes the next call. Undefined before the first click. */
+  /** Who makes the next call. Undefined until the user has said where a job starts. */
   readonly caller: Box | undefined;
   /** Selects a diagram and plays it. An empty one is traced at once. */
   readonly select: (diagram: Diagram) => void;
   readonly start: () => void;
+  /** Goes on tracing a request, behind its last step. */
+  readonly resume: (id: string) => void;
   readonly stop: () => void;
   readonly click: (box: Box) => void;
   /** Behind the selected step. */
@@ -31,11 +35,15 @@ export function useTracing(): Tracing {
   const { sheet, ui, setUi, board, diagram, subject } = useWhiteboard();
   const length = diagram?.steps.length ?? 0;
   const place = diagram && { board, diagram, count: Math.min(length, (ui.step ?? length) + 1) };
-  const caller = place && findBox(board, ui.caller ?? nextCaller(place));
+  const origin = subject && diagram && originOf(subject, diagram.id);
+  const caller =
+    place &&
+    (findBox(board, ui.caller ?? nextCaller(place)) ??
+      board.boxes.find(({ kind }) => kind === origin));
   const add = (ends: Ends, meaning: Meaning): void => {
     if (place === undefined || subject === undefined) return;
-    sheet.edit((text) => traceCall(text, subject.task, place, ends, meaning));
-    setUi({ step: place.count, caller: undefined });
+    sheet.edit(keepingPlaces((text) => traceCall(text, subject.task, place, ends, meaning)));
+    setUi({ step: place.count < length ? place.count : undefined, caller: undefined });
   };
   const call = (from: Box, to: Box): void => {
     if (place === undefined || subject === undefined) return;
@@ -53,9 +61,20 @@ export function useTracing(): Tracing {
         caller: undefined,
         isTracing: steps.length === 0,
         plays: ui.plays + 1,
-        ...(steps.length === 0 && { box: undefined, tab: "requests" }),
+        box: undefined,
+        tab: "requests",
       }),
     start: () => setUi({ isTracing: true, view: "board", box: undefined, caller: undefined }),
+    resume: (id) =>
+      setUi({
+        diagram: id,
+        isTracing: true,
+        view: "board",
+        tab: "requests",
+        box: undefined,
+        step: undefined,
+        caller: undefined,
+      }),
     stop: () => setUi({ isTracing: false, step: undefined, caller: undefined }),
     click(box) {
       if (place === undefined) return;

@@ -1,4 +1,4 @@
-import { createContext, use, useCallback, useDeferredValue, useMemo, useState } from "react";
+import { createContext, use, useCallback, useMemo, useState } from "react";
 import type { OpenQuestion } from "../../../../graders/worksheet/design/open-question.ts";
 import { optionalRequests } from "../../../../graders/worksheet/design/plan-for.ts";
 import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
@@ -28,7 +28,7 @@ export interface UiState {
   /** The arrow whose meaning is being chosen: a new one, or this part of the selected step. */
   readonly menu?:
     { readonly from: string; readonly to: string; readonly part?: number } | undefined;
-  /** Whether the sheet is graded after each edit. */
+  /** Whether a sheet without a board is graded after each edit. A board always is, outside a round. */
   readonly isRunning: boolean;
   readonly isRevealed: boolean;
   readonly scenario: Scenario;
@@ -36,7 +36,7 @@ export interface UiState {
   readonly plays: number;
   /** A line of the sheet to go to. */
   readonly goal?: number | undefined;
-  /** The box that the interviewer points at, and whether an interview has switched Run off. */
+  /** The box that the interviewer points at, and whether an interview has switched the load and the grade off. */
   readonly highlight?: string | undefined;
   readonly isRunLocked: boolean;
 }
@@ -52,8 +52,6 @@ export interface Whiteboard {
   /** The IDs of the requests that need not be traced. */
   readonly optional: readonly string[];
   readonly questions: readonly OpenQuestion[];
-  /** False while the questions are still those of the text before the last edit. */
-  readonly isSettled: boolean;
   /** Undefined unless it is running. */
   readonly run: Run | undefined;
   readonly outcome: Outcome | undefined;
@@ -88,21 +86,20 @@ export function useWhiteboardState({ system, audience }: PageData, sheet: Sheet)
   const board = useMemo(() => readBoard(text), [text]);
   const worksheet = useMemo(() => parseWorksheet(text), [text]);
   const subject = useMemo(() => subjectOf(system, worksheet), [worksheet]);
-  const isRunning = ui.isRunning && !ui.isRunLocked;
-  // A keystroke is shown before it is graded, but Run itself grades what is there.
-  const settled = useDeferredValue(isRunning ? text : undefined) ?? text;
+  const isRunning = (subject !== undefined || ui.isRunning) && !ui.isRunLocked;
   const run = useMemo(
-    () => (isRunning ? runSheet(system, settled, ui.isRevealed) : undefined),
-    [isRunning, settled, ui.isRevealed],
+    () => (isRunning ? runSheet(system, text, ui.isRevealed) : undefined),
+    [isRunning, text, ui.isRevealed],
   );
-  const deferred = useDeferredValue(text);
-  const asked = isRunning ? settled : deferred;
   const questions = useMemo(
-    () => run?.report.design?.questions ?? questionsOn(system, asked),
-    [run, asked],
+    () => run?.report.design?.questions ?? questionsOn(system, text),
+    [run, text],
   );
   const outcome = useMemo(
-    () => run?.calculation && whatIf(run.calculation, ui.scenario),
+    () =>
+      run?.report.design?.hasLoad === true
+        ? run.calculation && whatIf(run.calculation, ui.scenario)
+        : undefined,
     [run, ui.scenario],
   );
   return {
@@ -115,7 +112,6 @@ export function useWhiteboardState({ system, audience }: PageData, sheet: Sheet)
     subject,
     optional: optionalRequests(subject, worksheet),
     questions,
-    isSettled: asked === text,
     run,
     outcome,
   };

@@ -12,6 +12,7 @@ import { keepInView } from "./keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
 import { typedParts } from "./typed-parts.ts";
 import { withCode } from "../side/findings.tsx";
+import { ChoiceSource } from "./choice-source.tsx";
 
 interface EditorProps {
   readonly task: DesignTask;
@@ -66,6 +67,7 @@ export function AttributeEditor({
           {meaning || value}
         </button>
       ))}
+      <ChoiceSource attribute={name} />
       {isDuration(name) && (
         <form
           className="data-row"

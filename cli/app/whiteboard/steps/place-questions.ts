@@ -1,5 +1,3 @@
-import type { Check } from "../../../../graders/worksheet/design/checks/check.ts";
-import type { DesignVerdict } from "../../../../graders/worksheet/design/design-verdict.ts";
 import type { OpenQuestion } from "../../../../graders/worksheet/design/open-question.ts";
 import { gistOf } from "../text/edit-message.ts";
 import type { Diagram, Step } from "../text/read-board.ts";
@@ -31,11 +29,4 @@ export function askAtStep({ ask }: OpenQuestion, { from, to, text }: Step): stri
     .slice(arrow.length)
     .replace(gistOf(text).includes(" + ") ? /^[,:] / : /^(?:, `.*?`)?: /, "");
   return rest.charAt(0).toUpperCase() + rest.slice(1);
-}
-
-/** The checks, without the faults that only repeat an open question. */
-export function checksBesideQuestions(design: DesignVerdict | null | undefined): Check[] {
-  return (design?.checks ?? [])
-    .filter(({ id }) => id !== "exact")
-    .map((check) => ({ ...check, faults: check.faults.filter(({ asks }) => asks === undefined) }));
 }

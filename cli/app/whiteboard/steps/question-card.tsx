@@ -9,6 +9,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Step } from "../text/read-board.ts";
 import { keepFocus } from "./keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
+import { ChoiceSource } from "./choice-source.tsx";
 
 interface CardProps {
   readonly question: OpenQuestion;
@@ -50,6 +51,7 @@ export function QuestionCard({ question, step }: CardProps): ReactElement {
               : withCode(choice.meaning || choice.answer.replace(/^\w+=/, ""))}
           </AnswerButton>
         ))}
+      <ChoiceSource attribute={choices[0]?.answer.split("=")[0]} />
       {lines.length > 1 && <small>Your answer goes into {lines.length} steps like this one.</small>}
     </fieldset>
   );
@@ -83,7 +85,7 @@ function AnswerButton({
   readonly choices: readonly Choice[];
   readonly children: ReactNode;
 }): ReactElement {
-  const { sheet, isSettled } = useWhiteboard();
+  const { sheet } = useWhiteboard();
   const answer = ({ currentTarget, detail }: MouseEvent<HTMLElement>): void => {
     // The second half of a double click would answer whichever question has moved here.
     if (detail > 1) return;
@@ -95,9 +97,8 @@ function AnswerButton({
       ),
     );
   };
-  // An answer replaces whole lines, so it fits only the text that was asked about.
   return (
-    <button type="button" className="choice" disabled={!isSettled} onClick={answer}>
+    <button type="button" className="choice" onClick={answer}>
       {children}
     </button>
   );

@@ -7,6 +7,7 @@ import { unescaped } from "../text/edit-message.ts";
 import { type NewStep, changeStep } from "../text/edit-steps.ts";
 import type { Diagram, Step } from "../text/read-board.ts";
 import { keepInView } from "./keep-in-view.ts";
+import { keepingPlaces } from "../board/keep-places.ts";
 
 export interface StepProps {
   readonly diagram: Diagram;
@@ -20,7 +21,10 @@ export const ARROWS = { solid: "waits", open: "hands off", dotted: "replies" } a
 export function StepForm({ diagram, step, index }: StepProps): ReactElement {
   const { sheet, board, subject } = useWhiteboard();
   const change = (part: Partial<NewStep>, source?: string): void =>
-    sheet.edit((text) => changeStep(text, diagram, step, part), source);
+    sheet.edit(
+      keepingPlaces((text) => changeStep(text, diagram, step, part)),
+      source,
+    );
   const dialect = dialectOf(subject?.task);
   const isMiss = step.frames.some(dialect.isMiss);
   const boxSelect = (end: "from" | "to", label: string): ReactElement => (

@@ -12,6 +12,7 @@ import { findBox } from "../text/read-board.ts";
 import { type Ends, type Place, canWait, meaningsOf } from "../text/trace-click.ts";
 import { StepPicker } from "./step-picker.tsx";
 import { endsOf, isWrite, typedParts } from "./typed-parts.ts";
+import { NeedsList } from "./needs-list.tsx";
 
 interface MenuProps {
   readonly task: DesignTask;
@@ -36,6 +37,7 @@ export function StepMenu({ layout }: { readonly layout: Layout }): ReactNode {
   const where = menu.from === menu.to ? `Inside ${menu.to}` : `${menu.from} → ${menu.to}`;
   return (
     <ArrowDialog title={where} corner={corner} onClose={() => setUi({ menu: undefined })}>
+      <NeedsList />
       {menu.part === undefined ? (
         <NewStep {...props} />
       ) : (

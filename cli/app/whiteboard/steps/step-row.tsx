@@ -10,6 +10,8 @@ import { questionsAt } from "./place-questions.ts";
 import { QuestionCard } from "./question-card.tsx";
 import { StepDetails } from "./step-details.tsx";
 import { ARROWS, StepForm, type StepProps } from "./step-form.tsx";
+import { keepingPlaces } from "../board/keep-places.ts";
+import { FindingList } from "../side/finding-list.tsx";
 
 /** One step, with kata's questions about it. The selected one can be changed. */
 export function StepRow({ diagram, step, index }: StepProps): ReactElement {
@@ -23,7 +25,7 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
     ...step.frames.map(frameText),
   ];
   const remove = (): void => {
-    sheet.edit((text) => removeStep(text, step));
+    sheet.edit(keepingPlaces((text) => removeStep(text, step)));
     setUi({ step: undefined, caller: undefined });
   };
   const cards = (kind: OpenQuestion["kind"]): ReactElement[] =>
@@ -53,6 +55,7 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
         </span>
       </button>
       <IconButton icon="remove" label={`Delete step ${index + 1}`} onClick={remove} />
+      <FindingList isOwn={({ line }) => line === step.line} />
       {cards("rule")}
       {task && <StepDetails task={task} diagram={diagram} step={step} isSelected={isSelected} />}
       {isSelected && <StepForm diagram={diagram} step={step} index={index} />}

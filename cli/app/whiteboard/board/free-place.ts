@@ -1,0 +1,48 @@
+import type { BoxKind } from "../../../../graders/worksheet/definition/capacities.ts";
+import type { Point, Positions } from "../text/positions.ts";
+import { type Area, BOX, GAP } from "./lay-out.ts";
+
+const PITCH = { x: BOX.width + GAP.column, y: BOX.height + 64 };
+/** Boxes that call their neighbors leave room for a label between them. */
+const APART = [0, -1.5, 1.5];
+const STORES = { row: 3, columns: [-0.5, 0.5, -1.5, 1.5, -2.5] };
+
+/** Rows count down from the first box, and columns to its sides, best first. */
+const SEATS: Partial<Record<BoxKind, typeof STORES>> = {
+  client: { row: 0, columns: APART },
+  cdn: { row: 1, columns: [1.5] },
+  balancer: { row: 1, columns: APART },
+  gateway: { row: 1, columns: APART },
+  service: { row: 2, columns: APART },
+  external: { row: 2, columns: [1.5] },
+  object: { row: 3, columns: [1.5] },
+  queue: { row: 4, columns: APART },
+  bus: { row: 4, columns: APART },
+  worker: { row: 4, columns: [-1.5, 1.5] },
+  gpu: { row: 4, columns: [1.5, -1.5] },
+};
+
+/** Where a new box goes: in the row that is usual for its kind, and on top of no other. */
+export function freePlace(kind: BoxKind, positions: Positions): Point {
+  const { row, columns } = SEATS[kind] ?? STORES;
+  for (let at = 0; ; at += 1) {
+    const place = seat(positions, row, columns[at] ?? 2.5 + at - columns.length);
+    const covers = ({ x, y }: Point): boolean =>
+      Math.abs(x - place.x) < PITCH.x && Math.abs(y - place.y) < BOX.height + GAP.column;
+    if (![...positions.values()].some(covers)) return place;
+  }
+}
+
+/** What the first dozen boxes take. With all of it in view, adding them moves nothing on the screen. */
+export function startingArea(positions: Positions): Area {
+  return {
+    ...seat(positions, 0, -1.5),
+    width: 3 * PITCH.x + BOX.width,
+    height: 4 * PITCH.y + BOX.height,
+  };
+}
+
+function seat(positions: Positions, row: number, column: number): Point {
+  const [first = { x: 0, y: 0 }] = positions.values();
+  return { x: first.x + column * PITCH.x, y: first.y + row * PITCH.y };
+}

@@ -1,0 +1,38 @@
+import { memoized } from "../../../../graders/worksheet/text/memoized.ts";
+import { type Positions, readPositions, writePositions } from "../text/positions.ts";
+import { type Board, readBoard } from "../text/read-board.ts";
+import { arrowsOf, layoutLinks } from "./board-links.ts";
+import { freePlace } from "./free-place.ts";
+import { type Layout, type Link, layOut, routed } from "./lay-out.ts";
+
+type Change = (text: string) => string;
+
+const tidyLayout = memoized((graph) => layOut(...(JSON.parse(graph) as [string[], Link[]])));
+
+/** Boxes are where the sheet says, or in a free place. A sheet that places none is laid out by its arrows. */
+export function layoutOf(board: Board, pinned: Positions): Layout {
+  const positions = new Map(
+    [...pinned].filter(([name]) => board.boxes.some((it) => it.name === name)),
+  );
+  if (positions.size === 0) return tidyLayout(graphOf(board));
+  for (const { name, kind } of board.boxes)
+    if (!positions.has(name)) positions.set(name, freePlace(kind, positions));
+  return routed(positions, arrowsOf(board));
+}
+
+/** Makes a change of boxes or arrows write down where every box is, so that none moves. */
+export function keepingPlaces(change: Change): Change {
+  return (text) => {
+    const changed = change(text);
+    const [before, after] = [readBoard(text), readBoard(changed)];
+    if (graphOf(before) === graphOf(after)) return changed;
+    const { positions } = layoutOf(before, readPositions(text));
+    return writePositions(changed, layoutOf(after, positions).positions);
+  };
+}
+
+/** All that a tidy layout depends on. */
+function graphOf(board: Board): string {
+  const names = [...new Set(board.boxes.map(({ name }) => name))];
+  return JSON.stringify([names, layoutLinks(board.boxes, arrowsOf(board))]);
+}

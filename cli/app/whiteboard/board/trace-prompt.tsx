@@ -1,0 +1,32 @@
+import type { ReactNode } from "react";
+import { capacityOf } from "../../../../graders/worksheet/design/design.ts";
+import { useTracing } from "../state/use-tracing.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+/** Says where the next arrow starts, which can be any box that the request has reached. */
+export function TracePrompt(): ReactNode {
+  const { board, setUi } = useWhiteboard();
+  const { caller, place } = useTracing();
+  if (caller === undefined)
+    return `No client starts ${place?.diagram.id}. Click the box that does.`;
+  const reached = place?.diagram.steps.slice(0, place.count).flatMap(({ from, to }) => [from, to]);
+  const callers = board.boxes.filter(
+    (box) =>
+      box === caller ||
+      reached?.includes(box.name) === true ||
+      ["outside", "logic"].includes(capacityOf(box).role),
+  );
+  return (
+    <>
+      <label>
+        Next arrow from{" "}
+        <select value={caller.name} onChange={({ target }) => setUi({ caller: target.value })}>
+          {callers.map(({ name, line }) => (
+            <option key={`${line} ${name}`}>{name}</option>
+          ))}
+        </select>
+      </label>{" "}
+      Click the box that it goes to.
+    </>
+  );
+}

@@ -1,0 +1,106 @@
+import type { ReactElement } from "react";
+import { GUIDED, type GuideStage } from "../../../../graders/worksheet/advice/guided-start.ts";
+import { CAPACITIES } from "../../../../graders/worksheet/definition/capacities.ts";
+import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
+import { useAddBox } from "../board/palette.tsx";
+import { useTracing } from "../state/use-tracing.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { setBoxCell } from "../text/edit-boxes.ts";
+import { type Advice, Card } from "./card.tsx";
+
+const ORDER: readonly GuideStage["name"][] = [
+  "addService",
+  "addDatabase",
+  "callService",
+  "readDatabase",
+  "size",
+  "overloaded",
+  "fixed",
+];
+
+interface Props {
+  readonly stage: GuideStage;
+  readonly onLeave: () => void;
+}
+
+/** The first five minutes: three boxes, an overload, and its cure. */
+export function GuideCard(props: Props): ReactElement {
+  const { stage, onLeave } = props;
+  return (
+    <Card
+      caption={`Guided start · ${ORDER.indexOf(stage.name) + 1} of ${ORDER.length}`}
+      {...useLesson(props)}
+    >
+      {stage.name !== "fixed" && (
+        <button type="button" className="link" onClick={onLeave}>
+          Skip the guide
+        </button>
+      )}
+    </Card>
+  );
+}
+
+function useLesson({ stage, onLeave }: Props): Advice {
+  const { sheet, ui, setUi } = useWhiteboard();
+  const { isTracing, resume } = useTracing();
+  const addBox = useAddBox();
+  if (stage.name === "addService")
+    return {
+      title: "Build it, overload it, fix it",
+      text: "Somebody clicks a short link, and must land on the long one. Their browser is the Client. It needs a service to talk to, which runs your code.",
+      action: ["Add a service", () => addBox("service")],
+    };
+  if (stage.name === "addDatabase")
+    return {
+      title: "Give the links a home",
+      text: "A service forgets everything when it restarts, so the links belong in a database.",
+      action: ["Add a database", () => addBox("sql")],
+    };
+  const { service, database, use } = stage;
+  const machines = service.copies ?? 0;
+  const isDrawing = isTracing && ui.diagram === GUIDED.request && ui.view === "board";
+  const draw = !isDrawing && (["Draw the request", () => resume(GUIDED.request)] as const);
+  const addMachine = (): void => {
+    sheet.edit((text) => setBoxCell(text, service.name, "machines", String(machines + 1)));
+    setUi({ isTracing: false, box: service.name, tab: "box" });
+  };
+  const lessons: Record<typeof stage.name, Advice> = {
+    callService: {
+      title: isDrawing
+        ? `Click ${service.name} on the board`
+        : "Follow one click through the system",
+      text: "A request starts at the client. You draw it by clicking the boxes that it passes through, in order.",
+      action: draw,
+    },
+    readDatabase: {
+      title: `Click ${database.name}, and choose “read” beside links`,
+      text: `Load is flowing: ${service.name} shows its requests per second at the peak. For each of them, it has to look up the link.`,
+      action: draw,
+    },
+    size: {
+      title: "Is one machine enough?",
+      text: `One machine of a service answers about ${CAPACITIES.service.reads?.toLocaleString("en")} requests per second. Compare that with the figure on ${service.name}, and make a guess.`,
+      action: ["Try one machine", addMachine],
+    },
+    overloaded: {
+      title: `${service.name} is overloaded, at ${percent(use)}`,
+      text: "Requests arrive faster than they are answered, so they pile up and time out. The service keeps no data, so any machine can answer any request: more machines share the load.",
+      action: ["Add a machine", addMachine],
+      tone: "bad",
+    },
+    fixed: {
+      title: `${service.name} keeps up, at ${percent(use)}`,
+      text: "That is horizontal scaling: the load, divided by what one machine can do, is the least number of machines.",
+      idea: "Press “Lose a zone” below the board to see why you want some to spare. Every design goes like this: draw a request, see what gives way, and fix it.",
+      action: [
+        "Go on with the design",
+        () => {
+          setUi({ scenario: {} });
+          onLeave();
+        },
+      ],
+      tone: "good",
+    },
+  };
+  return lessons[stage.name];
+}

@@ -1,0 +1,105 @@
+import type { ReactElement } from "react";
+import type { Move } from "../../../../graders/worksheet/advice/next-move.ts";
+import { stepText } from "../../../../graders/worksheet/design/checks/check.ts";
+import { toTenth } from "../../../../graders/worksheet/grading/mark.ts";
+import type { WorksheetReport } from "../../../../graders/worksheet/grading/worksheet-report.ts";
+import { partsInWords } from "../../../ui/worksheet/report-summary.ts";
+import { useAddBox } from "../board/palette.tsx";
+import { placeOfPart } from "../sheet/graded-parts.ts";
+import { RepairButton } from "../side/finding-list.tsx";
+import { useShow } from "../state/use-show.ts";
+import { useTracing } from "../state/use-tracing.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { findingText, findingTitle, ideaFor } from "../words/finding-words.ts";
+import { withoutLines } from "../words/report-words.ts";
+import { howToDraw } from "../words/step-words.ts";
+import { type Advice, Card } from "./card.tsx";
+
+interface Props {
+  readonly move: Move;
+  readonly report: WorksheetReport;
+}
+
+export function MoveCard(props: Props): ReactElement {
+  const { move } = props;
+  return (
+    <Card caption={move.kind === "done" ? "Passed" : "Next"} {...useAdvice(props)}>
+      {move.kind === "settle" && <RepairButton finding={move.finding} />}
+    </Card>
+  );
+}
+
+function useAdvice({ move, report }: Props): Advice {
+  const { sheet, ui, setUi, subject, questions } = useWhiteboard();
+  const { isTracing, resume } = useTracing();
+  const show = useShow();
+  const addBox = useAddBox();
+  switch (move.kind) {
+    case "correct":
+      return {
+        title: "Correct what kata cannot read",
+        text: withoutLines(move.problem.text),
+        action: ["Show me", () => show(move.problem.line)],
+        tone: "warn",
+      };
+    case "addBoxes":
+      return {
+        title: "Give the client something to call",
+        text: "Start with a service, which runs your code. Then draw each request, and add boxes from the palette as you need them.",
+        action: ["Add a service", () => addBox("service")],
+      };
+    case "draw": {
+      const { request, steps } = move;
+      const isDrawing = isTracing && ui.diagram === request && ui.view === "board";
+      return {
+        title: `Draw “${subject?.task.requests[request]?.label}”`,
+        text: `Click the boxes that it passes through, in order.${steps.length === 0 ? "" : ` It has yet to ${steps.map(stepText).join(" and ")}.`}`,
+        idea: isDrawing ? subject && howToDraw(subject.task, request, steps[0]) : undefined,
+        action: !isDrawing && ["Draw this request", () => resume(request)],
+      };
+    }
+    case "answer": {
+      const { kind, ask, lines } = move.question;
+      return kind === "proposal"
+        ? {
+            title: "Confirm what your lines mean",
+            text: "A line in English counts once you have confirmed what it does.",
+            action: ["Show me", () => show(undefined)],
+          }
+        : {
+            title: `Answer a question (${questions.length} open)`,
+            text: ask,
+            action: ["Show the choices", () => show(lines[0])],
+          };
+    }
+    case "settle": {
+      const { finding } = move;
+      return {
+        title: findingTitle(finding),
+        text: findingText(finding),
+        idea: ideaFor(finding),
+        action: ["Show me", () => show(finding.line)],
+        ...(finding.isQuestion !== true && { tone: finding.isGate ? "bad" : "warn" }),
+      };
+    }
+    case "fillIn": {
+      const [first = "estimates"] = move.parts;
+      return {
+        title: "This design holds up",
+        text: `To pass, you still need at least half of the points for ${partsInWords(move.parts)}.`,
+        action: [
+          `Fill in ${partsInWords([first])}`,
+          () => setUi({ ...placeOfPart(sheet.text, first), tab: "result" }),
+        ],
+        tone: "good",
+      };
+    }
+    default:
+      return {
+        title: "This design holds up",
+        text: `You pass with ${toTenth(report.total.points)} of ${report.total.of} points. Now turn up the traffic, and see what gives way first.`,
+        action: ["See the result", () => setUi({ view: "board", tab: "result", isTracing: false })],
+        tone: "good",
+      };
+  }
+}

@@ -1,0 +1,65 @@
+import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
+import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+import { keepingPlaces } from "../board/keep-places.ts";
+import { useShow } from "../state/use-show.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { keepFocus } from "../steps/keep-in-view.ts";
+import { findingText, findingTitle } from "../words/finding-words.ts";
+import { Marked, withCode } from "./findings.tsx";
+
+/** The findings of one box or step. Without `isOwn`, all of them, each with the way to its place. */
+export function FindingList({
+  isOwn,
+}: {
+  readonly isOwn?: (finding: Finding) => boolean;
+}): ReactElement {
+  const { run } = useWhiteboard();
+  const show = useShow();
+  return (
+    <ul className="findings">
+      {run?.findings
+        .filter((it) => isOwn?.(it) ?? true)
+        .map((it, index) => (
+          <Marked
+            key={index}
+            mark={it.isQuestion === true ? "warning" : it.isGate ? "bad" : "part"}
+          >
+            <b>{withCode(findingTitle(it))}</b>
+            <p>
+              {withCode(findingText(it))}{" "}
+              {isOwn === undefined && (
+                <button type="button" className="link" onClick={() => show(it.line)}>
+                  Show
+                </button>
+              )}
+            </p>
+            <RepairButton finding={it} />
+          </Marked>
+        ))}
+    </ul>
+  );
+}
+
+export function RepairButton({ finding }: { readonly finding: Finding }): ReactNode {
+  const { sheet, run } = useWhiteboard();
+  // Trying a repair grades the sheet again, which the new figures need not wait for.
+  const isSettled = useDeferredValue<Finding | null>(finding, null) === finding;
+  const repair = useMemo(
+    () => (isSettled ? run?.repairOf(finding) : undefined),
+    [isSettled, run, finding],
+  );
+  return (
+    repair && (
+      <button
+        type="button"
+        className="repair"
+        onClick={({ currentTarget }) => {
+          keepFocus(currentTarget);
+          sheet.edit(keepingPlaces(() => repair.text));
+        }}
+      >
+        {repair.label}
+      </button>
+    )
+  );
+}

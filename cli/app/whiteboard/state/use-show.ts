@@ -1,0 +1,28 @@
+import { flushSync } from "react-dom";
+import { placeOf } from "./place-of.ts";
+import { useWhiteboard } from "./whiteboard.ts";
+
+/** Goes to where the page shows a line of the sheet, and to what there is to do. Without a line, to the questions. */
+export function useShow(): (line: number | undefined) => void {
+  const { sheet, board, setUi } = useWhiteboard();
+  return (line) => {
+    const place = line === undefined ? { tab: "questions" } : placeOf(sheet.text, board, line);
+    flushSync(() => setUi(place));
+    if (place.tab === undefined) return;
+    const panel = document.querySelector<HTMLElement>(`[data-tab=${place.tab}]`);
+    const all = (selector: string): HTMLElement[] => [
+      ...(panel?.querySelectorAll<HTMLElement>(selector) ?? []),
+    ];
+    const [goal = panel] = [
+      ...all(".ticks").filter(({ dataset }) => Number(dataset["line"]) >= (line ?? Infinity)),
+      ...[
+        ".selected .question-card.open",
+        ".selected .step",
+        ".question-card.open",
+        ".count input",
+      ].flatMap(all),
+    ];
+    goal?.focus({ preventScroll: true });
+    goal?.scrollIntoView({ block: "nearest" });
+  };
+}

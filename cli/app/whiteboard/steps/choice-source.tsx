@@ -1,0 +1,23 @@
+import type { ReactNode } from "react";
+import { placeOfPart } from "../sheet/graded-parts.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+/** Two questions offer only what the user has written elsewhere, which may be nothing yet. */
+export function ChoiceSource({ attribute }: { readonly attribute: string | undefined }): ReactNode {
+  const { sheet, setUi } = useWhiteboard();
+  if (attribute !== "column" && attribute !== "param") return undefined;
+  const isColumn = attribute === "column";
+  return (
+    <span>
+      Is yours missing here? Add one such as <code>requestKey{isColumn && " unique"}</code> to{" "}
+      <button
+        type="button"
+        className="link"
+        onClick={() => setUi(placeOfPart(sheet.text, isColumn ? "dataModel" : "api"))}
+      >
+        {isColumn ? "your data model" : "your API"}
+      </button>
+      .
+    </span>
+  );
+}

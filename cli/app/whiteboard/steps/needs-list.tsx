@@ -1,0 +1,39 @@
+import type { ReactElement, ReactNode } from "react";
+import { type Need, needsOf } from "../../../../graders/worksheet/advice/request-needs.ts";
+import { stepText } from "../../../../graders/worksheet/design/checks/check.ts";
+import { withCode } from "../side/findings.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+/** What the selected request must read and write, ticked off as it is drawn. */
+export function NeedsList(): ReactNode {
+  const { subject, diagram, run } = useWhiteboard();
+  if (subject === undefined || diagram === undefined) return undefined;
+  const { ways, supplies } = needsOf(subject.task, diagram.id, run?.calculation?.plan);
+  const pill = ({ step, isDrawn }: Need): ReactElement => (
+    <span
+      key={step}
+      className="pill"
+      data-tone={isDrawn ? "good" : "strong"}
+      title={subject.task.data[step.split(" ")[1] ?? ""]?.label}
+    >
+      {isDrawn && "✓ "}
+      {withCode(stepText(step))}
+    </span>
+  );
+  return (
+    <ul className="needs">
+      {ways
+        .filter(({ length }) => length > 0)
+        .map((way, at) => (
+          <li key={at}>
+            {at === 0 ? "It must" : "or else"} {way.map(pill)}
+          </li>
+        ))}
+      {supplies.map((it) => (
+        <li key={it.step}>
+          {it.isOptional ? "It may" : "It must"} {pill(it)} for “{it.reader}”
+        </li>
+      ))}
+    </ul>
+  );
+}

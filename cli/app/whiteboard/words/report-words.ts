@@ -1,0 +1,33 @@
+import type { System } from "../../../../graders/worksheet/definition/system.ts";
+import { plainWords } from "../../../../graders/worksheet/design/read/guess-kind.ts";
+
+const LINE = /^line (\d+):? | \(line (\d+)\)/;
+
+/** The line of the sheet that a text of the report is about, or 0. */
+export function lineIn(text: string): number {
+  const [, first, last] = LINE.exec(text) ?? [];
+  return Number(first ?? last ?? 0);
+}
+
+/** The page shows no line numbers, but goes to the line. */
+export function withoutLines(text: string): string {
+  return text
+    .replace(/^line \d+:? | \(line \d+\)| in line \d+/g, "")
+    .replace(/\bline \d+/g, "another line");
+}
+
+/** A text of the terminal's report, with labels for its IDs and without its flags. */
+export function reportText({ estimates, assumptions, operations }: System, text: string): string {
+  const labelOf = (id: string): string => (estimates[id] ?? assumptions[id])?.label ?? id;
+  // An ID can be an ordinary word, so its place has to tell. What the user wrote is in quotes.
+  const labeled = text.replace(
+    /"[^"]*"|(?<=^line \d+ |the factor )\w+|\w+(?= \(line)|(?<![.\w])[a-z]+[A-Z]\w*/g,
+    labelOf,
+  );
+  return withoutLines(labeled)
+    .replace(/^api\.(\w+)/, (_, id: string) => operations.find((it) => it.id === id)?.label ?? id)
+    .replace(/^dataModel(?:\.(\w+))?/, (_, id: string = "data model") => plainWords(id))
+    .replace(/(?<=no operation found) for ".*"/, "")
+    .replace(/^blank:/, "Still to estimate:")
+    .replace("--reveal", "Reveal, under Result,");
+}

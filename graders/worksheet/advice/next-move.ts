@@ -1,0 +1,66 @@
+import type { Plan } from "../design/calculate/plan.ts";
+import type { DesignNote } from "../design/design.ts";
+import type { OpenQuestion } from "../design/open-question.ts";
+import { holdsUp } from "../grading/grade-design.ts";
+import type { Part } from "../grading/mark.ts";
+import type { WorksheetReport } from "../grading/worksheet-report.ts";
+import type { Finding } from "./findings.ts";
+import { needsOf, undrawnSteps } from "./request-needs.ts";
+
+export type Move =
+  | { readonly kind: "correct"; readonly problem: DesignNote }
+  | { readonly kind: "addBoxes" }
+  | { readonly kind: "draw"; readonly request: string; readonly steps: readonly string[] }
+  | { readonly kind: "answer"; readonly question: OpenQuestion }
+  | { readonly kind: "settle"; readonly finding: Finding }
+  /** With these two, the design holds up. */
+  | { readonly kind: "fillIn"; readonly parts: readonly Part[] }
+  | { readonly kind: "done" };
+
+/**
+ * The one thing to do next on the way to a pass.
+ * @param current the request in hand, which is finished before any other
+ */
+export function nextMove(
+  report: WorksheetReport,
+  plan: Plan,
+  findings: readonly Finding[],
+  current?: string,
+): Move {
+  const { design, reached, emptyParts, threshold } = report;
+  if (design === null || reached) return { kind: "done" };
+  const [[problem], [question]] = [design.problems, design.questions];
+  if (problem !== undefined) return { kind: "correct", problem };
+  if (question?.kind === "proposal") return { kind: "answer", question };
+  if (design.boxes.every(({ kind }) => kind === "client")) return { kind: "addBoxes" };
+  if (holdsUp(design, threshold) && emptyParts.length > 0)
+    return { kind: "fillIn", parts: emptyParts };
+  const unfinished = design.isComputed ? undefined : unfinishedRequest(plan, findings, current);
+  if (unfinished !== undefined) return unfinished;
+  const failure = findings.find(({ isGate, isQuestion = false }) => isGate && !isQuestion);
+  if (failure === undefined && question !== undefined) return { kind: "answer", question };
+  const [finding] = findings;
+  return finding === undefined
+    ? { kind: "fillIn", parts: ["estimates", "dataModel", "api"] }
+    : { kind: "settle", finding };
+}
+
+function unfinishedRequest(
+  plan: Plan,
+  findings: readonly Finding[],
+  current: string | undefined,
+): Move | undefined {
+  return Object.keys(plan.task.requests)
+    .filter((id) => !plan.sketched.includes(id))
+    .toSorted((a, b) => Number(b === current) - Number(a === current))
+    .flatMap((request): Move | [] => {
+      const finding = findings.find(
+        ({ check, isGate }) => isGate && check === `request.${request}`,
+      );
+      if (finding !== undefined) return { kind: "settle", finding };
+      const steps = undrawnSteps(needsOf(plan.task, request, plan));
+      return steps.length > 0 || plan.route(request)?.hops.length === 0
+        ? { kind: "draw", request, steps }
+        : [];
+    })[0];
+}
