@@ -26,10 +26,9 @@ writeFileSync(
   withUnixLines(`/*! Includes these packages.\n\n${notices}\n*/\n${inlined}`),
 );
 
-writeFileSync(
-  PAGE_STYLE,
-  withUnixLines(joinStyles(BOARD_LIBRARY_STYLE, "cli/app/controls", "cli/app/whiteboard")),
-);
+const style = joinStyles(BOARD_LIBRARY_STYLE, "cli/app/controls", "cli/app/whiteboard");
+// Every page embeds it too, so its comments and indentation are left out.
+writeFileSync(PAGE_STYLE, withUnixLines(style).replace(/\/\*[^]*?\*\/|^\s+/gm, ""));
 
 /** A browser does the same before it compares the hashes of the page's policy. */
 function withUnixLines(text: string): string {

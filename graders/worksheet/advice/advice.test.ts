@@ -13,7 +13,7 @@ import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
 import { findingsOf } from "./findings.ts";
 import { nextMove } from "./next-move.ts";
 import { repairsFor } from "./repairs.ts";
-import { needsOf, originOf, undrawnSteps } from "./request-needs.ts";
+import { needsOf, undrawnSteps } from "./request-needs.ts";
 import { resizeBox } from "./resize-box.ts";
 
 function open(slug: string) {
@@ -107,15 +107,25 @@ describe("on the way to Twitter", () => {
     expect(look(repairOf(findings[0]!)!.text).move).toEqual({ kind: "done" });
   });
 
+  test("an early acknowledgment is put off", () => {
+    const { findings, repairOf } = look(
+      answer.replace("deliver [ack=after]", "deliver [ack=before]"),
+    );
+    expect(repairOf(findings[0]!)?.text).toBe(answer);
+  });
+
+  test("feeds that nobody writes lead to the request that should", () => {
+    expect(look(answer.replace(/.*Feed cache: write feeds.*/, "")).move).toEqual({
+      kind: "draw",
+      request: "post",
+      steps: ["write feeds"],
+    });
+  });
+
   test("a design that holds up leads on to the parts that are missing", () => {
     expect(look(answer.replace(/^\| `\w+(?:Rps|Cache)` .*\n/gm, "")).move).toEqual({
       kind: "fillIn",
       parts: ["estimates"],
     });
   });
-});
-
-test("a provider's callback starts at the provider", () => {
-  const { subject } = open("payments");
-  expect(["pay", "webhook"].map((id) => originOf(subject, id))).toEqual(["client", "external"]);
 });

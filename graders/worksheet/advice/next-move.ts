@@ -57,10 +57,23 @@ function unfinishedRequest(
       const finding = findings.find(
         ({ check, isGate }) => isGate && check === `request.${request}`,
       );
-      if (finding !== undefined) return { kind: "settle", finding };
+      if (finding !== undefined) return missingSupply(plan, finding) ?? { kind: "settle", finding };
       const steps = undrawnSteps(needsOf(plan.task, request, plan));
       return steps.length > 0 || plan.route(request)?.hops.length === 0
         ? { kind: "draw", request, steps }
         : [];
     })[0];
+}
+
+/** A read of data that nobody writes is cured in the request that should write it. */
+function missingSupply(plan: Plan, { line }: Finding): Move | undefined {
+  const read = plan.routes
+    .flatMap(({ hops }) => hops)
+    .find((it) => it.line === line && it.verb === "read");
+  const [request] = plan.data(read?.name ?? "").writtenBy;
+  if (request === undefined) return undefined;
+  const supply = needsOf(plan.task, request, plan).supplies.find(
+    ({ step }) => step === `write ${read?.name}`,
+  );
+  return supply?.isDrawn === false ? { kind: "draw", request, steps: [supply.step] } : undefined;
 }

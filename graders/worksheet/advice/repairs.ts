@@ -9,6 +9,7 @@ import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { memoized } from "../text/memoized.ts";
 import { type Finding, findingsOf } from "./findings.ts";
 import { resizeBox, sizeInWords } from "./resize-box.ts";
+import { withAttribute } from "../design/read/message.ts";
 
 export interface Repair {
   readonly label: string;
@@ -38,7 +39,7 @@ export function repairsFor(
     return size && { label: `Use ${sizeInWords(box, size)}`, text: resizeBox(text, box, size) };
   };
   const candidate = ({ check, line }: Finding): Repair | undefined => {
-    if (check === "crash") return changeStream(text, plan, line);
+    if (check === "crash") return laterAck(text, plan, line) ?? changeStream(text, plan, line);
     const box = plan.design.boxes.find((it) => it.line === line);
     if (box === undefined) return undefined;
     if (check === "sizes") return firstSize(text, box);
@@ -66,6 +67,22 @@ function secondCopy(text: string, box: Box): Repair {
   };
 }
 
+function laterAck(
+  text: string,
+  { routes, isTyped }: Plan,
+  line: number | undefined,
+): Repair | undefined {
+  const hop = routes.flatMap(({ hops }) => hops).find((it) => it.line === line);
+  const { ack } = hop?.attributes ?? {};
+  if (!isTyped || hop === undefined || (ack !== "before" && ack !== "none")) return undefined;
+  const [value, label] =
+    ack === "before"
+      ? ["after", "Acknowledge after the work"]
+      : ["stored", "Wait until it is stored"];
+  const step = withAttribute(text.split("\n")[hop.line - 1] ?? "", hop.part, "ack", value);
+  return { label, text: withEdits(text, [{ line: hop.line, text: step }]) };
+}
+
 /** A server that writes and then sends can die in between. The store can feed the queue instead. */
 function changeStream(
   text: string,
@@ -86,7 +103,7 @@ function changeStream(
     .findLast((hop) => hop.verb === "write" && isDurableWrite(hop) && hop.from === send.from);
   return (
     write && {
-      label: `Feed ${send.to.name} from the changes of ${write.to.name}`,
+      label: `Let ${write.to.name} feed ${send.to.name}`,
       text: withEdits(text, [
         { line: send.line, text: `  ${write.to.name}-)${send.to.name}: relay` },
       ]),

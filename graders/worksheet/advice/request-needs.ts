@@ -1,8 +1,6 @@
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { Plan } from "../design/calculate/plan.ts";
 import { stepOf } from "../design/design.ts";
-import { ourDesign } from "../design/our-design.ts";
-import type { Subject } from "../design/subject.ts";
 
 export interface Need {
   /** `write tweets` */
@@ -49,11 +47,4 @@ export function undrawnSteps({ ways, supplies }: Needs): string[] {
     needs.flatMap(({ step, isDrawn }) => (isDrawn ? [] : step));
   const [nearest = []] = ways.map(left).toSorted((a, b) => a.length - b.length);
   return [...nearest, ...left(supplies.filter(({ isOptional }) => !isOptional))];
-}
-
-/** The kind of box that a request comes from. Undefined for work that the system starts by itself. */
-export function originOf(subject: Subject, id: string): "client" | "external" | undefined {
-  if (subject.task.requests[id]?.isInternal !== false) return undefined;
-  const first = ourDesign(subject).paths.find(({ request }) => request === id)?.hops[0];
-  return first?.from.kind === "external" ? "external" : "client";
 }

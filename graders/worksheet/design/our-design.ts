@@ -8,13 +8,9 @@ import type { Subject } from "./subject.ts";
 const read = new WeakMap<DesignTask, Design>();
 
 /** The design of the answer sheet. Its file states few sizes, so that it fits any assumptions. */
-export function ourDesign(subject: Subject): Design {
-  const { task } = subject;
+export function calculateOurs(subject: Subject): Calculation {
+  const { task, amounts } = subject;
   const design = read.get(task) ?? subject.format.read(subject, parseDesignFile(task.answer));
   read.set(task, design);
-  return design;
-}
-
-export function calculateOurs(subject: Subject): Calculation {
-  return calculate(new Plan(subject.task, ourDesign(subject), subject.amounts));
+  return calculate(new Plan(task, design, amounts));
 }

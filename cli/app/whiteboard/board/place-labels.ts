@@ -24,9 +24,10 @@ export function placeLabels(
   boxes: readonly Point[],
 ): (Point | undefined)[] {
   const fixed = boxes.map(({ x, y }): Area => ({
-    ...BOX,
     x: x + BOX.width / 2,
     y: y + BOX.height / 2,
+    width: BOX.width,
+    height: BOX.height,
   }));
   const placed = new Map<Label, Area>();
   for (let pass = 0; pass < PASSES; pass += 1) {
@@ -52,7 +53,7 @@ function areasOf({ spots, lines }: Label): Area[] {
 }
 
 function overlapOf(a: Area, b: Area): number {
-  const along = (axis: "x" | "y", size: "width" | "height"): number =>
-    Math.max(0, (a[size] + b[size]) / 2 - Math.abs(a[axis] - b[axis]));
-  return along("x", "width") * along("y", "height");
+  const width = (a.width + b.width) / 2 - Math.abs(a.x - b.x);
+  const height = (a.height + b.height) / 2 - Math.abs(a.y - b.y);
+  return Math.max(0, width) * Math.max(0, height);
 }

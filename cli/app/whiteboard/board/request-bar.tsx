@@ -18,6 +18,7 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
   const tracing = useTracing();
   const { isTracing } = tracing;
   const step = diagram?.steps[playing ?? -1];
+  const after = whiteboard.ui.step;
   const isBroken =
     whiteboard.outcome?.boxes.some(({ isDown, use = 0 }) => isDown || use > 1) === true;
   return (
@@ -63,7 +64,9 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
         {whiteboard.ui.isRunLocked && <OpenCount />}
         {diagram !== undefined && (
           <button type="button" onClick={isTracing ? tracing.stop : tracing.start}>
-            {isTracing ? "Done" : "Add steps"}
+            {isTracing
+              ? "Done"
+              : `Add steps${after === undefined ? "" : ` after step ${after + 1}`}`}
           </button>
         )}
       </div>
@@ -124,7 +127,7 @@ function loadHint(
   if (design?.isComputed === false)
     return `This is the load of what you have drawn so far: ${design.requests.traced} of ${design.requests.asked} requests.`;
   if (own?.latency === undefined)
-    return "Pick a request to follow it, turn up the traffic, or break something.";
+    return "Pick a request to follow it, turn up the traffic, or click a box to break it.";
   const { ms, limitMs, msByLine } = own.latency;
   const internetMs = ms - [...msByLine.values()].reduce((a, b) => a + b, 0);
   const internet = internetMs < 1 ? "" : `, ${duration(internetMs)} of that on the internet`;

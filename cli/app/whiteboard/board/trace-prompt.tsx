@@ -7,8 +7,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 export function TracePrompt(): ReactNode {
   const { board, setUi } = useWhiteboard();
   const { caller, place } = useTracing();
-  if (caller === undefined)
-    return `No client starts ${place?.diagram.id}. Click the box that does.`;
+  if (caller === undefined) return `Click the box where ${place?.diagram.id} starts.`;
   const reached = place?.diagram.steps.slice(0, place.count).flatMap(({ from, to }) => [from, to]);
   const callers = board.boxes.filter(
     (box) =>

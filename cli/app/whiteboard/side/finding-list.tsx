@@ -41,7 +41,7 @@ export function FindingList({
 }
 
 export function RepairButton({ finding }: { readonly finding: Finding }): ReactNode {
-  const { sheet, run } = useWhiteboard();
+  const { sheet, run, setUi } = useWhiteboard();
   // Trying a repair grades the sheet again, which the new figures need not wait for.
   const isSettled = useDeferredValue<Finding | null>(finding, null) === finding;
   const repair = useMemo(
@@ -56,6 +56,7 @@ export function RepairButton({ finding }: { readonly finding: Finding }): ReactN
         onClick={({ currentTarget }) => {
           keepFocus(currentTarget);
           sheet.edit(keepingPlaces(() => repair.text));
+          setUi({ isTracing: false });
         }}
       >
         {repair.label}

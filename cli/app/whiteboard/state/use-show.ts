@@ -16,6 +16,7 @@ export function useShow(): (line: number | undefined) => void {
     const [goal = panel] = [
       ...all(".ticks").filter(({ dataset }) => Number(dataset["line"]) >= (line ?? Infinity)),
       ...[
+        ".selected:has(.findings li) .step",
         ".selected .question-card.open",
         ".selected .step",
         ".question-card.open",
@@ -23,6 +24,6 @@ export function useShow(): (line: number | undefined) => void {
       ].flatMap(all),
     ];
     goal?.focus({ preventScroll: true });
-    goal?.scrollIntoView({ block: "nearest" });
+    goal?.scrollIntoView({ block: goal.matches(".step, .question-card") ? "start" : "nearest" });
   };
 }

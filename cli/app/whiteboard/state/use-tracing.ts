@@ -10,7 +10,6 @@ import {
   traceCall,
 } from "../text/trace-click.ts";
 import { useWhiteboard } from "./whiteboard.ts";
-import { originOf } from "../../../../graders/worksheet/advice/request-needs.ts";
 import { keepingPlaces } from "../board/keep-places.ts";
 
 export interface Tracing {
@@ -35,11 +34,9 @@ export function useTracing(): Tracing {
   const { sheet, ui, setUi, board, diagram, subject } = useWhiteboard();
   const length = diagram?.steps.length ?? 0;
   const place = diagram && { board, diagram, count: Math.min(length, (ui.step ?? length) + 1) };
-  const origin = subject && diagram && originOf(subject, diagram.id);
-  const caller =
-    place &&
-    (findBox(board, ui.caller ?? nextCaller(place)) ??
-      board.boxes.find(({ kind }) => kind === origin));
+  const isFromClient = subject?.task.requests[diagram?.id ?? ""]?.isInternal === false;
+  const client = isFromClient ? board.boxes.find(({ kind }) => kind === "client") : undefined;
+  const caller = place && findBox(board, ui.caller ?? nextCaller(place) ?? client?.name);
   const add = (ends: Ends, meaning: Meaning): void => {
     if (place === undefined || subject === undefined) return;
     sheet.edit(keepingPlaces((text) => traceCall(text, subject.task, place, ends, meaning)));

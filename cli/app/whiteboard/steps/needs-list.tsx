@@ -29,11 +29,13 @@ export function NeedsList(): ReactNode {
             {at === 0 ? "It must" : "or else"} {way.map(pill)}
           </li>
         ))}
-      {supplies.map((it) => (
-        <li key={it.step}>
-          {it.isOptional ? "It may" : "It must"} {pill(it)} for “{it.reader}”
-        </li>
-      ))}
+      {supplies
+        .toSorted((a, b) => Number(a.isOptional) - Number(b.isOptional))
+        .map((it) => (
+          <li key={it.step}>
+            {it.isOptional ? "It may" : "It must"} {pill(it)} for “{it.reader}”
+          </li>
+        ))}
     </ul>
   );
 }

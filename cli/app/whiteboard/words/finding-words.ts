@@ -53,12 +53,14 @@ const IDEAS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /^hotKey .* reads a second/,
-    "One key lives on one shard, so more shards do not help. Read it from a cache first.",
+    "One key lives on one shard, so more shards do not help. Read it from a cache first: select the step before this one, and add that read after it.",
   ],
   [
     /^hotKey/,
     "One key lives on one shard, so more shards do not help. Write in batches (“every” at the step), or split the key.",
   ],
+  [/your design lacks/, "To add a step, pick its request above the board, and press “Add steps”."],
+  [/with `\w+=/, "To change your answer, click it under the step."],
   [/^shardKeys/, "Pick another shard key for this box."],
   [/^cost .*traffic to users/, "Files cost less when a CDN sends them."],
 ];

@@ -28,6 +28,7 @@ export function reportText({ estimates, assumptions, operations }: System, text:
     .replace(/^api\.(\w+)/, (_, id: string) => operations.find((it) => it.id === id)?.label ?? id)
     .replace(/^dataModel(?:\.(\w+))?/, (_, id: string = "data model") => plainWords(id))
     .replace(/(?<=no operation found) for ".*"/, "")
+    .replace(/, (\d+) %$/, " ($1% of its points)")
     .replace(/^blank:/, "Still to estimate:")
     .replace("--reveal", "Reveal, under Result,");
 }
