@@ -159,7 +159,7 @@ function nextSteps(
   } else if (audience === "candidate") {
     lines.push(
       "Fill:    open it in a browser; Save gives you the Markdown",
-      "Grade:   press Run there, or: kata worksheet grade <what you saved>",
+      "Grade:   on the page, or: kata worksheet grade <what you saved>",
     );
   }
   if (audience !== "answers") lines.push(`Answers: kata worksheet ${slug} --for answers`);

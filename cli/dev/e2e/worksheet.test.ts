@@ -58,7 +58,7 @@ describe("writing", () => {
     expect(stdout).toContain(
       "| 3.86 K/s | `writeRps * readWriteRatio` | 38.6/s × 100 | a cited source | 4000/s (+3.7%) |",
     );
-    expect(stdout).toMatch(/`peakReadRps` .* ours \|/);
+    expect(stdout).toMatch(/`peakReadRps` .* kata \|/);
     expect(stdout).toContain("- `kgsStorage`: the source gives two numbers");
     expect(stdout).toContain("github.com/karanpratapsingh/system-design");
     expect(stdout).toContain("`kata start lru-cache`");
