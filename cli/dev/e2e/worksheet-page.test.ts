@@ -204,7 +204,7 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     expect(await page.evaluate(SAFE)).toEqual(["safe", 2]);
     expect(await seriousFaults(page)).toEqual([]);
     const name = await board.download(() => board.button("Save the round").click());
-    await expectText(page.locator(".round-report")).toContain(`--resume ${name}`);
+    await expectText(page.getByRole("tabpanel")).toContain(`--resume ${name}`);
     const { points } = JSON.parse(
       (await runCli(folder, ["mock", "--resume", name, "--json"])).stdout,
     );
