@@ -1,10 +1,6 @@
-import { existsSync } from "node:fs";
 import { Command, Help, Option } from "commander";
 import { EXIT, packageVersion, type ExitCode } from "../graders/index.ts";
 import { resolvePacks } from "../graders/practice/packs/resolve-packs.ts";
-import { planFile } from "../graders/practice/plan/plan-file.ts";
-import { historyFile } from "../graders/practice/record/history-file.ts";
-import { findWorkspace } from "../graders/practice/workspace/workspace.ts";
 import type { CommandEntry } from "./commands/command-entry.ts";
 import { COMMANDS } from "./commands/table.ts";
 import { collect, type CommandOption } from "./commands/usage.ts";
@@ -12,29 +8,23 @@ import type { CliContext } from "./context.ts";
 import { usePlain } from "./ui/terminal/marks.ts";
 import { withPackHints } from "./ui/terminal/pack-hints.ts";
 
-const WELCOME = `kata grades your answers to system-design exercises, on your own machine.
-
-Start here:  kata start bloom-filter
-
-That writes a stub and tells you what to do next.
-An interview in two weeks? kata plan --start today --days 14
-All commands: kata --help
-`;
+const HELP_WORDS = new Set(["help", "--help", "-h"]);
 
 /** Runs one command line. @throws CommanderError on a usage error, and whatever the command throws. */
 export async function runProgram(ctx: CliContext, argv: readonly string[]): Promise<ExitCode> {
   if (argv.every((word) => word === "--plain")) {
     if (argv.length > 0) usePlain();
-    const workspace = findWorkspace(ctx.cwd);
-    const isNew = !existsSync(historyFile(workspace)) && !existsSync(planFile(workspace));
-    if (!isNew) return await (await import("./commands/progress/welcome.ts")).welcome(ctx);
-    ctx.stdout.write(WELCOME);
-    return EXIT.ok;
+    const { welcome } = await import("./commands/progress/welcome.ts");
+    return await welcome({ ...ctx, packs: resolvePacks(ctx, []) });
   }
   let exit: ExitCode = EXIT.ok;
   // Declaring only the command that is called saves start-up time.
   const called = COMMANDS.filter(({ name }) => name === argv[0]);
   const program = createProgram(ctx);
+  if (called.length === 0 && argv.some((word) => HELP_WORDS.has(word))) {
+    const { helpAdvice } = await import("./commands/progress/welcome.ts");
+    program.addHelpText("after", await helpAdvice({ ...ctx, packs: resolvePacks(ctx, []) }));
+  }
   for (const entry of called.length > 0 ? called : COMMANDS)
     addCommand(program, entry, ctx, (code) => (exit = code));
   await program.parseAsync(argv, { from: "user" });
@@ -71,10 +61,7 @@ function createProgram(ctx: CliContext): Command {
       },
     })
     .showHelpAfterError("See the commands: kata --help")
-    .addHelpText(
-      "after",
-      "\nA slug is the short name of a kata, as kata list shows it.\nStart here: kata start bloom-filter",
-    );
+    .addHelpText("after", "\nA slug is the short name of a kata, as kata list shows it.");
 }
 
 function addCommand(

@@ -17,7 +17,7 @@ export function appPages(
       [`${slug}/round`, ADDRESS.newRound(slug)] as const,
     ]),
     ...lessonNames(ctx.root).map((lesson) => [lesson, ADDRESS.lesson(lesson)] as const),
-    ...(["today", "lessons", "katas", "designs", "cards", "progress"] as const).map(
+    ...(["today", "plan", "lessons", "katas", "designs", "cards", "progress"] as const).map(
       (section) => [section, ADDRESS[section]] as const,
     ),
   ];

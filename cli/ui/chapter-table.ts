@@ -1,6 +1,6 @@
 import { isCoreKata } from "../../graders/practice/plan/most-asked.ts";
 import type { ListRow } from "../../graders/practice/status/kata-list.ts";
-import { type NextKata, nextCommand } from "../../graders/practice/status/next-kata.ts";
+import type { NextKata } from "../../graders/practice/status/next-kata.ts";
 import type { CliContext } from "../context.ts";
 import { formatTable } from "./terminal/format-table.ts";
 import { MARKS } from "./terminal/marks.ts";
@@ -8,12 +8,13 @@ import { createStyle } from "./terminal/style.ts";
 import { wrap } from "./terminal/wrap.ts";
 
 /**
- * All chapters on one screen: what is solved, and what to do next in each.
+ * All chapters on one screen: what is solved, and where to go on in each.
  * @param nextOf chooses among some katas
  */
 export function chapterTable(
   rows: readonly ListRow[],
   nextOf: (rows: readonly ListRow[]) => NextKata | undefined,
+  advice: string,
   { color, columns }: Pick<CliContext, "color" | "columns">,
 ): string {
   const style = createStyle(color);
@@ -31,10 +32,8 @@ export function chapterTable(
         : `${next.slug}${next.verb === "grade" ? " (started)" : ""}`;
     return [chapter, solved(katas.filter(isCoreKata)), solved(katas), what];
   });
-  const next = nextOf(rows);
-  const advice = next === undefined ? "All solved." : `Next: ${style.bold(nextCommand(next))}`;
   const table = formatTable(
-    [["chapter", "core", `all ${own.length}`, "next"], ...lines],
+    [["chapter", "core", `all ${own.length}`, "first unsolved"], ...lines],
     ["left", "right", "right", "left"],
     columns,
     style,

@@ -81,5 +81,5 @@ function summary(rows: readonly ListRow[], next: NextKata | undefined): string {
   const count = `${rows.length} ${plural(rows.length, "kata")}`;
   if (rows.length === 0) return "No kata matches. See them all: kata list --all";
   if (next === undefined) return `${count}, ${solved} solved.`;
-  return `${count}, ${solved} solved. Next: ${nextCommand(next)}`;
+  return `${count}, ${solved} solved. First of these: ${nextCommand(next)}`;
 }

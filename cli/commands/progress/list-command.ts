@@ -3,11 +3,14 @@ import { isCoreKata } from "../../../graders/practice/plan/most-asked.ts";
 import { isByOlderSpec } from "../../../graders/practice/record/kata-record.ts";
 import { readKataList } from "../../../graders/practice/status/kata-list.ts";
 import { chooseNext } from "../../../graders/practice/status/next-kata.ts";
+import { readAgenda } from "../../../graders/practice/status/read-agenda.ts";
 import type { CliContext } from "../../context.ts";
 import { requireOneOf } from "../../flows/require-one-of.ts";
 import { chapterTable } from "../../ui/chapter-table.ts";
 import { listTable } from "../../ui/list-table.ts";
+import { wrap } from "../../ui/terminal/wrap.ts";
 import type { ArgsOf } from "../args-of.ts";
+import { nextLine } from "./step-text.ts";
 import type { LIST } from "./usage.ts";
 
 /** Lists the katas with the user's progress. It avoids heavy imports. */
@@ -35,18 +38,21 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
       isByOlderSpec: isByOlderSpec(record, entry),
     }));
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, katas }, null, 2)}\n`);
-  } else if (
-    args.all === undefined &&
-    (args.word ?? args.chapter ?? args.level) === undefined &&
-    rows.some(isCoreKata)
-  ) {
+    return EXIT.ok;
+  }
+  if ((args.word ?? args.chapter ?? args.level) !== undefined) {
+    ctx.stdout.write(listTable(rows, chooseNext(rows, records), ctx));
+    return EXIT.ok;
+  }
+  const advice = nextLine((await readAgenda(ctx, { index, records })).step, ctx);
+  if (args.all === undefined && rows.some(isCoreKata)) {
     const ofPacks = rows.filter(({ pack }) => pack !== undefined);
     // Whoever has added a pack wants to see its katas.
     if (ofPacks.length > 0)
       ctx.stdout.write(`${listTable(ofPacks, chooseNext(ofPacks, records), ctx)}\n`);
-    ctx.stdout.write(chapterTable(rows, (some) => chooseNext(some, records), ctx));
+    ctx.stdout.write(chapterTable(rows, (some) => chooseNext(some, records), advice, ctx));
   } else {
-    ctx.stdout.write(listTable(rows, chooseNext(rows, records), ctx));
+    ctx.stdout.write(`${listTable(rows, undefined, ctx)}${wrap(advice, ctx.columns)}\n`);
   }
   return EXIT.ok;
 }

@@ -29,6 +29,12 @@ export const PLAN = {
   summary: "follow a plan of 7, 14 or 35 days",
   options: [
     { flags: "--start <date>", help: "start on a date like 2026-11-21, or today" },
+    {
+      flags: "--interview <date>",
+      help: "follow the plan that ends before this date",
+      conflicts: ["start", "days", "track"],
+    },
+    { flags: "--skip", help: "make the next step optional, and move on" },
     { flags: "--days <n>", help: "7, 14 or 35 (default)", values: ["7", "14", "35"] },
     {
       flags: "--minutes <n>",
@@ -62,7 +68,7 @@ export const HISTORY = {
 
 export const NEXT = {
   name: "next",
-  summary: "suggest the next kata",
+  summary: "name the next step",
   options: [],
   examples: [],
 } as const satisfies Usage;

@@ -1,24 +1,36 @@
 import { EXIT, type ExitCode } from "../../../graders/index.ts";
-import { chooseNextStep } from "../../../graders/practice/status/next-step.ts";
+import { readAgenda } from "../../../graders/practice/status/read-agenda.ts";
 import { readStatus } from "../../../graders/practice/status/read-status.ts";
-import { findWorkspace } from "../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../context.ts";
 import { startText } from "../../ui/start-text.ts";
 import { readKey } from "../../ui/terminal/read-key.ts";
 import { createStyle } from "../../ui/terminal/style.ts";
 import { wrap } from "../../ui/terminal/wrap.ts";
-import { progressLine } from "./status/status-text.ts";
+import { progressText } from "./status/status-text.ts";
+import { nextLine, stepText } from "./step-text.ts";
+
+const INTRODUCTION =
+  "kata prepares you for system-design interviews: read a lesson, draw a system or write its code, and get it graded on your own machine. kata open shows it all in your browser.";
+
+/** The last line of the help. */
+export async function helpAdvice(ctx: CliContext): Promise<string> {
+  return nextLine((await readAgenda(ctx)).step, ctx);
+}
 
 /** Bare `kata`: the one thing to do next. On a terminal, Enter opens the kata that it names. */
 export async function welcome(ctx: CliContext): Promise<ExitCode> {
-  const { status, index } = await readStatus(ctx);
-  const { why, command, kata } = chooseNextStep(status, index, findWorkspace(ctx.cwd));
-  const { bold, dim } = createStyle(ctx.color);
-  const more = dim("Your progress: kata status   All commands: kata --help");
-  ctx.stdout.write(
-    `${progressLine(status)}\n\n${wrap(why, ctx.columns)}\nNext: ${bold(command)}\n\n${more}\n`,
+  const { status, agenda } = await readStatus(ctx);
+  const { step } = agenda;
+  const head =
+    step.kind === "choose-plan"
+      ? wrap(INTRODUCTION, ctx.columns)
+      : progressText(status, agenda, ctx);
+  const more = createStyle(ctx.color).dim(
+    "The app: kata open   Your progress: kata status   All commands: kata --help",
   );
-  if (kata === undefined || !ctx.isTty || !process.stdin.isTTY) return EXIT.ok;
+  ctx.stdout.write(`${head}\n\n${stepText(step, ctx)}\n\n${more}\n`);
+  const kata = step.kind === "kata" ? status.next : null;
+  if (kata?.slug !== step.slug || !ctx.isTty || !process.stdin.isTTY) return EXIT.ok;
   const what = kata.verb === "start" ? "starts and watches" : "watches";
   ctx.stdout.write(`\nEnter ${what} ${kata.slug}; any other key quits. `);
   const key = await readKey();

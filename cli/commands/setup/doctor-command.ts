@@ -42,5 +42,5 @@ export function verdict(diagnoses: readonly Diagnosis[]): string {
     return "Grading could not be confirmed. Close programs and run kata doctor again.";
   if (states.includes("warning"))
     return `You can grade, but see the warnings (${MARKS.warning}) above.`;
-  return "Everything works. Get started: kata start bloom-filter";
+  return "Everything works. Get started: kata open";
 }

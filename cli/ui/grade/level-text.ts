@@ -5,12 +5,8 @@ import { MARKS } from "../terminal/marks.ts";
 import type { Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { stripMarkdown } from "./grade-facts.ts";
+import { levelMinutesText } from "./level-minutes.ts";
 import { isAccepted } from "./standing.ts";
-
-/** "level 1 in 8 min, level 2 in 14 min". */
-export function levelMinutesText(minutes: readonly (number | null)[]): string[] {
-  return minutes.map((it, at) => `level ${at + 1} ${it === null ? "passed" : `in ${it} min`}`);
-}
 
 /** The current level, and those passed unless this grade fails. Undefined if the attempt has no levels. */
 export function levelsText(report: GradeReport): string | undefined {

@@ -1,8 +1,5 @@
 import { expect, test } from "vitest";
 import type { BudgetResult } from "../../../graders/index.ts";
-import type { KataHistory, PastGrade } from "../../../graders/practice/record/kata-history.ts";
-import { barChart } from "../../commands/progress/history/bar-chart.ts";
-import { ratioChart, scoreChart } from "../../commands/progress/history/history-charts.ts";
 import { duration, growthChart } from "../grade/growth-chart.ts";
 import { multiplesChart } from "../grade/multiples-chart.ts";
 
@@ -87,62 +84,4 @@ test("budgets of every kind as multiples of the reference; one without measureme
   expect(svg).toContain("add 0.10x, limit 10.00x; bytes 2.00x, limit 10.00x.");
   expect(svg).not.toContain("lost");
   expect(multiplesChart([grown])).toBeUndefined();
-});
-
-const past: PastGrade = {
-  id: "",
-  at: "2026-11-21T10:00:00.000Z",
-  verdict: "passed",
-  reason: undefined,
-  solved: true,
-  points: 100,
-  scope: "whole",
-  isWhole: true,
-  ratio: 2,
-  specHash: "0",
-  isByOlderSpec: false,
-  isRegrade: false,
-};
-const history: KataHistory = { kata: "lru-cache", specHash: "0", attempts: [] };
-
-test("points over time: solving grades are filled, others are hollow, and older specs get a separate line", () => {
-  const svg = scoreChart(history, [
-    {
-      ...past,
-      at: "2026-11-20T10:00:00.000Z",
-      isByOlderSpec: true,
-      points: 50,
-      verdict: "failed",
-      solved: false,
-    },
-    { ...past, at: "2026-11-21T09:00:00.000Z", points: 0, verdict: "failed", solved: false },
-    past,
-  ]);
-  expect(svg?.match(/class="mark mine hollow"/g)).toHaveLength(1);
-  expect(svg?.match(/class="mark reference hollow"/g)).toHaveLength(1);
-  const [low, high] = pathPoints(svg, "mine");
-  expect([low?.[1], high?.[1]]).toEqual([276, 58]);
-  expect(pathPoints(svg, "reference")[0]?.[1]).toBe(167);
-});
-
-test("one grade, or a ratio of exactly 1, still makes axes", () => {
-  for (const svg of [scoreChart(history, [past]), ratioChart(history, [{ ...past, ratio: 1 }])]) {
-    expect(svg).toContain("<svg");
-    expect(svg).not.toMatch(/NaN|Infinity/);
-  }
-  expect(scoreChart(history, [])).toBeUndefined();
-  expect(ratioChart(history, [{ ...past, ratio: undefined }])).toBeUndefined();
-});
-
-test("bar lengths are proportional to their values", () => {
-  const bars = [
-    { name: "a", value: 50 },
-    { name: "b <i>", value: 100 },
-  ];
-  const svg = barChart({ id: "x", title: "t", label: "min", unit: "min", bars });
-  const [half = 0, whole = 0] = [...svg.matchAll(/class="bar"[^>]*width="([\d.]+)"/g)].map(
-    ([, width]) => Number(width),
-  );
-  expect(whole / half).toBeCloseTo(2, 2);
-  expect(svg).toContain("b &lt;i&gt;");
 });

@@ -1,6 +1,8 @@
 /** The address of each page of the app. A pack's slug has a slash, which stays. */
 export const ADDRESS = {
   today: "/",
+  plan: "/plan",
+  planDay: (day: number): string => `/plan/${day}`,
   lessons: "/lessons",
   lesson: (name: string): string => `/lessons/${name}`,
   /** `section` is the anchor of a heading, or a word of it. */
@@ -18,4 +20,6 @@ export const ADDRESS = {
   cardsAhead: (date: string, chapter?: string): string =>
     `/cards${chapter === undefined ? "" : `/${chapter}`}/ahead/${date}`,
   progress: "/progress",
+  history: "/progress/katas",
+  kataHistory: (slug: string): string => `/progress/katas/${slug}`,
 } as const;

@@ -1,1 +1,9 @@
-export type ProgressApi = Record<string, never>;
+import type { KataHistory } from "../../../graders/practice/record/kata-history.ts";
+import type { Progress } from "../../../graders/practice/status/read-progress.ts";
+import type { Operation } from "./operation.ts";
+
+export interface ProgressApi {
+  readonly overview: Operation<void, Progress>;
+  /** Every attempt at a kata, with its grades. */
+  readonly history: Operation<void, readonly KataHistory[]>;
+}

@@ -1,9 +1,20 @@
 import { z } from "zod";
+import { warnIfDamaged } from "../../../graders/index.ts";
 import { lessonNames } from "../../../graders/practice/plan/lesson.ts";
+import { planForInterview } from "../../../graders/practice/plan/plan-for-interview.ts";
+import { readSavedPlan, savePlan } from "../../../graders/practice/plan/saved-plan.ts";
 import { readMilestones, setMilestone } from "../../../graders/practice/record/milestones.ts";
+import {
+  addDays,
+  dateOf,
+  isCalendarDate,
+} from "../../../graders/practice/schedule/calendar-date.ts";
+import { readAgenda } from "../../../graders/practice/status/read-agenda.ts";
 import type { PlanApi } from "../api/plan.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
+
+const StepKey = z.string().regex(/^[a-z]+ [\w/-]{1,200}( \d)?$/);
 
 export function localPlan(ctx: LocalContext): PlanApi {
   const LessonName = z
@@ -12,7 +23,26 @@ export function localPlan(ctx: LocalContext): PlanApi {
       (name) => lessonNames(ctx.root).includes(name.replace(/\/[a-z-]{1,40}$/, "")),
       "there is no such lesson",
     );
+  const ComingDate = z
+    .string()
+    .refine(
+      (date) => isCalendarDate(date) && date >= dateOf(ctx.now()),
+      "choose today or a later date",
+    );
   return {
+    today: checked(z.void(), () => readAgenda(ctx)),
+    setInterview: checked(
+      z.object({ when: ComingDate.or(z.int().min(0).max(365)).nullable() }),
+      ({ when }) => {
+        const today = dateOf(ctx.now());
+        const date = typeof when === "number" ? addDays(today, when) : (when ?? undefined);
+        const current = warnIfDamaged(ctx, () => readSavedPlan(ctx.cwd), "A new plan replaces it.");
+        savePlan(ctx.cwd, planForInterview(date, today, current));
+      },
+    ),
+    skip: checked(z.object({ key: StepKey, isSkipped: z.boolean() }), ({ key, isSkipped }) =>
+      setMilestone(ctx.cwd, `skipped ${key}`, isSkipped),
+    ),
     readLessons: checked(z.void(), () => {
       const milestones = readMilestones(ctx.cwd);
       return lessonNames(ctx.root).filter((name) => milestones.has(`read ${name}`));

@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import { instantOf } from "../../content/model/instant.ts";
+import type { KataStanding } from "../record/kata-record.ts";
 import { type Records, mocksOf } from "../record/records.ts";
-import { FORMATS, type Format } from "../record/rounds.ts";
+import { FORMATS, type Format, isEmptyRound } from "../record/rounds.ts";
 import { mockStateFile } from "./mock-state-file.ts";
 
 const WEEK_MS = 7 * 86_400_000;
@@ -14,12 +15,12 @@ const MIN_SOLVED_FOR_SYSTEM = 10;
  */
 export function mockOffer(
   workspace: string,
-  records: Records,
+  records: Records<KataStanding>,
   now: Date,
   planStart?: string,
 ): string | undefined {
   if (existsSync(mockStateFile(workspace))) return "kata mock";
-  const mocks = mocksOf(records);
+  const mocks = mocksOf(records).filter((mock) => !isEmptyRound(mock));
   const startTimes = records.all.flatMap(
     ({ attempts: [first] }) => first?.startedAt ?? first?.grades[0]?.at ?? [],
   );

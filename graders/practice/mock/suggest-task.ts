@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { readLevels } from "../../content/catalog/levels/read-levels.ts";
 import { kataPaths } from "../../content/catalog/paths.ts";
 import { readIndex } from "../../content/catalog/read-index.ts";
@@ -5,7 +7,6 @@ import type { Context } from "../../content/model/context.ts";
 import { findSystems } from "../../worksheet/definition/find-systems.ts";
 import { openSystem } from "../../worksheet/definition/open-system.ts";
 import type { Level } from "../../worksheet/interview/session-event.ts";
-import { hasWorksheet } from "../plan/plan-work.ts";
 import { readRecords } from "../record/records.ts";
 import type { Format } from "../record/rounds.ts";
 import { planDrills } from "../schedule/plan-drills.ts";
@@ -31,7 +32,9 @@ export async function suggestTask(
     const workspace = findWorkspace(ctx.cwd);
     const offers = [...findSystems(workspace).keys()].map(async (slug) => ({
       ...(await openSystem(workspace, slug)),
-      hasWorksheet: hasWorksheet(workspace, slug),
+      hasWorksheet: ["md", "html"].some((extension) =>
+        existsSync(join(workspace, "worksheets", `${slug}.${extension}`)),
+      ),
     }));
     return chooseSystem(await Promise.all(offers), level ?? "mid", records);
   }

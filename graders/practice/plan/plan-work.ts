@@ -1,27 +1,42 @@
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
 import type { LibraryEntry } from "../../content/model/kata.ts";
 import type { KataRecord } from "../record/kata-record.ts";
 import { findSection, readLesson } from "./lesson.ts";
-import type { PlanDay } from "./plan.ts";
+import type { PlanDay } from "./plan-schema.ts";
 
 /** A worksheet or mock round takes as long as the real interview. */
 const ROUND_MINUTES = 45;
 const CARD_MINUTES = 10;
 const SERVE_MINUTES = 20;
+const SKETCH_MINUTES = 5;
+
+/** Opening the definitions of these systems for their titles would slow down `kata list`. */
+const SYSTEM_NAMES: Readonly<Record<string, string>> = {
+  "url-shortener": "a URL shortener",
+  "photo-sharing": "a photo-sharing app",
+  "ticket-booking": "a ticket-booking site",
+  twitter: "Twitter",
+  whatsapp: "WhatsApp",
+  uber: "Uber",
+  netflix: "Netflix",
+};
 
 /** One thing to do on a day. */
 export interface PlanItem {
   /** `mock` is a round in any task, and `round` a design round on one system. */
-  readonly kind: "lesson" | "kata" | "worksheet" | "cards" | "mock" | "round" | "level" | "serve";
+  readonly kind:
+    "lesson" | "kata" | "sketch" | "worksheet" | "cards" | "mock" | "round" | "level" | "serve";
   readonly slug: string;
   readonly title: string;
   readonly minutes: number;
-  /** The command that opens it. */
+  /** The command that opens it in the terminal. */
   readonly command: string;
+  /** For design work, the command that opens it on the board. */
+  readonly board?: string;
   /** Optional work: it does not count toward the day's minutes, and never moves to a later day. */
   readonly extra?: boolean;
+  /** It is an extra because the user chose so. */
+  readonly isSkipped?: boolean;
   /** The level of a system to pass. For the cards of a lesson, which visit to that lesson this is. */
   readonly step?: number;
 }
@@ -34,7 +49,12 @@ export interface WorkDay {
 
 type StateOf = (slug: string) => KataRecord["state"];
 
-/** Adds each day's exercises: its lessons first, and the cards last. */
+/** Tells items apart, and is the same in every plan. */
+export function itemKey({ kind, slug, step }: PlanItem): string {
+  return [kind, slug, step].join(" ").trim();
+}
+
+/** Adds each day's exercises: its lessons before its katas, and the cards last. */
 export function findWork(
   days: readonly PlanDay[],
   index: readonly LibraryEntry[],
@@ -43,6 +63,13 @@ export function findWork(
   return days.map((day, at) => ({
     day,
     items: [
+      ...item(
+        "sketch",
+        day.sketch,
+        "Draw your first system",
+        SKETCH_MINUTES,
+        `kata worksheet ${day.sketch}`,
+      ),
       ...(day.lessons ?? []).map(lessonItem),
       ...kataItems(
         day,
@@ -51,8 +78,20 @@ export function findWork(
       ),
       ...designItems(day, stateOf),
       ...cardItems(day, days.slice(0, at + 1)),
-    ],
+    ].map((it) => withBoard(it, index)),
   }));
+}
+
+function withBoard(work: PlanItem, index: readonly LibraryEntry[]): PlanItem {
+  const { kind, slug } = work;
+  if (kind === "round") return { ...work, board: `kata open ${slug}/round` };
+  if (kind !== "worksheet" && kind !== "sketch") return work;
+  const isAlsoKata = index.some((kata) => kata.slug === slug);
+  return { ...work, board: `kata open ${isAlsoKata ? "designs/" : ""}${slug}` };
+}
+
+function systemName(slug = ""): string {
+  return SYSTEM_NAMES[slug.replace(/-service$/, "")] ?? slug;
 }
 
 /** A kata that no day lists is an extra on the day of its lesson. A pack's kata, and a day without lessons, go by the manifest. */
@@ -72,7 +111,7 @@ function lessonItem(slug: string): PlanItem {
   const [name = "", word] = slug.split("/");
   const lesson = readLesson(PACKAGE_ROOT, name);
   const part = (word === undefined ? undefined : findSection(lesson, word)) ?? lesson;
-  const title = part === lesson ? `Lesson: ${lesson.title}` : `Once more: ${part.title}`;
+  const title = part === lesson ? `Lesson: ${lesson.title}` : `Read again: ${part.title}`;
   return {
     kind: "lesson",
     slug,
@@ -107,10 +146,7 @@ function designItems(
   const level = (it: NonNullable<typeof build>): PlanItem => ({
     kind: "level",
     slug: it.kata,
-    title:
-      it.level === 1
-        ? "A whole system: its first level"
-        : `A whole system: up to level ${it.level}`,
+    title: `Build ${systemName(it.kata)} in code, up to level ${it.level}`,
     minutes: it.minutes,
     command: commandFor(it.kata, stateOf(it.kata)),
     step: it.level,
@@ -119,26 +155,32 @@ function designItems(
     ...item(
       "worksheet",
       worksheet,
-      "Design worksheet",
+      `Design ${systemName(worksheet)}, at your own pace`,
       ROUND_MINUTES,
       `kata worksheet ${worksheet}`,
     ),
     ...item(
       "mock",
       mock,
-      "Mock round",
+      `Mock interview: ${mock}`,
       ROUND_MINUTES,
       `kata mock --format ${mock} --minutes ${ROUND_MINUTES}`,
     ),
     ...item(
       "round",
       round,
-      "A timed design round",
+      `Timed interview: design ${systemName(round)}`,
       ROUND_MINUTES,
       `kata mock --format design --task ${round}`,
     ),
     ...(build === undefined ? [] : [level(build)]),
-    ...item("serve", serve, "Your system, over real HTTP", SERVE_MINUTES, `kata serve ${serve}`),
+    ...item(
+      "serve",
+      serve,
+      "Run your system as a real web service",
+      SERVE_MINUTES,
+      `kata serve ${serve}`,
+    ),
   ];
 }
 
@@ -148,14 +190,20 @@ function cardItems({ cards, lessons = [] }: PlanDay, soFar: readonly PlanDay[]):
   const ofLessons = lessons.map(chapterOf).map((slug): PlanItem => ({
     kind: "cards",
     slug,
-    title: "Question cards",
+    title: `Question cards: ${readLesson(PACKAGE_ROOT, slug).title}`,
     minutes: CARD_MINUTES / 2,
     command: `kata practice cards --chapter ${slug}`,
     step: soFar.filter((day) => day.lessons?.map(chapterOf).includes(slug)).length,
   }));
   return [
     ...ofLessons,
-    ...item("cards", cards, "Question cards", CARD_MINUTES, `kata practice cards --topic ${cards}`),
+    ...item(
+      "cards",
+      cards,
+      `Question cards: ${cards}`,
+      CARD_MINUTES,
+      `kata practice cards --topic ${cards}`,
+    ),
   ];
 }
 
@@ -167,11 +215,4 @@ function item(
   command: string,
 ): PlanItem[] {
   return slug === undefined ? [] : [{ kind, slug, title, minutes, command }];
-}
-
-/** Whether a worksheet for a system was started. Its progress is not recorded. */
-export function hasWorksheet(workspace: string, system: string): boolean {
-  return ["md", "html"].some((extension) =>
-    existsSync(join(workspace, "worksheets", `${system}.${extension}`)),
-  );
 }

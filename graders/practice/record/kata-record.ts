@@ -16,6 +16,9 @@ export interface KataRecord {
   readonly state: "new" | "tried" | "passed" | "gave-up";
   /** Whether the idea and the budgets ever held. This is what counts as done. */
   readonly isSolved: boolean;
+  readonly solvedAt: string | undefined;
+  /** The most levels that one attempt has passed. */
+  readonly levelsPassed: number;
   /** Whether its last attempt was started or graded, and has not ended. */
   readonly isBegun: boolean;
   /** Whether our solution may be shown. */
@@ -33,8 +36,15 @@ export interface KataRecord {
 }
 
 /** The part of a record that summarizes the user's progress. */
-export interface KataStanding extends Pick<KataRecord, "kata" | "state" | "isSolved" | "isBegun"> {
+export interface KataStanding extends Pick<
+  KataRecord,
+  "kata" | "state" | "isSolved" | "isBegun" | "solvedAt" | "levelsPassed" | "mocks" | "isUnlocked"
+> {
   readonly best: Pick<Grade, "points" | "specHash"> | undefined;
+  /** In a skimmed history, an end may count too few misses. */
+  readonly attempts: readonly (Pick<AttemptRecord, "startedAt" | "end"> & {
+    readonly grades: readonly Pick<Grade, "at">[];
+  })[];
 }
 
 /** Builds the record from the lines of that kata. */
@@ -43,13 +53,16 @@ export function kataRecord(kata: string, lines: readonly HistoryLine[]): KataRec
   const events = lines.filter((line) => line.event !== undefined);
   const regraded = new Set(events.flatMap((it) => (it.event === "regraded" ? it.report : [])));
   const attempts = attemptsOf(lines, regraded);
+  const solvedAt = grades.find(isSolving)?.at;
   const last = attempts.at(-1);
   const isBegun = last?.end === undefined && (last?.startedAt !== undefined || grades.length > 0);
   const unpassed = isBegun || last?.end?.outcome === "solved" ? "tried" : last?.end?.outcome;
   return {
     kata,
     state: grades.some(isPass) ? "passed" : (unpassed ?? "new"),
-    isSolved: grades.some(isSolving),
+    isSolved: solvedAt !== undefined,
+    solvedAt,
+    levelsPassed: Math.max(0, ...attempts.map(({ levelsPassedAt = [] }) => levelsPassedAt.length)),
     isBegun,
     isUnlocked: attempts.some(({ end }) => end !== undefined) || grades.some(isV1Pass),
     best: standingGrade(grades),

@@ -6,8 +6,8 @@ import { saveFile } from "../../content/files/save-file.ts";
 import { MAX_BYTES } from "../../content/model/input-limits.ts";
 import { STATE } from "../workspace/workspace.ts";
 
-/** Something that was done and has no score: a lesson or one of its sections was opened, or a system served. */
-export type Milestone = `${"read" | "served"} ${string}`;
+/** Something that was done and has no score: a lesson or one of its sections was opened, a system served, or an item of the plan skipped. */
+export type Milestone = `${"read" | "served" | "skipped"} ${string}`;
 
 /** Losing these costs only a tick in the plan, so a file that cannot be read counts as empty. */
 export function readMilestones(workspace: string): ReadonlySet<string> {

@@ -37,6 +37,6 @@ export function recordsOf(lines: readonly HistoryLine[]): Records {
 }
 
 /** Every mock round, oldest first. */
-export function mocksOf({ all }: Records): KataRecord["mocks"] {
+export function mocksOf({ all }: Records<KataStanding>): KataRecord["mocks"] {
   return all.flatMap(({ mocks }) => mocks).toSorted((a, b) => a.at.localeCompare(b.at));
 }

@@ -1,5 +1,6 @@
 import { instantOf } from "../../content/model/instant.ts";
 import type { LibraryEntry } from "../../content/model/kata.ts";
+import type { KataStanding } from "../record/kata-record.ts";
 import type { Records } from "../record/records.ts";
 import { dateOf, daysBetween, type CalendarDate } from "./calendar-date.ts";
 import { rateAttempt, type Rating } from "./rate-attempt.ts";
@@ -22,7 +23,7 @@ export interface Drill {
 
 /** Every kata that was solved or given up, sorted by due date. */
 export async function planDrills(
-  records: Records,
+  records: Records<KataStanding>,
   index: readonly LibraryEntry[],
   now: Date,
 ): Promise<Drill[]> {

@@ -17,32 +17,67 @@ export interface DesignWork {
   readonly date: CalendarDate;
 }
 
-export async function worksheetsIn(workspace: string): Promise<DesignWork[]> {
+export interface SheetStanding {
+  readonly system: string;
+  readonly title: string;
+  readonly state: string;
+  /** Out of 100. */
+  readonly points: number;
+  /** Whether load flows through at least three boxes. */
+  readonly isDrawn: boolean;
+  /** Whether the design survives its load and failures, whatever the rest of the sheet earns. */
+  readonly holdsUp: boolean;
+}
+
+export async function worksheetsIn(workspace: string): Promise<(DesignWork & SheetStanding)[]> {
   const names = namesIn(join(workspace, "worksheets")).filter((name) =>
     /(?<!\.answers)\.md$/.test(name),
   );
   const rows = names.map(async (name) => {
     const file = join(workspace, "worksheets", name);
-    const state = await stateOf(workspace, readSheet(file) ?? "");
-    return state === undefined ? [] : [{ name, state, date: dateOf(statSync(file).mtime) }];
+    const standing = await sheetStanding(workspace, file);
+    return standing === undefined
+      ? []
+      : [{ name, ...standing, date: dateOf(statSync(file).mtime) }];
   });
   return (await Promise.all(rows)).flat();
 }
 
-/** Undefined if the text is no worksheet. */
-async function stateOf(workspace: string, text: string): Promise<string | undefined> {
-  const sheet = parseWorksheet(text);
+/** Undefined if the file is no worksheet. */
+export async function sheetStanding(
+  workspace: string,
+  file: string,
+): Promise<SheetStanding | undefined> {
+  const sheet = parseWorksheet(readSheet(file) ?? "");
   if (sheet.front === undefined) return undefined;
+  const { system } = sheet.front;
   try {
-    const report = gradeWorksheet(await openSystem(workspace, sheet.front.system), sheet, {
+    const report = gradeWorksheet(await openSystem(workspace, system), sheet, {
       hints: false,
       threshold: 60,
     });
     const { filled, asked } = report.parsed.slots;
-    return `${pointsOf(report)} points, ${report.reached ? "passes" : `${filled} of ${asked} sections filled`}`;
+    const { design } = report;
+    const points = pointsOf(report);
+    return {
+      system,
+      title: report.title,
+      points,
+      isDrawn:
+        design === null ? report.diagram.isDrawn : design.hasLoad && design.boxes.length >= 3,
+      holdsUp: design === null ? report.reached : design.missedGates.length === 0,
+      state: `${points} points, ${report.reached ? "passes" : `${filled} of ${asked} sections filled`}`,
+    };
   } catch (error) {
-    if (error instanceof KataError) return "cannot be graded";
-    throw error;
+    if (!(error instanceof KataError)) throw error;
+    return {
+      system,
+      title: system,
+      points: 0,
+      isDrawn: false,
+      holdsUp: false,
+      state: "cannot be graded",
+    };
   }
 }
 

@@ -1,21 +1,13 @@
-import { readIndex } from "../../content/catalog/read-index.ts";
-import type { Context } from "../../content/model/context.ts";
 import type { LibraryEntry } from "../../content/model/kata.ts";
 import { isCoreKata } from "../plan/most-asked.ts";
 import type { KataStanding } from "../record/kata-record.ts";
-import { type Records, skimRecords } from "../record/records.ts";
+import type { Records } from "../record/records.ts";
 
 /** What to do next, and with which kata. */
 export interface NextKata {
   readonly slug: string;
   /** `grade`: an attempt is in progress. */
   readonly verb: "start" | "grade";
-}
-
-/** The kata to work on next, other than `except`; undefined if all are solved or given up. */
-export async function nextKata(ctx: Context, except?: string): Promise<NextKata | undefined> {
-  const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
-  return chooseNext(index, skimRecords(ctx), except);
 }
 
 /**

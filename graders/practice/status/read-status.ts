@@ -9,7 +9,9 @@ import { strongChapters, touchedChapters } from "./coverage.ts";
 import { mocksOf, readRecords, type Records } from "../record/records.ts";
 import { planDrills } from "../schedule/plan-drills.ts";
 import { findWorkspace } from "../workspace/workspace.ts";
-import { katasInProgress, chooseNext, type NextKata } from "./next-kata.ts";
+import { katasInProgress, type NextKata } from "./next-kata.ts";
+import { chooseNextKata } from "./next-step.ts";
+import { type Agenda, readAgenda } from "./read-agenda.ts";
 
 export interface Status {
   readonly katas: number;
@@ -32,13 +34,18 @@ export interface Status {
   readonly designRounds: readonly number[];
 }
 
-/** The user's progress, with the katas and records that it was computed from. */
-export async function readStatus(
-  ctx: Context,
-): Promise<{ status: Status; index: LibraryEntry[]; records: Records }> {
+export interface StatusWithSources {
+  readonly status: Status;
+  readonly agenda: Agenda;
+  readonly index: readonly LibraryEntry[];
+  readonly records: Records;
+}
+
+export async function readStatus(ctx: Context): Promise<StatusWithSources> {
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
   const records = readRecords(ctx);
-  const next = chooseNext(index, records);
+  const agenda = await readAgenda(ctx, { index, records });
+  const next = chooseNextKata({ plan: agenda.plan, index, records });
   const begun = katasInProgress(index, records).map(({ kata, best }) => ({
     slug: kata,
     best: best?.points ?? 0,
@@ -67,5 +74,5 @@ export async function readStatus(
       .filter(({ format }) => format === "design")
       .map(({ points }) => points),
   };
-  return { status, index, records };
+  return { status, agenda, index, records };
 }

@@ -12,7 +12,7 @@ import { findWorkspace } from "../../../../graders/practice/workspace/workspace.
 import type { CliContext } from "../../../context.ts";
 import { designResult } from "../../../flows/interview/design-result.ts";
 import { GradeProgressLine } from "../../../ui/grade/grade-progress.ts";
-import { levelMinutesText } from "../../../ui/grade/level-text.ts";
+import { levelMinutesText } from "../../../ui/grade/level-minutes.ts";
 import { untilInterrupted } from "../../../ui/terminal/interrupt.ts";
 import { checkRepair, endRepair } from "../repair/end-repair.ts";
 import { scoreText } from "../repair/repair-text.ts";

@@ -29,7 +29,7 @@ export async function run(
   const isOnlyRounds = mocks.length > 0 && !all.some(({ kata }) => kata === (slug ?? kata));
   const katas = slug === undefined ? all : isOnlyRounds ? [] : await historyOf(ctx, all, slug);
   if (html !== undefined) {
-    const { historyHtml } = await import("./history-html.ts");
+    const { historyHtml } = await import("../../../ui/progress/progress-files.tsx");
     const page = writePage(ctx.cwd, html, historyHtml(katas));
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }
@@ -67,8 +67,9 @@ async function historyOf(
 function asText(ctx: CliContext, katas: readonly KataHistory[], slug: string | undefined): string {
   const [only] = katas;
   if (only === undefined) {
-    const begin = `kata start ${slug ?? "bloom-filter"}`;
-    return `No attempt yet${slug === undefined ? "" : ` at ${slug}`}. Start one: ${begin}\n`;
+    return slug === undefined
+      ? "No attempt yet. See what to do next: kata status\n"
+      : `No attempt yet at ${slug}. Start one: kata start ${slug}\n`;
   }
   return slug === undefined ? historyText(katas, ctx) : kataHistoryText(only, ctx);
 }

@@ -1,24 +1,27 @@
 import { withoutControls, plural } from "../../../../graders/index.ts";
-import { bestOf } from "../../../../graders/practice/record/grade.ts";
 import type {
   KataHistory,
   PastAttempt,
   PastGrade,
 } from "../../../../graders/practice/record/kata-history.ts";
 import type { CliContext } from "../../../context.ts";
-import { levelMinutesText } from "../../../ui/grade/level-text.ts";
 import { ratioText } from "../../../ui/grade/ratio-text.ts";
+import {
+  factsOf,
+  noteOf,
+  OLDER_SPEC_MARK,
+  scoredGrades,
+  summaryOf,
+  verdictOf,
+} from "../../../ui/progress/history-facts.ts";
+import { localTime } from "../../../ui/progress/local-time.ts";
 import { formatTable } from "../../../ui/terminal/format-table.ts";
 import { createStyle, type Style } from "../../../ui/terminal/style.ts";
 import { wrap } from "../../../ui/terminal/wrap.ts";
-import { localTime } from "./local-time.ts";
 import { sparkline } from "./sparkline.ts";
 
 const SPARK_WIDTH = 10;
 const MAX_GRADES = 12;
-/** Marks points that were awarded by an older spec. */
-const OLDER_SPEC_MARK = "*";
-
 type Screen = Pick<CliContext, "columns" | "color">;
 
 /** One row per kata: attempts, points over time, and its best results. */
@@ -37,23 +40,6 @@ export function historyText(katas: readonly KataHistory[], ctx: Screen): string 
   const blocks = [table, legend(katas, ctx.columns), next];
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }
-
-/** The cells of a kata's summary row. */
-export function summaryOf({ kata, attempts }: KataHistory): Record<Column, string> {
-  const grades = scoredGrades(attempts);
-  const best = bestOf(grades);
-  const fastest = smallest(attempts.map(({ minutesToSolve }) => minutesToSolve));
-  return {
-    kata,
-    tries: String(attempts.length),
-    best: best === undefined ? "-" : `${best.points}${best.isByOlderSpec ? OLDER_SPEC_MARK : ""}`,
-    ratio: ratioText(smallest(grades.map(({ ratio }) => ratio))),
-    toSolve: fastest === undefined ? "-" : `${fastest} min`,
-    hints: String(attempts.reduce((sum, { hints }) => sum + hints, 0)),
-  };
-}
-
-type Column = "kata" | "tries" | "best" | "ratio" | "toSolve" | "hints";
 
 /** Every attempt at one kata, with its grades. */
 export function kataHistoryText(history: KataHistory, ctx: Screen): string {
@@ -96,41 +82,6 @@ function attemptBlock(attempt: PastAttempt, number: number, style: Style, column
   return lines.join("\n");
 }
 
-/** Summarizes an attempt in short phrases. */
-export function factsOf(attempt: PastAttempt): string[] {
-  const { best, minutesToSolve, timedMinutes, hints, gaveUp, ratio } = attempt;
-  const over = timedMinutes === undefined ? 0 : (minutesToSolve ?? 0) - timedMinutes;
-  const isUnsolved = minutesToSolve === undefined;
-  return [
-    best === undefined ? "no points yet" : `best ${best}`,
-    ...levelMinutesText(attempt.levelMinutes ?? []),
-    ...(isUnsolved ? [] : [`solved after ${minutesToSolve} min`]),
-    ...(timedMinutes === undefined ? [] : [`clock of ${timedMinutes} min`]),
-    ...(over > 0 ? [`${over} min over`] : []),
-    ...(ratio === undefined ? [] : [`${ratioText(ratio)} the reference`]),
-    `${hints} ${plural(hints, "hint")}`,
-    ...(gaveUp ? ["solution opened"] : []),
-  ];
-}
-
-/** The verdict column of a grade. */
-export function verdictOf({ solved, verdict, reason }: PastGrade): string {
-  if (solved) return "solved";
-  return reason === undefined ? verdict : `${verdict}: ${reason}`;
-}
-
-/** The remark column of a grade. */
-export function noteOf({ scope, isRegrade, solved, verdict }: PastGrade): string {
-  if (isRegrade) return "graded again";
-  if (solved && verdict !== "passed") return "polish left";
-  return { whole: "", properties: "no budgets", trial: "in part" }[scope];
-}
-
-/** The grades whose points count, oldest first. */
-export function scoredGrades(attempts: readonly PastAttempt[]): PastGrade[] {
-  return attempts.flatMap(({ grades }) => grades.filter(({ scope }) => scope !== "trial"));
-}
-
 function legend(katas: readonly KataHistory[], columns: number): string {
   const grades = katas.flatMap(({ attempts }) => attempts.flatMap(({ grades: all }) => all));
   if (!grades.some(({ isByOlderSpec }) => isByOlderSpec)) return "";
@@ -142,9 +93,4 @@ function legend(katas: readonly KataHistory[], columns: number): string {
 
 function points(grades: readonly PastGrade[]): number[] {
   return grades.map((grade) => grade.points);
-}
-
-function smallest(values: readonly (number | undefined)[]): number | undefined {
-  const known = values.filter((value) => value !== undefined);
-  return known.length === 0 ? undefined : Math.min(...known);
 }

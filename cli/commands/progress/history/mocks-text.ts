@@ -3,9 +3,9 @@ import { pathFrom } from "../../../../graders/index.ts";
 import type { Dated, MockEnd } from "../../../../graders/practice/record/rounds.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
+import { localTime } from "../../../ui/progress/local-time.ts";
 import { formatTable } from "../../../ui/terminal/format-table.ts";
 import { createStyle } from "../../../ui/terminal/style.ts";
-import { localTime } from "./local-time.ts";
 
 const MAX_ROUNDS = 8;
 

@@ -1,4 +1,5 @@
 import type { PlannedDate } from "../../../../graders/practice/plan/lay-out-plan.ts";
+import { dayNumber } from "../../../../graders/practice/plan/plan.ts";
 import {
   addDays,
   type CalendarDate,
@@ -67,14 +68,16 @@ function uidOf({ date, work }: PlannedDate): string {
 
 function eventLines(planned: PlannedDate, stamp: string, sequence: number): string[] {
   const { date, work, items } = planned;
-  const title = work === undefined ? "what is left" : `${work.day.id} ${work.day.title}`;
+  const title =
+    work === undefined ? "what is left" : `Day ${dayNumber(work.day.id)}: ${work.day.title}`;
   const description = [
     ...(work?.day.topics ?? []).map((topic) => `- ${topic}`),
     ...(work === undefined ? [] : [work.day.practice]),
     ...(work?.day.reading === undefined ? [] : [`Read: ${work.day.reading.command}`]),
-    ...items.map(({ command, minutes, state, of, extra }) => {
-      const note = state === "done" ? ", done" : state === "moved" ? `, from day ${of}` : "";
-      return `${command} (about ${minutes} min${note}${extra === true ? ", extra" : ""})`;
+    ...items.map(({ command, board, minutes, state, of, extra }) => {
+      const note =
+        state === "done" ? ", done" : state === "moved" ? `, from day ${dayNumber(of)}` : "";
+      return `${board === undefined ? "" : `${board}, or `}${command} (about ${minutes} min${note}${extra === true ? ", extra" : ""})`;
     }),
   ];
   return [

@@ -2,7 +2,6 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import {
   pathFrom,
-  instantOf,
   EXIT,
   type ExitCode,
   KataError,
@@ -12,22 +11,23 @@ import {
   readInput,
 } from "../../../../graders/index.ts";
 import { mockOffer } from "../../../../graders/practice/mock/mock-offer.ts";
-import { layOutPlan, type PlannedDate } from "../../../../graders/practice/plan/lay-out-plan.ts";
-import { loadIsDone } from "../../../../graders/practice/plan/load-is-done.ts";
-import { findWork, type PlanItem } from "../../../../graders/practice/plan/plan-work.ts";
-import { daysOf, loadPlan } from "../../../../graders/practice/plan/plan.ts";
+import type { PlannedDate } from "../../../../graders/practice/plan/lay-out-plan.ts";
+import { planForInterview } from "../../../../graders/practice/plan/plan-for-interview.ts";
+import { FULL_DAYS, loadPlan } from "../../../../graders/practice/plan/plan.ts";
+import { readSchedule } from "../../../../graders/practice/plan/read-schedule.ts";
 import {
   savePlan,
   readSavedPlan,
   type SavedPlan,
 } from "../../../../graders/practice/plan/saved-plan.ts";
-import { isSolving } from "../../../../graders/practice/record/grade.ts";
-import { type Records, readRecords } from "../../../../graders/practice/record/records.ts";
+import { setMilestone } from "../../../../graders/practice/record/milestones.ts";
+import { readRecords } from "../../../../graders/practice/record/records.ts";
 import {
   type CalendarDate,
   dateOf,
   isCalendarDate,
 } from "../../../../graders/practice/schedule/calendar-date.ts";
+import { readAgenda } from "../../../../graders/practice/status/read-agenda.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireOneOf } from "../../../flows/require-one-of.ts";
@@ -36,10 +36,6 @@ import type { ArgsOf } from "../../args-of.ts";
 import type { PLAN } from "../usage.ts";
 import { planCalendar } from "./plan-calendar.ts";
 import { planText } from "./plan-text.ts";
-
-/** Nobody makes up for a missed day in one evening, so work beyond this moves to the next day. */
-const DEFAULT_DAILY_MINUTES = 120;
-const FULL_DAYS = 35;
 
 /** Shows the 35-day plan or a track: today's work, what was carried over, and what is ahead. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<ExitCode> {
@@ -51,37 +47,27 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<E
     args.days === undefined || Number(args.days) === (current?.days ?? FULL_DAYS)
       ? current
       : undefined;
-  const chosen = choose(args, saved, today);
-  const isBegun = args.start !== undefined || saved !== undefined;
+  const chosen =
+    args.interview === undefined
+      ? choose(args, saved, today)
+      : planForInterview(requireInterview(args.interview, today), today, saved);
+  const isBegun = (args.start ?? args.interview ?? saved) !== undefined;
   if (isBegun && JSON.stringify(chosen) !== JSON.stringify(saved)) savePlan(workspace, chosen);
 
-  const plan = loadPlan(chosen);
+  if (args.skip === true) await skipStep(ctx, workspace);
+
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
   const records = readRecords(ctx);
-  const isDone = await loadIsDone(ctx, records);
-  const work = findWork(daysOf(plan, chosen), index, (slug) => records.of(slug).state);
+  const schedule = await readSchedule(ctx, chosen, { index, records });
+  const { dates, standing } = schedule;
   const { start, minutes, track } = chosen;
-  const spentToday = minutesSpent(
-    records,
-    work.flatMap(({ items }) => items),
-    today,
-  );
-  const dates = layOutPlan({
-    days: work,
-    start,
-    today,
-    isDone,
-    spentToday,
-    minutes: minutes ?? DEFAULT_DAILY_MINUTES,
-  });
 
   if (args.ics !== undefined) writeCalendar(ctx, args.ics, dates, chosen);
   // A plan with lessons has its own rounds.
   const mock =
-    isBegun && !work.some(({ day }) => day.round !== undefined)
+    isBegun && !dates.some(({ work }) => work?.day.round !== undefined)
       ? mockOffer(workspace, records, ctx.now(), `${start}T00:00:00.000Z`)
       : undefined;
-  const shown = { plan, mock, isDone, dates, today, isBegun, chosen, isWhole: args.all === true };
   if (args.json === true) {
     const days = dates.map(({ date, work: of, items }) => ({
       date,
@@ -98,13 +84,29 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<E
       begun: isBegun,
       minutes: minutes ?? null,
       track: track ?? null,
-      length: work.length,
+      length: standing.days.length,
+      interview: chosen.interview ?? null,
       today,
     };
     ctx.stdout.write(
       `${JSON.stringify({ schemaVersion: 1, ...facts, mock: mock ?? null, days }, null, 2)}\n`,
     );
   } else {
+    const { step } = await readAgenda(ctx, {
+      index,
+      records,
+      schedule: isBegun ? schedule : undefined,
+    });
+    const shown = {
+      ...schedule,
+      plan: loadPlan(chosen),
+      step,
+      mock,
+      today,
+      isBegun,
+      chosen,
+      isWhole: args.all === true,
+    };
     ctx.stdout.write(planText(shown, ctx));
   }
   return EXIT.ok;
@@ -135,6 +137,7 @@ function choose(
     ...(chosenTrack === undefined ? {} : { track: chosenTrack }),
     ...(chosenTrack === undefined && (length === 7 || length === 14) && { days: length }),
     ...((saved === undefined || saved.edition === 2) && { edition: 2 }),
+    interview: saved?.interview,
   };
 }
 
@@ -162,15 +165,25 @@ function requireTrack(value: string | undefined): SavedPlan["track"] {
   });
 }
 
-/** The planned minutes of the katas that were first solved today. */
-function minutesSpent(records: Records, items: readonly PlanItem[], today: CalendarDate): number {
-  return items
-    .filter(({ kind, slug }) => {
-      if (kind !== "kata") return false;
-      const solvedAt = instantOf(records.of(slug).grades.find(isSolving)?.at);
-      return solvedAt !== undefined && dateOf(solvedAt) === today;
-    })
-    .reduce((sum, { minutes }) => sum + minutes, 0);
+function requireInterview(value: string, today: CalendarDate): CalendarDate {
+  if (isCalendarDate(value) && value >= today) return value;
+  const why = `use a date like ${today}, and none in the past`;
+  throw new KataError("bad-option", {
+    option: "--interview",
+    value: `"${value}"`,
+    why,
+    command: "plan",
+  });
+}
+
+async function skipStep(ctx: CliContext, workspace: string): Promise<void> {
+  const { key, title } = (await readAgenda(ctx)).step;
+  if (key !== undefined) setMilestone(workspace, `skipped ${key}`, true);
+  ctx.stderr.write(
+    key === undefined
+      ? "Nothing was skipped: your next step is not part of a plan.\n"
+      : `Now optional: ${title}\n`,
+  );
 }
 
 function writeCalendar(

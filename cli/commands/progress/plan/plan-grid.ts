@@ -1,6 +1,4 @@
-import type { PlannedDate } from "../../../../graders/practice/plan/lay-out-plan.ts";
-import type { PlanItem } from "../../../../graders/practice/plan/plan-work.ts";
-import type { CalendarDate } from "../../../../graders/practice/schedule/calendar-date.ts";
+import type { PlanStanding } from "../../../../graders/practice/plan/plan-standing.ts";
 import { MARKS } from "../../../ui/terminal/marks.ts";
 import type { Style } from "../../../ui/terminal/style.ts";
 
@@ -12,23 +10,20 @@ export const GRID_WIDTH: number = 2 + CELL * WEEKS.length;
 
 /** All 35 days in nine lines: a column for each week, and a mark for what is done or left over. */
 export function planGrid(
-  dates: readonly PlannedDate[],
-  today: CalendarDate,
-  isDone: (item: PlanItem) => boolean,
+  { days, day: today }: PlanStanding,
+  labels: readonly string[],
   style: Style,
 ): string {
-  const cell = (id: string): string => {
-    const { date = "", work } = dates.find((it) => it.work?.day.id === id) ?? {};
-    const label = ` ${work?.day.label ?? id}`.padEnd(CELL - 1);
-    if (date === today) return style.bold(`>${label}`);
-    const core = work?.items.filter(({ extra }) => !extra) ?? [];
-    if (core.length > 0 && core.every(isDone)) return `${style.green(MARKS.good)}${label}`;
-    return `${date < today ? style.yellow(MARKS.part) : MARKS.none}${label}`;
-  };
-  const rows = [1, 2, 3, 4, 5, 6, 7].map(
-    (day) => `${style.dim(`${day}`)} ${WEEKS.map((week) => cell(`${week}.${day}`)).join("")}`,
+  const cells = days.map(({ number, done, total }) => {
+    const label = ` ${labels[number - 1]}`.padEnd(CELL - 1);
+    if (number === today) return style.bold(`>${label}`);
+    if (total > 0 && done === total) return `${style.green(MARKS.good)}${label}`;
+    return `${number < today ? style.yellow(MARKS.part) : MARKS.none}${label}`;
+  });
+  const rows = [0, 1, 2, 3, 4, 5, 6].map(
+    (row) => `  ${cells.filter((_, at) => at % 7 === row).join("")}`,
   );
-  const head = `  ${WEEKS.map((week) => `  Week ${week}`.padEnd(CELL)).join("")}`;
+  const head = `  ${WEEKS.map((week) => `  Days ${7 * week - 6}-${7 * week}`.padEnd(CELL)).join("")}`;
   const legend = `${MARKS.good} done   ${MARKS.part} carried over   > today`;
   return [style.dim(head.trimEnd()), ...rows.map((row) => row.trimEnd()), style.dim(legend)].join(
     "\n",

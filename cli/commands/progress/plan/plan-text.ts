@@ -1,23 +1,27 @@
 import type { PlannedDate, PlannedItem } from "../../../../graders/practice/plan/lay-out-plan.ts";
-import type { PlanItem } from "../../../../graders/practice/plan/plan-work.ts";
-import type { Plan } from "../../../../graders/practice/plan/plan.ts";
+import { itemKey, type PlanItem } from "../../../../graders/practice/plan/plan-work.ts";
+import type { Plan } from "../../../../graders/practice/plan/plan-schema.ts";
+import { dayNumber } from "../../../../graders/practice/plan/plan.ts";
+import type { Schedule } from "../../../../graders/practice/plan/read-schedule.ts";
 import type { SavedPlan } from "../../../../graders/practice/plan/saved-plan.ts";
 import {
   type CalendarDate,
   daysBetween,
   weekdayOf,
 } from "../../../../graders/practice/schedule/calendar-date.ts";
+import type { NextStep } from "../../../../graders/practice/status/next-step.ts";
 import type { CliContext } from "../../../context.ts";
+import { interviewPhrase } from "../../../ui/progress/plan-phrases.ts";
 import { MARKS, isPlain } from "../../../ui/terminal/marks.ts";
 import { createStyle, type Style } from "../../../ui/terminal/style.ts";
 import { wrap } from "../../../ui/terminal/wrap.ts";
+import { nextLine } from "../step-text.ts";
 import { GRID_WIDTH, planGrid } from "./plan-grid.ts";
 
-export interface ShownPlan {
+export interface ShownPlan extends Schedule {
   readonly plan: Plan;
-  readonly dates: readonly PlannedDate[];
   readonly today: CalendarDate;
-  readonly isDone: (item: PlanItem) => boolean;
+  readonly step: NextStep;
   /** Whether its start date is saved. If not, it is shown as if it started today. */
   readonly isBegun: boolean;
   readonly chosen: SavedPlan;
@@ -47,35 +51,41 @@ export function planText(shown: ShownPlan, ctx: Pick<CliContext, "columns" | "co
     ...(current !== undefined && isBegun ? [dayBlock(current, style, width)] : []),
     shown.mock === undefined ? "" : `This week's mock round: ${shown.mock}`,
     hasGrid
-      ? planGrid(dates, today, shown.isDone, style)
+      ? planGrid(
+          shown.standing,
+          shown.plan.days.map(({ label = "" }) => label),
+          style,
+        )
       : others.map((date) => dateLine(date, shown, style, width)).join("\n"),
-    wrap(footer(shown, chosen), width),
+    wrap(`${footer(shown, chosen)}\n${nextLine(shown.step, ctx)}`, width),
   ];
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }
 
-function headline({ plan, dates, today, isBegun, chosen }: ShownPlan): string {
+function headline({ plan, standing, isBegun, chosen }: ShownPlan): string {
   const { start, track } = chosen;
-  const length = dates.filter(({ work }) => work !== undefined).length;
+  const {
+    day,
+    days: { length },
+  } = standing;
   const title = plan.tracks.find(({ name }) => name === track)?.title;
   const name = title === undefined ? `The ${length}-day plan` : `The ${track} track: ${title}`;
   if (!isBegun) return `${name}, if you start today:`;
-  const dayNumber = daysBetween(start, today) + 1;
-  if (dayNumber < 1) return `${name} begins on ${weekdayOf(start)} ${start}.`;
-  if (dayNumber > length) return `${name} began on ${start}; its ${length} days are over.`;
+  if (day < 1) return `${name} begins on ${weekdayOf(start)} ${start}.`;
+  if (day > length) return `${name} began on ${start}; its ${length} days are over.`;
   const week =
-    (track ?? chosen.days) === undefined ? plan.weeks[Math.floor((dayNumber - 1) / 7)] : undefined;
+    (track ?? chosen.days) === undefined ? plan.weeks[Math.floor((day - 1) / 7)] : undefined;
   const of = week === undefined ? "" : `, ${week}`;
-  return `${name}: day ${dayNumber} of ${length}${of}.`;
+  return `${name}: day ${day} of ${length}${of}.`;
 }
 
 function dayBlock({ work, items }: PlannedDate, style: Style, width: number): string {
   const lines: string[] = [];
   if (work !== undefined) {
-    const { id, title, topics, practice } = work.day;
-    lines.push(style.bold(`Today, ${id}: ${title}`));
+    const { title, topics, practice } = work.day;
+    lines.push(style.bold(`Today: ${title}`));
     lines.push(...topics.map((topic) => wrap(topic, width, "  - ", "    ")));
-    lines.push(wrap(`Try: ${practice}`, width, "  ", "    "));
+    lines.push(wrap(`To think about: ${practice}`, width, "  ", "    "));
   } else {
     lines.push(style.bold("Today: what is left"));
   }
@@ -83,22 +93,21 @@ function dayBlock({ work, items }: PlannedDate, style: Style, width: number): st
   lines.push(
     ...items.filter(({ extra }) => !extra).flatMap((item) => itemLines(item, style, width)),
   );
-  const { reading, worksheet } = work?.day ?? {};
+  const { reading } = work?.day ?? {};
   const later = (work?.items ?? []).filter(
-    (own) => !items.some(({ command }) => command === own.command),
+    (own) => !items.some((it) => itemKey(it) === itemKey(own)),
   );
   const more = [
     later.length > 0 && `Moved to a later day, for lack of time: ${later.map(itemName).join(", ")}`,
     reading && `Read: ${reading.command} (${reading.about})`,
-    worksheet && `Or as a mock interview: kata mock --format design --task ${worksheet}`,
-    extras.length > 0 && `Extras: ${extras.map(itemName).join(", ")}`,
+    extras.length > 0 && `Optional: ${extras.map(itemName).join(", ")}`,
   ];
   for (const line of more) if (line) lines.push(wrap(line, width, "  ", "    "));
   return lines.join("\n");
 }
 
 function itemLines(
-  { kind, command, title, minutes, state, of }: PlannedItem,
+  { kind, command, board, title, minutes, state, of }: PlannedItem,
   style: Style,
   width: number,
 ): string[] {
@@ -108,10 +117,11 @@ function itemLines(
       : state === "moved"
         ? style.yellow(MARKS.part)
         : MARKS.none;
-  const note = state === "done" ? ", done" : state === "moved" ? `, from day ${of}` : "";
-  const facts = `${command} (about ${minutes} min${note})`;
+  const note = state === "done" ? ", done" : state === "moved" ? `, from day ${dayNumber(of)}` : "";
+  const facts = `${board ?? command} (about ${minutes} min${note})`;
   if (kind === "cards") return [wrap(facts, width, `  ${mark} `, "      ")];
-  return [wrap(facts, width, `  ${mark} `, "      "), style.dim(wrap(title, width, "      "))];
+  const details = board === undefined ? title : `${title}\nWithout a browser: ${command}`;
+  return [wrap(facts, width, `  ${mark} `, "      "), style.dim(wrap(details, width, "      "))];
 }
 
 function dateLine(
@@ -126,7 +136,8 @@ function dateLine(
     .map(itemName);
   const extras = items.filter(({ extra }) => extra).map(itemName);
   const more = isWhole ? `extras: ${extras.join(", ")}` : `+${extras.length} extra`;
-  const title = work === undefined ? "What is left" : `${work.day.id} ${work.day.title}`;
+  const title =
+    work === undefined ? "What is left" : `Day ${dayNumber(work.day.id)}, ${work.day.title}`;
   const own = [...names, work?.day.reading?.command ?? []].flat().join(", ");
   const what = [own, extras.length > 0 && (isWhole || work?.day.lessons === undefined) && more]
     .filter(Boolean)
@@ -143,7 +154,7 @@ function itemName({ slug, kind, step, state = "open" }: PlanItem & Partial<Plann
 }
 
 function footer(
-  { dates, today, isBegun, isWhole }: ShownPlan,
+  { standing, isBegun, isWhole }: ShownPlan,
   { start, track, days, minutes }: SavedPlan,
 ): string {
   const options = [
@@ -154,14 +165,13 @@ function footer(
   const details = isWhole
     ? []
     : [`Every day's exercises: kata plan --all${isBegun ? "" : options}`];
-  if (!isBegun && options === "") details.push("Less time? kata plan --days 14, or --days 7");
+  if (!isBegun && options === "")
+    details.push("Less time? kata plan --days 14, --days 7, or --interview <date>");
   if (!isBegun) return [`Start: kata plan --start today${options}`, ...details].join("\n");
-  const all = dates.flatMap(({ items }) => items).filter(({ extra }) => !extra);
-  const done = all.filter(({ state }) => state === "done").length;
-  const past = new Set(dates.filter(({ date }) => date < today).map(({ work }) => work?.day.id));
-  const moved = all.filter(({ state, of }) => state === "moved" && past.has(of)).length;
+  const { done, total, behind: moved, interview } = standing;
   const more = [
-    `${done} of ${all.length} done since ${start}.`,
+    `${done} of ${total} done since ${start}.`,
+    ...(interview === null ? [] : [`${interviewPhrase(standing)}.`]),
     ...(moved === 0 ? [] : [`${moved} carried over from earlier days.`]),
     ...(moved > 0 && minutes === undefined ? ["Too much for a day? kata plan --minutes 60"] : []),
     ...details,

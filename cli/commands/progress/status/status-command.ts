@@ -1,6 +1,5 @@
 import { pathFrom, EXIT, type ExitCode } from "../../../../graders/index.ts";
 import { readStatus } from "../../../../graders/practice/status/read-status.ts";
-import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
 import { writePage } from "../../../ui/page/write-page.ts";
 import type { ArgsOf } from "../../args-of.ts";
@@ -12,23 +11,18 @@ export async function run(
   ctx: CliContext,
   { json, html }: ArgsOf<typeof STATUS>,
 ): Promise<ExitCode> {
-  const { status, index, records } = await readStatus(ctx);
+  const sources = await readStatus(ctx);
+  const { status, agenda } = sources;
   if (html !== undefined) {
-    const { statusHtml } = await import("./status-html.ts");
-    const sources = {
-      workspace: findWorkspace(ctx.cwd),
-      index,
-      records,
-      now: ctx.now(),
-      stderr: ctx.stderr,
-    };
-    const page = writePage(ctx.cwd, html, await statusHtml(status, sources));
+    const { readProgress } = await import("../../../../graders/practice/status/read-progress.ts");
+    const { statusHtml } = await import("../../../ui/progress/progress-files.tsx");
+    const page = writePage(ctx.cwd, html, statusHtml(await readProgress(ctx, sources)));
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }
   ctx.stdout.write(
     json === true
-      ? `${JSON.stringify({ schemaVersion: 1, ...status }, null, 2)}\n`
-      : statusText(status, ctx),
+      ? `${JSON.stringify({ schemaVersion: 1, ...status, step: agenda.step }, null, 2)}\n`
+      : statusText(status, agenda, ctx),
   );
   return EXIT.ok;
 }

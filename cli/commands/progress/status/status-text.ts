@@ -1,9 +1,15 @@
-import { nextCommand } from "../../../../graders/practice/status/next-kata.ts";
+import type { Agenda } from "../../../../graders/practice/status/read-agenda.ts";
 import type { Status } from "../../../../graders/practice/status/read-status.ts";
 import type { CliContext } from "../../../context.ts";
+import {
+  counted,
+  dayPhrase,
+  interviewPhrase,
+  pacePhrase,
+} from "../../../ui/progress/plan-phrases.ts";
 import { isPlain } from "../../../ui/terminal/marks.ts";
-import { createStyle } from "../../../ui/terminal/style.ts";
 import { wrap } from "../../../ui/terminal/wrap.ts";
+import { stepText } from "../step-text.ts";
 
 const BAR_WIDTH = 20;
 const MAX_UNTOUCHED = 8;
@@ -11,11 +17,11 @@ const MAX_ROUNDS = 5;
 
 /** The user's progress, in a few lines. */
 export function statusText(
-  { katas, solved, begun, due, outdated, mock, next, strong, untouched, designRounds }: Status,
+  { solved, begun, due, outdated, mock, strong, untouched, designRounds }: Status,
+  agenda: Agenda,
   ctx: Pick<CliContext, "columns" | "color">,
 ): string {
-  const style = createStyle(ctx.color);
-  const lines = [progressLine({ katas, solved })];
+  const lines = [progressText({ solved }, agenda, ctx)];
   const more = untouched.length - MAX_UNTOUCHED;
   const standing = [
     strong.length > 0 && `Strong: ${strong.join(", ")}`,
@@ -37,19 +43,27 @@ export function statusText(
     const line = `Graded by an older spec: ${outdated.join(", ")} (kata grade --outdated)`;
     lines.push(wrap(line, ctx.columns, "", "  "));
   }
-  lines.push(
-    next === null
-      ? "You have solved every kata. Write one: kata author new <slug>"
-      : `Next: ${style.bold(nextCommand(next))}`,
-    mock === null
-      ? "Ten minutes of questions: kata practice cards"
-      : `This week's mock round: ${mock}`,
-  );
-  return `${lines.join("\n")}\n`;
+  // A plan has its own rounds.
+  if (mock !== null && agenda.plan === null) lines.push(`This week's mock round: ${mock}`);
+  return `${lines.join("\n")}\n\n${stepText(agenda.step, ctx)}\n`;
 }
 
-export function progressLine({ katas, solved }: Pick<Status, "katas" | "solved">): string {
-  const filled = katas === 0 ? 0 : Math.round((BAR_WIDTH * solved) / katas);
-  const bar = `[${"#".repeat(filled)}${".".repeat(BAR_WIDTH - filled)}]`;
-  return `${isPlain() ? "" : `${bar} `}${solved} of ${katas} katas solved`;
+/** Measures against the user's own plan, since nobody needs every kata. */
+export function progressText(
+  { solved }: Pick<Status, "solved">,
+  { plan }: Agenda,
+  { columns }: Pick<CliContext, "columns">,
+): string {
+  const katas = `${counted(solved, "kata")} solved`;
+  if (plan === null) return wrap(`${katas}. For a day-by-day plan: kata plan`, columns);
+  const { number, done, total } = plan.week;
+  const filled = total === 0 ? 0 : Math.round((BAR_WIDTH * done) / total);
+  const bar = isPlain() ? "" : `[${"#".repeat(filled)}${".".repeat(BAR_WIDTH - filled)}] `;
+  return [
+    `${dayPhrase(plan)}. ${pacePhrase(plan)}.${plan.interview === null ? "" : ` ${interviewPhrase(plan)}.`}`,
+    `${bar}${done} of ${total} steps done in week ${number}`,
+    `In all: ${plan.done} of ${plan.total} steps done, ${katas}`,
+  ]
+    .map((line) => wrap(line, columns))
+    .join("\n");
 }

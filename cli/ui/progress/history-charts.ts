@@ -1,8 +1,9 @@
 import { scaleLinear } from "d3-scale";
-import type { KataHistory, PastGrade } from "../../../../graders/practice/record/kata-history.ts";
-import { PLOT } from "../../../ui/page/frame.ts";
-import { type ChartPoint, type Series, lineChart } from "../../../ui/page/line-chart.ts";
-import { logAxis } from "../../../ui/page/log-axis.ts";
+import type { KataHistory, PastGrade } from "../../../graders/practice/record/kata-history.ts";
+import type { Dated, MockEnd } from "../../../graders/practice/record/rounds.ts";
+import type { ChartPoint, LineChartProps, Series } from "../chart/line-chart.tsx";
+import { PLOT } from "../chart/plot.ts";
+import { logAxis } from "../page/log-axis.ts";
 import { localTime } from "./local-time.ts";
 import { timeAxis } from "./time-axis.ts";
 
@@ -10,7 +11,7 @@ import { timeAxis } from "./time-axis.ts";
 export function scoreChart(
   { kata, attempts }: KataHistory,
   scored: readonly PastGrade[],
-): string | undefined {
+): LineChartProps | undefined {
   const grades = scored.filter(({ at }) => isInstant(at));
   if (grades.length === 0) return undefined;
   const starts = attempts.flatMap(({ startedAt }) => startedAt ?? []).filter(isInstant);
@@ -21,29 +22,26 @@ export function scoreChart(
     title: `started ${localTime(at)}`,
   }));
   const times = [...grades.map(({ at }) => instant(at)), ...startPoints.map(({ x }) => x)];
-  const scale = scaleLinear().domain([0, 100]).range([PLOT.bottom, PLOT.top]);
-  const ticks = [0, 25, 50, 75, 100].map((value) => ({ at: scale(value), text: String(value) }));
   const summaries = grades.map((grade) => `${localTime(grade.at)} ${describeGrade(grade)}`);
-  return lineChart({
-    id: `score-${kata}`,
+  return {
     title: `${kata}: points of full grades over time`,
     description: `Filled dots are solved. ${summaries.join("; ")}.`,
     x: timeAxis(times, [PLOT.left, PLOT.right]),
-    y: { label: "points of 100", ticks, scale },
+    y: pointsAxis(),
     series: [
       ...series,
       ...(startPoints.length === 0
         ? []
         : [{ name: "start", look: "event", mark: "diamond", points: startPoints } as const]),
     ],
-  });
+  };
 }
 
 /** Charts mean time ratios over time. Undefined if no grade was timed. */
 export function ratioChart(
   { kata }: KataHistory,
   grades: readonly PastGrade[],
-): string | undefined {
+): LineChartProps | undefined {
   const timed = grades.filter(({ ratio, at }) => ratio !== undefined && isInstant(at));
   if (timed.length === 0) return undefined;
   const ratioOf = ({ ratio }: PastGrade): number => ratio ?? 1;
@@ -55,8 +53,7 @@ export function ratioChart(
   const reference = [from, to].flatMap((at) => (at === undefined ? [] : [{ x: at, y: 1 }]));
   const values = [...timed.map(ratioOf), 1];
   const summaries = timed.map((grade) => `${localTime(grade.at)} ${ratioOf(grade).toFixed(2)}x`);
-  return lineChart({
-    id: `ratio-${kata}`,
+  return {
     title: `${kata}: time against the reference, over time`,
     description: `Geometric mean of the time budgets' ratios. ${summaries.join("; ")}.`,
     x,
@@ -70,7 +67,45 @@ export function ratioChart(
       { name: "reference", look: "reference", points: reference },
       ...bySpec(timed, ratioOf),
     ],
-  });
+  };
+}
+
+/** Undefined until two rounds make a trend. */
+export function roundsChart(rounds: readonly Dated<MockEnd>[]): LineChartProps | undefined {
+  const points = rounds
+    .filter(({ at }) => isInstant(at))
+    .map((it) => ({
+      x: instant(it.at),
+      y: it.points,
+      title: `${it.kata}: ${it.points} points`,
+      isDesign: it.format === "design",
+    }));
+  if (points.length < 2) return undefined;
+  const series: Series[] = [
+    { name: "design", look: "mine", mark: "dot", points: points.filter((it) => it.isDesign) },
+    {
+      name: "code",
+      look: "reference",
+      mark: "square",
+      points: points.filter((it) => !it.isDesign),
+    },
+  ];
+  return {
+    title: "Points of mock interviews over time",
+    description: points.map(({ title }) => title).join("; "),
+    x: timeAxis(
+      points.map(({ x }) => x),
+      [PLOT.left, PLOT.right],
+    ),
+    y: pointsAxis(),
+    series: series.filter((it) => it.points.length > 0),
+  };
+}
+
+function pointsAxis(): LineChartProps["y"] {
+  const scale = scaleLinear().domain([0, 100]).range([PLOT.bottom, PLOT.top]);
+  const ticks = [0, 25, 50, 75, 100].map((value) => ({ at: scale(value), text: String(value) }));
+  return { label: "points of 100", ticks, scale };
 }
 
 /** Separates grades by the current spec from older ones, because they are not comparable. */
@@ -85,7 +120,7 @@ function bySpec(grades: readonly PastGrade[], valueOf: (grade: PastGrade) => num
   const current = grades.filter(({ isByOlderSpec }) => !isByOlderSpec).map(pointOf);
   const series: Series[] = [
     { name: "by an older spec", look: "reference", mark: "square", points: older },
-    { name: "by this spec", look: "mine", mark: "dot", points: current },
+    { name: "your grades", look: "mine", mark: "dot", points: current },
   ];
   return series.filter(({ points }) => points.length > 0);
 }

@@ -1,5 +1,5 @@
 import { type ScaleTime, scaleTime } from "d3-scale";
-import type { Axis } from "../../../ui/page/frame.ts";
+import type { Axis } from "../chart/plot.ts";
 import { localParts } from "./local-time.ts";
 
 /** A time axis in local time. */

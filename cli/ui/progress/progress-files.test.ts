@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { sampleReport } from "../../../../graders/fixtures/sample-report.ts";
-import { gradeOf } from "../../../../graders/practice/record/grade.ts";
+import { sampleReport } from "../../../graders/fixtures/sample-report.ts";
+import { gradeOf } from "../../../graders/practice/record/grade.ts";
 import {
   type KataHistory,
   type PastGrade,
   kataHistories,
-} from "../../../../graders/practice/record/kata-history.ts";
-import { recordsOf } from "../../../../graders/practice/record/records.ts";
-import { historyHtml } from "./history-html.ts";
+} from "../../../graders/practice/record/kata-history.ts";
+import { recordsOf } from "../../../graders/practice/record/records.ts";
+import { historyHtml } from "./progress-files.tsx";
 
 const MAX_PAGE_BYTES = 500_000;
 

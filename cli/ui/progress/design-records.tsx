@@ -1,0 +1,95 @@
+import { type ReactNode, use } from "react";
+import type { Progress } from "../../../graders/practice/status/read-progress.ts";
+import { LineChart } from "../chart/line-chart.tsx";
+import { roundsChart } from "./history-charts.ts";
+import { localTime } from "./local-time.ts";
+import { HrefContext, PageLink } from "./page-link.tsx";
+import { RecordTable } from "./record-table.tsx";
+
+export function Designs({ designs }: Pick<Progress, "designs">): ReactNode {
+  if (designs.length === 0)
+    return (
+      <p className="soft">
+        None yet.{" "}
+        <PageLink to="design" name="url-shortener">
+          The URL shortener
+        </PageLink>{" "}
+        is a good first one.
+      </p>
+    );
+  return (
+    <RecordTable label="Designs" columns={["System", "Result", "Under load", "Last edit"]}>
+      {designs.map(({ name, system, title, state, holdsUp, date }) => (
+        <tr key={name}>
+          <th scope="row">
+            <PageLink to="design" name={name === `${system}.md` ? system : undefined}>
+              {title}
+            </PageLink>{" "}
+            <small className="soft">{name}</small>
+          </th>
+          <td>{state}</td>
+          <td>
+            <span className="pill" data-tone={holdsUp ? "good" : undefined}>
+              {holdsUp ? "Holds up" : "Does not hold up yet"}
+            </span>
+          </td>
+          <td>{date}</td>
+        </tr>
+      ))}
+    </RecordTable>
+  );
+}
+
+export function Rounds({ rounds, interviews }: Pick<Progress, "rounds" | "interviews">): ReactNode {
+  if (rounds.length + interviews.length === 0)
+    return (
+      <p className="soft">None yet. Try one once you have designed a system at your own pace.</p>
+    );
+  const chart = roundsChart(rounds.filter(({ isEmpty }) => !isEmpty));
+  return (
+    <>
+      {chart && <LineChart {...chart} />}
+      <RecordTable label="Mock interviews" columns={["Task", "Result", "When"]}>
+        {rounds.toReversed().map((round, at) => (
+          <Round key={at} {...round} />
+        ))}
+        {interviews.map(({ name, state, date }, at) => (
+          <tr key={at}>
+            <th scope="row">{name}</th>
+            <td>{state}</td>
+            <td>{date}</td>
+          </tr>
+        ))}
+      </RecordTable>
+    </>
+  );
+}
+
+function Round(round: Progress["rounds"][number]): ReactNode {
+  const { kata, format, level, points, firstPoints, minutes, at, folder, isEmpty } = round;
+  const hasPage = use(HrefContext) !== undefined && format === "design";
+  return (
+    <tr>
+      <th scope="row">
+        <PageLink to="round" name={hasPage ? folder?.split("/").at(-1) : undefined}>
+          {kata}
+        </PageLink>{" "}
+        <small className="soft">
+          {format}
+          {level && `, ${level}`}
+        </small>
+      </th>
+      <td>
+        {points} points in {minutes} min
+        {firstPoints !== undefined && `; ${firstPoints} before any criticism`}{" "}
+        {isEmpty && <span className="pill">Does not count</span>}
+        {!hasPage && folder && (
+          <div className="soft">
+            <code>{folder}/report.md</code>
+          </div>
+        )}
+      </td>
+      <td>{localTime(at)}</td>
+    </tr>
+  );
+}

@@ -1,0 +1,34 @@
+import type { KataHistory } from "../../../graders/practice/record/kata-history.ts";
+import type { Progress } from "../../../graders/practice/status/read-progress.ts";
+import { staticPage } from "../page/static-page.tsx";
+import { HistoryReport, MAX_FULL_KATAS } from "./history-report.tsx";
+import { ProgressReport } from "./progress-report.tsx";
+
+export function statusHtml(progress: Progress): string {
+  const { today, step } = progress;
+  return staticPage(
+    "kata: my progress",
+    <>
+      <h1>My progress</h1>
+      <p className="lead">
+        As of {today}. Next: <code>{step.board ?? step.command}</code>
+      </p>
+      <ProgressReport progress={progress} />
+    </>,
+  );
+}
+
+export function historyHtml(katas: readonly KataHistory[]): string {
+  return staticPage(
+    "My katas over time",
+    <>
+      <h1>My katas over time</h1>
+      <HistoryReport katas={katas} />
+      {katas.length > MAX_FULL_KATAS && (
+        <p>
+          To see another kata in full: <code>{"kata history <slug> --html <file>"}</code>
+        </p>
+      )}
+    </>,
+  );
+}

@@ -1,0 +1,73 @@
+import type { ReactNode } from "react";
+import type { Progress } from "../../../graders/practice/status/read-progress.ts";
+import { ActivityChart } from "./activity-chart.tsx";
+import { ChapterTile } from "./chapter-tile.tsx";
+import { Designs, Rounds } from "./design-records.tsx";
+import { counted, dayPhrase, pacePhrase } from "./plan-phrases.ts";
+
+export function ProgressReport({ progress }: { readonly progress: Progress }): ReactNode {
+  const { plan, solved, due, streak, cards, activity, chapters, designs, rounds } = progress;
+  const totals = {
+    "Lessons read": chapters.filter(({ lesson }) => lesson === "read").length,
+    "Katas solved": solved,
+    "Designs that hold up": designs.filter(({ holdsUp }) => holdsUp).length,
+    "Mock interviews": rounds.filter(({ isEmpty }) => !isEmpty).length,
+    "Cards answered": cards,
+  };
+  return (
+    <div className="progress-report">
+      {plan && (
+        <label className="plan-total">
+          <span>
+            <strong>
+              {plan.done} of {plan.total} steps of your plan
+            </strong>{" "}
+            <span className="soft">
+              · {dayPhrase(plan)} · {pacePhrase(plan)}
+            </span>
+          </span>
+          <progress className="progress-bar" value={plan.done} max={plan.total} />
+        </label>
+      )}
+      <dl className="totals">
+        {Object.entries(totals).map(([name, count]) => (
+          <div key={name} className="tile">
+            <dt>{name}</dt>
+            <dd>{count}</dd>
+          </div>
+        ))}
+      </dl>
+      {due.length > 0 && (
+        <div className="notice">
+          <p>
+            Time to solve again, from memory: {due.join(", ")}. Run <code>kata practice drill</code>
+            .
+          </p>
+        </div>
+      )}
+      <h2>
+        The last four weeks{" "}
+        {streak > 0 && (
+          <span className="pill" data-tone="good">
+            {counted(streak, "day")} in a row
+          </span>
+        )}
+      </h2>
+      <ActivityChart days={activity} />
+      <h2>Designs</h2>
+      <Designs designs={designs} />
+      <h2>Mock interviews</h2>
+      <Rounds rounds={rounds} interviews={progress.interviews} />
+      <h2>By chapter</h2>
+      <p className="soft">
+        You do not need every kata. A chapter is strong once you solve its core katas (the wide
+        marks), which interviews ask for most.
+      </p>
+      <ul className="tiles">
+        {chapters.map((chapter) => (
+          <ChapterTile key={chapter.name} {...chapter} />
+        ))}
+      </ul>
+    </div>
+  );
+}
