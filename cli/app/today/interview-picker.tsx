@@ -5,7 +5,7 @@ import { useAction } from "../data/use-workspace.ts";
 const CHOICES = [
   { when: 7, label: "In 1 week", about: "Only the essentials" },
   { when: 14, label: "In 2 weeks", about: "What interviews ask most" },
-  { when: 35, label: "In 5 weeks", about: "Every chapter, and a project" },
+  { when: 35, label: "In 5 weeks", about: "Every chapter" },
   { when: null, label: "No date yet", about: "Start now, and add it later" },
 ] as const;
 

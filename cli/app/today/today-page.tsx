@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { PlanStanding } from "../../../graders/practice/plan/plan-standing.ts";
 import type { Agenda } from "../../../graders/practice/status/read-agenda.ts";
-import { dayPhrase } from "../../ui/progress/plan-phrases.ts";
+import { counted, dayPhrase } from "../../ui/progress/plan-phrases.ts";
 import { InterviewDate } from "./interview-date.tsx";
 import { NextStepCard } from "./next-step-card.tsx";
 import { StepList } from "./step-list.tsx";
@@ -13,9 +13,10 @@ export function TodayPage({
   step,
 }: Agenda & { readonly plan: PlanStanding }): ReactNode {
   const day = plan.days[plan.day - 1];
-  const steps = plan.steps.filter((it) => it.date === today || it.day === plan.day);
+  const steps = plan.steps.filter((it) => it.date === today);
+  const postponed = plan.steps.filter((it) => it.day <= plan.day && it.date > today).length;
   const minutesLeft = steps
-    .filter(({ date, state, extra }) => date === today && state !== "done" && !extra)
+    .filter(({ state, extra }) => state !== "done" && !extra)
     .reduce((sum, { minutes }) => sum + minutes, 0);
   return (
     <div className="page today-page">
@@ -31,10 +32,17 @@ export function TodayPage({
           <h2>
             Today{" "}
             <small className="soft">
-              {minutesLeft > 0 ? `about ${minutesLeft} min left` : "nothing left to do"}
+              {minutesLeft > 0
+                ? `about ${Math.ceil(minutesLeft / 5) * 5} min left`
+                : "nothing left to do"}
             </small>
           </h2>
           <StepList steps={steps} day={plan.day} />
+          {postponed > 0 && (
+            <p className="soft">
+              To keep today manageable, {counted(postponed, "step")} moved to the next days.
+            </p>
+          )}
           {day && (
             <p className="soft">
               <strong>To think about:</strong> {day.practice}

@@ -17,8 +17,16 @@ export class Candidate {
   /** What a command prints, on both streams. */
   async kata(...argv: string[]): Promise<string> {
     let text = "";
-    const out = { write: (part: string): void => void (text += part) };
-    const ctx: CliContext = {
+    await runCommandLine(
+      this.context((part) => void (text += part)),
+      argv,
+    );
+    return text;
+  }
+
+  context(write: (text: string) => void = () => {}): CliContext {
+    const out = { write };
+    return {
       cwd: this.dir,
       env: NO_BROWSER,
       stdout: out,
@@ -31,8 +39,6 @@ export class Candidate {
       root: this.root,
       packs: [],
     };
-    await runCommandLine(ctx, argv);
-    return text;
   }
 
   async json(...argv: string[]): Promise<Record<string, unknown>> {
@@ -50,9 +56,9 @@ export class Candidate {
   }
 
   /** As a mock round that ended at half past twelve leaves it. */
-  holdsMock(format: string, kata = "leaky-bucket"): void {
+  holdsMock(format: string, kata = "leaky-bucket", points = 80): void {
     const at = this.at(12, 30).toISOString();
-    const result = { format, plannedMinutes: 45, minutes: 40, points: 80, hints: 0 };
+    const result = { format, plannedMinutes: 45, minutes: 40, points, hints: 0 };
     this.#record(`${JSON.stringify({ event: "mock", kata, at, ...result })}\n`);
   }
 
@@ -62,6 +68,14 @@ export class Candidate {
     this.#record(`${JSON.stringify({ event: "started", kata, at, inLevels: true })}\n`);
     for (let passed = 1; passed <= count; passed += 1)
       this.#record(`${JSON.stringify({ event: "level", kata, at, passed })}\n`);
+  }
+
+  /** Fills in a worksheet with our answers. */
+  async designs(system: string): Promise<void> {
+    this.write(
+      `worksheets/${system}.md`,
+      await this.kata("worksheet", system, "--for", "answers", "--out", "-"),
+    );
   }
 
   #record(line: string): void {

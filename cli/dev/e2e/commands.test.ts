@@ -89,28 +89,6 @@ test("no message, page or document names an alias", () => {
   ).toEqual([]);
 });
 
-test("kata alone names one next step: open work, then what is due, then the plan, then something new", async () => {
-  const user = new Candidate();
-  const next = async () => (await user.kata()).match(/^(?:Next|Start here): +(.*)$/gm);
-  expect(await next()).toEqual(["Start here:  kata start bloom-filter"]);
-  await user.kata("start", "lru-cache");
-  expect(await next()).toEqual(["Next: kata watch lru-cache"]);
-  user.passes("lru-cache");
-  expect(await next()).toEqual([expect.stringMatching(/^Next: kata start /)]);
-  await user.kata("plan", "--start", "today");
-  expect(await next()).toEqual(["Next: kata plan"]);
-  user.today = "2027-02-01";
-  expect(await next()).toEqual(["Next: kata practice drill"]);
-  await user.kata("mock", "--task", "bloom-filter");
-  expect(await next()).toEqual(["Next: kata mock"]);
-});
-
-test("kata alone follows a plan from its first minute", async () => {
-  const user = new Candidate();
-  await user.kata("plan", "--start", "today");
-  expect(await user.kata()).toContain("Next: kata plan");
-});
-
 test("the shell completes the katas, systems, lessons and sections that the app opens", async () => {
   const words = await new Candidate().kata("completion", "words", "--", "open", "");
   expect(words.split("\n")).toEqual(

@@ -65,7 +65,7 @@ test("a plan from before the lessons keeps its days, and a short one is only pre
   const user = new Candidate();
   const stored = JSON.stringify({ start: user.today });
   user.write(".kata/plan.json", stored);
-  expect(await user.kata("plan")).toContain("Today, 1.1: Scaling up and scaling out");
+  expect(await user.kata("plan")).toContain("Today: Scaling up and scaling out");
   expect(await user.kata("plan", "--days", "7")).toContain("The 7-day plan, if you start today");
   expect(user.read(".kata/plan.json")).toBe(stored);
   await user.kata("plan", "--start", "today", "--days", "14");

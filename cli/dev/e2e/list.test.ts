@@ -27,7 +27,7 @@ describe("kata", () => {
   test("says what to do first", async () => {
     const run = await kata();
     expect(run).toMatchObject({ code: 0, stderr: "" });
-    expect(run.stdout).toContain("kata start bloom-filter");
+    expect(run.stdout).toContain("Next: kata open");
   });
 
   test("prints help and version on stdout", async () => {
@@ -127,7 +127,9 @@ describe("kata list", () => {
     for (const line of stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(40);
   });
 
-  test("loads nothing heavy", async () => {
+  test("loads nothing heavy, even with a plan and a worksheet", async () => {
+    await kata("worksheet", "url-shortener");
+    await kata("plan", "--start", "today");
     const hooks = `
       import { writeSync } from "node:fs";
       export async function resolve(specifier, context, next) {
@@ -138,7 +140,9 @@ describe("kata list", () => {
     const register = `import { register } from "node:module"; register(${JSON.stringify(dataUrl(hooks))});`;
     const run = await spawnCli(dir, ["list"], { NODE_OPTIONS: `--import=${dataUrl(register)}` });
     expect(run.stderr).toContain("dist/cli/main.js");
-    expect(run.stderr).not.toMatch(/zod|vitest|handlebars|marked|fast-check|rolldown/);
+    expect(run.stderr).not.toMatch(
+      /zod|schemas|design-work|yaml|vitest|handlebars|marked|fast-check|rolldown/,
+    );
   });
 });
 

@@ -18,12 +18,12 @@ test("a plan is begun, followed and caught up with", async () => {
 
   user.today = "2026-11-25";
   const missed = await user.kata("plan", "--minutes", "600");
-  expect(missed).toMatch(/^ {2}~ kata start token-bucket \(about 35 min, from day 1\.2\)$/m);
-  expect(missed).toMatch(/^ {2}~ kata start lru-cache \(about 30 min, from day 1\.4\)$/m);
+  expect(missed).toMatch(/^ {2}~ kata start token-bucket \(about 35 min, from day 2\)$/m);
+  expect(missed).toMatch(/^ {2}~ kata start lru-cache \(about 30 min, from day 4\)$/m);
   const moved = missed.match(/^ {2}~ kata /gm) ?? [];
   expect(missed).toContain(`${moved.length} carried over from earlier days.`);
   const spread = await user.kata("plan", "--minutes", "30", "--all");
-  expect(spread).toMatch(/^Thu 2026-11-26 1\.6 .*:\s+[a-z\s-]+\(moved\)/m);
+  expect(spread).toMatch(/^Thu 2026-11-26 Day 6, .*:\s+[a-z\s-]+\(moved\)/m);
 
   user.passes("token-bucket");
   const caughtUp = await user.kata("plan");

@@ -26,7 +26,7 @@ test.each(LENGTHS)(
       const core = items.filter(({ extra }) => !extra);
       expect(core.filter(({ kind }) => kind === "kata").map(({ slug }) => slug)).toEqual(day.core);
       expect([1, 2], day.id).toContain(
-        core.filter(({ kind }) => kind !== "lesson" && kind !== "cards").length,
+        core.filter(({ kind }) => !["lesson", "cards", "sketch"].includes(kind)).length,
       );
       expect(minutesOf(core), day.id).toBeLessThanOrEqual(120);
     }
@@ -47,6 +47,20 @@ test.each(LENGTHS)(
   },
 );
 
+test.each(LENGTHS)(
+  "in the plan of %s days, each visit to a lesson has five new cards",
+  (length) => {
+    const open = cards.filter(({ kata }) => kata === undefined).map(lessonOf);
+    const short = workOf(length)
+      .flatMap(({ items }) => items)
+      .filter(
+        ({ kind, slug, step }) =>
+          kind === "cards" && open.filter((it) => it === slug).length < 5 * step!,
+      );
+    expect(short).toEqual([]);
+  },
+);
+
 test("no three days in a row have a hard kata at their core", () => {
   const hard = new Set(index.filter(({ difficulty }) => difficulty >= 4).map(({ slug }) => slug));
   const days = work.map(({ day }) => (day.core?.some((slug) => hard.has(slug)) ? "H" : "."));
@@ -61,7 +75,8 @@ test("--all names every kata", async () => {
 async function finish(user: Candidate, { kind, slug, step, command }: PlannedItem) {
   const at = user.at(12, 30);
   if (kind === "kata") user.passes(slug);
-  if (kind === "worksheet" || kind === "lesson") await user.kata(...command.split(" ").slice(1));
+  if (kind === "worksheet" || kind === "sketch") await user.designs(slug);
+  if (kind === "lesson") await user.kata(...command.split(" ").slice(1));
   if (kind === "round") user.holdsMock("design", slug);
   if (kind === "level") user.passesLevels(slug, step!);
   if (kind === "serve") addMilestone(user.dir, `served ${slug}`);

@@ -8,7 +8,7 @@ export interface PlanApi {
   readonly setInterview: Operation<{ readonly when: string | number | null }, void>;
   /** Makes a step of the plan optional, or required again. */
   readonly skip: Operation<{ readonly key: string; readonly isSkipped: boolean }, void>;
-  /** The names of the lessons that were read, here or with `kata show`. */
+  /** The lessons and sections that were read, here or with `kata show`. */
   readonly readLessons: Operation<void, readonly string[]>;
   /** `name` is a lesson, or a section as the plan names it: `caching/stale`. */
   readonly markLesson: Operation<{ readonly name: string; readonly isRead: boolean }, void>;

@@ -43,10 +43,9 @@ export function localPlan(ctx: LocalContext): PlanApi {
     skip: checked(z.object({ key: StepKey, isSkipped: z.boolean() }), ({ key, isSkipped }) =>
       setMilestone(ctx.cwd, `skipped ${key}`, isSkipped),
     ),
-    readLessons: checked(z.void(), () => {
-      const milestones = readMilestones(ctx.cwd);
-      return lessonNames(ctx.root).filter((name) => milestones.has(`read ${name}`));
-    }),
+    readLessons: checked(z.void(), () =>
+      [...readMilestones(ctx.cwd)].flatMap((it) => /^read (.+)/.exec(it)?.[1] ?? []),
+    ),
     markLesson: checked(z.object({ name: LessonName, isRead: z.boolean() }), ({ name, isRead }) =>
       setMilestone(ctx.cwd, `read ${name}`, isRead),
     ),

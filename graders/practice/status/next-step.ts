@@ -60,7 +60,7 @@ export async function chooseNextStep(situation: Situation): Promise<NextStep> {
     const why = "Time to solve this again, from memory";
     return { kind: "drill", slug, title, minutes, why, command: "kata practice drill" };
   }
-  if (later !== undefined) return { ...later, why: "Today is done, so this can wait" };
+  if (later !== undefined) return { ...later, why: "Not due yet, but you can work ahead" };
   if (mock !== undefined) return mockStep("Due once a week", mock);
   if (kata !== undefined) return kataStep("A new kata", kata, index);
   return mockStep("You have done every kata", "kata mock --format design");

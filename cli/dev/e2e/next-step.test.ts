@@ -1,0 +1,135 @@
+import { beforeEach, expect, test } from "vitest";
+import { findPage } from "../../commands/open/find-page.ts";
+import { stepAddress } from "../../app/today/step-address.ts";
+import type { PlanApi } from "../../workspace/api/plan.ts";
+import { localPlan } from "../../workspace/local/plan.ts";
+import { Candidate } from "./candidate.ts";
+
+const ASKING = [[], ["status"], ["list"], ["list", "--all"], ["plan"], ["next"], ["--help"]];
+
+let user: Candidate;
+let app: PlanApi;
+beforeEach(() => {
+  user = new Candidate();
+  app = localPlan({ ...user.context(), closed: new AbortController().signal });
+});
+
+/** The different answers of Today and of every command. */
+async function answers(): Promise<string[]> {
+  const { step } = await app.today();
+  const texts = await Promise.all(ASKING.map((argv) => user.kata(...argv)));
+  const named = texts.flatMap(
+    (text) => text.replace(/\n(?=--)/g, " ").match(/(?<=Next:\s).*/g) ?? text,
+  );
+  return [...new Set([step.board ?? step.command, ...named])];
+}
+
+async function done(): Promise<string[]> {
+  const { plan } = await app.today();
+  return plan!.steps.filter(({ state }) => state === "done").map(({ key }) => key);
+}
+
+test("without a plan, everything names the same next step", async () => {
+  expect(await answers()).toEqual(["kata open"]);
+  await user.kata("start", "lru-cache");
+  expect(await answers()).toEqual(["kata watch lru-cache"]);
+  user.passes("lru-cache");
+  expect(await answers()).toEqual(["kata start capacity-estimator"]);
+  user.today = "2027-02-01";
+  expect(await answers()).toEqual(["kata practice drill"]);
+  await user.kata("mock", "--task", "bloom-filter");
+  expect(await answers()).toEqual(["kata mock"]);
+});
+
+test("with a plan, everything names the same next step", async () => {
+  await app.setInterview({ when: 7 });
+  expect(await answers()).toEqual(["kata open url-shortener"]);
+  expect(await user.kata()).toContain("Without a browser: kata worksheet url-shortener");
+  await user.designs("url-shortener");
+  await user.kata("start", "bloom-filter");
+  expect(await answers()).toEqual(["kata show interview"]);
+  await app.markLesson({ name: "interview", isRead: true });
+  expect(await answers()).toEqual(["kata show numbers"]);
+  await user.kata("start", "capacity-estimator");
+  expect(await answers()).toEqual(["kata watch capacity-estimator"]);
+  user.passes("capacity-estimator");
+  await user.kata("show", "numbers");
+  expect(await answers()).toEqual(["kata practice cards --chapter interview"]);
+  await user.kata("plan", "--skip");
+  await app.skip({ key: (await app.today()).step.key!, isSkipped: true });
+  expect(await answers()).toEqual(["kata show caching"]);
+  await user.kata("show", "caching");
+  expect(await user.kata("status")).toMatch(
+    /^Day 1 of 7\. 1 step ahead\..*\n.* 6 of \d\d steps done in week 1/,
+  );
+  user.today = "2026-12-01";
+  expect(await answers()).toEqual(["kata show load-balancing"]);
+  expect(await user.kata("status")).toMatch(
+    /7 days are over\. \d+ steps to catch up on\. Your interview was 3/,
+  );
+  const before = await done();
+  await user.kata("plan", "--interview", "2026-12-15");
+  expect(await user.kata("status")).toContain("Day 1 of 14");
+  expect(await done()).toEqual(before);
+  user.write(
+    ".kata/mock.json",
+    JSON.stringify({
+      format: "design",
+      task: "uber",
+      plannedMinutes: 45,
+      startedAt: user.at(12, 0),
+      folder: "mocks/one",
+    }),
+  );
+  expect(await answers()).toEqual(["kata mock"]);
+  expect(stepAddress((await app.today()).step)).toBe("/rounds/one");
+});
+
+test("a blank worksheet or an empty round completes nothing, and a real round only itself", async () => {
+  await app.setInterview({ when: 7 });
+  await user.kata("worksheet", "url-shortener");
+  await user.kata("worksheet", "url-shortener", "--format", "html");
+  user.holdsMock("design", "url-shortener", 0);
+  expect(await done()).toEqual([]);
+  const file = "worksheets/url-shortener.md";
+  user.write(file, user.read(file).replace("| per second | |", "| per second | 39/s |"));
+  user.holdsMock("design", "url-shortener");
+  expect(await done()).toEqual(["round url-shortener"]);
+});
+
+test("the first edition's rounds need points in every format", async () => {
+  user.write(".kata/plan.json", JSON.stringify({ start: user.today }));
+  const mocks = (await app.today()).plan!.steps.filter(({ kind }) => kind === "mock");
+  expect(mocks.length).toBeGreaterThan(1);
+  for (const { slug } of mocks) user.holdsMock(slug, "lru-cache", 0);
+  expect(await done()).toEqual([]);
+  for (const { slug } of mocks) user.holdsMock(slug, "lru-cache");
+  expect(await done()).toEqual(mocks.map(({ key }) => key));
+});
+
+test.each([7, 14, null])(
+  "the terminal and Today open the same boards, with %s days left",
+  async (when) => {
+    await app.setInterview({ when });
+    const { steps } = (await app.today()).plan!;
+    expect(steps[0]?.board).toBe("kata open url-shortener");
+    for (const step of steps.filter(({ board }) => board))
+      expect(await findPage(user.context(), step.board!.replace("kata open ", ""))).toBe(
+        stepAddress(step),
+      );
+  },
+);
+
+test("a lesson is read in either place, without a plan, and can be unread", async () => {
+  await app.markLesson({ name: "geo", isRead: true });
+  await user.kata("show", "caching", "stale");
+  expect(await app.readLessons()).toEqual(["geo", "caching/stale"]);
+  await app.markLesson({ name: "geo", isRead: false });
+  expect((await user.json("status"))["untouched"]).toContain("geo");
+  await expect(app.markLesson({ name: "nothing", isRead: true })).rejects.toThrow("no such lesson");
+});
+
+test.each(["2026-11-20", "2027-02-30", "soon"])("%s is no date for an interview", async (when) => {
+  await expect(app.setInterview({ when })).rejects.toThrow("today or a later date");
+  expect(await user.kata("plan", "--interview", when)).toContain("--interview does not accept");
+});
