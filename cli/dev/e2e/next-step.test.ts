@@ -43,7 +43,7 @@ test("without a plan, everything names the same next step", async () => {
 
 test("with a plan, everything names the same next step", async () => {
   await app.setInterview({ when: 7 });
-  expect(await answers()).toEqual(["kata open url-shortener"]);
+  expect(await answers()).toEqual(["kata open designs/url-shortener"]);
   expect(await user.kata()).toContain("Without a browser: kata worksheet url-shortener");
   await user.designs("url-shortener");
   await user.kata("start", "bloom-filter");
@@ -112,7 +112,7 @@ test.each([7, 14, null])(
   async (when) => {
     await app.setInterview({ when });
     const { steps } = (await app.today()).plan!;
-    expect(steps[0]?.board).toBe("kata open url-shortener");
+    expect(steps[0]?.board).toBe("kata open designs/url-shortener");
     for (const step of steps.filter(({ board }) => board))
       expect(await findPage(user.context(), step.board!.replace("kata open ", ""))).toBe(
         stepAddress(step),
