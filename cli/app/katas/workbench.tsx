@@ -55,7 +55,9 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
   };
   return (
     <div className="workbench">
-<span className="visually-hidden" role="status">{attempt.grade.result && headline(attempt.grade.result)}</span>
+      <span className="visually-hidden" role="status">
+        {attempt.grade.result && headline(attempt.grade.result)}
+      </span>
       <Tabs.Root className="pane" value={tab} onValueChange={setTab}>
         <Tabs.List className="bar" aria-label="About this kata" activateOnFocus>
           {TABS.map((name) => (
@@ -68,7 +70,7 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
           <Tabs.Panel
             key={`${name} ${versions[name]}`}
             value={name}
-            className="reading"
+            className="kata-panel"
             keepMounted
           >
             {panels[name]}

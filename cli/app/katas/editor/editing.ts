@@ -1,7 +1,13 @@
 import { acceptCompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { typescriptLanguage } from "@codemirror/lang-javascript";
-import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
+import {
+  bracketMatching,
+  codeFolding,
+  foldKeymap,
+  indentOnInput,
+  syntaxHighlighting,
+} from "@codemirror/language";
 import { lintKeymap } from "@codemirror/lint";
 import { searchKeymap } from "@codemirror/search";
 import type { Extension } from "@codemirror/state";
@@ -32,6 +38,7 @@ export function editing(path: string): Extension {
     highlightActiveLine(),
     highlightSpecialChars(),
     history(),
+    codeFolding(),
     indentOnInput(),
     bracketMatching(),
     closeBrackets(),
@@ -44,6 +51,7 @@ export function editing(path: string): Extension {
       ...defaultKeymap,
       ...historyKeymap,
       ...searchKeymap,
+      ...foldKeymap,
       ...lintKeymap,
     ]),
   ];

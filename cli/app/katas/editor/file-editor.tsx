@@ -5,6 +5,7 @@ import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { editing } from "./editing.ts";
 import { fileBinding } from "./file-binding.ts";
+import { foldHeader } from "./fold-header.ts";
 import type { OpenFiles } from "./open-files.ts";
 import { RECHECK, typeSupport } from "./type-support.ts";
 
@@ -27,6 +28,7 @@ export function FileEditor({ path, files, cursor }: Props): ReactElement {
     });
     parent.current?.append(editor.dom);
     view.current = editor;
+    foldHeader(editor);
     // A new attempt may just have replaced the file.
     void file.sync();
     return () => editor.destroy();
