@@ -2,7 +2,7 @@ import { useState } from "react";
 import type { CallOptions } from "../../workspace/api/operation.ts";
 
 interface RunState<Result, Update> {
-  readonly update?: Update;
+  readonly updates?: readonly Update[];
   readonly result?: Result;
   readonly error?: Error;
   /** Present while it runs. */
@@ -30,8 +30,11 @@ export function useRun<Result, Update = never>(
     const show = (next: typeof state): void => {
       if (!signal.aborted) setState(next);
     };
+    let updates: Update[] = [];
+    const onUpdate = (update: Update): void =>
+      show({ cancel, updates: (updates = [...updates, update]) });
     show({ cancel });
-    task({ signal, onUpdate: (update) => show({ cancel, update }) }).then(
+    task({ signal, onUpdate }).then(
       (result) => show({ result }),
       (error: unknown) => show({ error: error as Error }),
     );

@@ -95,27 +95,27 @@ test.each(NAMES)("the page %s is closed and small", (name) => {
 
 test("a page of a failure has its steps, values, rule, points and replay", () => {
   const stdout = html("wrong");
-  expect(stdout).toContain("<h1>tally: failed: rejected</h1>");
-  expect(stdout).toContain("<dt>Expected</dt><dd>[2,2]</dd>");
-  expect(stdout).toContain("<dt>Got</dt><dd>[3,3]</dd>");
-  expect(stdout).toContain("<li>&quot;a&quot; -&gt; [1,1]</li>");
-  expect(stdout).toMatch(/<dt>Rule 1<\/dt><dd>Counts\./);
+  expect(stdout).toContain(">failed: your code breaks a rule<");
+  expect(stdout).toContain('<dt>Expected</dt><dd data-tone="good">[2,2]</dd>');
+  expect(stdout).toContain('<dt>Got</dt><dd data-tone="bad">[3,3]</dd>');
+  expect(stdout).toContain(">&quot;a&quot; -&gt; [1,1]</li>");
+  expect(stdout).toMatch(/Rule 1\. Counts\./);
   expect(stdout).toMatch(/kata grade tally --replay [\w-]+/);
-  expect(stdout).toMatch(/words-are-apart<\/th><td class="held">✓ held<\/td>/);
-  expect(stdout).not.toContain("<h2>Budgets</h2>");
+  expect(stdout).toMatch(/words-are-apart<\/th><td><span[^>]*>passed</);
+  expect(stdout).not.toContain("<h2>Speed and memory</h2>");
 });
 
 test("a page of a pass has budgets with limit, protections and environment", () => {
   const text = html("sound");
   expect(text).toMatch(/<p class="score">100<small> of 100/);
-  expect(text).toMatch(/<title[^>]*>Time, counts and memory against the reference<\/title>/);
+  expect(text).toMatch(/aria-label="Time, counts and memory against the reference"/);
   expect(text).toMatch(/add \d+\.\d\dx, limit 5\.00x\./);
   expect(text).toContain('<th scope="row">own-process</th><td>active</td>');
   expect(text).toContain(`<dt>node</dt><dd>${process.version}</dd>`);
 });
 
 test("a page of what was not run says why", () => {
-  expect(html("does-not-compile")).toMatch(/<h2>Types<\/h2>[\s\S]*tally\.ts:\d+:\d+/);
+  expect(html("does-not-compile")).toMatch(/<h2>Type errors<\/h2>[\s\S]*tally\.ts:\d+:\d+/);
   expect(html("denied")).toMatch(/<h2>Not allowed<\/h2>[\s\S]*tally\.ts:1:8/);
 });
 

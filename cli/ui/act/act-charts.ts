@@ -3,7 +3,7 @@ import { formatMeasure } from "../../../graders/content/model/measure.ts";
 import type { ActReport } from "../../../graders/index.ts";
 import { PLOT } from "../chart/plot.ts";
 import type { LineChartProps, Series } from "../chart/line-chart.tsx";
-import { logAxis } from "../page/log-axis.ts";
+import { logAxis } from "../chart/log-axis.ts";
 import { backlogText, percentText } from "./act-facts.ts";
 
 /** Where a request without an answer is drawn: above any that got one. */

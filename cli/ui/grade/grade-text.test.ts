@@ -112,7 +112,7 @@ describe("the most telling failure", () => {
 
   test("alone starts open on the page", () => {
     const page = gradeHtml(report, process.cwd());
-    expect(page.match(/(?<= open>\n<summary><h3>)[^<]+/g)).toEqual(["✗ short, violated"]);
+    expect(page.match(/(?<= open=""><summary><h3>)[^<]+/g)).toEqual(["short"]);
   });
 
   test("is polish when --only asks for it", () => {
@@ -143,15 +143,15 @@ describe("a solved kata with polish left", () => {
 
   test("has no failure on its page or with --all", () => {
     const report = solved([badInput("bad-size", 3)]);
-    const body = gradeHtml(report, process.cwd()).split("<main>")[1];
-    expect(body).toMatch(/<h1>lru-cache: solved, 93\/100[^]*Left to polish[^]*open\(-3\)/);
-    expect(body).not.toMatch(/failed|✗|broken/);
+    const body = gradeHtml(report, process.cwd()).split("<body>")[1];
+    expect(body).toMatch(/>93<small>[^]*>Solved<[^]*Left to polish[^]*open\(-3\)/);
+    expect(body).not.toMatch(/failed|✗|Fix this/);
     expect(show(report, { all: true })).not.toMatch(/failed|✗/);
   });
 
   test("is not called solved by a trial", () => {
     const trial = { ...solved([badInput("bad-size", 2)]), options: { budget: true, runs: 1 } };
-    expect(show(trial)).toMatch(/✓ the idea holds[^]*does not count/);
+    expect(show(trial)).toMatch(/✓ the main rules hold[^]*does not count/);
   });
 });
 
@@ -180,7 +180,7 @@ describe("a level", () => {
       budgets: [budget("grows", "over")],
       levels: { judged: 2, of: 2, minutes: [3, 4] },
     });
-    expect(show(report)).toContain("✗ failed: over-budget");
+    expect(show(report)).toContain("✗ failed: the answers are right, but a budget is exceeded");
     expect(show(report)).not.toMatch(/passed/i);
   });
 });

@@ -2,17 +2,10 @@ import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
 import type { GradeReport } from "../../../graders/index.ts";
 import { scopeOf } from "../../../graders/practice/record/grade.ts";
 
-const VERDICT_TEXT = {
-  passed: "Passed",
-  failed: "Not solved yet",
-  ungradable: "Not graded",
-  inconclusive: "No verdict",
-};
-
 const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> = {
   rejected: "your code breaks a rule",
   "too-slow": "a check took too long",
-  "over-budget": "correct, but over a budget",
+  "over-budget": "the answers are right, but a budget is exceeded",
   "timed-out": "your code did not finish in time",
   "memory-limit": "your code ran out of memory",
   "output-limit": "your code printed too much",
@@ -40,7 +33,7 @@ export function headline(report: GradeReport): string {
   const { verdict, reason, options, levels } = report;
   if (isSolved(report)) return "Solved";
   if (!isAccepted(report))
-    return VERDICT_TEXT[verdict] + (reason === undefined ? "" : `: ${REASON_TEXT[reason]}`);
+    return reason === undefined ? verdict : `${verdict}: ${REASON_TEXT[reason]}`;
   if (levels !== undefined && levels.judged < levels.of) return `level ${levels.judged} passed`;
   if (verdict !== "passed") return "the main rules hold";
   return !options.budget && scopeOf(report) === "properties" ? "properties passed" : "passed";

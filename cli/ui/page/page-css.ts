@@ -1,4 +1,4 @@
-/** Screen and print styles for pages with tables and charts. They extend TRACE_CSS. */
+/** Screen and print styles for pages with tables. They extend TRACE_CSS. */
 export const PAGE_CSS: string = `
 :root { --mine: #1f5fa8; --warn: #8a4600; }
 @media (prefers-color-scheme: dark) { :root { --mine: #7db4f0; --warn: #f0b072; } }
@@ -11,16 +11,6 @@ th, td { border-bottom: 1px solid var(--line); padding: .25rem .75rem .25rem 0; 
 td.number, th.number { text-align: right; font-variant-numeric: tabular-nums; }
 code, pre, ol.steps { font-family: ui-monospace, monospace; font-size: 13px; }
 ol.steps li, code { overflow-wrap: anywhere; } pre { white-space: pre-wrap; overflow-wrap: anywhere; }
-svg.chart { display: block; width: 100%; max-width: 46rem; height: auto; font: 12px system-ui, sans-serif; margin: .5rem 0; }
-svg.chart text { fill: var(--ink); } svg.chart .tick { fill: var(--soft); } svg.chart .left { text-anchor: end; }
-svg.chart .below { text-anchor: middle; } svg.chart .grid { stroke: var(--line); stroke-width: 1; opacity: .6; }
-svg.chart .line { fill: none; stroke-width: 2; } svg.chart .line.mine, svg.chart .interval { stroke: var(--mine); }
-svg.chart .line.given { stroke: var(--soft); } svg.chart .line.reference { stroke: var(--soft); stroke-dasharray: 6 4; }
-svg.chart .line.limit { stroke: var(--bad); stroke-dasharray: 2 4; } svg.chart .limit-mark { stroke: var(--bad); stroke-width: 3; }
-svg.chart .interval { stroke-width: 4; opacity: .45; }
-svg.chart .mark { stroke-width: 2; } svg.chart .mark.mine { fill: var(--mine); stroke: var(--mine); }
-svg.chart .mark.reference { fill: var(--soft); stroke: var(--soft); } svg.chart .line.event { stroke: none; } svg.chart .mark.event { fill: var(--warn); stroke: var(--warn); }
-svg.chart .bar { fill: var(--mine); } svg.chart .mark.mine.hollow, svg.chart .mark.hollow { fill: var(--paper); }
 @media print {
   :root { color-scheme: light; --ink: #000; --soft: #333; --line: #999; --bad: #8f1d16; --good: #0d4a1f; --paper: #fff;
     --mine: #14457d; --warn: #6b3600; }

@@ -3,7 +3,7 @@ import type { KataHistory, PastGrade } from "../../../graders/practice/record/ka
 import type { Dated, MockEnd } from "../../../graders/practice/record/rounds.ts";
 import type { ChartPoint, LineChartProps, Series } from "../chart/line-chart.tsx";
 import { PLOT } from "../chart/plot.ts";
-import { logAxis } from "../page/log-axis.ts";
+import { logAxis } from "../chart/log-axis.ts";
 import { localTime } from "./local-time.ts";
 import { timeAxis } from "./time-axis.ts";
 

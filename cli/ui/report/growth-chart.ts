@@ -1,7 +1,7 @@
 import type { BudgetResult } from "../../../graders/index.ts";
 import { PLOT } from "../chart/plot.ts";
 import type { LineChartProps, Series } from "../chart/line-chart.tsx";
-import { logAxis } from "../page/log-axis.ts";
+import { logAxis } from "../chart/log-axis.ts";
 
 /** Plots the attempt's and the reference's time by size, log-log, so that a slope is an exponent. */
 export function growthChart(budget: BudgetResult, numbers: string): LineChartProps | undefined {

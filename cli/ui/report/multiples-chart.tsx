@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { BudgetResult } from "../../../graders/index.ts";
 import { BottomAxis, ChartFrame } from "../chart/chart-frame.tsx";
 import { type Plot, round } from "../chart/plot.ts";
-import { logAxis } from "../page/log-axis.ts";
+import { logAxis } from "../chart/log-axis.ts";
 
 /** A budget as multiples of the reference. */
 interface Multiple {

@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import type { Trace } from "../../../graders/index.ts";
 import { createStyle } from "../terminal/style.ts";
 import { foldIdleTimers } from "./fold-idle-timers.ts";
-import { traceDiagram } from "./trace-diagram.ts";
 import { traceHtml } from "./trace-html.tsx";
 import { traceMermaid } from "./trace-mermaid.ts";
 import { traceText } from "./trace-text.ts";
@@ -70,7 +69,7 @@ test("as Mermaid: at most 60 lines, the oldest folded", () => {
 });
 
 test("as a diagram: an arrow in its own row for each message, from sender to receiver", () => {
-  const rows = traceDiagram(trace).split("\n").slice(3, -1);
+  const rows = traceHtml("", trace).split("<li class=").slice(1);
   expect(rows.map((row) => /<i class="(.*?)"/.exec(row)?.[1])).toEqual([
     "arrow right",
     "spot",

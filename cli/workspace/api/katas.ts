@@ -1,4 +1,4 @@
-import type { ExampleRun, GradeReport } from "../../../graders/index.ts";
+import type { ExampleRun, Failure, GradeReport } from "../../../graders/index.ts";
 import type { BudgetedRule } from "../../../graders/practice/levels/budgeted-rules.ts";
 import type { Design } from "../../../graders/practice/review/read-designs.ts";
 import type { MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
@@ -77,7 +77,9 @@ export interface LastGrade {
 
 export type GradeStep =
   | { readonly kind: "waiting" | "compiling" }
-  | { readonly kind: "property" | "budget"; readonly id: string };
+  | { readonly kind: "property" | "budget"; readonly id: string }
+  /** The first one found. The report may rank another above it. */
+  | { readonly kind: "failure"; readonly id: string; readonly failure: Failure };
 
 export interface KataReview {
   readonly designs: readonly (Omit<Design, "file"> & { readonly code: string })[];

@@ -1,6 +1,7 @@
 import { type ReactElement, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
 import type { PropertyResult } from "../../../../graders/index.ts";
 import { shortTrace } from "../../../ui/grade/failure-facts.ts";
+import { Counterexample } from "../../../ui/report/counterexample.tsx";
 import { GradeDetails } from "../../../ui/report/grade-details.tsx";
 import { GradeSummary } from "../../../ui/report/grade-summary.tsx";
 import { foldIdleTimers } from "../../../ui/trace/fold-idle-timers.ts";
@@ -16,6 +17,7 @@ export function GradePanel({
 }: NextStepProps & { readonly attempt: Attempt }): ReactElement {
   const { kata, onPlace } = props;
   const { report, code } = kata.lastGrade ?? {};
+  const early = grade.updates?.find((step) => step.kind === "failure");
   const hasChanged = useSyncExternalStore(
     files.subscribe,
     () => (files.textOf(kata.files[0]) ?? code) !== code,
@@ -38,8 +40,10 @@ export function GradePanel({
   );
   return (
     <>
-      <RunStatus run={grade} text={stepText(grade.update)} />
-      {report === undefined ? (
+      <RunStatus run={grade} text={stepText(grade.updates?.at(-1))} />
+      {early !== undefined ? (
+        <EarlyFailure {...early} />
+      ) : report === undefined ? (
         <p className="soft">
           No grade yet. Grade tries your code on many generated inputs, and shows the smallest one
           that breaks a rule. Then it measures speed and memory.
@@ -56,8 +60,17 @@ export function GradePanel({
   );
 }
 
+function EarlyFailure({ id, failure }: GradeStep & { kind: "failure" }): ReactElement {
+  return (
+    <div className="grade-details">
+      <h2>First failure so far: {id}</h2>
+      <Counterexample failure={failure} thrownAt={undefined} />
+    </div>
+  );
+}
+
 function stepText(step: GradeStep | undefined): string {
-  if (step?.kind === "property") return `Checking ${step.id}…`;
+  if (step?.kind === "property" || step?.kind === "failure") return `Checking ${step.id}…`;
   if (step?.kind === "budget") return `The main rules hold. Measuring ${step.id}…`;
   return step?.kind === "waiting" ? "Waiting for another grade to finish…" : "Compiling…";
 }

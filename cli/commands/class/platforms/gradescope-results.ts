@@ -4,7 +4,7 @@ import { measurementText } from "../../../ui/grade/budget-text.ts";
 import { failureBlock, replayLines } from "../../../ui/grade/failure-text.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
 import { createStyle } from "../../../ui/terminal/style.ts";
-import { notesFor } from "../report/feedback.ts";
+import { notesFor } from "../report/feedback.tsx";
 import { totalPoints } from "./total-points.ts";
 
 const COLUMNS = 100;

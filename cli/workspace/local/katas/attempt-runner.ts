@@ -2,7 +2,6 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import {
   type ExampleRun,
-  type GradeProgress,
   type GradeReport,
   KataError,
   type KataOnDisk,
@@ -13,7 +12,8 @@ import {
 } from "../../../../graders/index.ts";
 import { gradeInLevels } from "../../../../graders/practice/levels/grade-in-levels.ts";
 import { shownLevel } from "../../../../graders/practice/levels/shown-levels.ts";
-import { appendReport } from "../../../../graders/practice/record/history-file.ts";
+import { appendEvent, appendReport } from "../../../../graders/practice/record/history-file.ts";
+import { readRecords } from "../../../../graders/practice/record/records.ts";
 import { requireProof } from "../../../flows/packs/require-proof.ts";
 import { startKata } from "../../../flows/start-kata.ts";
 import type { GradeStep } from "../../api/katas.ts";
@@ -22,6 +22,7 @@ import type { LocalContext } from "../local-context.ts";
 import { attemptFiles, mainFile } from "./attempt-files.ts";
 import { openExamples } from "./open-examples.ts";
 import { SharedRun } from "./shared-run.ts";
+import { stepTeller } from "./step-teller.ts";
 
 /** Runs one task at a time: budgets are timed, and an attempt must not be replaced while it is graded. */
 export class AttemptRunner {
@@ -43,8 +44,19 @@ export class AttemptRunner {
 
   start({ slug }: KataOnDisk, again: boolean): Promise<string | null> {
     return this.#inTurn(slug, undefined, async () => {
-      const { backup } = await startKata(this.#ctx, slug, { again });
-      return backup === undefined ? null : pathFrom(this.#ctx.cwd, backup);
+      const ctx = this.#ctx;
+      const { backup, isNew, levels } = await startKata(ctx, slug, { again });
+      // As in a drill: after giving up on an untouched stub, a new attempt still starts now.
+      if (!isNew && !readRecords(ctx).of(slug).isBegun) {
+        const at = ctx.now().toISOString();
+        appendEvent(ctx, ctx.cwd, {
+          event: "started",
+          kata: slug,
+          at,
+          ...(levels > 0 && { inLevels: true }),
+        });
+      }
+      return backup === undefined ? null : pathFrom(ctx.cwd, backup);
     });
   }
 
@@ -81,10 +93,7 @@ export class AttemptRunner {
     const [kata, file] = [loadKata(ctx, slug), await mainFile(ctx, slug)];
     await requireProof(ctx, kata);
     tell({ kind: "compiling" });
-    const onProgress = (progress: GradeProgress): void => {
-      if (progress.kind === "started") tell({ kind: "property", id: progress.property.id });
-      if (progress.kind === "budget") tell(progress);
-    };
+    const onProgress = stepTeller(tell);
     const request = { kata, file, budget: true, warm: this.#warm, signal, onProgress };
     const report = await gradeInLevels(ctx, ctx.cwd, request);
     appendReport(ctx, ctx.cwd, report);

@@ -1,5 +1,5 @@
 import { type ScaleLogarithmic, scaleLog } from "d3-scale";
-import type { Axis } from "../chart/plot.ts";
+import type { Axis } from "./plot.ts";
 
 /** An axis on which equal steps are equal factors. */
 export interface LogAxis extends Axis {

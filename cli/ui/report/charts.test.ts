@@ -1,7 +1,10 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import type { BudgetResult } from "../../../graders/index.ts";
-import { duration, growthChart } from "../grade/growth-chart.ts";
-import { multiplesChart } from "../grade/multiples-chart.ts";
+import { LineChart } from "../chart/line-chart.tsx";
+import { duration, growthChart } from "./growth-chart.ts";
+import { MultiplesChart } from "./multiples-chart.tsx";
 
 const grown: BudgetResult = {
   id: "get-grows",
@@ -19,6 +22,15 @@ const grown: BudgetResult = {
   ],
 };
 
+function growthSvg(budget: BudgetResult, numbers: string): string | undefined {
+  const chart = growthChart(budget, numbers);
+  return chart && renderToStaticMarkup(createElement(LineChart, chart));
+}
+
+function multiplesSvg(budgets: BudgetResult[]): string {
+  return renderToStaticMarkup(createElement(MultiplesChart, { budgets }));
+}
+
 /** The points on a line's path. */
 function pathPoints(svg: string | undefined, look: string): number[][] {
   const path = new RegExp(`class="line ${look}" d="(M[^"hZ]*)Z?"`).exec(svg ?? "")?.[1] ?? "";
@@ -29,7 +41,7 @@ function pathPoints(svg: string | undefined, look: string): number[][] {
 }
 
 test("linear growth is a diagonal, constant time is flat, and the limit is in between", () => {
-  const svg = growthChart(grown, "slope 1");
+  const svg = growthSvg(grown, "slope 1");
   // The plot is 528 by 218 units; two decades of sizes over its width, two of times over its height.
   expect(pathPoints(svg, "mine")).toEqual([
     [76, 276],
@@ -49,7 +61,7 @@ test("linear growth is a diagonal, constant time is flat, and the limit is in be
 });
 
 test("a chart has a text description, labels its axes, and escapes its input", () => {
-  const svg = growthChart(grown, "slope 1") ?? "";
+  const svg = growthSvg(grown, "slope 1") ?? "";
   expect(svg).toContain("at 1,000 10 ms, reference 100 µs");
   expect(svg).toContain("size (logarithmic)");
   expect(svg).toContain("time of a call (logarithmic)");
@@ -58,10 +70,10 @@ test("a chart has a text description, labels its axes, and escapes its input", (
 });
 
 test("there is no growth chart without points", () => {
-  expect(growthChart({ ...grown, points: [] }, "")).toBeUndefined();
+  expect(growthSvg({ ...grown, points: [] }, "")).toBeUndefined();
   const { points, ...without } = grown;
   expect(points).toHaveLength(3);
-  expect(growthChart(without, "")).toBeUndefined();
+  expect(growthSvg(without, "")).toBeUndefined();
 });
 
 test.each([
@@ -75,7 +87,7 @@ test.each([
 
 test("budgets of every kind as multiples of the reference; one without measurements is left out", () => {
   const base = { what: "", rule: 1, outcome: "within" } as const;
-  const svg = multiplesChart([
+  const svg = multiplesSvg([
     { ...base, id: "add", kind: "time", limit: 10, ratio: 0.1, interval: [0.1, 1] },
     { ...base, id: "bytes", kind: "memory", limit: 20, bytes: 4, referenceBytes: 2 },
     { ...base, id: "lost", kind: "time", limit: 5 },
@@ -83,5 +95,5 @@ test("budgets of every kind as multiples of the reference; one without measureme
   ]);
   expect(svg).toContain("add 0.10x, limit 10.00x; bytes 2.00x, limit 10.00x.");
   expect(svg).not.toContain("lost");
-  expect(multiplesChart([grown])).toBeUndefined();
+  expect(multiplesSvg([grown])).toBe("");
 });
