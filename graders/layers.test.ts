@@ -54,7 +54,7 @@ const MAY_IMPORT = {
   "graders/practice/*": `${BELOW_USERS} ${engine("worksheet")} type:graders/verify/* zod ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} graders/practice/workspace/workspace.ts zod yaml yauzl csv-parse/sync`,
   "graders/index.ts": engine("content", "compat", "grading", "verify"),
-  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/frozen-systems.ts vitest fast-check type:playwright-core prettier csv-parse/sync yaml yazl string-width rolldown/utils postgres ioredis ws`,
+  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/frozen-systems.ts vitest fast-check react react-dom/server type:playwright-core prettier csv-parse/sync yaml yazl string-width rolldown/utils postgres ioredis ws`,
   "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${MODEL} ${engine("worksheet", "compat")} react react-dom react-dom/client
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6 minisearch
     @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width wrap-ansi`,

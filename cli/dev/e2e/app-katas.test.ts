@@ -16,6 +16,8 @@ test.runIf(HAS_CHROMIUM)(
     const button = (name: string) => page.getByRole("button", { name, exact: true });
     const replaceCode = async (code: string) => {
       await page.keyboard.press("ControlOrMeta+a");
+      // Over a selection, Chromium itself adds an inline style, which the policy blocks and reports.
+      await page.keyboard.press("Backspace");
       await page.keyboard.insertText(code);
     };
     await app.visit(page, "/katas");
@@ -24,7 +26,7 @@ test.runIf(HAS_CHROMIUM)(
     await page.locator(".cm-focused").waitFor();
     writeFileSync(
       join(folder.dir, "attempts/tally/step.ts"),
-      'import { hash32 } from "kata/kit";\nexport const STEP: number = hash32;',
+      'import { hash32 } from "kata/kit";\nexport const STEP: number = hash32.name;',
     );
     await replaceCode(IN_TWO_FILES);
     await page.keyboard.press("Control+Enter");

@@ -2,6 +2,8 @@ import { execFileSync, spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join, relative } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
+import { resolvePacks } from "../../../graders/practice/packs/resolve-packs.ts";
+import { testWorkspace } from "./test-workspace.ts";
 import { parse } from "yaml";
 import { filesUnder, GradeReport } from "../../../graders/index.ts";
 import { lendProof } from "./lend-proof.ts";
@@ -94,6 +96,13 @@ describe("a pack for students", () => {
       code: 2,
       stderr: expect.stringContaining("--fingerprint"),
     });
+    const where = { cwd: place.workspace, stderr: process.stderr };
+    const { katas } = testWorkspace(where.cwd, { packs: resolvePacks(where, []) });
+    await expect(katas.start({ slug: SLUG, again: false })).rejects.toMatchObject({
+      hint: expect.stringContaining("--fingerprint"),
+    });
+    for (const run of [katas.giveUp, katas.review])
+      await expect(run({ slug: SLUG })).rejects.toMatchObject({ code: "no-solutions" });
     expect(await student("pack", "add", BUILT, "--fingerprint", "0000")).toMatchObject({ code: 4 });
     expect(await student("pack", "add", BUILT, "--fingerprint", fingerprint)).toMatchObject({
       code: 0,

@@ -141,7 +141,7 @@ function Part({ box: { part, flows, nodes, top, height }, act }: PartProps): Rea
 }
 
 function LoadBars({ nodes }: Pick<Box, "nodes">): ReactNode {
-  const step = Math.min(18, 220 / nodes.length);
+  const step = Math.min(18, 180 / nodes.length);
   return nodes.map(({ name, load }, at) => {
     const filled = round(Math.min(1, load) * BAR_HEIGHT);
     return (
