@@ -79,11 +79,12 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.tab("Questions").click();
     for (const name of [/302/, /The cached entry/])
       await page.getByRole("tabpanel").getByLabel(name).check();
-    await board.button("Fill in the estimates").click();
+    await board.button("Show me").click();
+    await board.field("Data model").and(page.locator(":focus")).waitFor();
     for (const [name, text] of Object.entries(WRITTEN)) await board.field(name).fill(text);
+    await board.button("See the result").click();
     await expectText(page.locator(".verdict")).toContain("This design holds up.");
 
-    await board.button("Board").click();
     await page.getByRole("slider", { name: "Traffic" }).click();
     await expectText(page.locator(".box.over").first()).toMatch(/^Service/);
     await board.box(TAG).click();

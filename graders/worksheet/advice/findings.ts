@@ -3,6 +3,7 @@ import { checkLoad } from "../design/checks/check-load.ts";
 import { isSized } from "../design/checks/check-sizes.ts";
 import type { Check, Fault } from "../design/checks/check.ts";
 import type { DesignVerdict } from "../design/design-verdict.ts";
+import type { DesignTask } from "../definition/design-parts.ts";
 
 /** A fault of something that is drawn. */
 export interface Finding extends Omit<Fault, "box" | "asks"> {
@@ -11,6 +12,8 @@ export interface Finding extends Omit<Fault, "box" | "asks"> {
   readonly label: string;
   /** Only ever one that the text names. */
   readonly box: string | undefined;
+  /** The ID of the table or operation that lacks a field, if that is all that is wrong. */
+  readonly lacksFieldOf: string | undefined;
 }
 
 /** These cause overloads and delays, which no number of machines would cure. */
@@ -18,7 +21,7 @@ const CAUSES = /^(?:request\.|jobs|shardKeys)/;
 
 /** What is wrong with a design so far, worst first. What is not drawn yet, or is asked at a step, is left out. */
 export function findingsOf(design: DesignVerdict, calculation: Calculation): Finding[] {
-  const { routes } = calculation.plan;
+  const { routes, task } = calculation.plan;
   const names = design.boxes.map(({ name }) => name).toSorted((a, b) => b.length - a.length);
   const isUndrawn = (id: string, { line }: Fault): boolean =>
     routes.some(
@@ -39,6 +42,7 @@ export function findingsOf(design: DesignVerdict, calculation: Calculation): Fin
           return {
             ...fault,
             check: id,
+            lacksFieldOf: ownerOfMissingField(task, id, fault),
             label,
             box: suspects.find((it) => fault.text.includes(it)),
           };
@@ -56,4 +60,15 @@ function earlyOverloads(calculation: Calculation): Check[] {
       ...check,
       faults: check.faults.filter(({ box = "" }) => sized.includes(box)),
     }));
+}
+
+function ownerOfMissingField(
+  { questions }: DesignTask,
+  check: string,
+  { text }: Fault,
+): string | undefined {
+  const { options = [] } = questions[check.replace("question.", "")] ?? {};
+  const need = options.flatMap(({ needs }) => needs).find(({ lacks }) => text.endsWith(lacks));
+  const [condition] = need?.anyOf ?? [];
+  return condition !== undefined && "field" in condition ? condition.of : undefined;
 }

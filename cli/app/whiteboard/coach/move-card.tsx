@@ -7,7 +7,7 @@ import { partsInWords } from "../../../ui/worksheet/report-summary.ts";
 import { useAddBox } from "../board/palette.tsx";
 import { placeOfPart } from "../sheet/graded-parts.ts";
 import { RepairButton } from "../side/finding-list.tsx";
-import { useShow } from "../state/use-show.ts";
+import { useShow, useShowFinding } from "../state/use-show.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { findingText, findingTitle, ideaFor } from "../words/finding-words.ts";
@@ -33,6 +33,7 @@ function useAdvice({ move, report }: Props): Advice {
   const { sheet, ui, setUi, subject, questions } = useWhiteboard();
   const { isTracing, resume } = useTracing();
   const show = useShow();
+  const showFinding = useShowFinding();
   const addBox = useAddBox();
   switch (move.kind) {
     case "correct":
@@ -78,7 +79,7 @@ function useAdvice({ move, report }: Props): Advice {
         title: findingTitle(finding),
         text: findingText(finding),
         idea: ideaFor(finding),
-        action: ["Show me", () => show(finding.line)],
+        action: ["Show me", () => showFinding(finding)],
         ...(finding.isQuestion !== true && { tone: finding.isGate ? "bad" : "warn" }),
       };
     }

@@ -6,6 +6,7 @@ import { setCell } from "../text/edit-lines.ts";
 import { renderTokens } from "./prose.tsx";
 import type { Part } from "./read-parts.ts";
 import { TextArea } from "./text-field.tsx";
+import { usePage } from "../state/page.ts";
 
 const FIELDS: readonly string[] = [COLUMNS.yours, COLUMNS.answer, COLUMNS.how];
 
@@ -20,8 +21,10 @@ export function SheetTable({ part, edit }: SheetTableProps): ReactElement {
   const names = header.map(({ text }) => text.toLowerCase());
   const written = part.raw.split("\n").slice(2);
   const isBoxes = part.section === "boxes";
-  // The column after the IDs says the same in words.
-  const first = names[0] === COLUMNS.id ? 1 : 0;
+  const { system, audience } = usePage();
+  // Beside a board, formulas are put into words, so nothing refers to the IDs.
+  const hasBoard = system.design !== undefined && audience !== "interviewer";
+  const first = hasBoard && names[0] === COLUMNS.id ? 1 : 0;
   return (
     <div className="scroll" tabIndex={0} role="group" aria-label={`Table: ${part.heading}`}>
       <table className={isBoxes ? "boxes" : ""}>

@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
 import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
 import { keepingPlaces } from "../board/keep-places.ts";
-import { useShow } from "../state/use-show.ts";
+import { useShowFinding } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { keepFocus } from "../steps/keep-in-view.ts";
 import { findingText, findingTitle } from "../words/finding-words.ts";
@@ -14,7 +14,7 @@ export function FindingList({
   readonly isOwn?: (finding: Finding) => boolean;
 }): ReactElement {
   const { run } = useWhiteboard();
-  const show = useShow();
+  const show = useShowFinding();
   return (
     <ul className="findings">
       {run?.findings
@@ -28,7 +28,7 @@ export function FindingList({
             <p>
               {withCode(findingText(it))}{" "}
               {isOwn === undefined && (
-                <button type="button" className="link" onClick={() => show(it.line)}>
+                <button type="button" className="link" onClick={() => show(it)}>
                   Show
                 </button>
               )}

@@ -1,6 +1,8 @@
 import { flushSync } from "react-dom";
 import { placeOf } from "./place-of.ts";
 import { useWhiteboard } from "./whiteboard.ts";
+import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+import { placeOfPart } from "../sheet/graded-parts.ts";
 
 /** Goes to where the page shows a line of the sheet, and to what there is to do. Without a line, to the questions. */
 export function useShow(): (line: number | undefined) => void {
@@ -25,5 +27,16 @@ export function useShow(): (line: number | undefined) => void {
     ];
     goal?.focus({ preventScroll: true });
     goal?.scrollIntoView({ block: goal.matches(".step, .question-card") ? "start" : "nearest" });
+  };
+}
+
+/** Goes to where a finding can be settled. */
+export function useShowFinding(): (finding: Finding) => void {
+  const { sheet, subject, setUi } = useWhiteboard();
+  const show = useShow();
+  return ({ line, lacksFieldOf }) => {
+    if (lacksFieldOf === undefined) return show(line);
+    const isOperation = subject?.system.operations.some(({ id }) => id === lacksFieldOf) === true;
+    setUi(placeOfPart(sheet.text, isOperation ? "api" : "dataModel"));
   };
 }

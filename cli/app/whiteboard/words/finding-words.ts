@@ -82,6 +82,7 @@ export function findingText({ text, box }: Finding): string {
   );
 }
 
-export function ideaFor({ check, text }: Finding): string | undefined {
+export function ideaFor({ check, text, lacksFieldOf }: Finding): string | undefined {
+  if (lacksFieldOf !== undefined) return "Your tables and your API are under Sheet.";
   return IDEAS.find(([pattern]) => pattern.test(`${check} ${text}`))?.[1];
 }
