@@ -20,7 +20,9 @@ type Options<R extends Usage> = {
     ? Value
     : O["flags"] extends `${string}>`
       ? string
-      : boolean;
+      : O["flags"] extends `${string}]`
+        ? string | true
+        : boolean;
 };
 
 /** As commander names them: `--set-file <file>` is `setFile`, `--no-budget` is `budget`. */

@@ -5,6 +5,8 @@ import type { AskedCard } from "../../workspace/api/cards.ts";
 import { useKeys } from "./use-keys.ts";
 
 const TONES = { again: "bad", hard: "warn", good: "good", easy: "strong" } as const;
+// oxlint-disable-next-line no-restricted-properties -- only the page knows how long a card was shown
+const nowMs = (): number => performance.now();
 
 interface Props {
   readonly card: AskedCard;
@@ -12,10 +14,10 @@ interface Props {
 }
 
 export function Flashcard({ card, onRate }: Props): ReactElement {
-  const [askedAt] = useState(() => performance.now());
+  const [askedAt] = useState(nowMs);
   const [isRevealed, setRevealed] = useState(false);
   const reveal = (): void => setRevealed(true);
-  const rate = (rating: Rating): void => onRate(rating, (performance.now() - askedAt) / 1000);
+  const rate = (rating: Rating): void => onRate(rating, (nowMs() - askedAt) / 1000);
   useKeys(
     isRevealed
       ? Object.fromEntries(card.choices.map(({ rating }, index) => [index + 1, () => rate(rating)]))

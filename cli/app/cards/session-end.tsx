@@ -31,6 +31,8 @@ export function SessionEnd({
         </Link>
       </>
     );
+  if (nextDue === undefined && rated === 0)
+    return <h2>These cards open when you solve their kata</h2>;
   return (
     <>
       <h2>

@@ -2,6 +2,7 @@ import { type ReactElement, useEffect } from "react";
 import { Link } from "wouter";
 import { Markdown } from "../../ui/markdown/markdown.tsx";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
+import type { LessonSection } from "../../workspace/api/lessons.ts";
 import { NotFound } from "../controls/not-found.tsx";
 import { useData } from "../data/use-workspace.ts";
 import { Contents, goToSection } from "./contents.tsx";
@@ -24,6 +25,8 @@ export function LessonPage({ name, section }: Props): ReactElement {
     if (wanted !== undefined) goToSection(wanted);
   }, [wanted]);
   if (lesson === null) return <NotFound />;
+  // Reading ends before the lists of sources and katas.
+  const isTopic = ({ title }: LessonSection): boolean => lesson.topics.includes(title);
   return (
     <div className="page lesson-page">
       <title>{`${lesson.title} · kata`}</title>
@@ -36,15 +39,20 @@ export function LessonPage({ name, section }: Props): ReactElement {
       <Contents lesson={lesson} />
       <article className="reading">
         <Markdown document={lesson.introduction} />
-        {lesson.sections.map(({ id, document, planName }) => (
-          <section key={id}>
-            <Markdown document={document} />
-            {planName !== undefined && <ReadMark name={planName} kind="section" />}
-          </section>
-        ))}
+        {lesson.sections.filter(isTopic).map(renderSection)}
         <ReadMark name={name} kind="lesson" />
         <NextSteps lesson={lesson} />
+        {lesson.sections.filter((it) => !isTopic(it)).map(renderSection)}
       </article>
     </div>
+  );
+}
+
+function renderSection({ id, document, planName }: LessonSection): ReactElement {
+  return (
+    <section key={id}>
+      <Markdown document={document} />
+      {planName !== undefined && <ReadMark name={planName} kind="section" />}
+    </section>
   );
 }

@@ -10,6 +10,8 @@ import type { Picture } from "../../ui/markdown/markdown-document.ts";
 /* Build step: draws the lessons' diagrams. One that does not parse fails the build. */
 const CONFIG = {
   theme: "default",
+  // Labels cross these lines.
+  themeCSS: ".actor-line { opacity: 0.2; }",
   sequence: { mirrorActors: false, width: 110, height: 40, actorMargin: 24 },
 } as const;
 

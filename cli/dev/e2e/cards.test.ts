@@ -9,7 +9,14 @@ import { LiveCli } from "./live-cli.ts";
 
 interface Listed {
   today: string[];
-  cards: { id: string; question: string; answer: string; kata?: string; due?: string }[];
+  cards: {
+    id: string;
+    chapter: string;
+    question: string;
+    answer: string;
+    kata?: string;
+    due?: string;
+  }[];
 }
 
 let user: Candidate;
@@ -77,10 +84,10 @@ test("practice ahead asks what is due by the date, then new cards, then what was
 
 test("a chapter's new cards are those that the plan counts for its lesson", async () => {
   for (const card of (await list("--chapter", "interview")).today) rate(card, "good");
-  const { today } = await list("--chapter", "case-studies");
-  expect(today.map((id) => lessonOf({ id, chapter: "case-studies" }))).toEqual(
-    Array(5).fill("case-studies"),
-  );
+  const { today, cards } = await list("--chapter", "case-studies");
+  const own = cards.filter((card) => lessonOf(card) === "case-studies").map(({ id }) => id);
+  expect(own).toHaveLength(3);
+  expect(today.toSorted()).toEqual(own.toSorted());
 });
 
 test("five new cards a day; one that was forgotten comes back before one that was easy", async () => {

@@ -22,15 +22,12 @@ test("among several attempts, none is given up on a guess", async () => {
   expect(user.read(".kata/history.ndjson")).not.toContain("gave-up");
 });
 
-test("a solution that is copied into an attempt still has the stub's types", async () => {
+test("a solution that is copied into an attempt has the stub's types, of later levels too", async () => {
+  const slug = "url-shortener-service";
   const user = new Candidate();
-  const solution = readFileSync(
-    loadKata({ root: PACKAGE_ROOT }, "bloom-filter").paths.reference,
-    "utf8",
-  );
-  user.write(
-    "attempts/bloom-filter/bloom-filter.ts",
-    `${solution}\n// @ts-expect-error\nconst wrong: BloomOptions = 1;\n`,
-  );
-  expect(await runCli(user.dir, ["grade", "--only", "sizing"])).toMatchObject({ code: 0 });
+  await user.kata("start", slug);
+  const solution = readFileSync(loadKata({ root: PACKAGE_ROOT }, slug).paths.reference, "utf8");
+  user.write(`attempts/${slug}/${slug}.ts`, `${solution}\nconst wrong: Service = 1;\n`);
+  const { stdout } = await runCli(user.dir, ["grade"]);
+  expect(stdout).toMatch(/not assignable to type 'Service'[^]* 1 type error/);
 });

@@ -42,7 +42,7 @@ export interface ChapterCards {
 export interface CardsApi {
   /** In the plan's order. */
   readonly chapters: Operation<void, readonly ChapterCards[]>;
-  /** Null if there is no such deck. */
+  /** Null if there is no such deck or date. */
   readonly queue: Operation<QueueRequest, CardQueue | null>;
   /** False if the turn was already rated, in another tab or in the terminal. */
   readonly rate: Operation<

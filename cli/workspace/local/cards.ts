@@ -1,16 +1,12 @@
 import { z } from "zod";
 import { KataError } from "../../../graders/index.ts";
-import { isCalendarDate } from "../../../graders/practice/schedule/calendar-date.ts";
 import { RATINGS } from "../../../graders/practice/schedule/rate-attempt.ts";
 import { rateCard, undoRating } from "../../../graders/practice/schedule/rate-card.ts";
 import type { CardsApi } from "../api/cards.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
 
-const Request = z.object({
-  deck: z.string().optional(),
-  aheadOf: z.string().refine(isCalendarDate, "it must be a date such as 2027-01-31").optional(),
-});
+const Request = z.object({ deck: z.string(), aheadOf: z.string() }).partial();
 const Turn = z.object({ card: z.string(), turn: z.int().min(0) });
 
 export function localCards(ctx: LocalContext): CardsApi {

@@ -3,14 +3,12 @@ import type { LessonsApi } from "../api/lessons.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
 
-const load = (): Promise<typeof import("./read-lessons.ts")> => import("./read-lessons.ts");
-
 export function localLessons(ctx: LocalContext): LessonsApi {
   return {
-    list: async () => (await load()).listLessons(ctx.root),
+    list: async () => (await import("./read-lessons.ts")).listLessons(ctx),
     read: checked(z.object({ name: z.string() }), async ({ name }) =>
-      (await load()).readWholeLesson(ctx.root, name),
+      (await import("./read-lessons.ts")).readWholeLesson(ctx, name),
     ),
-    passages: async () => (await load()).readPassages(ctx.root),
+    passages: async () => (await import("./read-lessons.ts")).readPassages(ctx),
   };
 }

@@ -1,7 +1,7 @@
 import { lessonsInPlanOrder } from "../../../graders/practice/plan/lesson-order.ts";
 import { readLesson } from "../../../graders/practice/plan/lesson.ts";
 import { defaultAheadDate } from "../../../graders/practice/schedule/ahead-date.ts";
-import { dateOf } from "../../../graders/practice/schedule/calendar-date.ts";
+import { dateOf, isCalendarDate } from "../../../graders/practice/schedule/calendar-date.ts";
 import { readCardCollection } from "../../../graders/practice/schedule/card-collection.ts";
 import { findDeck, isInDeck, subjectOf } from "../../../graders/practice/schedule/deck.ts";
 import { MAX_PER_SESSION, planCards } from "../../../graders/practice/schedule/plan-cards.ts";
@@ -31,7 +31,7 @@ export async function readQueue(
 ): Promise<CardQueue | null> {
   const collection = await readCardCollection(ctx);
   const deck = name === undefined ? {} : findDeck([...collection.open, ...collection.locked], name);
-  if (deck === undefined) return null;
+  if (deck === undefined || (aheadOf !== undefined && !isCalendarDate(aheadOf))) return null;
   const now = ctx.now();
   const plan = await planCards(collection, { ...deck, aheadOf }, now);
   const lessons = lessonTitles(ctx);
@@ -55,6 +55,6 @@ export async function readQueue(
   };
 }
 
-function lessonTitles({ root }: LocalContext): { name: string; title: string }[] {
-  return lessonsInPlanOrder(root).map((name) => ({ name, title: readLesson(root, name).title }));
+function lessonTitles(ctx: LocalContext): { name: string; title: string }[] {
+  return lessonsInPlanOrder(ctx).map((name) => ({ name, title: readLesson(ctx.root, name).title }));
 }

@@ -1,8 +1,5 @@
 import { chapterPage, readIndex } from "../../../graders/index.ts";
-import {
-  lessonsInPlanOrder,
-  plannedReadings,
-} from "../../../graders/practice/plan/lesson-order.ts";
+import { lessonsInPlanOrder, ownReadings } from "../../../graders/practice/plan/lesson-order.ts";
 import {
   type Lesson,
   findSection,
@@ -14,23 +11,26 @@ import { headingId } from "../../ui/markdown/heading-id.ts";
 import { plainText } from "../../ui/markdown/plain-text.ts";
 import { ADDRESS } from "../api/addresses.ts";
 import type { LessonSummary, Passage, WholeLesson } from "../api/lessons.ts";
+import type { LocalContext } from "./local-context.ts";
 import { prepareMarkdown } from "./prepare-markdown.ts";
+
+type Place = Pick<LocalContext, "root" | "cwd">;
 
 /** Sections that are lists of links. */
 const APPENDICES = new Set(["Sources", "Katas"]);
 
-export function listLessons(root: string): LessonSummary[] {
-  return readAll(root).map(summarize);
+export function listLessons(ctx: Place): LessonSummary[] {
+  return readAll(ctx).map(summarize);
 }
 
-export async function readWholeLesson(root: string, name: string): Promise<WholeLesson | null> {
-  const lessons = readAll(root);
+export async function readWholeLesson(ctx: Place, name: string): Promise<WholeLesson | null> {
+  const lessons = readAll(ctx);
   const lesson = lessons.find((it) => it.name === name);
   if (lesson === undefined) return null;
   const next = lessons[lessons.indexOf(lesson) + 1];
-  const file = chapterPage(root, name);
+  const file = chapterPage(ctx.root, name);
   const planNames = new Map(
-    plannedReadings()
+    ownReadings(ctx.cwd)
       .filter((reading) => reading.startsWith(`${name}/`))
       .map((reading) => [findSection(lesson, reading.slice(name.length + 1))?.title, reading]),
   );
@@ -43,15 +43,16 @@ export async function readWholeLesson(root: string, name: string): Promise<Whole
       planName: planNames.get(title),
       document: prepareMarkdown(markdown, file),
     })),
-    katas: (await readIndex({ root }))
+    katas: (await readIndex({ root: ctx.root }))
       .filter((kata) => kata.chapter === name && isCoreKata(kata))
+      .toSorted((a, b) => a.minutes - b.minutes)
       .map(({ slug, title, minutes }) => ({ slug, title, minutes })),
     next: next && summarize(next),
   };
 }
 
-export function readPassages(root: string): Passage[] {
-  return readAll(root).flatMap((lesson) =>
+export function readPassages(ctx: Place): Passage[] {
+  return readAll(ctx).flatMap((lesson) =>
     [lesson, ...mainSections(lesson)].map((part) => ({
       address:
         part === lesson
@@ -64,8 +65,8 @@ export function readPassages(root: string): Passage[] {
   );
 }
 
-function readAll(root: string): Lesson[] {
-  return lessonsInPlanOrder(root).map((name) => readLesson(root, name));
+function readAll(ctx: Place): Lesson[] {
+  return lessonsInPlanOrder(ctx).map((name) => readLesson(ctx.root, name));
 }
 
 function summarize(lesson: Lesson): LessonSummary {

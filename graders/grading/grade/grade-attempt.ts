@@ -226,7 +226,7 @@ async function judgeCorrectness(
   let typesMs = 0;
   // The compiler would resolve imports relative to a link; every other tool uses its target.
   const target = lstatSync(file).isSymbolicLink() ? canonicalPath(file) : file;
-  const checked = typecheck(target, stub, signal).then((types) => {
+  const checked = typecheck(target, stub, signal, kata.paths.stub).then((types) => {
     typesMs = performance.now() - started;
     if (types.problems.length > 0 || types.missing.length > 0) stopSpec.abort();
     return types;

@@ -25,8 +25,9 @@ export async function typecheck(
   file: string,
   stub: string,
   signal?: AbortSignal,
+  wholeStub: string = stub,
 ): Promise<TypeCheck> {
-  const checked = await typecheckEach([file], stub, signal);
+  const checked = await typecheckEach([file], stub, signal, wholeStub);
   return checked.get(file) ?? { problems: [], missing: [] };
 }
 
@@ -35,16 +36,17 @@ export async function typecheckEach(
   modules: readonly string[],
   stub: string,
   signal?: AbortSignal,
+  wholeStub: string = stub,
 ): Promise<ReadonlyMap<string, TypeCheck>> {
   const stubSource = readFileSync(stub, "utf8");
   const names = valueExports(stubSource);
-  const exact = await compile(modules, { stub, names, isLoose: false }, signal);
+  const exact = await compile(modules, { stub, wholeStub, names, isLoose: false }, signal);
   const misfitting = modules.filter((file) => (exact.get(file)?.misfits.size ?? 0) > 0);
   // A second run, so that a module that fits exactly never pays for the costlier comparison.
   const loose =
     misfitting.length === 0
       ? undefined
-      : await compile(misfitting, { stub, names, isLoose: true }, signal);
+      : await compile(misfitting, { stub, wholeStub, names, isLoose: true }, signal);
   const isGeneric = TYPE_PARAMETERS.test(stubSource);
   return new Map(
     [...exact].map(([file, { problems, missing, misfits }]) => {
@@ -73,6 +75,8 @@ interface Compiled extends TypeCheck {
 
 interface Comparison {
   readonly stub: string;
+  /** With every level, where `stub` has only the open ones. */
+  readonly wholeStub: string;
   readonly names: readonly string[];
   readonly isLoose: boolean;
 }
@@ -97,7 +101,10 @@ async function compile(
     const files = [...subjects.map(({ conformance }) => conformance), ATTEMPT_GLOBALS, fallback];
     writeFileSync(
       project,
-      JSON.stringify({ compilerOptions: compilerOptions(BUILT.kitTypes, comparison.stub), files }),
+      JSON.stringify({
+        compilerOptions: compilerOptions(BUILT.kitTypes, comparison.wholeStub),
+        files,
+      }),
     );
     const end = await runCompiler(["--project", project, "--pretty", "false"], dir, signal);
     const others = new Set([...modules, ...subjects.map(({ conformance }) => conformance)]);

@@ -84,7 +84,7 @@ async function sayWhatIsNext(
   const workspace = findWorkspace(ctx.cwd);
   const collection = { ...before, reviews: readReviews(workspace) };
   const plan = await planCards(collection, { ...request, count: undefined }, ctx.now());
-  const lesson = lessonsInPlanOrder(ctx.root).find((name) => plan.awaitedLessons.includes(name));
+  const lesson = lessonsInPlanOrder(ctx).find((name) => plan.awaitedLessons.includes(name));
   if (plan.today.length > 0 || lesson === undefined) {
     ctx.stdout.write(upcomingText(plan, request) + lockedText(collection.locked, ctx));
     return;

@@ -20,7 +20,7 @@ export function openText(ctx: CliContext, name: string, markdown: string): void 
 
 /** @throws KataError `cannot-write` */
 export function openAllLessons(ctx: CliContext): void {
-  const lessons = lessonsInPlanOrder(ctx.root).map((name) => readLesson(ctx.root, name));
+  const lessons = lessonsInPlanOrder(ctx).map((name) => readLesson(ctx.root, name));
   openPage(ctx, CONTENTS, allLessonsPage(lessons));
 }
 
