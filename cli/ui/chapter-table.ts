@@ -4,7 +4,7 @@ import type { NextKata } from "../../graders/practice/status/next-kata.ts";
 import type { CliContext } from "../context.ts";
 import { formatTable } from "./terminal/format-table.ts";
 import { MARKS } from "./terminal/marks.ts";
-import { createStyle } from "./terminal/style.ts";
+import { createStyle, textWidth } from "./terminal/style.ts";
 import { wrap } from "./terminal/wrap.ts";
 
 /**
@@ -32,6 +32,7 @@ export function chapterTable(
         : `${next.slug}${next.verb === "grade" ? " (started)" : ""}`;
     return [chapter, solved(katas.filter(isCoreKata)), solved(katas), what];
   });
+  const withHint = `${style.dim("See kata show <chapter>, list <word>.")} ${advice}`;
   const table = formatTable(
     [["chapter", "core", `all ${own.length}`, "first unsolved"], ...lines],
     ["left", "right", "right", "left"],
@@ -41,6 +42,7 @@ export function chapterTable(
   return `${[
     // A screen of 24 lines has no room for the rule under the headings.
     ...table.split("\n").filter((line) => !line.includes("----")),
-    wrap(`${style.dim("See kata show <chapter>, list <word>.")} ${advice}`, columns),
+    // A command that is broken across lines cannot be copied.
+    textWidth(withHint) <= columns ? withHint : wrap(advice, columns),
   ].join("\n")}\n`;
 }

@@ -58,7 +58,7 @@ describe("kata history", () => {
     expect(all.stdout).toMatch(/^tally +2 +\S█▁ +100 +\d\.\d\dx +0 min +1$/m);
     const one = await folder.kata(["history", "tally"]);
     expect(one.stdout).toContain("tally: 2 attempts");
-    expect(one.stdout).toMatch(/failed: rejected +\d/);
+    expect(one.stdout).toMatch(/not solved yet +\d/);
     for (const { stdout } of [all, one]) expect(widest(stdout)).toBeLessThanOrEqual(80);
     const narrow = await folder.kata(["history", "tally"], { COLUMNS: "40" });
     expect(widest(narrow.stdout)).toBeLessThanOrEqual(40);
@@ -66,7 +66,7 @@ describe("kata history", () => {
 
   test("of nothing, and of a kata that is none", async () => {
     const empty = await folder.kata(["history"]);
-    expect(empty.stdout).toBe("No attempt yet. Start one: kata start bloom-filter\n");
+    expect(empty.stdout).toBe("No attempt yet. See what to do next: kata status\n");
     const one = await folder.kata(["history", "tally"]);
     expect(one.stdout).toBe("No attempt yet at tally. Start one: kata start tally\n");
     const none = await folder.kata(["history", "taly"]);

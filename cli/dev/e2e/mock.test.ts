@@ -81,6 +81,7 @@ test("a round ends with follow-ups whose answers stay locked, and is offered aga
   user.holdsMock("coding");
   expect(await user.kata("status")).not.toContain("kata mock");
   user.today = "2026-12-05";
+  user.minute = 30;
   expect(await user.kata("status")).toContain("kata mock --format levels");
 });
 

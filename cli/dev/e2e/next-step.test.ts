@@ -18,9 +18,7 @@ beforeEach(() => {
 async function answers(): Promise<string[]> {
   const { step } = await app.today();
   const texts = await Promise.all(ASKING.map((argv) => user.kata(...argv)));
-  const named = texts.flatMap(
-    (text) => text.replace(/\n(?=--)/g, " ").match(/(?<=Next:\s).*/g) ?? text,
-  );
+  const named = texts.flatMap((text) => text.match(/(?<=Next: ).*/g) ?? text);
   return [...new Set([step.board ?? step.command, ...named])];
 }
 

@@ -50,7 +50,7 @@ export class ChangeWatch {
 function recordsStamp(folder: string): string {
   try {
     return readdirSync(join(folder, STATE))
-      .filter((name) => /\.(nd)?jsonl?$/.test(name))
+      .filter((name) => /\.(json|ndjson|txt)$/.test(name))
       .map((name) => stampOf(join(folder, STATE, name)))
       .join();
   } catch {

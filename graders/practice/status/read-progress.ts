@@ -27,7 +27,7 @@ export interface Progress extends Agenda, Pick<Status, "solved" | "due"> {
   readonly designs: readonly (DesignWork & SheetStanding)[];
   /** Oldest first. */
   readonly rounds: readonly (Dated<MockEnd> & { readonly isEmpty: boolean })[];
-  /** Those of `kata interview`, which have no points. */
+  /** Those in `interviews/`, which have no points. */
   readonly interviews: readonly DesignWork[];
 }
 
