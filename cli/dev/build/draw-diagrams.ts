@@ -11,7 +11,7 @@ import type { Picture } from "../../ui/markdown/markdown-document.ts";
 const CONFIG = {
   theme: "default",
   // Labels cross these lines.
-  themeCSS: ".actor-line { opacity: 0.2; }",
+  themeVariables: { actorLineColor: "#cfd4dc" },
   sequence: { mirrorActors: false, width: 110, height: 40, actorMargin: 24 },
 } as const;
 
