@@ -75,10 +75,10 @@ test("a round ends with follow-ups whose answers stay locked, and is offered aga
   const text = await user.kata("mock", "--done");
   expect(text).toContain("Several threads share the cache");
   expect(text).toContain("Our answers open when you solve it");
-  user.today = "2026-12-04";
   // That round was empty.
   expect(await user.kata("status")).toContain("kata mock --format coding");
   user.holdsMock("coding");
+  user.today = "2026-12-04";
   expect(await user.kata("status")).not.toContain("kata mock");
   user.today = "2026-12-05";
   user.minute = 30;

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT, readCards, readIndex } from "../../../graders/index.ts";
+import { cardsNeeded } from "../../../graders/practice/plan/is-done.ts";
 import type { PlannedItem } from "../../../graders/practice/plan/lay-out-plan.ts";
 import { findWork } from "../../../graders/practice/plan/plan-work.ts";
 import { lessonOf } from "../../../graders/practice/plan/most-asked.ts";
@@ -48,16 +49,16 @@ test.each(LENGTHS)(
 );
 
 test.each(LENGTHS)(
-  "in the plan of %s days, each visit to a lesson has five new cards",
+  "in the plan of %s days, each visit to a lesson asks for five new cards, or all that are left",
   (length) => {
     const open = cards.filter(({ kata }) => kata === undefined).map(lessonOf);
-    const short = workOf(length)
+    const visits = workOf(length)
       .flatMap(({ items }) => items)
-      .filter(
-        ({ kind, slug, step }) =>
-          kind === "cards" && open.filter((it) => it === slug).length < 5 * step!,
+      .filter(({ kind }) => kind === "cards");
+    for (const { slug, step } of visits)
+      expect(cardsNeeded(slug, step!), `smallDecks: ${slug}`).toBe(
+        Math.min(5 * step!, open.filter((it) => it === slug).length),
       );
-    expect(short).toEqual([]);
   },
 );
 

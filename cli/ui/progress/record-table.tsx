@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { TableHead } from "../report/report-table.tsx";
 
 interface Props {
   readonly label: string;
@@ -12,15 +13,7 @@ export function RecordTable({ label, columns, children }: Props): ReactNode {
   return (
     <div className="record-table" tabIndex={0} role="region" aria-label={label}>
       <table>
-        <thead>
-          <tr>
-            {columns.map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={columns} />
         <tbody>{children}</tbody>
       </table>
     </div>

@@ -6,19 +6,25 @@ interface Props {
   readonly rows: readonly (readonly ReactNode[])[];
 }
 
+export function TableHead({ columns }: Pick<Props, "columns">): ReactNode {
+  return (
+    <thead>
+      <tr>
+        {columns.map((name) => (
+          <th key={name} scope="col">
+            {name}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
+}
+
 export function ReportTable({ columns, rows }: Props): ReactNode {
   return (
     <div className="scrolls" tabIndex={0}>
       <table>
-        <thead>
-          <tr>
-            {columns.map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={columns} />
         <tbody>
           {rows.map(([name, ...cells], row) => (
             <tr key={row}>

@@ -4,6 +4,7 @@ import { type Records, mocksOf } from "../record/records.ts";
 import { isEmptyRound } from "../record/rounds.ts";
 import { MAX_NEW_PER_DAY } from "../schedule/plan-cards.ts";
 import type { SheetStanding } from "../status/design-work.ts";
+import { CORE } from "./most-asked.ts";
 import type { PlanItem } from "./plan-work.ts";
 import type { RatedCard } from "./rated-cards.ts";
 
@@ -34,6 +35,11 @@ export interface Achievements {
   readonly sheets: ReadonlyMap<string, SheetStanding | undefined>;
 }
 
+/** One day's new cards for each visit to a lesson. A topic, in contrast, needs all its cards. */
+export function cardsNeeded(lesson: string, visits: number): number {
+  return Math.min(visits * MAX_NEW_PER_DAY, CORE.smallDecks[lesson] ?? Infinity);
+}
+
 export function isDone(
   { kind, slug, step }: PlanItem,
   { records, milestones, rated, topicCards, sheets }: Achievements,
@@ -57,9 +63,8 @@ export function isDone(
     case "round":
       return records.of(slug).mocks.some((it) => it.format === "design" && !isEmptyRound(it));
     case "cards": {
-      // Of a lesson, one day's new cards for each visit; of a topic, all.
       if (step !== undefined)
-        return rated.filter(({ lesson }) => lesson === slug).length >= step * MAX_NEW_PER_DAY;
+        return rated.filter(({ lesson }) => lesson === slug).length >= cardsNeeded(slug, step);
       const own = topicCards.filter((id) => topicOf({ id }) === slug);
       return own.length > 0 && own.every((id) => rated.some((card) => card.id === id));
     }

@@ -9,6 +9,8 @@ export interface Core {
   readonly katas: readonly string[];
   /** By the lesson that teaches them. */
   readonly cards: Readonly<Record<string, readonly string[]>>;
+  /** How many cards a lesson has before any kata is solved, if fewer than the plan would ask for. */
+  readonly smallDecks: Readonly<Record<string, number>>;
   /** The lesson of each topic of the judgment cards. */
   readonly topics: Readonly<Record<string, string>>;
 }

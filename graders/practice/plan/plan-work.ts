@@ -60,6 +60,7 @@ export function findWork(
   index: readonly LibraryEntry[],
   stateOf: StateOf,
 ): WorkDay[] {
+  const homes = index.map((kata) => homeOf(kata, days));
   return days.map((day, at) => ({
     day,
     items: [
@@ -73,7 +74,7 @@ export function findWork(
       ...(day.lessons ?? []).map(lessonItem),
       ...kataItems(
         day,
-        index.filter((kata) => belongsTo(kata, day, days)),
+        index.filter((kata, nth) => belongsTo(kata, day, homes[nth])),
         stateOf,
       ),
       ...designItems(day, stateOf),
@@ -94,17 +95,23 @@ function systemName(slug = ""): string {
   return SYSTEM_NAMES[slug.replace(/-service$/, "")] ?? slug;
 }
 
-/** A kata that no day lists is an extra on the day of its lesson. A pack's kata, and a day without lessons, go by the manifest. */
+/** A pack's kata, and a day without lessons, go by the manifest. */
 function belongsTo(
-  { slug, plan, chapter, pack }: LibraryEntry,
+  { slug, plan, pack }: LibraryEntry,
   day: PlanDay,
-  days: readonly PlanDay[],
+  home: PlanDay | undefined,
 ): boolean {
-  if (day.lessons === undefined || pack !== undefined)
-    return plan === day.id || day.katas?.includes(slug) === true;
-  if (days.some(({ build }) => build?.kata === slug)) return false;
-  const listing = days.find(({ core }) => core?.includes(slug));
-  return day === (listing ?? days.find(({ lessons }) => lessons?.includes(chapter)));
+  if (day.lessons !== undefined && pack === undefined) return day === home;
+  return plan === day.id || day.katas?.includes(slug) === true;
+}
+
+/** A kata that no day lists is an extra on the day of its lesson. */
+function homeOf({ slug, chapter }: LibraryEntry, days: readonly PlanDay[]): PlanDay | undefined {
+  if (days.some(({ build }) => build?.kata === slug)) return undefined;
+  return (
+    days.find(({ core }) => core?.includes(slug)) ??
+    days.find(({ lessons }) => lessons?.includes(chapter))
+  );
 }
 
 function lessonItem(slug: string): PlanItem {
