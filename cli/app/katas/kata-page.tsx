@@ -1,4 +1,4 @@
-import type { ReactElement } from "react";
+import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../controls/error-notice.tsx";
@@ -10,6 +10,7 @@ import { Workbench } from "./workbench.tsx";
 export function KataPage({ slug }: { readonly slug: string }): ReactElement {
   const kata = useData(["kata", slug], ({ katas }) => katas.read({ slug }));
   const start = useAction(({ katas }, again: boolean) => katas.start({ slug, again }));
+  const [wantsOldCode, setWantsOldCode] = useState(false);
   const { title, level, minutes, openLevel, files } = kata;
   return (
     <div className="kata-page">
@@ -44,13 +45,31 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
           </button>
         </div>
       )}
-      <Workbench
-        key={kata.attempts}
-        kata={kata}
-        isStarting={start.isPending}
-        hasJustStarted={!start.isIdle}
-        onStart={() => start.mutate(false)}
-      />
+      {kata.isDrillDue && !wantsOldCode ? (
+        <div className="page">
+          <h2>Time to solve this again, from memory</h2>
+          <p className="lead">Your earlier code moves to a backup folder, and your scores stay.</p>
+          <button
+            type="button"
+            className="primary"
+            disabled={start.isPending}
+            onClick={() => start.mutate(true)}
+          >
+            Start from the empty code
+          </button>{" "}
+          <button type="button" onClick={() => setWantsOldCode(true)}>
+            Show my earlier code
+          </button>
+        </div>
+      ) : (
+        <Workbench
+          key={kata.attempts}
+          kata={kata}
+          isStarting={start.isPending}
+          hasJustStarted={!start.isIdle}
+          onStart={() => start.mutate(false)}
+        />
+      )}
     </div>
   );
 }

@@ -49,6 +49,19 @@ test("hints open one at a time, giving up opens the review, and a new attempt cl
   await expect(katas.review(LRU)).rejects.toMatchObject({ code: "solution-locked" });
 });
 
+test("a kata is due again some days after its end, until it is started again", async () => {
+  let day = 1;
+  const { katas } = testWorkspace(undefined, { now: () => new Date(2026, 0, day) });
+  const isDue = async () => (await katas.read(LRU)).isDrillDue;
+  await katas.start({ ...LRU, again: false });
+  await katas.giveUp(LRU);
+  expect(await isDue()).toBe(false);
+  day = 20;
+  expect(await isDue()).toBe(true);
+  await katas.start({ ...LRU, again: true });
+  expect(await isDue()).toBe(false);
+});
+
 test("passing a level opens the next one's rules, file and examples, and no more", async () => {
   const { katas, name } = testWorkspace();
   await katas.start({ ...MERKLE, again: false });

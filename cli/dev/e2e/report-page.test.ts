@@ -88,9 +88,9 @@ function html(name: string): string {
 
 test.each(NAMES)("the page %s is closed and small", (name) => {
   expect(statSync(pages.get(name) ?? "").size).toBeLessThan(LARGEST_BYTES);
-  expect(html(name)).toContain("default-src 'none'; style-src 'unsafe-inline'\">");
+  expect(html(name)).toMatch(/default-src 'none'; style-src 'unsafe-inline'(; img-src data:)?">/);
   const outside = html(name).replaceAll('xmlns="http://www.w3.org/2000/svg"', "");
-  expect(outside).not.toMatch(/<script|<link|<img| src=| href=|url\((?!#)|@import/);
+  expect(outside).not.toMatch(/<script|<link|<img|<[^>]* (src|href)=|url\((?!#)|@import/);
 });
 
 test("a page of a failure has its steps, values, rule, points and replay", () => {

@@ -54,6 +54,8 @@ export interface OpenKata extends ListedKata {
   readonly hints: { readonly open: readonly string[]; readonly total: number };
   /** A pack for students has no solutions. */
   readonly review: "open" | "locked" | "none";
+  /** Whether it is time to solve it again from memory. */
+  readonly isDrillDue: boolean;
   /** How many attempts there have been, including this one. */
   readonly attempts: number;
   /** The attempt's code, with the main file first. Empty before the start. */

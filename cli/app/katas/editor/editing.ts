@@ -20,6 +20,8 @@ import {
 } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 
+const LEAVE_WITHIN_MS = 10_000;
+
 /** What one expects of an editor for TypeScript, apart from types. */
 export function editing(path: string): Extension {
   return [
@@ -30,6 +32,12 @@ export function editing(path: string): Extension {
       "aria-label": `Code of ${path}`,
       "aria-description": "To leave the editor, press Escape and then Tab.",
       tabindex: "0",
+    }),
+    // By default, an Escape that also closes something does not free the Tab key.
+    EditorView.domEventObservers({
+      keydown({ key }, view) {
+        if (key === "Escape") view.setTabFocusMode(LEAVE_WITHIN_MS);
+      },
     }),
     EditorView.lineWrapping,
     typescriptLanguage,

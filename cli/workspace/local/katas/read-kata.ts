@@ -24,6 +24,7 @@ import { readLastReport } from "../../../../graders/practice/record/last-report.
 import { readRecords } from "../../../../graders/practice/record/records.ts";
 import { openHints } from "../../../../graders/practice/record/take-hints.ts";
 import { isSolutionOpen } from "../../../../graders/practice/record/unlock-solution.ts";
+import { planDrills } from "../../../../graders/practice/schedule/plan-drills.ts";
 import type { LastGrade, OpenKata } from "../../api/katas.ts";
 import { prepareMarkdown } from "../prepare-markdown.ts";
 import { attemptFiles } from "./attempt-files.ts";
@@ -35,7 +36,9 @@ export async function readKata(ctx: Context, kata: KataOnDisk): Promise<OpenKata
   const entry =
     (await readIndex(ctx)).find((it) => it.slug === slug) ?? catalogEntry(loadKata(ctx, slug));
   const files = await attemptFiles(ctx, slug);
-  const record = readRecords(ctx).of(slug);
+  const records = readRecords(ctx);
+  const record = records.of(slug);
+  const drills = await planDrills(records, [entry], ctx.now());
   const [level, levels] = [shownLevel(ctx, kata), readLevels(paths)];
   const markdown = readFileSync(paths.statement, "utf8");
   const task =
@@ -61,6 +64,7 @@ export async function readKata(ctx: Context, kata: KataOnDisk): Promise<OpenKata
           },
     hints: { open: openHints(hints, record), total: hints.length },
     review: pack?.isForStudents === true ? "none" : isSolutionOpen(record) ? "open" : "locked",
+    isDrillDue: drills.some(({ inDays, isOpen }) => inDays <= 0 && !isOpen),
     attempts: record.attempts.length,
     files,
     lastGrade: lastGrade(ctx.cwd, record, files[0]),
