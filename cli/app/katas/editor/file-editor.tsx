@@ -30,7 +30,7 @@ export function FileEditor({ path, files, cursor }: Props): ReactElement {
     view.current = editor;
     foldHeader(editor);
     // A new attempt may just have replaced the file.
-    void file.sync();
+    void file.sync().then(() => foldHeader(editor));
     return () => editor.destroy();
   }, [files, file]);
   useEffect(() => {
