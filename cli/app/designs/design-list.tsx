@@ -6,7 +6,7 @@ import { useData } from "../data/use-workspace.ts";
 import { OpenRoundNotice } from "./open-round-notice.tsx";
 
 const LEVELS = {
-  beginner: "Start with these",
+  beginner: "Start here",
   intermediate: "Intermediate",
   advanced: "Advanced",
   unreadable: "Cannot be opened",

@@ -21,7 +21,7 @@ function SingleFilePage(): ReactElement {
         page={PAGE}
         sheet={sheet}
         live={live}
-        interviewTab={<InterviewPanel {...commands} />}
+        interviewTab={PAGE.audience === "candidate" ? <InterviewPanel {...commands} /> : undefined}
       >
         <FileCommands />
       </WhiteboardView>

@@ -2,11 +2,7 @@ import type { NextStep } from "../../../graders/practice/status/next-step.ts";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 
 /** The page on which a step is done; undefined if only the terminal can do it. */
-export function stepAddress({
-  kind,
-  slug,
-  step,
-}: Pick<NextStep, "kind" | "slug" | "step">): string | undefined {
+export function stepAddress({ kind, slug }: Pick<NextStep, "kind" | "slug">): string | undefined {
   switch (kind) {
     case "choose-plan":
       return ADDRESS.today;
@@ -14,6 +10,7 @@ export function stepAddress({
       return ADDRESS.lesson(slug);
     case "kata":
     case "level":
+    case "drill":
       return ADDRESS.kata(slug);
     case "sketch":
     case "worksheet":
@@ -23,11 +20,10 @@ export function stepAddress({
     case "open-round":
       return ADDRESS.round(slug);
     case "cards":
-      return step === undefined ? undefined : ADDRESS.chapterCards(slug);
+      return ADDRESS.chapterCards(slug);
     case "mock":
       return slug === "design" ? ADDRESS.designs : undefined;
     case "serve":
-    case "drill":
       return undefined;
   }
 }

@@ -2,19 +2,17 @@ import { Tabs } from "@base-ui/react/tabs";
 import { type ReactElement, use, useEffect, useRef } from "react";
 import { Conversation } from "../interview/conversation.tsx";
 import { RoundContext } from "../interview/use-round.ts";
-import { usePage } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { TABS } from "./tabs.ts";
 
 export function SideColumn({ isShown }: { readonly isShown: boolean }): ReactElement {
   const { ui, setUi, hasBoard } = useWhiteboard();
-  const page = usePage();
+  const round = use(RoundContext);
   const tabs = TABS.filter(
-    ({ audience = page.audience, worksWithoutBoard = false }) =>
-      audience === page.audience && (hasBoard || worksWithoutBoard),
+    ({ id, worksWithoutBoard = false }) =>
+      (hasBoard || worksWithoutBoard) && (id !== "interview" || round?.interviewTab !== undefined),
   );
   const active = tabs.find(({ id }) => id === ui.tab) ?? tabs[0];
-  const round = use(RoundContext);
   const root = useRef<HTMLElement>(null);
   const isBelowSheet = ui.isRunning && !hasBoard;
   useEffect(() => {

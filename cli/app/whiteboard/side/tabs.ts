@@ -1,5 +1,4 @@
 import type { ComponentType } from "react";
-import type { Audience } from "../../../../graders/worksheet/render/render-markdown.ts";
 import { InterviewTab } from "../interview/interview-tab.tsx";
 import { BoxTab } from "./box-tab.tsx";
 import { QuestionsTab } from "./questions-tab.tsx";
@@ -10,8 +9,6 @@ export interface Tab {
   readonly id: string;
   readonly label: string;
   readonly Panel: ComponentType<{ readonly isActive: boolean }>;
-  /** By default, every page has it. */
-  readonly audience?: Audience;
   /** Whether a sheet with one drawn diagram has it too. */
   readonly worksWithoutBoard?: boolean;
 }
@@ -22,5 +19,5 @@ export const TABS: readonly Tab[] = [
   { id: "box", label: "Box", Panel: BoxTab },
   { id: "questions", label: "Questions", Panel: QuestionsTab },
   { id: "result", label: "Result", Panel: ResultTab, worksWithoutBoard: true },
-  { id: "interview", label: "Interview", Panel: InterviewTab, audience: "candidate" },
+  { id: "interview", label: "Interview", Panel: InterviewTab },
 ];
