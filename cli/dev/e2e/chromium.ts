@@ -1,10 +1,7 @@
-import { spawnSync } from "node:child_process";
-import { delimiter, resolve } from "node:path";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { test as plainTest } from "vitest";
+import { findChromium } from "../find-chromium.ts";
 
-/** Debian's name, and those of others. */
-const NAMES = ["chromium", "chromium-browser", "google-chrome"];
 const DISABLED_FEATURES = [
   // These load pages that nobody sees into every new window, which takes longer than most tests.
   "WebUIOmniboxPopup",
@@ -63,14 +60,4 @@ async function lendPage(browser: Browser, use: (page: Page) => Promise<void>): P
   const context = await browser.newContext();
   await use(await context.newPage());
   await context.close();
-}
-
-/** Playwright needs the whole path. @throws Error if there is none, and .ci/run requires one */
-function findChromium(): string | undefined {
-  const folders = process.env["PATH"]?.split(delimiter) ?? [];
-  const files = NAMES.flatMap((name) => folders.map((folder) => resolve(folder, name)));
-  const found = files.find((file) => spawnSync(file, ["--version"]).status === 0);
-  if (found === undefined && process.env["KATA_TESTS_REQUIRE"]?.includes("chromium"))
-    throw new Error(`these tests may not be skipped, but none of ${NAMES.join(", ")} runs`);
-  return found;
 }

@@ -1,0 +1,15 @@
+import { spawnSync } from "node:child_process";
+import { delimiter, resolve } from "node:path";
+
+/** Debian's name, and those of others. */
+const NAMES = ["chromium", "chromium-browser", "google-chrome"];
+
+/** Playwright needs the whole path. @throws Error if there is none, and .ci/run requires one */
+export function findChromium(): string | undefined {
+  const folders = process.env["PATH"]?.split(delimiter) ?? [];
+  const files = NAMES.flatMap((name) => folders.map((folder) => resolve(folder, name)));
+  const found = files.find((file) => spawnSync(file, ["--version"]).status === 0);
+  if (found === undefined && process.env["KATA_TESTS_REQUIRE"]?.includes("chromium"))
+    throw new Error(`these tests may not be skipped, but none of ${NAMES.join(", ")} runs`);
+  return found;
+}
