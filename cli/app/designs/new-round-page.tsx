@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { Link, useLocation } from "wouter";
+import { instantOf } from "../../../graders/content/model/instant.ts";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../controls/error-notice.tsx";
 import { useAction, useData } from "../data/use-workspace.ts";
@@ -41,7 +42,7 @@ export function NewRoundPage({ slug }: { readonly slug: string }): ReactElement 
           <ul>
             {earlier.map(({ id, at, points }) => (
               <li key={id}>
-                <Link href={ADDRESS.round(id)}>{DATE.format(Date.parse(at))}</Link>: {points} of 100
+                <Link href={ADDRESS.round(id)}>{DATE.format(instantOf(at))}</Link>: {points} of 100
                 points
               </li>
             ))}

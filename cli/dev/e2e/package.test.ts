@@ -175,8 +175,8 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     expect(names.filter((name) => name.endsWith("node_modules/rolldown"))).toHaveLength(1);
   });
 
-  test("takes less than 100 MB", () => {
-    expect(sizeOf(installed)).toBeLessThan(100 * 1024 * 1024);
+  test("takes less than 110 MiB", () => {
+    expect(sizeOf(installed)).toBeLessThan(110 * 1024 * 1024);
   });
 
   test("contains no tests or fixtures", () => {

@@ -78,7 +78,9 @@ describe("kata start", () => {
     expect([kept(1), kept(2)]).toEqual(["first", "second"]);
     expect(readFileSync(attempt(), "utf8")).toContain("export class BloomFilter");
     // The kept one is not live, and a stub that nobody touched is not worth keeping.
-    expect((await runCli(join(dir, "attempts", `${SLUG}.1`), ["hint"])).code).toBe(2);
+    expect((await runCli(join(dir, "attempts", `${SLUG}.1`), ["hint"])).stderr).toContain(
+      `Using ${SLUG}, your only attempt`,
+    );
     expect((await kata("start", SLUG, "--again")).stdout).toContain("untouched");
     expect(existsSync(join(dir, "attempts", `${SLUG}.3`))).toBe(false);
   });

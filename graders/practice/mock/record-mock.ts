@@ -20,10 +20,11 @@ export interface RoundResult extends Pick<
 export function recordMock(
   ctx: Context,
   { format, task, plannedMinutes, startedAt, folder }: OpenMock,
-  { facts: _, ...score }: RoundResult,
+  result: RoundResult,
   save: () => void = () => {},
 ): Dated<MockEnd> | undefined {
   const workspace = findWorkspace(ctx.cwd);
+  const { facts: _, ...score } = result;
   const end = { kata: task, at: ctx.now().toISOString(), format, plannedMinutes, ...score };
   const isFirst = closeRound(ctx, {
     stateFile: mockStateFile(workspace),
