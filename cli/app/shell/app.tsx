@@ -1,9 +1,8 @@
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { type ReactElement, Suspense, useEffect, useState } from "react";
-import { Router } from "wouter";
-import { useHashLocation } from "wouter/use-hash-location";
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { WorkspaceContext } from "../data/use-workspace.ts";
+import { DeferredRouter } from "./deferred-router.tsx";
 import { Navigation } from "./navigation.tsx";
 import { PageFrame } from "./page-frame.tsx";
 import { Pages } from "./pages.tsx";
@@ -29,16 +28,10 @@ export function App({ workspace }: { readonly workspace: Workspace }): ReactElem
   return (
     <WorkspaceContext value={workspace}>
       <QueryClientProvider client={QUERIES}>
-        <Router hook={useHashLocation}>
+        <DeferredRouter>
           <Navigation />
           <PageFrame isOnline={isOnline}>
-            <Suspense
-              fallback={
-                <p className="page loading" role="status">
-                  Loading…
-                </p>
-              }
-            >
+            <Suspense>
               <Pages />
             </Suspense>
           </PageFrame>
@@ -53,7 +46,7 @@ export function App({ workspace }: { readonly workspace: Workspace }): ReactElem
               </div>
             </div>
           )}
-        </Router>
+        </DeferredRouter>
       </QueryClientProvider>
     </WorkspaceContext>
   );

@@ -1,9 +1,11 @@
 import { type ComponentType, lazy, type ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { NotFound } from "../controls/not-found.tsx";
+import { Routes as TodayRoutes } from "../today/routes.tsx";
+import { NO_ADDRESS } from "./deferred-router.tsx";
 
+/** Each loads on its first visit. Today is the first page, so it comes with the shell. */
 const SECTIONS = [
-  section(/^\/(plan.*)?$/, () => import("../today/routes.tsx")),
   section(/^\/lessons\b/, () => import("../lessons/routes.tsx")),
   section(/^\/katas\b/, () => import("../katas/routes.tsx")),
   section(/^\/(designs|rounds)\b/, () => import("../designs/routes.tsx")),
@@ -14,6 +16,8 @@ const SECTIONS = [
 export function Pages(): ReactElement {
   return (
     <Switch>
+      <Route path={NO_ADDRESS} />
+      <Route path={/^\/(plan.*)?$/} component={TodayRoutes} />
       {SECTIONS}
       <Route component={NotFound} />
     </Switch>

@@ -1,3 +1,3 @@
-import type { PageData } from "../../ui/worksheet/page-data.ts";
+import { type PageData, parsePageData } from "../../ui/worksheet/page-data.ts";
 
-export const PAGE = JSON.parse(document.getElementById("data")?.textContent ?? "") as PageData;
+export const PAGE: PageData = parsePageData(document.getElementById("data")?.textContent ?? "");

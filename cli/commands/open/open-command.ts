@@ -30,6 +30,8 @@ export async function run(
         : `The app is running at this link. Keep it to yourself: it gives access to your work.\n\n  ${url}\n\nYour work is saved in ${workspace.name}\nPress Ctrl-C to stop.\n`,
     );
     if (browser) openBrowser(ctx, linkWith(keys.issueTicket()));
+    // Loads the plan while the browser starts. The page reports any error.
+    workspace.plan.today().catch(() => {});
     await interrupted;
     await server.close();
     return EXIT.ok;

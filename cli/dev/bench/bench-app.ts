@@ -134,13 +134,11 @@ function report(what: string, ms: number, unit: string, unitMs: number): void {
 }
 
 try {
+  const bareListMs = await medianOf(timeList);
   kata("plan", "--start", "today", "--days", "14");
-  report(
-    "from kata open to the first page",
-    await medianOf(timeFirstPage),
-    "kata list",
-    await medianOf(timeList),
-  );
+  const firstPageMs = await medianOf(timeFirstPage);
+  report("from kata open to the first page", firstPageMs, "kata list", await medianOf(timeList));
+  report("the same", firstPageMs, "kata list in an empty folder", bareListMs);
   report(
     "from Grade to the first failure",
     await timeFirstFailure(),

@@ -5,6 +5,7 @@ import { fillTemplate } from "../../../../graders/worksheet/render/fill-template
 import type { MarkdownRequest } from "../../../../graders/worksheet/render/render-markdown.ts";
 import { escapeMarkup } from "../../../ui/page/escape-markup.ts";
 import { pageData } from "../../../flows/page-data.ts";
+import { stringifyPageData } from "../../../ui/worksheet/page-data.ts";
 import { PAGE_SCRIPT, PAGE_STYLE } from "./page-assets.ts";
 
 const READERS = {
@@ -26,7 +27,10 @@ export function renderPage(markdown: string, { variant, audience }: MarkdownRequ
     script,
     markdown: escapeMarkup(markdown),
     // A `<` could close the enclosing script element.
-    data: JSON.stringify(pageData(system, audience, markdown)).replaceAll("<", String.raw`\u003c`),
+    data: stringifyPageData(pageData(system, audience, markdown)).replaceAll(
+      "<",
+      String.raw`\u003c`,
+    ),
   });
 }
 
