@@ -6,7 +6,7 @@ import { useWindowEvent } from "./use-window-event.ts";
 
 /** Says whether a file is saved. A conflict or a failed save floats above the page. */
 export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElement {
-  const { isSaved, error, conflict, setAside } = useSyncExternalStore(
+  const { isSaved, isDeleted, error, conflict, setAside } = useSyncExternalStore(
     file.subscribe,
     () => file.state,
   );
@@ -28,6 +28,14 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
       </span>
       <div className="floating">
         {!isOffline && <ErrorNotice error={error} />}
+        {isDeleted && (
+          <div className="notice" data-tone="warn" role="alert">
+            <p>
+              <strong>{file.path} was deleted or moved.</strong> Edit it here to bring it back, or
+              reload the page to start without it.
+            </p>
+          </div>
+        )}
         {conflict && (
           <div className="notice" data-tone="warn" role="alert">
             <p>

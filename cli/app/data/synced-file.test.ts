@@ -47,6 +47,18 @@ test("a missing file is created by the first edit, and not by a look", async () 
   await expect.poll(() => stored.text, { timeout: 30_000 }).toBe("mine");
 });
 
+test("a deleted file is reported, and comes back only with an edit", async () => {
+  const stored = disk("first");
+  const file = stored.open();
+  await file.sync();
+  stored.text = null;
+  await file.flush();
+  expect([file.state.isDeleted, file.state.text, stored.text]).toEqual([true, "first", null]);
+  file.edit("second");
+  await file.flush();
+  expect([file.state.isDeleted, stored.text]).toEqual([false, "second"]);
+});
+
 test.each([
   ["mine", "theirs"],
   ["theirs", "mine"],

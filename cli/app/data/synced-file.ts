@@ -12,6 +12,8 @@ export interface Edits {
 export interface FileState {
   readonly text: string;
   readonly isSaved: boolean;
+  /** The file has gone since it was read. The next edit writes it again. */
+  readonly isDeleted?: boolean | undefined;
   /** Why the last save or read failed. */
   readonly error?: Error | undefined;
   /** The file was changed both here and elsewhere. Until the user chooses, this text is saved in `copy`. */
@@ -128,7 +130,9 @@ export class SyncedFile {
     const stored = await this.#ports.files.read({ path: this.path });
     // After an edit meanwhile, the next write finds any conflict.
     if (!this.#state.isSaved) return;
+    const isDeleted = stored === null && (this.exists || this.#state.isDeleted);
     this.#base = stored;
+    if (isDeleted !== this.#state.isDeleted) this.#set({ isDeleted });
     if (stored !== null && stored !== this.#state.text) this.#replace(stored);
   }
 
@@ -138,7 +142,7 @@ export class SyncedFile {
     if (stored !== text)
       return this.#set({ conflict: { theirs: stored, copy: await this.#keepCopy(text) } });
     this.#base = text;
-    this.#set({ isSaved: text === this.#state.text, conflict: undefined });
+    this.#set({ isSaved: text === this.#state.text, isDeleted: false, conflict: undefined });
   }
 
   #keepCopy(text: string): Promise<string> {

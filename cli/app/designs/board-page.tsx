@@ -1,9 +1,11 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
+import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { SaveStatus } from "../controls/save-status.tsx";
 import { useSyncedFile } from "../data/use-synced-file.ts";
 import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
+import { UnusableSheet } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useSystem } from "./use-system.ts";
 
@@ -12,6 +14,14 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   const page = useSystem(slug);
   const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
   const sheet = useFileSheet(file);
+  const startOver = (): void => void file.startOver(page.markdown);
+  const { front, problems } = parseWorksheet(sheet.text);
+  if (front?.system !== slug) {
+    const why = front
+      ? `it is a design of ${front.system}`
+      : (problems[0]?.message ?? "it is empty");
+    return <UnusableSheet file={file} why={why} startOver={startOver} />;
+  }
   const isBlank = sheet.text === page.markdown;
   return (
     <WhiteboardView page={page} sheet={sheet}>
@@ -22,7 +32,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
           <button
             type="button"
             title="Clears the board. Undo brings your design back."
-            onClick={() => void file.startOver(page.markdown)}
+            onClick={startOver}
           >
             Start over
           </button>

@@ -20,3 +20,10 @@ test("a typo gets a suggestion", async () => {
     hint: "Did you mean: kata open twitter",
   });
 });
+
+test("a name that a kata and a system share opens the kata, and names the way to the system", async () => {
+  let said = "";
+  const stderr = { write: (text: string) => (said += text) };
+  expect(await findPage({ ...ctx, stderr }, "url-shortener")).toBe("/katas/url-shortener");
+  expect(said).toContain("kata open designs/url-shortener");
+});

@@ -9,7 +9,11 @@ import { appPages } from "../../flows/app-pages.ts";
  */
 export async function findPage(ctx: CliContext, name: string): Promise<string> {
   const pages = appPages(ctx, await readIndex(ctx));
-  const found = pages.find(([short, address]) => short === name || address === `/${name}`);
+  const [found, ...others] = pages.filter(
+    ([short, address]) => short === name || address === `/${name}`,
+  );
+  for (const [, address] of others)
+    ctx.stderr.write(`Another page has this name too: kata open ${address.slice(1)}\n`);
   if (found !== undefined) return found[1];
   const similar = suggest(
     name,

@@ -55,6 +55,10 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await expect.poll(sheet, PATIENTLY).toMatch(/Redis[^]*\| Worker /);
     const copies = join(cwd, ".kata/other-versions/worksheets");
     expect(readFileSync(join(copies, readdirSync(copies)[0]!), "utf8")).toContain("| Memcached ");
+    const drawn = sheet();
+    writeFileSync(file, drawn.replace("system: twitter", "system: uber"));
+    await page.getByText("it is a design of uber").waitFor();
+    writeFileSync(file, drawn);
     await page.goBack();
     await page.getByRole("link", { name: /^Twitter.*In progress/ }).waitFor();
     expect(await seriousFaults(page)).toEqual([]);
