@@ -28,7 +28,7 @@ export interface Workspace extends Operations {
 }
 
 export type WorkspaceEvent =
-  /** A file has changed since `files.read` returned it. */
+  /** A file has changed since it was first read or written. */
   | { readonly kind: "file"; readonly path: string }
   /** The history, the plan or another record has changed. */
   | { readonly kind: "records" }

@@ -35,6 +35,8 @@ export function localFiles({ cwd }: LocalContext, changes: ChangeWatch): FilesAp
     }),
     write: checked(Text.extend({ base: z.string().nullable() }), ({ path, text, base }) => {
       const file = writableFile(cwd, { path, text });
+      // After a restart, a tab with edits writes without reading first.
+      changes.add(path);
       const stored = readStored(cwd, path);
       if (stored !== null && normalized(stored) !== base) return normalized(stored);
       try {
