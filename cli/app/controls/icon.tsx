@@ -31,6 +31,8 @@ const PATHS = {
   stop: "M6 6h12v12H6z",
   remove: "M6 6l12 12M18 6L6 18",
   plus: "M12 5v14M5 12h14",
+  up: "M5 15l7-7 7 7",
+  down: "M5 9l7 7 7-7",
   minus: "M5 12h14",
   fit: "M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5",
 } as const;

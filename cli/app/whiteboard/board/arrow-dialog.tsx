@@ -5,6 +5,7 @@ import {
   type ReactNode,
   useLayoutEffect,
   useRef,
+  useState,
 } from "react";
 import { IconButton } from "../../controls/icon.tsx";
 import type { Point } from "../text/positions.ts";
@@ -14,6 +15,8 @@ interface ArrowDialogProps {
   readonly title: string;
   /** Of the box that the arrow points at. */
   readonly corner: Point;
+  /** Whether closing would lose an arrow, which a stray click must not do. */
+  readonly isPending: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
@@ -27,14 +30,18 @@ const MOVES: Readonly<Record<string, number>> = {
 };
 
 /** A small dialog at the tip of an arrow. On a phone, it lies along the bottom of the screen. */
-export function ArrowDialog({ title, corner, onClose, children }: ArrowDialogProps): ReactElement {
+export function ArrowDialog({
+  title,
+  corner,
+  isPending,
+  onClose,
+  children,
+}: ArrowDialogProps): ReactElement {
   const ref = useRef<HTMLDialogElement>(null);
+  const [isReminding, setReminding] = useState(false);
   const flow = useReactFlow();
   const { x: left, y: top } = flow.flowToScreenPosition(corner);
-  const { x: right, y: bottom } = flow.flowToScreenPosition({
-    x: corner.x + BOX.width,
-    y: corner.y + BOX.height,
-  });
+  const { x: right } = flow.flowToScreenPosition({ ...corner, x: corner.x + BOX.width });
   useLayoutEffect(() => {
     const dialog = ref.current;
     if (dialog === null) return undefined;
@@ -44,19 +51,23 @@ export function ArrowDialog({ title, corner, onClose, children }: ArrowDialogPro
     dialog.focus();
     const within = (wanted: number, room: number): string =>
       `${Math.max(GAP, Math.min(wanted, room - GAP))}px`;
-    const { offsetWidth: width, offsetHeight: height } = dialog;
-    // Below the box or beside it, so that the box stays in sight.
-    const [x, y] =
-      bottom + height + 2 * GAP < innerHeight
-        ? [(left + right - width) / 2, bottom + GAP]
-        : [right + GAP, top];
-    dialog.style.setProperty("--left", within(x, innerWidth - width));
-    dialog.style.setProperty("--top", within(y, innerHeight - height));
+    const position = (): void => {
+      const { offsetWidth: width, offsetHeight: height } = dialog;
+      const edge = dialog.parentElement?.getBoundingClientRect().right ?? innerWidth;
+      // Beside the box and over the canvas, so that the box and the list of steps stay in sight.
+      const x = right + width + 2 * GAP < edge ? right + GAP : left - width - GAP;
+      dialog.style.setProperty("--left", within(x, edge - width));
+      dialog.style.setProperty("--top", within(top, innerHeight - height));
+    };
+    position();
+    const observer = new ResizeObserver(position);
+    observer.observe(dialog);
     return () => {
+      observer.disconnect();
       dialog.close();
       opener?.focus({ preventScroll: true });
     };
-  }, [left, top, right, bottom]);
+  }, [left, top, right]);
   return (
     <dialog
       ref={ref}
@@ -66,13 +77,28 @@ export function ArrowDialog({ title, corner, onClose, children }: ArrowDialogPro
       onCancel={onClose}
       // A double click on the box must neither pick nor cancel.
       onClickCapture={(event) => event.detail > 1 && event.stopPropagation()}
-      onClick={({ target, currentTarget }) => target === currentTarget && onClose()}
+      onClick={({ target, currentTarget }) =>
+        target === currentTarget && (isPending ? setReminding(true) : onClose())
+      }
       onKeyDown={onKeyDown}
     >
       <div>
         <h2>{title}</h2>
+        {isReminding && (
+          <p className="reminder" role="alert">
+            This arrow is not drawn yet. Choose what it does, or{" "}
+            <button type="button" className="link" onClick={onClose}>
+              discard it
+            </button>
+            .
+          </p>
+        )}
         {children}
-        <IconButton icon="remove" label="Cancel" onClick={onClose} />
+        <IconButton
+          icon="remove"
+          label={isPending ? "Discard this arrow" : "Cancel"}
+          onClick={onClose}
+        />
       </div>
     </dialog>
   );

@@ -4,8 +4,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Point } from "../text/positions.ts";
 import type { ArrowShape } from "./arrow-shape.ts";
 import type { StepLabel } from "./step-labels.ts";
-
-const SIGNS = { "": "", asked: " ?", faulty: " !" } as const;
+import { MARKS } from "./marks.ts";
 
 export type ArrowEdgeType = Edge<
   {
@@ -52,13 +51,14 @@ export function ArrowEdge({ data }: EdgeProps<ArrowEdgeType>): ReactElement | un
 /** A shortcut for the pointer. The keyboard finds the same steps in the list beside the board. */
 function Hop({ number, text, time, mark, place }: StepLabel): ReactElement {
   const { setUi } = useWhiteboard();
+  const badge = mark === undefined ? number : `${number} ${MARKS[mark].sign}`;
   return (
     <span
-      className={`hop ${mark}`}
+      className={`hop ${mark ?? ""}`}
       title={text}
       onClick={() => setUi({ ...place, tab: "requests", caller: undefined })}
     >
-      {number + mark !== "" && <b>{number + SIGNS[mark]}</b>}
+      {badge !== "" && <b>{badge}</b>}
       <span className="text">{text}</span>
       {time !== "" && <span className="soft">{time}</span>}
     </span>

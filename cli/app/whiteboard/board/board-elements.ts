@@ -11,6 +11,7 @@ import { arrowShape } from "./arrow-shape.ts";
 import type { Arrow } from "./board-links.ts";
 import type { BoxNodeType } from "./box-node.tsx";
 import { type Layout, linkKey } from "./lay-out.ts";
+import { markOf } from "./marks.ts";
 import { placeLabels } from "./place-labels.ts";
 import { labelsOn } from "./step-labels.ts";
 
@@ -49,11 +50,9 @@ export function boxLook(
   const { name } = box;
   const design = run?.report.design;
   const faults = run?.findings.filter((it) => it.box === name) ?? [];
-  const isAsked =
-    faults.some(({ isQuestion }) => isQuestion === true) ||
-    questions.some(
-      ({ kind, lines }) => kind === "rule" && !box.isGuessed && lines.includes(box.line),
-    );
+  const isAsked = questions.some(
+    ({ kind, lines }) => kind === "rule" && !box.isGuessed && lines.includes(box.line),
+  );
   const verdict = shownVerdict(design, name);
   const { trafficTimes = 1, emptyCache, deadBoxes = [], isRegionLost = false } = ui.scenario;
   // The report counts the requests of an ordinary peak, and these events send them elsewhere.
@@ -65,11 +64,7 @@ export function boxLook(
     rate:
       isDiverted || box.kind === "client" ? 0 : trafficTimes * (verdict?.requestsPerSecond ?? 0),
     outcome: outcome?.boxes.find((it) => it.name === name),
-    mark: faults.some(({ isQuestion }) => isQuestion !== true)
-      ? "fault"
-      : isAsked
-        ? "question"
-        : undefined,
+    mark: markOf(faults, isAsked),
     events: [
       ...(ui.scenario.lostMachines?.includes(name) === true ? ["one machine lost"] : []),
       ...(ui.scenario.emptyCache === name ? ["empty"] : []),
@@ -94,7 +89,7 @@ export function edgesOf(
   const lit = [...(diagram?.steps ?? []).entries()].filter(([, { isReply }]) => !isReply);
   const steps = board.diagrams.flatMap((it) => it.steps);
   const faulty = new Set(
-    run?.findings.filter(({ isQuestion }) => isQuestion !== true).map(({ line }) => line),
+    run?.findings.filter((it) => markOf([it]) === "fault").map(({ line }) => line),
   );
   const isUp = (name: string): boolean =>
     outcome?.boxes.find((it) => it.name === name)?.isDown === false;
@@ -118,7 +113,7 @@ export function edgesOf(
         state: isCurrent ? "current" : own.length > 0 ? "lit" : lit.length > 0 ? "dimmed" : "",
         hasFault: steps.some((it) => faulty.has(it.line) && linkKey(it) === linkKey(arrow)),
         hasLoad: isUp(arrow.from) && isUp(arrow.to),
-        labels: labelsOn(whiteboard, arrow, faulty, times),
+        labels: labelsOn(whiteboard, arrow, times),
       },
     } as const;
   });

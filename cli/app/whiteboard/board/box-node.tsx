@@ -1,10 +1,12 @@
 import { Handle, type Node, type NodeProps, Position } from "@xyflow/react";
-import type { KeyboardEvent, ReactElement } from "react";
+import type { KeyboardEvent, ReactElement, ReactNode } from "react";
 import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
 import type { BoxVerdict } from "../../../../graders/worksheet/design/design-verdict.ts";
 import type { Box } from "../../../../graders/worksheet/design/design.ts";
 import type { BoxOutcome } from "../../../../graders/worksheet/design/what-if.ts";
 import { Icon } from "../../controls/icon.tsx";
+import { gaugeOf } from "./gauge.ts";
+import { MARKS, type Mark } from "./marks.ts";
 import { KINDS, countsOf } from "./kinds.ts";
 
 export type BoxNodeType = Node<
@@ -15,7 +17,7 @@ export type BoxNodeType = Node<
     /** Its requests a second, which it shows until it has a size. */
     readonly rate: number;
     /** What the report holds against it, or asks about it. */
-    readonly mark: "fault" | "question" | undefined;
+    readonly mark: Mark | undefined;
     /** What the scenario has done to it. */
     readonly events: readonly string[];
     readonly isSelected: boolean;
@@ -27,8 +29,6 @@ export type BoxNodeType = Node<
   "box"
 >;
 
-/** From here on, the loss of a zone would overload it. */
-const BUSY = 2 / 3;
 const RATE = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 2 });
 
 export function BoxNode({ data }: NodeProps<BoxNodeType>): ReactElement {
@@ -38,15 +38,16 @@ export function BoxNode({ data }: NodeProps<BoxNodeType>): ReactElement {
   const use =
     verdict?.size === undefined && outcome?.overload === undefined ? undefined : outcome?.use;
   const { shards = box.shards, copies = box.copies } = verdict?.size ?? {};
-  const level = isDown
-    ? "down"
-    : use === undefined
-      ? ""
-      : use > 1
-        ? "over"
-        : use > BUSY
-          ? "busy"
-          : "calm";
+  const { fullness = 0 } = verdict ?? {};
+  const gauge = use === undefined ? undefined : gaugeOf(use, fullness);
+  const level = isDown ? "down" : (gauge?.level ?? "");
+  // Beside a figure in the thousands, there is no room for the other.
+  const figure = (limit: "load" | "data", text: string): ReactNode =>
+    gauge?.limit === limit ? (
+      <span>{text}</span>
+    ) : (
+      (gauge?.share ?? 0) < 10 && <span className="slack">{text}</span>
+    );
   const isMany = (shards ?? 0) * (copies ?? 1) > 1;
   const classes = ["box", KINDS[box.kind].family, level, isMany ? "many" : "", ...states];
   return (
@@ -60,14 +61,23 @@ export function BoxNode({ data }: NodeProps<BoxNodeType>): ReactElement {
         onClick={onClick}
         onKeyDown={onKeyDown}
       >
-        <span className="fill" style={{ backgroundSize: `${100 * Math.min(1, use ?? 0)}% 100%` }} />
+        <span
+          className="fill"
+          style={{ backgroundSize: `${100 * Math.min(1, gauge?.share ?? 0)}% 100%` }}
+        />
         <Icon name={box.kind} />
         <span className="name">{box.name}</span>
         <span className="size">
           {sizeText(box, shards, copies)}
           {verdict?.size?.isStated === false && <abbr title="sized by kata">*</abbr>}
         </span>
-        {level !== "" && <span className="use">{isDown ? "down" : percent(use ?? 0)}</span>}
+        {isDown && <span className="use">down</span>}
+        {gauge !== undefined && (
+          <span className="use">
+            {figure("load", `${percent(use ?? 0)} load`)}{" "}
+            {fullness > 0 && figure("data", `${percent(fullness)} full`)}
+          </span>
+        )}
         {level === "" && rate > 0 && (
           <span className="use" title="requests a second">
             {RATE.format(rate)}/s
@@ -80,8 +90,13 @@ export function BoxNode({ data }: NodeProps<BoxNodeType>): ReactElement {
         )}
         {events.length > 0 && <span className="events">{events.join(", ")}</span>}
         {mark !== undefined && (
-          <span className={`flag ${mark}`} role="img" aria-label={`has a ${mark}`}>
-            {mark === "fault" ? "!" : "?"}
+          <span
+            className={`flag ${mark}`}
+            role="img"
+            aria-label={MARKS[mark].label}
+            title={MARKS[mark].label}
+          >
+            {MARKS[mark].sign}
           </span>
         )}
       </button>

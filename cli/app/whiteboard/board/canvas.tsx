@@ -1,5 +1,5 @@
 import { Background, ReactFlow, useReactFlow } from "@xyflow/react";
-import { type KeyboardEvent, type ReactElement, useRef, useState } from "react";
+import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import { BOX_KINDS } from "../../../../graders/worksheet/definition/capacities.ts";
 import type { Box } from "../../../../graders/worksheet/design/design.ts";
 import { IconButton } from "../../controls/icon.tsx";
@@ -16,6 +16,7 @@ import { KIND_TYPE, useAddBox } from "./palette.tsx";
 import { useFit } from "./use-fit.ts";
 import { useLayout } from "./use-layout.ts";
 import { EventBar } from "./event-bar.tsx";
+import { Invitation } from "./invitation.tsx";
 import { keepingPlaces } from "./keep-places.ts";
 
 const NODE_TYPES = { box: BoxNode };
@@ -38,6 +39,8 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
   const { arrows, layout: resting, pinned } = useLayout();
   const fit = useFit(frame, resting, pinned.size === 0);
   const [dragged, setDragged] = useState<readonly [string, Point]>();
+  const [refusal, setRefusal] = useState<string>();
+  useEffect(() => setRefusal(undefined), [sheet.text, whiteboard.ui.plays]);
   const layout = dragged ? routed(new Map([...resting.positions, dragged]), arrows) : resting;
 
   // All boxes are pinned with the first, or the others would rearrange themselves around it.
@@ -100,7 +103,6 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
           disableKeyboardA11y
           deleteKeyCode={null}
           panActivationKeyCode={null}
-          nodesConnectable={diagram !== undefined}
           connectOnClick={false}
           connectionRadius={BOX.width / 2}
           nodeDragThreshold={5}
@@ -113,12 +115,16 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
           }}
           onConnect={({ source, target }) => {
             const [from, to] = [board.boxes[Number(source)], board.boxes[Number(target)]];
-            if (from !== undefined && to !== undefined) tracing.call(from, to);
+            if (from !== undefined && to !== undefined) setRefusal(tracing.drag(from, to));
           }}
           onPaneClick={() => setUi({ box: undefined })}
         >
           <Background gap={20} size={1.4} />
         </ReactFlow>
+        <Invitation refusal={refusal} />
+        {nodes.some(({ data }) => data.verdict?.size?.isStated === false) && (
+          <p className="footnote">* Sized by kata. Click the box to set your own size.</p>
+        )}
         <StepMenu layout={layout} />
       </div>
       <div className="board-foot">

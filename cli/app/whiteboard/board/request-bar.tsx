@@ -8,6 +8,7 @@ import { questionsIn } from "../steps/place-questions.ts";
 import { gistOf } from "../text/edit-message.ts";
 import { outcomeOf } from "./board-elements.ts";
 import { needsOf, undrawnSteps } from "../../../../graders/worksheet/advice/request-needs.ts";
+import { unfinishedRequest } from "./unfinished-request.ts";
 import { TracePrompt } from "./trace-prompt.tsx";
 import type { Diagram } from "../text/read-board.ts";
 
@@ -39,13 +40,23 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
                   it === diagram && !isTracing ? setUi({ diagram: undefined }) : tracing.select(it)
                 }
               >
-                {it.id} {text !== "" && <b>{text}</b>}
-                {optional.includes(it.id) && <span className="soft"> optional</span>}
+                {it.id}
                 {questionsIn(questions, it).length > 0 && (
                   <span className="mark" role="img" aria-label="has a question">
                     {" "}
                     ?
                   </span>
+                )}{" "}
+                {text === "" ? (
+                  <small>
+                    {it.steps.length > 0
+                      ? `${it.steps.length} step${it.steps.length === 1 ? "" : "s"}`
+                      : optional.includes(it.id)
+                        ? "optional"
+                        : "to draw"}
+                  </small>
+                ) : (
+                  <b>{text}</b>
                 )}
               </button>
             );
@@ -81,32 +92,31 @@ function summaryOf(whiteboard: Whiteboard, diagram: Diagram): { text: string; is
   if (stoppedBy !== undefined) return { text: "fails", isBad: true };
   if (overloadedBy !== undefined) return { text: "overloaded", isBad: true };
   if (degradedBy !== undefined) return { text: "degraded", isBad: true };
-  if (findings.some(({ check }) => check === `request.${diagram.id}`))
+  if (findings.some(({ check, isGate }) => isGate && check === `request.${diagram.id}`))
     return { text: "to fix", isBad: true };
+  // Nobody waits for that box, but the request's work piles up there.
+  const isBehind = whiteboard.outcome?.boxes.some(
+    ({ name, overload }) => overload !== undefined && diagram.steps.some(({ to }) => to === name),
+  );
+  if (isBehind === true) return { text: "falls behind", isBad: true };
   const isUnfinished =
     plan !== undefined && undrawnSteps(needsOf(plan.task, diagram.id, plan)).length > 0;
   if (latency === undefined || isUnfinished) return { text: "", isBad: false };
   const isSlow = latency.ms > latency.limitMs;
-  return { text: duration(latency.ms) + (isSlow ? ", too slow" : ""), isBad: isSlow };
+  return { text: isSlow ? "too slow" : duration(latency.ms), isBad: isSlow };
 }
 
 /** The most pressing thing to say about the load, or else, in a round, what is left to draw. */
 function hintOf(whiteboard: Whiteboard): string {
   const { board, diagram, run, outcome } = whiteboard;
   if (outcome !== undefined) return loadHint(whiteboard, outcome, outcomeOf(whiteboard, diagram));
-  const untraced = nextToTrace(whiteboard);
+  const untraced = unfinishedRequest(whiteboard)?.id;
   if (run !== undefined) return "Load flows as soon as you draw the first arrow of a request.";
   if (board.boxes.length < 2)
     return "Start with your boxes: drag them from the palette, or click them.";
   if (untraced !== undefined)
     return `Pick ${untraced} above, and click the boxes that it passes through.`;
   return "Size your stores and your busiest service.";
-}
-
-function nextToTrace({ board, optional }: Whiteboard): string | undefined {
-  return board.diagrams.find(
-    ({ id, isJob, steps }) => !isJob && steps.length === 0 && !optional.includes(id),
-  )?.id;
 }
 
 function loadHint(

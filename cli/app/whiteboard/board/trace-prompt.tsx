@@ -17,6 +17,7 @@ export function TracePrompt(): ReactNode {
   );
   return (
     <>
+      <b>Drawing {place?.diagram.id}.</b>{" "}
       <label>
         Next arrow from{" "}
         <select value={caller.name} onChange={({ target }) => setUi({ caller: target.value })}>
@@ -25,7 +26,7 @@ export function TracePrompt(): ReactNode {
           ))}
         </select>
       </label>{" "}
-      Click the box that it goes to.
+      Click where it goes.
     </>
   );
 }

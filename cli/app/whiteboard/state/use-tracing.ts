@@ -11,6 +11,7 @@ import {
 } from "../text/trace-click.ts";
 import { useWhiteboard } from "./whiteboard.ts";
 import { keepingPlaces } from "../board/keep-places.ts";
+import { unfinishedRequest } from "../board/unfinished-request.ts";
 
 export interface Tracing {
   readonly isTracing: boolean;
@@ -27,27 +28,43 @@ export interface Tracing {
   readonly place: Place | undefined;
   /** Adds a call there, or first asks what it does. */
   readonly call: (from: Box, to: Box) => void;
+  /** A dragged arrow, for the selected request or else the first unfinished one. Returns why it is not drawn. */
+  readonly drag: (from: Box, to: Box) => string | undefined;
   readonly add: (ends: Ends, meaning: Meaning) => void;
 }
 
 export function useTracing(): Tracing {
-  const { sheet, ui, setUi, board, diagram, subject } = useWhiteboard();
+  const whiteboard = useWhiteboard();
+  const { sheet, ui, setUi, board, diagram, subject } = whiteboard;
   const length = diagram?.steps.length ?? 0;
   const place = diagram && { board, diagram, count: Math.min(length, (ui.step ?? length) + 1) };
-  const isFromClient = subject?.task.requests[diagram?.id ?? ""]?.isInternal === false;
-  const client = isFromClient ? board.boxes.find(({ kind }) => kind === "client") : undefined;
-  const caller = place && findBox(board, ui.caller ?? nextCaller(place) ?? client?.name);
-  const add = (ends: Ends, meaning: Meaning): void => {
-    if (place === undefined || subject === undefined) return;
-    sheet.edit(keepingPlaces((text) => traceCall(text, subject.task, place, ends, meaning)));
-    setUi({ step: place.count < length ? place.count : undefined, caller: undefined });
+  const clientOf = ({ id }: Diagram): Box | undefined =>
+    subject?.task.requests[id]?.isInternal === false
+      ? board.boxes.find(({ kind }) => kind === "client")
+      : undefined;
+  const caller =
+    place && findBox(board, ui.caller ?? nextCaller(place) ?? clientOf(place.diagram)?.name);
+  const add = (ends: Ends, meaning: Meaning, at = place): void => {
+    if (at === undefined || subject === undefined) return;
+    sheet.edit(keepingPlaces((text) => traceCall(text, subject.task, at, ends, meaning)));
+    setUi({ step: at.count < at.diagram.steps.length ? at.count : undefined, caller: undefined });
   };
-  const call = (from: Box, to: Box): void => {
-    if (place === undefined || subject === undefined) return;
-    const [step = "", ...others] = meaningsOf(subject.task, place, { from, to });
-    if (others.length === 0) add({ from, to }, { step });
-    else setUi({ menu: { from: from.name, to: to.name } });
+  const call = (from: Box, to: Box, at = place): void => {
+    if (at === undefined || subject === undefined) return;
+    const [step = "", ...others] = meaningsOf(subject.task, at, { from, to });
+    if (others.length === 0) add({ from, to }, { step }, at);
+    else setUi({ menu: { from: from.name, to: to.name }, caller: from.name });
   };
+  const resume = (id: string): void =>
+    setUi({
+      diagram: id,
+      isTracing: true,
+      view: "board",
+      tab: "requests",
+      box: undefined,
+      step: undefined,
+      caller: undefined,
+    });
   return {
     isTracing: ui.isTracing && diagram !== undefined,
     caller,
@@ -62,21 +79,24 @@ export function useTracing(): Tracing {
         tab: "requests",
       }),
     start: () => setUi({ isTracing: true, view: "board", box: undefined, caller: undefined }),
-    resume: (id) =>
-      setUi({
-        diagram: id,
-        isTracing: true,
-        view: "board",
-        tab: "requests",
-        box: undefined,
-        step: undefined,
-        caller: undefined,
-      }),
+    resume,
     stop: () => setUi({ isTracing: false, step: undefined, caller: undefined }),
     click(box) {
       if (place === undefined) return;
       if (caller === undefined || isGoingBack(place, caller, box)) setUi({ caller: box.name });
       else call(caller, box);
+    },
+    drag(from, to) {
+      const target = diagram ?? unfinishedRequest(whiteboard);
+      if (target === undefined)
+        return "Each arrow belongs to a request. Pick one above, and drag again.";
+      if (diagram === undefined) resume(target.id);
+      else setUi({ isTracing: true });
+      const start = target.steps.length === 0 ? clientOf(target) : undefined;
+      if (start !== undefined && from.kind !== "client" && from !== caller)
+        return `${from.name} → ${to.name} comes later: “${target.id}” starts at ${start.name}.`;
+      call(from, to, place ?? { board, diagram: target, count: target.steps.length });
+      return undefined;
     },
     place,
     call,

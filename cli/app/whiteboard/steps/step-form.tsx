@@ -8,6 +8,8 @@ import { type NewStep, changeStep } from "../text/edit-steps.ts";
 import type { Diagram, Step } from "../text/read-board.ts";
 import { keepInView } from "./keep-in-view.ts";
 import { keepingPlaces } from "../board/keep-places.ts";
+import { canFollowMiss } from "./step-offers.ts";
+import { endsOf } from "./typed-parts.ts";
 
 export interface StepProps {
   readonly diagram: Diagram;
@@ -15,7 +17,15 @@ export interface StepProps {
   readonly index: number;
 }
 
-export const ARROWS = { solid: "waits", open: "hands off", dotted: "replies" } as const;
+export const ARROWS = {
+  solid: "Waits for the answer",
+  open: "Without waiting",
+  dotted: "A reply",
+} as const;
+export const MISS = {
+  label: "Only on a miss",
+  meaning: "Skipped when the cache before it had the data.",
+} as const;
 
 /** A step's text, its arrow, and when it is taken. */
 export function StepForm({ diagram, step, index }: StepProps): ReactElement {
@@ -27,6 +37,11 @@ export function StepForm({ diagram, step, index }: StepProps): ReactElement {
     );
   const dialect = dialectOf(subject?.task);
   const isMiss = step.frames.some(dialect.isMiss);
+  const ends = endsOf(board, step);
+  const mayMiss =
+    isMiss ||
+    !dialect.isTyped ||
+    (subject && ends && canFollowMiss(subject.task, { board, diagram, count: index }, ends));
   const boxSelect = (end: "from" | "to", label: string): ReactElement => (
     <select
       aria-label={label}
@@ -61,15 +76,17 @@ export function StepForm({ diagram, step, index }: StepProps): ReactElement {
             </option>
           ))}
         </select>
-        <label className="check">
-          <input
-            type="checkbox"
-            checked={isMiss}
-            disabled={!canSet(diagram, step, "miss", dialect)}
-            onChange={() => sheet.edit((text) => setMiss(text, diagram, step, !isMiss, dialect))}
-          />
-          on a miss
-        </label>
+        {mayMiss === true && (
+          <label className="check" title={MISS.meaning}>
+            <input
+              type="checkbox"
+              checked={isMiss}
+              disabled={!canSet(diagram, step, "miss", dialect)}
+              onChange={() => sheet.edit((text) => setMiss(text, diagram, step, !isMiss, dialect))}
+            />
+            {MISS.label}
+          </label>
+        )}
         <label className="check period">
           every
           <TextInput

@@ -8,11 +8,11 @@ import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { gistOf, setPart, withOperation } from "../text/edit-message.ts";
 import { changeStep } from "../text/edit-steps.ts";
-import { findBox } from "../text/read-board.ts";
 import { type Ends, type Place, canWait, meaningsOf } from "../text/trace-click.ts";
 import { StepPicker } from "./step-picker.tsx";
 import { endsOf, isWrite, typedParts } from "./typed-parts.ts";
-import { NeedsList } from "./needs-list.tsx";
+import { canFollowMiss, neededSteps } from "./step-offers.ts";
+import { ARROWS, MISS } from "./step-form.tsx";
 
 interface MenuProps {
   readonly task: DesignTask;
@@ -36,8 +36,12 @@ export function StepMenu({ layout }: { readonly layout: Layout }): ReactNode {
   };
   const where = menu.from === menu.to ? `Inside ${menu.to}` : `${menu.from} → ${menu.to}`;
   return (
-    <ArrowDialog title={where} corner={corner} onClose={() => setUi({ menu: undefined })}>
-      <NeedsList />
+    <ArrowDialog
+      title={where}
+      corner={corner}
+      isPending={menu.part === undefined}
+      onClose={() => setUi({ menu: undefined })}
+    >
       {menu.part === undefined ? (
         <NewStep {...props} />
       ) : (
@@ -51,23 +55,22 @@ function NewStep(props: MenuProps): ReactElement {
   const { task, place, ends, close } = props;
   const { add } = useTracing();
   const [options, setOptions] = useState({ isMiss: false, isHandOff: false, isJoined: false });
-  const earlier = place.diagram.steps.slice(0, place.count);
-  const last = earlier.at(-1);
+  const last = place.diagram.steps[place.count - 1];
   const isSameArrow = last && linkKey(last) === linkKey({ from: ends.from.name, to: ends.to.name });
   const joinable = isSameArrow ? typedParts(place.board, task, last) : [];
-  const isAfterCache = earlier.some(
-    ({ from, to }) =>
-      from === to || ["cache", "cdn"].includes(findBox(place.board, to)?.kind ?? ""),
-  );
-  const option = (name: keyof typeof options, label: string): ReactElement => (
+  const option = (name: keyof typeof options, label: string, meaning: string): ReactElement => (
     <label className="check">
       <input
         type="checkbox"
+        aria-label={label}
+        aria-description={meaning}
         checked={options[name]}
         disabled={options.isJoined && name !== "isJoined"}
         onChange={({ target }) => setOptions({ ...options, [name]: target.checked })}
       />
-      {label}
+      <span>
+        {label} <small>{meaning}</small>
+      </span>
     </label>
   );
   const pick = (step: string): void => {
@@ -76,16 +79,32 @@ function NewStep(props: MenuProps): ReactElement {
   };
   return (
     <>
-      <div className="row">
-        {isAfterCache && option("isMiss", "Only on a miss")}
-        {canWait(ends) && ends.from !== ends.to && option("isHandOff", "Without waiting")}
+      <div className="options">
+        {canFollowMiss(task, place, ends) && option("isMiss", MISS.label, MISS.meaning)}
+        {canWait(ends) &&
+          ends.from !== ends.to &&
+          option(
+            "isHandOff",
+            ARROWS.open,
+            `${ends.from.name} goes on, and never learns if it failed.`,
+          )}
         {joinable.some(({ operation }) => isWrite(operation)) &&
-          option("isJoined", `In one transaction with “${gistOf(last?.text ?? "")}”`)}
+          option(
+            "isJoined",
+            `In one transaction with “${gistOf(last?.text ?? "")}”`,
+            "Both are stored, or neither is.",
+          )}
       </div>
       {options.isJoined ? (
         <PartOfStep {...props} part={joinable.length} />
       ) : (
-        <StepPicker task={task} ends={ends} steps={meaningsOf(task, place, ends)} onPick={pick} />
+        <StepPicker
+          task={task}
+          ends={ends}
+          steps={meaningsOf(task, place, ends)}
+          needed={neededSteps(task, place, ends)}
+          onPick={pick}
+        />
       )}
     </>
   );

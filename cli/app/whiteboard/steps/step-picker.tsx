@@ -4,11 +4,13 @@ import { parseMessage } from "../../../../graders/worksheet/design/read/message.
 import { isAccess, typedSteps } from "../../../../graders/worksheet/design/read/typed-steps.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Ends } from "../text/trace-click.ts";
+import { type Offer, wrongBoxNote } from "./step-offers.ts";
 
 interface StepPickerProps {
   readonly task: DesignTask;
   readonly ends: Ends;
   readonly steps: readonly string[];
+  readonly needed?: readonly Offer[];
   readonly onPick: (step: string) => void;
 }
 
@@ -17,21 +19,67 @@ const MEANINGS: Readonly<Record<string, string>> = {
   send: "Publish a message",
   deliver: "The consumer gets a message",
   ack: "Acknowledge the message",
-  relay: "Pass on committed changes: an outbox or a change stream",
+  relay:
+    "Pass on each change once it is stored, so that a crash loses none (an “outbox” or “change stream”)",
   call: "Call the task's provider",
   "call other": "Call another third party",
   hold: "Keep the connection open",
   push: "Send the client what it has not asked for",
 };
 
-/** A row of operations for each kind of data, then the other steps. Their order suggests nothing. */
-export function StepPicker({ task, ends, steps, onPick }: StepPickerProps): ReactElement {
+/** First what the request still needs. Where that is reads and writes, the many others are folded. */
+export function StepPicker({ needed = [], ...props }: StepPickerProps): ReactElement {
+  const { task, ends, steps, onPick } = props;
+  const [isOpen, setOpen] = useState(false);
+  const canFold = needed.some(({ step }) => isAccess(step.split(" ")[0]));
+  const notes = Object.keys(task.data)
+    .filter((name) => steps.includes(`write ${name}`))
+    .flatMap((name) => wrongBoxNote(task, ends, name) ?? []);
+  return (
+    <div className="choices">
+      {needed.map(({ step, why }) => (
+        <button
+          key={step}
+          type="button"
+          className="primary"
+          aria-label={labelOf(step)}
+          aria-description={why}
+          onClick={() => onPick(step)}
+        >
+          {labelOf(step)} <small>{why}</small>
+        </button>
+      ))}
+      {canFold && (
+        <button
+          type="button"
+          className="link"
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          Other steps
+        </button>
+      )}
+      {(isOpen || !canFold) && <AllSteps {...props} needed={needed} />}
+      {notes.map((note) => (
+        <small key={note}>{note}</small>
+      ))}
+    </div>
+  );
+}
+
+function labelOf(step: string): string {
+  return MEANINGS[step] ?? step.replace(/^work/, "Do the work:");
+}
+
+/** A row of operations for each kind of data that the box can keep, then the other steps. */
+function AllSteps({ task, ends, steps, needed, onPick }: Required<StepPickerProps>): ReactElement {
   const { board } = useWhiteboard();
   const [typed, setTyped] = useState("");
   const own = typed.trim().replace(/\s+/g, "-");
   const accesses = [...new Set(steps.map((it) => it.split(" ")[0]).filter(isAccess))];
   const isName = (name: string): boolean =>
     typedSteps(ends, parseMessage(`read ${name}`), task)?.[0]?.name === name;
+  const isKept = (name: string): boolean => wrongBoxNote(task, ends, name) === undefined;
   const used = board.diagrams
     .flatMap((it) => it.steps.flatMap(({ text }) => parseMessage(text).parts))
     .flatMap(({ words }) => /^(?:read|write|delete) (\S+)$/.exec(words)?.[1] ?? []);
@@ -41,24 +89,26 @@ export function StepPicker({ task, ends, steps, onPick }: StepPickerProps): Reac
         key={operation}
         type="button"
         aria-label={`${operation} ${name || "your own data"}`}
-        disabled={!isName(name)}
+        disabled={!isName(name) || !isKept(name)}
         onClick={() => onPick(`${operation} ${name}`)}
       >
         {operation}
       </button>
     ));
   return (
-    <div className="choices">
+    <>
       {accesses.length > 0 && (
         <>
-          {[...new Set([...Object.keys(task.data), ...used.filter(isName)])].map((name) => (
-            <div key={name} className="data-row">
-              <span>
-                <b>{name}</b> <small>{task.data[name]?.label ?? "your own"}</small>
-              </span>
-              {buttons(name)}
-            </div>
-          ))}
+          {[...new Set([...Object.keys(task.data), ...used.filter(isName)])]
+            .filter(isKept)
+            .map((name) => (
+              <div key={name} className="data-row">
+                <span>
+                  <b>{name}</b> <small>{task.data[name]?.label ?? "your own"}</small>
+                </span>
+                {buttons(name)}
+              </div>
+            ))}
           <div className="data-row">
             <input
               type="text"
@@ -78,12 +128,12 @@ export function StepPicker({ task, ends, steps, onPick }: StepPickerProps): Reac
         </>
       )}
       {steps
-        .filter((it) => !isAccess(it.split(" ")[0]))
+        .filter((it) => !isAccess(it.split(" ")[0]) && !needed.some(({ step }) => step === it))
         .map((step) => (
           <button key={step} type="button" onClick={() => onPick(step)}>
-            {MEANINGS[step] ?? step.replace("work", "Do the work:")}
+            {labelOf(step)}
           </button>
         ))}
-    </div>
+    </>
   );
 }

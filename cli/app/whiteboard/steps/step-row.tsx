@@ -7,9 +7,10 @@ import { gistOf, unescaped } from "../text/edit-message.ts";
 import { removeStep } from "../text/edit-steps.ts";
 import type { Step } from "../text/read-board.ts";
 import { questionsAt } from "./place-questions.ts";
+import { MoveButtons } from "./move-buttons.tsx";
 import { QuestionCard } from "./question-card.tsx";
 import { StepDetails } from "./step-details.tsx";
-import { ARROWS, StepForm, type StepProps } from "./step-form.tsx";
+import { ARROWS, MISS, StepForm, type StepProps } from "./step-form.tsx";
 import { keepingPlaces } from "../board/keep-places.ts";
 import { FindingList } from "../side/finding-list.tsx";
 
@@ -54,7 +55,10 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
           ))}
         </span>
       </button>
-      <IconButton icon="remove" label={`Delete step ${index + 1}`} onClick={remove} />
+      <span className="step-tools">
+        <MoveButtons diagram={diagram} index={index} />
+        <IconButton icon="remove" label={`Delete step ${index + 1}`} onClick={remove} />
+      </span>
       <FindingList isOwn={({ line }) => line === step.line} />
       {cards("rule")}
       {task && <StepDetails task={task} diagram={diagram} step={step} isSelected={isSelected} />}
@@ -67,7 +71,7 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
 
 function frameText({ keyword, label, branch }: Step["frames"][number]): string {
   if (keyword === "par") return `side by side: ${branch + 1}`;
-  const words = unescaped(label).replace(/^miss(?= *(?:$|\[\]))/, "on a miss");
+  const words = unescaped(label).replace(/^miss(?= *(?:$|\[\]))/, MISS.label);
   return (
     words
       .split("[]")

@@ -1,0 +1,19 @@
+import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+
+export const MARKS = {
+  fault: { sign: "!", label: "has a fault" },
+  question: { sign: "?", label: "has a question" },
+  flaw: { sign: "!", label: "costs points" },
+} as const;
+
+export type Mark = keyof typeof MARKS;
+
+/** The worst of what is held against a box or a step. Only what fails the design is a fault. */
+export function markOf(
+  findings: readonly Pick<Finding, "isGate" | "isQuestion">[],
+  isAsked = false,
+): Mark | undefined {
+  if (findings.some(({ isGate, isQuestion }) => isGate && isQuestion !== true)) return "fault";
+  if (isAsked || findings.some(({ isQuestion }) => isQuestion === true)) return "question";
+  return findings.length > 0 ? "flaw" : undefined;
+}

@@ -1,0 +1,23 @@
+import { GUIDED } from "../../../../graders/worksheet/advice/guided-start.ts";
+import { needsOf, undrawnSteps } from "../../../../graders/worksheet/advice/request-needs.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
+import type { Diagram } from "../text/read-board.ts";
+
+/** The first request that lacks steps. In a round, nothing is graded, so that is the first empty one. */
+export function unfinishedRequest({
+  board,
+  optional,
+  run,
+  subject,
+}: Whiteboard): Diagram | undefined {
+  const plan = run?.calculation?.plan;
+  const lacksSteps = (id: string): boolean =>
+    plan !== undefined && undrawnSteps(needsOf(plan.task, id, plan)).length > 0;
+  const open = board.diagrams.filter(
+    ({ id, isJob, steps }) =>
+      !isJob && !optional.includes(id) && (steps.length === 0 || lacksSteps(id)),
+  );
+  // An arrow of any other request would end the guided start.
+  const isGuided = plan !== undefined && subject?.system.slug === GUIDED.system;
+  return open.find(({ id }) => isGuided && id === GUIDED.request) ?? open[0];
+}

@@ -1,0 +1,92 @@
+import { needsOf } from "../../../../graders/worksheet/advice/request-needs.ts";
+import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
+import { capacityOf } from "../../../../graders/worksheet/design/design.ts";
+import { KINDS } from "../board/kinds.ts";
+import type { Step } from "../text/read-board.ts";
+import { type Ends, type Place, meaningsOf } from "../text/trace-click.ts";
+import { endsOf, isWrite, typedParts } from "./typed-parts.ts";
+
+export interface Offer {
+  readonly step: string;
+  readonly why: string;
+}
+
+/** Which kind of box some data needs, if the arrow points at another. A cache may keep a copy of anything. */
+export function wrongBoxNote(task: DesignTask, ends: Ends, name: string): string | undefined {
+  const { needs } = task.data[name] ?? {};
+  if (needs === undefined || needs.kinds.includes(ends.to.kind) || isCopy(ends)) return undefined;
+  const kinds = needs.kinds.map((kind) => KINDS[kind].name).join(" or ");
+  return `“${name}” needs another kind of box (${kinds}): ${needs.why}.`;
+}
+
+/** The steps that a request still needs, and that suit a new arrow. It needs no grade, so a round has them too. */
+export function neededSteps(task: DesignTask, place: Place, ends: Ends): Offer[] {
+  const { id, steps } = place.diagram;
+  const { order = [], neverWaitsFor = {} } = task.requests[id] ?? {};
+  const { ways, supplies } = needsOf(task, id, undefined);
+  const drawn = operationsOf(task, place, steps);
+  const isDrawn = (step: string): boolean => drawn.some((it) => it.step === step);
+  const finished = ways.find((way) => way.every(({ step }) => isDrawn(step)));
+  const purposeOf = (step: string): string =>
+    (ways.every((way) => way.some((it) => it.step === step)) ? "" : "one way to do it: ") +
+    (dataOf(task, step)?.label ?? "a part of this request");
+  const wanted: Offer[] = [
+    ...(finished ?? ways.flat()).map(({ step }) => ({
+      step,
+      why: isDrawn(step) ? "for what the cache does not have" : purposeOf(step),
+    })),
+    ...supplies.map(({ step, reader, isOptional }) => ({
+      step,
+      why: `${isOptional ? "optional, " : ""}for “${reader}”${step in neverWaitsFor ? "; the user must not wait for it" : ""}`,
+    })),
+  ];
+  const all = wanted.flatMap((offer) => [
+    ...order
+      .filter(({ first, next }) => next === offer.step && !wanted.some((it) => it.step === first))
+      .map(({ first, next, why }) => ({ step: first, why: `before “${next}”: ${why}` })),
+    offer,
+  ]);
+  const isOpen = (step: string): boolean =>
+    drawn.every((it) => it.step !== step || (it.isCacheRead && !isCopy(ends)));
+  const possible = meaningsOf(task, place, ends);
+  return [...new Map(all.map((it) => [it.step, it])).values()].filter(
+    ({ step }) => possible.includes(step) && isOpen(step) && suits(task, ends, step),
+  );
+}
+
+/** Whether "Only on a miss" can change anything. A store right behind a cache or a CDN gets only misses anyway. */
+export function canFollowMiss(task: DesignTask, place: Place, { from, to }: Ends): boolean {
+  if (["cache", "cdn"].includes(from.kind) && capacityOf(to).role === "store") return false;
+  const earlier = place.diagram.steps.slice(0, place.count);
+  return operationsOf(task, place, earlier).some(({ isCacheRead }) => isCacheRead);
+}
+
+/** What is possible but seldom meant, such as the only copy of a tweet in a cache, is not put first. */
+function suits(task: DesignTask, ends: Ends, step: string): boolean {
+  const data = dataOf(task, step);
+  if (data === undefined) return true;
+  if (data.needs !== undefined) return data.needs.kinds.includes(ends.to.kind);
+  return ends.to.kind !== "search" && !(isCopy(ends) && isWrite(step) && data.loss === "never");
+}
+
+function operationsOf(
+  task: DesignTask,
+  { board }: Place,
+  steps: readonly Step[],
+): { step: string; isCacheRead: boolean }[] {
+  return steps.flatMap((step) => {
+    const ends = endsOf(board, step);
+    return typedParts(board, task, step).map(({ operation = "", name }) => ({
+      step: `${operation} ${name}`.trim(),
+      isCacheRead: operation === "read" && ends !== undefined && isCopy(ends),
+    }));
+  });
+}
+
+function dataOf({ data }: DesignTask, step: string): DesignTask["data"][string] | undefined {
+  return data[step.split(" ")[1] ?? ""];
+}
+
+function isCopy({ from, to }: Ends): boolean {
+  return from === to || to.kind === "cache" || to.kind === "cdn";
+}

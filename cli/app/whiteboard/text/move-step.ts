@@ -1,0 +1,51 @@
+import type { Dialect } from "./dialect.ts";
+import { canSet, setMiss, setTimer } from "./edit-frames.ts";
+import { lineAt, spliceLines } from "./edit-lines.ts";
+import { indentOf } from "./edit-steps.ts";
+import { type Diagram, type Step, readBoard } from "./read-board.ts";
+
+/** Whether a step can change places with the next. Not across a block that only Mermaid can say. */
+export function canSwap(diagram: Diagram, index: number, dialect: Dialect): boolean {
+  const [a, b] = [diagram.steps[index], diagram.steps[index + 1]];
+  if (a === undefined || b === undefined) return false;
+  const isAlone = (step: Step): boolean =>
+    diagram.steps.every((it) => it === step || it.line !== step.line) &&
+    step.frames.every(({ line }) => line !== step.line);
+  const isPlain = (step: Step): boolean =>
+    step.frames.length ===
+      Number(step.frames.some(dialect.isMiss)) +
+        Number(dialect.secondsIn(step.frames) !== undefined) &&
+    canSet(diagram, step, "miss", dialect) &&
+    canSet(diagram, step, "timer", dialect);
+  return [a, b].every(isAlone) && (isInSameBlock(a, b) || [a, b].every(isPlain));
+}
+
+/** Swaps a step with the next. Each keeps its "only on a miss" and its timer. */
+export function swapSteps(text: string, diagram: Diagram, index: number, dialect: Dialect): string {
+  const [a, b] = [diagram.steps[index], diagram.steps[index + 1]];
+  if (a === undefined || b === undefined || !canSwap(diagram, index, dialect)) return text;
+  const put = (into: string, { line }: Step, step: Step): string =>
+    spliceLines(into, line, 1, [indentOf(lineAt(text, line)) + lineAt(text, step.line).trim()]);
+  let result = put(put(text, a, b), b, a);
+  // Each change of a block moves the lines below it.
+  const change = (at: number, edit: (now: Diagram, step: Step) => string): void => {
+    const now = readBoard(result).diagrams.find(({ id }) => id === diagram.id);
+    const step = now?.steps[at];
+    if (now !== undefined && step !== undefined) result = edit(now, step);
+  };
+  for (const [at, moved, former] of [
+    [index, b, a],
+    [index + 1, a, b],
+  ] as const) {
+    const [isMiss, seconds] = [moved.frames.some(dialect.isMiss), dialect.secondsIn(moved.frames)];
+    if (isMiss !== former.frames.some(dialect.isMiss))
+      change(at, (now, step) => setMiss(result, now, step, isMiss, dialect));
+    if (seconds !== dialect.secondsIn(former.frames))
+      change(at, (now, step) => setTimer(result, now, step, seconds, dialect));
+  }
+  return result;
+}
+
+function isInSameBlock(a: Step, b: Step): boolean {
+  return a.frames.at(-1)?.line === b.frames.at(-1)?.line;
+}
