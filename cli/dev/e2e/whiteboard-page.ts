@@ -79,7 +79,8 @@ export class WhiteboardPage {
     const menu = this.#page.getByRole("dialog");
     for (const [box = "", ...choices] of clicks.map((it) => [it].flat())) {
       await this.box(box).click();
-      for (const choice of choices) await menu.getByLabel(choice, { exact: true }).click();
+      for (const choice of choices)
+        await menu.getByLabel(choice, { exact: true }).or(this.button(choice)).click();
     }
   }
 

@@ -28,7 +28,7 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
   test("a drag starts a request, a stray click loses no arrow, and steps are moved and reused", async ({
     page,
   }) => {
-    const board = await open(page, "twitter");
+    const board = await openBoard(page, folder, "twitter");
     for (const kind of ["Load balancer", "Service", "SQL database"]) await board.kind(kind).click();
     await board.button("Draw the first arrow").waitFor();
     await page.locator(".source").first().dragTo(board.box("Load balancer"), { steps: 3 });

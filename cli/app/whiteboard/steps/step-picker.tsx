@@ -38,16 +38,17 @@ export function StepPicker({ needed = [], ...props }: StepPickerProps): ReactEle
   return (
     <div className="choices">
       {needed.map(({ step, why }) => (
-        <button
-          key={step}
-          type="button"
-          className="primary"
-          aria-label={labelOf(step)}
-          aria-description={why}
-          onClick={() => onPick(step)}
-        >
-          {labelOf(step)} <small>{why}</small>
-        </button>
+        <div key={step} className="offer">
+          <button
+            type="button"
+            className="primary"
+            aria-description={why}
+            onClick={() => onPick(step)}
+          >
+            {labelOf(step)}
+          </button>
+          <small>{why}</small>
+        </div>
       ))}
       {canFold && (
         <button
