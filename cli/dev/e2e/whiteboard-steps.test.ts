@@ -83,12 +83,12 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     );
     await page.locator(".step").last().click();
     await board.field("every").fill("10");
-    for (const [request, step] of Object.entries({
-      stats: "read clicks",
-      remove: "delete links",
+    for (const [request, choices] of Object.entries({
+      stats: ["read clicks"],
+      remove: ["Other steps", "delete links"],
     })) {
       await board.request(request).click();
-      await board.trace("Service", [TAG, step]);
+      await board.trace("Service", [TAG, ...choices]);
     }
 
     await board.answer("The time");

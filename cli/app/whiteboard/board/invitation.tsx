@@ -23,7 +23,7 @@ export function Invitation({ refusal }: { readonly refusal: string | undefined }
       {refusal !== undefined && <b role="alert">{refusal}</b>}
       {first && (
         <>
-          <span>Load flows from the first arrow. Drag from a box's dot to another box, or:</span>
+          <span>Drag from a box's dot to another box, or:</span>
           <button type="button" className="primary" onClick={() => resume(first.id)}>
             Draw the first arrow
           </button>

@@ -77,7 +77,8 @@ function operationsOf(
   return steps.flatMap((step) => {
     const ends = endsOf(board, step);
     return typedParts(board, task, step).map(({ operation = "", name }) => ({
-      step: `${operation} ${name}`.trim(),
+      // A task asks for a deletion as a write.
+      step: `${operation === "delete" ? "write" : operation} ${name}`.trim(),
       isCacheRead: operation === "read" && ends !== undefined && isCopy(ends),
     }));
   });
