@@ -24,7 +24,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   }
   const isBlank = sheet.text === page.markdown;
   return (
-    <WhiteboardView page={page} sheet={sheet}>
+    <WhiteboardView page={page} sheet={sheet} hasLessons>
       <title>{`${page.system.title} · kata`}</title>
       <SaveStatus file={file} />
       <div className="commands">

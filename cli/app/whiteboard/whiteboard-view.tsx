@@ -10,16 +10,24 @@ import type { Sheet } from "./state/use-sheet.ts";
 import { WhiteboardContext, useWhiteboardState } from "./state/whiteboard.ts";
 import { Toolbar } from "./toolbar.tsx";
 import { Coach } from "./coach/coach.tsx";
+import { HasLessons } from "./coach/idea-text.tsx";
 
 interface Props extends RoundProps {
   readonly page: PageData;
   readonly sheet: Sheet;
+  readonly hasLessons?: boolean;
   /** The part of the toolbar that depends on where the sheet is stored. */
   readonly children: ReactNode;
 }
 
 /** The whole whiteboard, for the app and for the single-file page. */
-export function WhiteboardView({ page, sheet, children, ...interview }: Props): ReactElement {
+export function WhiteboardView({
+  page,
+  sheet,
+  hasLessons = false,
+  children,
+  ...interview
+}: Props): ReactElement {
   const whiteboard = useWhiteboardState(page, sheet);
   const round = useRound(whiteboard, interview);
 
@@ -32,7 +40,9 @@ export function WhiteboardView({ page, sheet, children, ...interview }: Props): 
         <RoundContext value={round}>
           <div className={isOnBoard ? "whiteboard on-board" : "whiteboard"}>
             <Toolbar>{children}</Toolbar>
-            <Coach />
+            <HasLessons value={hasLessons}>
+              <Coach />
+            </HasLessons>
             <div className="stage">
               {isOnBoard && (
                 <ReactFlowProvider key={sheet.openCount}>

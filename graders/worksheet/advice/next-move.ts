@@ -1,17 +1,20 @@
 import type { Plan } from "../design/calculate/plan.ts";
-import type { DesignNote } from "../design/design.ts";
+import type { DesignNote, Hop } from "../design/design.ts";
 import type { OpenQuestion } from "../design/open-question.ts";
 import { holdsUp } from "../grading/grade-design.ts";
 import type { Part } from "../grading/mark.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import type { Finding } from "./findings.ts";
 import { needsOf, undrawnSteps } from "./request-needs.ts";
+import { normalizeName } from "../data-model/match-entities.ts";
 
 export type Move =
   | { readonly kind: "correct"; readonly problem: DesignNote }
   | { readonly kind: "addBoxes" }
   | { readonly kind: "draw"; readonly request: string; readonly steps: readonly string[] }
   | { readonly kind: "answer"; readonly question: OpenQuestion }
+  /** A question is about a table or an operation that is not written yet. */
+  | { readonly kind: "write"; readonly part: "dataModel" | "api"; readonly name: string }
   | { readonly kind: "settle"; readonly finding: Finding }
   /** With these two, the design holds up. */
   | { readonly kind: "fillIn"; readonly parts: readonly Part[] }
@@ -38,11 +41,27 @@ export function nextMove(
   const unfinished = design.isComputed ? undefined : unfinishedRequest(plan, findings, current);
   if (unfinished !== undefined) return unfinished;
   const failure = findings.find(({ isGate, isQuestion = false }) => isGate && !isQuestion);
-  if (failure === undefined && question !== undefined) return { kind: "answer", question };
+  if (failure === undefined && question !== undefined)
+    return unwrittenPart(plan, question) ?? { kind: "answer", question };
   const [finding] = findings;
   return finding === undefined
     ? { kind: "fillIn", parts: ["estimates", "dataModel", "api"] }
     : { kind: "settle", finding };
+}
+
+function unwrittenPart(plan: Plan, { choices, lines }: OpenQuestion): Move | undefined {
+  const isAsked = ({ line, verb }: Hop): boolean => line === lines[0] && verb === "write";
+  const route = plan.routes.find(({ hops }) => hops.some(isAsked));
+  const { name } = route?.hops.find(isAsked) ?? {};
+  const answers = choices.map(({ answer }) => answer);
+  if (name === undefined) return undefined;
+  if (answers[0] === "param=none")
+    return { kind: "write", part: "api", name: route?.task?.label ?? name };
+  const { entity } = plan.data(name);
+  const columns = plan.design.keys.tables.get(entity ?? normalizeName(name)) ?? [];
+  return answers.includes("column=none") && !columns.some(({ isUnique }) => isUnique)
+    ? { kind: "write", part: "dataModel", name: entity ?? name }
+    : undefined;
 }
 
 function unfinishedRequest(
@@ -55,7 +74,10 @@ function unfinishedRequest(
     .toSorted((a, b) => Number(b === current) - Number(a === current))
     .flatMap((request): Move | [] => {
       const finding = findings.find(
-        ({ check, isGate }) => isGate && check === `request.${request}`,
+        ({ check, isGate, line }) =>
+          isGate &&
+          (check === `request.${request}` ||
+            (check === "crash" && plan.route(request)?.hops.some((hop) => hop.line === line))),
       );
       if (finding !== undefined) return missingSupply(plan, finding) ?? { kind: "settle", finding };
       const steps = undrawnSteps(needsOf(plan.task, request, plan));

@@ -1,11 +1,14 @@
 import type { ReactElement, ReactNode } from "react";
 import { withCode } from "../side/findings.tsx";
+import type { Idea } from "../words/idea.ts";
+import { termsIn } from "../words/term-words.ts";
+import { Confirmation } from "./confirmation.tsx";
+import { IdeaText } from "./idea-text.tsx";
 
 /** What the coach says, and the button that leads there. */
-export interface Advice {
+export interface Advice extends Idea {
   readonly title: string;
   readonly text: string;
-  readonly idea?: string | undefined;
   readonly action?: readonly [label: string, act: () => void] | false;
   readonly tone?: "good" | "warn" | "bad";
 }
@@ -21,6 +24,7 @@ export function Card({
   title,
   text,
   idea,
+  lesson,
   action = false,
   tone,
   children,
@@ -33,10 +37,13 @@ export function Card({
       tabIndex={-1}
     >
       <div aria-live="polite">
+        <Confirmation />
         <small>{caption}</small>
         <h2>{withCode(title)}</h2>
-        <p>{withCode(text)}</p>
-        {idea !== undefined && <p className="soft">{idea}</p>}
+        <p>
+          {withCode(text)} {termsIn(text)}
+        </p>
+        <IdeaText idea={idea} lesson={lesson} />
       </div>
       <div className="row">
         {action !== false && (

@@ -26,12 +26,13 @@ interface Props {
 /** The first five minutes: three boxes, an overload, and its cure. */
 export function GuideCard(props: Props): ReactElement {
   const { stage, onLeave } = props;
+  const advice = useLesson(props);
   return (
     <Card
       caption={`Guided start · ${ORDER.indexOf(stage.name) + 1} of ${ORDER.length}`}
-      {...useLesson(props)}
+      {...advice}
     >
-      {stage.name !== "fixed" && (
+      {advice.tone !== "good" && (
         <button type="button" className="link" onClick={onLeave}>
           Skip the guide
         </button>
@@ -41,7 +42,7 @@ export function GuideCard(props: Props): ReactElement {
 }
 
 function useLesson({ stage, onLeave }: Props): Advice {
-  const { sheet, ui, setUi } = useWhiteboard();
+  const { sheet, ui, setUi, outcome } = useWhiteboard();
   const { isTracing, resume } = useTracing();
   const addBox = useAddBox();
   if (stage.name === "addService")
@@ -102,5 +103,22 @@ function useLesson({ stage, onLeave }: Props): Advice {
       tone: "good",
     },
   };
-  return lessons[stage.name];
+  const { use: shown = use } = outcome?.boxes.find(({ name }) => name === service.name) ?? {};
+  return stage.name === "fixed" && shown !== use
+    ? {
+        ...lessons.fixed,
+        ...underStress(service.name, use, shown),
+        ...(shown > 1 && { action: ["Add a machine", addMachine], tone: "bad" }),
+      }
+    : lessons[stage.name];
+}
+
+/** While the board shows another event than the ordinary peak, so does the card. */
+function underStress(name: string, usual: number, shown: number): Advice {
+  return {
+    title: `Now ${name} ${shown > 1 ? "is overloaded" : "still keeps up"}, at ${percent(shown)}`,
+    text: `At an ordinary peak, it is at ${percent(usual)}. The room above that is its headroom, for when machines fail or traffic jumps.`,
+    idea: "A zone is one of three data centers. Stay near 60%, and the other two can carry the peak.",
+    lesson: "sizing",
+  };
 }

@@ -10,10 +10,12 @@ import { RepairButton } from "../side/finding-list.tsx";
 import { useShow, useShowFinding } from "../state/use-show.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { findingText, findingTitle, ideaFor } from "../words/finding-words.ts";
+import { findingText, findingTitle } from "../words/finding-words.ts";
 import { withoutLines } from "../words/report-words.ts";
 import { howToDraw } from "../words/step-words.ts";
 import { type Advice, Card } from "./card.tsx";
+import { useFollowBox } from "./use-follow-box.ts";
+import { useIdea } from "./use-idea.ts";
 
 interface Props {
   readonly move: Move;
@@ -22,15 +24,20 @@ interface Props {
 
 export function MoveCard(props: Props): ReactElement {
   const { move } = props;
+  useFollowBox(move.kind === "settle" ? move.finding : undefined);
   return (
-    <Card caption={move.kind === "done" ? "Passed" : "Next"} {...useAdvice(props)}>
+    <Card
+      caption={move.kind === "done" ? "Passed" : "Next"}
+      {...useIdea(move)}
+      {...useAdvice(props)}
+    >
       {move.kind === "settle" && <RepairButton finding={move.finding} />}
     </Card>
   );
 }
 
 function useAdvice({ move, report }: Props): Advice {
-  const { sheet, ui, setUi, subject, questions } = useWhiteboard();
+  const { sheet, ui, setUi, subject } = useWhiteboard();
   const { isTracing, resume } = useTracing();
   const show = useShow();
   const showFinding = useShowFinding();
@@ -68,18 +75,33 @@ function useAdvice({ move, report }: Props): Advice {
             action: ["Show me", () => show(undefined)],
           }
         : {
-            title: `Answer a question (${questions.length} open)`,
+            title: "Answer a question",
             text: ask,
             action: ["Show the choices", () => show(lines[0])],
           };
+    }
+    case "write": {
+      const { part, name } = move;
+      const isTable = part === "dataModel";
+      return {
+        title: `Write the ${isTable ? "table" : "operation"} “${name}”`,
+        text: isTable
+          ? `The client's key needs a unique column, so that the database refuses a retry. Start with \`${name}(id pk, requestKey unique)\`, and add what else a row holds.`
+          : "The client has to send its key along. Give the operation a field for it, like `{requestKey}`.",
+        idea: "Use the same name for the key in your table and in your API.",
+        lesson: "retries",
+        action: [
+          isTable ? "Open the data model" : "Open the API",
+          () => setUi(placeOfPart(sheet.text, part)),
+        ],
+      };
     }
     case "settle": {
       const { finding } = move;
       return {
         title: findingTitle(finding),
         text: findingText(finding),
-        idea: ideaFor(finding),
-        action: ["Show me", () => showFinding(finding)],
+        action: [finding.lacksStep ? "Draw that step" : "Show me", () => showFinding(finding)],
         ...(finding.isQuestion !== true && { tone: finding.isGate ? "bad" : "warn" }),
       };
     }

@@ -2,7 +2,7 @@ import { Lexer, type Token } from "marked";
 import type { ReactElement, ReactNode } from "react";
 import { renderTokens as renderMarkdown } from "../../../ui/markdown/render-tokens.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { formulaWords } from "../words/formula-words.ts";
+import { formulaWords, withRateInWords } from "../words/formula-words.ts";
 
 /** A sheet's Markdown as elements, with its formulas in words. Its links stay text. */
 export function renderTokens(tokens?: readonly Token[]): ReactNode {
@@ -12,7 +12,8 @@ export function renderTokens(tokens?: readonly Token[]): ReactNode {
 }
 
 export function Prose({ text }: { readonly text: string }): ReactElement {
-  return <>{renderTokens(Lexer.lex(text))}</>;
+  const { subject } = useWhiteboard();
+  return <>{renderTokens(Lexer.lex(subject ? withRateInWords(subject, text) : text))}</>;
 }
 
 function Code({ text }: { readonly text: string }): ReactNode {

@@ -5,6 +5,7 @@ import { ReportLines } from "../side/report-lines.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { GRADED_PARTS } from "./graded-parts.ts";
 import type { Part } from "./read-parts.ts";
+import { MissingColumns } from "./missing-columns.tsx";
 
 /** What earns no points, or is made on the board. */
 const FOLDED = new Map([
@@ -67,6 +68,7 @@ function SectionResult({ section }: { readonly section: string }): ReactNode {
         </span>
       </p>
       <ReportLines lines={lines} />
+      {part.id === "dataModel" && <MissingColumns />}
     </>
   );
 }

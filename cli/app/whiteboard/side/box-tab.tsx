@@ -1,5 +1,4 @@
 import type { ReactElement } from "react";
-import { dollars } from "../../../../graders/worksheet/design/calculate/cost.ts";
 import { isPlaced } from "../../../../graders/worksheet/design/calculate/regions.ts";
 import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
 import { BOX_KINDS } from "../../../../graders/worksheet/definition/capacities.ts";
@@ -11,7 +10,6 @@ import {
 } from "../../../../graders/worksheet/render/capacity-table.ts";
 import { shownVerdict } from "../board/board-elements.ts";
 import { KINDS, countsOf } from "../board/kinds.ts";
-import { IconButton } from "../../controls/icon.tsx";
 import { TextInput } from "../sheet/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { QuestionCard } from "../steps/question-card.tsx";
@@ -23,10 +21,10 @@ import { keepingPlaces } from "../board/keep-places.ts";
 import { BoxEvents } from "../board/event-bar.tsx";
 import { FindingList } from "./finding-list.tsx";
 import { NameField } from "./name-field.tsx";
+import { BoxLoad } from "./box-load.tsx";
+import { CountField } from "./count-field.tsx";
 
-const LABELS = { machines: "Machines", shards: "Shards", copies: "Copies" } as const;
-
-export function BoxTab(): ReactElement {
+export function BoxTab({ isActive }: { readonly isActive: boolean }): ReactElement {
   const { sheet, board, subject, ui, run, questions } = useWhiteboard();
   const box = findBox(board, ui.box);
   if (box === undefined)
@@ -38,48 +36,33 @@ export function BoxTab(): ReactElement {
   const counts = countsOf(kind);
   const key = row?.["shard key"] ?? "";
   const design = run?.report.design;
-  const { size, fullness = 0, dollars: cost = 0 } = shownVerdict(design, name) ?? {};
+  const { size, fullness = 0 } = shownVerdict(design, name) ?? {};
   return (
     <div className="form">
-      <p className="soft">{KINDS[kind].purpose}.</p>
       <NameField name={name} />
-      <label>
-        Kind
-        <select value={kind} onChange={({ target }) => set("kind", target.value)}>
-          {BOX_KINDS.map((it) => (
-            <option key={it} value={it}>
-              {KINDS[it].name}
-            </option>
+      <div className="counts">
+        {(["machines", "shards", "copies"] as const)
+          .filter((column) => counts.includes(column) || (row?.[column] ?? "") !== "")
+          .map((column) => (
+            <CountField
+              key={column}
+              column={column}
+              value={row?.[column] ?? ""}
+              onText={(it) => set(column, it)}
+            />
           ))}
-        </select>
-      </label>
-      {(["machines", "shards", "copies"] as const)
-        .filter((column) => counts.includes(column) || (row?.[column] ?? "") !== "")
-        .map((column) => {
-          const value = row?.[column] ?? "";
-          const count = /^\d*$/.test(value) ? Number(value) : undefined;
-          const stepper = (step: number): (() => void) | undefined =>
-            count === undefined || count + step < 0
-              ? undefined
-              : () => set(column, String(count + step || ""));
-          return (
-            <div key={column} className="count">
-              <label>
-                {LABELS[column]}
-                <TextInput
-                  inputMode="numeric"
-                  placeholder="not stated"
-                  value={value}
-                  onText={(it) => set(column, it)}
-                />
-              </label>
-              <IconButton icon="minus" label={`Fewer ${column}`} onClick={stepper(-1)} />
-              <IconButton icon="plus" label={`More ${column}`} onClick={stepper(1)} />
-            </div>
-          );
-        })}
+      </div>
+      {isActive && <BoxLoad name={name} />}
       {subject && (counts.includes("shards") || kind === "queue" || key !== "") && (
-        <ShardKey task={subject.task} value={key} onText={(it) => set("shard key", it)} />
+        <ShardKey
+          isAsked={
+            isActive &&
+            run?.findings.find((it) => it.box === name)?.text.includes("shard key") === true
+          }
+          task={subject.task}
+          value={key}
+          onText={(it) => set("shard key", it)}
+        />
       )}
       {questions
         .filter((it) => row !== undefined && it.kind === "rule" && it.lines.includes(box.line))
@@ -109,12 +92,18 @@ export function BoxTab(): ReactElement {
       {size?.isStated === false && (
         <p className="soft">* kata has sized this box, since you have not.</p>
       )}
-      {cost > 0 && (
-        <p>
-          It costs {dollars(cost)} a month
-          {fullness < 0.01 ? "" : `, and is ${percent(fullness)} full`}.
-        </p>
-      )}
+      {fullness >= 0.01 && <p>It is {percent(fullness)} full.</p>}
+      <label>
+        Kind
+        <select value={kind} onChange={({ target }) => set("kind", target.value)}>
+          {BOX_KINDS.map((it) => (
+            <option key={it} value={it}>
+              {KINDS[it].name}
+            </option>
+          ))}
+        </select>
+      </label>
+      <p className="soft">{KINDS[kind].purpose}.</p>
       <BoxEvents box={box} />
       {capacityOf(box).role !== "outside" && <Capacity box={box} />}
       <button

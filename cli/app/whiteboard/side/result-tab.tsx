@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { toTenth } from "../../../../graders/worksheet/grading/mark.ts";
 import type { WorksheetReport } from "../../../../graders/worksheet/grading/worksheet-report.ts";
-import { eventLines } from "../../../ui/worksheet/design-lines.ts";
+import { withstoodEvents } from "../../../../graders/worksheet/advice/withstood-events.ts";
 import { reportSections } from "../../../ui/worksheet/report-sections.ts";
 import { scoreRows, verdictText } from "../../../ui/worksheet/report-summary.ts";
 import { useShow } from "../state/use-show.ts";
@@ -9,13 +9,15 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { OpenCount } from "../steps/open-count.tsx";
 import { FindingList } from "./finding-list.tsx";
 import { ReportLines } from "./report-lines.tsx";
+import { MissingColumns } from "../sheet/missing-columns.tsx";
+import { Marked, withCode } from "./findings.tsx";
 
 /** The sections of the terminal's report that the board shows as findings, or at their steps. */
 const ON_THE_BOARD = /^(?:Events|Your requests|Questions|Lines to confirm)/;
 
 /** The grade. It waits until every request works, since what is not drawn yet is no failure. */
 export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNode {
-  const { run, ui, setUi } = useWhiteboard();
+  const { run, ui, setUi, questions } = useWhiteboard();
   const show = useShow();
   if (!isActive) return undefined;
   if (run === undefined)
@@ -26,7 +28,7 @@ export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNo
   const sections = [
     {
       title: "What it withstands",
-      lines: design ? eventLines(design).filter(({ mark }) => mark === "good") : [],
+      lines: design ? withstoodEvents(design).map((text) => ({ mark: "good" as const, text })) : [],
     },
     ...reportSections(report),
   ].filter(
@@ -44,10 +46,27 @@ export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNo
         </p>
       )}
       <FindingList />
+      <ul className="findings">
+        {questions.map(({ ask, lines: [line] }) => (
+          <Marked key={`${line} ${ask}`} mark="warning">
+            <p>
+              {withCode(ask)}{" "}
+              <button type="button" className="link" onClick={() => show(line)}>
+                Answer
+              </button>
+            </p>
+          </Marked>
+        ))}
+      </ul>
       {sections.map(({ title, lines }) => (
         <section key={title}>
           <h2>{title}</h2>
-          <ReportLines lines={lines} show={show} />
+          {/* Only what counts as an open question gets a question mark. */}
+          <ReportLines
+            lines={lines.map((it) => (it.mark === "warning" ? { ...it, mark: "none" } : it))}
+            show={show}
+          />
+          {title.startsWith("Data model") && <MissingColumns />}
         </section>
       ))}
       {design !== null && (

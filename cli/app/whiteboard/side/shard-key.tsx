@@ -1,4 +1,4 @@
-import type { ReactElement } from "react";
+import { type ReactElement, useEffect, useRef } from "react";
 import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
 import { TextInput } from "../sheet/text-field.tsx";
 import { keysOf } from "../steps/attribute-words.ts";
@@ -6,22 +6,25 @@ import { keysOf } from "../steps/attribute-words.ts";
 interface ShardKeyProps {
   readonly task: DesignTask;
   readonly value: string;
+  /** Whether it is the next thing to settle about this box. */
+  readonly isAsked: boolean;
   readonly onText: (value: string) => void;
 }
 
 /** The task's keys to click, good and bad alike, and a field for anything else. */
-export function ShardKey({ task, value, onText }: ShardKeyProps): ReactElement {
+export function ShardKey({ task, value, isAsked, onText }: ShardKeyProps): ReactElement {
+  const keys = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (isAsked && !document.activeElement?.closest(".count"))
+      keys.current?.scrollIntoView({ block: "nearest" });
+  }, [isAsked]);
   return (
     <>
       <label>
         Shard key
-        <TextInput
-          placeholder="one, or: notes by userID, tags by name"
-          value={value}
-          onText={onText}
-        />
+        <TextInput placeholder="Pick one below" value={value} onText={onText} />
       </label>
-      <div className="keys" role="group" aria-label="Keys of this task">
+      <div className="keys" ref={keys} role="group" aria-label="Keys of this task">
         {[...new Set([...keysOf(task), "time"])].map((key) => (
           <button
             key={key}
@@ -34,6 +37,10 @@ export function ShardKey({ task, value, onText }: ShardKeyProps): ReactElement {
           </button>
         ))}
       </div>
+      <p className="soft">
+        The key decides which shard holds a row. To give each table its own, type them like{" "}
+        <code>orders by userID, items by orderID</code>.
+      </p>
     </>
   );
 }

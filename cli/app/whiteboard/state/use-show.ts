@@ -3,6 +3,7 @@ import { placeOf } from "./place-of.ts";
 import { useWhiteboard } from "./whiteboard.ts";
 import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
 import { placeOfPart } from "../sheet/graded-parts.ts";
+import { useTracing } from "./use-tracing.ts";
 
 /** Goes to where the page shows a line of the sheet, and to what there is to do. Without a line, to the questions. */
 export function useShow(): (line: number | undefined) => void {
@@ -32,9 +33,18 @@ export function useShow(): (line: number | undefined) => void {
 
 /** Goes to where a finding can be settled. */
 export function useShowFinding(): (finding: Finding) => void {
-  const { sheet, subject, setUi } = useWhiteboard();
+  const { sheet, board, subject, setUi } = useWhiteboard();
   const show = useShow();
-  return ({ line, lacksFieldOf }) => {
+  const { resume } = useTracing();
+  return ({ line, lacksFieldOf, lacksStep }) => {
+    if (lacksStep !== undefined) {
+      const { request, before } = lacksStep;
+      resume(request);
+      // New steps go after the selected one.
+      const { step = 0 } = before ? placeOf(sheet.text, board, before.line) : {};
+      if (step > 0) setUi({ step: step - 1, caller: before?.from.name });
+      return;
+    }
     if (lacksFieldOf === undefined) return show(line);
     const isOperation = subject?.system.operations.some(({ id }) => id === lacksFieldOf) === true;
     setUi(placeOfPart(sheet.text, isOperation ? "api" : "dataModel"));

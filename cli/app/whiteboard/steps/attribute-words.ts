@@ -21,7 +21,7 @@ const TOPICS: Readonly<Record<AttributeName, string>> = {
   route: "Which machine or partition",
   ttl: "The cached copy ends",
   browser: "The client's copy ends",
-  ack: "Acknowledged",
+  ack: "The message counts as handled",
   copy: "Which region",
   timeout: "Timeout",
   fail: "If it fails",

@@ -3,13 +3,20 @@ import { placeOfPart } from "../sheet/graded-parts.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** Two questions offer only what the user has written elsewhere, which may be nothing yet. */
-export function ChoiceSource({ attribute }: { readonly attribute: string | undefined }): ReactNode {
+export function ChoiceSource({
+  attribute,
+  isUnwritten = false,
+}: {
+  readonly isUnwritten?: boolean;
+  readonly attribute: string | undefined;
+}): ReactNode {
   const { sheet, setUi } = useWhiteboard();
   if (attribute !== "column" && attribute !== "param") return undefined;
   const isColumn = attribute === "column";
   return (
     <span>
-      Is yours missing here? Add one such as <code>requestKey{isColumn && " unique"}</code> to{" "}
+      {isUnwritten ? "You have not written any yet. First add" : "Is yours missing here? Add"} one
+      such as <code>requestKey{isColumn && " unique"}</code> to{" "}
       <button
         type="button"
         className="link"

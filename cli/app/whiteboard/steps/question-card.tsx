@@ -10,6 +10,7 @@ import type { Step } from "../text/read-board.ts";
 import { keepFocus } from "./keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
 import { ChoiceSource } from "./choice-source.tsx";
+import { termsIn } from "../words/term-words.ts";
 
 interface CardProps {
   readonly question: OpenQuestion;
@@ -23,6 +24,8 @@ export function QuestionCard({ question, step }: CardProps): ReactElement {
   const { kind, ask, choices, lines } = question;
   const [proposal, others] =
     kind === "proposal" ? [choices[0], choices.slice(1)] : [undefined, choices];
+  const isUnwritten = /^(?:column|param)=none$/.test(choices[0]?.answer ?? "");
+  const terms = termsIn([ask, ...choices.map(({ meaning }) => meaning)].join(" "));
   return (
     <fieldset className={`question-card open choices ${kind}`} tabIndex={-1}>
       <legend>{withCode(step ? askAtStep(question, step) : ask)}</legend>
@@ -43,7 +46,8 @@ export function QuestionCard({ question, step }: CardProps): ReactElement {
           </div>
         </>
       )}
-      {(proposal === undefined || isReplacing) &&
+      {!isUnwritten &&
+        (proposal === undefined || isReplacing) &&
         others.map((choice) => (
           <AnswerButton key={choice.answer} choices={[choice]}>
             {proposal
@@ -51,7 +55,8 @@ export function QuestionCard({ question, step }: CardProps): ReactElement {
               : withCode(choice.meaning || choice.answer.replace(/^\w+=/, ""))}
           </AnswerButton>
         ))}
-      <ChoiceSource attribute={choices[0]?.answer.split("=")[0]} />
+      <ChoiceSource attribute={choices[0]?.answer.split("=")[0]} isUnwritten={isUnwritten} />
+      {terms !== "" && <small>{terms}</small>}
       {lines.length > 1 && <small>Your answer goes into {lines.length} steps like this one.</small>}
     </fieldset>
   );

@@ -1,11 +1,17 @@
 import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
 import { withoutLines } from "./report-words.ts";
+import type { Calculation } from "../../../../graders/worksheet/design/calculate/calculation.ts";
+import { stepText } from "../../../../graders/worksheet/design/checks/check.ts";
+import { stepOf } from "../../../../graders/worksheet/design/design.ts";
+import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
+import { cureIdea } from "./cure-words.ts";
+import type { Idea } from "./idea.ts";
 
 /** Where the grader says what to type, the board says what to click. */
 const CLICKS: readonly (readonly [RegExp, string])[] = [
   [
     /The arrow `->>` waits.*/,
-    "Put a queue and a worker in between, or set the step to “hands off”",
+    "Leave it to a Worker behind a Queue. If it follows a write, draw the arrow to that Queue from the database, so that no crash can lose it",
   ],
   [
     /Put the request into `loop.*/,
@@ -18,7 +24,11 @@ const CLICKS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** The idea that settles a kind of finding. The first that fits its check and text counts. */
-const IDEAS: readonly (readonly [RegExp, string])[] = [
+const IDEAS: readonly (readonly [RegExp, string, Idea["lesson"]?])[] = [
+  [
+    /before it can/,
+    "Steps run from the top down. Select one of the two, and move it past the other.",
+  ],
   [
     /never puts them/,
     "Data can be read only where it was written. Add that write to the other request, or read from the box that has the data.",
@@ -32,20 +42,32 @@ const IDEAS: readonly (readonly [RegExp, string])[] = [
   [
     /^sizes .*shard key/,
     "The key decides which shard has a row. A good one spreads the load, and is known to whoever reads.",
+    "shardKey",
   ],
-  [/^sizes/, "Divide its load by what one machine can do, or start small and see what happens."],
   [
-    /^(?:peak|coldCache)/,
-    "Give it more machines, or send it less work, for example with a cache in front.",
+    /^sizes/,
+    "Divide its load by what one machine can do, or start small and see what happens.",
+    "sizing",
   ],
-  [/^zone/, "A third of the machines can fail at once, and the rest must carry the peak."],
+  [
+    /^coldCache/,
+    "Until the cache has filled again, all its reads reach this box, which needs room for them.",
+    "coldCache",
+  ],
+  [/^peak/, "The provider cannot grow, so call it less often."],
+  [
+    /^zone/,
+    "A third of the machines can fail at once, and the rest must carry the peak.",
+    "sizing",
+  ],
   [
     /^latency/,
     "Wait for less: read from a cache, prepare the answer ahead of time, or leave work to a queue.",
   ],
   [
     /^crash .*can die after its write/,
-    "Let the database pass its own changes on: an arrow from it to a queue, and from there to a worker that takes this step.",
+    "Writing and passing it on are two steps, and a server can die between them. Let the database feed a Queue instead: it reports each write from its own log (a change stream), so none is lost. A Worker then takes this step.",
+    "outbox",
   ],
   [
     /^(?:retry|race|crash)/,
@@ -54,15 +76,16 @@ const IDEAS: readonly (readonly [RegExp, string])[] = [
   [
     /^hotKey .* reads a second/,
     "One key lives on one shard, so more shards do not help. Read it from a cache first: select the step before this one, and add that read after it.",
+    "hotKey",
   ],
   [
     /^hotKey/,
     "One key lives on one shard, so more shards do not help. Write in batches (“every” at the step), or split the key.",
+    "hotKey",
   ],
   [/your design lacks/, "To add a step, pick its request above the board, and press “Add steps”."],
   [/with `\w+=/, "To change your answer, click it under the step."],
-  [/^shardKeys/, "Pick another shard key for this box."],
-  [/^cost .*traffic to users/, "Files cost less when a CDN sends them."],
+  [/^shardKeys/, "Pick another shard key for this box.", "shardKey"],
 ];
 
 export function findingTitle({ check, label, box }: Finding): string {
@@ -82,7 +105,20 @@ export function findingText({ text, box }: Finding): string {
   );
 }
 
-export function ideaFor({ check, text, lacksFieldOf }: Finding): string | undefined {
-  if (lacksFieldOf !== undefined) return "Your tables and your API are under Sheet.";
-  return IDEAS.find(([pattern]) => pattern.test(`${check} ${text}`))?.[1];
+export function ideaFor(subject: Subject, calculation: Calculation, finding: Finding): Idea {
+  const { check, text, lacksFieldOf, lacksStep } = finding;
+  if (lacksFieldOf !== undefined) {
+    const operation = subject.system.operations.find(({ id }) => id === lacksFieldOf);
+    return {
+      idea: `Under Sheet, write ${operation ? `the operation “${operation.label}” in your API` : `the table “${lacksFieldOf}” in your data model`}, and include that field.`,
+    };
+  }
+  if (lacksStep !== undefined) {
+    const { request, step, before } = lacksStep;
+    return {
+      idea: `Add the step “${stepText(step)}” to “${subject.task.requests[request]?.label}”${before ? `, before “${stepText(stepOf(before))}”` : ""}.`,
+    };
+  }
+  const [, idea, lesson] = IDEAS.find(([pattern]) => pattern.test(`${check} ${text}`)) ?? [];
+  return cureIdea(subject, calculation, finding) ?? { idea, lesson };
 }

@@ -17,14 +17,30 @@ export function withoutLines(text: string): string {
 }
 
 /** A text of the terminal's report, with labels for its IDs and without its flags. */
-export function reportText({ estimates, assumptions, operations }: System, text: string): string {
+export function reportText(
+  { estimates, assumptions, operations, entities }: System,
+  text: string,
+): string {
   const labelOf = (id: string): string => (estimates[id] ?? assumptions[id])?.label ?? id;
   // An ID can be an ordinary word, so its place has to tell. What the user wrote is in quotes.
   const labeled = text.replace(
     /"[^"]*"|(?<=^line \d+ |the factor )\w+|\w+(?= \(line)|(?<![.\w])[a-z]+[A-Z]\w*/g,
     labelOf,
   );
+  const tables = entities.filter(({ required }) => required).map(({ id }) => plainWords(id));
   return withoutLines(labeled)
+    .replace(
+      /^no table was read; write each/,
+      `No tables yet. You need ${tables.join(", ")}. Under Sheet, write each`,
+    )
+    .replace(
+      /^no operation was read; write each/,
+      "No API yet. Under Sheet, write each call that a client can make",
+    )
+    .replace(
+      " that its requests need (--reveal says which)",
+      ": think of what the requests show, look up and sort by",
+    )
     .replace(/^api\.(\w+)/, (_, id: string) => operations.find((it) => it.id === id)?.label ?? id)
     .replace(/^dataModel(?:\.(\w+))?/, (_, id: string = "data model") => plainWords(id))
     .replace(/(?<=no operation found) for ".*"/, "")

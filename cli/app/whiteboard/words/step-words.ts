@@ -18,6 +18,6 @@ export function howToDraw(task: DesignTask, request: string, step = ""): string 
   const kinds = data.needs?.kinds.map((kind) => KINDS[kind].name).join(" or ");
   const store = `a store for “${name}”${kinds === undefined ? "" : ` (${kinds})`}`;
   return step in (task.requests[request]?.neverWaitsFor ?? {})
-    ? `The user must not wait for that. One way leads through a Queue and a Worker to ${store}.`
+    ? `The user must not wait for that, and a crash must not lose it. So go on from the database, not from the service: to a Queue, a Worker, and ${store}.`
     : `Lead it to ${store}. If the board has none, add one from the palette.`;
 }

@@ -23,7 +23,7 @@ export interface Load {
 
 export type Loads = ReadonlyMap<Box, Readonly<Load>>;
 
-function noLoad(): Load {
+export function noLoad(): Load {
   return {
     reads: 0,
     writes: 0,
@@ -36,13 +36,20 @@ function noLoad(): Load {
   };
 }
 
-/** Pushes the task's load along every path. */
+/** Takes the load that one step causes, or that a route causes apart from its steps. */
+type LoadSink = (route: Route, hop?: Hop) => (box: Box, what: keyof Load, amount: number) => void;
+
 export function loadsOf(plan: Plan, conditions: Conditions = {}): Loads {
   const loads = new Map<Box, Load>(plan.design.boxes.map((box) => [box, noLoad()]));
-  const add = (box: Box, what: keyof Load, amount: number): void => {
+  pushLoad(plan, conditions, () => (box, what, amount) => {
     const load = loads.get(box);
     if (load !== undefined) load[what] += amount;
-  };
+  });
+  return loads;
+}
+
+/** Pushes the task's load along every path. */
+export function pushLoad(plan: Plan, conditions: Conditions, sink: LoadSink): void {
   for (const route of plan.routes) {
     const base = requestRate(plan, route, conditions);
     const [first] = route.hops;
@@ -55,11 +62,13 @@ export function loadsOf(plan: Plan, conditions: Conditions = {}): Loads {
       return arrival === undefined ? 1 : regionsAt(arrival)[arrival.to === box ? "to" : "from"];
     };
     if (first !== undefined && capacityOf(first.from).role === "logic")
-      add(first.from, "reads", base / regionsIn(first.from));
+      sink(route)(first.from, "reads", base / regionsIn(first.from));
     const devices = (conditions.trafficTimes ?? 1) * plan.value(route.task?.devices?.count ?? "0");
-    for (const box of holdersOf(route.hops)) add(box, "connections", devices / regionsIn(box));
+    for (const box of holdersOf(route.hops))
+      sink(route)(box, "connections", devices / regionsIn(box));
     for (const [hop, { perSecond: total, isMiss }] of trafficOf(plan, route, conditions)) {
       const { from, to, verb, name } = hop;
+      const add = sink(route, hop);
       const regions = regionsAt(hop);
       const isWrite = verb === "write" || verb === "send";
       // Every region's copy gets every write, but a cache is filled only where it has missed.
@@ -90,7 +99,6 @@ export function loadsOf(plan: Plan, conditions: Conditions = {}): Loads {
         add(box, "waitingCalls", (total / regionsIn(box)) * providerSeconds(plan, hop, conditions));
     }
   }
-  return loads;
 }
 
 /** The boxes that a held connection passes through. A balancer never ends one. */

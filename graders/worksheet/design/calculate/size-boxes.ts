@@ -6,7 +6,7 @@ import { type Size, bytesIn, useOf } from "./use.ts";
 /** At peak. It leaves room for the loss of a zone, which is one of two copies, or a third of more. */
 const TARGET_USE = 0.6;
 const TARGET_USE_OF_A_PAIR = 0.48;
-const TARGET_FULLNESS = 0.8;
+export const TARGET_FULLNESS = 0.8;
 const MIN_MACHINES = 3;
 const ZONES = 3;
 
@@ -47,9 +47,8 @@ export function sizeBoxes(
   const priced = plan.design.boxes.filter((box) => capacityOf(box).dollarsPerMonth !== undefined);
   return new Map(
     priced.map((box) => {
-      const usualCopies = box.copies ?? capacityOf(box).copies;
       const targets = [
-        [peak, usualCopies === 2 ? TARGET_USE_OF_A_PAIR : TARGET_USE] as const,
+        [peak, peakTarget(box)] as const,
         [slowProvider, 0.9] as const,
         [lostRegion, 0.9] as const,
         ...[...emptyCaches.values()].map((loads) => [loads, 1.8] as const),
@@ -64,6 +63,15 @@ export function sizeBoxes(
   );
 }
 
+export function peakTarget(box: Box): number {
+  return (box.copies ?? capacityOf(box).copies) === 2 ? TARGET_USE_OF_A_PAIR : TARGET_USE;
+}
+
+/** The part of a target that is left for the load that spreads over the shards. */
+export function spreadTarget({ shardReads, shardWrites }: Load, target: number): number {
+  return shardReads + shardWrites > 0 ? Math.min(target, TARGET_USE) / 2 : target;
+}
+
 function sizeFor(plan: Plan, box: Box, load: Load, target: number): Size {
   const { copies: usualCopies, bytes = Infinity, reads = Infinity } = capacityOf(box);
   if (usualCopies === undefined) {
@@ -76,8 +84,7 @@ function sizeFor(plan: Plan, box: Box, load: Load, target: number): Size {
     };
   }
   // What reaches every shard needs copies. It gets half of the target, and the shards take the rest.
-  const hasShardLoad = load.shardReads + load.shardWrites > 0;
-  const part = hasShardLoad ? Math.min(target, TARGET_USE) / 2 : target;
+  const part = spreadTarget(load, target);
   const copies =
     box.copies ?? Math.max(usualCopies, Math.ceil(load.shardReads / reads / (target - part || 1)));
   const spread = useOf(box, { ...load, shardReads: 0, shardWrites: 0 }, { shards: 1, copies });
@@ -97,7 +104,7 @@ function copiesFor(box: Box, load: Load, shards: number, target: number): number
 }
 
 /** To two digits, as a person would state it. */
-function roundUp(count: number): number {
+export function roundUp(count: number): number {
   const step = 10 ** Math.max(0, Math.floor(Math.log10(count)) - 1);
   return Math.ceil(count / step) * step;
 }

@@ -11,6 +11,7 @@ export interface Size {
 
 /** How full a box is, by the resource that runs out first. */
 export interface Use {
+  readonly resource: "requests" | "workMachines" | "bytes" | "connections" | "waitingCalls";
   /** 1 is all that it can do. */
   readonly share: number;
   /** `30 M connections` */
@@ -33,6 +34,7 @@ export function useOf(box: Box, load: Load, { shards, copies }: Size): Use {
   const count = (amount: number): string => formatQuantity(amount, "count");
   const uses: readonly Use[] = [
     {
+      resource: "requests",
       share: requests,
       isOnOneShard,
       demand: () =>
@@ -41,18 +43,22 @@ export function useOf(box: Box, load: Load, { shards, copies }: Size): Use {
           : `${count(total)} requests a second`,
     },
     {
+      resource: "workMachines",
       share: load.workMachines / machines,
       demand: () => `work for ${count(Math.ceil(load.workMachines))} machines`,
     },
     {
+      resource: "bytes",
       share: load.bytes / machines / (capacity.bytesPerSecond ?? Infinity),
       demand: () => formatQuantity(load.bytes, "bandwidth"),
     },
     {
+      resource: "connections",
       share: load.connections / machines / (capacity.connections ?? Infinity),
       demand: () => `${count(load.connections)} open connections`,
     },
     {
+      resource: "waitingCalls",
       share: load.waitingCalls / machines / (capacity.waitingCalls ?? Infinity),
       demand: () => `${count(load.waitingCalls)} calls that wait for the provider`,
     },

@@ -1,0 +1,96 @@
+import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
+import { loadSources } from "../../../../graders/worksheet/advice/load-sources.ts";
+import { resizeBox } from "../../../../graders/worksheet/advice/resize-box.ts";
+import { sizeArithmetic } from "../../../../graders/worksheet/advice/size-arithmetic.ts";
+import {
+  type Calculation,
+  boxesToSize,
+  calculate,
+} from "../../../../graders/worksheet/design/calculate/calculation.ts";
+import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
+import { isSized } from "../../../../graders/worksheet/design/checks/check-sizes.ts";
+import { type Box, capacityOf, stepOf } from "../../../../graders/worksheet/design/design.ts";
+import { planFor } from "../../../../graders/worksheet/design/plan-for.ts";
+import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
+import { parseWorksheet } from "../../../../graders/worksheet/document/parse-worksheet.ts";
+import { formatQuantity } from "../../../../graders/worksheet/quantity/format-quantity.ts";
+import { sum } from "../../../../graders/worksheet/scoring/score.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { billText, holdings } from "../words/cure-words.ts";
+
+const MAX_SOURCES = 2;
+const RECIPE =
+  "Divide the load, and any data, by what one machine can do. Then add headroom, so a zone can fail. Enter a size to see kata's arithmetic.";
+
+type Row = readonly [topic: string, text: ReactNode];
+
+/** Where a box's load comes from, and what size follows from it. */
+export function BoxLoad({ name }: { readonly name: string }): ReactElement {
+  const whiteboard = useWhiteboard();
+  // The figures on the board need not wait for their explanation.
+  const {
+    subject,
+    run,
+    sheet: { text },
+  } = useDeferredValue(whiteboard);
+  const rows = useMemo(() => {
+    const calculation = run?.calculation;
+    const box = calculation?.plan.design.boxes.find((it) => it.name === name);
+    return subject && calculation && box ? rowsOf(subject, calculation, text, box) : [];
+  }, [subject, run, text, name]);
+  return (
+    <dl className="box-load">
+      {rows.map(([topic, value]) => (
+        <div key={topic}>
+          <dt>{topic}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function rowsOf(subject: Subject, calculation: Calculation, text: string, box: Box): Row[] {
+  const sources = loadSources(calculation, box);
+  if (sources.length === 0) return [];
+  const rest = sum(sources.slice(MAX_SOURCES).map(({ share }) => share));
+  const cost = calculation.costs.get(box);
+  const isOpen = !isSized(box) && boxesToSize(calculation).includes(box);
+  const sizing = (): Row[] => [
+    ...sizeArithmetic(
+      calculate(planFor(subject, parseWorksheet(resizeBox(text, box, undefined)))),
+      box.name,
+    ),
+    ["Yours costs", cost ? billText(box, cost) : ""],
+  ];
+  const load = (
+    <>
+      {sources.slice(0, MAX_SOURCES).map(({ route, hop, arithmetic }, at) => (
+        <div key={at}>
+          <b>{route.request ?? "A job"}</b>
+          {hop && hop.verb !== "pass" && `, ${stepOf(hop)}`}: {arithmetic()}
+        </div>
+      ))}
+      {rest >= 0.01 && `Other steps: ${percent(rest)} of its load`}
+    </>
+  );
+  const rows: Row[] = [
+    ["At the peak", load],
+    ["It stores", capacityOf(box).role === "store" ? holdings(calculation.plan, box) : ""],
+    ["1 machine", limitsOf(box)],
+    ...(isOpen ? [["Your turn", RECIPE] as const] : sizing()),
+  ];
+  return rows.filter(([, value]) => value !== "");
+}
+
+function limitsOf(box: Box): string {
+  const { reads, writes, bytes, bytesPerSecond = 0 } = capacityOf(box);
+  if (reads === undefined) return "";
+  const calls =
+    writes === undefined ? "requests/s" : `reads/s or ${formatQuantity(writes, "count")} writes/s`;
+  const room =
+    bytes === undefined
+      ? formatQuantity(bytesPerSecond, "bandwidth")
+      : formatQuantity(bytes, "bytes");
+  return `${formatQuantity(reads, "count")} ${calls}, ${room}`;
+}

@@ -1,0 +1,48 @@
+import type { ReactElement } from "react";
+import { Icon } from "../../controls/icon.tsx";
+import { TextInput } from "../sheet/text-field.tsx";
+
+const LABELS = { machines: "Machines", shards: "Shards", copies: "Copies" } as const;
+
+interface Props {
+  readonly column: keyof typeof LABELS;
+  readonly value: string;
+  readonly onText: (value: string) => void;
+}
+
+/** As in a native number field, Tab skips the buttons, and the arrow keys do their work. */
+export function CountField({ column, value, onText }: Props): ReactElement {
+  const canAdd = (step: number): boolean => /^\d*$/.test(value) && Number(value) + step >= 0;
+  const add = (step: number): void => {
+    if (canAdd(step)) onText(String(Number(value) + step || ""));
+  };
+  return (
+    <div className="count">
+      <label>
+        {LABELS[column]}
+        <TextInput
+          inputMode="numeric"
+          placeholder="?"
+          value={value}
+          onText={onText}
+          onKeyDown={({ key }) => {
+            if (key === "ArrowUp" || key === "ArrowDown") add(key === "ArrowUp" ? 1 : -1);
+          }}
+        />
+      </label>
+      {[-1, 1].map((step) => (
+        <button
+          key={step}
+          type="button"
+          className="icon-button"
+          tabIndex={-1}
+          aria-label={`${step < 0 ? "Fewer" : "More"} ${column}`}
+          aria-disabled={!canAdd(step)}
+          onClick={() => add(step)}
+        >
+          <Icon name={step < 0 ? "minus" : "plus"} />
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,215 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../../graders/index.ts";
+import { acceptedAnswer } from "../../../../graders/worksheet/advice/accepted-answer.ts";
+import { loadSources } from "../../../../graders/worksheet/advice/load-sources.ts";
+import { nextMove } from "../../../../graders/worksheet/advice/next-move.ts";
+import { sizeArithmetic } from "../../../../graders/worksheet/advice/size-arithmetic.ts";
+import { withstoodEvents } from "../../../../graders/worksheet/advice/withstood-events.ts";
+import { findSystems } from "../../../../graders/worksheet/definition/find-systems.ts";
+import { loadSystem } from "../../../../graders/worksheet/definition/load-system.ts";
+import { createVariant } from "../../../../graders/worksheet/definition/variant.ts";
+import { calculateOurs } from "../../../../graders/worksheet/design/our-design.ts";
+import { parseWorksheet } from "../../../../graders/worksheet/document/parse-worksheet.ts";
+import { renderMarkdown } from "../../../../graders/worksheet/render/render-markdown.ts";
+import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
+import { runSheet, subjectOf } from "../state/run-sheet.ts";
+import { biggestImprovement, billText } from "./cure-words.ts";
+import { ideaFor } from "./finding-words.ts";
+import { withRateInWords } from "./formula-words.ts";
+import { LESSONS } from "./idea.ts";
+import { reportText } from "./report-words.ts";
+import { termsIn } from "./term-words.ts";
+
+function open(slug: string) {
+  const variant = createVariant(loadSystem(PACKAGE_ROOT, slug));
+  const blank = renderMarkdown({
+    variant,
+    audience: "candidate",
+    prefix: "decimal",
+    hints: false,
+    katas: [],
+  });
+  return { blank, subject: subjectOf(variant.system, parseWorksheet(blank))! };
+}
+
+test.for([...findSystems(PACKAGE_ROOT).keys()])(
+  "our %s leaves nothing to improve, and each of its sizes is explained",
+  (slug) => {
+    const { subject } = open(slug);
+    const ours = calculateOurs(subject);
+    expect(biggestImprovement(subject, ours)).toBeUndefined();
+    for (const box of ours.sizes.keys()) {
+      const words = [
+        sizeArithmetic(ours, box.name),
+        loadSources(ours, box).map((it) => it.arithmetic()),
+      ].join();
+      expect(words).toContain("Enough");
+      expect(words).not.toMatch(/NaN|Infinity|∞|undefined/);
+    }
+  },
+);
+
+test("each lesson that the board links to has that section", () => {
+  for (const [chapter, heading] of Object.values(LESSONS))
+    expect(readFileSync(`${PACKAGE_ROOT}/katas/${chapter}/README.md`, "utf8")).toContain(
+      `## ${heading}`,
+    );
+});
+
+describe("a newcomer's Twitter", () => {
+  const { blank, subject } = open("twitter");
+  const rows = [
+    "API | service",
+    "DB | sql",
+    "Cache | cache",
+    "Queue | queue",
+    "Worker | worker",
+    "Search | search",
+    "Files | object",
+    "CDN | cdn",
+  ].map((it) => `\n| ${it} | | | | |`);
+  const requests = [
+    [
+      "Client->>API: post",
+      "API->>DB: write tweets [key=caller, id=uuid]",
+      "DB-)Queue: relay",
+      "Queue-)Worker: deliver [ack=after]",
+      "Worker->>DB: read follows",
+      "Worker->>Cache: write feeds [celebrity=pull]",
+      "Worker->>Search: write index",
+    ],
+    ["Client->>API: follow", "API->>DB: write follows"],
+    [
+      "Client->>API: feed",
+      "API->>Cache: read feeds",
+      "API->>DB: read follows",
+      "API->>DB: read tweets",
+    ],
+    ["Client->>API: search", "API->>Search: read index"],
+    ["Client->>API: upload", "API->>Files: write media"],
+    ["Client->>CDN: read media", "CDN->>Files: read media"],
+  ];
+  const drawn = (count: number): string =>
+    requests
+      .slice(0, count)
+      .reduce(
+        (text, steps) =>
+          text.replace("sequenceDiagram\n```", `sequenceDiagram\n${steps.join("\n")}\n\`\`\``),
+        blank.replace(/^\| Client .*/m, `$&${rows.join("")}`),
+      );
+  const whole = drawn(6);
+  const withoutCdn = whole.replace("CDN: read media\nCDN", "API: view\nAPI");
+  const look = (text: string) => {
+    const run = runSheet(subject.system, text, false);
+    const calculation = run.calculation!;
+    return {
+      ...run,
+      text,
+      calculation,
+      design: run.report.design!,
+      move: nextMove(run.report, calculation.plan, run.findings),
+      box: (name: string) => calculation.plan.design.boxes.find((it) => it.name === name)!,
+      idea: (check: string) =>
+        ideaFor(
+          subject,
+          calculation,
+          run.findings.find((it) => it.check === check)!,
+        ).idea,
+    };
+  };
+
+  test("a cost names its cause and its cure", () => {
+    expect(look(withoutCdn.replaceAll(">>Files", ">>DB")).idea("cost")).toMatch(
+      /18.3 PB of media.*Object store/,
+    );
+    expect(look(whole.replace("worker | |", "worker | 9000 |")).idea("cost")).toContain(
+      "idle machines",
+    );
+    const { calculation, box } = look(withoutCdn);
+    expect(billText(box("API"), calculation.costs.get(box("API"))!)).toMatch(
+      /^\$300K a month for traffic/,
+    );
+  });
+
+  test.for([
+    ["prepare", whole.replace(/.*Cache: \w+ feeds.*\n/g, "")],
+    ["cdn", withoutCdn],
+    ["cache", whole],
+  ] as const)("the biggest improvement can be: %s", ([lesson, text]) => {
+    expect(biggestImprovement(subject, look(text).calculation)?.lesson).toBe(lesson);
+  });
+
+  test.for([
+    ["cache | | | |", "cache | | 30 | 2 |", "More shards split"],
+    ["worker | |", "worker | 1 |", "More machines"],
+    ["sql | | | |", "sql | | 4 | 50 |", "Only more shards add room"],
+    ["sql | | | |", "sql | | 6 | 2 |", "from a Cache first"],
+  ] as const)("an overload gets the cure that fits: %s to %s", ([row, sized, cure]) => {
+    expect(look(whole.replace(row, sized)).idea("peak")).toContain(cure);
+  });
+
+  test("the arithmetic leads from the request to the size", () => {
+    const { calculation, box } = look(whole);
+    expect(loadSources(calculation, box("Cache"))[0]?.arithmetic()).toBe(
+      "23.1 K/s × 200 each = 4.63 M/s",
+    );
+    expect(Object.fromEntries(sizeArithmetic(calculation, "Cache"))).toEqual({
+      Load: "4.63 M writes ÷ 100 K + 46.3 K reads ÷ 100 K ÷ 2 copies = 46.5 shards",
+      Headroom: "46.5 ÷ 48% busy = 96.9, so a zone can fail",
+      Data: "1.28 TB ÷ 64 GB ÷ 80% full = 25 shards",
+      Enough: "97 shards with 2 copies each",
+    });
+  });
+
+  test("a table comes before the question about its column", () => {
+    const { move, report } = look(whole);
+    expect(move).toEqual({ kind: "write", part: "dataModel", name: "tweets" });
+    expect(reportText(subject.system, dataModelLines(report)[0]!.text)).toContain(
+      "You need users, tweets, followers.",
+    );
+    expect(
+      look(whole.replace(/slot: dataModel -->\s+```text\n/, "$&tweets(id pk, requestKey unique)\n"))
+        .move.kind,
+    ).toBe("answer");
+  });
+
+  test("the faults of the first request come before the second", () => {
+    expect(look(drawn(1)).move).toMatchObject({ kind: "draw", request: "follow" });
+    expect(look(drawn(1).replace("DB-)Queue: relay", "API->>Queue: send")).move).toMatchObject({
+      finding: { check: "crash" },
+    });
+    expect(look(drawn(1).replace("Worker->>DB: read follows\n", "")).move).toMatchObject({
+      finding: { lacksStep: { step: "read follows", before: { name: "feeds" } } },
+    });
+  });
+
+  test("a step that an answer lacks is marked in the request that must take it", () => {
+    const { findings, calculation } = look(whole.replace("API->>DB: read follows\n", ""));
+    expect(findings[0]).toMatchObject({
+      check: "question.celebrity",
+      line: calculation.plan.route("feed")?.line,
+    });
+  });
+
+  test("no load is withstood while sizes are open", () => {
+    expect(withstoodEvents(look(whole).design)).toEqual(["A server crashes midway"]);
+  });
+
+  test.for([
+    ["ack=after", "ack=before", "delivers it again"],
+    ["celebrity=pull", "celebrity=push", "100M writes"],
+  ] as const)("%s is confirmed with a reason, and %s is not", ([right, wrong, reason]) => {
+    const before = look(whole.replace(` [${right}]`, ""));
+    const reply = (answer: string) =>
+      acceptedAnswer(before.calculation.plan, before, look(whole.replace(right, answer)));
+    expect(reply(right)).toContain(reason);
+    expect(reply(wrong)).toBeUndefined();
+  });
+
+  test("rates and terms are put into words", () => {
+    expect(withRateInWords(subject, blank)).toContain("is 2 times the feeds opened per second");
+    expect(withRateInWords(subject, blank)).not.toContain("Average rate");
+    expect(termsIn(subject.task.data["index"]!.needs!.why)).toContain("for each word");
+  });
+});

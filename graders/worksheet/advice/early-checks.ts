@@ -1,0 +1,41 @@
+import type { Calculation } from "../design/calculate/calculation.ts";
+import type { Plan, Route } from "../design/calculate/plan.ts";
+import { checkLoad } from "../design/checks/check-load.ts";
+import { isSized } from "../design/checks/check-sizes.ts";
+import { type Check, distinct } from "../design/checks/check.ts";
+import type { DesignVerdict } from "../design/design-verdict.ts";
+import { checkCrashes } from "../design/rules/crashes.ts";
+import { knownFlaws } from "../design/rules/known-flaws.ts";
+
+/** The grade waits for every request, but these faults show as soon as they are drawn. */
+export function earlyChecks({ checks }: DesignVerdict, calculation: Calculation): Check[] {
+  const { plan } = calculation;
+  const sized = plan.design.boxes.filter(isSized).map(({ name }) => name);
+  const overloads = checkLoad(calculation)
+    .filter(({ id }) => id === "peak")
+    .map((it) => ({ ...it, faults: it.faults.filter(({ box = "" }) => sized.includes(box)) }));
+  if (!plan.isTyped) return overloads;
+  const working = plan.routes.flatMap((route) => {
+    const check = checks.find(({ id }) => id === `request.${route.request}`);
+    return check?.faults.every(({ asks }) => asks !== undefined) ? { route, check } : [];
+  });
+  const lines = new Set(working.flatMap(({ route }) => route.hops.map(({ line }) => line)));
+  return [
+    ...overloads,
+    ...working.map(({ route, check }) => ({ ...check, faults: ownFlaws(plan, route) })),
+    ...checkCrashes(plan).map((it) => ({
+      ...it,
+      faults: it.faults.filter(({ line = 0 }) => lines.has(line)),
+    })),
+  ];
+}
+
+/** Those that no other request can cure. */
+function ownFlaws(plan: Plan, route: Route): Check["faults"] {
+  const own = route.task?.flaws?.filter(({ unless }) =>
+    unless.every((it) => "in" in it && (it.in === route.request || it.in === "job")),
+  );
+  return distinct(knownFlaws(plan, route)).filter(({ text }) =>
+    own?.some(({ why }) => why === text),
+  );
+}
