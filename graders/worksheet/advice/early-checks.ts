@@ -20,10 +20,14 @@ export function earlyChecks({ checks }: DesignVerdict, calculation: Calculation)
     return check?.faults.every(({ asks }) => asks !== undefined) ? { route, check } : [];
   });
   const lines = new Set(working.flatMap(({ route }) => route.hops.map(({ line }) => line)));
+  // A request that the system makes by itself may yet repair what a crash leaves behind.
+  const mayBeRepaired = plan.routes.some(
+    ({ task, missingSteps }) => task?.isInternal === true && missingSteps.length > 0,
+  );
   return [
     ...overloads,
     ...working.map(({ route, check }) => ({ ...check, faults: ownFlaws(plan, route) })),
-    ...checkCrashes(plan).map((it) => ({
+    ...(mayBeRepaired ? [] : checkCrashes(plan)).map((it) => ({
       ...it,
       faults: it.faults.filter(({ line = 0 }) => lines.has(line)),
     })),

@@ -24,7 +24,13 @@ export function ShardKey({ task, value, isAsked, onText }: ShardKeyProps): React
         Shard key
         <TextInput placeholder="Pick one below" value={value} onText={onText} />
       </label>
-      <div className="keys" ref={keys} role="group" aria-label="Keys of this task">
+      <div
+        className="keys"
+        ref={keys}
+        data-asked={isAsked}
+        role="group"
+        aria-label="Keys of this task"
+      >
         {[...new Set([...keysOf(task), "time"])].map((key) => (
           <button
             key={key}

@@ -1,5 +1,5 @@
 import { Tabs } from "@base-ui/react/tabs";
-import { type ReactElement, use, useEffect, useRef } from "react";
+import { type ReactElement, use, useEffect, useLayoutEffect, useRef } from "react";
 import { Conversation } from "../interview/conversation.tsx";
 import { RoundContext } from "../interview/use-round.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -19,6 +19,9 @@ export function SideColumn({ isShown }: { readonly isShown: boolean }): ReactEle
     // On a phone, the result comes after the whole sheet.
     if (isBelowSheet) root.current?.scrollIntoView({ block: "nearest" });
   }, [ui.isRunning]);
+  useLayoutEffect(() => {
+    root.current?.querySelector("[data-tab=box]")?.scrollTo(0, 0);
+  }, [ui.box]);
   return (
     <Tabs.Root
       render={<aside ref={root} />}

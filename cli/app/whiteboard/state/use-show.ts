@@ -23,6 +23,7 @@ export function useShow(): (line: number | undefined) => void {
         ".selected .question-card.open",
         ".selected .step",
         ".question-card.open",
+        ".keys[data-asked=true] button",
         ".count input",
       ].flatMap(all),
     ];

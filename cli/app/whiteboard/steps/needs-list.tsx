@@ -36,6 +36,14 @@ export function NeedsList(): ReactNode {
             {it.isOptional ? "It may" : "It must"} {pill(it)} for “{it.reader}”
           </li>
         ))}
+      {run?.findings.map(
+        ({ lacksStep: it }, at) =>
+          it?.request === diagram.id && (
+            <li key={at}>
+              It must {pill({ step: it.step, isDrawn: false })} {it.before ? "first" : "too"}
+            </li>
+          ),
+      )}
     </ul>
   );
 }

@@ -19,7 +19,7 @@ export function formulaWords({ system, task, amounts }: Subject, code: string): 
 
 /** A request's rate follows from an estimate, whose value is the candidate's to find. This says how. */
 export function withRateInWords({ system, amounts }: Subject, prose: string): string {
-  return prose.replace(/Average rate: `([^`+-]+)`/, (whole, formula: string) => {
+  return prose.replace(/Average rate: `([^`+-]+)`/g, (whole, formula: string) => {
     const [id = "", ...others] = formula.match(NAME)?.filter((it) => it in system.estimates) ?? [];
     const { label, kind } = system.estimates[id] ?? {};
     if (label === undefined || others.length > 0) return whole;

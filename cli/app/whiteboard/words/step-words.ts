@@ -17,7 +17,10 @@ export function howToDraw(task: DesignTask, request: string, step = ""): string 
   if (verb in BY_VERB || data === undefined) return BY_VERB[verb];
   const kinds = data.needs?.kinds.map((kind) => KINDS[kind].name).join(" or ");
   const store = `a store for “${name}”${kinds === undefined ? "" : ` (${kinds})`}`;
-  return step in (task.requests[request]?.neverWaitsFor ?? {})
-    ? `The user must not wait for that, and a crash must not lose it. So go on from the database, not from the service: to a Queue, a Worker, and ${store}.`
-    : `Lead it to ${store}. If the board has none, add one from the palette.`;
+  const { neverWaitsFor = {}, mustFollow = [] } = task.requests[request] ?? {};
+  if (!(step in neverWaitsFor))
+    return `Lead it to ${store}. If the board has none, add one from the palette.`;
+  return mustFollow.includes(step)
+    ? `The user must not wait for that, and a crash must not lose it. So start the next arrow from the database, not from the service, and go to a Queue, a Worker, and ${store}.`
+    : `The user must not wait for that. One way leads through a Queue and a Worker to ${store}.`;
 }
