@@ -27,7 +27,7 @@ const CLICKS: readonly (readonly [RegExp, string])[] = [
 const IDEAS: readonly (readonly [RegExp, string, Idea["lesson"]?])[] = [
   [
     /before it can/,
-    "Steps run from the top down. Select one of the two, and move it past the other.",
+    "Steps run from the top of the list down, so the marked step belongs below the other one.",
   ],
   [
     /never puts them/,
