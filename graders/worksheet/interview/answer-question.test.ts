@@ -69,3 +69,28 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])(
     }
   },
 );
+
+test.each([...findSystems(PACKAGE_ROOT).keys()])(
+  "%s answers what the interviewer invites",
+  (slug) => {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    const answer = (question: string) => answerQuestion(question, { system, overrides: {} });
+    const first = (kind: string) => system.requirements.find((it) => it.kind === kind)!.text;
+    const figures = Object.values(system.assumptions);
+    for (const [question, expected] of Object.entries({
+      "Who uses it?": first("functional"),
+      "How much?": figures[0]!.label,
+      "What must never happen?": first("nonFunctional"),
+    })) {
+      expect(answer(question)).toContain(expected);
+      expect(answer("Who uses it, how much, and what must never happen?")).toContain(expected);
+    }
+    for (const question of [
+      "How many users?",
+      "What is out of scope?",
+      ...["latency", "availability", "consistency"].map((it) => `What ${it} do we need?`),
+      ...figures.map(({ label }) => `${label}?`),
+    ])
+      expect(answer(question), question).not.toBe(NO_ANSWER);
+  },
+);

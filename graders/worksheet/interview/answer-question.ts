@@ -5,7 +5,7 @@ import { allMentions } from "../prose/find-concept.ts";
 import { splitWords } from "../prose/words.ts";
 import type { Kind } from "../quantity/dimension.ts";
 import { scopeAnswer } from "../render/scope-answer.ts";
-import { openingQuestions } from "./opening-questions.ts";
+import { fallbackQuestions, openingQuestions } from "./opening-questions.ts";
 import { topicWords } from "./topic-words.ts";
 
 export const NO_ANSWER = "I have no answer to that. Your call: state an assumption and go on.";
@@ -39,15 +39,36 @@ const ASKED_WITH: Readonly<Record<Kind, string>> = {
 };
 const QUANTITY_WORDS = topicWords("many much size long share interval");
 
+/** "How much?" with no subject asks for the scale. */
+const BARE_HOW_MUCH =
+  /^(?:and )?how (?:much|many)(?: is it used| do (?:they|people|users) use it| usage| load)?\W*$/;
+/** Between two questions on one line. */
+const NEXT_QUESTION = /(?:[?,] (?:and )?| and )(?=(?:who|what|how) )/;
+
+/** Answers a line that has one clarifying question, or several. */
+export function answerQuestion(typed: string, knowledge: Knowledge): string {
+  // Otherwise "URLs" would be split like a name in camel case.
+  const line = typed.toLowerCase();
+  const isScripted = knowledge.system.clarifications.some(({ ask }) => ask.toLowerCase() === line);
+  const answers = (isScripted ? [line] : line.split(NEXT_QUESTION)).map((question) =>
+    answerOne(BARE_HOW_MUCH.test(question) ? "what scale?" : question, knowledge),
+  );
+  return answers.includes(NO_ANSWER)
+    ? answerOne(line, knowledge)
+    : [...new Set(answers)].join("\n\n");
+}
+
 /**
  * Answers a clarifying question from the definition by matching words. A requirement or number must
  * cover most of the question: "Can users schedule tweets?" is not answered by "Post a tweet".
  */
-export function answerQuestion(typed: string, knowledge: Knowledge): string {
-  // Otherwise "URLs" would be split like a name in camel case.
-  const question = typed.toLowerCase();
+function answerOne(question: string, knowledge: Knowledge): string {
   const { system, twist = "" } = knowledge;
   const given = assumptionReplies(knowledge);
+  // A name such as "Services" is all filler, so no word of it would match.
+  const bare = question.replaceAll(/^how many | are there|\?/g, "");
+  const named = given.find(({ name }) => name.toLowerCase() === bare);
+  if (named !== undefined) return named.text;
   const clarified = [...system.clarifications, ...openingQuestions(system, given[0]?.text ?? "")]
     .filter(({ any }) => mentioned(question, any) !== "")
     .map((clarification) => clarify(clarification, question, twist));
@@ -74,9 +95,10 @@ export function answerQuestion(typed: string, knowledge: Knowledge): string {
   const best = bestOf([...clarified, ...derived.flatMap(fitting)]);
   if (best !== undefined) return best.text;
   const near = bestOf(given.filter((it) => wantsQuantity && fit(it) >= 0.5 && closeness(it) > 0));
-  return near === undefined
-    ? NO_ANSWER
-    : `The closest figure I have: ${near.text} If you need another, state an assumption.`;
+  if (near !== undefined)
+    return `The closest figure I have: ${near.text} If you need another, state an assumption.`;
+  const broad = fallbackQuestions(system, given[0]?.text ?? "");
+  return broad.find(({ any }) => mentioned(question, any) !== "")?.answer ?? NO_ANSWER;
 }
 
 /** Nearly every question mentions users, so they count only when it is about nothing else. */
