@@ -18,7 +18,7 @@ export function AheadForm({ deck, queue }: Props): ReactElement {
         navigate(ADDRESS.cardsAhead(date, deck));
       }}
     >
-      <h2>Interview coming up?</h2>
+      <h2>Get ahead before your interview</h2>
       <p className="soft">
         Get the cards that come due before it, and new ones without the daily limit.
       </p>

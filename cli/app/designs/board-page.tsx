@@ -41,7 +41,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
           See our answer
         </Link>
         <Link className="button" href={ADDRESS.newRound(slug)}>
-          Timed round
+          Mock interview
         </Link>
       </div>
     </WhiteboardView>

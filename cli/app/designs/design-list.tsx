@@ -1,7 +1,9 @@
-import type { ReactElement } from "react";
+import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 import type { DesignSummary } from "../../workspace/api/designs.ts";
+import { FilterBar } from "../controls/filter-bar.tsx";
+import { type Groups, NO_FILTER, filtered } from "../controls/list-filter.ts";
 import { useData } from "../data/use-workspace.ts";
 import { OpenRoundNotice } from "./open-round-notice.tsx";
 
@@ -12,9 +14,25 @@ const LEVELS = {
   unreadable: "Cannot be opened",
 };
 
+const GROUPS: Groups<DesignSummary> = {
+  All: () => true,
+  "In progress": ({ state }) => state === "begun",
+  "Holds up": ({ state }) => state === "holds",
+};
+
+/** Outlives the page, so that Back returns to the same list. */
+let lastFilter = NO_FILTER;
+
 export function DesignList(): ReactElement {
   const [designs, { open }] = useData(["designs"], ({ designs, rounds }) =>
     Promise.all([designs.list(), rounds.overview()]),
+  );
+  const [filter, setFilter] = useState(lastFilter);
+  const found = filtered(
+    designs,
+    GROUPS,
+    filter,
+    (it) => `${it.slug} ${it.title} ${it.level} ${it.prompt}`,
   );
   return (
     <div className="page designs-page">
@@ -22,11 +40,20 @@ export function DesignList(): ReactElement {
       <h1>Design a system</h1>
       <p className="lead">
         Draw the boxes, trace each request, and see where the load breaks your design. Then try it
-        in a timed round, with an interviewer.
+        in a mock interview, against the clock.
       </p>
+      <FilterBar
+        label="Filter systems"
+        placeholder="Filter by name or topic, such as Twitter or video"
+        items={designs}
+        groups={GROUPS}
+        filter={filter}
+        onChange={(next) => setFilter((lastFilter = next))}
+      />
+      <p role="status">{found.length === 0 && "No system matches this filter."}</p>
       {open?.format === "design" && <OpenRoundNotice open={open} />}
       {Object.entries(LEVELS).map(([level, heading]) => {
-        const ofLevel = designs.filter((it) => it.level === level);
+        const ofLevel = found.filter((it) => it.level === level);
         return (
           ofLevel.length > 0 && (
             <section key={level}>

@@ -1,6 +1,7 @@
 import { type ReactElement, useMemo, useState } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
+import { pageOfCommand } from "../../workspace/api/command-page.ts";
 import type { StoredRound } from "../../workspace/api/rounds.ts";
 import { useData } from "../data/use-workspace.ts";
 import { LiveRound } from "../whiteboard/interview/live-round.ts";
@@ -10,10 +11,11 @@ import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
 import { useSystem } from "./use-system.ts";
 
 const OUTCOMES = {
-  open: "This round is still under way.",
-  recorded: "This round is in your history, and counts for your plan.",
-  empty: "This round ended before there was a design, so it does not count for your plan.",
-  dropped: "You abandoned this round, so it is not in your history.",
+  open: "This interview is still under way.",
+  recorded: "This interview counts as done. You can find it again under Progress.",
+  empty:
+    "This interview does not count as done: it ended before you traced a request on the board.",
+  dropped: "You abandoned this interview, so it is not in your history.",
 } as const;
 
 /** A round's report, and its design under load. */
@@ -31,12 +33,12 @@ export function EndedRound({
   const handedIn = session.snapshots.get("final") ?? stored ?? page.markdown;
   const sheet = useSheet(handedIn);
   const [isOnBoard, setOnBoard] = useState(false);
-  const title = <title>{`Your round: ${page.system.title} · kata`}</title>;
+  const title = <title>{`Your mock interview: ${page.system.title} · kata`}</title>;
   if (isOnBoard)
     return (
       <WhiteboardView page={page} sheet={sheet}>
         {title}
-        <span className="save-status">The round is over, so changes here are not saved.</span>
+        <span className="save-status">The interview is over, so changes here are not saved.</span>
         <button type="button" onClick={() => setOnBoard(false)}>
           Back to the report
         </button>
@@ -45,7 +47,7 @@ export function EndedRound({
   return (
     <div className="page designs-page">
       {title}
-      <h1>Your round: {page.system.title}</h1>
+      <h1>Your mock interview: {page.system.title}</h1>
       <div className="notice" data-tone={state === "recorded" ? "good" : "warn"}>
         <p>{OUTCOMES[state]}</p>
         <button type="button" onClick={() => setOnBoard(true)}>
@@ -58,7 +60,12 @@ export function EndedRound({
           Back to Today
         </Link>
       </div>
-      <RoundReport session={session} sheet={handedIn} />
+      <RoundReport session={session} sheet={handedIn} renderCode={commandLink} />
     </div>
   );
+}
+
+function commandLink(command: string): ReactElement | undefined {
+  const page = pageOfCommand(command);
+  return page && <Link href={page.address}>{page.label}</Link>;
 }

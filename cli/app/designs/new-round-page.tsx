@@ -21,8 +21,8 @@ export function NewRoundPage({ slug }: { readonly slug: string }): ReactElement 
   const earlier = past.filter(({ system }) => system === slug);
   return (
     <div className="page designs-page">
-      <title>{`Timed round: ${title} · kata`}</title>
-      <h1>Timed round: {title}</h1>
+      <title>{`Mock interview: ${title} · kata`}</title>
+      <h1>Mock interview: {title}</h1>
       <p className="lead">{prompt}</p>
       {open === undefined ? (
         <div className="tile">
@@ -33,12 +33,12 @@ export function NewRoundPage({ slug }: { readonly slug: string }): ReactElement 
       )}
       <ErrorNotice error={start.error} />
       <p>
-        A round has its own board, so <Link href={ADDRESS.design(slug)}>your untimed design</Link>{" "}
-        stays as it is.
+        An interview has its own board, so{" "}
+        <Link href={ADDRESS.design(slug)}>your untimed design</Link> stays as it is.
       </p>
       {earlier.length > 0 && (
         <>
-          <h2>Your earlier rounds</h2>
+          <h2>Your earlier interviews</h2>
           <ul>
             {earlier.map(({ id, at, points }) => (
               <li key={id}>

@@ -14,7 +14,7 @@ export function OpenRoundNotice({
   return (
     <div className="notice">
       <p>
-        Your {format} round on <strong>{task}</strong> is still under way.
+        Your {format} interview on <strong>{task}</strong> is still under way.
         {format !== "design" && (
           <>
             {" "}
@@ -24,7 +24,7 @@ export function OpenRoundNotice({
       </p>
       {format === "design" && (
         <Link className="button primary" href={ADDRESS.round(id)}>
-          Continue the round
+          Continue the interview
         </Link>
       )}
       <button

@@ -16,7 +16,7 @@ export function RunningRound({ round }: { readonly round: StoredRound }): ReactE
   if (live === undefined) return <ErrorNotice error={error} />;
   return (
     <WhiteboardView page={page} sheet={sheet} live={live}>
-      <title>{`Round: ${page.system.title} · kata`}</title>
+      <title>{`Mock interview: ${page.system.title} · kata`}</title>
       <SaveStatus file={file} />
       <div className="floating">
         <ErrorNotice error={error} />

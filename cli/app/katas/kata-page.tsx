@@ -18,6 +18,7 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
       <header>
         <Link href={ADDRESS.katas}>Katas</Link>
         <h1>{title}</h1>
+        <code>{slug}</code>
         {openLevel && (
           <span className="pill">
             Level {openLevel.number} of {openLevel.of}

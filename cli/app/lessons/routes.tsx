@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { NotFound } from "../controls/not-found.tsx";
+import { GuidePage } from "./guide-page.tsx";
 import { LessonPage } from "./lesson-page.tsx";
 import { LessonsPage } from "./lessons-page.tsx";
 
@@ -8,6 +9,7 @@ export function Routes(): ReactElement {
   return (
     <Switch>
       <Route path="/lessons" component={LessonsPage} />
+      <Route path="/lessons/guides/:name">{({ name }) => <GuidePage name={name} />}</Route>
       <Route path="/lessons/:name/:section?">
         {({ name, section }) => <LessonPage key={name} name={name} section={section} />}
       </Route>

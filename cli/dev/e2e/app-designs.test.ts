@@ -79,7 +79,7 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     expect(await seriousFaults(page)).toEqual([]);
     page.once("dialog", (dialog) => void dialog.accept());
     await page.getByRole("button", { name: "End", exact: true }).click();
-    await page.getByText("does not count for your plan").waitFor();
+    await page.getByText("does not count as done").waitFor();
     expect(await seriousFaults(page)).toEqual([]);
     const { mocks } = JSON.parse((await runCli(cwd, ["history", "--json"])).stdout);
     expect(mocks).toMatchObject([{ kata: "url-shortener", format: "design", points: 0 }]);

@@ -3,7 +3,11 @@ import { isMissingOrEmpty } from "../../../graders/index.ts";
 import type { OpenMock } from "../../../graders/practice/mock/open-mock.ts";
 import type { RoundResult } from "../../../graders/practice/mock/record-mock.ts";
 import { findWorkspace } from "../../../graders/practice/workspace/workspace.ts";
-import { pointsOf, scoreRound } from "../../../graders/worksheet/interview/report/score-round.ts";
+import {
+  firstDesignFacts,
+  pointsOf,
+  scoreRound,
+} from "../../../graders/worksheet/interview/report/score-round.ts";
 import {
   interviewFolder,
   readSheet,
@@ -27,12 +31,14 @@ export async function designResult(ctx: CliContext, mock: OpenMock): Promise<Rou
   const sheet = readSheet(folder.worksheet);
   if (sheet === undefined)
     return { ...time, points: 0, facts: ["The worksheet could not be read."] };
-  const { points, first, best } = scoreRound(session, sheet);
-  if (first === undefined) return { ...time, points, facts: [verdictText(best)] };
+  const score = scoreRound(session, sheet);
+  const { points, first, best } = score;
+  const { isDrawn } = best.diagram;
+  if (first === undefined) return { ...time, points, isDrawn, facts: [verdictText(best)] };
   const firstPoints = pointsOf(first);
   const facts = [
     verdictText(best).replace(/ Answer the .* grade again\./, ""),
-    `Before any criticism, your sheet had ${firstPoints} points.`,
+    ...firstDesignFacts(score),
   ];
-  return { ...time, points, firstPoints, facts };
+  return { ...time, points, firstPoints, isDrawn, facts };
 }

@@ -81,7 +81,7 @@ function Round(round: Progress["rounds"][number]): ReactNode {
       </th>
       <td>
         {points} points in {minutes} min
-        {firstPoints !== undefined && `; ${firstPoints} before any criticism`}{" "}
+        {firstPoints !== undefined && !isEmpty && `; your first design scored ${firstPoints}`}{" "}
         {isEmpty && <span className="pill">Does not count</span>}
         {!hasPage && folder && (
           <div className="soft">

@@ -4,6 +4,7 @@ import { LineChart } from "../chart/line-chart.tsx";
 import { budgetAdvice } from "../grade/budget-notes.ts";
 import { measurementText } from "../grade/budget-text.ts";
 import { ADVISORY } from "../grade/grade-facts.ts";
+import { budgetTitle } from "./check-words.ts";
 import { duration, growthChart } from "./growth-chart.ts";
 import { MultiplesChart } from "./multiples-chart.tsx";
 import { OutcomePill } from "./outcome-pill.tsx";
@@ -32,17 +33,17 @@ export function BudgetResults({ report }: { readonly report: GradeReport }): Rea
 }
 
 function BudgetCard(budget: BudgetResult): ReactNode {
-  const { id, what, rule, outcome, points = [] } = budget;
+  const { id, rule, outcome, points = [] } = budget;
   const numbers = measurementText(budget);
   const chart = growthChart(budget, numbers);
   return (
     <details className="check" open={outcome === "over"}>
       <summary>
-        <h3>{id}</h3> <OutcomePill outcome={outcome} />
+        <h3>{budgetTitle(budget)}</h3> <OutcomePill outcome={outcome} />
         <span className="claim">{numbers}</span>
       </summary>
       <p>
-        Measured for rule {rule}: {what}.
+        This budget, <code>{id}</code>, checks rule {rule} of the task.
       </p>
       {chart && (
         <>

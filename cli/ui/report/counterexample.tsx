@@ -7,6 +7,7 @@ import { foldRepeats } from "../grade/fold-repeats.ts";
 import { missedCases } from "../grade/missed-cases.ts";
 import { timeCharts } from "../time-chart/time-charts.ts";
 import { TraceDiagram, TraceSetting } from "../trace/trace-diagram.tsx";
+import { setupWords } from "./check-words.ts";
 import { clip, MAX_VALUE_LENGTH } from "./clip.ts";
 import { Fact } from "./fact.tsx";
 
@@ -27,7 +28,7 @@ export function Counterexample({ failure, thrownAt }: Props): ReactNode {
   return (
     <>
       <dl className="counterexample">
-        {setup !== "{}" && <Fact name="Setup">{clip(setup)}</Fact>}
+        <Fact name="Test setup">{clip(setup && setupWords(setup))}</Fact>
         {(setup ?? trace) === undefined && input !== what && (
           <Fact name="Input">{clip(input)}</Fact>
         )}

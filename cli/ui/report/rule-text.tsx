@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { stripMarkdown } from "../grade/grade-facts.ts";
+import { nameSharedRules } from "./check-words.ts";
 
 /** A rule of the statement, with its name and its code set apart. */
 export function RuleText({
@@ -10,7 +11,7 @@ export function RuleText({
   readonly text: string;
 }): ReactNode {
   const [, name = "", body = text] = /^\*\*(.+?)\*\*(.*)$/s.exec(text) ?? [];
-  const pieces = body
+  const pieces = nameSharedRules(body)
     .split("`")
     .map((piece, at) => (at % 2 === 0 ? stripMarkdown(piece) : <code key={at}>{piece}</code>));
   return (

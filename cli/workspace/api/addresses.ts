@@ -7,6 +7,7 @@ export const ADDRESS = {
   lesson: (name: string): string => `/lessons/${name}`,
   /** `section` is the anchor of a heading, or a word of it. */
   lessonSection: (name: string, section: string): string => `/lessons/${name}/${section}`,
+  guide: (name: string): string => `/lessons/guides/${name}`,
   katas: "/katas",
   kata: (slug: string): string => `/katas/${slug}`,
   designs: "/designs",

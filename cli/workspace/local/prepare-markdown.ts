@@ -1,9 +1,12 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
+import { docsPage } from "../../../graders/index.ts";
 import { allTokens } from "../../ui/markdown/all-tokens.ts";
 import type { AppLink, MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
 import { readPictures } from "../../ui/markdown/read-pictures.ts";
 import { ADDRESS } from "../api/addresses.ts";
+import { pageOfCommand } from "../api/command-page.ts";
+import { GUIDES } from "../api/lessons.ts";
 
 const LESSON_OR_STATEMENT = /^.*\/katas\/([a-z\d-]+)\/(?:([a-z\d-]+)\/)?README\.md$/;
 
@@ -21,10 +24,25 @@ export function prepareMarkdown(text: string, file: string, pack?: string): Mark
   return { text, links, pictures: readPictures(text) };
 }
 
+/** The same, with a link in place of each command that has a page in the app. */
+export function prepareLesson(text: string, file: string): MarkdownDocument {
+  const pages: AppLink[] = [];
+  const linked = text.replaceAll(/`(kata [^`]+)`/g, (code, command: string) => {
+    const page = pageOfCommand(command);
+    if (page === undefined) return code;
+    pages.push({ href: page.address, address: page.address });
+    return `[${page.label}](${page.address})`;
+  });
+  const { links = [], ...document } = prepareMarkdown(linked, file);
+  return { ...document, links: [...links, ...pages] };
+}
+
 function addressOf(href: string, file: string, pack?: string): string | undefined {
   const [path = "", section] = href.split("#");
   // The "./" keeps a pack from naming another drive or a network share.
   const target = path === "" ? file : resolve(dirname(file), `./${path}`);
+  const guide = GUIDES.find((name) => docsPage(`${name}.md`) === target);
+  if (guide !== undefined) return ADDRESS.guide(guide);
   const [, chapter, slug] = LESSON_OR_STATEMENT.exec(target.replaceAll(sep, "/")) ?? [];
   if (chapter === undefined || !existsSync(target)) return undefined;
   if (slug !== undefined) return ADDRESS.kata(pack === undefined ? slug : `${pack}/${slug}`);

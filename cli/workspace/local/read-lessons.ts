@@ -1,4 +1,5 @@
-import { chapterPage, readIndex } from "../../../graders/index.ts";
+import { readFileSync } from "node:fs";
+import { chapterPage, docsPage, readIndex } from "../../../graders/index.ts";
 import { lessonsInPlanOrder, ownReadings } from "../../../graders/practice/plan/lesson-order.ts";
 import {
   type Lesson,
@@ -10,9 +11,15 @@ import { isCoreKata } from "../../../graders/practice/plan/most-asked.ts";
 import { headingId } from "../../ui/markdown/heading-id.ts";
 import { plainText } from "../../ui/markdown/plain-text.ts";
 import { ADDRESS } from "../api/addresses.ts";
-import type { LessonSummary, Passage, WholeLesson } from "../api/lessons.ts";
+import {
+  GUIDES,
+  type Guide,
+  type LessonSummary,
+  type Passage,
+  type WholeLesson,
+} from "../api/lessons.ts";
 import type { LocalContext } from "./local-context.ts";
-import { prepareMarkdown } from "./prepare-markdown.ts";
+import { prepareLesson, prepareMarkdown } from "./prepare-markdown.ts";
 
 type Place = Pick<LocalContext, "root" | "cwd">;
 
@@ -36,12 +43,12 @@ export async function readWholeLesson(ctx: Place, name: string): Promise<WholeLe
   );
   return {
     ...summarize(lesson),
-    introduction: prepareMarkdown(bodyOf(lesson), file),
+    introduction: prepareLesson(bodyOf(lesson), file),
     sections: sectionsOf(lesson).map(({ title, markdown }) => ({
       id: headingId(title),
       title,
       planName: planNames.get(title),
-      document: prepareMarkdown(markdown, file),
+      document: prepareLesson(markdown, file),
     })),
     katas: (await readIndex({ root: ctx.root }))
       .filter((kata) => kata.chapter === name && isCoreKata(kata))
@@ -49,6 +56,13 @@ export async function readWholeLesson(ctx: Place, name: string): Promise<WholeLe
       .map(({ slug, title, minutes }) => ({ slug, title, minutes })),
     next: next && summarize(next),
   };
+}
+
+export function readGuide(name: string): Guide | null {
+  if (!GUIDES.includes(name)) return null;
+  const file = docsPage(`${name}.md`);
+  const [heading = "", ...lines] = readFileSync(file, "utf8").split(/\r?\n/);
+  return { title: heading.replace("# ", ""), document: prepareMarkdown(lines.join("\n"), file) };
 }
 
 export function readPassages(ctx: Place): Passage[] {

@@ -46,3 +46,15 @@ test("only one round is open at a time, and bad choices open none", async () => 
   expect((await rounds.start(SETUP)).id).not.toBe(id);
   expect((await rounds.read({ id })).state).toBe("dropped");
 });
+
+test("points from estimates do not make a round count if nothing was drawn", async () => {
+  const { rounds, files } = testWorkspace();
+  const { id } = await rounds.start(SETUP);
+  const { sheetPath: path } = await rounds.read({ id });
+  const text = shortenerSheet().replaceAll(/^.*(?:->>|-\)).*$/gm, "");
+  await files.write({ path, text, base: await files.read({ path }) });
+  await rounds.log({ id, position: 1, events: [DONE] });
+  await rounds.finish({ id });
+  expect((await rounds.overview()).past[0]?.points).toBeGreaterThan(0);
+  expect((await rounds.read({ id })).state).toBe("empty");
+});

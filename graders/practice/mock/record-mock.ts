@@ -7,7 +7,7 @@ import { type OpenMock, readMock } from "./open-mock.ts";
 
 export interface RoundResult extends Pick<
   MockEnd,
-  "points" | "minutes" | "hints" | "seed" | "level" | "firstPoints"
+  "points" | "minutes" | "hints" | "seed" | "level" | "firstPoints" | "isDrawn"
 > {
   /** One sentence each. */
   readonly facts: readonly string[];

@@ -14,13 +14,14 @@ const WORKSHEET_POINTS = 40;
 /** The rule of `isDone`, in words for the user. */
 export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
   lesson: "Read it first: the exercises and cards build on it.",
-  kata: "Write the code. It is done once the grader calls it solved.",
+  kata: "A kata is a short coding exercise. It is done once the grader calls it solved.",
   level: "Write the service. It is done once you pass that level.",
   serve: "Start your service, and try it in a browser.",
   sketch: "Connect three boxes, watch them overload, and fix that.",
   worksheet: `It is done once your design holds up under load, or earns ${WORKSHEET_POINTS} points.`,
-  mock: "It is done once you finish a round with some points.",
-  round: "An interviewer questions your design. It is done once you finish with some points.",
+  mock: "It is done once you finish one with a drawn design, or with code that earns points.",
+  round:
+    "An interviewer questions your design. It is done once you finish with a design on the board.",
   cards: "Answer each question aloud, then compare your answer with ours.",
 };
 

@@ -176,7 +176,7 @@ function designItems(
     ...item(
       "round",
       round,
-      `Timed interview: design ${systemName(round)}`,
+      `Mock interview: design ${systemName(round)}`,
       ROUND_MINUTES,
       `kata mock --format design --task ${round}`,
     ),

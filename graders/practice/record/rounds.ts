@@ -28,6 +28,8 @@ export interface MockEnd {
   readonly level?: string;
   /** Design only: the points of the sheet before any criticism. */
   readonly firstPoints?: number;
+  /** Design only: whether any request was traced. Older lines do not say. */
+  readonly isDrawn?: boolean;
   /** Holds its report. Relative to the workspace. */
   readonly folder?: string;
 }
@@ -35,7 +37,16 @@ export interface MockEnd {
 /** A result with its task and time. */
 export type Dated<Result> = Result & { readonly kata: string; readonly at: string };
 
-/** A round that earned no points. It stays in the history, but completes nothing. */
-export function isEmptyRound({ points }: Pick<MockEnd, "points">): boolean {
-  return points <= 0;
+/** What the estimates, the API and the data model earn together. */
+const MAX_POINTS_UNDRAWN = 40;
+const MIN_MINUTES_TO_DRAW = 5;
+
+/**
+ * A design round with nothing drawn, or another round with no points. It stays in the history, but
+ * completes nothing. Where a line does not say what was drawn, its points and length decide.
+ */
+export function isEmptyRound({ format, points, minutes, isDrawn }: MockEnd): boolean {
+  if (isDrawn !== undefined) return !isDrawn;
+  if (points <= 0) return true;
+  return format === "design" && points <= MAX_POINTS_UNDRAWN && minutes < MIN_MINUTES_TO_DRAW;
 }

@@ -56,7 +56,6 @@ export async function sheetStanding(
       hints: false,
       threshold: 60,
     });
-    const { filled, asked } = report.parsed.slots;
     const { design } = report;
     const points = pointsOf(report);
     return {
@@ -66,7 +65,7 @@ export async function sheetStanding(
       isDrawn:
         design === null ? report.diagram.isDrawn : design.hasLoad && design.boxes.length >= 3,
       holdsUp: design === null ? report.reached : design.missedGates.length === 0,
-      state: `${points} points, ${report.reached ? "passes" : `${filled} of ${asked} sections filled`}`,
+      state: `${points} points, ${report.reached ? "passes" : "does not pass yet"}`,
     };
   } catch (error) {
     if (!(error instanceof KataError)) throw error;

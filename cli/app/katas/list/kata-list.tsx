@@ -2,10 +2,12 @@ import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { KataChapter, ListedKata } from "../../../workspace/api/katas.ts";
+import { FilterBar } from "../../controls/filter-bar.tsx";
+import { type Filter, type Groups, NO_FILTER, filtered } from "../../controls/list-filter.ts";
 import { useData } from "../../data/use-workspace.ts";
 import { StatePill } from "../state-pill.tsx";
 
-const GROUPS: Readonly<Record<string, (kata: ListedKata) => boolean>> = {
+const GROUPS: Groups<ListedKata> = {
   All: () => true,
   "Most asked": ({ isCore }) => isCore,
   Beginner: ({ level }) => level === "beginner",
@@ -14,13 +16,11 @@ const GROUPS: Readonly<Record<string, (kata: ListedKata) => boolean>> = {
 };
 
 /** Outlives the page, so that Back returns to the same list. */
-let lastFilter = { text: "", group: "All" };
+let lastFilter = NO_FILTER;
 
 export function KataList(): ReactElement {
   const chapters = useData(["katas"], ({ katas }) => katas.list());
   const [filter, setFilter] = useState(lastFilter);
-  const change = (part: Partial<typeof filter>): void =>
-    setFilter((lastFilter = { ...filter, ...part }));
   const all = chapters.flatMap(({ katas }) => katas);
   const found = chapters
     .map((chapter) => ({ chapter, shown: matching(chapter, filter) }))
@@ -30,28 +30,17 @@ export function KataList(): ReactElement {
       <title>Katas · kata</title>
       <h1>Katas</h1>
       <p className="lead">
-        Build one part of a system in TypeScript, and the grader shows you where it breaks. Short of
-        time? Stay with the most asked.
+        A kata is a short coding exercise. You build one part of a system in TypeScript, and the
+        grader shows you where it breaks. Short of time? Stay with the most asked.
       </p>
-      <search>
-        <input
-          type="search"
-          aria-label="Filter katas"
-          placeholder="Filter by name, chapter or level"
-          value={filter.text}
-          onChange={({ target }) => change({ text: target.value })}
-        />
-        {Object.entries(GROUPS).map(([group, includes]) => (
-          <button
-            key={group}
-            type="button"
-            aria-pressed={group === filter.group}
-            onClick={() => change({ group })}
-          >
-            {group} <span className="soft">{all.filter(includes).length}</span>
-          </button>
-        ))}
-      </search>
+      <FilterBar
+        label="Filter katas"
+        placeholder="Filter by name, chapter or level"
+        items={all}
+        groups={GROUPS}
+        filter={filter}
+        onChange={(next) => setFilter((lastFilter = next))}
+      />
       <p role="status">{found.length === 0 && "No kata matches this filter."}</p>
       {found.map((each) => (
         <Chapter key={each.chapter.name} {...each} />
@@ -60,15 +49,13 @@ export function KataList(): ReactElement {
   );
 }
 
-function matching(
-  { name, title, katas }: KataChapter,
-  { text, group }: typeof lastFilter,
-): ListedKata[] {
-  const words = text.toLowerCase().split(/\s+/);
-  return katas.filter((kata) => {
-    const about = `${name} ${title} ${kata.slug} ${kata.title} ${kata.level}`.toLowerCase();
-    return GROUPS[group]?.(kata) && words.every((word) => about.includes(word));
-  });
+function matching({ name, title, katas }: KataChapter, filter: Filter): ListedKata[] {
+  return filtered(
+    katas,
+    GROUPS,
+    filter,
+    (kata) => `${name} ${title} ${kata.slug} ${kata.title} ${kata.level}`,
+  );
 }
 
 function Chapter({ chapter, shown }: { chapter: KataChapter; shown: ListedKata[] }): ReactElement {
@@ -87,7 +74,8 @@ function Chapter({ chapter, shown }: { chapter: KataChapter; shown: ListedKata[]
           <li key={kata.slug}>
             <Link href={ADDRESS.kata(kata.slug)}>
               <span className="title">
-                {kata.title} {kata.isCore && <span className="pill">Most asked</span>}
+                {kata.title} <code>{kata.slug}</code>{" "}
+                {kata.isCore && <span className="pill">Most asked</span>}
               </span>
               <StatePill {...kata} />
               <span className="soft">{kata.level}</span>

@@ -1,10 +1,15 @@
-import type { ReactElement } from "react";
+import { type ReactElement, useMemo } from "react";
 import { Link } from "wouter";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { nameSharedRules } from "../../../ui/report/check-words.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { OpenKata } from "../../../workspace/api/katas.ts";
 
 export function TaskPanel({ chapter, statement }: OpenKata): ReactElement {
+  const document = useMemo(
+    () => ({ ...statement, text: nameSharedRules(statement.text) }),
+    [statement],
+  );
   return (
     <>
       {chapter.hasLesson && (
@@ -13,7 +18,7 @@ export function TaskPanel({ chapter, statement }: OpenKata): ReactElement {
           <Link href={ADDRESS.lesson(chapter.name)}>{chapter.title}</Link>
         </p>
       )}
-      <Markdown document={statement} />
+      <Markdown document={document} />
     </>
   );
 }

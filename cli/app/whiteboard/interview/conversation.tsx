@@ -1,5 +1,6 @@
 import { type ReactElement, useEffect, useReducer, useRef, useState } from "react";
 import { clockText, titleOf } from "../../../../graders/worksheet/interview/speech.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
 import type { LiveRound } from "./live-round.ts";
 import { withCode } from "./with-code.tsx";
 
@@ -15,9 +16,15 @@ export function Conversation({ live, say }: Props): ReactElement {
   const { turns, session } = live;
   const [draft, setDraft] = useState("");
   const log = useRef<HTMLDivElement>(null);
+  const { ui, board } = useWhiteboard();
+  const isTimeToTalk = session.section.id !== "highLevel";
+  const [isTall, setTall] = useState(isTimeToTalk);
+  // Work on the board needs the panels that a tall conversation covers.
+  useEffect(() => setTall(false), [ui.box, ui.diagram, ui.step, ui.isTracing, board.boxes.length]);
+  useEffect(() => setTall(isTimeToTalk), [session.section.id]);
   useEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
-  }, [turns.length]);
+  }, [turns.length, isTall]);
   const commands = {
     Ready: "ready",
     Hint: "hint",
@@ -25,8 +32,13 @@ export function Conversation({ live, say }: Props): ReactElement {
     [session.isPaused ? "Resume" : "Pause"]: "pause",
   };
   return (
-    <section className="conversation" aria-label="Interview">
-      <Clock live={live} />
+    <section className={isTall ? "conversation tall" : "conversation"} aria-label="Interview">
+      <header>
+        <Clock live={live} />
+        <button type="button" onClick={() => setTall(!isTall)}>
+          {isTall ? "Show tabs" : "Enlarge"}
+        </button>
+      </header>
       <div className="turns" role="log" aria-label="Conversation" tabIndex={0} ref={log}>
         {turns.map(({ tone, label, text }, at) => (
           <p key={at} className={tone}>
@@ -40,6 +52,7 @@ export function Conversation({ live, say }: Props): ReactElement {
           event.preventDefault();
           if (draft.trim() !== "") say(draft.trim());
           setDraft("");
+          if (isTimeToTalk && !ui.isTracing) setTall(true);
         }}
       >
         <input

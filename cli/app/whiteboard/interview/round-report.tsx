@@ -3,14 +3,16 @@ import type { Block } from "../../../../graders/worksheet/interview/report/repor
 import { roundReport } from "../../../../graders/worksheet/interview/report/round-report.ts";
 import { scoreRound } from "../../../../graders/worksheet/interview/report/score-round.ts";
 import type { Session } from "../../../../graders/worksheet/interview/session.ts";
-import { withCode } from "./with-code.tsx";
+import { type CodeRenderer, withCode } from "./with-code.tsx";
 
 interface Props {
   readonly session: Session;
   readonly sheet: string;
+  /** For the commands in its lists. */
+  readonly renderCode?: CodeRenderer | undefined;
 }
 
-export function RoundReport({ session, sheet }: Props): ReactElement {
+export function RoundReport({ session, sheet, renderCode }: Props): ReactElement {
   const parts = useMemo(() => roundReport(session, scoreRound(session, sheet)), [session, sheet]);
   return (
     <div className="round-report">
@@ -18,7 +20,7 @@ export function RoundReport({ session, sheet }: Props): ReactElement {
         <Fragment key={title}>
           <h2>{title}</h2>
           {blocks.map((block, at) => (
-            <BlockView key={at} block={block} />
+            <BlockView key={at} block={block} renderCode={renderCode} />
           ))}
         </Fragment>
       ))}
@@ -26,13 +28,16 @@ export function RoundReport({ session, sheet }: Props): ReactElement {
   );
 }
 
-function BlockView({ block }: { readonly block: Block }): ReactElement {
+function BlockView({
+  block,
+  renderCode,
+}: Pick<Props, "renderCode"> & { readonly block: Block }): ReactElement {
   if (typeof block === "string") return <p>{withCode(block)}</p>;
   if ("items" in block)
     return (
       <ul>
         {block.items.map((item, at) => (
-          <li key={at}>{withCode(item)}</li>
+          <li key={at}>{withCode(item, renderCode)}</li>
         ))}
       </ul>
     );

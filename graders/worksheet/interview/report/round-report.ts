@@ -6,7 +6,7 @@ import { compareDesigns } from "./compare-designs.ts";
 import { type Exchange, exchangesOf } from "./exchanges.ts";
 import { findings, nextSteps } from "./findings.ts";
 import type { ReportPart } from "./report-part.ts";
-import { type RoundScore, pointsOf } from "./score-round.ts";
+import { type RoundScore, firstDesignFacts, pointsOf } from "./score-round.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -48,11 +48,11 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
 
 function resultText({ hints, at }: Session, score: RoundScore | undefined): string {
   if (score === undefined) return "The worksheet could not be read, so nothing was graded.";
-  const { points, first, final, best } = score;
+  const { points, final, best } = score;
   const minutes = Math.round(at / MINUTE_MS);
   return [
     `${points} of 100 points in ${minutes} ${plural(minutes, "minute")}, with ${hints} ${plural(hints, "hint")}.`,
-    first !== undefined && `Before any criticism, your sheet had ${pointsOf(first)}.`,
+    ...firstDesignFacts(score),
     best !== final &&
       `A twist never costs points, so your sheet counts as it was before it; after it, it has ${pointsOf(final)}.`,
   ]

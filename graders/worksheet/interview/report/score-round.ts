@@ -26,6 +26,13 @@ export function pointsOf({ total }: WorksheetReport): number {
   return Math.round((100 * total.points) / total.of);
 }
 
+/** What the candidate reached alone, if there was a design to question. */
+export function firstDesignFacts({ first }: RoundScore): string[] {
+  return first?.diagram.isDrawn === true
+    ? [`Your first design, before the interviewer questioned it, scored ${pointsOf(first)} of 100.`]
+    : [];
+}
+
 /** A question that had not been asked yet counts with the first answer that it got. */
 function firstSheet(session: Session, sheet: string): string {
   const { snapshots, system, events } = session;

@@ -1,0 +1,38 @@
+import type { BudgetResult } from "../../../graders/index.ts";
+
+const MEASURES: Readonly<Record<BudgetResult["kind"], string>> = {
+  time: "Time",
+  growth: "How the time grows",
+  count: "Count",
+  memory: "Memory",
+};
+
+export function budgetTitle({ kind, what }: Pick<BudgetResult, "kind" | "what">): string {
+  return `${MEASURES[kind]}: ${what}`;
+}
+
+/** A bare "S3." reads like the name of a product. */
+export function nameSharedRules(markdown: string): string {
+  return markdown.replaceAll(/\*\*(S\d+)\. /g, "**Shared rule $1: ");
+}
+
+/** A test's settings, one on each line. Anything but an object in JSON stays as it is. */
+export function setupWords(setup: string): string {
+  if (!setup.startsWith("{")) return setup;
+  try {
+    const settings: object = JSON.parse(setup);
+    // JSON would print a value such as -0 differently.
+    if (JSON.stringify(settings) !== setup) return setup;
+    return Object.entries(settings).map(settingWords).join("\n");
+  } catch {
+    return setup; // It has a value such as NaN.
+  }
+}
+
+function settingWords([name, value]: [string, unknown]): string {
+  if (/^on[A-Z]/.test(name) && (value === "returns" || value === "throws"))
+    return `${name}: a callback that ${value === "returns" ? "returns normally" : "throws"}`;
+  if (/^shows[A-Z][a-z]+$/.test(name) && value === true)
+    return `the test also looks at the ${name.replace("shows", "").toLowerCase()}`;
+  return `${name}: ${JSON.stringify(value)}`;
+}

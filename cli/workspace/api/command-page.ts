@@ -1,0 +1,19 @@
+import { ADDRESS } from "./addresses.ts";
+
+const PAGES = [
+  [/^kata show ([a-z-]+)$/, ADDRESS.lesson, "the $1 lesson"],
+  [/^kata start ([a-z\d-]+)$/, ADDRESS.kata, "the $1 kata"],
+  [/^kata worksheet (?!grade$)([a-z\d-]+)$/, ADDRESS.design, "the $1 whiteboard"],
+  [/^kata worksheet (\S+) --for answers$/, ADDRESS.ourDesign, "see our answer"],
+  [/^kata mock --format design --task (\S+)$/, ADDRESS.newRound, "the $1 mock interview"],
+] as const;
+
+/** The page that stands in for a command in a lesson or a round's report, if there is one. */
+export function pageOfCommand(command: string): { address: string; label: string } | undefined {
+  for (const [pattern, addressOf, label] of PAGES) {
+    const name = pattern.exec(command)?.[1];
+    if (name !== undefined)
+      return { address: addressOf(name), label: command.replace(pattern, label) };
+  }
+  return undefined;
+}
