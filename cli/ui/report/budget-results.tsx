@@ -40,11 +40,11 @@ function BudgetCard(budget: BudgetResult): ReactNode {
     <details className="check" open={outcome === "over"}>
       <summary>
         <h3>{budgetTitle(budget)}</h3> <OutcomePill outcome={outcome} />
-        <span className="claim">{numbers}</span>
+        <span className="claim">
+          {numbers} <small className="soft">({id})</small>
+        </span>
       </summary>
-      <p>
-        This budget, <code>{id}</code>, checks rule {rule} of the task.
-      </p>
+      <p>This budget checks rule {rule} of the task.</p>
       {chart && (
         <>
           <LineChart {...chart} />

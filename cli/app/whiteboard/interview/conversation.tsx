@@ -16,12 +16,22 @@ export function Conversation({ live, say }: Props): ReactElement {
   const { turns, session } = live;
   const [draft, setDraft] = useState("");
   const log = useRef<HTMLDivElement>(null);
-  const { ui, board } = useWhiteboard();
-  const isTimeToTalk = session.section.id !== "highLevel";
+  const { ui, setUi, board } = useWhiteboard();
+  const isTimeToTalk = session.section.id !== "highLevel" && !ui.isTracing;
   const [isTall, setTall] = useState(isTimeToTalk);
   // Work on the board needs the panels that a tall conversation covers.
-  useEffect(() => setTall(false), [ui.box, ui.diagram, ui.step, ui.isTracing, board.boxes.length]);
-  useEffect(() => setTall(isTimeToTalk), [session.section.id]);
+  useEffect(() => setTall(false), [ui.diagram, ui.step, ui.isTracing, board.boxes.length]);
+  useEffect(() => {
+    if (ui.box !== undefined) setTall(false);
+  }, [ui.box]);
+  useEffect(
+    () => setTall(isTimeToTalk && (isTall || !session.visit.isAutomatic)),
+    [session.section.id],
+  );
+  useEffect(() => {
+    // Otherwise a click on the selected box would not bring its panel back.
+    if (isTall) setUi({ box: undefined });
+  }, [isTall]);
   useEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
   }, [turns.length, isTall]);
@@ -52,7 +62,7 @@ export function Conversation({ live, say }: Props): ReactElement {
           event.preventDefault();
           if (draft.trim() !== "") say(draft.trim());
           setDraft("");
-          if (isTimeToTalk && !ui.isTracing) setTall(true);
+          if (isTimeToTalk) setTall(true);
         }}
       >
         <input
