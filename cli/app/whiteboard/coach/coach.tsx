@@ -11,9 +11,11 @@ const GUIDE_KEY = "kata-guided-start";
 
 /** Names the one thing to do next. In a round, that is up to the interviewer. */
 export function Coach(): ReactNode {
-  const { run, ui } = useWhiteboard();
-  const { system, audience } = usePage();
-  const [isGuided, setGuided] = useState(() => readStored(GUIDE_KEY) === undefined);
+  const { run, ui, sheet } = useWhiteboard();
+  const { system, audience, markdown } = usePage();
+  const [isGuided, setGuided] = useState(
+    () => sheet.text === markdown || readStored(GUIDE_KEY) === undefined,
+  );
   if (run?.calculation === undefined || audience !== "candidate") return undefined;
   const { report, calculation, findings } = run;
   const stage = isGuided ? guideStage(system.slug, calculation) : undefined;

@@ -74,7 +74,7 @@ function useLesson({ stage, onLeave }: Props): Advice {
       action: draw,
     },
     readDatabase: {
-      title: `Click ${database.name}, and choose “read” beside links`,
+      title: `Click ${database.name}, and choose “${GUIDED.step}”`,
       text: `Load is flowing: ${service.name} shows its requests per second at the peak. For each of them, it has to look up the link.`,
       action: draw,
     },

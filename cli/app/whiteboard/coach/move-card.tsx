@@ -86,8 +86,8 @@ function useAdvice({ move, report }: Props): Advice {
       return {
         title: `Write the ${isTable ? "table" : "operation"} “${name}”`,
         text: isTable
-          ? `The client's key needs a unique column, so that the database refuses a retry. Start with \`${name}(id pk, requestKey unique)\`, and add what else a row holds.`
-          : "The client has to send its key along. Give the operation a field for it, like `{requestKey}`.",
+          ? `The client's key needs a unique column, so that the database refuses a retry. Start with \`${name}(id pk, idempotencyKey unique)\`, and add what else a row holds.`
+          : "The client has to send its key along. Give the operation a field for it, like `{idempotencyKey}`.",
         idea: "Use the same name for the key in your table and in your API.",
         lesson: "retries",
         action: [

@@ -16,7 +16,7 @@ export function ChoiceSource({
   return (
     <span>
       {isUnwritten ? "You have not written any yet. First add" : "Is yours missing here? Add"} one
-      such as <code>requestKey{isColumn && " unique"}</code> to{" "}
+      such as <code>idempotencyKey{isColumn && " unique"}</code> to{" "}
       <button
         type="button"
         className="link"

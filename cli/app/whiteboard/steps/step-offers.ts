@@ -37,7 +37,7 @@ export function neededSteps(task: DesignTask, place: Place, ends: Ends): Offer[]
     })),
     ...supplies.map(({ step, reader, isOptional }) => ({
       step,
-      why: `${isOptional ? "optional, " : ""}for “${reader}”${step in neverWaitsFor ? "; the user must not wait for it" : ""}`,
+      why: `${isOptional ? "optional, " : ""}for “${reader}”${step in neverWaitsFor ? "; it belongs behind a queue" : ""}`,
     })),
   ];
   const all = wanted.flatMap((offer) => [

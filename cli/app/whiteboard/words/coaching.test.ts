@@ -169,8 +169,12 @@ describe("a newcomer's Twitter", () => {
       "You need users, tweets, followers.",
     );
     expect(
-      look(whole.replace(/slot: dataModel -->\s+```text\n/, "$&tweets(id pk, requestKey unique)\n"))
-        .move.kind,
+      look(
+        whole.replace(
+          /slot: dataModel -->\s+```text\n/,
+          "$&tweets(id pk, idempotencyKey unique)\n",
+        ),
+      ).move.kind,
     ).toBe("answer");
   });
 

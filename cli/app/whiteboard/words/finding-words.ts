@@ -36,7 +36,7 @@ const IDEAS: readonly (readonly [RegExp, string, Idea["lesson"]?])[] = [
   [/reaches into/, "Delete this step, and let a service make the call."],
   [
     /has nowhere to go/,
-    "A cache holds only part of the data. Draw the same read again, to the store that has all of it.",
+    "A cache holds only part of the data. The same read must follow, from the store that has all of it. If that step is there already, move it below this step.",
   ],
   [/which can lose them/, "Write them to a database or an object store."],
   [

@@ -18,7 +18,7 @@ const INSTRUCTIONS: readonly (readonly [RegExp, string])[] = [
 /** What an empty field shows, by its slot. */
 export const EXAMPLES: Readonly<Record<string, string>> = {
   dataModel:
-    "For a shop, it would be:\ncustomers(id pk, name, email unique)\norders(id pk, customerId fk, total, createdAt, requestKey unique)",
+    "For a shop, it would be:\ncustomers(id pk, name, email unique)\norders(id pk, customerId fk, total, createdAt, idempotencyKey unique)",
   api: "For a shop, it would be:\nPOST /orders {items, idempotencyKey} -> 201 {id}\nGET /orders?cursor&limit -> 200 {orders, nextCursor}\nDELETE /orders/{id} -> 204",
 };
 
