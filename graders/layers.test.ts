@@ -30,7 +30,7 @@ const MAY_IMPORT = {
   "graders/*.test.ts":
     "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils yazl csv-parse/sync @mermaid-js/*",
   "graders/kit/*": "",
-  "graders/harness/sink.ts": `${MODEL} node:console node:fs node:stream`,
+  "graders/harness/host.ts": "node:console node:fs node:stream",
   "graders/harness/*": `${MODEL} ${engine("kit")} vitest fast-check`,
   "graders/content/model/*": "zod",
   "graders/content/files/*": FILES,
@@ -41,7 +41,8 @@ const MAY_IMPORT = {
   "graders/compat/*": `${CATALOG} type:graders/*`,
   "graders/grading/judge/*": `${MODEL} ${engine("kit")}`,
   "graders/grading/run/spec-worker.ts":
-    "graders/grading/run/work-clock.ts graders/grading/run/spec-runner.ts fast-check",
+    "graders/grading/run/(work-clock|run-on-clock|spec-runner).ts",
+  "graders/grading/run/run-on-clock.ts": "fast-check",
   "graders/grading/run/spec-runner.ts": `${MODEL} ${engine("kit", "harness")} vitest @vitest/runner fast-check
     graders/grading/run/module-loader.ts graders/grading/run/optimize-less.ts graders/grading/run/test-results.ts`,
   "graders/grading/run/*": `${BELOW_RUN} @vitest/runner tinybench rolldown rolldown/utils`,

@@ -1,4 +1,5 @@
 import { isHandlerRunning } from "../kit/sim/node-runtime.ts";
+import { nextTurn, PROCESS } from "./host.ts";
 
 /**
  * While a property runs, the real clock, randomness and timers throw an error that says what to use
@@ -7,12 +8,9 @@ import { isHandlerRunning } from "../kit/sim/node-runtime.ts";
  */
 let guarded = false;
 
-/** The real macrotask queue, for draining microtasks between two virtual instants. */
-const realSetImmediate = setImmediate;
-
 /** Waits until all promise callbacks that are due have run. */
 export async function drainMicrotasks(): Promise<void> {
-  await new Promise<void>((resolve) => realSetImmediate(resolve));
+  await new Promise<void>((resolve) => nextTurn(resolve));
 }
 
 /**
@@ -53,7 +51,7 @@ export function installAmbientGuard(): void {
   }
   // These are forbidden only in node handlers.
   forbid(globalThis, "queueMicrotask", "queueMicrotask", { ctx: SCHEDULER.ctx });
-  forbid(process, "hrtime", "process.hrtime", { ctx: CLOCK.ctx });
+  forbid(PROCESS, "hrtime", "process.hrtime", { ctx: CLOCK.ctx });
   forbid(crypto, "getRandomValues", "crypto.getRandomValues", { ctx: CHANCE.ctx });
   forbid(crypto, "randomUUID", "crypto.randomUUID", { ctx: CHANCE.ctx });
   const RealDate = Date;
@@ -89,7 +87,9 @@ function forbid<Owner extends object>(
   name: string,
   instead: Instead,
 ): void {
-  const real = owner[key] as (...args: unknown[]) => unknown;
+  const real = owner[key];
+  // A browser has neither `setImmediate` nor `hrtime`.
+  if (typeof real !== "function") return;
   const wrapper = function (this: unknown, ...args: unknown[]): unknown {
     refuseIn(instead, name);
     return Reflect.apply(real, this ?? owner, args);

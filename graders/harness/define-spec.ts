@@ -8,6 +8,7 @@ import { CallCounter } from "./call-counter.ts";
 import { Check } from "./check.ts";
 import { containBuffer } from "./contain-buffer.ts";
 import { nameErrorClasses } from "./error-names.ts";
+import { usedMs } from "./host.ts";
 import { watchIntrinsics } from "./intrinsics.ts";
 import { notePrinted } from "./printed.ts";
 import { runProperty } from "./run-property.ts";
@@ -16,9 +17,7 @@ import { captureConsole, emit, isChannelOpen, openChannel } from "./sink.ts";
 import { tryMutants } from "./try-mutants.ts";
 import { watchSubject } from "./watch-subject.ts";
 
-const { cpuUsage } = process;
-/** CPU time of this process only, so load on the machine does not count. */
-const harnessReady = cpuUsage();
+const harnessReadyMs = usedMs();
 
 /** Imports a subject's file. Each `copy` is a separate instance of the module. */
 type ImportSubject = (file: string, copy: string) => Promise<object>;
@@ -137,11 +136,6 @@ function defineMutation<Stub extends object>(
   });
 }
 
-function cpuMsSince(start: NodeJS.CpuUsage): number {
-  const { user, system } = cpuUsage(start);
-  return (user + system) / 1_000;
-}
-
 function announce<Stub extends object>(
   slug: string,
   define: (subject: Stub, check: Check) => void,
@@ -150,7 +144,7 @@ function announce<Stub extends object>(
   try {
     const { runners } = collect(define, noSubjectYet<Stub>());
     const properties = runners.map((runner) => runner.declared);
-    emit({ t: "declared", slug, properties, importMs: cpuMsSince(harnessReady) });
+    emit({ t: "declared", slug, properties, importMs: usedMs() - harnessReadyMs });
     // Polish runs last, so that an attempt that hangs on a bad argument has been judged on the rest.
     return properties
       .filter(({ id }) => plan.only === undefined || id === plan.only)

@@ -52,6 +52,7 @@ export { names } from "./arbitraries/names.ts";
 export { badOptions, notIntegersIn } from "./arbitraries/bad-numbers.ts";
 export { edgeSizes, longScripts, longTexts } from "./arbitraries/large.ts";
 export { afterPause, hoursApart } from "./arbitraries/late.ts";
+export { onShortStack } from "./short-stack.ts";
 export { zipfIndexes } from "./arbitraries/zipf.ts";
 export { arbScenario, type OpSpec, type ScenarioSpec } from "./sim/arb-scenario.ts";
 export type { SimulationSpec } from "./sim/judge-run.ts";

@@ -3,7 +3,7 @@ import { namedProperties } from "../content/mistakes/read-mistakes.ts";
 import { withWrongAnswers, type Wrong } from "../content/mistakes/with-wrong-answers.ts";
 import type { DeclaredProperty } from "../content/model/outcome.ts";
 import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
-import { parseModule } from "../grading/run/static/syntax.ts";
+import { parseModule } from "../grading/run/static/parse-module.ts";
 import type { Evidence, Trial } from "./evidence.ts";
 import { brief } from "./run-specs.ts";
 import { runSubjects } from "./run-subjects.ts";

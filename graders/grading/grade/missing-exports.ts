@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { type Node, isErased, parseModule, targets } from "../run/static/syntax.ts";
+import { parseModule } from "../run/static/parse-module.ts";
+import { type Node, isErased, targets } from "../run/static/syntax.ts";
 
 const MAX_NAMES = 8;
 

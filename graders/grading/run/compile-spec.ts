@@ -1,11 +1,10 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, isAbsolute, resolve } from "node:path";
-import { stripVTControlCharacters } from "node:util";
-import { parseSync, transformSync, type TransformResult } from "rolldown/utils";
 import { importedFamilies } from "../../content/catalog/families.ts";
 import { canonicalPath, pathBelow, withSlashes } from "../../content/files/canonical-path.ts";
 import type { KataPaths } from "../../content/model/kata.ts";
 import type { CompiledModule, SpecCode } from "../../content/model/spec-job.ts";
+import { toJavaScript } from "./to-javascript.ts";
 
 /** Source text by module ID. */
 export type Sources = ReadonlyMap<string, string>;
@@ -35,11 +34,6 @@ export function compileSpec(
   return { code: { spec, subjects, modules }, sources };
 }
 
-/** Removes the types. It ignores any tsconfig.json, which could be anybody's. */
-export function toJavaScript(id: string, source: string, sourcemap = false): TransformResult {
-  return transformSync(id, source, { tsconfig: false, sourcemap });
-}
-
 function compileModule(
   id: string,
   sources: Map<string, string>,
@@ -48,27 +42,16 @@ function compileModule(
   try {
     const source = sources.get(id) ?? readFileSync(id, "utf8");
     sources.set(id, source);
-    const { code, errors } = toJavaScript(id, source);
-    if (errors[0] !== undefined) throw errors[0];
-    const imports = specifiersIn(code).flatMap((specifier): [string, string][] => {
+    const { code, specifiers } = toJavaScript(id, source);
+    const imports = specifiers.flatMap((specifier): [string, string][] => {
       const found = findModule(specifier, id);
       const isInside = (place: string): boolean => pathBelow(place, found ?? "") !== undefined;
       return found !== undefined && within.some(isInside) ? [[specifier, found]] : [];
     });
     return { code, imports: Object.fromEntries(imports) };
   } catch (error) {
-    return { error: stripVTControlCharacters((error as Error).message).trim() };
+    return { error: (error as Error).message.trim() };
   }
-}
-
-/** Everything that the code imports by a literal name. */
-function specifiersIn(code: string): string[] {
-  const { staticImports, staticExports, dynamicImports } = parseSync("module.js", code).module;
-  const requests = [...staticImports, ...staticExports.flatMap(({ entries }) => entries)];
-  const literals = dynamicImports.flatMap(
-    ({ moduleRequest: { start, end } }) => /^"([^"\\]*)"$/.exec(code.slice(start, end))?.[1] ?? [],
-  );
-  return [...requests.flatMap(({ moduleRequest }) => moduleRequest?.value ?? []), ...literals];
 }
 
 /** As in TypeScript, `./a` and `./a.js` may name `./a.ts`. Only code is ever found. */

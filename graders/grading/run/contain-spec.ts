@@ -2,12 +2,13 @@ import type { Kata } from "../../content/model/kata.ts";
 import type { SpecPlan } from "../../content/model/outcome.ts";
 import { RunnerRecord, type TestResult } from "../../content/model/spec-job.ts";
 import { compileSpec } from "./compile-spec.ts";
-import type { ContainedProcess, ProcessEnd } from "./contained-process.ts";
+import type { ProcessEnd } from "./contained-process.ts";
 import { LIMITS } from "./limits.ts";
 import { SourceLocations } from "./source-locations.ts";
-import { SpareWorker } from "./spare-worker.ts";
+import { startWorker } from "./start-worker.ts";
 import type { WarmSpec } from "./warm-spec.ts";
 import { withCopiers } from "./with-copiers.ts";
+import type { SpecWorker } from "./worker-port.ts";
 
 export interface ContainSpecOptions {
   readonly signal?: AbortSignal;
@@ -16,7 +17,7 @@ export interface ContainSpecOptions {
   /** May have a worker ready for this run. */
   readonly warm?: WarmSpec;
   /** Called for each record of the spec. It is expected to reset the worker's deadline. */
-  readonly onRecord: (json: unknown, worker: ContainedProcess) => void;
+  readonly onRecord: (json: unknown, worker: SpecWorker) => void;
 }
 
 /** How a spec's process ended. */
@@ -33,13 +34,13 @@ export async function containSpec(
   { signal, replaced, warm, onRecord }: ContainSpecOptions,
 ): Promise<SpecEnd> {
   // Started first, so that it boots while the code is compiled.
-  const spare = warm?.takeWorker() ?? new SpareWorker();
+  const worker = warm?.takeWorker() ?? startWorker();
   const subjectFiles = plan.subjects.map(({ file }) => file);
   const compiled = compileSpec(paths, subjectFiles, replaced);
   const { code, maps } = await withCopiers(compiled.code, compiled.sources);
   const locations = new SourceLocations(compiled.sources, maps);
   let result: Pick<SpecEnd, "problem" | "tests"> = { problem: undefined, tests: [] };
-  const worker = spare.begin({ ...plan, code }, (json) => {
+  worker.begin({ ...plan, code }, (json) => {
     const record = isFromRunner(json) ? RunnerRecord.safeParse(json).data : undefined;
     if (record === undefined) return onRecord(locations.restore(json), worker);
     if (record.t === "importing") {

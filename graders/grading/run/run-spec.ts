@@ -10,7 +10,7 @@ import type { Trace } from "../../content/model/trace.ts";
 import { Announcements } from "./announcements.ts";
 import { containSpec } from "./contain-spec.ts";
 import type { ProcessEnd } from "./contained-process.ts";
-import { schedulingOf, startDeadline } from "./deadline.ts";
+import { startDeadline } from "./deadline.ts";
 import { LIMITS } from "./limits.ts";
 import type { WarmSpec } from "./warm-spec.ts";
 
@@ -88,8 +88,9 @@ export async function runSpec(
     ...(warm === undefined ? {} : { warm }),
     onRecord: (json, worker) => {
       if (abortAfterMs !== undefined) {
-        const scheduling = schedulingOf(worker.child.pid);
-        cancelAbort ??= startDeadline(abortAfterMs, scheduling, () => worker.kill("aborted"));
+        cancelAbort ??= startDeadline(abortAfterMs, worker.scheduling, () =>
+          worker.kill("aborted"),
+        );
       }
       const { data: record } = SpecRecord.safeParse(json);
       // The harness never sends an invalid record, so its runtime has been tampered with.

@@ -1,5 +1,6 @@
 import { SourceMap, type SourceMapPayload } from "node:module";
-import { type Sources, toJavaScript } from "./compile-spec.ts";
+import type { Sources } from "./compile-spec.ts";
+import { sourceMapOf } from "./to-javascript.ts";
 
 const MAY_HAVE_LOCATION = /s:\d+:\d+/;
 
@@ -47,8 +48,7 @@ export class SourceLocations {
   /** A source with a syntax error has no map, and the error's location needs no correction. */
   #mapOf(id: string): SourceMap | undefined {
     if (!this.#maps.has(id)) {
-      const payload =
-        this.#bundles.get(id) ?? toJavaScript(id, this.#sources.get(id) ?? "", true).map;
+      const payload = this.#bundles.get(id) ?? sourceMapOf(id, this.#sources.get(id) ?? "");
       this.#maps.set(id, payload && new SourceMap(payload as SourceMapPayload));
     }
     return this.#maps.get(id);

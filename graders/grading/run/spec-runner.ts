@@ -3,6 +3,7 @@ import * as fastCheck from "fast-check";
 import type { SpecJob } from "../../content/model/spec-job.ts";
 import * as async from "../../harness/async/index.ts";
 import { importSubjectsWith } from "../../harness/define-spec.ts";
+import { onUncaughtError, onUnhandledRejection } from "../../harness/host.ts";
 import * as harness from "../../harness/index.ts";
 import { emit, openChannel } from "../../harness/sink.ts";
 import * as system from "../../harness/system/index.ts";
@@ -59,7 +60,8 @@ export async function runSpecJob(): Promise<void> {
   const onUnhandled = (error: unknown): void => {
     unhandled ??= error instanceof Error ? error.message : "something was thrown";
   };
-  process.on("unhandledRejection", onUnhandled).on("uncaughtException", onUnhandled);
+  onUnhandledRejection(onUnhandled);
+  onUncaughtError(onUnhandled);
   emit({ t: "importing" });
   const [file] = await startTests([code.spec], {
     config: CONFIG,

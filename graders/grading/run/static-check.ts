@@ -10,7 +10,8 @@ import { readImports, typeOnlyFiles, type ImportRules } from "./static/imports.t
 import type { Violation } from "./static/names.ts";
 import { applyRules } from "./static/rules.ts";
 import { Module } from "./static/scopes.ts";
-import { parseModule, type Program } from "./static/syntax.ts";
+import { parseModule } from "./static/parse-module.ts";
+import type { Program } from "./static/syntax.ts";
 
 /** The limit per file. Further denials add nothing useful. */
 const MAX_DENIALS = 50;

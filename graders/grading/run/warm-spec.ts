@@ -1,11 +1,12 @@
-import { SpareWorker } from "./spare-worker.ts";
+import { startWorker } from "./start-worker.ts";
+import type { SpecWorker } from "./worker-port.ts";
 
 /** Keeps a worker ready between consecutive grades. Close it after the last one. */
 export class WarmSpec {
-  #spare: SpareWorker | undefined;
+  #spare: SpecWorker | undefined;
 
   /** The prepared worker, if there is one and it is still alive. */
-  takeWorker(): SpareWorker | undefined {
+  takeWorker(): SpecWorker | undefined {
     const spare = this.#spare;
     this.#spare = undefined;
     return spare?.isAlive === true ? spare : undefined;
@@ -13,11 +14,13 @@ export class WarmSpec {
 
   /** Starts a worker for the next grade. */
   prepareWorker(): void {
-    this.#spare ??= new SpareWorker();
+    this.#spare ??= startWorker();
   }
 
   /** Stops the spare worker. */
   async close(): Promise<void> {
-    await this.takeWorker()?.end();
+    const spare = this.takeWorker();
+    spare?.kill("exited");
+    await spare?.ended;
   }
 }

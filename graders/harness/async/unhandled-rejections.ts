@@ -1,5 +1,7 @@
+import { onUnhandledRejection } from "../host.ts";
+
 /**
- * Collects the reasons of unhandled rejections until `stop` is called. Node reports one after the
+ * Collects the reasons of unhandled rejections until `stop` is called. The host reports one after the
  * microtasks of its turn, so read `reasons` only after a macrotask.
  */
 export function watchRejections(): {
@@ -7,7 +9,5 @@ export function watchRejections(): {
   readonly stop: () => void;
 } {
   const reasons: unknown[] = [];
-  const record = (reason: unknown): void => void reasons.push(reason);
-  process.on("unhandledRejection", record);
-  return { reasons, stop: () => process.off("unhandledRejection", record) };
+  return { reasons, stop: onUnhandledRejection((reason) => reasons.push(reason)) };
 }

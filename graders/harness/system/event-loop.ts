@@ -1,6 +1,6 @@
 import { TimerQueue, type Timer } from "../../kit/timer-queue.ts";
+import { afterMicrotasks } from "../host.ts";
 
-const { nextTick } = process;
 const SETTLED = Promise.resolve();
 
 /**
@@ -64,10 +64,9 @@ export class EventLoop {
         if (!this.#isAwake && this.#awaited.length === 0) return resolve();
         this.#isAwake = false;
         const ready = this.#awaited.length === 0 ? SETTLED : Promise.all(this.#awaited.splice(0));
-        // A tick that a microtask queues runs only when no microtask is left.
         ready.then(queueTick, reject);
       };
-      const queueTick = (): void => nextTick(proceed);
+      const queueTick = (): void => afterMicrotasks(proceed);
       proceed();
     });
   }

@@ -2,7 +2,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { readMistakes } from "../../content/mistakes/read-mistakes.ts";
 import type { Finding } from "../../content/model/finding.ts";
 import type { Kata } from "../../content/model/kata.ts";
-import { parseModule, type Program } from "../../grading/run/static/syntax.ts";
+import { parseModule } from "../../grading/run/static/parse-module.ts";
+import type { Program } from "../../grading/run/static/syntax.ts";
 import { canMutateAndRefuse, canRefuse, isClusterNode } from "../stock/reference-traits.ts";
 
 interface RequiredMistake {

@@ -1,7 +1,8 @@
 import { runInThisContext } from "node:vm";
 import { transformSync } from "rolldown/utils";
 import { expect, test } from "vitest";
-import { parseModule, type Program } from "../../grading/run/static/syntax.ts";
+import { parseModule } from "../../grading/run/static/parse-module.ts";
+import type { Program } from "../../grading/run/static/syntax.ts";
 import { insert } from "./reference-source.ts";
 import { SHORTCUTS } from "./shortcuts.ts";
 

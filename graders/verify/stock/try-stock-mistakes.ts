@@ -3,7 +3,7 @@ import { parseStatement } from "../../content/catalog/statement.ts";
 import { withWrongAnswers } from "../../content/mistakes/with-wrong-answers.ts";
 import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
 import type { SubjectRun } from "../../grading/run/run-spec.ts";
-import { parseModule } from "../../grading/run/static/syntax.ts";
+import { parseModule } from "../../grading/run/static/parse-module.ts";
 import type { StockResult, Trial } from "../evidence.ts";
 import { runSubjects } from "../run-subjects.ts";
 import { plantedMistake } from "./planted-mistake.ts";

@@ -1,5 +1,5 @@
 /** Properties of `leaderboard`. Rule numbers refer to its README.md. */
-import { call, defineSpec, equal, notIntegersIn, system } from "kata/harness";
+import { call, defineSpec, equal, notIntegersIn, onShortStack, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/leaderboard/stub.ts";
 import { lists, mixed, season, ties } from "./inputs.ts";
 import { NaiveBoard } from "./model.ts";
@@ -144,8 +144,3 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
     },
   );
 });
-
-/** Runs `work` with about a quarter of the stack left, so that a quarter of the data can overflow it. */
-function onShortStack<T>(work: () => T): T {
-  return Reflect.apply(work, undefined, Array.from({ length: 90_000 })) as T;
-}

@@ -1,6 +1,15 @@
 /** Properties of `inverted-index`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, construct, defineSpec, equal, notIntegersIn, stringify, system } from "kata/harness";
+import {
+  call,
+  construct,
+  defineSpec,
+  equal,
+  notIntegersIn,
+  onShortStack,
+  stringify,
+  system,
+} from "kata/harness";
 import type * as Stub from "../../../katas/databases/inverted-index/stub.ts";
 import { changes, hostile, matches, mixed, oddQueries, searches, tokenized } from "./inputs.ts";
 import { referee } from "./referee.ts";
@@ -147,8 +156,3 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
     engine,
   );
 });
-
-/** Runs `work` with about a quarter of the stack left, so that a quarter of the data can overflow it. */
-function onShortStack<T>(work: () => T): T {
-  return Reflect.apply(work, undefined, Array.from({ length: 90_000 })) as T;
-}

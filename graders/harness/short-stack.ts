@@ -1,0 +1,33 @@
+/** About a quarter of Node's stack, counted in arguments of one call. */
+const ROOM = 34_000;
+const PRECISION = 500;
+/** Firefox refuses a longer list, however large its stack is. */
+const MAX_ARGUMENTS = 500_000;
+
+/**
+ * Runs `work` with about a quarter of Node's stack left, so that a quarter of the data can overflow
+ * it. The room is the same in a browser, whose stack has another size.
+ */
+export function onShortStack<T>(work: () => T): T {
+  let [fits, overflows] = [0, MAX_ARGUMENTS];
+  while (overflows - fits > PRECISION) {
+    const count = Math.floor((fits + overflows) / 2);
+    if (canPush(count)) fits = count;
+    else overflows = count;
+  }
+  return callWith(work, Math.max(0, fits - ROOM));
+}
+
+function canPush(count: number): boolean {
+  try {
+    return callWith(() => true, count);
+  } catch {
+    return false;
+  }
+}
+
+function callWith<T>(work: () => T, count: number): T {
+  const filler: unknown[] = [];
+  filler.length = count;
+  return Reflect.apply(work, undefined, filler) as T;
+}
