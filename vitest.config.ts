@@ -38,6 +38,7 @@ const SLOW = [
 
 /** These change or weigh their process, or mock a module. */
 const ISOLATED = [
+  "cli/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
   "graders/grading/grade/{busy-machine,slow-type-check}.test.ts",
   "graders/grading/run/{measure-memory,run-spec}.test.ts",

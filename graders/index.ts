@@ -10,7 +10,12 @@ export { catalogEntry, findKatas, loadKata, loadKataAt } from "./content/catalog
 export { exampleTestsFor } from "./content/catalog/example-tests.ts";
 export { findProperties, type PropertyLocation } from "./content/catalog/find-properties.ts";
 export { familyFiles } from "./content/catalog/families.ts";
-export { equalSpecs, hasFileHash, specHash } from "./content/catalog/hash/spec-hash.ts";
+export {
+  equalSpecs,
+  hasFileHash,
+  referenceHash,
+  specHash,
+} from "./content/catalog/hash/spec-hash.ts";
 export { readLevels } from "./content/catalog/levels/read-levels.ts";
 export { checkPackFiles } from "./content/catalog/packs/check-pack-files.ts";
 export { checkPack } from "./content/catalog/packs/check-pack.ts";

@@ -55,15 +55,19 @@ const MAY_IMPORT = {
   "graders/practice/*": `${BELOW_USERS} ${engine("worksheet")} type:graders/verify/* zod ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} graders/practice/workspace/workspace.ts zod yaml yauzl csv-parse/sync`,
   "graders/index.ts": engine("content", "compat", "grading", "verify"),
-  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/frozen-systems.ts vitest fast-check react react-dom/server type:playwright-core prettier csv-parse/sync yaml yazl string-width rolldown/utils postgres ioredis ws`,
+  "cli/site/*.test.ts": "cli/site/* graders/* node:* vitest fast-check yazl",
+  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* graders/compat/frozen-systems.ts vitest fast-check react react-dom/server type:playwright-core prettier csv-parse/sync yaml yazl fflate string-width rolldown/utils postgres ioredis ws`,
   "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${MODEL} ${engine("worksheet", "compat")} react react-dom react-dom/client
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6 minisearch
     @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width wrap-ansi`,
+  "cli/site/page/*": "cli/site/* cli/app/* cli/workspace/api/* react react-dom/client wouter",
+  "cli/site/*": `cli/workspace/* graders/* type:cli/*
+    node:fs node:path @babel/parser @zip.js/zip.js/* buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/local/*": `${FLOWS} zod marked`,
   "cli/dev/docs/*": "graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
-    "cli/* graders/* node:* fast-check rolldown mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync",
+    "cli/* graders/* node:* fast-check rolldown rolldown/utils mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync",
   "cli/ui/*": `${UI} ${MODEL} ${engine("grading/judge")} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
   "cli/flows/*": `${FLOWS} chokidar`,
   "cli/commands/open/*": `${FLOWS} cli/workspace/local/* cli/commands/(args-of|usage|integer-from).ts ws zod`,

@@ -2,7 +2,8 @@ import type { ReferenceCosts } from "../content/model/coach-proof.ts";
 import { KataError } from "../content/model/kata-error.ts";
 import type { Kata } from "../content/model/kata.ts";
 import { median } from "../grading/judge/statistics.ts";
-import { type Measurement, measureBudgets } from "../grading/run/measure-budgets.ts";
+import type { Measurement } from "../grading/run/bench-log.ts";
+import { measureBudgets } from "../grading/run/measure-budgets.ts";
 import { DEFAULT_STEPS } from "../grading/run/stand-in.ts";
 
 /**

@@ -24,6 +24,7 @@ const PATHS = {
   designs: "M9 3h6v5H9zM3 16h6v5H3zM15 16h6v5h-6zM12 8v4M6 16v-4h12v4",
   cards: "M3 8h14v12H3zM7 8V4h14v12h-4",
   progress: "M4 4v16h16M8 15l4-5 3 3 5-7",
+  storage: "M12 3v11M8 10l4 4 4-4M4 15v5h16v-5",
   check: "M5 12l5 5 9-10",
   undo: "M8 5L3 10l5 5M3 10h12a5 5 0 0 1 0 10h-3",
   redo: "M16 5l5 5-5 5M21 10H9a5 5 0 0 0 0 10h3",

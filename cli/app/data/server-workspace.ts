@@ -1,7 +1,7 @@
-import type { Operation } from "../../workspace/api/operation.ts";
-import type { Operations, Workspace, WorkspaceEvent } from "../../workspace/api/workspace.ts";
+import type { Workspace, WorkspaceEvent } from "../../workspace/api/workspace.ts";
 import { readStored, store } from "./browser-storage.ts";
 import { Connection } from "./connection.ts";
+import { remoteOperations } from "./remote-calls.ts";
 
 const SECRET = "kata-secret";
 /** Browsers delay a socket after repeated failures, so a new secret is what usually reconnects a tab. */
@@ -33,7 +33,11 @@ export function connectToServer(onRefused: () => void): Promise<Workspace> {
           key = secret;
           store(SECRET, secret);
           emit({ kind: "connection", isOnline: true });
-          resolve({ ...remoteOperations(operations, () => current), name, subscribe });
+          resolve({
+            ...remoteOperations(operations, (...call) => current.call(...call)),
+            name,
+            subscribe,
+          });
         },
         onClose() {
           if (ownName === undefined) onRefused();
@@ -66,13 +70,4 @@ async function nextKey(failed: string): Promise<string> {
     waiting.abort();
   }
   return readStored(SECRET) ?? failed;
-}
-
-function remoteOperations(names: readonly string[], connection: () => Connection): Operations {
-  const areas: Record<string, Record<string, Operation<unknown, unknown, unknown>>> = {};
-  for (const name of names) {
-    const [area = "", operation = ""] = name.split(".");
-    (areas[area] ??= {})[operation] = (input, options) => connection().call(name, input, options);
-  }
-  return areas as unknown as Operations;
 }

@@ -5,6 +5,7 @@ import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { SaveStatus } from "../controls/save-status.tsx";
 import { useSyncedFile } from "../data/use-synced-file.ts";
 import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
+import { ShareButton } from "./share-button.tsx";
 import { UnusableSheet } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useSystem } from "./use-system.ts";
@@ -37,6 +38,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
             Start over
           </button>
         )}
+        {!isBlank && <ShareButton sheet={sheet.text} />}
         <Link className="button" href={ADDRESS.ourDesign(slug)}>
           See our answer
         </Link>

@@ -8,6 +8,7 @@ import { LiveRound } from "../whiteboard/interview/live-round.ts";
 import { RoundReport } from "../whiteboard/interview/round-report.tsx";
 import { useSheet } from "../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
+import { ShareButton } from "./share-button.tsx";
 import { useSystem } from "./use-system.ts";
 
 const OUTCOMES = {
@@ -39,6 +40,7 @@ export function EndedRound({
       <WhiteboardView page={page} sheet={sheet}>
         {title}
         <span className="save-status">The interview is over, so changes here are not saved.</span>
+        <ShareButton sheet={sheet.text} />
         <button type="button" onClick={() => setOnBoard(false)}>
           Back to the report
         </button>

@@ -6,11 +6,15 @@ import { BoardPage } from "./board-page.tsx";
 import { DesignList } from "./design-list.tsx";
 import { NewRoundPage } from "./new-round-page.tsx";
 import { RoundPage } from "./round-page.tsx";
+import { SharedPage } from "./shared-page.tsx";
 
 export function Routes(): ReactElement {
   return (
     <Switch>
       <Route path="/designs" component={DesignList} />
+      <Route path="/designs/shared/*?">
+        {({ "*": packed = "" }) => <SharedPage key={packed} packed={packed} />}
+      </Route>
       <Route path="/designs/:slug">{({ slug }) => <BoardPage key={slug} slug={slug} />}</Route>
       <Route path="/designs/:slug/answer">
         {({ slug }) => <AnswerPage key={slug} slug={slug} />}

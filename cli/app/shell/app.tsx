@@ -1,5 +1,5 @@
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
-import { type ReactElement, Suspense, useEffect, useState } from "react";
+import { type ReactElement, type ReactNode, Suspense, useEffect, useState } from "react";
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { WorkspaceContext } from "../data/use-workspace.ts";
 import { DeferredRouter } from "./deferred-router.tsx";
@@ -15,7 +15,13 @@ const QUERIES = new QueryClient({
   },
 });
 
-export function App({ workspace }: { readonly workspace: Workspace }): ReactElement {
+interface Props {
+  readonly workspace: Workspace;
+  /** Shown with every page. */
+  readonly children?: ReactNode;
+}
+
+export function App({ workspace, children }: Props): ReactElement {
   const [isOnline, setOnline] = useState(true);
   useEffect(
     () =>
@@ -35,6 +41,7 @@ export function App({ workspace }: { readonly workspace: Workspace }): ReactElem
               <Pages />
             </Suspense>
           </PageFrame>
+          {children}
           {!isOnline && (
             <div className="floating">
               <div className="notice" data-tone="warn" role="alert">

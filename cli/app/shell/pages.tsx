@@ -11,6 +11,7 @@ const SECTIONS = [
   section(/^\/(designs|rounds)\b/, () => import("../designs/routes.tsx")),
   section(/^\/cards\b/, () => import("../cards/routes.tsx")),
   section(/^\/progress\b/, () => import("../progress/routes.tsx")),
+  section(/^\/storage\b/, () => import("../storage/routes.tsx")),
 ];
 
 export function Pages(): ReactElement {

@@ -2,7 +2,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 
 interface Hash {
-  update(text: string): Hash;
+  update(data: string | Uint8Array): Hash;
   digest(encoding: "hex"): string;
 }
 
@@ -10,11 +10,21 @@ interface Hash {
 export function createHash(_algorithm: "sha256"): Hash {
   const state = sha256.create();
   const hash: Hash = {
-    update(text) {
-      state.update(utf8ToBytes(text));
+    update(data) {
+      state.update(typeof data === "string" ? utf8ToBytes(data) : data);
       return hash;
     },
     digest: () => bytesToHex(state.digest()),
   };
   return hash;
+}
+
+export function randomUUID(): string {
+  return crypto.randomUUID();
+}
+
+/** From 0 to just below `limit`, which is a power of two. */
+export function randomInt(limit: number): number {
+  const [value = 0] = crypto.getRandomValues(new Uint32Array(1));
+  return value % limit;
 }

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from "react";
+import { useWorkspace } from "../data/use-workspace.ts";
 
 export function TerminalCommand({ command }: { readonly command: string }): ReactNode {
   const [outcome, setOutcome] = useState("");
@@ -6,6 +7,13 @@ export function TerminalCommand({ command }: { readonly command: string }): Reac
     void navigator.clipboard.writeText(command).then(
       () => setOutcome("Copied"),
       () => setOutcome("Select the command to copy it"),
+    );
+  const { storage } = useWorkspace();
+  if (storage !== undefined)
+    return (
+      <span className="terminal-command soft">
+        This step needs kata installed on your machine. On this site, you can skip it.
+      </span>
     );
   return (
     <span className="terminal-command">

@@ -20,9 +20,10 @@ export function boardHtml(
       const { place, grade, solved, doubt } = standing;
       const regrade = regraded?.find((one) => one.member === member && one.kata === kata);
       const kind = place === undefined ? "other" : solved ? "solved" : "ranked";
+      const unranked = grade.inBrowser ? "in a browser, not ranked" : "another spec";
       return {
         text: `${solved ? "solved " : ""}${grade.points}`,
-        place: place === undefined ? "another spec" : `place ${place}`,
+        place: place === undefined ? unranked : `place ${place}`,
         kind,
         doubt: regrade?.differs ?? doubt,
       };

@@ -41,16 +41,19 @@ export function compareText(
         doubt === undefined ? [] : [`${MARKS.warning} ${sanitize(member)}, ${kata}: ${doubt}.`],
       ),
     ),
-    ...(regraded ?? []).map(({ member, kata, claimed, differs }) =>
+    ...(regraded ?? []).map(({ member, kata, claimed, points, differs }) =>
       differs === undefined
-        ? `${MARKS.good} ${sanitize(member)}, ${kata}: ${claimed} points, graded again.`
+        ? `${MARKS.good} ${sanitize(member)}, ${kata}: ${points} points, graded again.`
         : `${MARKS.bad} ${sanitize(member)}, ${kata}: claims ${claimed}, ${differs}.`,
     ),
   ].map((line) => wrap(line, ctx.columns, "", "  "));
+  const hasBrowserGrades = katas.some(({ standings }) =>
+    standings.some((it) => it.grade.inBrowser),
+  );
   const rule =
     "Order: points, then a system's cost or the mean budget ratio to one decimal, hints, minutes. " +
     "Identical code shares a place; marked claims come last. " +
-    "A dash means a different spec, so no rank.";
+    `A dash means a different spec${hasBrowserGrades ? " or a grade from a browser" : ""}, so no rank.`;
   const count = `${members.length} ${plural(members.length, "member")}`;
   const footer = [count, wrap(rule, ctx.columns)].join("\n");
   return `${[...blocks, ...(notes.length > 0 ? [notes.join("\n")] : []), footer].join("\n\n")}\n`;
@@ -67,7 +70,7 @@ function standingsTable({ standings }: KataComparison, ctx: Screen): string {
     ratioText(grade),
     `${grade.hints}`,
     minutesOf(grade) === undefined ? "?" : `${minutesOf(grade)}${timedNote(grade)}`,
-    sanitize(grade.gradedAt.slice(0, 10)),
+    `${sanitize(grade.gradedAt.slice(0, 10))}${grade.inBrowser ? " in a browser" : ""}`,
   ]);
   const align = ["right", "left", "right", "right", "right", "right", "left"] as const;
   const hasCosts = standings.some(({ grade }) => grade.cost !== undefined);
@@ -110,7 +113,7 @@ function propertySummary(id: string, standings: readonly Standing[]): string {
 /** One CSV row per standing. */
 export function compareCsv({ katas }: Comparison): string {
   const head =
-    "kata,specHash,compared,place,member,points,ratio,hints,minutes,timedMinutes,gaveUp,solved,minutesToSolve,cost";
+    "kata,specHash,compared,place,member,points,ratio,hints,minutes,timedMinutes,gaveUp,solved,minutesToSolve,cost,inBrowser";
   const rows = katas.flatMap(({ kata, standings }) =>
     standings.map(({ member, grade, place, solved }: Standing) => {
       const ratio = budgetRatio(grade.budgets);
@@ -129,6 +132,7 @@ export function compareCsv({ katas }: Comparison): string {
         solved ? "yes" : "no",
         minutesOf(grade) ?? "",
         grade.cost ?? "",
+        grade.inBrowser ? "yes" : "no",
       ];
     }),
   );

@@ -6,9 +6,9 @@ import { KataError, MAX_BYTES } from "../../../graders/index.ts";
 import { isFromOwnOrigin } from "../../../graders/practice/serve/http/own-origin.ts";
 import { whyPortFails } from "../../../graders/practice/serve/http/why-port-fails.ts";
 import type { Workspace } from "../../workspace/api/workspace.ts";
-import { answerCalls } from "./answer-calls.ts";
 import { sendAppFile } from "./app-files.ts";
 import type { Keys } from "./keys.ts";
+import { serveTab } from "./serve-tab.ts";
 
 /** A browser keeps unsaved edits by port, so a restart should get the same port. 0 is any free port. */
 const DEFAULT_PORTS = [5282, 5283, 5284, 5285, 0];
@@ -36,7 +36,7 @@ export async function serveApp(
     if (!isAdmitted(request, keys))
       return void stream.end("HTTP/1.1 403 Forbidden\r\n\r\n", () => stream.destroy());
     sockets.handleUpgrade(request, stream, head, (socket) => {
-      connections.push(answerCalls(socket, workspace, keys.secret));
+      connections.push(serveTab(socket, workspace, keys.secret));
     });
   });
   await listen(server, port === undefined ? DEFAULT_PORTS : [port]);

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { EXIT, type ExitCode } from "../../../graders/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../graders/index.ts";
 import type { CliContext } from "../../context.ts";
 import { openBrowser } from "../../flows/open-browser.ts";
 import { untilInterrupted } from "../../ui/terminal/interrupt.ts";
@@ -11,11 +11,24 @@ import { findPage } from "./find-page.ts";
 import { Keys } from "./keys.ts";
 import type { OPEN } from "./usage.ts";
 
-/** Serves the app until Ctrl-C. @throws KataError `unknown-page`, `port-unusable` */
+/** Serves the app until Ctrl-C, or exports it. @throws KataError `unknown-page`, `port-unusable`, `bad-option` */
 export async function run(
   ctx: CliContext,
-  { name, port, browser = true, json }: ArgsOf<typeof OPEN>,
+  { name, port, browser = true, json, export: folder }: ArgsOf<typeof OPEN>,
 ): Promise<ExitCode> {
+  if (folder !== undefined) {
+    if (name !== undefined || port !== undefined) {
+      const why = "it writes the whole app and serves nothing, so it takes no page and no --port";
+      throw new KataError("bad-option", {
+        option: "--export",
+        value: folder,
+        why,
+        command: "open",
+      });
+    }
+    await (await import("./export-site.ts")).exportSite(ctx, folder, json === true);
+    return EXIT.ok;
+  }
   const page = name === undefined ? ADDRESS.today : await findPage(ctx, name);
   return await untilInterrupted(async (signal) => {
     const interrupted = once(signal, "abort");

@@ -12,7 +12,14 @@ export const OPEN = {
       help: "the port on 127.0.0.1 (default: 5282, or the next free one)",
       parse: integerFrom("open", "--port", { min: 0, max: 65_535 }),
     },
-    { flags: "--json", help: "print the link as JSON" },
+    { flags: "--export <folder>", help: "write the app as a static site that needs no install" },
+    { flags: "--json", help: "print the link, or what was exported, as JSON" },
   ],
-  examples: ["kata open", "kata open lru-cache", "kata open twitter", "kata open caching"],
+  examples: [
+    "kata open",
+    "kata open lru-cache",
+    "kata open twitter",
+    "kata open caching",
+    "kata open --export site",
+  ],
 } as const satisfies Usage;

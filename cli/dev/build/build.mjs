@@ -7,7 +7,7 @@ import { buildIfChanged } from "./build-if-changed.mjs";
 /** The rows run side by side, and the steps of a row in order. */
 const STEPS = [
   ["prebuild-katas", "build-index", "build-systems", "bundle-whiteboard", "bundle-app"],
-  ["draw-diagrams", "bundle-spec-runner", "bundle-cli", "hash-engine"],
+  ["draw-diagrams", "bundle-spec-runner", "bundle-cli", "bundle-site", "hash-engine"],
 ];
 
 const succeeded = await buildIfChanged(".", async () => {

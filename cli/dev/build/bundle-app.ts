@@ -4,12 +4,12 @@ import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.
 import { bundleTypesWorker } from "./bundle-types-worker.ts";
 import { writeNotices } from "./bundled-packages.ts";
 
-/* Build step: bundles the app, split by page, and the style of the reports that the CLI writes. */
+/* Build step: bundles the app and the page of the static site, which share their chunks, and the style of the reports that the CLI writes. */
 const OUT = "dist/app";
 
 const { output } = await build({
   ...FOR_BROWSERS,
-  input: "cli/app/main.tsx",
+  input: ["cli/app/main.tsx", "cli/site/page/site.tsx"],
   output: { dir: OUT, minify: true, comments: false },
 });
 const missing = output

@@ -1,3 +1,4 @@
+import { isFromBrowser } from "../../../graders/content/model/in-browser.ts";
 import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
 import type { GradeReport } from "../../../graders/index.ts";
 import { scopeOf } from "../../../graders/practice/record/grade.ts";
@@ -17,8 +18,11 @@ export function budgetAdvice(report: GradeReport): string {
   return OVER_BUDGET[kind];
 }
 
-/** Why a failed grade has no budgets. */
+/** Why a grade has no budgets, or not all of them. */
 export function unmeasuredNote(report: GradeReport): string | undefined {
+  if (report.budgets.some(({ outcome }) => outcome === "not-measured"))
+    return "A browser cannot measure every budget, so this is not a full grade.";
+  if (isFromBrowser(report)) return undefined;
   const awaitsBudgets =
     report.verdict === "failed" && scopeOf(report) === "whole" && !ideaHolds(report);
   return awaitsBudgets && report.isSystem !== true

@@ -1,4 +1,5 @@
 import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
+import { isFromBrowser } from "../../../graders/content/model/in-browser.ts";
 import type { GradeReport } from "../../../graders/index.ts";
 import { scopeOf } from "../../../graders/practice/record/grade.ts";
 
@@ -25,13 +26,14 @@ export function isAccepted(report: GradeReport): boolean {
 
 /** Whether this grade solves the kata. A trial does not, and neither does an early level. */
 export function isSolved(report: GradeReport): boolean {
+  if (isFromBrowser(report)) return report.solved;
   return (report.solved || report.verdict === "passed") && scopeOf(report) === "whole";
 }
 
 /** The result in a few words, without the score. */
 export function headline(report: GradeReport): string {
   const { verdict, reason, options, levels } = report;
-  if (isSolved(report)) return "Solved";
+  if (isSolved(report)) return isFromBrowser(report) ? "Solved in the browser" : "Solved";
   if (!isAccepted(report))
     return reason === undefined ? verdict : `${verdict}: ${REASON_TEXT[reason]}`;
   if (levels !== undefined && levels.judged < levels.of) return `level ${levels.judged} passed`;

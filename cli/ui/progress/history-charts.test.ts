@@ -15,6 +15,7 @@ const past: PastGrade = {
   specHash: "0",
   isByOlderSpec: false,
   isRegrade: false,
+  inBrowser: false,
 };
 const history: KataHistory = { kata: "lru-cache", specHash: "0", attempts: [] };
 

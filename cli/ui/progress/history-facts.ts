@@ -53,8 +53,9 @@ export function verdictOf({ solved, verdict, reason }: PastGrade): string {
 }
 
 /** The remark column of a grade. */
-export function noteOf({ scope, isRegrade, solved, verdict }: PastGrade): string {
+export function noteOf({ scope, isRegrade, inBrowser, solved, verdict }: PastGrade): string {
   if (isRegrade) return "graded again";
+  if (inBrowser) return scope === "whole" ? "in a browser" : "in a browser, partial";
   if (solved && verdict !== "passed") return "polish left";
   return { whole: "", properties: "no budgets", trial: "in part" }[scope];
 }

@@ -24,6 +24,13 @@ export function BudgetResults({ report }: { readonly report: GradeReport }): Rea
         Each budget compares your code with our solution, the reference. {advisory && ADVISORY}{" "}
         {reason === "over-budget" && <strong>{budgetAdvice(report)}</strong>}
       </p>
+      {budgets.some(({ outcome }) => outcome === "not-measured") && (
+        <p>
+          Check the unmeasured budgets against your code yourself, as an interviewer would. To have
+          them measured, download your work under Storage, and run{" "}
+          <code>kata grade {report.kata}</code> on your machine.
+        </p>
+      )}
       {sorted.map((budget) => (
         <BudgetCard key={budget.id} {...budget} />
       ))}
@@ -34,7 +41,7 @@ export function BudgetResults({ report }: { readonly report: GradeReport }): Rea
 
 function BudgetCard(budget: BudgetResult): ReactNode {
   const { id, rule, outcome, points = [] } = budget;
-  const numbers = measurementText(budget);
+  const numbers = outcome === "not-measured" ? `Rule ${rule} of the task` : measurementText(budget);
   const chart = growthChart(budget, numbers);
   return (
     <details className="check" open={outcome === "over"}>

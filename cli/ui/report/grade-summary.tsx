@@ -7,7 +7,8 @@ import { levelsText } from "../grade/level-text.ts";
 import { headline, isAccepted } from "../grade/standing.ts";
 
 export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
-  const { verdict, score, detail, isSystem } = report;
+  const { verdict, score, detail, isSystem, budgets } = report;
+  const unmeasured = budgets.filter(({ outcome }) => outcome === "not-measured").length;
   const tone = isAccepted(report) ? "good" : verdict === "failed" ? "bad" : "warn";
   const hasScore = verdict !== "ungradable";
   return (
@@ -15,7 +16,7 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
       {hasScore && (
         <p className="score">
           {formatPoints(score.points)}
-          <small> of 100</small>
+          <small> of {unmeasured > 0 ? formatPoints(score.judged) : 100}</small>
         </p>
       )}
       <div>
@@ -27,7 +28,10 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
           <p className="soft">
             Correctness: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
             {isSystem ? "Bonus for passing everything" : "Speed and memory"}:{" "}
-            {formatPoints(score.budgets)} of {BUDGET_POINTS}.
+            {unmeasured > 0 && unmeasured === budgets.length
+              ? "not measured here"
+              : `${formatPoints(score.budgets)} of ${unmeasured > 0 ? formatPoints(score.judged - PROPERTY_POINTS) : BUDGET_POINTS}`}
+            .
             {score.judged < 100 &&
               ` This grade covered ${formatPoints(score.judged)} of the 100 points.`}
           </p>

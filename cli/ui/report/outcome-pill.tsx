@@ -16,6 +16,7 @@ const LOOKS: Readonly<Record<Props["outcome"], readonly [text: string, tone?: st
   over: ["over the limit", "bad"],
   inconclusive: ["no verdict", "warn"],
   "not-run": ["not run"],
+  "not-measured": ["not measured here"],
 };
 
 export function OutcomePill({ outcome, polish = false }: Props): ReactNode {

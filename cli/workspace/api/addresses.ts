@@ -13,6 +13,8 @@ export const ADDRESS = {
   designs: "/designs",
   design: (system: string): string => `/designs/${system}`,
   ourDesign: (system: string): string => `/designs/${system}/answer`,
+  /** `packed` is the whole sheet, so the address needs no server. */
+  sharedDesign: (packed: string): string => `/designs/shared/${packed}`,
   /** Where a round on this system is started. */
   newRound: (system: string): string => `/designs/${system}/round`,
   round: (id: string): string => `/rounds/${id}`,
@@ -20,6 +22,7 @@ export const ADDRESS = {
   chapterCards: (chapter: string): string => `/cards/${chapter}`,
   cardsAhead: (date: string, chapter?: string): string =>
     `/cards${chapter === undefined ? "" : `/${chapter}`}/ahead/${date}`,
+  storage: "/storage",
   progress: "/progress",
   history: "/progress/katas",
   kataHistory: (slug: string): string => `/progress/katas/${slug}`,

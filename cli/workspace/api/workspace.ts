@@ -6,6 +6,7 @@ import type { LessonsApi } from "./lessons.ts";
 import type { PlanApi } from "./plan.ts";
 import type { ProgressApi } from "./progress.ts";
 import type { RoundsApi } from "./rounds.ts";
+import type { StorageApi } from "./storage.ts";
 
 /** Everything that the app can ask for. */
 export interface Operations {
@@ -17,11 +18,12 @@ export interface Operations {
   readonly plan: PlanApi;
   readonly progress: ProgressApi;
   readonly rounds: RoundsApi;
+  readonly storage?: StorageApi;
 }
 
 /** The app's only way to the user's work, wherever that is stored. */
 export interface Workspace extends Operations {
-  /** Tells workspaces apart: the folder, for a local one. */
+  /** Tells workspaces apart: the folder of a local one, or the path of a site. */
   readonly name: string;
   /** @returns a function that ends the subscription */
   readonly subscribe: (listener: (event: WorkspaceEvent) => void) => () => void;

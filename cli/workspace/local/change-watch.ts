@@ -18,7 +18,9 @@ export class ChangeWatch {
   constructor(folder: string, closed: AbortSignal) {
     this.#folder = folder;
     this.#recordsStamp = recordsStamp(folder);
-    const timer = setInterval(() => this.#poll(), POLL_MS).unref();
+    const timer = setInterval(() => this.#poll(), POLL_MS);
+    // In a browser, a timer is a number.
+    timer.unref?.();
     closed.addEventListener("abort", () => clearInterval(timer));
   }
 

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { KataError } from "../../../graders/index.ts";
 import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
 import { openSystem } from "../../../graders/worksheet/definition/open-system.ts";
 import { pageData } from "../../flows/page-data.ts";
 import type { DesignsApi, DesignSummary } from "../api/designs.ts";
 import { checked } from "./checked.ts";
+import { describeSystem } from "./describe-system.ts";
 import type { LocalContext } from "./local-context.ts";
 
 const Wanted = z.object({
@@ -29,12 +29,7 @@ async function listDesigns(workspace: string): Promise<DesignSummary[]> {
   const summaries = [...findSystems(workspace).keys()].map(async (slug): Promise<DesignSummary> => {
     const sheet = sheets.find(({ name }) => name === `${slug}.md`);
     const state = sheet && (sheet.holdsUp ? "holds" : "begun");
-    const { title, level, prompt } = await openSystem(workspace, slug).catch((error: unknown) => {
-      if (error instanceof KataError)
-        return { title: slug, level: "unreadable", prompt: error.message };
-      throw error;
-    });
-    return { slug, title, level, prompt, state: state ?? "new" };
+    return { slug, ...(await describeSystem(workspace, slug)), state: state ?? "new" };
   });
   return await Promise.all(summaries);
 }

@@ -59,7 +59,8 @@ export const BudgetResult = z.strictObject({
   /** Number of the rule in the statement. */
   rule: z.int(),
   limit: z.number(),
-  outcome: z.enum(["within", "over", "inconclusive", "not-run"]),
+  /** `not-measured`: a browser cannot judge this kind of budget, so the grade does not cover it. */
+  outcome: z.enum(["within", "over", "inconclusive", "not-run", "not-measured"]),
   /** Attempt time divided by reference time: the median over all blocks. */
   ratio: z.number().optional(),
   /** The 99% bootstrap interval of the ratio. */
@@ -165,7 +166,10 @@ export const GradeReport = z.strictObject({
     })
     .optional(),
   verdict: z.enum(VERDICTS),
-  /** A full grade found that the idea and the budgets hold. Polish may be left; `passed` needs that too. */
+  /**
+   * A full grade found that the idea and the budgets hold, or a browser found that of all it can
+   * measure. Polish may be left; `passed` needs that too.
+   */
   solved: z.boolean().default(false),
   reason: z.enum(REASONS).optional(),
   /** One sentence on the reason. */

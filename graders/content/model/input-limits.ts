@@ -23,6 +23,10 @@ export const MAX_BYTES = {
   state: 20 * MB,
   /** Room for two versions of a worksheet, as JSON. */
   appMessage: 8 * MB,
+  /** A workspace that the static site imports, both zipped and unpacked. */
+  workspaceZip: 50 * MB,
+  /** A worksheet in a link, compressed. Firefox refuses an address of about 1 MB. */
+  designLink: 100 * KB,
   servedRequest: 64 * KB,
   typeCheckMemory: 1_024 * MIB,
 } as const;
@@ -40,6 +44,7 @@ export const MAX_COUNT = {
   shares: 500,
   sharedSourceCharacters: 200_000,
   packFiles: 10_000,
+  workspaceFiles: 10_000,
   rosterRows: 50_000,
   classEntries: 500_000,
   studentFiles: 2_000,

@@ -32,6 +32,26 @@ export const SERVE_ERRORS = {
     title: "The app cannot edit {path}: {why}.",
     hint: "You can still use your own editor and the terminal.",
   },
+  "site-folder-taken": {
+    exit: EXIT.usage,
+    title: "{folder} holds something other than an exported site.",
+    hint: "Name a new or empty folder: kata open --export site",
+  },
+  "site-unreachable": {
+    exit: EXIT.usage,
+    title: "A part of this site could not be loaded.",
+    hint: "Check your connection, and reload the page. Your work is not affected.",
+  },
+  "storage-full": {
+    exit: EXIT.usage,
+    title: "Your last change was not saved: {why}.",
+    hint: "Download your work under Storage. Then free some disk space, and try again.",
+  },
+  "bad-zip": {
+    exit: EXIT.usage,
+    title: "This file cannot be imported: {why}.",
+    hint: "Nothing has changed. Choose a zip of a kata workspace, which is the folder that holds .kata and attempts.",
+  },
   "bad-request": {
     exit: EXIT.usage,
     title: "kata cannot do what the page asked for: {why}.",

@@ -1,19 +1,11 @@
 import { existsSync } from "node:fs";
 import type { BudgetResult } from "../../content/model/grade-report.ts";
-import { KataError } from "../../content/model/kata-error.ts";
 import type { Kata } from "../../content/model/kata.ts";
-import type { DeclaredBudget } from "../../content/model/bench.ts";
 import { isClearlyWithin } from "../judge/first-look.ts";
-import { judgeCount } from "../judge/judge-count.ts";
-import { judgeGrowth } from "../judge/judge-growth.ts";
-import { judgeMemory } from "../judge/judge-memory.ts";
-import { confirmBudget, judgeRatio } from "../judge/judge-ratio.ts";
-import {
-  measureBudgets,
-  type BudgetMeasurement,
-  type BudgetProgress,
-  type MeasureOptions,
-} from "../run/measure-budgets.ts";
+import { confirmBudget } from "../judge/judge-ratio.ts";
+import type { BudgetMeasurement, BudgetProgress } from "../run/bench-log.ts";
+import { measureBudgets, type MeasureOptions } from "../run/measure-budgets.ts";
+import { judgeMeasurement } from "./judge-measurement.ts";
 
 /**
  * Measures and judges the budgets of an accepted attempt: time, growth and counts, then memory
@@ -41,7 +33,8 @@ export async function judgeBudgets(
   };
   try {
     const timed = await judgeTwice(kata, attemptFile, "time", { ...options, onProgress });
-    if (!timed.some(isMemory) || timed.some(({ outcome }) => outcome === "over")) return timed;
+    const awaitsMemory = timed.some((it) => isMemory(it) && it.outcome !== "not-measured");
+    if (!awaitsMemory || timed.some(({ outcome }) => outcome === "over")) return timed;
     return withMemoryResults(timed, await memoryVerdicts());
   } finally {
     stopMemory.abort();
@@ -84,7 +77,7 @@ async function judgeOnce(
   options: MeasureOptions,
 ): Promise<BudgetResult[]> {
   const measure = async (measures: "time" | "memory"): Promise<BudgetResult[]> =>
-    judge(kata, measures, await measureAsNeeded(kata, attemptFile, measures, options));
+    judgeMeasurement(kata, measures, await measureAsNeeded(kata, attemptFile, measures, options));
   const timed = await measure("time");
   return timed.some(isMemory) ? withMemoryResults(timed, await measure("memory")) : timed;
 }
@@ -97,7 +90,7 @@ export async function judgeMemoryBudgets(
 ): Promise<BudgetResult[]> {
   if (!existsSync(kata.paths.bench)) return [];
   const measurement = await measureBudgets(kata, attemptFile, "memory", options);
-  return judge(kata, "memory", measurement).filter(({ kind }) => kind === "memory");
+  return judgeMeasurement(kata, "memory", measurement).filter(({ kind }) => kind === "memory");
 }
 
 async function judgeTwice(
@@ -107,12 +100,14 @@ async function judgeTwice(
   options: MeasureOptions,
 ): Promise<BudgetResult[]> {
   const measurement = await measureAsNeeded(kata, attemptFile, measures, options);
-  const first = judge(kata, measures, measurement);
+  const first = judgeMeasurement(kata, measures, measurement);
   // Do not wait again for a process that already timed out on a busy machine.
   const givesUp = options.signal?.aborted === true || measurement.process.doubt !== undefined;
   if (givesUp || !first.some(needsConfirmation)) return first;
   const repeated = await measureBudgets(kata, attemptFile, measures, options);
-  const second = new Map(judge(kata, measures, repeated).map((result) => [result.id, result]));
+  const second = new Map(
+    judgeMeasurement(kata, measures, repeated).map((result) => [result.id, result]),
+  );
   return first.map((result) => {
     const again = second.get(result.id);
     return needsConfirmation(result) && again !== undefined ? confirmBudget(result, again) : result;
@@ -127,7 +122,7 @@ async function measureAsNeeded(
   options: MeasureOptions,
 ): Promise<BudgetMeasurement> {
   const look = await measureBudgets(kata, attemptFile, measures, { ...options, isFirstLook: true });
-  const isInDoubt = judge(kata, measures, look)
+  const isInDoubt = judgeMeasurement(kata, measures, look)
     .filter(({ id, kind }) => (kind === "time" || kind === "growth") && look.measured.has(id))
     .some((result) => !isClearlyWithin(result));
   return isInDoubt ? await measureBudgets(kata, attemptFile, measures, options) : look;
@@ -135,44 +130,4 @@ async function measureAsNeeded(
 
 function needsConfirmation({ outcome }: BudgetResult): boolean {
   return outcome === "over" || outcome === "inconclusive";
-}
-
-function judge(
-  { slug }: Kata,
-  measures: "time" | "memory",
-  measurement: BudgetMeasurement,
-): BudgetResult[] {
-  const { declared, measured, failed, broken, process } = measurement;
-  if (declared.length === 0 && process.doubt !== undefined) throw new KataError("too-busy");
-  if (declared.length === 0 && process.reason !== "aborted") {
-    const why = `its bench declares nothing${broken === undefined ? "" : ` (${broken})`}`;
-    throw new KataError("content-broken", { slug, why });
-  }
-  return declared.map((budget) => {
-    const { id, kind, what, rule } = budget;
-    const found = measured.get(id);
-    if (budget.kind === "time" && found?.t === "measured") return judgeRatio(budget, found.ratios);
-    if (budget.kind === "growth" && found?.t === "grown") return judgeGrowth(budget, found.points);
-    if (budget.kind === "count" && found?.t === "counted") return judgeCount(budget, found);
-    if (budget.kind === "memory" && found?.t === "weighed") return judgeMemory(budget, found);
-    if (kind === "memory" && measures === "time") {
-      const why = "skipped, because another budget is over its limit";
-      return { id, kind, what, rule, limit: limitOf(budget), outcome: "not-run", why };
-    }
-    const why = failed.get(id) ?? broken ?? "the bench ended before it";
-    const outcome = process.doubt !== undefined && why === broken ? "inconclusive" : "not-run";
-    return { id, kind, what, rule, limit: limitOf(budget), outcome, why };
-  });
-}
-
-function limitOf(budget: DeclaredBudget): number {
-  switch (budget.kind) {
-    case "time":
-    case "count":
-      return budget.maxRatio;
-    case "growth":
-      return budget.maxExcess;
-    case "memory":
-      return budget.maxBytes;
-  }
 }

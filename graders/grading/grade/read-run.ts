@@ -44,7 +44,10 @@ function stoppedEnd(run: SpecRun): SubjectEnd | undefined {
 /** Where a run stopped, down to the input, as a string for comparing two runs. */
 export function stopLocation(run: SpecRun): string {
   const stoppedRun = attemptRuns(run).find(({ end }) => end.kind === "stopped");
-  return JSON.stringify([stoppedRun?.end, stoppedRun?.running]);
+  if (stoppedRun !== undefined) return JSON.stringify([stoppedRun.end, stoppedRun.running]);
+  // A browser also doubts a property that was too slow.
+  const records = attemptRuns(run).flatMap(({ records }) => records);
+  return records.flatMap(({ id, outcome }) => (outcome === "too-slow" ? id : [])).join();
 }
 
 /** An inconclusive verdict if a deadline was missed and the machine may be to blame. */

@@ -33,6 +33,7 @@ export function polishLeft(properties: readonly PropertyResult[]): PropertyResul
   );
 }
 
+/** Whether every budget that the grade covers is within its limit. */
 export function areWithin(budgets: readonly Pick<BudgetResult, "outcome">[]): boolean {
-  return budgets.every(({ outcome }) => outcome === "within");
+  return budgets.every(({ outcome }) => outcome === "within" || outcome === "not-measured");
 }

@@ -51,7 +51,7 @@ describe("judgeRatio", () => {
   });
 
   test("a faster attempt never fares worse", () => {
-    const rank = { over: 0, inconclusive: 1, within: 2, "not-run": -1 };
+    const rank = { over: 0, inconclusive: 1, within: 2, "not-run": -1, "not-measured": -1 };
     const gains = fc.array(fc.double({ min: 0.01, max: 1, noNaN: true }), {
       minLength: 25,
       maxLength: 25,

@@ -68,3 +68,10 @@ test("an attempt that tampered or cannot be graded scores 0", () => {
 test("a stopped run earns no points for unmeasured budgets", () => {
   expect(score(held, [], { stopped: true })).toMatchObject({ points: 70, judged: 100 });
 });
+
+test("a budget that a browser cannot measure neither earns points nor counts as covered", () => {
+  const held = [property("a", 100, "held")];
+  const budgets = (["within", "over", "not-measured"] as const).map(budget);
+  expect(score(held, budgets)).toMatchObject({ points: 80, judged: 90, budgets: 10 });
+  expect(score(held, [budget("not-measured")])).toMatchObject({ points: 70, judged: 70 });
+});

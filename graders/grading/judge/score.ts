@@ -42,7 +42,9 @@ export function score(
   return {
     points: round(share(held) + budgetPoints),
     of: 100,
-    judged: round(share(asked) + (budgets === undefined ? 0 : BUDGET_POINTS)),
+    judged: round(
+      share(asked) + (budgets === undefined ? 0 : BUDGET_POINTS * measuredShare(budgets)),
+    ),
     properties: round(share(held)),
     budgets: round(budgetPoints),
   };
@@ -55,6 +57,11 @@ function scaled(points: number, all: number): number {
 function withinShare(budgets: readonly Budget[]): number {
   if (budgets.length === 0) return 1;
   return budgets.filter(({ outcome }) => outcome === "within").length / budgets.length;
+}
+
+function measuredShare(budgets: readonly Budget[]): number {
+  if (budgets.length === 0) return 1;
+  return budgets.filter(({ outcome }) => outcome !== "not-measured").length / budgets.length;
 }
 
 function sum(properties: readonly Weighted[]): number {

@@ -76,7 +76,8 @@ export async function makeBenchPlan(
   return { slug, measures, bench, attempt, reference: baseline, warmers, isFirstLook };
 }
 
-function coachFigures({ pack, slug }: Kata): ReferenceCosts | undefined {
+/** The reference's recorded costs, if the kata comes without its reference. */
+export function coachFigures({ pack, slug }: Kata): ReferenceCosts | undefined {
   if (pack?.isForStudents !== true) return undefined;
   return readCoachProof(pack).figures[nameOf(slug)] ?? {};
 }

@@ -1,16 +1,18 @@
 import { setImmediate } from "node:timers";
 import { pathToFileURL } from "node:url";
-import type { BenchPlan, BenchRecord, DeclaredBudget } from "../../content/model/bench.ts";
+import type { BenchPlan, BenchRecord } from "../../content/model/bench.ts";
 import { containBuffer } from "../../harness/contain-buffer.ts";
 import type { Bench } from "../../harness/define-bench.ts";
 import { captureConsole, emit, openChannel } from "../../harness/sink.ts";
+import { declareBudgets } from "./declare-budgets.ts";
 import { measureCount } from "./measure-count.ts";
 import { measureGrowth } from "./measure-growth.ts";
 import { measureMemory } from "./measure-memory.ts";
-import { lookAtWorkload, measureWorkload, type Sides } from "./measure-workload.ts";
+import { lookAtWorkload, measureWorkload } from "./measure-workload.ts";
 import { plantCost } from "./plant-cost.ts";
 import { STAND_IN, withStandIn } from "./stand-in.ts";
 import { runSteps } from "./steps.ts";
+import type { Sides } from "./timed-calls.ts";
 
 /**
  * Entry point of the bench process: loads the bundles of a {@link BenchPlan}, measures each
@@ -23,7 +25,7 @@ async function main(plan: BenchPlan): Promise<void> {
   const { bench: fullBench } = (await load(plan.bench)) as { bench?: Bench<object> };
   if (fullBench === undefined) throw new Error("the bench does not export `bench`");
   const defined = plan.only === undefined ? fullBench : select(fullBench, new Set(plan.only));
-  emit({ t: "declared", slug: defined.slug, budgets: declare(defined) });
+  emit({ t: "declared", slug: defined.slug, budgets: declareBudgets(defined) });
   if (plan.measures === "nothing") return;
   const reference = typeof plan.reference === "string" ? await load(plan.reference) : STAND_IN;
   const warmers: object[] = [];
@@ -77,29 +79,6 @@ function select(bench: Bench<object>, ids: ReadonlySet<string>): Bench<object> {
     counts: chosen(counts),
     memory: chosen(memory),
   };
-}
-
-/** The grader validates these: loading zod here would make every garbage collection slower. */
-function declare({
-  workloads = [],
-  growth = [],
-  counts = [],
-  memory = [],
-}: Bench<object>): DeclaredBudget[] {
-  return [
-    ...workloads.map(({ id, rule, what, maxRatio }) => {
-      return { kind: "time" as const, id, rule, what, maxRatio };
-    }),
-    ...growth.map(({ id, rule, what, sizes, maxExcess }) => {
-      return { kind: "growth" as const, id, rule, what, sizes: [...sizes], maxExcess };
-    }),
-    ...counts.map(({ id, rule, what, maxRatio }) => {
-      return { kind: "count" as const, id, rule, what, maxRatio };
-    }),
-    ...memory.map(({ id, rule, what, elements, maxBytes }) => {
-      return { kind: "memory" as const, id, rule, what, elements, maxBytes };
-    }),
-  ];
 }
 
 async function measure(id: string, run: () => Promise<BenchRecord>): Promise<void> {

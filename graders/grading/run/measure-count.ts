@@ -1,6 +1,6 @@
 import { CallCounter } from "../../harness/call-counter.ts";
 import type { Count } from "../../harness/define-bench.ts";
-import type { Sides } from "./measure-workload.ts";
+import type { Sides } from "./timed-calls.ts";
 
 /** How often each side used the injected objects. */
 export interface Counts {

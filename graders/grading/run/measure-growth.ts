@@ -1,7 +1,8 @@
 import type { GrowthPoint } from "../../content/model/bench.ts";
 import type { Growth, Timed } from "../../harness/define-bench.ts";
-import { chooseIterations, prepare, timeBlock, warmUp, type Sides } from "./measure-workload.ts";
 import type { Steps } from "./steps.ts";
+import { timeBlock, warmUp } from "./stopwatch.ts";
+import { chooseIterations, prepare, type Sides } from "./timed-calls.ts";
 
 const BLOCKS = 9;
 const WARM_UP_MS = 20;

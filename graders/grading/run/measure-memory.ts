@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import type { Memory } from "../../harness/define-bench.ts";
 import { median } from "../judge/statistics.ts";
-import type { Sides } from "./measure-workload.ts";
+import type { Sides } from "./timed-calls.ts";
 
 const MAX_LOOKS = 3;
 /** The first fills also leave compiled code behind, up to about this much. */

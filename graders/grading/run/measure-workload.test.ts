@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import type { Workload } from "../../harness/define-bench.ts";
 import { median } from "../judge/statistics.ts";
-import { chooseIterations, measureWorkload, warmUp } from "./measure-workload.ts";
+import { measureWorkload } from "./measure-workload.ts";
 import { plantCost } from "./plant-cost.ts";
 import { runSteps } from "./steps.ts";
+import { warmUp } from "./stopwatch.ts";
+import { chooseIterations } from "./timed-calls.ts";
 
 /** Calls that advance a fake clock by the given number of ms each. */
 function fakeCalls(ms: { attempt: number; reference: number }) {

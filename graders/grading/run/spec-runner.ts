@@ -18,7 +18,8 @@ import { testResults } from "./test-results.ts";
  * takes longer than a failing grade.
  */
 
-const PACKAGES: Packages = new Map<string, () => object | Promise<object>>([
+/** What a spec, a bench or an attempt can import by name. */
+export const PACKAGES: Packages = new Map<string, () => object | Promise<object>>([
   ["kata/kit", () => kit],
   ["kata/harness", () => harness],
   ["kata/harness/async", () => async],

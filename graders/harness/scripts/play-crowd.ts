@@ -1,11 +1,10 @@
+import { usedMs } from "../host.ts";
 import { StepThrew, Violation, stringify } from "../violation.ts";
 import type { Crowd, Step } from "./step.ts";
 
 /** The CPU time that a whole crowd may take. A slower design is left to the budgets. */
 const MAX_CPU_MS = 700;
 const WARM_UP_MS = 100;
-
-const { cpuUsage } = process;
 
 /** Plays a crowd and the steps after it. No answer is judged: only an exception is a failure. */
 export function playCrowd(
@@ -26,18 +25,13 @@ export function playCrowd(
       throw new StepThrew({ what, steps: soFar, expected: "an answer" }, error);
     }
   };
-  const start = cpuUsage();
+  const startMs = usedMs();
   for (let i = 0; i < size; i += 1) {
-    if (i % 1_024 === 0 && cpuMsSince(start) > WARM_UP_MS + (MAX_CPU_MS * i) / size) return;
+    if (i % 1_024 === 0 && usedMs() - startMs > WARM_UP_MS + (MAX_CPU_MS * i) / size) return;
     play(stepAt(i), i);
   }
   for (const step of steps) {
     play(step, size);
     played.push(stringify(step));
   }
-}
-
-function cpuMsSince(start: NodeJS.CpuUsage): number {
-  const { user, system } = cpuUsage(start);
-  return (user + system) / 1_000;
 }

@@ -5,19 +5,27 @@ import type { KataRecord } from "../record/kata-record.ts";
 import { timeRatio } from "../record/time-ratio.ts";
 import type { MemberGrade } from "./read-shares.ts";
 
-/** The best full grade for each kata and spec, sorted by kata. */
+/** The best grade for each kata and spec, sorted by kata. It is a full grade, or one from a browser. */
 export function bestGrades(records: readonly KataRecord[], specs: InstalledSpecs): MemberGrade[] {
   return records
     .toSorted((a, b) => (a.kata < b.kata ? -1 : 1))
     .flatMap((record) => {
-      const fullGrades = record.grades
-        .filter(isFullGrade)
+      const eligible = record.grades
+        .filter((grade) => isFullGrade(grade) || isSolving(grade))
         .map((grade) => byOldestSpec(grade, specs));
-      return [...new Set(fullGrades.map(({ specHash }) => specHash))].map((hash) => {
-        const grades = fullGrades.filter(({ specHash }) => specHash === hash);
-        return sharedGrade(grades, record);
+      return [...new Set(eligible.map(({ specHash }) => specHash))].map((hash) => {
+        const grades = eligible.filter(({ specHash }) => specHash === hash);
+        return sharedGrade(fromOneHost(grades), record);
       });
     });
+}
+
+/** The terminal's grades, which can be ranked, unless only a browser has graded or solved the kata. */
+function fromOneHost(grades: readonly Grade[]): Grade[] {
+  const terminal = grades.filter(({ inBrowser }) => inBrowser !== true);
+  const browser = grades.filter(({ inBrowser }) => inBrowser === true);
+  const isBrowserAhead = browser.some(isSolving) && !terminal.some(isSolving);
+  return terminal.length === 0 || isBrowserAhead ? browser : terminal;
 }
 
 function better(older: Grade, newer: Grade): Grade {
@@ -63,6 +71,7 @@ export type GradeResult = Pick<
   | "verdict"
   | "points"
   | "cost"
+  | "inBrowser"
   | "properties"
   | "budgets"
 >;
@@ -77,11 +86,13 @@ export function resultOf(grade: Grade): GradeResult {
     verdict,
     points,
     cost,
+    inBrowser: grade.inBrowser,
     properties: grade.properties.map(([id, outcome, points]) => {
       return { id, points, held: outcome === "held" };
     }),
     budgets: grade.budgets.map(([id, outcome, kind, ratio]) => {
-      return { id, kind, outcome, ...(ratio === undefined ? {} : { ratio }) };
+      const shared = outcome === "not-measured" ? "not-run" : outcome;
+      return { id, kind, outcome: shared, ...(ratio === undefined ? {} : { ratio }) };
     }),
   };
 }

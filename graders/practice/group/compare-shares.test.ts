@@ -142,3 +142,22 @@ test.each([
     expect([standing?.solved, standing?.doubt !== undefined]).toEqual([solved, isInDoubt]);
   },
 );
+
+test("a grade from a browser is shown last and without a place, however good it is", () => {
+  const partial = grade({
+    inBrowser: true,
+    points: 70,
+    budgets: [{ id: "get", kind: "time", outcome: "not-run" }],
+  });
+  const shares = [
+    share("ada", grade({ inBrowser: true })),
+    share("bob", grade(HALF)),
+    share("cy", partial),
+  ];
+  const { standings } = compareShares(shares, new Map()).katas[0]!;
+  expect(standings.map(({ member, place, doubt }) => [member, place, doubt])).toEqual([
+    ["bob", 1, undefined],
+    ["ada", undefined, undefined],
+    ["cy", undefined, undefined],
+  ]);
+});

@@ -8,7 +8,7 @@ import { claimsSolved, minutesOf, possiblePoints, ROUNDING_POINTS } from "./shar
 export interface Standing {
   readonly member: string;
   readonly grade: MemberGrade;
-  /** Starts at 1; ties share a place. Undefined for a grade from another spec. */
+  /** Starts at 1; ties share a place. Undefined for a grade from another spec, or from a browser. */
   readonly place: number | undefined;
   /** False if the numbers are in doubt. */
   readonly solved: boolean;
@@ -25,7 +25,7 @@ export interface KataComparison {
   readonly specHash: string;
   /** Whether all were timed against the same reference, so that their ratios can be ranked. */
   readonly ranksRatios: boolean;
-  /** Best first, followed by grades from other specs. */
+  /** Best first, followed by grades from other specs and from browsers. */
   readonly standings: readonly Standing[];
 }
 
@@ -46,8 +46,10 @@ export function compareShares(shares: readonly Share[], installed: InstalledSpec
           .filter((grade) => grade.kata === kata)
           .map((grade) => ({ member, grade: byOldestSpec(grade, installed) })),
       );
-      const specHash = specToCompare(entries, installed.get(kata)?.[0]?.specHash);
-      const references = entries
+      const rankable = entries.filter(({ grade }) => grade.inBrowser !== true);
+      const installedHash = installed.get(kata)?.[0]?.specHash;
+      const specHash = specToCompare(rankable.length > 0 ? rankable : entries, installedHash);
+      const references = rankable
         .filter(({ grade }) => grade.specHash === specHash)
         .map(({ grade }) => grade.referenceHash);
       const ranksRatios = new Set(references).size < 2;
@@ -81,7 +83,7 @@ function standingsOf(
   const compare = (a: MemberGrade, b: MemberGrade): number =>
     Number(doubtOf(a) !== undefined) - Number(doubtOf(b) !== undefined) ||
     compareGrades(a, b, ranksRatios);
-  const same = entries.filter(({ grade }) => grade.specHash === specHash);
+  const same = entries.filter(({ grade }) => grade.specHash === specHash && !grade.inBrowser);
   const bestFirst = same.map(({ grade }) => grade).toSorted(compare);
   // Identical code differs only by noise: every copy ranks like the best of them.
   const ranked = same.map((entry) => ({
@@ -145,6 +147,8 @@ function doubtOf(grade: MemberGrade): string | undefined {
   }
   if (source !== undefined && !isGradedSource(source, attemptHash))
     return "the source is not the one that was graded";
-  if (verdict === "passed" && points < 100) return `claims a pass with ${points} points`;
+  // A browser leaves most budgets unmeasured.
+  if (verdict === "passed" && points < 100 && !grade.inBrowser)
+    return `claims a pass with ${points} points`;
   return undefined;
 }

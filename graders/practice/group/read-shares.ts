@@ -18,6 +18,8 @@ export type MemberGrade = SharedGrade & {
   readonly minutesToSolve?: number | undefined;
   /** Of a solved system: dollars per million requests. */
   readonly cost?: number | undefined;
+  /** It comes from a browser tab, so it is shown but never ranked. */
+  readonly inBrowser?: true | undefined;
 };
 
 export interface Share extends Omit<ShareFile, "grades"> {
@@ -54,8 +56,18 @@ export function readShares(
     } else {
       const details = readDetails(file);
       if (typeof details === "string") unreadable.push({ file: detailsFile(file), why: details });
-      const { grades = [], mocks = [] } = typeof details === "object" ? details : {};
-      shares.push({ ...read, file, mocks, grades: withDetails(read.grades, grades) });
+      const {
+        grades = [],
+        browserGrades = [],
+        mocks = [],
+      } = typeof details === "object" ? details : {};
+      const marked = browserGrades.map((grade) => ({ ...grade, inBrowser: true as const }));
+      shares.push({
+        ...read,
+        file,
+        mocks,
+        grades: withDetails([...read.grades, ...marked], grades),
+      });
     }
   }
   return { shares, unreadable };

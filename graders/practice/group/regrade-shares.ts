@@ -37,10 +37,10 @@ export async function regradeShares(
   options: RegradeOptions,
 ): Promise<readonly Regrade[]> {
   const claims = katas.flatMap(({ kata: slug, standings }) =>
-    standings.flatMap(({ member, grade: { source, attemptHash, points }, place }) =>
-      source === undefined || place === undefined
+    standings.flatMap(({ member, grade: { source, attemptHash, points, inBrowser }, place }) =>
+      source === undefined || (place === undefined && !inBrowser)
         ? []
-        : { slug, member, source, attemptHash, claimed: points },
+        : { slug, member, source, attemptHash, inBrowser, claimed: points },
     ),
   );
   const reports = new Map<object, GradeReport>();
@@ -61,15 +61,18 @@ export async function regradeShares(
     },
   );
   return claims.map((claim) => {
-    const { slug: kata, member, claimed, attemptHash } = claim;
+    const { slug: kata, member, claimed, attemptHash, inBrowser } = claim;
     const report = reports.get(claim);
     if (report === undefined) {
       const differs = "the source is not the one that was graded";
       return { member, kata, claimed, points: undefined, differs };
     }
     const { points } = report.score;
-    const differs =
-      points === claimed ? undefined : `${points} points here (${report.reason ?? report.verdict})`;
+    // The budgets that a browser left unmeasured can only add points.
+    const agrees = inBrowser ? points >= claimed : points === claimed;
+    const differs = agrees
+      ? undefined
+      : `${points} points here (${report.reason ?? report.verdict})`;
     // The claim is looked up by its stored hash, which an older release may have computed with
     // CRLF.
     const result = { ...resultOf(gradeOf(report)), attemptHash };

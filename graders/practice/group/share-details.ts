@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { z } from "zod";
 import { FORMATS } from "../record/rounds.ts";
 import { readMemberFile } from "./read-member-file.ts";
+import { SharedGrade } from "./share-file.ts";
 
 const count = z.number().min(0).max(1e6);
 
@@ -37,6 +38,8 @@ const ShareDetails = z.object({
       }),
     )
     .max(2_000),
+  /** Grades from the static site. They are kept here, where no earlier release can rank them. */
+  browserGrades: z.array(SharedGrade).max(2_000).optional(),
   /** Oldest first. */
   mocks: z.array(SharedMock).max(2_000).default([]),
 });

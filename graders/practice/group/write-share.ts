@@ -40,8 +40,8 @@ export function writeShare(
   const share: ShareFile = { schemaVersion: 1, as, sharedAt: ctx.now().toISOString(), grades: [] };
   const mocks = mocksOf(records).flatMap((mock) => SharedMock.safeParse(mock).data ?? []);
   const details: ShareDetails = { schemaVersion: 1, grades: [], mocks };
-  for (const { referenceHash, minutesToSolve, cost, ...grade } of grades) {
-    share.grades.push(grade);
+  for (const { referenceHash, minutesToSolve, cost, inBrowser, ...grade } of grades) {
+    (inBrowser ? (details.browserGrades ??= []) : share.grades).push(grade);
     details.grades.push({
       kata: grade.kata,
       specHash: grade.specHash,

@@ -1,3 +1,4 @@
+import { isFromBrowser } from "../../content/model/in-browser.ts";
 import type {
   BudgetResult,
   GradeReport,
@@ -5,7 +6,7 @@ import type {
 } from "../../content/model/grade-report.ts";
 
 /**
- * What a grade covered: everything, all properties but no budgets, or less than that. A trial's
+ * What a grade covered: everything, all properties but not all budgets, or less than that. A trial's
  * points do not count.
  */
 export type Scope = "whole" | "properties" | "trial";
@@ -25,6 +26,8 @@ export interface Grade {
   readonly points: number;
   /** Read it with `isSolving`: a pass from an earlier release does not have it. */
   readonly solved?: true;
+  /** It was graded in a browser tab, on the static site. */
+  readonly inBrowser?: true;
   readonly specHash: string;
   readonly referenceHash: string | undefined;
   readonly attemptHash: string;
@@ -61,9 +64,13 @@ export function isPass(grade: Grade): boolean {
   return isFullGrade(grade) && grade.verdict === "passed";
 }
 
-/** Whether the idea and the budgets hold. A pass is a solving grade with no polish left. */
+/**
+ * Whether the idea and the budgets hold. A pass is a solving grade with no polish left. In a browser,
+ * the budgets that it can measure are enough, or its user could never finish a day of the plan.
+ */
 export function isSolving(grade: Grade): boolean {
-  return isPass(grade) || (isFullGrade(grade) && grade.solved === true);
+  const coversEnough = isFullGrade(grade) || grade.inBrowser === true;
+  return isPass(grade) || (coversEnough && grade.solved === true);
 }
 
 /** The grade that stands for a kata: the last pass, else the best that solves it, else the best. */
@@ -109,6 +116,7 @@ export function gradeOf(report: GradeReport): Grade {
     points: report.score.points,
     // `skimLine` reads nothing after `specHash`.
     ...(report.solved && { solved: true }),
+    ...(isFromBrowser(report) && { inBrowser: true }),
     specHash: report.specHash,
     referenceHash: report.referenceHash,
     attemptHash: report.subject.hash,

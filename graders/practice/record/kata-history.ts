@@ -23,6 +23,8 @@ export interface PastGrade {
   readonly isByOlderSpec: boolean;
   /** Whether it came from `kata grade --outdated`. */
   readonly isRegrade: boolean;
+  /** Whether it came from a browser tab, on the static site. */
+  readonly inBrowser: boolean;
 }
 
 /** From one `kata start` of a kata to the next. */
@@ -110,5 +112,6 @@ function pastGrade(
     specHash,
     isByOlderSpec: validSpecs?.every((version) => version.specHash !== specHash) ?? false,
     isRegrade,
+    inBrowser: grade.inBrowser === true,
   };
 }

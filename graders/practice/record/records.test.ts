@@ -24,6 +24,12 @@ test.each<[string, HistoryLine[], string]>([
   ["a trial", [start, grade(100, { scope: "trial" })], "tried begun"],
   ["no budgets", [start, noBudget], "tried begun 70"],
   ["no budgets, in format 1", [{ ...noBudget, schemaVersion: 1 }], "tried begun unlocked 70"],
+  [
+    "solved in a browser",
+    [start, { ...noBudget, solved: true, inBrowser: true }],
+    "tried unlocked 70",
+  ],
+  ["a level passed in a browser", [start, { ...noBudget, inBrowser: true }], "tried begun 70"],
   ["a pass is permanent", [grade(100), grade(10), giveUp], "passed unlocked 100"],
   ["a drill", [grade(100), start], "passed begun unlocked 100"],
   ["giving up", [start, giveUp, grade(40)], "gave-up unlocked 40"],

@@ -265,7 +265,7 @@ export class Module {
 /**
  * Whether a namespace exists at run time. One that holds only types is erased and declares nothing.
  */
-function hasValue(node: Node): boolean {
+export function hasValue(node: Node): boolean {
   if (node.type !== "TSModuleDeclaration" || isErased(node)) return false;
   const statements = node.body?.type === "TSModuleBlock" ? node.body.body : [];
   return statements.some((statement) => {

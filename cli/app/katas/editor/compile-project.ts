@@ -1,0 +1,56 @@
+import ts from "typescript-6";
+
+/** What a grade on the static site asks the compiler to check. */
+export interface Project {
+  /** As in a tsconfig.json. */
+  readonly options: object;
+  readonly roots: readonly string[];
+  /** By absolute path. */
+  readonly texts: ReadonlyMap<string, string>;
+  /** The folder in which the project expects the kit's declarations. */
+  readonly kit: string;
+}
+
+const FORMAT: ts.FormatDiagnosticsHost = {
+  getCanonicalFileName: (file) => file,
+  // From no folder at all, paths stay absolute.
+  getCurrentDirectory: () => "",
+  getNewLine: () => "\n",
+};
+
+/**
+ * Checks a project, and returns what tsc would print.
+ * @param declarations the standard library and the kit, by path
+ */
+export function projectCompiler(
+  declarations: ReadonlyMap<string, string>,
+): (project: Project) => string {
+  // Parsing the standard library takes longer than all the rest.
+  const parsed = new Map<string, ts.SourceFile>();
+  return ({ options, roots, texts, kit }) => {
+    const read = (file: string): string | undefined =>
+      texts.get(file) ?? declarations.get(file.replace(`${kit}/`, "/kit/"));
+    const host: ts.CompilerHost = {
+      ...FORMAT,
+      getCurrentDirectory: () => "/",
+      getDefaultLibFileName: () => "/lib/lib.d.ts",
+      useCaseSensitiveFileNames: () => true,
+      fileExists: (file) => read(file) !== undefined,
+      readFile: read,
+      writeFile: () => {},
+      getSourceFile(file, version) {
+        const text = read(file);
+        if (text === undefined) return undefined;
+        const known = parsed.get(file);
+        const source = known?.text === text ? known : ts.createSourceFile(file, text, version);
+        if (!file.startsWith("/tmp/")) parsed.set(file, source);
+        return source;
+      },
+    };
+    const converted = ts.convertCompilerOptionsFromJson(options, "/").options;
+    const program = ts.createProgram(roots, converted, host);
+    const syntactic = program.getSyntacticDiagnostics();
+    const problems = syntactic.length > 0 ? syntactic : program.getSemanticDiagnostics();
+    return ts.formatDiagnostics(problems, FORMAT);
+  };
+}

@@ -1,0 +1,50 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { median } from "../../../graders/grading/judge/statistics.ts";
+import { BUILT, findKatas, loadKataAt, PACKAGE_ROOT, replaceFile } from "../../../graders/index.ts";
+import { SiteTab } from "../site/site-tab.ts";
+import { withSite } from "../site/with-site.ts";
+
+/* `npm run bench:site [every]`: the size of the first page, and a passing grade in a tab beside the CLI's. */
+const [every = "5"] = process.argv.slice(2);
+/** A user reads or types between two grades, and the next worker boots meanwhile. */
+const PAUSE_MS = 1_000;
+
+async function timed(work: () => unknown): Promise<number> {
+  await setTimeout(PAUSE_MS);
+  const startedMs = performance.now();
+  await work();
+  return performance.now() - startedMs;
+}
+
+await withSite(async ({ browser, host, cwd }) => {
+  const tab = await SiteTab.open(await browser.newPage(), host.url);
+  await tab.page.getByText("When is your interview?").waitFor();
+  process.stdout.write(`the first page: ${Math.round(host.gzippedBytes() / 1_000)} kB gzipped\n`);
+  await tab.page.evaluate("navigator.serviceWorker.ready.then(() => {})");
+  process.stdout.write(`the whole site: ${(host.gzippedBytes() / 1e6).toFixed(1)} MB gzipped\n`);
+  await tab.call("katas.warmUp");
+
+  const [inTab, inCli]: [number[], number[]] = [[], []];
+  for (const place of findKatas(PACKAGE_ROOT).filter((_, at) => at % Number(every) === 0)) {
+    const { slug, reference } = loadKataAt(PACKAGE_ROOT, place);
+    const code = readFileSync(reference.file, "utf8");
+    replaceFile(join(cwd, "attempts", slug, `${slug}.ts`), code);
+    const gradeInTab = async (): Promise<void> => {
+      if ((await tab.grade(slug, code)).verdict !== "passed")
+        throw new Error(`${slug} fails in the tab`);
+    };
+    const gradeInCli = (): void => {
+      const args = [BUILT.main, "grade", slug, "--no-budget"];
+      if (spawnSync(process.execPath, args, { cwd }).status !== 0) throw new Error(`${slug} fails`);
+    };
+    inTab.push(await timed(gradeInTab));
+    inCli.push(await timed(gradeInCli));
+  }
+  const [tabMs, cliMs] = [Math.round(median(inTab)), Math.round(median(inCli))];
+  process.stdout.write(
+    `the median passing grade of ${inTab.length} katas: ${tabMs} ms, ${(tabMs / cliMs).toFixed(2)}x kata grade --no-budget (${cliMs} ms)\n`,
+  );
+});

@@ -1,0 +1,99 @@
+import { readFileSync } from "node:fs";
+import { basename, dirname, resolve } from "node:path";
+import type { Plugin } from "rolldown";
+import { parseSync } from "rolldown/utils";
+
+const FOLDER = resolve("cli/site/stand-ins");
+
+/** The modules that the static site replaces. Each stand-in has the same file name. */
+const REPLACED_MODULES: readonly string[] = [
+  // Where a spec runs.
+  "graders/harness/host.ts",
+  "graders/grading/run/start-worker.ts",
+  "graders/grading/run/module-loader.ts",
+  "graders/grading/run/with-copiers.ts",
+  "graders/grading/run/source-locations.ts",
+  "graders/grading/run/optimize-less.ts",
+  "graders/grading/run/protections.ts",
+  "graders/grading/grade/environment.ts",
+  // Where a bench runs.
+  "graders/grading/run/measure-budgets.ts",
+  "graders/grading/run/stopwatch.ts",
+  // Native programs.
+  "graders/grading/run/run-compiler.ts",
+  "graders/grading/run/static/parse-module.ts",
+  "graders/grading/run/to-javascript.ts",
+  // What the export has done ahead.
+  "graders/content/catalog/prebuilt.ts",
+  "graders/content/catalog/hash/code-hash.ts",
+  "graders/content/catalog/packs/pack-index.ts",
+  "graders/compat/frozen-systems.ts",
+  "cli/flows/packs/require-proof.ts",
+  "cli/workspace/local/describe-system.ts",
+  // Files that name paths on a machine.
+  "graders/practice/packs/register-pack.ts",
+  "graders/practice/workspace/editor-settings.ts",
+];
+
+const NODE_MODULES: Readonly<Record<string, string>> = {
+  "node:buffer": resolve(FOLDER, "node/buffer.ts"),
+  "node:fs": resolve(FOLDER, "node/fs.ts"),
+  "node:os": resolve(FOLDER, "node/os.ts"),
+  "node:path": resolve(FOLDER, "node/path.ts"),
+  "node:url": resolve(FOLDER, "node/url.ts"),
+  "node:zlib": resolve(FOLDER, "node/zlib.ts"),
+  "rolldown/utils": resolve(FOLDER, "rolldown-utils.ts"),
+  "node:crypto": resolve("cli/app/stand-ins/crypto.ts"),
+  "node:module": resolve("cli/app/stand-ins/module.ts"),
+};
+
+/** Only code that no browser reaches imports these, so the bundle must end up without them. */
+export const NODE_ONLY: RegExp = /^(node:|not-replaced:|rolldown|@stryker-mutator)/;
+
+export function standIns(): Plugin {
+  const replaced = new Set(REPLACED_MODULES.map((file) => resolve(file)));
+  return {
+    name: "stand-ins",
+    resolveId(id, importer = "") {
+      // The harness needs only `describe` and `test`, which vitest takes from its runner.
+      if (id === "vitest" && importer.endsWith("define-spec.ts"))
+        return this.resolve("@vitest/runner", importer);
+      const standIn = replaced.has(resolve(dirname(importer), id))
+        ? resolve(FOLDER, basename(id))
+        : NODE_MODULES[id];
+      // A stand-in may build on the module that it replaces.
+      if (standIn !== undefined && standIn !== importer) return standIn;
+      return NODE_ONLY.test(id) ? { id, external: true, moduleSideEffects: false } : null;
+    },
+    // A stand-in has only what a browser needs. If the bundle uses any other export, the build fails.
+    async transform(code, id) {
+      const original = originalOf(id);
+      if (original === undefined) return null;
+      const all =
+        original in NODE_MODULES
+          ? Object.keys((await import(original)) as object)
+          : exportsOf(readFileSync(original, "utf8"));
+      const own = exportsOf(code);
+      const others = all.filter((name) => !own.includes(name) && name !== "default");
+      const lines = others.map(
+        (name) => `export { ${name} } from "not-replaced:${original}#${name}";`,
+      );
+      return [code, ...lines].join("\n");
+    },
+  };
+}
+
+function originalOf(standIn: string): string | undefined {
+  return (
+    Object.keys(NODE_MODULES).find((name) => NODE_MODULES[name] === standIn) ??
+    REPLACED_MODULES.find((file) => resolve(FOLDER, basename(file)) === standIn)
+  );
+}
+
+/** The names of the values that a module exports. */
+function exportsOf(source: string): string[] {
+  const { staticExports } = parseSync("module.ts", source).module;
+  return staticExports.flatMap(({ entries }) =>
+    entries.flatMap(({ exportName, isType }) => (isType ? [] : (exportName.name ?? []))),
+  );
+}

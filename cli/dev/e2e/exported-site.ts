@@ -1,0 +1,54 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { expect, onTestFinished } from "vitest";
+import { SiteTab } from "../site/site-tab.ts";
+import { serveFolder, type StaticHost } from "../site/static-host.ts";
+import { awkwardFolder, runCli } from "./run-cli.ts";
+
+/** Runs `kata open --export` in a new folder, and returns the site's folder. */
+export async function exportSite(env = {}, args: readonly string[] = []): Promise<string> {
+  const cwd = awkwardFolder();
+  const { code, stderr } = await runCli(cwd, [...args, "open", "--export", "site"], env);
+  if (code !== 0) throw new Error(stderr);
+  return join(cwd, "site");
+}
+
+/**
+ * Serves a site under a path prefix until the test ends, and opens it. The test fails if a page throws,
+ * breaks its content policy or asks another host for anything.
+ */
+export async function visitSite(
+  page: Page,
+  site: string,
+): Promise<{ host: StaticHost; tab: SiteTab }> {
+  const host = await serveFolder(site);
+  const faults: string[] = [];
+  page.on("pageerror", ({ message }) => faults.push(message));
+  page.on("console", (message) => {
+    if (message.text().includes("Content Security Policy")) faults.push(message.text());
+  });
+  page.context().on("request", (request) => {
+    const url = request.url();
+    if (!url.startsWith(host.url) && !/^(blob|data):/.test(url)) faults.push(url);
+  });
+  onTestFinished(async () => {
+    await host.close();
+    expect(faults).toEqual([]);
+  });
+  return { host, tab: await SiteTab.open(page, host.url) };
+}
+
+/** Resolves once the service worker holds the whole site, and answers for this page. */
+export async function waitForOfflineCopy(page: Page): Promise<void> {
+  await page.evaluate(`new Promise((resolve) => {
+    navigator.serviceWorker.oncontrollerchange = () => resolve();
+    if (navigator.serviceWorker.controller) resolve();
+  })`);
+}
+
+/** Spares a test that stays online the download of the whole site. */
+export function withoutOfflineCopy(site: string): string {
+  rmSync(join(site, "service-worker.js"));
+  return site;
+}

@@ -1,0 +1,132 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { unzipSync } from "fflate";
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+import { ZipFile } from "yazl";
+import { filesUnder, loadKata, mistakeAsModule, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { exportSite, visitSite, waitForOfflineCopy } from "./exported-site.ts";
+import { awkwardFolder, runCli } from "./run-cli.ts";
+import { seriousFaults } from "./serious-faults.ts";
+
+const LRU = loadKata({ root: PACKAGE_ROOT }, "lru-cache");
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const section = (page: Page, name: string) =>
+  page.locator(".navigation").getByRole("link", { name }).click();
+const box = (page: Page, name: string) => page.locator(".react-flow__node", { hasText: name });
+const addBox = (page: Page, name: string) =>
+  page.locator(".palette").getByRole("button", { name }).click();
+
+async function grade(page: Page, code: string) {
+  await page.locator(".cm-content").press("ControlOrMeta+a");
+  await page.keyboard.press("Backspace");
+  await page.keyboard.insertText(code);
+  await button(page, "Grade").click();
+}
+
+test.runIf(HAS_CHROMIUM)(
+  "after one visit the site works offline, and its work moves to the CLI and back",
+  { timeout: 240_000 },
+  async ({ ownPage: page }) => {
+    const { host } = await visitSite(page, await exportSite());
+    await page.getByText("When is your interview?").waitFor();
+    expect(host.gzippedBytes()).toBeLessThan(300_000);
+    expect(host.requests.join()).not.toContain("types-worker");
+    await waitForOfflineCopy(page);
+    await host.close();
+
+    await page.getByRole("button", { name: /2 weeks/ }).click();
+    await page.getByText("Day 1 of 14").waitFor();
+    await page.getByText("Your work is saved in this browser only").waitFor();
+    await page.getByRole("link", { name: "Lesson: Numbers to know" }).click();
+    await page.getByRole("button", { name: "Mark as read" }).last().click();
+    await page.getByRole("link", { name: "Cards on this lesson" }).click();
+    await page.getByRole("button", { name: "Show the answer" }).click();
+    await page.getByRole("button", { name: "I did not know it" }).click();
+    await page.getByText("Card 2 of").waitFor();
+
+    await page.goto(`${host.url}#/katas/lru-cache`);
+    await page.reload();
+    await button(page, "Start coding").click();
+    await button(page, "Run examples").click();
+    await page.getByText(/^0 of \d examples pass/).waitFor();
+    await grade(page, mistakeAsModule(LRU, "get-does-not-refresh", LRU.paths.reference));
+    await page.getByText("Fix this first").waitFor();
+    await grade(page, readFileSync(LRU.paths.reference, "utf8"));
+    await page.locator(".headline", { hasText: "Solved in the browser" }).waitFor();
+    await page.getByText("this is not a full grade").waitFor();
+    expect(await page.locator(".check", { hasText: "Memory" }).innerText()).toContain(
+      "not measured here",
+    );
+    await button(page, "Compare with our solution").click();
+    await page.getByText("Your code and ours").waitFor();
+
+    await page.goto(`${host.url}#/designs/url-shortener/round`);
+    await button(page, "Start the interview").click();
+    await addBox(page, "Cache");
+    page.once("dialog", (dialog) => void dialog.accept());
+    await button(page, "End").click();
+    await page.getByText("does not count as done").waitFor();
+
+    await page.goto(`${host.url}#/designs/twitter`);
+    await addBox(page, "Queue");
+    await button(page, "Share").click();
+    const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
+    await button(page, "Close").click();
+    await addBox(page, "Cache");
+    const friend = await page.context().newPage();
+    await friend.goto(link);
+    await box(friend, "Queue").waitFor();
+    expect(await box(friend, "Cache").count()).toBe(0);
+    await addBox(friend, "Worker");
+    await friend.goto(link.slice(0, -20));
+    await friend.getByText("This link is damaged").waitFor();
+    await friend.close();
+
+    await section(page, "Storage");
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      button(page, "Download a zip").click(),
+    ]);
+    expect(await seriousFaults(page)).toEqual([]);
+    const parent = awkwardFolder();
+    for (const [name, bytes] of Object.entries(unzipSync(readFileSync(await download.path())))) {
+      mkdirSync(dirname(join(parent, name)), { recursive: true });
+      writeFileSync(join(parent, name), bytes);
+    }
+    const cwd = join(parent, "kata-workspace");
+    const kata = async (line: string) => (await runCli(cwd, line.split(" "))).stdout;
+    const sheet = readFileSync(join(cwd, "worksheets/twitter.md"), "utf8");
+    expect(["| Queue ", "| Cache ", "| Worker "].map((row) => sheet.includes(row))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+    expect(await kata("history lru-cache")).toMatch(/solved .* in a browser, partial/);
+    expect(await kata("status")).toContain("Day 1 of 14");
+    await kata("group share --as ada --with-source --to group");
+    expect(JSON.parse(readFileSync(join(cwd, "group/ada.kata.json"), "utf8")).grades).toEqual([]);
+    expect(await kata("group compare group")).toMatch(/- +ada .* in a browser/);
+    expect(await kata("group compare group --regrade")).toMatch(/1 +ada +solved 100/);
+    expect(await kata("grade lru-cache")).toContain("Solved, 100/100");
+
+    const zip = new ZipFile();
+    for (const file of filesUnder(cwd)) zip.addFile(file, file.slice(parent.length + 1));
+    zip.end();
+    const upload = (content: Buffer) =>
+      page
+        .locator("input[type=file]")
+        .setInputFiles({ name: "work.zip", mimeType: "application/zip", buffer: content });
+    await upload(Buffer.from("not a zip"));
+    await page.getByText("This file cannot be imported").waitFor();
+    await upload(await buffer(zip.outputStream));
+    await page.getByText("Download the work that was replaced").waitFor();
+    await page.goto(`${host.url}#/katas/lru-cache`);
+    await expect
+      .poll(() => page.locator(".kata-page header").innerText(), PATIENTLY)
+      .toContain("Solved · best 100");
+  },
+);

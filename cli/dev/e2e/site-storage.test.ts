@@ -1,0 +1,66 @@
+import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect } from "vitest";
+import { SiteTab } from "../site/site-tab.ts";
+import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { exportSite, visitSite, waitForOfflineCopy, withoutOfflineCopy } from "./exported-site.ts";
+import { awkwardFolder, runCli } from "./run-cli.ts";
+import { SOUND, TOYS } from "./tally-folder.ts";
+
+const path = "attempts/tally/tally.ts";
+
+describe.runIf(HAS_CHROMIUM)("work in the browser", () => {
+  test("two tabs lose nothing, and an update keeps it all", async ({ ownPage: page }) => {
+    const root = join(awkwardFolder(), "toys");
+    cpSync(TOYS, root, { recursive: true });
+    const site = await exportSite({ KATA_ROOT: root });
+    const { tab, host } = await visitSite(page, site);
+    const other = await SiteTab.open(await page.context().newPage(), host.url);
+    const written = await Promise.all(
+      [tab, other].map((it, at) =>
+        it.call("files.write", { path, base: null, text: `${SOUND}// ${at}` }),
+      ),
+    );
+    expect(written[0]).toBe(written[1]);
+    await Promise.all([tab, other].map((it) => it.call("katas.grade", { slug: "tally" })));
+    const twoGrades = [{ attempts: [{ grades: [{ inBrowser: true }, { inBrowser: true }] }] }];
+    expect(await other.call("progress.history")).toMatchObject(twoGrades);
+    await other.page.close();
+
+    await waitForOfflineCopy(page);
+    rmSync(join(root, "katas/toys/spin"), { recursive: true });
+    await runCli(site, ["open", "--export", "."], { KATA_ROOT: root });
+    await page.reload();
+    const reloaded = page.waitForEvent("load");
+    await page.getByRole("button", { name: "Update now" }).click();
+    await reloaded;
+    await page.locator(".navigation").waitFor();
+    expect(JSON.stringify(await tab.call("katas.list"))).not.toContain('"spin"');
+    expect(await tab.call("progress.history")).toMatchObject(twoGrades);
+    expect(await tab.call("files.read", { path })).toBe(written[0]);
+    expect(await page.evaluate("caches.keys()")).toHaveLength(1);
+  });
+
+  test("a full storage, a lost file and a crash are each explained", async ({ ownPage: page }) => {
+    const site = withoutOfflineCopy(await exportSite({ KATA_ROOT: TOYS }));
+    const { tab, host } = await visitSite(page, site);
+    const devTools = await page.context().newCDPSession(page);
+    const { origin } = new URL(host.url);
+    await devTools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 100_000 });
+    await tab.write(path, SOUND);
+    const noise = Array.from({ length: 20_000 }, (_, i) => Math.sin(i)).join();
+    await expect(tab.write(path, noise)).rejects.toThrow("this browser's storage is full");
+    expect(await tab.call("files.read", { path })).toBe(SOUND);
+    await devTools.send("Storage.overrideQuotaForOrigin", { origin });
+
+    writeFileSync(join(site, "sandbox.js"), "<!doctype html>");
+    await expect(tab.call("katas.grade", { slug: "tally" })).rejects.toThrow("could not be loaded");
+
+    // Leaving a page clears the mark, so it is set as a crash would leave it: before the next page starts.
+    await page.addInitScript(
+      `if (self === top) sessionStorage.setItem("kata-running:" + location.pathname, "tally")`,
+    );
+    await page.reload();
+    await page.getByText("This tab crashed while your code was running").waitFor();
+  });
+});

@@ -1,0 +1,10 @@
+import { type Browser, chromium, firefox } from "playwright-core";
+import { findChromium } from "../find-chromium.ts";
+
+/** The installed Chromium, or the Firefox whose program `KATA_FIREFOX` names. */
+export function launchBrowser(): Promise<Browser> {
+  const executablePath = process.env["KATA_FIREFOX"];
+  return executablePath === undefined
+    ? chromium.launch({ executablePath: findChromium() ?? "chromium", args: ["--disable-gpu"] })
+    : firefox.launch({ channel: "moz-firefox", executablePath });
+}

@@ -1,0 +1,81 @@
+import { basename, dirname } from "pathe";
+
+/** Never changed in place, so a file has changed if and only if it is another object. */
+export interface StoredFile {
+  readonly bytes: Uint8Array;
+  readonly mtimeMs: number;
+}
+
+/** Files and folders by absolute path. It checks nothing; `node:fs`'s stand-in does that. */
+export class MemoryDisk {
+  readonly #files = new Map<string, StoredFile>();
+  readonly #folders = new Map<string, Set<string>>([["/", new Set()]]);
+
+  file(path: string): StoredFile | undefined {
+    return this.#files.get(path);
+  }
+
+  /** The names in a folder; undefined if there is no such folder. */
+  names(path: string): string[] | undefined {
+    const names = this.#folders.get(path);
+    return names && [...names].sort();
+  }
+
+  isFolder(path: string): boolean {
+    return this.#folders.has(path);
+  }
+
+  /** Every file at or below a path. */
+  filesUnder(path: string): [path: string, file: StoredFile][] {
+    const file = this.#files.get(path);
+    if (file !== undefined) return [[path, file]];
+    return this.#children(path).flatMap((child) => this.filesUnder(child));
+  }
+
+  /** Creates the missing folders too. */
+  write(path: string, file: StoredFile): void {
+    this.#enter(path);
+    this.#files.set(path, file);
+  }
+
+  makeFolder(path: string): void {
+    if (this.#folders.has(path)) return;
+    this.#enter(path);
+    this.#folders.set(path, new Set());
+  }
+
+  remove(path: string): void {
+    for (const child of this.#children(path)) this.remove(child);
+    this.#files.delete(path);
+    this.#folders.delete(path);
+    this.#folders.get(dirname(path))?.delete(basename(path));
+  }
+
+  move(from: string, to: string): void {
+    const file = this.#files.get(from);
+    if (file === undefined) this.makeFolder(to);
+    else this.write(to, file);
+    for (const name of this.names(from) ?? []) this.move(`${from}/${name}`, `${to}/${name}`);
+    this.remove(from);
+  }
+
+  #children(path: string): string[] {
+    return (this.names(path) ?? []).map((name) => `${path}/${name}`);
+  }
+
+  #enter(path: string): void {
+    this.makeFolder(dirname(path));
+    this.#folders.get(dirname(path))?.add(basename(path));
+  }
+}
+
+/** The disk that the engine's code reads and writes. */
+export const DISK: MemoryDisk = new MemoryDisk();
+
+let lastMs = 0;
+
+/** A file as of now. No two get the same time, because watchers tell versions apart by it. */
+export function newFile(bytes: Uint8Array): StoredFile {
+  lastMs = Math.max(Date.now(), lastMs + 0.01);
+  return { bytes, mtimeMs: lastMs };
+}

@@ -1,0 +1,23 @@
+import { FRAME_PAGE } from "../sandbox/frame-page.ts";
+
+const frames = new Map<number, HTMLIFrameElement>();
+
+/** Starts a worker that has no origin, and so no access to the user's work. */
+export function openSandbox(id: number, script: Blob, ports: readonly MessagePort[]): void {
+  const frame = document.createElement("iframe");
+  frame.sandbox.add("allow-scripts");
+  frame.hidden = true;
+  // A sandboxed frame bypasses the service worker, so a page of its own would not load offline.
+  frame.srcdoc = FRAME_PAGE;
+  frame.addEventListener("load", () => frame.contentWindow?.postMessage(script, "*", [...ports]), {
+    once: true,
+  });
+  frames.set(id, frame);
+  document.body.append(frame);
+}
+
+/** This ends the frame's worker too, even in an endless loop. */
+export function closeSandbox(id: number): void {
+  frames.get(id)?.remove();
+  frames.delete(id);
+}

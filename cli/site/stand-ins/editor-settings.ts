@@ -1,0 +1,2 @@
+/** The file names kata's place on a machine, so the first `kata start` there writes it. */
+export function refreshTsconfig(): void {}

@@ -1,0 +1,7 @@
+export function tmpdir(): string {
+  return "/tmp";
+}
+
+export function availableParallelism(): number {
+  return navigator.hardwareConcurrency;
+}

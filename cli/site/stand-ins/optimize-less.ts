@@ -1,0 +1,2 @@
+/** A page has no say in how its engine optimizes. */
+export function optimizeLess(): void {}

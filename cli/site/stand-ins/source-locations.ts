@@ -1,0 +1,21 @@
+/** How Firefox and Safari write a frame of a stack. */
+const OTHER_FRAME = /^(.*)@(\S+:\d+:\d+)$/gm;
+
+/** Writes stack traces as Node does. Their lines need no correction, because compiling keeps them. */
+export class SourceLocations {
+  restore(data: unknown): unknown {
+    if (typeof data !== "object" || data === null) return data;
+    return Array.isArray(data)
+      ? data.map((item) => this.restore(item))
+      : Object.fromEntries(
+          Object.entries(data).map(([key, it]) => [
+            key,
+            key === "stack" && typeof it === "string" ? this.restoreText(it) : this.restore(it),
+          ]),
+        );
+  }
+
+  restoreText(text: string): string {
+    return text.replace(OTHER_FRAME, "    at $1 ($2)");
+  }
+}

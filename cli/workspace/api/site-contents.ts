@@ -1,0 +1,37 @@
+import type { DesignSummary } from "./designs.ts";
+
+/* What `kata open --export` writes for the site's engine, which sees it as a read-only disk. */
+
+export const CONTENTS_FILE = "contents.json";
+
+/** Where the engine sees kata's own package, a collection from `KATA_ROOT`, and a pack. */
+export const MOUNTS = {
+  package: "/kata",
+  collection: "/collection",
+  pack: (namespace: string): string => `/packs/${namespace}`,
+} as const;
+
+/** What the export has computed, so that the engine needs neither Node's parser nor every file. */
+export const COMPUTED = {
+  /** By slug: `Prebuilt`. */
+  hashes: "/computed/hashes.json",
+  /** By slug: `SystemDescription`. */
+  systems: "/computed/systems.json",
+  /** Its `CatalogEntry` list. */
+  packIndex: (namespace: string): string => `/computed/packs/${namespace}.json`,
+  /** `Pick<PageData, "keywordSystem" | "format2System">` */
+  frozenSystems: (slug: string): string => `/computed/frozen/${slug}.json`,
+} as const;
+
+export type SystemDescription = Pick<DesignSummary, "title" | "level" | "prompt">;
+
+export interface SiteContents {
+  /** The main collection: one of `MOUNTS`. */
+  readonly root: string;
+  readonly packs: readonly string[];
+  /** By the address of a bundle: the paths of the files in it. */
+  readonly bundles: Readonly<Record<string, readonly string[]>>;
+}
+
+/** Files that are needed together, by path. A file that is not UTF-8 is in base64. */
+export type Bundle = Readonly<Record<string, string | { readonly base64: string }>>;

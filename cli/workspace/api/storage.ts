@@ -1,0 +1,18 @@
+import type { Operation } from "./operation.ts";
+
+export interface StorageStatus {
+  /** False if the browser refuses storage. Work then lasts only as long as the tab. */
+  readonly canSave: boolean;
+  readonly hasWork: boolean;
+  /** When each import replaced the work that was here, newest first. */
+  readonly replacedAt: readonly string[];
+}
+
+/** Moves work between the browser's storage and an ordinary workspace. Only the static site has this. */
+export interface StorageApi {
+  readonly status: Operation<void, StorageStatus>;
+  /** The current work, or the work that an import replaced. */
+  readonly exportZip: Operation<{ readonly replacedAt?: string | undefined }, Blob>;
+  /** Replaces the current work, and keeps it as a zip. Returns the number of files imported. */
+  readonly importZip: Operation<Blob, number>;
+}

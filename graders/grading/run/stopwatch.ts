@@ -1,0 +1,61 @@
+import { performance } from "node:perf_hooks";
+import { isAsyncFunction } from "node:util/types";
+import { Bench as Stopwatch } from "tinybench";
+import type { Steps } from "./steps.ts";
+import type { Call, Pair } from "./timed-calls.ts";
+import { CPU_TICK_MS, cpuMs } from "./work-clock.ts";
+
+/** The clock's resolution. Using it as a minimum keeps ratios positive. */
+const CLOCK_RESOLUTION_MS = 1e-5;
+
+// Captured before any untrusted code runs.
+const now = performance.now.bind(performance);
+
+/**
+ * Runs both sides in turn, each for at least half the time, and returns each side's fastest call in
+ * ms. A fast side needs many calls to be compiled, however slow the other side is.
+ */
+export function* warmUp(calls: Pair<Call>, durationMs: number, clock = now): Steps<Pair<number>> {
+  const fastest = { attempt: Infinity, reference: Infinity };
+  const remainingMs = { attempt: durationMs / 2, reference: durationMs / 2 };
+  do {
+    for (const side of ["reference", "attempt"] as const) {
+      if (remainingMs[side] <= 0) continue;
+      const start = clock();
+      const pending = calls[side]();
+      if (pending !== undefined) yield pending;
+      const elapsedMs = clock() - start;
+      remainingMs[side] -= elapsedMs;
+      fastest[side] = Math.min(fastest[side], elapsedMs);
+    }
+  } while (remainingMs.attempt > 0 || remainingMs.reference > 0);
+  return fastest;
+}
+
+/** The median time of one call of each side, in ms. */
+export function* timeBlock(
+  calls: Pair<Call>,
+  iterations: Pair<number>,
+  attemptFirst: boolean,
+): Steps<Pair<number>> {
+  const order = attemptFirst
+    ? (["attempt", "reference"] as const)
+    : (["reference", "attempt"] as const);
+  const ms = { attempt: 0, reference: 0 };
+  for (const side of order) ms[side] = yield* medianMs(calls[side], iterations[side]);
+  return ms;
+}
+
+function* medianMs(call: Call, iterations: number): Steps<number> {
+  const stopwatch = new Stopwatch({ time: 0, iterations, warmup: false, throws: true, now });
+  const isAsync = isAsyncFunction(call);
+  stopwatch.add("side", call, { async: isAsync });
+  const usedMs = cpuMs();
+  if (isAsync) yield stopwatch.run();
+  else stopwatch.runSync();
+  // On a busy machine a long call is always interrupted and a short one rarely, which no median evens out.
+  const workedMs = (cpuMs() - usedMs + CPU_TICK_MS) / iterations;
+  const result = stopwatch.getTask("side")?.result;
+  if (result?.state !== "completed") throw new Error(`the block ended ${result?.state}`);
+  return Math.max(Math.min(result.latency.p50, workedMs), CLOCK_RESOLUTION_MS);
+}
