@@ -1,6 +1,7 @@
 import { type Browser, chromium, type Page } from "playwright-core";
 import { test as plainTest } from "vitest";
 import { findChromium } from "../find-chromium.ts";
+import { launchFirefox } from "../site/launch-browser.ts";
 
 const DISABLED_FEATURES = [
   // These load pages that nobody sees into every new window, which takes longer than most tests.
@@ -41,12 +42,13 @@ export const test = plainTest.extend<Fixtures>({
     // oxlint-disable-next-line no-empty-pattern -- vitest reads a fixture's needs from this pattern
     async ({}, use) => {
       if (EXECUTABLE === undefined) throw new Error("skip this test unless HAS_CHROMIUM");
-      const browser = await chromium.launch({
-        executablePath: EXECUTABLE,
-        args: ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join(",")}`],
-        // A scrollbar takes room, which the tests of narrow windows must allow for.
-        ignoreDefaultArgs: ["--hide-scrollbars"],
-      });
+      const browser = await (launchFirefox() ??
+        chromium.launch({
+          executablePath: EXECUTABLE,
+          args: ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join(",")}`],
+          // A scrollbar takes room, which the tests of narrow windows must allow for.
+          ignoreDefaultArgs: ["--hide-scrollbars"],
+        }));
       await use(browser);
       await browser.close();
     },

@@ -27,6 +27,21 @@ async function grade(page: Page, code: string) {
   await button(page, "Grade").click();
 }
 
+/** Firefox saves the file too, but Playwright hears nothing of it, so there the page hands it over. */
+async function downloadZip(page: Page) {
+  const click = () => button(page, "Download a zip").click();
+  if (page.context().browser()?.browserType().name() === "chromium") {
+    const [download] = await Promise.all([page.waitForEvent("download"), click()]);
+    return readFileSync(await download.path());
+  }
+  await page.evaluate(`void (window.saved = new Promise((resolve) => {
+    const { createObjectURL } = URL;
+    URL.createObjectURL = (blob) => (resolve(blob.bytes()), createObjectURL(blob));
+  }))`);
+  await click();
+  return Buffer.from(await page.evaluate<number[]>("saved.then((bytes) => [...bytes])"));
+}
+
 test.runIf(HAS_CHROMIUM)(
   "after one visit the site works offline, and its work moves to the CLI and back",
   { timeout: 240_000 },
@@ -87,13 +102,10 @@ test.runIf(HAS_CHROMIUM)(
     await friend.close();
 
     await section(page, "Storage");
-    const [download] = await Promise.all([
-      page.waitForEvent("download"),
-      button(page, "Download a zip").click(),
-    ]);
+    const downloaded = await downloadZip(page);
     expect(await seriousFaults(page)).toEqual([]);
     const parent = awkwardFolder();
-    for (const [name, bytes] of Object.entries(unzipSync(readFileSync(await download.path())))) {
+    for (const [name, bytes] of Object.entries(unzipSync(downloaded))) {
       mkdirSync(dirname(join(parent, name)), { recursive: true });
       writeFileSync(join(parent, name), bytes);
     }

@@ -16,6 +16,9 @@ export class SourceLocations {
   }
 
   restoreText(text: string): string {
-    return text.replace(OTHER_FRAME, "    at $1 ($2)");
+    return text.replace(
+      OTHER_FRAME,
+      (_, name: string, place: string) => `    at ${name || "<anonymous>"} (${place})`,
+    );
   }
 }
