@@ -1,6 +1,7 @@
-import { type ReactElement, useSyncExternalStore } from "react";
+import { type ReactElement, use, useSyncExternalStore } from "react";
 import { WorkspaceError } from "../../workspace/api/operation.ts";
 import type { SyncedFile } from "../data/synced-file.ts";
+import { WorkspaceContext } from "../data/use-workspace.ts";
 import { ErrorNotice } from "./error-notice.tsx";
 import { useWindowEvent } from "./use-window-event.ts";
 
@@ -17,8 +18,8 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
   });
   const isOffline = error instanceof WorkspaceError && error.code === "offline";
   const pending = (error ?? conflict) === undefined ? "Saving…" : "Not saved yet";
-  const where =
-    setAside === undefined ? ` in ${file.path}` : `. The other version is in ${setAside}`;
+  const place = use(WorkspaceContext)?.storage === undefined ? file.path : "this browser";
+  const where = setAside === undefined ? ` in ${place}` : `. The other version is in ${setAside}`;
   const saved = file.exists ? `Saved${where}` : "Your work is saved as you go";
   const status = isSaved ? saved : pending;
   return (

@@ -5,7 +5,7 @@ import { WorkspaceError } from "../../workspace/api/operation.ts";
 
 const VERSION = "1";
 const MAX_LENGTH = Math.ceil((MAX_BYTES.designLink * 4) / 3) + VERSION.length;
-const ASK_AGAIN = "Ask the sender for the link again, or for the file.";
+const ASK_AGAIN = "Ask the sender for the whole link.";
 
 /** @throws WorkspaceError if the sheet is too large for a link */
 export async function packSheet(sheet: string): Promise<string> {

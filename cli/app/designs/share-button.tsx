@@ -36,6 +36,10 @@ export function ShareButton({ sheet }: { readonly sheet: string }): ReactNode {
               Whoever opens it can run your design and try to break it. The link itself holds the
               design as it is now, so nothing is uploaded, and later changes need a new link.
             </p>
+            <p className="soft">
+              It has {share.data.link.length.toLocaleString("en")} characters. If a chat app cuts it
+              short, send it by email.
+            </p>
             <input
               type="text"
               aria-label="Link"

@@ -17,9 +17,14 @@ export function SharedPage({ packed }: { readonly packed: string }): ReactElemen
   const page = useSystem(slug);
   const sheet = useSheet(text);
   return (
-    <WhiteboardView page={page} sheet={sheet}>
+    <WhiteboardView page={page} sheet={sheet} offersGuide={false}>
       <title>{`${page.system.title}: a shared design · kata`}</title>
-      <span className="save-status">A shared design. Changes here are not saved.</span>
+      <span className="save-status">
+        <span className="pill" data-tone="strong">
+          Shared, not saved
+        </span>{" "}
+        Run this design, and try to break it.
+      </span>
       <div className="commands">
         <ShareButton sheet={sheet.text} />
         <Link className="button" href={ADDRESS.design(slug)}>

@@ -5,7 +5,7 @@ import { HrefContext } from "../../ui/progress/page-link.tsx";
 import { ProgressReport } from "../../ui/progress/progress-report.tsx";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { NotFound } from "../controls/not-found.tsx";
-import { useData } from "../data/use-workspace.ts";
+import { useData, useWorkspace } from "../data/use-workspace.ts";
 import { NextStepCard } from "../today/next-step-card.tsx";
 
 export function Routes(): ReactNode {
@@ -24,6 +24,7 @@ export function Routes(): ReactNode {
 
 function Overview(): ReactNode {
   const progress = useData(["progress", "overview"], (it) => it.progress.overview());
+  const { storage } = useWorkspace();
   return (
     <div className="page">
       <title>Progress · kata</title>
@@ -39,7 +40,10 @@ function Overview(): ReactNode {
       ) : (
         <>
           <p className="lead">
-            Your work here and in the terminal. For every attempt and grade, see{" "}
+            {storage === undefined
+              ? "Your work here and in the terminal."
+              : "Your work in this browser, where a kata is solved without a check of its time and memory budgets."}{" "}
+            For every attempt and grade, see{" "}
             <Link href={ADDRESS.history}>your katas over time</Link>.
           </p>
           <ProgressReport progress={progress} />

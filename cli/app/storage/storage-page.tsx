@@ -37,9 +37,9 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
           or import it in another browser.
         </p>
         <p>
-          It is also an ordinary workspace for kata on your machine. Unzip it, and run{" "}
-          <code>kata grade --all</code> in its folder for full grades, with speed and memory. Only
-          those are ranked in a study group.
+          The zip is also a workspace for kata's command-line version, which measures all of speed
+          and memory. Ask whoever published this site where to get it. Then unzip your work, and run{" "}
+          <code>kata grade --all</code> in its folder.
         </p>
         <ErrorNotice error={download.error} />
         <button
@@ -56,7 +56,7 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
         <h2>Import a workspace</h2>
         <p>
           Choose a zip from this page, or a zip of the folder in which you use kata. It replaces the
-          work in this browser. What it replaces is kept below, so you can go back.
+          work in this browser. To undo that, download the replaced work below, and import it.
         </p>
         <ErrorNotice error={upload.error} />
         <p role="status">{upload.isSuccess && <strong>Imported {upload.data} files.</strong>}</p>

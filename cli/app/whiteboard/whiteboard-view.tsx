@@ -16,6 +16,8 @@ interface Props extends RoundProps {
   readonly page: PageData;
   readonly sheet: Sheet;
   readonly hasLessons?: boolean;
+  /** False for somebody else's design. */
+  readonly offersGuide?: boolean;
   /** The part of the toolbar that depends on where the sheet is stored. */
   readonly children: ReactNode;
 }
@@ -25,6 +27,7 @@ export function WhiteboardView({
   page,
   sheet,
   hasLessons = false,
+  offersGuide = true,
   children,
   ...interview
 }: Props): ReactElement {
@@ -41,7 +44,7 @@ export function WhiteboardView({
           <div className={isOnBoard ? "whiteboard on-board" : "whiteboard"}>
             <Toolbar>{children}</Toolbar>
             <HasLessons value={hasLessons}>
-              <Coach />
+              <Coach offersGuide={offersGuide} />
             </HasLessons>
             <div className="stage">
               {isOnBoard && (

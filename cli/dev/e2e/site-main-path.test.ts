@@ -72,7 +72,7 @@ test.runIf(HAS_CHROMIUM)(
     await page.getByText("Fix this first").waitFor();
     await grade(page, readFileSync(LRU.paths.reference, "utf8"));
     await page.locator(".headline", { hasText: "Solved in the browser" }).waitFor();
-    await page.getByText("this is not a full grade").waitFor();
+    await page.getByText("This is not a full grade").waitFor();
     expect(await page.locator(".check", { hasText: "Memory" }).innerText()).toContain(
       "not measured here",
     );

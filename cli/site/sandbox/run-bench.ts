@@ -45,10 +45,12 @@ async function measureAll({
   for (const budget of growth) {
     const { id } = budget;
     await measure(id, async () => {
+      // Code that is not optimized yet makes the smallest size slow, which would hide growth.
+      await runSteps(measureGrowth({ ...budget, sizes: budget.sizes.slice(0, 1) }, sides, true));
       const points = await runSteps(measureGrowth(budget, sides, isFirstLook));
       const isOver = judgeGrowth({ ...budget, kind: "growth" }, points).outcome === "over";
       // A busy machine interrupts long calls more often than short ones, which looks like growth.
-      return isOver && coreShare(PROBE_MS) < 1
+      return isOver && !isFirstLook && coreShare(PROBE_MS) < 1
         ? { t: "bench-failed", id, message: TOO_BUSY }
         : { t: "grown", id, points };
     });

@@ -10,6 +10,13 @@ const OVER_BUDGET = {
   memory: "Look for data that you keep longer, or in a larger form, than you need.",
 };
 
+const UNMEASURED = {
+  time: "be too slow",
+  growth: "be too slow",
+  count: "make too many calls",
+  memory: "use too much memory",
+};
+
 /** What to look for in code that is over a budget. */
 export function budgetAdvice(report: GradeReport): string {
   const kinds = report.budgets.filter(({ outcome }) => outcome === "over").map(({ kind }) => kind);
@@ -20,8 +27,11 @@ export function budgetAdvice(report: GradeReport): string {
 
 /** Why a grade has no budgets, or not all of them. */
 export function unmeasuredNote(report: GradeReport): string | undefined {
-  if (report.budgets.some(({ outcome }) => outcome === "not-measured"))
-    return "A browser cannot measure every budget, so this is not a full grade.";
+  const unmeasured = report.budgets.filter(({ outcome }) => outcome === "not-measured");
+  if (unmeasured.length > 0) {
+    const risks = new Set(unmeasured.map(({ kind }) => UNMEASURED[kind]));
+    return `This is not a full grade. A browser cannot measure everything, so your code may still ${[...risks].join(" or ")}.`;
+  }
   if (isFromBrowser(report)) return undefined;
   const awaitsBudgets =
     report.verdict === "failed" && scopeOf(report) === "whole" && !ideaHolds(report);

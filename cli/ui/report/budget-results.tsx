@@ -26,9 +26,9 @@ export function BudgetResults({ report }: { readonly report: GradeReport }): Rea
       </p>
       {budgets.some(({ outcome }) => outcome === "not-measured") && (
         <p>
-          Check the unmeasured budgets against your code yourself, as an interviewer would. To have
-          them measured, download your work under Storage, and run{" "}
-          <code>kata grade {report.kata}</code> on your machine.
+          Check the unmeasured budgets against your code yourself, as an interviewer would. kata's
+          command-line version measures them all, and the Storage page says how to take your work
+          there.
         </p>
       )}
       {sorted.map((budget) => (

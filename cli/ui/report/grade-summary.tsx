@@ -7,8 +7,7 @@ import { levelsText } from "../grade/level-text.ts";
 import { headline, isAccepted } from "../grade/standing.ts";
 
 export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
-  const { verdict, score, detail, isSystem, budgets } = report;
-  const unmeasured = budgets.filter(({ outcome }) => outcome === "not-measured").length;
+  const { verdict, score, detail, isSystem } = report;
   const tone = isAccepted(report) ? "good" : verdict === "failed" ? "bad" : "warn";
   const hasScore = verdict !== "ungradable";
   return (
@@ -16,7 +15,7 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
       {hasScore && (
         <p className="score">
           {formatPoints(score.points)}
-          <small> of {unmeasured > 0 ? formatPoints(score.judged) : 100}</small>
+          <small> of 100</small>
         </p>
       )}
       <div>
@@ -28,10 +27,7 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
           <p className="soft">
             Correctness: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
             {isSystem ? "Bonus for passing everything" : "Speed and memory"}:{" "}
-            {unmeasured > 0 && unmeasured === budgets.length
-              ? "not measured here"
-              : `${formatPoints(score.budgets)} of ${unmeasured > 0 ? formatPoints(score.judged - PROPERTY_POINTS) : BUDGET_POINTS}`}
-            .
+            {formatPoints(score.budgets)} of {BUDGET_POINTS}.
             {score.judged < 100 &&
               ` This grade covered ${formatPoints(score.judged)} of the 100 points.`}
           </p>

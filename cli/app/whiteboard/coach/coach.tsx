@@ -10,11 +10,11 @@ import { MoveCard } from "./move-card.tsx";
 const GUIDE_KEY = "kata-guided-start";
 
 /** Names the one thing to do next. In a round, that is up to the interviewer. */
-export function Coach(): ReactNode {
+export function Coach({ offersGuide }: { readonly offersGuide: boolean }): ReactNode {
   const { run, ui, sheet } = useWhiteboard();
   const { system, audience, markdown } = usePage();
   const [isGuided, setGuided] = useState(
-    () => sheet.text === markdown || readStored(GUIDE_KEY) === undefined,
+    () => offersGuide && (sheet.text === markdown || readStored(GUIDE_KEY) === undefined),
   );
   if (run?.calculation === undefined || audience !== "candidate") return undefined;
   const { report, calculation, findings } = run;
