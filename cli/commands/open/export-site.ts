@@ -54,7 +54,7 @@ export async function exportSite(ctx: CliContext, folder: string, asJson: boolea
   ctx.stdout.write(
     asJson
       ? `${JSON.stringify({ schemaVersion: 1, ...summary })}\n`
-      : summaryText(ctx, shown, library, bytes),
+      : summaryText(shown, library, bytes),
   );
 }
 
@@ -87,26 +87,21 @@ async function verifiedLibrary(ctx: CliContext): Promise<SiteLibrary> {
   return { root: ctx.root, packs, katas: [...own, ...ofPacks] };
 }
 
-function summaryText(
-  ctx: CliContext,
-  shown: string,
-  { katas, packs }: SiteLibrary,
-  bytes: number,
-): string {
+function summaryText(shown: string, { katas, packs }: SiteLibrary, bytes: number): string {
   const count = `${katas.length} ${plural(katas.length, "kata")}`;
   return `${[
     `Wrote the site to ${shown}: ${count}, ${Math.ceil(bytes / 1e6)} MB. None of your own work is in it.`,
     "",
     "Anyone who can open the site can download its specs and solutions.",
-    ...packs.map((pack) => packNote(ctx, pack)),
+    ...packs.map(packNote),
     "",
     `Try it:      npx serve ${shellWord(shown)}`,
     "Publish it:  copy the folder to any static host with HTTPS, such as GitHub Pages",
   ].join("\n")}\n`;
 }
 
-function packNote({ cwd }: CliContext, { namespace, root, isForStudents }: Pack): string {
+function packNote({ namespace, isForStudents }: Pack): string {
   return isForStudents
     ? `The pack ${namespace} is built for students, so it has no solutions.`
-    : `That includes the pack ${namespace}. To leave its solutions out, export what this writes in ${pathFrom(cwd, root)}: kata pack build --for students`;
+    : `That includes the pack ${namespace}. To leave its solutions out, run this in its folder and export the result:\n  kata pack build --for students`;
 }

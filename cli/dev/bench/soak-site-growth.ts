@@ -39,7 +39,8 @@ await withSite(async ({ browser, host }) => {
   const tab = await SiteTab.open(await browser.newPage(), host.url);
   await tab.page.evaluate("navigator.serviceWorker.ready.then(() => {})");
   const spinners = Array.from({ length: busy }, () =>
-    spawn(process.execPath, ["-e", `while (process.ppid === ${process.pid});`]),
+    // Linux shares the cores among sessions first, and the browser has its own.
+    spawn(process.execPath, ["-e", `while (process.ppid === ${process.pid});`], { detached: true }),
   );
   try {
     for (const place of findKatas(PACKAGE_ROOT).filter((_, at) => at % every === 0)) {
