@@ -32,8 +32,9 @@ const EXEMPT = {
     "graders/verify/mutants/check-survivor-memory.ts",
     "graders/verify/repair/judge-repair.ts",
   ],
+  "only to the disk in a browser's memory": ["cli/site/stand-ins/node/fs.ts"],
   "only to a channel or to stdout": [
-    "graders/harness/sink.ts",
+    "graders/harness/host.ts",
     "graders/grading/local/debug-setup.ts",
   ],
 };
