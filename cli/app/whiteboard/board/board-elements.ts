@@ -5,7 +5,7 @@ import type {
 import type { Box } from "../../../../graders/worksheet/design/design.ts";
 import type { PathOutcome } from "../../../../graders/worksheet/design/what-if.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import type { Diagram } from "../text/read-board.ts";
+import type { Diagram } from "../../../../graders/worksheet/board/read-board.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
 import { arrowShape } from "./arrow-shape.ts";
 import type { Arrow } from "./board-links.ts";

@@ -1,5 +1,5 @@
 import type { Box } from "../../../../graders/worksheet/design/design.ts";
-import type { Board } from "../text/read-board.ts";
+import type { Board } from "../../../../graders/worksheet/board/read-board.ts";
 import { KINDS } from "./kinds.ts";
 import { type Link, linkKey } from "./lay-out.ts";
 

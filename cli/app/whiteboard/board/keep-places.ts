@@ -1,6 +1,10 @@
 import { memoized } from "../../../../graders/worksheet/text/memoized.ts";
-import { type Positions, readPositions, writePositions } from "../text/positions.ts";
-import { type Board, readBoard } from "../text/read-board.ts";
+import {
+  type Positions,
+  readPositions,
+  writePositions,
+} from "../../../../graders/worksheet/board/positions.ts";
+import { type Board, readBoard } from "../../../../graders/worksheet/board/read-board.ts";
 import { arrowsOf, layoutLinks } from "./board-links.ts";
 import { freePlace } from "./free-place.ts";
 import { type Layout, type Link, layOut, routed } from "./lay-out.ts";

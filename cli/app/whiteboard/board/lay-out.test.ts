@@ -4,9 +4,9 @@ import { arrowShape } from "./arrow-shape.ts";
 import { BOX, type Layout, layOut, routed } from "./lay-out.ts";
 import { BOX_KINDS } from "../../../../graders/worksheet/definition/capacities.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
-import { addBox } from "../text/edit-boxes.ts";
-import { readPositions } from "../text/positions.ts";
-import { readBoard } from "../text/read-board.ts";
+import { addBox } from "../../../../graders/worksheet/board/edit-boxes.ts";
+import { readPositions } from "../../../../graders/worksheet/board/positions.ts";
+import { readBoard } from "../../../../graders/worksheet/board/read-board.ts";
 import { keepingPlaces, layoutOf } from "./keep-places.ts";
 
 const NAMES = ["constructor", "__proto__", "a", "b", "c", "d", "e", "f"];

@@ -2,8 +2,8 @@ import type { ReactElement } from "react";
 import { BOX_KINDS, type BoxKind } from "../../../../graders/worksheet/definition/capacities.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { addBox, freeName } from "../text/edit-boxes.ts";
-import { type Positions, writePositions } from "../text/positions.ts";
+import { addBox, freeName } from "../../../../graders/worksheet/board/edit-boxes.ts";
+import { type Positions, writePositions } from "../../../../graders/worksheet/board/positions.ts";
 import { KINDS } from "./kinds.ts";
 import { keepingPlaces } from "./keep-places.ts";
 

@@ -10,7 +10,7 @@ import { outcomeOf } from "./board-elements.ts";
 import { needsOf, undrawnSteps } from "../../../../graders/worksheet/advice/request-needs.ts";
 import { unfinishedRequest } from "./unfinished-request.ts";
 import { TracePrompt } from "./trace-prompt.tsx";
-import type { Diagram } from "../text/read-board.ts";
+import type { Diagram } from "../../../../graders/worksheet/board/read-board.ts";
 
 /** Above the board: each request with its time, and one line on what to do or what is happening. */
 export function RequestBar({ playing }: { readonly playing: number | undefined }): ReactElement {

@@ -5,7 +5,7 @@ import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
 import { useAddBox } from "../board/palette.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { setBoxCell } from "../text/edit-boxes.ts";
+import { setBoxCell } from "../../../../graders/worksheet/board/edit-boxes.ts";
 import { type Advice, Card } from "./card.tsx";
 
 const ORDER: readonly GuideStage["name"][] = [

@@ -3,8 +3,13 @@ import { type ReactElement, type ReactNode, memo } from "react";
 import type { Audience } from "../../../../graders/worksheet/render/render-markdown.ts";
 import { usePage } from "../state/page.ts";
 import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
-import { noteAt, setFenceBody, setNote, setTick } from "../text/edit-lines.ts";
-import { setDiagramText } from "../text/edit-steps.ts";
+import {
+  noteAt,
+  setFenceBody,
+  setNote,
+  setTick,
+} from "../../../../graders/worksheet/board/edit-lines.ts";
+import { setDiagramText } from "../../../../graders/worksheet/board/edit-steps.ts";
 import { Flowchart } from "./flowchart.tsx";
 import { Prose, renderTokens } from "./prose.tsx";
 import type { Part } from "./read-parts.ts";

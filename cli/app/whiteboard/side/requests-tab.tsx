@@ -7,9 +7,13 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { questionsIn } from "../steps/place-questions.ts";
 import { ConfirmAll } from "../steps/question-card.tsx";
 import { StepRow } from "../steps/step-row.tsx";
-import { fenceBody } from "../text/edit-lines.ts";
-import { addJob, setDiagramText } from "../text/edit-steps.ts";
-import { type Diagram, diagramAt, findBox } from "../text/read-board.ts";
+import { fenceBody } from "../../../../graders/worksheet/board/edit-lines.ts";
+import { addJob, setDiagramText } from "../../../../graders/worksheet/board/edit-steps.ts";
+import {
+  type Diagram,
+  diagramAt,
+  findBox,
+} from "../../../../graders/worksheet/board/read-board.ts";
 import { Problems } from "./findings.tsx";
 import { keepingPlaces } from "../board/keep-places.ts";
 import { NeedsList } from "../steps/needs-list.tsx";

@@ -9,7 +9,11 @@ import {
 } from "../../../../graders/worksheet/design/what-if.ts";
 import { parseWorksheet } from "../../../../graders/worksheet/document/parse-worksheet.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
-import { type Board, type Diagram, readBoard } from "../text/read-board.ts";
+import {
+  type Board,
+  type Diagram,
+  readBoard,
+} from "../../../../graders/worksheet/board/read-board.ts";
 import { type Run, questionsOn, runSheet, subjectOf } from "./run-sheet.ts";
 import type { Sheet } from "./use-sheet.ts";
 

@@ -8,7 +8,7 @@ import { markOf } from "../board/marks.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { swapSteps } from "../text/move-step.ts";
 import { addOpening, openingsFor } from "../text/openings.ts";
-import { readBoard } from "../text/read-board.ts";
+import { readBoard } from "../../../../graders/worksheet/board/read-board.ts";
 import { canFollowMiss, neededSteps, wrongBoxNote } from "./step-offers.ts";
 import { endsOf, typedParts } from "./typed-parts.ts";
 

@@ -6,7 +6,7 @@ import {
 } from "../../../../graders/worksheet/design/open-question.ts";
 import { withCode } from "../side/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import type { Step } from "../text/read-board.ts";
+import type { Step } from "../../../../graders/worksheet/board/read-board.ts";
 import { keepFocus } from "./keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
 import { ChoiceSource } from "./choice-source.tsx";

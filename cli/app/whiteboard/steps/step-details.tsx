@@ -8,8 +8,8 @@ import { isAccess } from "../../../../graders/worksheet/design/read/typed-steps.
 import { IconButton } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { removePart, setAttribute } from "../text/edit-message.ts";
-import { changeStep } from "../text/edit-steps.ts";
-import type { Diagram, Step } from "../text/read-board.ts";
+import { changeStep } from "../../../../graders/worksheet/board/edit-steps.ts";
+import type { Diagram, Step } from "../../../../graders/worksheet/board/read-board.ts";
 import { AttributeEditor } from "./attribute-editor.tsx";
 import { attributesFor, meaningOf, topicOf } from "./attribute-words.ts";
 import { keepFocus } from "./keep-in-view.ts";

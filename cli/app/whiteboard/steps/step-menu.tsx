@@ -7,7 +7,7 @@ import { type Layout, linkKey } from "../board/lay-out.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { gistOf, setPart, withOperation } from "../text/edit-message.ts";
-import { changeStep } from "../text/edit-steps.ts";
+import { changeStep } from "../../../../graders/worksheet/board/edit-steps.ts";
 import { type Ends, type Place, canWait, meaningsOf } from "../text/trace-click.ts";
 import { StepPicker } from "./step-picker.tsx";
 import { endsOf, isWrite, typedParts } from "./typed-parts.ts";

@@ -4,8 +4,8 @@ import { parseMessage } from "../../../../graders/worksheet/design/read/message.
 import { IconButton } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { gistOf, unescaped } from "../text/edit-message.ts";
-import { removeStep } from "../text/edit-steps.ts";
-import type { Step } from "../text/read-board.ts";
+import { removeStep } from "../../../../graders/worksheet/board/edit-steps.ts";
+import type { Step } from "../../../../graders/worksheet/board/read-board.ts";
 import { questionsAt } from "./place-questions.ts";
 import { MoveButtons } from "./move-buttons.tsx";
 import { QuestionCard } from "./question-card.tsx";

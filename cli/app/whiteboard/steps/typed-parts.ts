@@ -5,7 +5,7 @@ import {
   typedSteps,
 } from "../../../../graders/worksheet/design/read/typed-steps.ts";
 import type { Link } from "../board/lay-out.ts";
-import { type Board, type Step, findBox } from "../text/read-board.ts";
+import { type Board, type Step, findBox } from "../../../../graders/worksheet/board/read-board.ts";
 import type { Ends } from "../text/trace-click.ts";
 
 export function endsOf(board: Board, link: Link | undefined): Ends | undefined {

@@ -1,10 +1,26 @@
 import { describe, expect, test } from "vitest";
 import { TYPED } from "./dialect.ts";
-import { addBox, freeName, nameProblem, removeBox, renameBox, setBoxCell } from "./edit-boxes.ts";
+import {
+  addBox,
+  freeName,
+  nameProblem,
+  removeBox,
+  renameBox,
+  setBoxCell,
+} from "../../../../graders/worksheet/board/edit-boxes.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
-import { addJob, addStep, changeStep, removeStep } from "./edit-steps.ts";
-import { readPositions, writePositions } from "./positions.ts";
-import { type Diagram, type Step, readBoard } from "./read-board.ts";
+import {
+  addJob,
+  addStep,
+  changeStep,
+  removeStep,
+} from "../../../../graders/worksheet/board/edit-steps.ts";
+import { readPositions, writePositions } from "../../../../graders/worksheet/board/positions.ts";
+import {
+  type Diagram,
+  type Step,
+  readBoard,
+} from "../../../../graders/worksheet/board/read-board.ts";
 
 const SHEET = `## Boxes
 

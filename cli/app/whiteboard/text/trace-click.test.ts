@@ -3,7 +3,7 @@ import { atVersion } from "../../../../graders/index.ts";
 import { PACKAGE_ROOT } from "../../../../graders/index.ts";
 import { loadSystem } from "../../../../graders/worksheet/definition/load-system.ts";
 
-import { findBox, readBoard } from "./read-board.ts";
+import { findBox, readBoard } from "../../../../graders/worksheet/board/read-board.ts";
 import { isGoingBack, meaningsOf, nextCaller, traceCall } from "./trace-click.ts";
 
 const KINDS = {

@@ -3,8 +3,13 @@ import { type Box, capacityOf } from "../../../../graders/worksheet/design/desig
 import { stepsBetween } from "../../../../graders/worksheet/design/propose/guess-steps.ts";
 import { dialectOf } from "./dialect.ts";
 import { setMiss } from "./edit-frames.ts";
-import { type NewStep, addStep } from "./edit-steps.ts";
-import { type Board, type Diagram, findBox, readBoard } from "./read-board.ts";
+import { type NewStep, addStep } from "../../../../graders/worksheet/board/edit-steps.ts";
+import {
+  type Board,
+  type Diagram,
+  findBox,
+  readBoard,
+} from "../../../../graders/worksheet/board/read-board.ts";
 
 /** Where a request is being traced. */
 export interface Place {

@@ -1,19 +1,16 @@
-import type { Box, DesignNote } from "../../../../graders/worksheet/design/design.ts";
-import { BoxFinder } from "../../../../graders/worksheet/design/read/box-finder.ts";
+import type { Box, DesignNote } from "../design/design.ts";
+import { BoxFinder } from "../design/read/box-finder.ts";
 import {
   type Notes,
   type TableLine,
   readBoxes,
   readTableLines,
-} from "../../../../graders/worksheet/design/read/read-boxes.ts";
-import {
-  type Message,
-  readSequences,
-} from "../../../../graders/worksheet/design/read/read-sequence.ts";
-import { parseDesignFile } from "../../../../graders/worksheet/document/parse-worksheet.ts";
-import { NO_DESIGN } from "../../../../graders/worksheet/document/read-design-parts.ts";
-import { type Block, textOf } from "../../../../graders/worksheet/document/split-blocks.ts";
-import type { NumberedLine } from "../../../../graders/worksheet/text/numbered-line.ts";
+} from "../design/read/read-boxes.ts";
+import { type Message, readSequences } from "../design/read/read-sequence.ts";
+import { parseDesignFile } from "../document/parse-worksheet.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { type Block, textOf } from "../document/split-blocks.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
 import { type Fence, blocksOf } from "./edit-lines.ts";
 
 /** A message between boxes. `from` and `to` are their names, or what is written if no box fits. */

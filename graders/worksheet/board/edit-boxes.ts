@@ -1,13 +1,7 @@
-import type { BoxKind } from "../../../../graders/worksheet/definition/capacities.ts";
-import {
-  BOX_COLUMNS,
-  type BoxColumn,
-} from "../../../../graders/worksheet/design/read/read-boxes.ts";
-import {
-  STATEMENT_END,
-  readSequences,
-} from "../../../../graders/worksheet/design/read/read-sequence.ts";
-import { tableRow } from "../../../../graders/worksheet/document/slots.ts";
+import type { BoxKind } from "../definition/capacities.ts";
+import { BOX_COLUMNS, type BoxColumn } from "../design/read/read-boxes.ts";
+import { STATEMENT_END, readSequences } from "../design/read/read-sequence.ts";
+import { tableRow } from "../document/slots.ts";
 import { appendToSection, lineAt, setCell, spliceLines } from "./edit-lines.ts";
 import { removeStep } from "./edit-steps.ts";
 import { readPositions, writePositions } from "./positions.ts";

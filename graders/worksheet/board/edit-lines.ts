@@ -1,5 +1,5 @@
-import { cell } from "../../../../graders/worksheet/document/slots.ts";
-import { type Block, splitBlocks } from "../../../../graders/worksheet/document/split-blocks.ts";
+import { cell } from "../document/slots.ts";
+import { type Block, splitBlocks } from "../document/split-blocks.ts";
 
 /* Edits of single lines, cells and blocks. Lines count from 1, as in a report, and end with "\n". */
 

@@ -1,5 +1,5 @@
-import { escapeForMermaid } from "../../../../graders/worksheet/design/read/message.ts";
-import { STATEMENT_END } from "../../../../graders/worksheet/design/read/read-sequence.ts";
+import { escapeForMermaid } from "../design/read/message.ts";
+import { STATEMENT_END } from "../design/read/read-sequence.ts";
 import { type Fence, appendToSection, lineAt, setFenceBody, spliceLines } from "./edit-lines.ts";
 import type { Diagram, Step } from "./read-board.ts";
 
