@@ -21,7 +21,7 @@ const IS_LONG_RUN = process.env["npm_lifecycle_event"] === "fuzz:worksheets";
 const RUNS = Number(process.env["KATA_FUZZ_RUNS"] ?? (IS_LONG_RUN ? 10_000 : 225));
 /** Only the long run draws a new seed, so that the suite takes the same inputs every time. */
 const SEED = process.env["KATA_FUZZ_SEED"] ?? (IS_LONG_RUN ? undefined : "2");
-/** Of processor time, so that a busy machine fails nothing: ten times the slowest, far below a hang. */
+/** Of processor time, so that a busy machine fails nothing: several times the slowest, far below a hang. */
 const TIMEOUT_MS = 5000;
 
 function spentMs(since: NodeJS.CpuUsage): number {
@@ -193,7 +193,12 @@ test(`${RUNS} mutated worksheets: a report each`, { timeout: 60_000 + RUNS * 200
       expect(shown).not.toMatch(/[\u0000-\u0009\u000B-\u001F\u007F-\u009F]/);
       expect(JSON.parse(JSON.stringify(report))).toHaveProperty("schemaVersion", 1);
     }),
-    { numRuns: RUNS, ...(SEED !== undefined && { seed: Number(SEED) }) },
+    // Shrinking an input that is slow takes many minutes.
+    {
+      numRuns: RUNS,
+      endOnFailure: !IS_LONG_RUN,
+      ...(SEED !== undefined && { seed: Number(SEED) }),
+    },
   );
 });
 

@@ -48,36 +48,54 @@ function readStatements(lines: readonly string[]): {
   readonly parts: string[];
   readonly length: number;
 } {
-  let text = "";
+  const scanner = new Scanner();
+  let firstParts: string[] = [];
+  let characters = 0;
   for (const [at, line] of lines.entries()) {
-    text += at === 0 ? line : `\n${line}`;
-    if (text.length > MAX_LINE_LENGTH) break;
-    const { parts, isOpen } = scan(text);
-    const continues =
-      ENDS_IN_LINK.test(parts.at(-1) ?? "") || BEGINS_WITH_LINK.test(lines[at + 1] ?? "");
-    if (!isOpen && !continues) return { parts, length: at + 1 };
+    const added = at === 0 ? line : `\n${line}`;
+    characters += added.length;
+    if (characters > MAX_LINE_LENGTH) break;
+    scanner.read(added);
+    if (at === 0) firstParts = scanner.parts;
+    if (scanner.isOpen || BEGINS_WITH_LINK.test(lines[at + 1] ?? "")) continue;
+    const { parts } = scanner;
+    if (!ENDS_IN_LINK.test(parts.at(-1) ?? "")) return { parts, length: at + 1 };
   }
-  return { parts: scan(lines[0] ?? "").parts, length: 1 };
+  return { parts: firstParts, length: 1 };
 }
 
-function scan(text: string): { readonly parts: string[]; readonly isOpen: boolean } {
-  const parts = [""];
-  let depth = 0;
-  let isQuoted = false;
-  let isInPipes = false;
-  for (let at = 0; at < text.length; at += 1) {
-    const char = text[at] ?? "";
-    if (char === '"') isQuoted = !isQuoted;
-    const isPlain = !isQuoted && depth === 0 && !isInPipes;
-    if (isPlain && text.startsWith(" %%", at)) break;
-    if (!isQuoted && depth === 0 && char === "|") isInPipes = !isInPipes;
-    else if (!isQuoted && !isInPipes && "([{".includes(char)) depth += 1;
-    else if (!isQuoted && !isInPipes && ")]}".includes(char)) depth = Math.max(0, depth - 1);
-    if (isPlain && char === ";") parts.push("");
-    else parts[parts.length - 1] += isPlain && char === "\n" ? " " : char;
+/** Keeps its place between lines, so that a statement that never ends is not scanned again for each. */
+class Scanner {
+  readonly #parts = [""];
+  #depth = 0;
+  #isQuoted = false;
+  #isInPipes = false;
+  #isInComment = false;
+
+  get parts(): string[] {
+    return this.#parts.map((part) => part.trim()).filter(Boolean);
   }
-  return {
-    parts: parts.map((part) => part.trim()).filter(Boolean),
-    isOpen: isQuoted || depth > 0 || isInPipes,
-  };
+
+  get isOpen(): boolean {
+    return this.#isQuoted || this.#depth > 0 || this.#isInPipes;
+  }
+
+  read(text: string): void {
+    for (const piece of text.split(/( %%|["|()[\]{};\n])/)) {
+      if (piece === '"' && !this.#isInComment) this.#isQuoted = !this.#isQuoted;
+      const isPlain = !this.isOpen;
+      this.#isInComment ||= isPlain && piece === " %%";
+      if (this.#isInComment) return;
+      if (!this.#isQuoted) this.#nest(piece);
+      if (isPlain && piece === ";") this.#parts.push("");
+      else this.#parts[this.#parts.length - 1] += isPlain && piece === "\n" ? " " : piece;
+    }
+  }
+
+  #nest(piece: string): void {
+    if (this.#depth === 0 && piece === "|") this.#isInPipes = !this.#isInPipes;
+    else if (this.#isInPipes) return;
+    else if (["(", "[", "{"].includes(piece)) this.#depth += 1;
+    else if ([")", "]", "}"].includes(piece)) this.#depth = Math.max(0, this.#depth - 1);
+  }
 }
