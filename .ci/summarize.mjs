@@ -8,8 +8,10 @@ const tests = ["fast", "slow"].flatMap((suite) => readTests(`${folder}/${suite}.
 const print = (line) => process.stdout.write(`${line}\n`);
 const count = (status) => tests.filter((test) => test.status === status).length;
 
-for (const { status, name } of tests) {
-  if (status !== "passed" && status !== "failed") print(`Skipped: ${name}`);
+for (const { status, name, failureMessages } of tests) {
+  if (status === "failed")
+    print(`Failed: ${name}\n  ${failureMessages?.[0]?.split("\n")[0] ?? ""}`.trimEnd());
+  else if (status !== "passed") print(`Skipped: ${name}`);
 }
 const required = (process.env.KATA_TESTS_REQUIRE ?? "").split(" ");
 for (const program of ["bwrap", "chromium"]) {
