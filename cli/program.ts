@@ -80,7 +80,7 @@ function addCommand(
     .description(`${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`)
     .summary(summary)
     .showHelpAfterError(`See the options: kata ${path} --help`)
-    .addHelpText("after", helpFooter(entry));
+    .addHelpText("after", () => helpFooter(entry, ctx));
   if (heading !== undefined) command.helpGroup(heading);
   for (const subcommand of subcommands) addCommand(command, subcommand, ctx, done);
   if (load === undefined) return;
@@ -105,7 +105,12 @@ function createOption({ flags, help, parse, conflicts = [], implies }: CommandOp
   return parse === undefined ? option : option.argParser(parse);
 }
 
-function helpFooter({ examples, replacedBy }: CommandEntry): string {
+function helpFooter({ details, examples, replacedBy }: CommandEntry, ctx: CliContext): string {
   if (replacedBy !== undefined) return `\nThis is an old name for: kata ${replacedBy}`;
-  return ["", "Examples:", ...examples.map((line) => `  ${line}`)].join("\n");
+  return [
+    ...(details === undefined ? [] : ["", details(ctx)]),
+    "",
+    "Examples:",
+    ...examples.map((line) => `  ${line}`),
+  ].join("\n");
 }

@@ -2,7 +2,7 @@
 export { releasedCheckId } from "./compat/check-ids.ts";
 export { HASHED_LINE_ENDINGS } from "./compat/crlf-hashes.ts";
 export { format2System, keywordSystem } from "./compat/frozen-systems.ts";
-export { atVersion } from "./compat/worksheet-versions.ts";
+export { atVersion, versionOf } from "./compat/worksheet-versions.ts";
 export { topicOf } from "./content/cards/card-topic.ts";
 export type { Card } from "./content/cards/card.ts";
 export { readCards } from "./content/cards/read-cards.ts";

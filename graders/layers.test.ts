@@ -50,7 +50,7 @@ const MAY_IMPORT = {
   "graders/grading/grade/*": `${BELOW_RUN} ${engine("grading/run")} zod`,
   "graders/grading/batch/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade")}`,
   "graders/verify/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade", "content/mistakes")} @stryker-mutator/*`,
-  "graders/worksheet/*": `${CATALOG} handlebars zod yaml jsonc-parser fastest-levenshtein type:graphql graphql/language/parser.js`,
+  "graders/worksheet/*": `${CATALOG} diff handlebars zod yaml jsonc-parser fastest-levenshtein type:graphql graphql/language/parser.js`,
   "graders/practice/serve/*": `${CATALOG} ${engine("kit", "harness")} rolldown postgres ioredis ws`,
   "graders/practice/*": `${BELOW_USERS} ${engine("worksheet")} type:graders/verify/* zod ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} graders/practice/workspace/workspace.ts zod yaml yauzl csv-parse/sync`,
@@ -65,12 +65,14 @@ const MAY_IMPORT = {
     node:fs node:path @babel/parser @zip.js/zip.js/* buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/local/*": `${FLOWS} zod marked`,
+  "cli/mcp/*": `${FLOWS} @modelcontextprotocol/server zod`,
   "cli/dev/docs/*": "graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
-    "cli/* graders/* node:* fast-check rolldown rolldown/utils mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync",
+    "cli/* graders/* node:* fast-check rolldown rolldown/utils mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
   "cli/ui/*": `${UI} ${MODEL} ${engine("grading/judge")} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
   "cli/flows/*": `${FLOWS} chokidar`,
-  "cli/commands/open/*": `${FLOWS} cli/workspace/local/* cli/commands/(args-of|usage|integer-from).ts ws zod`,
+  "cli/commands/open/*": `${FLOWS} cli/workspace/local/* cli/commands/(args-of|usage|integer-from).ts ws zod
+    cli/mcp/create-server.ts @modelcontextprotocol/server/stdio`,
   "cli/(?=commands/)OWN/*": `${FLOWS} cli/commands/args-of.ts cli/commands/usage.ts cli/commands/integer-from.ts
     type:cli/commands/command-entry.ts cli/node-version.ts @clack/prompts d3-scale handlebars marked zod yazl`,
   "cli/commands/*": FLOWS,

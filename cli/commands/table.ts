@@ -9,7 +9,7 @@ import {
   WORKSHEET_VERIFY,
 } from "./design/usage.ts";
 import { COMPARE, GROUP, INIT, SHARE } from "./group/usage.ts";
-import { OPEN } from "./open/usage.ts";
+import { MCP, OPEN } from "./open/usage.ts";
 import { PACK } from "./pack/usage.ts";
 import { CARDS, DRILL, HUNT, INTERVIEW, MOCK, PRACTICE, REPAIR } from "./practice/usage.ts";
 import { HISTORY, LIST, NEXT, PLAN, STATUS } from "./progress/usage.ts";
@@ -116,6 +116,7 @@ const more = [
   },
   { ...PACK, load: () => import("./pack/pack-command.ts") },
   { ...AUTHOR, subcommands: authoring },
+  { ...MCP, load: () => import("./open/mcp-command.ts") },
   { ...DOCTOR, load: () => import("./setup/doctor-command.ts") },
 ];
 

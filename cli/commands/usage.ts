@@ -1,3 +1,5 @@
+import type { CliContext } from "../context.ts";
+
 /** A command's syntax and help. It also supplies completion and the types of the arguments. */
 export interface Usage {
   readonly name: string;
@@ -5,6 +7,8 @@ export interface Usage {
   readonly positional?: string;
   readonly summary: string;
   readonly options: readonly CommandOption[];
+  /** Help that depends on this machine. It comes before the examples. */
+  readonly details?: (ctx: CliContext) => string;
   /** A command line, then optionally two spaces and a remark. A test runs each one. */
   readonly examples: readonly string[];
 }

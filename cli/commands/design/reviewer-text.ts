@@ -15,7 +15,12 @@ import { openSession } from "../../flows/interview/open-session.ts";
 import { partsMarkdown } from "../../flows/interview/report-markdown.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 
-const SPOKEN_PARTS = ["Twist", "Questions and answers", "Your other notes and questions"];
+const SPOKEN_PARTS = [
+  "Twist",
+  "Questions and answers",
+  "Your other notes and questions",
+  "Conversation",
+];
 
 /**
  * One text with all that a second opinion needs. A sheet from an interview brings what was said in it.

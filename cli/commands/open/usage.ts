@@ -1,5 +1,6 @@
 import { integerFrom } from "../integer-from.ts";
 import type { Usage } from "../usage.ts";
+import { clientSetup } from "./client-setup.ts";
 
 export const OPEN = {
   name: "open",
@@ -22,4 +23,13 @@ export const OPEN = {
     "kata open caching",
     "kata open --export site",
   ],
+} as const satisfies Usage;
+
+export const MCP = {
+  name: "mcp",
+  positional: "[folder]",
+  summary: "let your own AI assistant interview and tutor you",
+  options: [],
+  details: clientSetup,
+  examples: ["kata mcp  in a terminal, prints what to paste into your assistant"],
 } as const satisfies Usage;

@@ -14,6 +14,7 @@ import { packageFolder, writeNotices } from "./bundled-packages.ts";
 const BUNDLED = [
   "@clack/prompts",
   "@lezer",
+  "@modelcontextprotocol/server",
   "chokidar",
   "commander",
   "csv-parse",

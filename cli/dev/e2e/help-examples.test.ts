@@ -36,6 +36,7 @@ const CASES: Record<string, Case> = {
   "open lru-cache": { until: /#\/katas\/lru-cache/ },
   "open twitter": { until: /#\/designs\/twitter/ },
   "open caching": { until: /#\/lessons\/caching/ },
+  mcp: { until: /claude mcp add/ },
   "start bloom-filter": { cwd: "../../empty" },
   "test lru-cache --watch": { until: /Tests +\d+ failed/ },
   "test -t evicts": { cwd: "attempts/lru-cache", exit: 1 },

@@ -8,6 +8,7 @@ import {
   EXIT,
   type ExitCode,
 } from "../../../graders/index.ts";
+import { assistedTime } from "../../../graders/worksheet/interview/assisted/assisted-time.ts";
 import { conductSession } from "../../../graders/worksheet/interview/conduct-session.ts";
 import { readSheet } from "../../../graders/worksheet/interview/interview-folder.ts";
 import { type SheetView, viewSheet } from "../../../graders/worksheet/interview/sheet-view.ts";
@@ -68,6 +69,15 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
     if (text !== "") source.above(() => ctx.stdout.write(`${text}\n`));
   };
   let view: SheetView = viewSheet("");
+  if (session.isAssisted) {
+    const handover = {
+      kind: "handover",
+      to: "kata",
+      at: assistedTime(session, ctx.now().getTime()),
+    } as const;
+    keepEvent(open, handover);
+    session.apply(handover);
+  }
   print(welcomeText(ctx, open));
   try {
     await conductSession(session, {

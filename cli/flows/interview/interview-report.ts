@@ -6,6 +6,7 @@ import type {
   Score,
   WorksheetReport,
 } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { opinionParts } from "../../../graders/worksheet/interview/report/assistant-parts.ts";
 import { roundReport } from "../../../graders/worksheet/interview/report/round-report.ts";
 import { scoreRound } from "../../../graders/worksheet/interview/report/score-round.ts";
 import type { Session } from "../../../graders/worksheet/interview/session.ts";
@@ -41,6 +42,7 @@ export function interviewReport(session: Session, sheets: Sheets): string {
     ...sheetPart(session, sheets),
     "## Rubric",
     rubricForm(session),
+    ...partsMarkdown(opinionParts(session)),
   ].join("\n\n")}\n`;
 }
 

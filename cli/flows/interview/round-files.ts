@@ -1,6 +1,7 @@
-import { pathFrom, saveFile } from "../../../graders/index.ts";
+import { appendLine, cannotWrite, pathFrom, saveFile } from "../../../graders/index.ts";
 import { completeSheet } from "../../../graders/worksheet/interview/grade-round.ts";
 import { createFolder, readSheet } from "../../../graders/worksheet/interview/interview-folder.ts";
+import { opinionParts } from "../../../graders/worksheet/interview/report/assistant-parts.ts";
 import { roundSheet } from "../../../graders/worksheet/interview/round-sheet.ts";
 import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
 import { appendSessionEvent } from "../../../graders/worksheet/interview/session-log.ts";
@@ -9,6 +10,7 @@ import type { CliContext } from "../../context.ts";
 import { defaultSheet } from "../default-sheet.ts";
 import { interviewReport } from "./interview-report.ts";
 import type { OpenSession } from "./open-session.ts";
+import { partsMarkdown } from "./report-markdown.ts";
 
 /** Writes a new round's blank sheet, and begins its log. @throws KataError `session-exists`, `cannot-write` */
 export async function createRoundFiles(
@@ -45,4 +47,13 @@ export async function writeReport(
   const katas = await kataRows(ctx, session.system);
   const sheets = { before: readSheet(folder.beforeTwist), after, file: "worksheet.md", katas };
   saveFile(folder.report, interviewReport(session, sheets));
+}
+
+/** Appends, because the user may have begun to fill in the report's own rubric. */
+export function appendOpinion({ session, folder }: OpenSession): void {
+  try {
+    appendLine(folder.report, `\n${partsMarkdown(opinionParts(session)).join("\n\n")}`);
+  } catch (error) {
+    throw cannotWrite(folder.report, error);
+  }
 }

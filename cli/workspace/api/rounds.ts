@@ -1,6 +1,7 @@
 import type { OpenMock } from "../../../graders/practice/mock/open-mock.ts";
 import type {
   Level,
+  RubricRating,
   SessionEvent,
   SessionSetup,
 } from "../../../graders/worksheet/interview/session-event.ts";
@@ -14,6 +15,8 @@ interface ById {
 export interface StoredRound extends ById {
   readonly events: readonly [SessionEvent & { readonly kind: "started" }, ...SessionEvent[]];
   readonly sheetPath: string;
+  /** A `file` event with this path says that the round has new events. */
+  readonly logPath: string;
   /** A round that is `empty` is in the history, but completes nothing in the plan. */
   readonly state: "open" | "recorded" | "empty" | "dropped";
 }
@@ -33,6 +36,8 @@ export interface RoundsOverview {
 /** Design rounds, in the same files as those of `kata mock`. */
 export interface RoundsApi {
   readonly overview: Operation<void, RoundsOverview>;
+  /** The system that `kata mock` would choose. */
+  readonly suggest: Operation<Pick<SessionSetup, "level" | "minutes">, string>;
   readonly start: Operation<Pick<SessionSetup, "system" | "level" | "minutes">, ById>;
   readonly read: Operation<ById, StoredRound>;
   /** Logs the events from this position on. A repeated call adds nothing; a log that differs is refused. */
@@ -42,6 +47,8 @@ export interface RoundsApi {
   >;
   /** Scores a round whose interview has ended, and records it once. */
   readonly finish: Operation<ById, void>;
+  /** Adds an assistant's opinion to the report of a finished round, once. Each quote must be in the log. */
+  readonly addOpinion: Operation<ById & { readonly ratings: readonly RubricRating[] }, void>;
   /** Abandons the round under way. Its files stay. */
   readonly drop: Operation<ById, void>;
 }

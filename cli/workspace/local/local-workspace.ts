@@ -32,6 +32,6 @@ export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace 
     lessons: localLessons(ctx),
     plan: localPlan(ctx),
     progress: localProgress(ctx),
-    rounds: localRounds(ctx),
+    rounds: localRounds(ctx, changes),
   };
 }

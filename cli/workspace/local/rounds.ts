@@ -1,6 +1,8 @@
 import { z } from "zod";
 import { LEVELS } from "../../../graders/worksheet/interview/session-event.ts";
+import { Ratings } from "../../../graders/worksheet/interview/session-log.ts";
 import type { RoundsApi } from "../api/rounds.ts";
+import type { ChangeWatch } from "./change-watch.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
 import type * as StoredRounds from "./stored-rounds.ts";
@@ -12,7 +14,7 @@ const Entries = ById.extend({
   events: z.array(z.unknown()).max(10_000).readonly(),
 });
 
-export function localRounds(ctx: LocalContext): RoundsApi {
+export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi {
   let last: Promise<unknown> = Promise.resolve();
   /** One at a time, so that two tabs cannot both extend or finish a round. */
   const inTurn = <Result>(
@@ -24,12 +26,18 @@ export function localRounds(ctx: LocalContext): RoundsApi {
   };
   return {
     overview: () => inTurn(({ roundsOverview }) => roundsOverview(ctx)),
+    suggest: checked(Setup.omit({ system: true }), (setup) =>
+      inTurn(({ suggestSystem }) => suggestSystem(ctx, setup)),
+    ),
     start: checked(Setup, (setup) => inTurn(({ startRound }) => startRound(ctx, setup))),
-    read: checked(ById, ({ id }) => inTurn(({ readRound }) => readRound(ctx, id))),
+    read: checked(ById, ({ id }) => inTurn(({ readRound }) => readRound(ctx, id, changes))),
     log: checked(Entries, ({ id, position, events }) =>
       inTurn(({ logEvents }) => logEvents(ctx, id, position, events)),
     ),
     finish: checked(ById, ({ id }) => inTurn(({ finishRound }) => finishRound(ctx, id))),
+    addOpinion: checked(ById.extend({ ratings: Ratings }), ({ id, ratings }) =>
+      inTurn(({ addOpinion }) => addOpinion(ctx, id, ratings)),
+    ),
     drop: checked(ById, ({ id }) => inTurn(({ dropRound }) => dropRound(ctx, id))),
   };
 }

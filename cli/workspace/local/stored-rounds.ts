@@ -5,21 +5,32 @@ import { mockStateFile } from "../../../graders/practice/mock/mock-state-file.ts
 import { type OpenMock, readMock } from "../../../graders/practice/mock/open-mock.ts";
 import { recordMock } from "../../../graders/practice/mock/record-mock.ts";
 import { startMock } from "../../../graders/practice/mock/start-mock.ts";
+import { suggestTask } from "../../../graders/practice/mock/suggest-task.ts";
 import { mocksOf, readRecords } from "../../../graders/practice/record/records.ts";
 import { isEmptyRound } from "../../../graders/practice/record/rounds.ts";
+import { checkOpinion } from "../../../graders/worksheet/interview/assisted/check-opinion.ts";
 import {
   type InterviewFolder,
   interviewFolder,
 } from "../../../graders/worksheet/interview/interview-folder.ts";
-import type { SessionSetup } from "../../../graders/worksheet/interview/session-event.ts";
+import type {
+  RubricRating,
+  SessionSetup,
+} from "../../../graders/worksheet/interview/session-event.ts";
 import {
   isSessionEvent,
   readSessionLog,
 } from "../../../graders/worksheet/interview/session-log.ts";
 import { designResult } from "../../flows/interview/design-result.ts";
 import { openSession } from "../../flows/interview/open-session.ts";
-import { createRoundFiles, keepEvent, writeReport } from "../../flows/interview/round-files.ts";
+import {
+  appendOpinion,
+  createRoundFiles,
+  keepEvent,
+  writeReport,
+} from "../../flows/interview/round-files.ts";
 import type { RoundsOverview, StoredRound } from "../api/rounds.ts";
+import type { ChangeWatch } from "./change-watch.ts";
 import { confined } from "./editable-file.ts";
 import type { LocalContext } from "./local-context.ts";
 
@@ -36,6 +47,13 @@ export function roundsOverview(ctx: LocalContext): RoundsOverview {
     suggestedLevel: designLevel(records),
     past: past.toReversed(),
   };
+}
+
+export async function suggestSystem(
+  ctx: LocalContext,
+  { level, minutes }: Pick<SessionSetup, "level" | "minutes">,
+): Promise<string> {
+  return (await suggestTask(ctx, "design", minutes, level)).task;
 }
 
 /** @throws KataError `no-task`, `unknown-system`, `bad-option` */
@@ -58,11 +76,14 @@ export async function startRound(
 }
 
 /** @throws KataError `session-unreadable` */
-export function readRound(ctx: LocalContext, id: string): StoredRound {
+export function readRound(ctx: LocalContext, id: string, changes: ChangeWatch): StoredRound {
+  const logPath = `mocks/${id}/session.jsonl`;
+  changes.add(logPath);
   return {
     id,
     events: readSessionLog(folderOf(ctx, id).log),
     sheetPath: `mocks/${id}/worksheet.md`,
+    logPath,
     state: stateOf(ctx, id),
   };
 }
@@ -98,6 +119,20 @@ export async function finishRound(ctx: LocalContext, id: string): Promise<void> 
   recordMock(ctx, mock, await designResult(ctx, mock));
 }
 
+/** @throws KataError `tool-refused` */
+export async function addOpinion(
+  ctx: LocalContext,
+  id: string,
+  ratings: readonly RubricRating[],
+): Promise<void> {
+  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
+  checkOpinion(opened.session, ratings);
+  const opinion = { kind: "opinion", at: opened.session.at, ratings } as const;
+  keepEvent(opened, opinion);
+  opened.session.apply(opinion);
+  appendOpinion(opened);
+}
+
 export function dropRound(ctx: LocalContext, id: string): void {
   if (ifOpen(ctx, id) !== undefined) removeState(mockStateFile(ctx.cwd));
 }
@@ -116,7 +151,7 @@ function ifOpen({ cwd }: LocalContext, id: string): OpenMock | undefined {
 
 function folderOf({ cwd }: LocalContext, id: string): InterviewFolder {
   const folder = interviewFolder(join(cwd, "mocks", id));
-  for (const file of [folder.log, folder.worksheet, folder.beforeTwist])
+  for (const file of [folder.log, folder.worksheet, folder.beforeTwist, folder.report])
     confined(cwd, `mocks/${id}/${basename(file)}`);
   return folder;
 }

@@ -27,6 +27,11 @@ export const ROUND_ERRORS = {
     title: "This round has gone on in another tab, or in the terminal.",
     hint: "Reload the page to continue from there.",
   },
+  "tool-refused": {
+    exit: EXIT.usage,
+    title: "Nothing was changed: {why}.",
+    hint: "{next}",
+  },
   "no-task": {
     exit: EXIT.usage,
     title: "There is no task for a {format} round: {why}.",

@@ -12,6 +12,26 @@ export const LENGTHS = [35, 45, 60, 90] as const;
 export const SNAPSHOTS = ["first", "twist", "final"] as const;
 export type Snapshot = (typeof SNAPSHOTS)[number];
 export const OUTCOMES = ["fixed", "answered", "left"] as const;
+/** Who leads a round: kata's own interviewer, or the user's assistant through `kata mcp`. */
+export const INTERVIEWERS = ["kata", "assistant"] as const;
+export const SPEAKERS = ["candidate", "interviewer"] as const;
+
+/** An assistant's opinion on one row of the rubric. A row that never came up has no score and no quote. */
+export interface RubricRating {
+  readonly row: string;
+  readonly score?: number | undefined;
+  readonly quote?: string | undefined;
+  readonly reason: string;
+}
+
+/** An edit that an assistant made to the sheet. */
+export interface Drawing {
+  readonly summary: string;
+  /** A unified diff that takes the edit back. */
+  readonly undoPatch: string;
+  /** The letter that it ticked, by question, or `none` for an answer that it withdrew. */
+  readonly ticks: Readonly<Record<string, string>>;
+}
 
 /** The options that a session was started with. */
 export interface SessionSetup {
@@ -24,8 +44,11 @@ export interface SessionSetup {
   readonly overrides: Overrides;
 }
 
-/** `at` is the session time in milliseconds, excluding pauses and interruptions. */
-export type SessionEvent = { readonly at: number } & (
+/**
+ * `at` is the session time in milliseconds, excluding pauses and interruptions. `epochMs` is the real
+ * time. It is logged while an assistant leads, because no process then lives as long as the round.
+ */
+export type SessionEvent = { readonly at: number; readonly epochMs?: number } & (
   | {
       readonly kind: "started";
       readonly setup: SessionSetup;
@@ -62,6 +85,14 @@ export type SessionEvent = { readonly at: number } & (
   | { readonly kind: "paused" }
   | { readonly kind: "continued" }
   | { readonly kind: "done" }
+  | { readonly kind: "handover"; readonly to: (typeof INTERVIEWERS)[number] }
+  /** A message of the chat, as the assistant recorded it. */
+  | { readonly kind: "turn"; readonly speaker: (typeof SPEAKERS)[number]; readonly text: string }
+  | ({ readonly kind: "drawn" } & Drawing)
+  | { readonly kind: "undone" }
+  /** Figures that kata gave the assistant. */
+  | { readonly kind: "computed"; readonly text: string }
+  | { readonly kind: "opinion"; readonly ratings: readonly RubricRating[] }
 );
 
 /** An event without its time. */

@@ -5,7 +5,15 @@ import { readInput } from "../../content/files/read-input.ts";
 import { MAX_BYTES } from "../../content/model/input-limits.ts";
 import { KataError } from "../../content/model/kata-error.ts";
 import { TOPICS } from "./probes/probe.ts";
-import { LEVELS, OUTCOMES, ROLES, SNAPSHOTS, type SessionEvent } from "./session-event.ts";
+import {
+  INTERVIEWERS,
+  LEVELS,
+  OUTCOMES,
+  ROLES,
+  SNAPSHOTS,
+  SPEAKERS,
+  type SessionEvent,
+} from "./session-event.ts";
 
 type Started = SessionEvent & { readonly kind: "started" };
 
@@ -55,7 +63,18 @@ const setup = z.object({
   overrides: z.record(text, text),
 });
 
-/** The required fields of each kind of event, other than `at`. */
+export const Ratings = z
+  .array(
+    z.object({
+      row: text,
+      score: z.int().min(1).max(4).optional(),
+      quote: text.optional(),
+      reason: text,
+    }),
+  )
+  .readonly();
+
+/** The required fields of each kind of event, other than its times. */
 const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   started: { setup, plan: z.array(z.object({ id: text, minutes: z.number() })).min(1) },
   section,
@@ -95,9 +114,18 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   paused: {},
   continued: {},
   done: {},
+  handover: { to: z.enum(INTERVIEWERS) },
+  turn: { speaker: z.enum(SPEAKERS), text },
+  drawn: { summary: text, undoPatch: text, ticks: z.record(text, text) },
+  undone: {},
+  computed: { text },
+  opinion: { ratings: Ratings },
 };
 const SCHEMAS = new Map(
-  Object.entries(FIELDS).map(([kind, fields]) => [kind, z.object({ at: z.number(), ...fields })]),
+  Object.entries(FIELDS).map(([kind, fields]) => [
+    kind,
+    z.object({ at: z.number(), epochMs: z.number().optional(), ...fields }),
+  ]),
 );
 
 export function isSessionEvent(value: unknown): value is SessionEvent {

@@ -3,7 +3,7 @@ import type { Twist } from "../definition/interview-parts.ts";
 import type { System } from "../definition/system.ts";
 import { type PlannedSection, type SectionId, planSections } from "./plan-sections.ts";
 import type { Probe } from "./probes/probe.ts";
-import type { SessionEvent, SessionSetup, Snapshot } from "./session-event.ts";
+import type { Drawing, SessionEvent, SessionSetup, Snapshot } from "./session-event.ts";
 import type { SpokenAnswer } from "./spoken-answers.ts";
 
 const MINUTE_MS = 60_000;
@@ -44,6 +44,8 @@ export class Session {
   readonly probed = new Set<string>();
   readonly spoken = new Map<string, SpokenAnswer>();
   readonly snapshots = new Map<Snapshot, string>();
+  /** The assistant's edits that have not been undone, oldest first. */
+  readonly drawings: Drawing[] = [];
   open: OpenProbe | undefined;
   /** The last follow-up, until something else is asked. */
   followUp:
@@ -63,6 +65,8 @@ export class Session {
   at = 0;
   hints = 0;
   twist: number | undefined;
+  /** Whether the user's assistant leads the round now. */
+  isAssisted = false;
   isPaused = false;
   isTimeUp = false;
   isDone = false;
@@ -157,6 +161,15 @@ export class Session {
       case "continued":
         this.isPaused = event.kind === "paused";
         break;
+      case "handover":
+        this.isAssisted = event.to === "assistant";
+        break;
+      case "drawn":
+        this.drawings.push(event);
+        break;
+      case "undone":
+        this.drawings.pop();
+        break;
       case "done":
         this.isDone = true;
         break;
@@ -192,6 +205,8 @@ export class Session {
         this.#setFollowUp({ listenFor: event.listenFor, hints: 0, isAnswered: false });
         break;
       case "note":
+      case "turn":
+        if (event.kind === "turn" && event.speaker === "interviewer") break;
         if (open !== undefined) this.open = { ...open, activeAt: at, answers: open.answers + 1 };
         if (followUp !== undefined) this.#setFollowUp({ ...followUp, isAnswered: true });
         break;

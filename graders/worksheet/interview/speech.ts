@@ -62,7 +62,10 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
   const spoken = (label: string, text: string): Speech[] => [{ tone: "spoken", label, text }];
   const warning = (label: string, text: string): Speech[] => [{ tone: "warning", label, text }];
   const quiet = (text: string): Speech[] => [{ tone: "quiet", label: "", text }];
+  // An assistant puts kata's questions and figures into its own words.
+  if (session.isAssisted && !["turn", "drawn", "undone"].includes(event.kind)) return [];
   switch (event.kind) {
+    case "handover":
     case "started":
       return [heading(session)];
     case "section":
@@ -106,6 +109,14 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
     case "note":
       if (event.tag !== undefined) return quiet(`noted under ${event.tag}`);
       return session.isReactive ? [] : quiet("noted");
+    case "turn":
+      return event.speaker === "interviewer" ? spoken("Interviewer:", event.text) : [];
+    case "drawn":
+      return quiet(`Your assistant drew: ${event.summary}.`);
+    case "undone":
+      return quiet("Your assistant took its last drawing back.");
+    case "computed":
+    case "opinion":
     case "spoken":
     case "snapshot":
     case "done":

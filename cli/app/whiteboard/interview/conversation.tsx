@@ -14,7 +14,6 @@ interface Props {
 /** Stays in view beside the board and under any tab, since the candidate draws while they talk. */
 export function Conversation({ live, say }: Props): ReactElement {
   const { turns, session } = live;
-  const [draft, setDraft] = useState("");
   const log = useRef<HTMLDivElement>(null);
   const { ui, setUi, board } = useWhiteboard();
   const isTimeToTalk = session.section.id !== "highLevel" && !ui.isTracing;
@@ -35,12 +34,6 @@ export function Conversation({ live, say }: Props): ReactElement {
   useEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
   }, [turns.length, isTall]);
-  const commands = {
-    Ready: "ready",
-    Hint: "hint",
-    Pass: "pass",
-    [session.isPaused ? "Resume" : "Pause"]: "pause",
-  };
   return (
     <section className={isTall ? "conversation tall" : "conversation"} aria-label="Interview">
       <header>
@@ -57,12 +50,37 @@ export function Conversation({ live, say }: Props): ReactElement {
           </p>
         ))}
       </div>
+      {session.isAssisted ? (
+        <p className="soft">
+          Answer in your assistant's chat. Undo takes back a drawing that is not what you said.
+        </p>
+      ) : (
+        <Controls live={live} say={say} onSend={() => isTimeToTalk && setTall(true)} />
+      )}
+    </section>
+  );
+}
+
+function Controls({
+  live: { session },
+  say,
+  onSend,
+}: Props & { readonly onSend: () => void }): ReactElement {
+  const [draft, setDraft] = useState("");
+  const commands = {
+    Ready: "ready",
+    Hint: "hint",
+    Pass: "pass",
+    [session.isPaused ? "Resume" : "Pause"]: "pause",
+  };
+  return (
+    <>
       <form
         onSubmit={(event) => {
           event.preventDefault();
           if (draft.trim() !== "") say(draft.trim());
           setDraft("");
-          if (isTimeToTalk) setTall(true);
+          onSend();
         }}
       >
         <input
@@ -91,7 +109,7 @@ export function Conversation({ live, say }: Props): ReactElement {
           End
         </button>
       </div>
-    </section>
+    </>
   );
 }
 
@@ -101,11 +119,12 @@ function Clock({ live }: Pick<Props, "live">): ReactElement {
     const timer = setInterval(tick, TICK_MS);
     return () => clearInterval(timer);
   }, []);
-  const { section, visit, totalMs } = live.session;
-  const leftMs = visit.until - live.elapsedMs;
+  const { section, visit, totalMs, isAssisted } = live.session;
+  const leftMs = (isAssisted ? totalMs : visit.until) - live.elapsedMs;
   return (
     <p className="clock" role="timer">
-      <strong>{titleOf(section.id)}</strong> {leftMs < 0 ? "is over" : `${clockText(leftMs)} left`}
+      <strong>{isAssisted ? "Interview" : titleOf(section.id)}</strong>{" "}
+      {leftMs < 0 ? "is over" : `${clockText(leftMs)} left`}
       <span className="soft">
         {clockText(live.elapsedMs)} of {clockText(totalMs)}
       </span>

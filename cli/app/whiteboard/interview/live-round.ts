@@ -1,5 +1,7 @@
 import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
 import type { System } from "../../../../graders/worksheet/definition/system.ts";
+import { assistedTime } from "../../../../graders/worksheet/interview/assisted/assisted-time.ts";
+import { candidateText } from "../../../../graders/worksheet/interview/assisted/quotations.ts";
 import { conductSession } from "../../../../graders/worksheet/interview/conduct-session.ts";
 import type { SessionEvent } from "../../../../graders/worksheet/interview/session-event.ts";
 import { Session } from "../../../../graders/worksheet/interview/session.ts";
@@ -20,8 +22,10 @@ export interface Turn extends Omit<Speech, "tone"> {
   readonly tone: Speech["tone"] | "candidate";
 }
 
-// oxlint-disable-next-line no-restricted-properties -- the page's one clock
+// oxlint-disable-next-line no-restricted-properties -- the clock of a round that the page leads
 const now = (): number => performance.now();
+// oxlint-disable-next-line no-restricted-properties, no-restricted-globals -- an assistant's round is timed by `kata mcp`
+const epochMs = (): number => Date.now();
 
 /** An interview in the page. The terminal's interviewer runs it, through the page's clock, input and sheet. */
 export class LiveRound {
@@ -33,36 +37,48 @@ export class LiveRound {
   #edit = { text: "", at: -Infinity };
   #lastEventAt = now();
   #wake = (): void => {};
+  #onFollow = (): void => {};
   #isStopped = false;
 
   /** Replays what has happened so far. @param keep receives the whole log after each new event */
   constructor(
     system: System,
-    [started, ...rest]: readonly SessionEvent[],
+    events: readonly SessionEvent[],
     keep: (events: readonly SessionEvent[]) => void,
   ) {
+    const [started, second] = events;
     if (started?.kind !== "started") throw new Error("this is not the log of a round");
     this.#keep = keep;
     this.session = new Session(atVersion(system, started.setup.version), started);
-    this.turns.push(
-      { tone: "spoken", label: "The task:", text: system.prompt },
-      ...speechFor(this.session, started),
-    );
-    for (const event of rest) {
-      this.session.apply(event);
-      if (event.kind === "note" || event.kind === "question") this.#add("candidate", event.text);
-      this.turns.push(...speechFor(this.session, event));
-    }
+    this.turns.push({ tone: "spoken", label: "The task:", text: system.prompt });
+    if (second?.kind !== "handover") this.turns.push(...speechFor(this.session, started));
+    this.follow(events);
   }
 
   get elapsedMs(): number {
-    const { at, isPaused, isDone } = this.session;
+    const { at, isPaused, isDone, isAssisted } = this.session;
+    if (isAssisted) return assistedTime(this.session, epochMs());
     return at + (isPaused || isDone ? 0 : now() - this.#lastEventAt);
   }
 
-  /** Runs until the interview ends or `stop` is called. */
+  /** Catches up with a log that was written elsewhere. */
+  follow(log: readonly SessionEvent[]): void {
+    const { session } = this;
+    for (const event of log.slice(session.events.length)) {
+      session.apply(event);
+      const said =
+        event.kind === "question" && !session.isAssisted ? event.text : candidateText(event);
+      if (said !== "") this.#add("candidate", said);
+      this.turns.push(...speechFor(session, event));
+    }
+    this.#onFollow();
+  }
+
+  /** Runs until the interview ends or `stop` is called. While an assistant leads, it only reports changes. */
   async run(onChange: (event?: SessionEvent) => void): Promise<void> {
     const { session } = this;
+    this.#onFollow = onChange;
+    if (session.isAssisted) return;
     const reply = (text: string): void => {
       this.#add("quiet", text);
       onChange();

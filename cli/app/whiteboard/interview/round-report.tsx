@@ -1,9 +1,13 @@
 import { Fragment, type ReactElement, useMemo } from "react";
+import { opinionParts } from "../../../../graders/worksheet/interview/report/assistant-parts.ts";
 import type { Block } from "../../../../graders/worksheet/interview/report/report-part.ts";
 import { roundReport } from "../../../../graders/worksheet/interview/report/round-report.ts";
 import { scoreRound } from "../../../../graders/worksheet/interview/report/score-round.ts";
 import type { Session } from "../../../../graders/worksheet/interview/session.ts";
 import { type CodeRenderer, withCode } from "./with-code.tsx";
+
+/** The result, the findings and what to practice. An assistant's opinion comes before the details. */
+const SUMMARY_PARTS = 3;
 
 interface Props {
   readonly session: Session;
@@ -13,7 +17,15 @@ interface Props {
 }
 
 export function RoundReport({ session, sheet, renderCode }: Props): ReactElement {
-  const parts = useMemo(() => roundReport(session, scoreRound(session, sheet)), [session, sheet]);
+  const parts = useMemo(
+    () =>
+      roundReport(session, scoreRound(session, sheet)).toSpliced(
+        SUMMARY_PARTS,
+        0,
+        ...opinionParts(session),
+      ),
+    [session, sheet],
+  );
   return (
     <div className="round-report">
       {parts.map(({ title, blocks }) => (

@@ -127,7 +127,8 @@ function nextStep({ probe }: OpenProbe): string {
   return "Put that on your sheet, and I will test it.";
 }
 
-function settle(
+/** Closes the open question if the sheet now answers it. */
+export function settle(
   session: Session,
   { probe }: OpenProbe,
   sheet: SheetView,
@@ -152,7 +153,8 @@ function settle(
   return { kind: "closed", outcome: "fixed", text };
 }
 
-function judgePrediction(
+/** Shows the figure, and says whether the box that `text` names was the right prediction. */
+export function judgePrediction(
   session: Session,
   { probe }: OpenProbe,
   text: string,

@@ -17,14 +17,21 @@ export function nextProbe(session: Session, sheet: SheetView): UntimedEvent[] {
   const { probed, section, twist } = session;
   if (twist !== undefined && !probed.has("twist"))
     return [{ kind: "probe", probe: twistProbe(session) }];
-  if (section.id === "estimates") {
-    const report = gradeNow(session, sheet.text);
-    const id = keyEstimates(session.system).find(
-      (it) => !probed.has(`estimate.${it}`) && !isAboutRight(report, it),
-    );
-    return id === undefined ? [] : [{ kind: "probe", probe: estimateProbe(session, id) }];
-  }
-  if (!session.isTesting) return [];
+  if (section.id === "estimates") return nextEstimate(session, sheet);
+  return session.isTesting ? nextWeakPoint(session, sheet) : [];
+}
+
+/** Asks for a key estimate that is missing or far off. */
+export function nextEstimate(session: Session, sheet: SheetView): UntimedEvent[] {
+  const report = gradeNow(session, sheet.text);
+  const id = keyEstimates(session.system).find(
+    (it) => !session.probed.has(`estimate.${it}`) && !isAboutRight(report, it),
+  );
+  return id === undefined ? [] : [{ kind: "probe", probe: estimateProbe(session, id) }];
+}
+
+/** Asks about the design's weakest point, or brings the twist once the design holds up. */
+export function nextWeakPoint(session: Session, sheet: SheetView): UntimedEvent[] {
   const report = gradeNow(session, sheet.text);
   const probe = designProbe(session, report);
   if (probe !== undefined)

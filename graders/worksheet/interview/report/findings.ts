@@ -15,6 +15,7 @@ export function findings(
   first: WorksheetReport,
   final: WorksheetReport,
   exchanges: readonly Exchange[],
+  wasAssisted: boolean,
 ): ReportPart {
   const probes = exchanges.flatMap(({ probe }) => probe ?? []);
   const held = (first.design?.isComputed === true ? first.design.checks : [])
@@ -30,7 +31,10 @@ export function findings(
     ...(held.length === 0
       ? []
       : [`Your first design already stood these tests: ${held.join("; ")}.`]),
-    ...selfFixed.map((point) => `You fixed this before it was asked. ${faultText(point)}`),
+    // An assistant raises points of its own, which kata does not hear.
+    ...(wasAssisted ? [] : selfFixed).map(
+      (point) => `You fixed this before it was asked. ${faultText(point)}`,
+    ),
     ...predicted.map(
       ({ ask, probe }) => `You predicted ${probe?.boxes[0]}: ${ask.replace(/: [^:]*$/, "?")}`,
     ),
@@ -41,7 +45,10 @@ export function findings(
     "Fixed once it was pointed out:": shown.map(({ figure, ask }) =>
       (figure ?? ask).replace(/ What would you change\?$/, ""),
     ),
-    "Still open:": weakPoints(final).map(faultText),
+    "Fixed during the conversation:": wasAssisted ? selfFixed.map(faultText) : [],
+    "Still open:": weakPoints(final)
+      .map(faultText)
+      .map((text) => (wasAssisted ? text.replace(/; tick one of a to \w/, "") : text)),
   };
   return {
     title: "What was found",

@@ -2,6 +2,7 @@ import { plural } from "../../../content/model/plural.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText, clockText, titleOf } from "../speech.ts";
+import { conversationPart } from "./assistant-parts.ts";
 import { compareDesigns } from "./compare-designs.ts";
 import { type Exchange, exchangesOf } from "./exchanges.ts";
 import { findings, nextSteps } from "./findings.ts";
@@ -22,7 +23,12 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
     first === undefined || final === undefined
       ? []
       : [
-          findings(first, final, exchanges),
+          findings(
+            first,
+            final,
+            exchanges,
+            session.events.some(({ kind }) => kind === "turn"),
+          ),
           nextSteps(first, final, exchanges),
           compareDesigns(first, final),
         ];
@@ -43,16 +49,19 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
       title: "Your other notes and questions",
       blocks: notes.length === 0 ? [] : [{ items: notes }],
     },
+    conversationPart(session),
   ].filter(({ blocks }) => blocks.length > 0);
 }
 
-function resultText({ hints, at }: Session, score: RoundScore | undefined): string {
+function resultText({ hints, at, drawings }: Session, score: RoundScore | undefined): string {
   if (score === undefined) return "The worksheet could not be read, so nothing was graded.";
   const { points, final, best } = score;
   const minutes = Math.round(at / MINUTE_MS);
   return [
     `${points} of 100 points in ${minutes} ${plural(minutes, "minute")}, with ${hints} ${plural(hints, "hint")}.`,
     ...firstDesignFacts(score),
+    drawings.length > 0 &&
+      "Your assistant drew the sheet, and kata alone computed these points from it.",
     best !== final &&
       `A twist never costs points, so your sheet counts as it was before it; after it, it has ${pointsOf(final)}.`,
   ]
@@ -92,6 +101,7 @@ function exchangeBlocks(
 ): ReportPart["blocks"] {
   const yours = events.flatMap((event) => {
     if (event.kind === "figure") return [`(${event.text})`];
+    if (event.kind === "turn") return event.speaker === "candidate" ? [event.text] : [];
     const isOnSheet =
       event.kind === "closed" &&
       event.outcome === "fixed" &&

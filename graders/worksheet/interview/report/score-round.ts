@@ -35,16 +35,19 @@ export function firstDesignFacts({ first }: RoundScore): string[] {
 
 /** A question that had not been asked yet counts with the first answer that it got. */
 function firstSheet(session: Session, sheet: string): string {
-  const { snapshots, system, events } = session;
+  const { snapshots, system, events, drawings } = session;
   const final = completeSheet(session, sheet);
   const spoken = events.flatMap((event) => (event.kind === "spoken" ? [event.answer] : []));
   const answers = Object.keys(system.design?.questions ?? {}).map((id): SpokenAnswer => {
     const said = spoken.find((it) => it.part === "question" && it.id === id);
+    const ticked = drawings.flatMap(({ ticks }) => ticks[id] ?? []);
+    // An assistant withdraws an answer that it has misheard.
+    const drawn = ticked[ticked.lastIndexOf("none") + 1];
     return {
       part: "question",
       id,
       replaces: "",
-      text: said?.text ?? writtenAnswer(final, { part: "question", id }),
+      text: said?.text ?? drawn ?? writtenAnswer(final, { part: "question", id }),
     };
   });
   return withSpokenAnswers(snapshots.get("first") ?? snapshots.get("twist") ?? final, answers);

@@ -1,0 +1,179 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { describe, expect } from "vitest";
+import { PRESENTATION, SHORTENER_DICTATION } from "../../../graders/fixtures/dictated-shortener.ts";
+import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
+import { readSessionLog } from "../../../graders/worksheet/interview/session-log.ts";
+import { Assistant } from "./assistant.ts";
+import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
+import { openApp } from "./opened-app.ts";
+import { awkwardFolder, runCli } from "./run-cli.ts";
+import { seriousFaults } from "./serious-faults.ts";
+import { SOUND, soundButInAdd, TallyFolder, TOYS } from "./tally-folder.ts";
+
+const ROUND = { system: "url-shortener", level: "senior" };
+const RUBRIC = SHORTENER.rubric.map(({ id }) => ({
+  row: id,
+  score: 1,
+  quote: "clicks go through Kafka",
+  reason: "Names only.",
+}));
+
+test("the settings in the help start a server whose stdout is only the protocol", async () => {
+  const { stdout: help } = await runCli(awkwardFolder(), ["mcp", "--help"]);
+  const [desktop, cursor, code] = help.match(/^ {2}\{.*/gm)!.map((it) => JSON.parse(it));
+  const { command, args } = desktop.mcpServers.kata;
+  for (const server of [cursor.mcpServers.kata, code.servers.kata])
+    expect(server).toEqual({ type: "stdio", command, args });
+  const params = {
+    protocolVersion: "2025-06-18",
+    capabilities: {},
+    clientInfo: { name: "a", version: "1" },
+  };
+  const input = `not JSON\n${JSON.stringify({ jsonrpc: "2.0", id: 1, method: "initialize", params })}\n`;
+  const { status, stdout } = spawnSync(command, args, {
+    input,
+    env: { LANG: "de_DE.UTF-8" },
+    encoding: "utf8",
+  });
+  expect(status).toBe(0);
+  expect(JSON.parse(stdout)).toMatchObject({ id: 1, result: { serverInfo: { name: "kata" } } });
+  expect(await runCli(awkwardFolder(), ["mcp", "nowhere"])).toMatchObject({ code: 2, stdout: "" });
+});
+
+test("a whole round survives a kill, hides its answers, and keeps the opinion out of the score", async () => {
+  const first = await Assistant.spawn();
+  const { cwd } = first;
+  await first.call("start_round", ROUND);
+  await Promise.all([first.hear(PRESENTATION), first.draw(SHORTENER_DICTATION)]);
+  const question = /Question ID: (\w+), at `Web->>MySQL: write links/.exec(
+    await first.call("next_question"),
+  )?.[1];
+  await first.hear("The insert fails if the code is taken.");
+  await first.draw({ answers: [{ question, choice: "mode=insert", quote: "the insert fails" }] });
+  expect(await first.call("next_question")).toContain("I pull the plug");
+  await first.kill();
+
+  const assistant = await Assistant.spawn(
+    cwd,
+    {},
+    { versionNegotiation: { mode: { pin: "2026-07-28" } } },
+  );
+  expect(await assistant.call("start_round")).toMatch(
+    /resumes[^]*Candidate: The insert fails[^]*mode=insert[^]*I pull the plug/,
+  );
+  expect(await assistant.call("next_question", { leaveOpen: true })).not.toContain(
+    "no second copy",
+  );
+  await expect(assistant.call("compute")).rejects.toThrow("has not made their prediction");
+  await assistant.hear("Redis would be fine, so it is the database.");
+  expect(await assistant.call("next_question", { predictedBox: "MySQL" })).toMatch(
+    /Yes, MySQL.*no second copy/,
+  );
+  await assistant.hear("That never happens.");
+  expect(await assistant.call("next_question")).toContain("Not settled yet");
+  await assistant.hear("Fine, add two replicas.");
+  await assistant.draw({ boxes: [{ name: "MySQL", copies: 3, quote: "add two replicas" }] });
+  expect(await assistant.call("next_question")).toMatch(/fixes the last weak point[^]*ten times/);
+  for (const next of ["Discuss:", "a requirement changes"]) {
+    await assistant.hear(`I would measure first, before "${next}".`);
+    expect(await assistant.call("next_question")).toContain(next);
+  }
+  const hidden = readSessionLog(assistant.roundFile("session.jsonl")).flatMap((it) =>
+    it.kind === "probe" ? [it.probe.hint, it.probe.worked] : [],
+  );
+  expect(hidden).toHaveLength(8);
+  for (const text of hidden) expect(first.heard + assistant.heard).not.toContain(text);
+  expect(await assistant.call("take_hint")).toContain(hidden[6]);
+
+  expect(await assistant.finish()).toMatch(/This design holds up[^]*with 1 hint/);
+  const history = async () => JSON.parse((await runCli(cwd, ["history", "--json"])).stdout).mocks;
+  const report = () => readFileSync(assistant.roundFile("report.md"), "utf8");
+  const [recorded, computed] = [await history(), report()];
+  const grade = await runCli(cwd, [
+    "worksheet",
+    "grade",
+    assistant.roundFile("worksheet.md"),
+    "--json",
+  ]);
+  expect(recorded).toMatchObject([
+    { points: Math.round(JSON.parse(grade.stdout).total.points), hints: 1 },
+  ]);
+  expect(recorded[0].firstPoints).toBeLessThan(60);
+  await assistant.call("finish_round", { rubric: RUBRIC });
+  expect(report().split("\n## A model's opinion")).toEqual([
+    computed,
+    expect.stringContaining('"clicks go through Kafka"'),
+  ]);
+  expect(await history()).toEqual(recorded);
+});
+
+test("a cancelled grade is not recorded, and the server goes on", async () => {
+  const folder = new TallyFolder();
+  folder.attempt(soundButInAdd("while (word.length >= 0);"));
+  const assistant = await Assistant.spawn(folder.dir, { KATA_ROOT: TOYS });
+  // Progress that crosses the cancellation reaches a client that has forgotten the call.
+  assistant.client.onerror = () => {};
+  const cancel = new AbortController();
+  const grading = assistant.client.callTool(
+    { name: "grade_kata", arguments: { kata: "tally" } },
+    {
+      signal: cancel.signal,
+      onprogress: ({ message }) => message === "property" && cancel.abort("cancelled"),
+    },
+  );
+  await expect(grading).rejects.toThrow("cancelled");
+  await assistant.call("next_in_plan");
+  expect(folder.history()).toEqual([]);
+  folder.attempt(SOUND);
+  expect(await assistant.call("grade_kata", { kata: "tally" })).toContain("100");
+  expect(folder.history()).toHaveLength(1);
+});
+
+describe.runIf(HAS_TERMINAL)("in the terminal", () => {
+  test("kata mock takes the round over, and the assistant is told", async ({ onTestFinished }) => {
+    const assistant = await Assistant.spawn();
+    await assistant.call("start_round", ROUND);
+    const cli = new LiveCli(assistant.cwd, ["mock"], {}, "terminal");
+    onTestFinished(() => cli.stop());
+    await cli.read(/Ask me whatever/);
+    await expect(assistant.hear("Hello")).rejects.toThrow("kata's own interviewer leads");
+  });
+});
+
+describe.runIf(HAS_CHROMIUM)("with the app open", () => {
+  test("the board follows the talk, an edit is undone, and the report appears", async ({
+    ownPage: page,
+  }) => {
+    const { visit, cwd } = await openApp();
+    const button = (name: string) => page.getByRole("button", { name });
+    const redis = page.locator(".react-flow__node", { hasText: "Redis" });
+    await visit(page, "/designs/url-shortener/round");
+    await button("Start the interview").click();
+    await page.getByLabel("Say something").waitFor();
+    const assistant = await Assistant.spawn(cwd);
+    await assistant.call("start_round");
+    await assistant.hear(PRESENTATION);
+    await page.getByText(PRESENTATION).waitFor();
+    const revision = /Revision: (\w+)/.exec(await assistant.draw(SHORTENER_DICTATION))?.[1];
+    await redis.waitFor();
+    expect(await seriousFaults(page)).toEqual([]);
+
+    await button("Undo").click();
+    await expect.poll(() => assistant.call("read_design"), PATIENTLY).not.toContain("Redis");
+    await expect(assistant.draw({ ...SHORTENER_DICTATION, revision })).rejects.toThrow(
+      "the board has changed",
+    );
+    await button("Continue without the assistant").click();
+    await page.getByLabel("Say something").waitFor();
+    await expect(assistant.say("Go on.")).rejects.toThrow("kata's own interviewer leads");
+
+    await assistant.call("start_round");
+    await button("Continue without the assistant").waitFor();
+    await assistant.finish();
+    await page.getByRole("heading", { name: "Result" }).waitFor();
+    await assistant.call("finish_round", { rubric: RUBRIC });
+    await page.getByRole("heading", { name: "A model's opinion" }).waitFor();
+  });
+});

@@ -1,0 +1,78 @@
+import { readBoard } from "../../graders/worksheet/board/read-board.ts";
+import { type AttributeName, ATTRIBUTES } from "../../graders/worksheet/definition/attributes.ts";
+import { keyEstimates } from "../../graders/worksheet/definition/key-estimates.ts";
+import { taskQuestions } from "../../graders/worksheet/interview/assisted/choice-questions.ts";
+import { openingQuestions } from "../../graders/worksheet/interview/opening-questions.ts";
+import type { Level } from "../../graders/worksheet/interview/session-event.ts";
+import type { Round } from "./round.ts";
+import { bulletList, paragraphs } from "./tool.ts";
+
+const MANNERS: Readonly<Record<Level, string>> = {
+  mid: "You may name the next topic when the candidate stalls. Expect a working design and sound basics.",
+  senior:
+    "The candidate should drive. Ask for the price of each major choice, and go deep in one component.",
+  staff:
+    "Steer as little as you can. Ask what would change a decision, and how the design is rolled out and run.",
+};
+
+const FREE_VALUES: Readonly<Record<string, string>> = {
+  column: "its name",
+  param: "its name",
+  route: "by:<key>",
+};
+
+const NOTATION = [
+  "A call between servers and a reply may say anything. Never write `;` or `#` in a step.",
+  "`Worker->>Worker: work <name>` is heavy work that the task lists.",
+  "Background work is a job: a sweep, an archiver, or a webhook that begins with `Provider->>API: webhook`.",
+  "A dead-letter queue, a fallback or a compensation goes inside `opt failure`.",
+  "A user's request that the task does not list, or a decision that no step can express, goes under the part `decisions`, which kata keeps but does not test.",
+];
+
+/** The task and the notation. It gives no answer, and does not say which choices are right. */
+export function briefing({ session, sheet }: Round): string {
+  const { system, setup } = session;
+  const requests = readBoard(sheet.text).diagrams.filter(({ isJob }) => !isJob);
+  const topics = [
+    ...Object.values(system.assumptions).map(({ label }) => label),
+    ...[...system.clarifications, ...openingQuestions(system, "")].map(({ ask }) => ask),
+  ];
+  return paragraphs(
+    `# ${system.title}: ${setup.minutes} minutes, ${setup.level} level`,
+    MANNERS[setup.level],
+    `The task: ${system.prompt}`,
+    `Topics for look_up: ${topics.join(" | ")}`,
+    sheet.text.match(/^(?:Store|Cover) at least .*/gm)?.join("\n"),
+    bulletList(
+      "Estimates to ask for. A rate is an average unless it says peak:",
+      keyEstimates(system).map((id) => `${id}: ${system.estimates[id]?.label}`),
+    ),
+    bulletList(
+      "Requests to trace:",
+      requests.map(({ id, prose }) => `${id}: ${prose.replaceAll("\n", " ")}`),
+    ),
+    bulletList(
+      "Questions that next_question will bring up. Until then, keep them to yourself. If the candidate says every part of a choice unasked, draw it under `answers`:",
+      taskQuestions(session, sheet.text).map(({ id, ask, choices }) =>
+        [`${id}: ${ask}`, ...choices.map((it) => `(${it.id}) ${it.meaning}`)].join(" "),
+      ),
+    ),
+    "# Notation, data and machines, from the candidate's sheet",
+    /^## Design\n([^]*?)^## /m.exec(sheet.text)?.[1]?.trim(),
+    bulletList("More notation:", NOTATION),
+    bulletList(
+      "Attributes follow their operation, as in `write notes [ttl=5m]`. Right and wrong values are mixed:",
+      Object.entries(ATTRIBUTES).map(attributeLine),
+    ),
+  );
+}
+
+function attributeLine([name, { ask, choices }]: [
+  string,
+  (typeof ATTRIBUTES)[AttributeName],
+]): string {
+  const values = Object.entries(choices).map(([value, meaning]) =>
+    /^\d/.test(value) ? "a duration such as 30s" : `${value} (${meaning})`,
+  );
+  return `${name}: ${ask} ${[...new Set(values)].concat(FREE_VALUES[name] ?? []).join(", ")}`;
+}

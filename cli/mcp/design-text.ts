@@ -1,0 +1,37 @@
+import { fenceBody, lineAt } from "../../graders/worksheet/board/edit-lines.ts";
+import { readBoard } from "../../graders/worksheet/board/read-board.ts";
+import type { System } from "../../graders/worksheet/definition/system.ts";
+import { LETTERS } from "../../graders/worksheet/design/read/read-answers.ts";
+import { parseWorksheet } from "../../graders/worksheet/document/parse-worksheet.ts";
+import { writtenAnswer } from "../../graders/worksheet/interview/spoken-answers.ts";
+import { bulletList, paragraphs } from "./tool.ts";
+
+/** What the candidate has put on a sheet, without the sheet's own instructions. */
+export function designText(system: System, sheet: string): string {
+  const { rows, slots } = parseWorksheet(sheet);
+  const { table, diagrams } = readBoard(sheet);
+  const figures = [...rows.values()].filter(({ answer, how }) => answer + how !== "");
+  const boxes = table.map(({ line }) => lineAt(sheet, line)).filter((row) => /[^\s|:-]/.test(row));
+  const answers = Object.entries(system.design?.questions ?? {}).flatMap(
+    ([id, { ask, options }]) => {
+      const letters = writtenAnswer(sheet, { part: "question", id });
+      return options
+        .filter((_, at) => letters.includes(LETTERS.charAt(at)))
+        .map(({ text }) => `${id}: ${ask} ${text}`);
+    },
+  );
+  return paragraphs(
+    bulletList(
+      "Figures:",
+      figures.map(({ id, answer, how }) => `${id}: ${answer || how}`),
+    ),
+    ...[...slots.values()].map(({ id, body }) => body.trim() !== "" && `${id}:\n${body}`),
+    boxes.join("\n"),
+    ...diagrams
+      .filter(({ steps }) => steps.length > 0)
+      .map(({ id, fences }) =>
+        [`${id}:`, ...fences.map((fence) => fenceBody(sheet, fence))].join("\n"),
+      ),
+    bulletList("Answers:", answers),
+  );
+}

@@ -1,0 +1,52 @@
+import { z } from "zod";
+import { atVersion, versionOf } from "../../graders/index.ts";
+import type { System } from "../../graders/worksheet/definition/system.ts";
+import { parseWorksheet } from "../../graders/worksheet/document/parse-worksheet.ts";
+import { refusal } from "../../graders/worksheet/interview/assisted/refusal.ts";
+import type { Workspace } from "../workspace/api/workspace.ts";
+
+export const WorksheetName = z
+  .string()
+  .max(100)
+  .optional()
+  .describe(
+    "For a review, the system of the user's own worksheet, such as twitter. Leave it out in a round",
+  );
+
+export interface OwnWorksheet {
+  readonly definition: System;
+  /** At the version that the sheet was written for. */
+  readonly system: System;
+  readonly path: string;
+  readonly text: string;
+}
+
+/** The untimed design that a call is about, or undefined if it is about the round. @throws KataError `tool-refused` */
+export async function ownWorksheet(
+  { designs, files, rounds }: Workspace,
+  name = "",
+): Promise<OwnWorksheet | undefined> {
+  if (name === "" && (await rounds.overview()).open?.format === "design") return undefined;
+  const begun = (await designs.list())
+    .filter(({ state }) => state !== "new")
+    .map(({ slug }) => slug);
+  const slug = name === "" && begun.length === 1 ? begun[0] : begun.find((it) => it === name);
+  if (slug === undefined)
+    throw refusal(
+      name === ""
+        ? "no round is under way, and no worksheet was named"
+        : `the user has no worksheet "${name}"`,
+      begun.length === 0
+        ? "In a round, leave `worksheet` out. For a review, the user first draws a design, for example with: kata open twitter"
+        : `Set \`worksheet\` to one of: ${begun.join(", ")}.`,
+    );
+  const path = `worksheets/${slug}.md`;
+  const text = (await files.read({ path })) ?? "";
+  const { system: definition } = await designs.open({ system: slug, audience: "candidate" });
+  return {
+    definition,
+    system: atVersion(definition, versionOf(definition, parseWorksheet(text))),
+    path,
+    text,
+  };
+}

@@ -1,0 +1,95 @@
+import {
+  type ChoiceQuestion,
+  choiceQuestions,
+} from "../../graders/worksheet/interview/assisted/choice-questions.ts";
+import { gradeNow } from "../../graders/worksheet/interview/grade-round.ts";
+import {
+  type WeakPoint,
+  weakPoints,
+} from "../../graders/worksheet/interview/probes/weak-points.ts";
+import type { OpenProbe } from "../../graders/worksheet/interview/session.ts";
+import type { Round } from "./round.ts";
+import { bulletList, paragraphs } from "./tool.ts";
+
+const GIVING_UP = "If they pass, or have failed twice, call next_question with leaveOpen.";
+
+/** The question to ask now, and how to go on. A probe's hint and worked answer never come out here. */
+export function questionText(round: Round): string {
+  const { open, followUp, events } = round.session;
+  if (open === undefined) {
+    const scripted = events.findLast((event) => event.kind === "follow-up");
+    return followUp?.isAnswered === false
+      ? `kata has no further finding. A follow-up, which earns no points: ${scripted?.ask}\nFit it to what is on the board. After two or three follow-ups, you may call finish_round.`
+      : "kata has no further question. Let the candidate sum up, then call finish_round.";
+  }
+  const { probe, isPredicting } = open;
+  if (isPredicting)
+    return `Ask for a prediction: ${probe.ask}\nkata shows what happens once you have recorded their answer and called next_question${probe.choices === undefined ? "" : " with predictedBox"}. Draw any fix only after that.`;
+  const point = openPoint(round);
+  const since = events.slice(events.findLastIndex(({ kind }) => kind === "probe"));
+  const latest = since.findLast((event) => event.kind === "figure" || event.kind === "remark");
+  // The terminal's lettered options are listed below, with their IDs.
+  const ask = (latest?.text ?? probe.ask).replace(/\n +[a-z]\. .*/g, "");
+  const sizes =
+    point?.check.id === "sizes"
+      ? point.check.faults.filter((it) => it !== point.fault && it.isQuestion === true)
+      : [];
+  return paragraphs(
+    directions(open, ask),
+    bulletList(
+      "Ask for all sizes in one question. These are missing too:",
+      sizes.map(({ text }) => text),
+    ),
+    point?.key === "part.api" && missingOperations(round),
+    choicesText(openChoices(round)),
+  );
+}
+
+function directions({ probe }: OpenProbe, ask: string): string {
+  switch (probe.topic) {
+    case "estimate":
+      return `Missing, or far off by the current requirements. ${ask}\nDraw their figure. ${GIVING_UP}`;
+    case "silence":
+      return `Not on the board yet: ${ask}\nIf the candidate has already said it, draw it now. Otherwise ask, and suggest nothing. ${GIVING_UP}`;
+    case "weakness":
+      return `Weakest point: ${ask}\nTell them what goes wrong, but not what is missing or how to fix it. Draw their change, and call next_question to test it. ${GIVING_UP}`;
+    case "talk":
+      return `Discuss: ${ask}\nFollow up on the price of their answer. Draw only what they decide to change now, then call next_question.`;
+  }
+}
+
+/** The open question's choices, if it has any. */
+export function openChoices(round: Round): ChoiceQuestion | undefined {
+  const { check, question } = openPoint(round) ?? {};
+  return choiceQuestions(round.session, round.sheet.text).find(({ id, ask, step }) =>
+    question === undefined
+      ? check?.id === `question.${id}`
+      : ask === question.ask && step?.line === question.lines[0],
+  );
+}
+
+/** The weak point that the open question is about, or the earlier fault that now hides it. */
+function openPoint({ session, sheet }: Round): WeakPoint | undefined {
+  const probe = session.open?.probe;
+  if (probe?.topic !== "silence" && probe?.topic !== "weakness") return undefined;
+  const points = weakPoints(gradeNow(session, sheet.text));
+  return points.find(({ key }) => key === probe.key) ?? points[0];
+}
+
+/** The sheet itself lists these, so naming them gives nothing away. */
+function missingOperations({ session, sheet }: Round): string {
+  const { operations } = gradeNow(session, sheet.text).api;
+  const missing = operations.filter(({ required, line }) => required && line === undefined);
+  return bulletList(
+    "kata recognizes no operation for:",
+    missing.map(({ label }) => label),
+  );
+}
+
+function choicesText(asked: ChoiceQuestion | undefined): string {
+  if (asked === undefined) return "";
+  return bulletList(
+    `Question ID: ${asked.id}${asked.step === undefined ? "" : `, at ${asked.step.text}`}. Ask openly first. Draw a choice, even a wrong one, only if the candidate has said every part of it. If their answer fits none exactly, or fits two, read out all the choices evenly and let them pick one or none:`,
+    asked.choices.map(({ id, meaning }) => (meaning === "" ? id : `${id}: ${meaning}`)),
+  );
+}

@@ -1,0 +1,33 @@
+import { readBoard } from "../../graders/worksheet/board/read-board.ts";
+import { keyEstimates } from "../../graders/worksheet/definition/key-estimates.ts";
+import type { Session } from "../../graders/worksheet/interview/session.ts";
+import { clockText, titleOf } from "../../graders/worksheet/interview/speech.ts";
+import type { Round } from "./round.ts";
+
+const MINUTE_MS = 60_000;
+
+/** The clock, and the section that the schedule has reached. */
+export function clockLine({ at, totalMs, isPaused, events: [started] }: Session): string {
+  const clock = `Clock: ${clockText(at)} of ${clockText(totalMs)}`;
+  if (isPaused) return `${clock}, paused until the candidate speaks.`;
+  let endMs = 0;
+  const plan = started?.kind === "started" ? started.plan : [];
+  const due = plan.find(({ minutes }) => at < (endMs += minutes * MINUTE_MS));
+  return due === undefined
+    ? `${clock}. Time is up: draw what was said, then call finish_round.`
+    : `${clock}. The schedule has reached "${titleOf(due.id)}".`;
+}
+
+/** What a pass needs and the sheet does not have yet. */
+export function blankLine({ session: { system }, sheet }: Round): string {
+  const { requests = {}, coreRequests = Object.keys(requests) } = system.design ?? {};
+  const traced = readBoard(sheet.text).diagrams.filter(({ steps }) => steps.length > 0);
+  const blanks = [
+    ...keyEstimates(system)
+      .filter(sheet.isBlank)
+      .map((id) => `estimate ${id}`),
+    ...["dataModel", "api"].filter(sheet.isBlank),
+    ...coreRequests.filter((id) => !traced.some((it) => it.id === id)).map((id) => `request ${id}`),
+  ];
+  return blanks.length === 0 ? "" : `Still blank: ${blanks.join(", ")}.`;
+}

@@ -1,0 +1,195 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { PRESENTATION, SHORTENER_DICTATION } from "../../graders/fixtures/dictated-shortener.ts";
+import { SHORTENER } from "../../graders/fixtures/round-sheets.ts";
+import { readPositions, writePositions } from "../../graders/worksheet/board/positions.ts";
+import { Assistant } from "../dev/e2e/assistant.ts";
+
+const quote = "my whole design";
+const path = (...steps: string[]) => ({ paths: [{ request: "shorten", steps, quote }] });
+
+async function presented() {
+  const assistant = await Assistant.inProcess();
+  await assistant.call("start_round", { system: "url-shortener" });
+  await assistant.hear(PRESENTATION);
+  await assistant.say("Would a unique key help you there?");
+  await assistant.draw(SHORTENER_DICTATION);
+  return assistant;
+}
+
+test("a refused drawing says why, and changes no file", async () => {
+  const assistant = await presented();
+  const before = assistant.files();
+  const refusals: [object, string][] = [
+    [{ boxes: [{ name: "CDN", kind: "cdn", quote: "a CDN" }] }, 'contains "a CDN"'],
+    [
+      { boxes: [{ name: "CDN", kind: "cdn", quote: "a unique key" }] },
+      "no recorded turn of the candidate",
+    ],
+    [{ boxes: [{ name: "CDN", kind: "cdn", quote: "..." }] }, "no recorded turn of the candidate"],
+    [{ boxes: [{ name: "A|B", kind: "cdn", quote }] }, "cannot be called"],
+    [{ boxes: [{ name: "Postgres", copies: 3, quote }] }, "The boxes are: Client, Web"],
+    [{ boxes: [{ name: "Web", machines: -1, quote }] }, "machines"],
+    [
+      path("Client->>Web: go", "Web->>MySQL: write links [id=short-random, mode=insert]"),
+      "gains mode=insert without a quote",
+    ],
+    [
+      path("Client->>Web: go", "Web->>Redis: write links [id=short-random]"),
+      "gains id=short-random",
+    ],
+    [path("Client->>Web: go", "Web->>MySQL: INSERT the link"), "not a typed step"],
+    [path("Client->>Web: go", "Web->>Postgres: write links"), "Postgres"],
+    [path("```", "## Questions", "- [x] a"), "cannot read"],
+    [{ paths: [{ request: "../x", steps: [], quote }] }, "Use one of: shorten"],
+    [{ estimates: [{ id: "writeRps", figure: "lots", quote }] }, "one number with its unit"],
+    [{ estimates: [{ id: "constructor", figure: "1", quote }] }, "Draw only these"],
+    [{ answers: [{ question: "q1", choice: "a", quote }] }, "no open question"],
+    [{ revision: "r0" }, "Call read_design"],
+    [{ undo: true }, "either draw or undo"],
+  ];
+  const sound = { parts: [{ part: "requirements", text: "Short links", quote }] };
+  for (const [dictation, why] of refusals)
+    await expect(assistant.draw({ ...sound, ...dictation }), why).rejects.toThrow(why);
+  await expect(assistant.call("compute", { whatIf: { deadBoxes: ["Oracle"] } })).rejects.toThrow(
+    "Use one of",
+  );
+  await expect(assistant.call("start_round", { system: "uber" })).rejects.toThrow("is under way");
+  expect(assistant.files()).toEqual(before);
+});
+
+test("without a round, tools name the next step and write nothing", async () => {
+  const assistant = await Assistant.inProcess();
+  for (const tool of ["next_question", "take_hint", "finish_round"])
+    await expect(assistant.call(tool)).rejects.toThrow("call start_round");
+  await expect(assistant.call("start_round", { system: "../x" })).rejects.toThrow("twitter");
+  await expect(assistant.call("start_round", { minutes: 7 })).rejects.toThrow("35, 45");
+  expect(assistant.files()).toEqual({});
+  expect(await assistant.call("start_round")).toContain("45 minutes, mid level");
+});
+
+test("drawings are undone one by one, around the candidate's own edits", async () => {
+  const assistant = await presented();
+  const file = assistant.roundFile("worksheet.md");
+  const sheet = () => readFileSync(file, "utf8");
+  const drawn = sheet();
+  const job = { request: "job 2", steps: ["Counter->>MySQL: delete links"], quote };
+  await assistant.draw({ paths: [job], boxes: [{ name: "Kafka", remove: true, quote }] });
+  expect(sheet()).toContain("delete links");
+  await assistant.draw({ undo: true });
+  expect(sheet()).toBe(drawn);
+  const positions = new Map([["Client", { x: 1, y: 2 }]]);
+  writeFileSync(file, `${writePositions(drawn, positions)}My note\n`.replaceAll("\n", "\r\n"));
+  await assistant.draw({ undo: true });
+  expect(sheet()).not.toContain("MySQL");
+  expect(sheet()).toContain("My note\r\n");
+  expect(readPositions(sheet().replaceAll("\r", ""))).toEqual(positions);
+  await expect(assistant.draw({ undo: true })).rejects.toThrow("no drawing to take back");
+});
+
+test("the interviewer may say a figure only once kata has computed it", async () => {
+  const assistant = await presented();
+  const other = await presented();
+  const whatIf = { trafficTimes: 2 };
+  const use = /- Web: (\d+%)/.exec(await other.call("compute", { whatIf }))?.[1];
+  await expect(assistant.say(`Web is at ${use}.`)).rejects.toThrow(`candidate gave ${use}`);
+  await assistant.call("compute", { whatIf });
+  expect(await assistant.say(`Web is at ${use}.`)).toContain("Recorded");
+  expect(await assistant.call("compute", { whatIf: { lostMachines: ["MySQL"] } })).toContain(
+    "shorten: fails without MySQL",
+  );
+});
+
+test("an estimate is judged, but its value is never given", async () => {
+  const assistant = await presented();
+  const verdict = await assistant.draw({
+    estimates: [{ id: "writeRps", figure: "4000/s", quote }],
+  });
+  expect(verdict).toContain("writeRps is too high\n");
+  const questions = [SHORTENER.estimates["writeRps"]?.label];
+  expect(await assistant.call("look_up", { questions })).toContain("yours to estimate");
+});
+
+test("the clock is kata's: it skips pauses and long breaks, and never runs backward", async () => {
+  let minutes = 1000;
+  const assistant = await Assistant.inProcess(() => minutes * 60_000);
+  await assistant.call("start_round", { system: "uber", minutes: 35 });
+  const after = (wait: number, turn = {}) => {
+    minutes += wait;
+    return assistant.call("record_turn", {
+      speaker: "candidate",
+      text: `Minute ${minutes}`,
+      ...turn,
+    });
+  };
+  expect(await after(10)).toContain("10:00 of 35:00");
+  expect(await after(600)).toContain("10:00 of");
+  expect(await after(-60)).toContain("10:00 of");
+  expect(await after(1, { pause: true })).toContain("11:00 of 35:00, paused");
+  expect(await after(5)).toContain("11:00 of");
+  await expect(after(0, { at: 0 })).rejects.toThrow('"at"');
+  minutes += 12;
+  expect(await assistant.call("start_round")).toContain("23:00 of");
+  expect(await after(12)).toContain("Time is up");
+});
+
+test("an opinion comes after the result, once, with the candidate's own words for each score", async () => {
+  const assistant = await presented();
+  const rubric = SHORTENER.rubric.map(({ id }) => ({ row: id, reason: "It did not come up." }));
+  const finish = (first = {}) =>
+    assistant.call("finish_round", { rubric: [{ ...rubric[0], ...first }, ...rubric.slice(1)] });
+  expect(await assistant.call("finish_round")).toContain("kata will score this board");
+  await expect(finish()).rejects.toThrow("has not ended");
+  await assistant.finish();
+  const before = assistant.files();
+  for (const words of [
+    undefined,
+    "Kafka",
+    "a unique key help you",
+    "Redis in front of three MySQL",
+  ])
+    await expect(finish({ score: 4, quote: words })).rejects.toThrow("turns for: exploration.");
+  await expect(finish({ row: "depth" })).rejects.toThrow("each row exactly once");
+  await expect(assistant.hear("One more thing")).rejects.toThrow("no design round");
+  expect(assistant.files()).toEqual(before);
+  await finish({ score: 2, quote: "Redis in front of one MySQL" });
+  await expect(finish()).rejects.toThrow("already filled in");
+});
+
+test("a task's question is ticked as said, and the drawing does not say whether that is right", async () => {
+  const assistant = await Assistant.inProcess();
+  await assistant.call("start_round", { system: "payments" });
+  await assistant.hear(quote);
+  const tick = async (choice: string) =>
+    (await assistant.draw({ answers: [{ question: "card", choice, quote }] })).replace(
+      /Revision: \w+/,
+      "",
+    );
+  expect(await tick("a")).toBe(await tick("b"));
+  expect(await assistant.call("read_design")).toMatch(/Answers:\n- card: .* encrypted\.\n\n/);
+  await tick("none");
+  expect(await assistant.call("read_design")).not.toContain("Answers:");
+});
+
+test("no load is computed before the estimates that it would give away", async () => {
+  const assistant = await presented();
+  await assistant.draw({ undo: true });
+  await assistant.draw({
+    ...SHORTENER_DICTATION,
+    estimates: SHORTENER_DICTATION.estimates?.slice(1),
+  });
+  await assistant.call("next_question");
+  await expect(assistant.call("compute")).rejects.toThrow("would give away writeRps");
+  await assistant.call("next_question", { leaveOpen: true });
+  expect(await assistant.call("compute")).toContain("Web: service, 6 machines");
+});
+
+test("a fix that follows a computed overload is not reported as unaided", async () => {
+  const assistant = await presented();
+  await assistant.draw({ boxes: [{ name: "Web", machines: 1, quote }] });
+  expect(await assistant.call("compute")).toContain("queues up at Web");
+  await assistant.draw({ boxes: [{ name: "Web", machines: 6, quote }] });
+  const result = await assistant.finish();
+  expect(result).toMatch(/Fixed during the conversation:\s+- Peak: Web/);
+  expect(result).not.toContain("before it was asked");
+});

@@ -1,0 +1,93 @@
+import { atVersion } from "../../graders/index.ts";
+import { assistedTime } from "../../graders/worksheet/interview/assisted/assisted-time.ts";
+import { refusal } from "../../graders/worksheet/interview/assisted/refusal.ts";
+import { completeSheet } from "../../graders/worksheet/interview/grade-round.ts";
+import { stamp } from "../../graders/worksheet/interview/interviewer.ts";
+import type {
+  SessionEvent,
+  UntimedEvent,
+} from "../../graders/worksheet/interview/session-event.ts";
+import { Session } from "../../graders/worksheet/interview/session.ts";
+import { type SheetView, viewSheet } from "../../graders/worksheet/interview/sheet-view.ts";
+import type { StoredRound } from "../workspace/api/rounds.ts";
+import type { Host } from "./tool.ts";
+
+/** A design round during one call. Every call reads it from disk, so the server can be killed at any time. */
+export class Round {
+  readonly session: Session;
+  readonly stored: StoredRound;
+  readonly #host: Host;
+  #savedSheet: string;
+
+  private constructor(host: Host, stored: StoredRound, session: Session, sheet: string) {
+    this.#host = host;
+    this.stored = stored;
+    this.session = session;
+    this.#savedSheet = sheet;
+  }
+
+  /** @throws KataError `tool-refused`, `session-unreadable` */
+  static async read(host: Host, id: string): Promise<Round> {
+    const { rounds, designs, files } = host.workspace;
+    const stored = await rounds.read({ id });
+    const [started, ...rest] = stored.events;
+    const { system } = await designs.open({ system: started.setup.system, audience: "candidate" });
+    const session = new Session(atVersion(system, started.setup.version), started);
+    for (const event of rest) session.apply(event);
+    const sheet = await files.read({ path: stored.sheetPath });
+    if (sheet === null)
+      throw refusal(
+        `${stored.sheetPath} is missing`,
+        "Ask the user to restore it, or to abandon the round: kata mock --drop",
+      );
+    return new Round(host, stored, session, sheet);
+  }
+
+  /** The round that the assistant is leading. @throws KataError `tool-refused` */
+  static async underWay(host: Host): Promise<Round> {
+    const { open } = await host.workspace.rounds.overview();
+    if (open?.format !== "design")
+      throw refusal(
+        "no design round is under way",
+        "If the user wants an interview, call start_round.",
+      );
+    const round = await Round.read(host, open.id);
+    if (round.session.isDone)
+      throw refusal("the round has ended", "Call finish_round for its result.");
+    if (round.session.isAssisted) return round;
+    throw refusal(
+      "kata's own interviewer leads this round, in the app or the terminal",
+      "If the user wants you to take over, call start_round.",
+    );
+  }
+
+  get sheet(): SheetView {
+    return viewSheet(completeSheet(this.session, this.#savedSheet));
+  }
+
+  /** Stamps each event with kata's clock, and applies it before the next is taken. */
+  async log(untimed: Iterable<UntimedEvent>): Promise<SessionEvent[]> {
+    const { session, stored } = this;
+    const [position, epochMs] = [session.events.length, this.#host.now()];
+    const at = assistedTime(session, epochMs);
+    for (const event of untimed) session.apply(stamp({ ...event, epochMs }, at));
+    const events = session.events.slice(position);
+    await this.#host.workspace.rounds.log({ id: stored.id, position, events });
+    return events;
+  }
+
+  /** @throws KataError `tool-refused` if somebody else has saved the sheet since it was read */
+  async saveSheet(text: string): Promise<void> {
+    const path = this.stored.sheetPath;
+    this.#savedSheet = await this.#host.workspace.files.write({
+      path,
+      text,
+      base: this.#savedSheet,
+    });
+    if (this.#savedSheet !== text)
+      throw refusal(
+        "the candidate has just changed the board",
+        "Call read_design, and draw again.",
+      );
+  }
+}

@@ -1,0 +1,39 @@
+import type { z } from "zod";
+import type { Workspace } from "../workspace/api/workspace.ts";
+
+/** All that the server can reach. */
+export interface Host {
+  readonly workspace: Workspace;
+  /** Milliseconds since 1970. */
+  readonly now: () => number;
+}
+
+export interface ToolCall extends Host {
+  readonly signal: AbortSignal;
+  readonly reportProgress: (message: string) => void;
+}
+
+/** A tool for the user's assistant. Its result is plain text, which every client shows to its model. */
+export interface Tool<Input extends z.ZodObject = z.ZodObject> {
+  readonly name: string;
+  readonly title: string;
+  readonly description: string;
+  readonly input: Input;
+  readonly isReadOnly: boolean;
+  run(call: ToolCall, input: z.infer<Input>): Promise<string>;
+}
+
+/** Infers the type of `run`'s input from the schema. */
+export function defineTool<Input extends z.ZodObject>(tool: Tool<Input>): Tool<Input> {
+  return tool;
+}
+
+/** Joins the parts of a result, without those that do not apply. */
+export function paragraphs(...parts: readonly (string | false | undefined)[]): string {
+  return parts.filter(Boolean).join("\n\n");
+}
+
+/** Empty if there are no items. */
+export function bulletList(title: string, items: readonly string[]): string {
+  return items.length === 0 ? "" : [title, ...items].join("\n- ");
+}

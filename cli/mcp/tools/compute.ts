@@ -1,0 +1,75 @@
+import { z } from "zod";
+import { keyEstimates } from "../../../graders/worksheet/definition/key-estimates.ts";
+import type { Scenario } from "../../../graders/worksheet/design/what-if.ts";
+import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
+import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
+import { gradeNow } from "../../../graders/worksheet/interview/grade-round.ts";
+import { snapshot } from "../../../graders/worksheet/interview/probes/next-probe.ts";
+import { boxLines } from "../../ui/worksheet/design-lines.ts";
+import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
+import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";
+import { Round } from "../round.ts";
+import { bulletList, defineTool, paragraphs } from "../tool.ts";
+import { WhatIf, whatIfText } from "../what-if-text.ts";
+
+export const COMPUTE = defineTool({
+  name: "compute",
+  title: "Compute the design, or a what-if",
+  description:
+    "Pushes the peak load through the design, and returns each box's use, each request's latency and the monthly cost. Use it to test a claim. For a worksheet without a what-if, returns the whole grade with its findings. It never changes the design.",
+  input: z.strictObject({
+    worksheet: WorksheetName,
+    whatIf: WhatIf.optional().describe("What differs from an ordinary peak"),
+  }),
+  isReadOnly: false,
+  async run(call, { worksheet, whatIf }) {
+    const own = await ownWorksheet(call.workspace, worksheet);
+    if (own === undefined) return await computeRound(await Round.underWay(call), whatIf);
+    if (whatIf !== undefined) return whatIfText(own.system, own.text, whatIf).text;
+    const report = gradeWorksheet(own.definition, parseWorksheet(own.text), {
+      hints: true,
+      threshold: 60,
+    });
+    return worksheetText(report, own.path, { columns: 100, color: false });
+  },
+});
+
+async function computeRound(round: Round, scenario: Scenario | undefined): Promise<string> {
+  const { session, sheet } = round;
+  if (session.open?.isPredicting === true && session.open.answers === 0)
+    throw refusal(
+      "the candidate has not made their prediction yet",
+      `Ask, and record the answer: ${session.open.probe.ask}`,
+    );
+  const unasked = keyEstimates(session.system).filter(
+    (id) =>
+      sheet.isBlank(id) &&
+      (!session.probed.has(`estimate.${id}`) || session.open?.probe.key === `estimate.${id}`),
+  );
+  if (unasked.length > 0)
+    throw refusal(
+      `the load would give away ${unasked.join(" and ")}`,
+      "Have the candidate estimate first: call next_question.",
+    );
+  const outcome = whatIfText(session.system, sheet.text, scenario ?? {}, session.change?.set);
+  const { design } = gradeNow(session, sheet.text);
+  const sizes = scenario === undefined && design !== null ? boxLines(design) : [];
+  const text = paragraphs(
+    design?.isComputed !== true && "Not every request works yet, so these figures are partial.",
+    outcome.text,
+    bulletList(
+      "Sizes and monthly costs:",
+      sizes.map((line) => line.text),
+    ),
+  );
+  // No design has to survive more than the peak, or the loss of a whole box.
+  const { trafficTimes = 1, deadBoxes = [] } = scenario ?? {};
+  const isCriticism = outcome.showsFault && trafficTimes <= 1 && deadBoxes.length === 0;
+  // Whatever the candidate fixes after hearing of a fault is no longer their first design.
+  await round.log([
+    ...(isCriticism ? snapshot(session, "first", sheet) : []),
+    { kind: "computed", text },
+  ]);
+  return paragraphs(text, "This is load alone. next_question tests races, retries and crashes.");
+}

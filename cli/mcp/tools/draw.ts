@@ -1,0 +1,84 @@
+import { z } from "zod";
+import { stepQuestions } from "../../../graders/worksheet/interview/assisted/choice-questions.ts";
+import { Dictation } from "../../../graders/worksheet/interview/assisted/dictation.ts";
+import { drawDictation } from "../../../graders/worksheet/interview/assisted/draw-dictation.ts";
+import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
+import {
+  revisionOf,
+  undone,
+} from "../../../graders/worksheet/interview/assisted/sheet-revisions.ts";
+import { gradeNow } from "../../../graders/worksheet/interview/grade-round.ts";
+import { isAboutRight } from "../../../graders/worksheet/interview/probes/next-probe.ts";
+import { blankLine } from "../round-status.ts";
+import { Round } from "../round.ts";
+import { bulletList, defineTool, paragraphs } from "../tool.ts";
+
+export const DRAW = defineTool({
+  name: "draw",
+  title: "Put what was said on the board",
+  description:
+    "Puts what the candidate said on the round's board, mistakes and gaps included. Each item needs a quote from their recorded turns. Add no box, step, size, column or attribute that they did not state. The result does not say whether the design is right.",
+  input: Dictation.extend({
+    revision: z.string().max(20).describe("From your last start_round, draw or read_design"),
+    undo: z.boolean().optional().describe("Takes back your last drawing, instead of drawing"),
+  }),
+  isReadOnly: false,
+  async run(call, { revision, undo = false, ...dictation }) {
+    const round = await Round.underWay(call);
+    if (revision !== revisionOf(round.sheet.text))
+      throw refusal(
+        "the board has changed since that revision",
+        "Call read_design, and keep what the candidate has drawn or undone.",
+      );
+    if (undo === Object.values(dictation).some((items = []) => items.length > 0))
+      throw refusal(
+        "a call must either draw or undo",
+        "Send something to draw, or `undo` by itself.",
+      );
+    const outcome = undo ? await takeBack(round) : await draw(round, dictation);
+    const { session, sheet } = round;
+    const unstated = stepQuestions(session, sheet.text).length;
+    return paragraphs(
+      `${outcome} Revision: ${revisionOf(sheet.text)}`,
+      bulletList("Estimates:", estimateVerdicts(round, dictation)),
+      blankLine(round),
+      unstated > 0 &&
+        `Steps whose key, guard or other detail was not stated: ${unstated}. When the candidate pauses, next_question asks.`,
+    );
+  },
+});
+
+async function draw(round: Round, dictation: Dictation): Promise<string> {
+  const { sheet, drawing } = drawDictation(round.session, round.sheet.text, dictation);
+  if (sheet === round.sheet.text) return "The board already says this.";
+  await round.saveSheet(sheet);
+  await round.log([{ kind: "drawn", ...drawing }]);
+  return `Drawn: ${drawing.summary}.`;
+}
+
+async function takeBack(round: Round): Promise<string> {
+  const last = round.session.drawings.at(-1);
+  const sheet = last && undone(round.sheet.text, last.undoPatch);
+  if (last === undefined || sheet === undefined)
+    throw refusal(
+      last === undefined
+        ? "you have no drawing to take back"
+        : "the candidate has edited your last drawing",
+      "Call read_design, and draw the correction that they want.",
+    );
+  await round.saveSheet(sheet);
+  await round.log([{ kind: "undone" }]);
+  return `Taken back: ${last.summary}.`;
+}
+
+/** As much as kata's own interviewer says about a spoken estimate. */
+function estimateVerdicts({ session, sheet }: Round, { estimates = [] }: Dictation): string[] {
+  const report = gradeNow(session, sheet.text);
+  return report.estimates.rows
+    .filter((row) => estimates.some(({ id }) => id === row.id))
+    .map(({ id, value = 0, expected, credit }) => {
+      const side = value > expected ? "high" : "low";
+      if (!isAboutRight(report, id)) return `${id} is too ${side}`;
+      return `${id} is ${credit < 1 ? `${side}, but close enough to go on` : "about right"}`;
+    });
+}

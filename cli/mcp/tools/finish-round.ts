@@ -1,0 +1,119 @@
+import { join, posix } from "node:path";
+import { z } from "zod";
+import { taskQuestions } from "../../../graders/worksheet/interview/assisted/choice-questions.ts";
+import { revisionOf } from "../../../graders/worksheet/interview/assisted/sheet-revisions.ts";
+import { writtenAnswer } from "../../../graders/worksheet/interview/spoken-answers.ts";
+import { unaskedSilence } from "../../../graders/worksheet/interview/probes/next-probe.ts";
+import { roundReport } from "../../../graders/worksheet/interview/report/round-report.ts";
+import { scoreRound } from "../../../graders/worksheet/interview/report/score-round.ts";
+import type { Session } from "../../../graders/worksheet/interview/session.ts";
+import { partsMarkdown } from "../../flows/interview/report-markdown.ts";
+import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
+import { designText } from "../design-text.ts";
+import { Round } from "../round.ts";
+import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
+
+const SHOWN_PARTS = ["Result", "What was found", "What to practice"];
+const DEBRIEF =
+  "Now tell the candidate kata's points and verdict as they are, and what is still open. Correct any false claim of theirs that went untested, labeled as your opinion. Then give your ratings, also as your opinion, one thing to practice, and the report's path. Add no praise to soften a poor result.";
+
+const Rating = z.strictObject({
+  row: z.string().max(100),
+  score: z
+    .int()
+    .min(1)
+    .max(4)
+    .optional()
+    .describe("Leave out score and quote only if the row never came up"),
+  quote: z
+    .string()
+    .max(500)
+    .optional()
+    .describe("At least four recorded words of the candidate that show it"),
+  reason: z
+    .string()
+    .trim()
+    .min(1)
+    .max(600)
+    .describe("One or two sentences, addressed to the candidate"),
+});
+
+export const FINISH_ROUND = defineTool({
+  name: "finish_round",
+  title: "Finish the interview",
+  description:
+    "Ends the round in three calls. Without arguments, it returns the board for a last check. With `revision`, it ends the round for good, and returns kata's computed result and the rubric's rows. With `rubric`, it adds your ratings to the report as a model's opinion, which changes no score.",
+  input: z.strictObject({
+    revision: z.string().max(20).optional().describe("Of the board that you have checked"),
+    rubric: z.array(Rating).max(20).optional(),
+  }),
+  isReadOnly: false,
+  async run(call, { revision, rubric = [] }) {
+    const { rounds, name } = call.workspace;
+    const round = await latestRound(call);
+    const { session, sheet, stored } = round;
+    const { id } = stored;
+    if (rubric.length === 0 && !session.isDone) {
+      if (revision !== revisionOf(sheet.text)) return lastCheck(round);
+      await round.log([{ kind: "snapshot", of: "final", text: sheet.text }, { kind: "done" }]);
+    }
+    if (session.isDone) await rounds.finish({ id });
+    const report = `The report, with worked answers: ${join(name, posix.dirname(stored.sheetPath), "report.md")}`;
+    if (rubric.length > 0) {
+      await rounds.addOpinion({ id, ratings: rubric });
+      return paragraphs(report, DEBRIEF);
+    }
+    const score = scoreRound(session, session.snapshots.get("final") ?? sheet.text);
+    return paragraphs(
+      "The round has ended. Record no more turns.",
+      verdictText(score.best)
+        .replace(/ Answer the .* grade again\./, "")
+        .replace(/: [\d.]+ of 100/, ""),
+      scoreRows(score.best)
+        .map((row) => `${row.label} ${row.score}`)
+        .join(", "),
+      ...partsMarkdown(
+        roundReport(session, score).filter(({ title }) => SHOWN_PARTS.includes(title)),
+      ),
+      report,
+      session.events.some(({ kind }) => kind === "opinion") ? DEBRIEF : rubricText(session),
+    );
+  },
+});
+
+/** The round under way, or else the last that ended. */
+async function latestRound(host: Host): Promise<Round> {
+  const { open, past } = await host.workspace.rounds.overview();
+  const id = open?.format === "design" ? open.id : past[0]?.id;
+  const round = id === undefined ? undefined : await Round.read(host, id);
+  // A round that has ended can still await its record or its rubric.
+  if (round?.session.isDone === true && (round.stored.state === "open" || round.session.isAssisted))
+    return round;
+  return await Round.underWay(host);
+}
+
+function lastCheck({ session, sheet }: Round): string {
+  const unanswered = taskQuestions(session, sheet.text).filter(
+    ({ id }) => writtenAnswer(sheet.text, { part: "question", id }) === "",
+  );
+  return paragraphs(
+    "The round has not ended yet. kata will score this board:",
+    designText(session.system, sheet.text),
+    bulletList(
+      "Without an answer:",
+      unanswered.map(({ id, ask }) => `${id}: ${ask}`),
+    ),
+    unaskedSilence(session, sheet) &&
+      "kata has found no fault so far, but cannot pass the design until a few more questions are answered. Unless the candidate has to stop, call next_question first.",
+    `Go through the candidate's turns one by one. Draw any decision that is missing, and remove anything that they did not say. Then call finish_round with the revision, now ${revisionOf(sheet.text)}.`,
+  );
+}
+
+function rubricText({ system }: Session): string {
+  return bulletList(
+    "Now call finish_round with `rubric`. For each row, choose the description that fits most of the conversation. Rate what the candidate reached unaided. Confidence, fluency and jargon earn nothing, and a claim that kata refuted counts against them.",
+    system.rubric.map(
+      ({ id, anchors }) => `${id}: ${anchors.map((text, at) => `(${at + 1}) ${text}`).join(" ")}`,
+    ),
+  );
+}

@@ -1,0 +1,24 @@
+import { z } from "zod";
+import { gradeText } from "../../ui/grade/grade-text.ts";
+import { defineTool } from "../tool.ts";
+
+export const GRADE_KATA = defineTool({
+  name: "grade_kata",
+  title: "Grade a kata",
+  description:
+    "Runs the user's saved code against a kata's spec, and records the grade in their history. Returns the score and the smallest failing input. It takes a few seconds. Passing a level opens the next, which read_kata then shows.",
+  input: z.strictObject({ kata: z.string().min(1).max(200).describe("Such as lru-cache") }),
+  isReadOnly: false,
+  async run({ workspace, signal, reportProgress }, { kata }) {
+    const report = await workspace.katas.grade(
+      { slug: kata },
+      { signal, onUpdate: ({ kind }) => reportProgress(kind) },
+    );
+    const { openLevel } = await workspace.katas.read({ slug: kata });
+    return gradeText(
+      report,
+      { cwd: workspace.name, columns: 80, color: false },
+      { budgetedRules: openLevel?.budgetedRules ?? [] },
+    );
+  },
+});

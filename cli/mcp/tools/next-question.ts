@@ -1,0 +1,59 @@
+import { z } from "zod";
+import { advance } from "../../../graders/worksheet/interview/assisted/advance.ts";
+import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
+import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
+import type { Session } from "../../../graders/worksheet/interview/session.ts";
+import { changeText } from "../../../graders/worksheet/interview/speech.ts";
+import { questionText } from "../question-text.ts";
+import { clockLine } from "../round-status.ts";
+import { Round } from "../round.ts";
+import { defineTool, paragraphs } from "../tool.ts";
+
+export const NEXT_QUESTION = defineTool({
+  name: "next_question",
+  title: "Get the weakest point and its follow-ups",
+  description:
+    "Tests the board, and returns the one thing to ask now: first what was not stated, then the weakest point, then growth, a changed requirement and follow-ups. Call it once the candidate has presented a design, and again after you have recorded and drawn each answer.",
+  input: z.strictObject({
+    predictedBox: z
+      .string()
+      .max(100)
+      .optional()
+      .describe("The box that the candidate named, if kata asked for one"),
+    leaveOpen: z
+      .boolean()
+      .optional()
+      .describe(
+        "Gives up on the current question, which stays unsolved. A weak point must first be put to the candidate",
+      ),
+  }),
+  isReadOnly: false,
+  async run(call, hearing) {
+    const round = await Round.underWay(call);
+    const { session, sheet } = round;
+    const { open } = session;
+    const choices = open?.isPredicting === true ? open.probe.choices : undefined;
+    if (hearing.predictedBox && choices?.includes(hearing.predictedBox) === false)
+      throw refusal(
+        `"${hearing.predictedBox}" was not offered`,
+        `Use one of ${choices.join(", ")}, or leave predictedBox out.`,
+      );
+    const events = await round.log(advance(session, sheet, hearing));
+    const wasWeakness = open?.probe.topic === "weakness";
+    return paragraphs(
+      ...events.map((event) => newsOf(session, event, wasWeakness)),
+      questionText(round),
+      clockLine(session),
+    );
+  },
+});
+
+function newsOf(session: Session, event: SessionEvent, wasWeakness: boolean): string | undefined {
+  if (event.kind === "twist") return `Announce that a requirement changes: ${changeText(session)}`;
+  if (event.kind !== "closed" || event.outcome === "answered") return undefined;
+  if (event.outcome === "left")
+    return "The last question stays unsolved. Say so, without giving its answer.";
+  return wasWeakness
+    ? "The change fixes the last weak point. You may ask what it costs."
+    : "The last answer is on the board, which does not mean that it is right.";
+}

@@ -1,0 +1,40 @@
+import { z } from "zod";
+import { revisionOf } from "../../../graders/worksheet/interview/assisted/sheet-revisions.ts";
+import { designText } from "../design-text.ts";
+import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";
+import { roleRules } from "../role-rules.ts";
+import { blankLine } from "../round-status.ts";
+import { Round } from "../round.ts";
+import { bulletList, defineTool, paragraphs } from "../tool.ts";
+
+export const READ_DESIGN = defineTool({
+  name: "read_design",
+  title: "Read the design",
+  description:
+    "Returns what is on the round's board now, including the candidate's own edits. For a review, returns one of the user's worksheets with its task and your rules.",
+  input: z.strictObject({ worksheet: WorksheetName }),
+  isReadOnly: true,
+  async run(call, { worksheet }) {
+    const own = await ownWorksheet(call.workspace, worksheet);
+    if (own !== undefined) {
+      const { system, path, text } = own;
+      const requests = Object.entries(system.design?.requests ?? {}).map(
+        ([id, { task }]) => `${id}: ${task}`,
+      );
+      return paragraphs(
+        roleRules("reviewer"),
+        `# ${path}`,
+        system.prompt,
+        bulletList("Requests:", requests),
+        designText(system, text),
+      );
+    }
+    const round = await Round.underWay(call);
+    const { text } = round.sheet;
+    return paragraphs(
+      `Revision: ${revisionOf(text)}`,
+      designText(round.session.system, text),
+      blankLine(round),
+    );
+  },
+});

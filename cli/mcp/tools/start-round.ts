@@ -1,0 +1,93 @@
+import { z } from "zod";
+import type { System } from "../../../graders/worksheet/definition/system.ts";
+import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
+import { revisionOf } from "../../../graders/worksheet/interview/assisted/sheet-revisions.ts";
+import { LENGTHS, LEVELS } from "../../../graders/worksheet/interview/session-event.ts";
+import { changeText } from "../../../graders/worksheet/interview/speech.ts";
+import type { Workspace } from "../../workspace/api/workspace.ts";
+import { briefing } from "../briefing.ts";
+import { designText } from "../design-text.ts";
+import { questionText } from "../question-text.ts";
+import { roleRules } from "../role-rules.ts";
+import { blankLine, clockLine } from "../round-status.ts";
+import { Round } from "../round.ts";
+import { recentTurns } from "../recent-turns.ts";
+import { defineTool, paragraphs } from "../tool.ts";
+
+const Input = z.strictObject({
+  system: z.string().max(100).optional().describe("Such as twitter. By default, kata chooses"),
+  level: z.enum(LEVELS).optional().describe("By default, the level that earlier rounds suggest"),
+  minutes: z
+    .int()
+    .refine((it) => LENGTHS.some((length) => length === it), `use one of ${LENGTHS.join(", ")}`)
+    .optional()
+    .describe(`One of ${LENGTHS.join(", ")}. By default, 45`),
+});
+
+export const START_ROUND = defineTool({
+  name: "start_round",
+  title: "Start or resume an interview",
+  description:
+    "Starts a timed system-design interview with you as the interviewer, or resumes the round under way. Returns your rules, the task and the board's notation.",
+  input: Input,
+  isReadOnly: false,
+  async run(call, input) {
+    const round = await Round.read(call, await findOrStart(call.workspace, input));
+    const { session, sheet } = round;
+    if (session.isDone)
+      throw refusal(
+        "the last round has ended, but is not recorded yet",
+        "Call finish_round first.",
+      );
+    requireTypedSteps(session.system);
+    if (!session.isReactive)
+      throw refusal(
+        "the round under way has a human interviewer",
+        "The user continues it with: kata mock",
+      );
+    const isNew = session.events.length === 1;
+    await round.log([{ kind: "handover", to: "assistant" }]);
+    return paragraphs(
+      roleRules("interviewer"),
+      briefing(round),
+      isNew ? "# The round begins" : "# The round resumes",
+      recentTurns(session),
+      session.change && `A requirement has changed: ${changeText(session)}`,
+      `The board, at revision ${revisionOf(sheet.text)}:`,
+      designText(session.system, sheet.text),
+      blankLine(round),
+      session.open && questionText(round),
+      `The candidate can watch and edit the board by running \`kata open ${session.system.slug}/round\` in ${call.workspace.name}`,
+      clockLine(session),
+    );
+  },
+});
+
+async function findOrStart(
+  { rounds, designs }: Workspace,
+  input: z.infer<typeof Input>,
+): Promise<string> {
+  const { open, suggestedLevel } = await rounds.overview();
+  if (open !== undefined) {
+    if (open.format === "design" && (input.system || open.task) === open.task) return open.id;
+    throw refusal(
+      `a ${open.format} round on ${open.task} is under way`,
+      `${open.format === "design" ? "To resume it, call start_round without arguments." : "The user ends it with `kata mock --done`."} Only the user can abandon it: kata mock --drop`,
+    );
+  }
+  const { level = suggestedLevel, minutes = 45 } = input;
+  const system = input.system || (await rounds.suggest({ level, minutes }));
+  const known = (await designs.list()).map(({ slug }) => slug);
+  if (!known.includes(system))
+    throw refusal(`there is no system "${system}"`, `Use one of: ${known.join(", ")}.`);
+  requireTypedSteps((await designs.open({ system, audience: "candidate" })).system);
+  return (await rounds.start({ system, level, minutes })).id;
+}
+
+function requireTypedSteps({ slug, design }: System): void {
+  if (design?.typedSince === undefined)
+    throw refusal(
+      `this version of ${slug} has no typed steps to draw`,
+      `The user can hold the round in a terminal: kata mock --format design --task ${slug}`,
+    );
+}

@@ -1,0 +1,31 @@
+import { z } from "zod";
+import { hintFor } from "../../../graders/worksheet/interview/give-hint.ts";
+import { openChoices } from "../question-text.ts";
+import { Round } from "../round.ts";
+import { bulletList, defineTool } from "../tool.ts";
+
+export const TAKE_HINT = defineTool({
+  name: "take_hint",
+  title: "Take the next hint",
+  description:
+    "Returns the next hint for a kata, or for the round's current question. Every hint is counted in the user's history, so call this only when they ask for one. Pass it on, and add nothing.",
+  input: z.strictObject({
+    kata: z.string().max(200).optional().describe("Such as lru-cache. Leave it out in a round"),
+  }),
+  isReadOnly: false,
+  async run(call, { kata }) {
+    if (kata) {
+      await call.workspace.katas.takeHint({ slug: kata });
+      const { open, total } = (await call.workspace.katas.read({ slug: kata })).hints;
+      return bulletList(`${open.length} of ${total} hints, the newest last:`, open);
+    }
+    const round = await Round.underWay(call);
+    // The terminal shows these choices with the question, and its general hint builds on them.
+    const choices = openChoices(round)?.choices.map(({ id, meaning }) => meaning || id) ?? [];
+    const text =
+      bulletList("Weigh these options, of which some are wrong:", choices) ||
+      hintFor(round.session, round.sheet);
+    await round.log([{ kind: "hint", text }]);
+    return `Hint ${round.session.hints} of this round: ${text}`;
+  },
+});

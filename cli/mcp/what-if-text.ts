@@ -1,0 +1,102 @@
+import { z } from "zod";
+import type { Overrides } from "../../graders/worksheet/definition/assumption-values.ts";
+import type { System } from "../../graders/worksheet/definition/system.ts";
+import { calculate } from "../../graders/worksheet/design/calculate/calculation.ts";
+import { percent } from "../../graders/worksheet/design/calculate/use.ts";
+import { duration } from "../../graders/worksheet/design/checks/check-latency.ts";
+import { checkMachine } from "../../graders/worksheet/design/checks/check-machine.ts";
+import { planFor } from "../../graders/worksheet/design/plan-for.ts";
+import { subjectFor } from "../../graders/worksheet/design/subject-for.ts";
+import {
+  type BoxOutcome,
+  type PathOutcome,
+  type Scenario,
+  whatIf,
+} from "../../graders/worksheet/design/what-if.ts";
+import { parseWorksheet } from "../../graders/worksheet/document/parse-worksheet.ts";
+import { readAssumptions } from "../../graders/worksheet/grading/estimates/own-assumptions.ts";
+import { refusal } from "../../graders/worksheet/interview/assisted/refusal.ts";
+import { bulletList, paragraphs } from "./tool.ts";
+
+const BoxNames = z.array(z.string().max(100)).max(20).exactOptional();
+
+export const WhatIf = z.strictObject({
+  trafficTimes: z.number().min(0.01).max(10_000).exactOptional().describe("A multiple of the peak"),
+  lostMachines: BoxNames.describe("Boxes that each lose one machine"),
+  deadBoxes: BoxNames.describe("Boxes that are down altogether"),
+  emptyCache: z
+    .string()
+    .max(100)
+    .exactOptional()
+    .describe("A cache or CDN that has lost its contents"),
+  isZoneLost: z.boolean().exactOptional(),
+  isRegionLost: z.boolean().exactOptional(),
+  isProviderSlow: z.boolean().exactOptional(),
+});
+
+/** What a design does in a scenario, and whether anything in it fails. @throws KataError `tool-refused` */
+export function whatIfText(
+  system: System,
+  text: string,
+  scenario: Scenario,
+  changed: Overrides = {},
+): { readonly text: string; readonly showsFault: boolean } {
+  const sheet = parseWorksheet(text);
+  const { values } = readAssumptions(system, sheet, changed);
+  const plan = system.design && planFor(subjectFor(system, system.design, values), sheet);
+  const traced = plan?.routes.map(({ hops }) => hops.length > 0) ?? [];
+  if (plan === undefined || !traced.includes(true))
+    throw refusal(
+      "no request is traced, so there is no load to compute",
+      "Have the candidate walk through a request first.",
+    );
+  const { lostMachines = [], deadBoxes = [], emptyCache = [], trafficTimes = 1 } = scenario;
+  const names = plan.design.boxes.map(({ name }) => name);
+  const unknown = [lostMachines, deadBoxes, emptyCache]
+    .flat()
+    .find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw refusal(`there is no box "${unknown}"`, `Use one of: ${names.join(", ")}.`);
+  const calculation = calculate(plan);
+  const { boxes, paths } = whatIf(calculation, scenario);
+  // The load can fit on the remaining machines although the lost one had the only copy.
+  const losses = checkMachine(calculation).faults.filter(({ box = "" }) =>
+    lostMachines.includes(box),
+  );
+  return {
+    text: paragraphs(
+      bulletList(
+        `Use of each sized box, at ${trafficTimes} times the peak:`,
+        boxes.flatMap(boxText),
+      ),
+      bulletList("Requests:", paths.filter((_, at) => traced[at]).map(pathText)),
+      bulletList(
+        "Whatever the load:",
+        losses.map((fault) => fault.text),
+      ),
+    ),
+    showsFault:
+      losses.length > 0 ||
+      boxes.some(({ overload }) => overload !== undefined) ||
+      paths.some(
+        ({ stoppedBy, latency }) =>
+          stoppedBy !== undefined || (latency !== undefined && latency.ms > latency.limitMs),
+      ),
+  };
+}
+
+function boxText({ name, isDown, use, overload }: BoxOutcome): string[] {
+  if (isDown) return [`${name}: down`];
+  return use === undefined ? [] : [overload ?? `${name}: ${percent(use)}`];
+}
+
+function pathText({ request, stoppedBy, degradedBy, overloadedBy, latency }: PathOutcome): string {
+  const facts = [
+    stoppedBy && `fails without ${stoppedBy}`,
+    degradedBy && `is answered, but its work at ${degradedBy} is not done`,
+    overloadedBy && `queues up at ${overloadedBy}`,
+    latency &&
+      `takes ${overloadedBy === undefined ? "" : "at least "}${duration(latency.ms)} (limit ${duration(latency.limitMs)})`,
+  ];
+  return `${request ?? "a background job"}: ${facts.filter(Boolean).join("; ") || "runs"}`;
+}

@@ -1,0 +1,75 @@
+import { gradeNow } from "../grade-round.ts";
+import { followUp } from "../next-follow-up.ts";
+import { judgePrediction, moveOn, settle } from "../probes/follow-probe.ts";
+import { nextEstimate, nextWeakPoint, snapshot } from "../probes/next-probe.ts";
+import { familyOf, weakPoints } from "../probes/weak-points.ts";
+import { faultProbe, faultText, twistProbe } from "../probes/write-probe.ts";
+import type { UntimedEvent } from "../session-event.ts";
+import type { OpenProbe, Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
+
+/** What the assistant has made of the candidate's answer. */
+export interface Hearing {
+  readonly predictedBox?: string | undefined;
+  readonly leaveOpen?: boolean | undefined;
+}
+
+/**
+ * Follows up on the open question, or asks the next. Until the candidate has answered, an assistant
+ * gets neither the figure to predict nor a later question. Each event must be applied before the next is taken.
+ */
+export function* advance(
+  session: Session,
+  sheet: SheetView,
+  hearing: Hearing,
+): Generator<UntimedEvent> {
+  if (session.open !== undefined) yield* followOpen(session, session.open, sheet, hearing);
+  if (session.open !== undefined) return;
+  for (const source of [nextEstimate, nextThinPart, nextWeakPoint]) {
+    yield* source(session, sheet);
+    if (session.open === undefined && session.twist !== undefined && !session.probed.has("twist"))
+      yield { kind: "probe", probe: twistProbe(session) };
+    if (session.open !== undefined) return;
+  }
+  if (session.followUp?.isAnswered === false) return;
+  if (!session.isTesting && !session.isInLastSection) yield { kind: "section", id: "deepDive" };
+  yield* followUp(session, sheet);
+}
+
+function followOpen(
+  session: Session,
+  open: OpenProbe,
+  sheet: SheetView,
+  { predictedBox = "", leaveOpen = false }: Hearing,
+): UntimedEvent[] {
+  const { probe, answers, isPredicting } = open;
+  const settled = settle(session, open, sheet);
+  if (isPredicting && answers > 0 && settled === undefined)
+    return [judgePrediction(session, open, predictedBox, sheet)];
+  if (settled !== undefined) return [settled];
+  // The candidate may have failed to give a detail before kata came to ask for it.
+  const isDetail = probe.topic === "silence" || probe.topic === "estimate";
+  if (leaveOpen && isDetail) return [moveOn(open)];
+  if (answers === 0) return [];
+  if (leaveOpen || probe.topic === "talk") return [moveOn(open)];
+  if (probe.topic === "estimate") return [];
+  const points = weakPoints(gradeNow(session, sheet.text));
+  // A change can break something earlier, which hides the fault that it was meant for.
+  const point = points.find(({ key }) => key === probe.key) ?? points[0];
+  if (point === undefined) return [];
+  return [
+    ...(point.fault.isQuestion === true ? [] : snapshot(session, "first", sheet)),
+    { kind: "remark", text: `Not settled yet. ${faultText(point)}` },
+  ];
+}
+
+/** No schedule has made the candidate give a data model and an API, and the first design counts them. */
+function nextThinPart(session: Session, sheet: SheetView): UntimedEvent[] {
+  const report = gradeNow(session, sheet.text);
+  const point = weakPoints(report).find(
+    ({ key }) => familyOf(key) === "part" && key !== "part.estimates" && !session.probed.has(key),
+  );
+  return point === undefined
+    ? []
+    : [{ kind: "probe", probe: faultProbe(session, report.design, point) }];
+}

@@ -1,0 +1,34 @@
+import { addBox, nameProblem, removeBox, setBoxCell } from "../../board/edit-boxes.ts";
+import { findBox, readBoard } from "../../board/read-board.ts";
+import { capacityOf } from "../../design/design.ts";
+import { REGIONAL_BOX_COLUMNS } from "../../design/read/read-boxes.ts";
+import type { DictatedBox } from "./dictation.ts";
+import { refusal } from "./refusal.ts";
+
+/** The sheet with a box added, changed or removed. @throws KataError `tool-refused` */
+export function drawBox(sheet: string, box: DictatedBox): string {
+  const { name, shardKey, remove } = box;
+  const listed = findBox(readBoard(sheet), name) === undefined ? withNewBox(sheet, box) : sheet;
+  if (remove === true) return removeBox(listed, name);
+  const drawn = findBox(readBoard(listed), name);
+  // A store's shards and copies replace the count of machines that was given earlier.
+  const isResharded =
+    box.shards !== undefined && drawn !== undefined && capacityOf(drawn).role === "store";
+  const cells = { ...(isResharded && { machines: "" }), ...box, box: name, "shard key": shardKey };
+  return REGIONAL_BOX_COLUMNS.reduce((text, column) => {
+    const value = cells[column];
+    return value === undefined ? text : setBoxCell(text, name, column, String(value));
+  }, listed);
+}
+
+function withNewBox(sheet: string, { name, kind, remove }: DictatedBox): string {
+  const known = `The boxes are: ${readBoard(sheet)
+    .boxes.map((it) => it.name)
+    .join(", ")}.`;
+  if (kind === undefined || remove === true)
+    throw refusal(`there is no box "${name}"`, `${known} To add a box, give its kind.`);
+  const problem = nameProblem(sheet, "", name);
+  if (problem !== undefined)
+    throw refusal(`a new box cannot be called "${name}"`, `${problem} ${known}`);
+  return addBox(sheet, name, kind);
+}

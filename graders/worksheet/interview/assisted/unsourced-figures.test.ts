@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { newSession } from "../../../fixtures/typed-session.ts";
+import { unsourcedFigures } from "./unsourced-figures.ts";
+
+const session = newSession({ minutes: 45 });
+session.apply({ at: 0, kind: "computed", text: "DB: 58%, 5.79 K requests, 2.07 s, $8.4K, 500 B" });
+session.apply({ at: 0, kind: "turn", speaker: "candidate", text: "Say 51 terabytes." });
+session.apply({ at: 0, kind: "question", text: "Is it 777?", answer: "Users: 200M." });
+
+test.each([
+  ["It is at 58 percent, with 5,790 requests.", []],
+  ["That takes 2070 ms, and costs $8,400.", []],
+  ["200 million users, 51 TB, 500 bytes each, and the sheet's 64 GB.", []],
+  ["S3, p99, 2PC, SHA-256 and 3 boxes at 12:30, with 20 minutes left.", []],
+  ["It is at 60%.", ["60%"]],
+  ["That is 58 ms, or 51 GB.", ["58 ms", "51 GB"]],
+  ["About 6K a second, at 5%.", ["6K", "5%"]],
+  ["You need 40 shards, or 777.", ["40", "777"]],
+])("%s has %j without a source", (message, figures) => {
+  expect(unsourcedFigures(session, "| cache | 64 GB |", message)).toEqual(figures);
+});

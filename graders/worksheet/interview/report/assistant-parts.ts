@@ -1,0 +1,51 @@
+import { findQuote } from "../assisted/quotations.ts";
+import type { Session } from "../session.ts";
+import { clockText } from "../speech.ts";
+import type { ReportPart } from "./report-part.ts";
+
+/* The parts that a report has only if the user's assistant led the round. */
+
+export function conversationPart({ events }: Session): ReportPart {
+  const items = events.flatMap((event) =>
+    event.kind === "turn"
+      ? `${clockText(event.at)} ${event.speaker === "candidate" ? "You" : "Interviewer"}: ${oneLine(event.text)}`
+      : [],
+  );
+  return {
+    title: "Conversation",
+    blocks: items.length === 0 ? [] : ["As your assistant recorded it:", { items }],
+  };
+}
+
+/** Empty until the assistant has filled in the rubric. */
+export function opinionParts(session: Session): ReportPart[] {
+  const { system, setup, events } = session;
+  const opinion = events.find((event) => event.kind === "opinion");
+  if (opinion === undefined) return [];
+  const rows = system.rubric.map(({ id, label, expect }) => {
+    const { score, quote = "", reason = "" } = opinion.ratings.find(({ row }) => row === id) ?? {};
+    const turn = findQuote(session, quote);
+    return [
+      label,
+      score === undefined ? "did not come up" : `${score} of 4`,
+      String(expect[setup.level]),
+      turn === undefined ? "" : `${clockText(turn.at)} "${oneLine(quote)}"`,
+      reason,
+    ];
+  });
+  const caution =
+    "Your assistant wrote this part, and it enters no score or ranking. kata checked only that each quotation is in the recorded conversation.";
+  return [
+    {
+      title: "A model's opinion",
+      blocks: [
+        caution,
+        { head: ["skill", "rating", `expected of ${setup.level}`, "you said", "reason"], rows },
+      ],
+    },
+  ];
+}
+
+function oneLine(text: string): string {
+  return text.replace(/\s+/g, " ");
+}
