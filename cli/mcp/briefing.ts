@@ -26,7 +26,8 @@ const NOTATION = [
   "`Worker->>Worker: work <name>` is heavy work that the task lists.",
   "Background work is a job: a sweep, an archiver, or a webhook that begins with `Provider->>API: webhook`.",
   "A dead-letter queue, a fallback or a compensation goes inside `opt failure`.",
-  "A user's request that the task does not list, or a decision that no step can express, goes under the part `decisions`, which kata keeps but does not test.",
+  "A user's request that the task does not list, or a decision that no step can express, goes under `decisions`: retention, rollout, monitoring. A new table still goes into the data model, and a new flow into a job.",
+  "kata repeats a step for each follower or item that the task has. If the candidate pages or batches, ask how often, and draw `loop every`.",
 ];
 
 /** The task and the notation. It gives no answer, and does not say which choices are right. */

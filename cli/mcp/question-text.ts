@@ -52,7 +52,7 @@ function directions({ probe }: OpenProbe, ask: string): string {
     case "silence":
       return `Not on the board yet: ${ask}\nIf the candidate has already said it, draw it now. Otherwise ask, and suggest nothing. ${GIVING_UP}`;
     case "weakness":
-      return `Weakest point: ${ask}\nTell them what goes wrong, but not what is missing or how to fix it. Draw their change, and call next_question to test it. ${GIVING_UP}`;
+      return `Weakest point: ${ask}\nTell them what goes wrong for the user, in your own words, without any fix that this finding suggests. Draw their change, and call next_question to test it. ${GIVING_UP}`;
     case "talk":
       return `Discuss: ${ask}\nFollow up on the price of their answer. Draw only what they decide to change now, then call next_question.`;
   }
@@ -89,7 +89,7 @@ function missingOperations({ session, sheet }: Round): string {
 function choicesText(asked: ChoiceQuestion | undefined): string {
   if (asked === undefined) return "";
   return bulletList(
-    `Question ID: ${asked.id}${asked.step === undefined ? "" : `, at ${asked.step.text}`}. Ask openly first. Draw a choice, even a wrong one, only if the candidate has said every part of it. If their answer fits none exactly, or fits two, read out all the choices evenly and let them pick one or none:`,
+    `Question ID: ${asked.id}${asked.step === undefined ? "" : `, at ${asked.step.text}`}. Never read these choices out. Draw one, even a wrong one, only if the candidate has said every part of it. Otherwise ask once more what exactly they mean. If still none fits, say that kata cannot score their answer, and offer take_hint, which lists the choices:`,
     asked.choices.map(({ id, meaning }) => (meaning === "" ? id : `${id}: ${meaning}`)),
   );
 }

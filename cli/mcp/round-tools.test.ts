@@ -38,7 +38,7 @@ test("a refused drawing says why, and changes no file", async () => {
       path("Client->>Web: go", "Web->>Redis: write links [id=short-random]"),
       "gains id=short-random",
     ],
-    [path("Client->>Web: go", "Web->>MySQL: INSERT the link"), "not a typed step"],
+    [path("Client->>Web: go", "Web->>MySQL: INSERT the link"), "would have to guess"],
     [path("Client->>Web: go", "Web->>Postgres: write links"), "Postgres"],
     [path("```", "## Questions", "- [x] a"), "cannot read"],
     [{ paths: [{ request: "../x", steps: [], quote }] }, "Use one of: shorten"],
@@ -179,7 +179,9 @@ test("no load is computed before the estimates that it would give away", async (
     estimates: SHORTENER_DICTATION.estimates?.slice(1),
   });
   await assistant.call("next_question");
+  await assistant.call("next_question", { leaveOpen: true });
   await expect(assistant.call("compute")).rejects.toThrow("would give away writeRps");
+  await assistant.hear("I pass.");
   await assistant.call("next_question", { leaveOpen: true });
   expect(await assistant.call("compute")).toContain("Web: service, 6 machines");
 });
@@ -192,4 +194,35 @@ test("a fix that follows a computed overload is not reported as unaided", async 
   const result = await assistant.finish();
   expect(result).toMatch(/Fixed during the conversation:\s+- Peak: Web/);
   expect(result).not.toContain("before it was asked");
+});
+
+test("sentences that no drawing quotes are pointed out, until they are drawn", async () => {
+  const assistant = await presented();
+  const retention = "Old links go after a year.";
+  await assistant.hear(`Make it eight servers. ${retention}`);
+  const drawn = await assistant.draw({
+    boxes: [{ name: "Web", machines: 8, quote: "eight servers" }],
+  });
+  expect(drawn.match(/^- .*/gm)).toEqual([`- ${retention}`]);
+  expect(await assistant.call("finish_round")).toContain(`- ${retention}`);
+  expect(await assistant.draw({ decisions: [retention] })).not.toContain(retention);
+  expect(await assistant.call("read_design")).toContain(`decisions:\n${retention}`);
+});
+
+test("a store's new number of machines replaces its shards, and the reverse", async () => {
+  const assistant = await presented();
+  await assistant.draw({ boxes: [{ name: "MySQL", machines: 12, copies: 3, quote }] });
+  expect(await assistant.call("compute")).toContain("MySQL: sql, 4 shards × 3 copies");
+  await assistant.draw({ boxes: [{ name: "MySQL", shards: 2, quote }] });
+  expect(await assistant.call("read_design")).toContain("| MySQL | sql | | 2 | 3 |");
+});
+
+test("a step's choices are its first hint, and a fault that a what-if showed comes before details", async () => {
+  const assistant = await presented();
+  await assistant.call("next_question");
+  expect(await assistant.call("take_hint")).toContain("The store refuses the write");
+  expect(await assistant.call("take_hint")).not.toContain("Weigh these options");
+  const other = await presented();
+  await other.call("compute", { whatIf: { trafficTimes: 2, lostMachines: ["MySQL"] } });
+  expect(await other.call("next_question")).toContain("I pull the plug");
 });

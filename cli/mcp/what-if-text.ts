@@ -34,7 +34,7 @@ export const WhatIf = z.strictObject({
   isProviderSlow: z.boolean().exactOptional(),
 });
 
-/** What a design does in a scenario, and whether anything in it fails. @throws KataError `tool-refused` */
+/** What a design does in a scenario, and whether that shows a fault. @throws KataError `tool-refused` */
 export function whatIfText(
   system: System,
   text: string,
@@ -63,6 +63,14 @@ export function whatIfText(
   const losses = checkMachine(calculation).faults.filter(({ box = "" }) =>
     lostMachines.includes(box),
   );
+  const fails =
+    boxes.some(({ overload }) => overload !== undefined) ||
+    paths.some(
+      ({ stoppedBy, latency }) =>
+        stoppedBy !== undefined || (latency !== undefined && latency.ms > latency.limitMs),
+    );
+  // No design has to survive more than the peak, or the loss of a whole box.
+  const mustSurvive = trafficTimes <= 1 && deadBoxes.length === 0;
   return {
     text: paragraphs(
       bulletList(
@@ -75,13 +83,7 @@ export function whatIfText(
         losses.map((fault) => fault.text),
       ),
     ),
-    showsFault:
-      losses.length > 0 ||
-      boxes.some(({ overload }) => overload !== undefined) ||
-      paths.some(
-        ({ stoppedBy, latency }) =>
-          stoppedBy !== undefined || (latency !== undefined && latency.ms > latency.limitMs),
-      ),
+    showsFault: losses.length > 0 || (fails && mustSurvive),
   };
 }
 

@@ -66,6 +66,11 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
   expect(await assistant.call("next_question", { leaveOpen: true })).not.toContain(
     "no second copy",
   );
+  await assistant.call("record_turn", {
+    speaker: "candidate",
+    text: "A break, please.",
+    pause: true,
+  });
   await expect(assistant.call("compute")).rejects.toThrow("has not made their prediction");
   await assistant.hear("Redis would be fine, so it is the database.");
   expect(await assistant.call("next_question", { predictedBox: "MySQL" })).toMatch(

@@ -56,19 +56,17 @@ async function computeRound(round: Round, scenario: Scenario | undefined): Promi
   const { design } = gradeNow(session, sheet.text);
   const sizes = scenario === undefined && design !== null ? boxLines(design) : [];
   const text = paragraphs(
-    design?.isComputed !== true && "Not every request works yet, so these figures are partial.",
+    design?.isComputed !== true &&
+      "Not every request works yet, so these figures are partial. next_question says why.",
     outcome.text,
     bulletList(
       "Sizes and monthly costs:",
       sizes.map((line) => line.text),
     ),
   );
-  // No design has to survive more than the peak, or the loss of a whole box.
-  const { trafficTimes = 1, deadBoxes = [] } = scenario ?? {};
-  const isCriticism = outcome.showsFault && trafficTimes <= 1 && deadBoxes.length === 0;
   // Whatever the candidate fixes after hearing of a fault is no longer their first design.
   await round.log([
-    ...(isCriticism ? snapshot(session, "first", sheet) : []),
+    ...(outcome.showsFault ? snapshot(session, "first", sheet) : []),
     { kind: "computed", text },
   ]);
   return paragraphs(text, "This is load alone. next_question tests races, retries and crashes.");

@@ -2,6 +2,10 @@ import { z } from "zod";
 import { stepQuestions } from "../../../graders/worksheet/interview/assisted/choice-questions.ts";
 import { Dictation } from "../../../graders/worksheet/interview/assisted/dictation.ts";
 import { drawDictation } from "../../../graders/worksheet/interview/assisted/draw-dictation.ts";
+import {
+  candidateText,
+  unquotedSentences,
+} from "../../../graders/worksheet/interview/assisted/quotations.ts";
 import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
 import {
   revisionOf,
@@ -37,10 +41,16 @@ export const DRAW = defineTool({
       );
     const outcome = undo ? await takeBack(round) : await draw(round, dictation);
     const { session, sheet } = round;
+    const lastTurn = session.events.filter((event) => candidateText(event) !== "").slice(-1);
     const unstated = stepQuestions(session, sheet.text).length;
     return paragraphs(
       `${outcome} Revision: ${revisionOf(sheet.text)}`,
       bulletList("Estimates:", estimateVerdicts(round, dictation)),
+      !undo &&
+        bulletList(
+          "No drawing quotes these sentences of their last turn. Draw any decision among them:",
+          unquotedSentences(session, lastTurn),
+        ),
       blankLine(round),
       unstated > 0 &&
         `Steps whose key, guard or other detail was not stated: ${unstated}. When the candidate pauses, next_question asks.`,
@@ -63,7 +73,7 @@ async function takeBack(round: Round): Promise<string> {
     throw refusal(
       last === undefined
         ? "you have no drawing to take back"
-        : "the candidate has edited your last drawing",
+        : "the candidate has since edited that part of the sheet",
       "Call read_design, and draw the correction that they want.",
     );
   await round.saveSheet(sheet);

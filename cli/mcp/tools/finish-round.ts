@@ -1,6 +1,7 @@
 import { join, posix } from "node:path";
 import { z } from "zod";
 import { taskQuestions } from "../../../graders/worksheet/interview/assisted/choice-questions.ts";
+import { unquotedSentences } from "../../../graders/worksheet/interview/assisted/quotations.ts";
 import { revisionOf } from "../../../graders/worksheet/interview/assisted/sheet-revisions.ts";
 import { writtenAnswer } from "../../../graders/worksheet/interview/spoken-answers.ts";
 import { unaskedSilence } from "../../../graders/worksheet/interview/probes/next-probe.ts";
@@ -8,11 +9,14 @@ import { roundReport } from "../../../graders/worksheet/interview/report/round-r
 import { scoreRound } from "../../../graders/worksheet/interview/report/score-round.ts";
 import type { Session } from "../../../graders/worksheet/interview/session.ts";
 import { partsMarkdown } from "../../flows/interview/report-markdown.ts";
+import { apiLines } from "../../ui/worksheet/api-lines.ts";
+import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
 import { designText } from "../design-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
 
+const MAX_SENTENCES = 80;
 const SHOWN_PARTS = ["Result", "What was found", "What to practice"];
 const DEBRIEF =
   "Now tell the candidate kata's points and verdict as they are, and what is still open. Correct any false claim of theirs that went untested, labeled as your opinion. Then give your ratings, also as your opinion, one thing to practice, and the report's path. Add no praise to soften a poor result.";
@@ -63,18 +67,9 @@ export const FINISH_ROUND = defineTool({
       await rounds.addOpinion({ id, ratings: rubric });
       return paragraphs(report, DEBRIEF);
     }
-    const score = scoreRound(session, session.snapshots.get("final") ?? sheet.text);
     return paragraphs(
       "The round has ended. Record no more turns.",
-      verdictText(score.best)
-        .replace(/ Answer the .* grade again\./, "")
-        .replace(/: [\d.]+ of 100/, ""),
-      scoreRows(score.best)
-        .map((row) => `${row.label} ${row.score}`)
-        .join(", "),
-      ...partsMarkdown(
-        roundReport(session, score).filter(({ title }) => SHOWN_PARTS.includes(title)),
-      ),
+      resultText(round),
       report,
       session.events.some(({ kind }) => kind === "opinion") ? DEBRIEF : rubricText(session),
     );
@@ -103,9 +98,35 @@ function lastCheck({ session, sheet }: Round): string {
       "Without an answer:",
       unanswered.map(({ id, ask }) => `${id}: ${ask}`),
     ),
+    bulletList(
+      "No drawing quotes these sentences of the candidate:",
+      unquotedSentences(session, session.events).slice(-MAX_SENTENCES),
+    ),
     unaskedSilence(session, sheet) &&
       "kata has found no fault so far, but cannot pass the design until a few more questions are answered. Unless the candidate has to stop, call next_question first.",
-    `Go through the candidate's turns one by one. Draw any decision that is missing, and remove anything that they did not say. Then call finish_round with the revision, now ${revisionOf(sheet.text)}.`,
+    `Draw any decision that the board lacks, and remove anything that they did not say. Then call finish_round with the revision, now ${revisionOf(sheet.text)}.`,
+  );
+}
+
+function resultText({ session, sheet }: Round): string {
+  const score = scoreRound(session, session.snapshots.get("final") ?? sheet.text);
+  const { best } = score;
+  const gaps = [...dataModelLines(best), ...apiLines(best)].filter(
+    ({ mark }) => mark === "bad" || mark === "part",
+  );
+  return paragraphs(
+    // The round's points follow, rounded.
+    verdictText(best).replace(/: [\d.]+ of 100| Answer the .* grade again\./g, ""),
+    scoreRows(best)
+      .map((row) => `${row.label} ${row.score}`)
+      .join(", "),
+    bulletList(
+      "Gaps in the data model and the API:",
+      gaps.map(({ text, more = "" }) => `${text} ${more}`),
+    ),
+    ...partsMarkdown(
+      roundReport(session, score).filter(({ title }) => SHOWN_PARTS.includes(title)),
+    ),
   );
 }
 

@@ -8,7 +8,7 @@ export const TAKE_HINT = defineTool({
   name: "take_hint",
   title: "Take the next hint",
   description:
-    "Returns the next hint for a kata, or for the round's current question. Every hint is counted in the user's history, so call this only when they ask for one. Pass it on, and add nothing.",
+    "Returns the next hint for a kata, or for the round's current question. Every hint is counted in the user's history, so call this only when they ask for one. A round's hint cannot be about anything else. Pass it on, and add nothing.",
   input: z.strictObject({
     kata: z.string().max(200).optional().describe("Such as lru-cache. Leave it out in a round"),
   }),
@@ -22,9 +22,10 @@ export const TAKE_HINT = defineTool({
     const round = await Round.underWay(call);
     // The terminal shows these choices with the question, and its general hint builds on them.
     const choices = openChoices(round)?.choices.map(({ id, meaning }) => meaning || id) ?? [];
-    const text =
-      bulletList("Weigh these options, of which some are wrong:", choices) ||
-      hintFor(round.session, round.sheet);
+    const options = bulletList("Weigh these options, of which some are wrong:", choices);
+    const isRepeat =
+      round.session.events.findLast((event) => event.kind === "hint")?.text === options;
+    const text = options === "" || isRepeat ? hintFor(round.session, round.sheet) : options;
     await round.log([{ kind: "hint", text }]);
     return `Hint ${round.session.hints} of this round: ${text}`;
   },

@@ -27,6 +27,8 @@ export interface RubricRating {
 /** An edit that an assistant made to the sheet. */
 export interface Drawing {
   readonly summary: string;
+  /** The candidate's words that it rests on. */
+  readonly quotes: readonly string[];
   /** A unified diff that takes the edit back. */
   readonly undoPatch: string;
   /** The letter that it ticked, by question, or `none` for an answer that it withdrew. */

@@ -116,7 +116,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   done: {},
   handover: { to: z.enum(INTERVIEWERS) },
   turn: { speaker: z.enum(SPEAKERS), text },
-  drawn: { summary: text, undoPatch: text, ticks: z.record(text, text) },
+  drawn: { summary: text, quotes: z.array(text), undoPatch: text, ticks: z.record(text, text) },
   undone: {},
   computed: { text },
   opinion: { ratings: Ratings },

@@ -206,7 +206,8 @@ export class Session {
         break;
       case "note":
       case "turn":
-        if (event.kind === "turn" && event.speaker === "interviewer") break;
+        // Asking for a break answers nothing.
+        if (event.kind === "turn" && (event.speaker === "interviewer" || this.isPaused)) break;
         if (open !== undefined) this.open = { ...open, activeAt: at, answers: open.answers + 1 };
         if (followUp !== undefined) this.#setFollowUp({ ...followUp, isAnswered: true });
         break;

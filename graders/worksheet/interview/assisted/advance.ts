@@ -2,7 +2,7 @@ import { gradeNow } from "../grade-round.ts";
 import { followUp } from "../next-follow-up.ts";
 import { judgePrediction, moveOn, settle } from "../probes/follow-probe.ts";
 import { nextEstimate, nextWeakPoint, snapshot } from "../probes/next-probe.ts";
-import { familyOf, weakPoints } from "../probes/weak-points.ts";
+import { type WeakPoint, weakPoints } from "../probes/weak-points.ts";
 import { faultProbe, faultText, twistProbe } from "../probes/write-probe.ts";
 import type { UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
@@ -25,7 +25,7 @@ export function* advance(
 ): Generator<UntimedEvent> {
   if (session.open !== undefined) yield* followOpen(session, session.open, sheet, hearing);
   if (session.open !== undefined) return;
-  for (const source of [nextEstimate, nextThinPart, nextWeakPoint]) {
+  for (const source of [nextEstimate, nextKnownFault, nextThinPart, nextWeakPoint]) {
     yield* source(session, sheet);
     if (session.open === undefined && session.twist !== undefined && !session.probed.has("twist"))
       yield { kind: "probe", probe: twistProbe(session) };
@@ -48,7 +48,9 @@ function followOpen(
     return [judgePrediction(session, open, predictedBox, sheet)];
   if (settled !== undefined) return [settled];
   // The candidate may have failed to give a detail before kata came to ask for it.
-  const isDetail = probe.topic === "silence" || probe.topic === "estimate";
+  const isDetail =
+    probe.topic === "silence" ||
+    (probe.topic === "estimate" && !sheet.isBlank(probe.key.slice("estimate.".length)));
   if (leaveOpen && isDetail) return [moveOn(open)];
   if (answers === 0) return [];
   if (leaveOpen || probe.topic === "talk") return [moveOn(open)];
@@ -63,12 +65,24 @@ function followOpen(
   ];
 }
 
+/** Details come before criticism only for the first design's sake. Once that is kept, a fault matters more. */
+function nextKnownFault(session: Session, sheet: SheetView): UntimedEvent[] {
+  if (!session.snapshots.has("first")) return [];
+  return askFirst(session, sheet, ({ fault }) => fault.isGate && fault.isQuestion !== true);
+}
+
 /** No schedule has made the candidate give a data model and an API, and the first design counts them. */
 function nextThinPart(session: Session, sheet: SheetView): UntimedEvent[] {
+  return askFirst(session, sheet, ({ key }) => key === "part.dataModel" || key === "part.api");
+}
+
+function askFirst(
+  session: Session,
+  sheet: SheetView,
+  isWanted: (point: WeakPoint) => boolean,
+): UntimedEvent[] {
   const report = gradeNow(session, sheet.text);
-  const point = weakPoints(report).find(
-    ({ key }) => familyOf(key) === "part" && key !== "part.estimates" && !session.probed.has(key),
-  );
+  const point = weakPoints(report).find((it) => isWanted(it) && !session.probed.has(it.key));
   return point === undefined
     ? []
     : [{ kind: "probe", probe: faultProbe(session, report.design, point) }];

@@ -11,7 +11,7 @@ export function checkOpinion(session: Session, ratings: readonly RubricRating[])
   if (!session.isDone)
     throw refusal(
       "the round has not ended",
-      "Call finish_round without a rubric, and read kata's result first.",
+      "Send the rubric after kata's result. An earlier round can no longer be rated.",
     );
   if (session.events.some(({ kind }) => kind === "opinion"))
     throw refusal("this round's rubric is already filled in", "Tell the candidate the result.");

@@ -55,12 +55,15 @@ export const Dictation = z.strictObject({
   ),
   parts: listOf(
     z.strictObject({
-      part: z.enum(["requirements", "dataModel", "api", "decisions"]),
+      part: z.enum(["requirements", "dataModel", "api"]),
       text: Text,
       quote,
     }),
   ).describe(
     "Replaces a part's whole text, one item a line. Tables: `notes(id pk, userId fk, slug unique, body)`. API: `POST /v1/notes {body} -> 201 {id}`, or `createNote(body) -> id` for RPCs and socket messages",
+  ),
+  decisions: listOf(z.string().min(1).max(1000)).describe(
+    "Quotes of decisions that no box, step or table can express. They are added to the sheet, but not tested",
   ),
   answers: listOf(z.strictObject({ question: Name, choice: Name, quote })).describe(
     "Answers to kata's questions, by their IDs. The choice `none` withdraws a lettered answer",

@@ -11,10 +11,15 @@ export function drawBox(sheet: string, box: DictatedBox): string {
   const listed = findBox(readBoard(sheet), name) === undefined ? withNewBox(sheet, box) : sheet;
   if (remove === true) return removeBox(listed, name);
   const drawn = findBox(readBoard(listed), name);
-  // A store's shards and copies replace the count of machines that was given earlier.
-  const isResharded =
-    box.shards !== undefined && drawn !== undefined && capacityOf(drawn).role === "store";
-  const cells = { ...(isResharded && { machines: "" }), ...box, box: name, "shard key": shardKey };
+  const isStore = drawn !== undefined && capacityOf(drawn).role === "store";
+  // A store is sized by machines or by shards, so a new count of either replaces the other.
+  const isResized = isStore && (box.machines ?? box.shards) !== undefined;
+  const cells = {
+    ...(isResized && { machines: "", shards: "" }),
+    ...box,
+    box: name,
+    "shard key": shardKey,
+  };
   return REGIONAL_BOX_COLUMNS.reduce((text, column) => {
     const value = cells[column];
     return value === undefined ? text : setBoxCell(text, name, column, String(value));

@@ -19,7 +19,6 @@ const PART_NAMES = {
   requirements: "the requirements",
   dataModel: "the data model",
   api: "the API",
-  decisions: "the decisions",
 };
 const MAX_SHOWN_PROBLEMS = 5;
 
@@ -27,26 +26,27 @@ const MAX_SHOWN_PROBLEMS = 5;
 export function drawDictation(
   session: Session,
   before: string,
-  { boxes = [], paths = [], estimates = [], parts = [], answers = [] }: Dictation,
+  { boxes = [], paths = [], estimates = [], parts = [], answers = [], decisions = [] }: Dictation,
 ): { readonly sheet: string; readonly drawing: Drawing } {
   const attributes = paths.flatMap((path) => path.attributes ?? []);
-  requireQuotes(
-    session,
-    [boxes, paths, attributes, estimates, parts, answers].flat().map(({ quote }) => quote),
-  );
+  const items = [boxes, paths, attributes, estimates, parts, answers].flat();
+  const quotes = [...new Set([...items.map(({ quote }) => quote), ...decisions])];
+  requireQuotes(session, quotes);
   let sheet = paths.reduce(drawPath, boxes.reduce(drawBox, before));
 
   for (const { id, figure } of estimates) sheet = withEstimate(session, sheet, id, figure);
   for (const { part, text } of parts) sheet = withPart(sheet, part, text);
   for (const { question, choice } of answers) sheet = withAnswer(session, sheet, question, choice);
+  sheet = decisions.reduce(withDecision, sheet);
   const known = readingProblems(session, before);
   const problems = readingProblems(session, sheet).filter((it) => !known.includes(it));
   if (problems.length > 0)
     throw refusal(
       "kata cannot read the drawing",
-      [...problems.slice(0, MAX_SHOWN_PROBLEMS), "Correct your notation, and draw again."].join(
-        "\n",
-      ),
+      [
+        ...problems.slice(0, MAX_SHOWN_PROBLEMS),
+        "Use operations that fit each box's kind, put other words behind [], and draw again.",
+      ].join("\n"),
     );
   const taskQuestions = session.system.design?.questions ?? {};
   const changed = new Set([
@@ -54,6 +54,7 @@ export function drawDictation(
     ...paths.map(({ request }) => `\`${request}\``),
     ...estimates.map(({ figure }) => `the estimate ${figure}`),
     ...parts.map(({ part }) => PART_NAMES[part]),
+    ...decisions.map(() => "a note under Decisions"),
     ...answers.map(({ question, choice }) =>
       !(question in taskQuestions) ? `\`${choice}\`` : `the answer to \`${question}\``,
     ),
@@ -63,6 +64,7 @@ export function drawDictation(
     sheet,
     drawing: {
       summary: [...changed].join(", "),
+      quotes,
       undoPatch: undoPatch(before, sheet),
       ticks: Object.fromEntries(ticks.map(({ question, choice }) => [question, choice])),
     },
@@ -103,6 +105,11 @@ function withEstimate(session: Session, sheet: string, id: string, figure: strin
   );
 }
 
+function withDecision(sheet: string, decision: string): string {
+  const body = parseWorksheet(sheet).slots.get("decisions")?.body ?? "";
+  return body.includes(decision) ? sheet : withPart(sheet, "decisions", `${body}\n${decision}`);
+}
+
 function withPart(sheet: string, part: SlotId, text: string): string {
   const slot = parseWorksheet(sheet).slots.get(part);
   const block = blocksOf(sheet).find(({ kind, line }) => kind === "fence" && line === slot?.line);
@@ -129,10 +136,10 @@ function readingProblems(session: Session, sheet: string): string[] {
     ...problems.map(({ line, message }) => at(line, message)),
     ...(design?.problems ?? []).map(({ line, text }) => at(line, text)),
     ...unlisted.map(({ name }) => `${name}: add it under \`boxes\`, with its kind`),
-    ...proposals.map(({ lines: [line = 0], choices }) =>
+    ...proposals.map(({ lines: [line = 0], ask, choices }) =>
       at(
         line,
-        `not a typed step; write ${choices.map(({ answer }) => `\`${answer}\``).join(" or ")}, and any other words behind []`,
+        `kata would have to guess. ${ask} (${choices.map(({ answer }) => answer).join(", ")})`,
       ),
     ),
   ];

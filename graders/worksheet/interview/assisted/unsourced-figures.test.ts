@@ -12,6 +12,7 @@ test.each([
   ["That takes 2070 ms, and costs $8,400.", []],
   ["200 million users, 51 TB, 500 bytes each, and the sheet's 64 GB.", []],
   ["S3, p99, 2PC, SHA-256 and 3 boxes at 12:30, with 20 minutes left.", []],
+  ["9000rps at 8 Gbps for 7 hours is 3 TiB.", ["9000rps", "8 Gbps", "7 hours", "3 TiB"]],
   ["It is at 60%.", ["60%"]],
   ["That is 58 ms, or 51 GB.", ["58 ms", "51 GB"]],
   ["About 6K a second, at 5%.", ["6K", "5%"]],

@@ -10,7 +10,7 @@ const FIGURE =
 const MAX_SMALL_COUNT = 10;
 
 const UNITS: readonly (readonly [spelling: RegExp, kind: string, factor: number])[] = [
-  [/^x$/i, "count", 1],
+  [/^(?:x|[qrt]ps)$/i, "count", 1],
   [/^(?:k|thousand)$/i, "count", 1e3],
   [/^(?:M|million)$/, "count", 1e6],
   [/^(?:B|billion)$/, "count", 1e9],
@@ -19,12 +19,16 @@ const UNITS: readonly (readonly [spelling: RegExp, kind: string, factor: number]
   [/^(?:ms|milliseconds?)$/, "ms", 1],
   [/^(?:s|secs?|seconds?)$/, "ms", 1e3],
   [/^(?:m|mins?|minutes?)$/, "minutes", 1],
+  [/^(?:h|hours?)$/, "minutes", 60],
+  [/^(?:d|days?)$/, "minutes", 1440],
+  [/^mbps$/i, "bits", 1e6],
+  [/^gbps$/i, "bits", 1e9],
   [/^(?:B|bytes?)$/, "bytes", 1],
-  [/^(?:kb|kilobytes?)$/i, "bytes", 1e3],
-  [/^(?:mb|megabytes?)$/i, "bytes", 1e6],
-  [/^(?:gb|gigabytes?)$/i, "bytes", 1e9],
-  [/^(?:tb|terabytes?)$/i, "bytes", 1e12],
-  [/^(?:pb|petabytes?)$/i, "bytes", 1e15],
+  [/^(?:ki?b|kilobytes?)$/i, "bytes", 1e3],
+  [/^(?:mi?b|megabytes?)$/i, "bytes", 1e6],
+  [/^(?:gi?b|gigabytes?)$/i, "bytes", 1e9],
+  [/^(?:ti?b|terabytes?)$/i, "bytes", 1e12],
+  [/^(?:pi?b|petabytes?)$/i, "bytes", 1e15],
 ];
 
 interface Reading {
