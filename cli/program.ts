@@ -54,6 +54,11 @@ function createProgram(ctx: CliContext): Command {
       minWidthToWrap: 20,
       visibleCommands: (command) =>
         new Help().visibleCommands(command).filter((it) => it.name() !== "help"),
+      // The main help has to fit one screen, and its reader has already found --help.
+      visibleOptions: (command) =>
+        new Help()
+          .visibleOptions(command)
+          .filter((it) => command.parent !== null || it.long !== "--help"),
       subcommandTerm: (command) => {
         const [first] = command.registeredArguments;
         if (first === undefined) return command.name();

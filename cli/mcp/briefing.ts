@@ -23,11 +23,14 @@ const FREE_VALUES: Readonly<Record<string, string>> = {
 
 const NOTATION = [
   "A call between servers and a reply may say anything. Never write `;` or `#` in a step.",
-  "`Worker->>Worker: work <name>` is heavy work that the task lists.",
+  "`Worker->>Worker: work <name>` is heavy work that the task lists. It needs a service or a worker. Never change a box's kind without asking.",
+  "Use the task's name for data only if the candidate means that data. Anything else, such as an index or a pointer, gets its own name.",
+  "kata matches tables and operations by name: write a spoken `user` column as `userID`, and put an operation's purpose into its path or name.",
   "Background work is a job: a sweep, an archiver, or a webhook that begins with `Provider->>API: webhook`.",
   "A dead-letter queue, a fallback or a compensation goes inside `opt failure`.",
   "A user's request that the task does not list, or a decision that no step can express, goes under `decisions`: retention, rollout, monitoring. A new table still goes into the data model, and a new flow into a job.",
-  "kata repeats a step for each follower or item that the task has. If the candidate pages or batches, ask how often, and draw `loop every`.",
+  "kata charges a request's step for every request, and for each of its followers or items. Never draw a batch, a page or a checkpoint as such a step: ask how often it runs, then draw a job with `loop every`.",
+  "Any other system that the candidate calls is a box of the kind `external`, with the step `call other`.",
 ];
 
 /** The task and the notation. It gives no answer, and does not say which choices are right. */

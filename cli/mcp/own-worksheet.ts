@@ -10,7 +10,7 @@ export const WorksheetName = z
   .max(100)
   .optional()
   .describe(
-    "For a review, the system of the user's own worksheet, such as twitter. Leave it out in a round",
+    "For a review, the system of the user's own worksheet, such as twitter. Leave it out in a round, or to find out which they have",
   );
 
 export interface OwnWorksheet {

@@ -77,7 +77,7 @@ function openPoint({ session, sheet }: Round): WeakPoint | undefined {
 }
 
 /** The sheet itself lists these, so naming them gives nothing away. */
-function missingOperations({ session, sheet }: Round): string {
+export function missingOperations({ session, sheet }: Round): string {
   const { operations } = gradeNow(session, sheet.text).api;
   const missing = operations.filter(({ required, line }) => required && line === undefined);
   return bulletList(

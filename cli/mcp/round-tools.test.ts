@@ -184,6 +184,21 @@ test("no load is computed before the estimates that it would give away", async (
   await assistant.hear("I pass.");
   await assistant.call("next_question", { leaveOpen: true });
   expect(await assistant.call("compute")).toContain("Web: service, 6 machines");
+  expect(assistant.heard).not.toContain("sized by kata");
+});
+
+test("a question keeps its ID when a step is added before it", async () => {
+  const assistant = await presented();
+  const question = /Question ID: (\w+)/.exec(await assistant.call("next_question"))?.[1];
+  await assistant.draw({
+    ...path(
+      "Client->>Web: shorten",
+      "Web->>MySQL: read users",
+      "Web->>MySQL: write links [id=short-random]",
+    ),
+    answers: [{ question, choice: "mode=insert", quote }],
+  });
+  expect(await assistant.call("read_design")).toContain("[id=short-random, mode=insert]");
 });
 
 test("a fix that follows a computed overload is not reported as unaided", async () => {
@@ -226,3 +241,21 @@ test("a step's choices are its first hint, and a fault that a what-if showed com
   await other.call("compute", { whatIf: { trafficTimes: 2, lostMachines: ["MySQL"] } });
   expect(await other.call("next_question")).toContain("I pull the plug");
 });
+
+test.each(["Web", "MySQL"])(
+  "of two boxes that give way, the report credits %s if it was named",
+  async (predictedBox) => {
+    const assistant = await presented();
+    await assistant.draw({
+      boxes: [
+        { name: "Web", machines: 1, quote },
+        { name: "MySQL", kind: "kv", quote },
+      ],
+    });
+    await assistant.call("compute");
+    expect(await assistant.call("next_question")).toContain("busiest hour");
+    await assistant.hear(predictedBox);
+    await assistant.call("next_question", { predictedBox });
+    expect(await assistant.finish()).toContain(`You predicted ${predictedBox}:`);
+  },
+);

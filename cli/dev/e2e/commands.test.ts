@@ -12,7 +12,7 @@ const ALIASES = COMMANDS.filter(({ replacedBy }) => replacedBy !== undefined);
 test.each([{}, { npm_command: "exec" }])("the help fits one screen, with %o", async (env) => {
   const { stdout } = await runCli(awkwardFolder(), ["--help"], env);
   const names = [...stdout.matchAll(/^ {2}([a-z]+) /gm)].map(([, name]) => name);
-  expect(names).toHaveLength(22);
+  expect(names).toHaveLength(23);
   expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(40);
   expect(stdout.slice(stdout.indexOf("Options:"), stdout.indexOf("A slug"))).not.toContain("npx");
 });

@@ -54,10 +54,12 @@ async function computeRound(round: Round, scenario: Scenario | undefined): Promi
     );
   const outcome = whatIfText(session.system, sheet.text, scenario ?? {}, session.change?.set);
   const { design } = gradeNow(session, sheet.text);
-  const sizes = scenario === undefined && design !== null ? boxLines(design) : [];
+  // A size that kata chose would be an answer for the candidate to copy.
+  const boxes = design?.boxes.filter(({ size }) => size?.isStated !== false) ?? [];
+  const sizes = scenario === undefined && design !== null ? boxLines({ ...design, boxes }) : [];
   const text = paragraphs(
     design?.isComputed !== true &&
-      "Not every request works yet, so these figures are partial. next_question says why.",
+      "These figures are partial, until next_question has settled every request.",
     outcome.text,
     bulletList(
       "Sizes and monthly costs:",

@@ -21,7 +21,7 @@ export const DRAW = defineTool({
   name: "draw",
   title: "Put what was said on the board",
   description:
-    "Puts what the candidate said on the round's board, mistakes and gaps included. Each item needs a quote from their recorded turns. Add no box, step, size, column or attribute that they did not state. The result does not say whether the design is right.",
+    "Puts what the candidate said on the round's board, mistakes and gaps included. Each item needs a quote from their recorded turns. Add no box, step, size, column or attribute that they did not state. The result judges estimates, but not the design.",
   input: Dictation.extend({
     revision: z.string().max(20).describe("From your last start_round, draw or read_design"),
     undo: z.boolean().optional().describe("Takes back your last drawing, instead of drawing"),
@@ -45,7 +45,9 @@ export const DRAW = defineTool({
     const unstated = stepQuestions(session, sheet.text).length;
     return paragraphs(
       `${outcome} Revision: ${revisionOf(sheet.text)}`,
-      bulletList("Estimates:", estimateVerdicts(round, dictation)),
+      dictation.decisions !== undefined &&
+        "Notes are not tested. If a note has one box calling, reading or writing another, draw that as a step too.",
+      bulletList("Tell the candidate:", estimateVerdicts(round, dictation)),
       !undo &&
         bulletList(
           "No drawing quotes these sentences of their last turn. Draw any decision among them:",

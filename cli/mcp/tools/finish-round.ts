@@ -13,13 +13,14 @@ import { apiLines } from "../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
 import { designText } from "../design-text.ts";
+import { missingOperations } from "../question-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
 
 const MAX_SENTENCES = 80;
 const SHOWN_PARTS = ["Result", "What was found", "What to practice"];
 const DEBRIEF =
-  "Now tell the candidate kata's points and verdict as they are, and what is still open. Correct any false claim of theirs that went untested, labeled as your opinion. Then give your ratings, also as your opinion, one thing to practice, and the report's path. Add no praise to soften a poor result.";
+  "Now tell the candidate kata's points and verdict as they are, and what is still open. If their first design scored much lower, begin with that score: the difference is what your questions led them to. Correct any false claim of theirs that went untested, labeled as your opinion. Then give your ratings, also as your opinion, one thing to practice, and the report's path. Add no praise to soften a poor result.";
 
 const Rating = z.strictObject({
   row: z.string().max(100),
@@ -87,13 +88,15 @@ async function latestRound(host: Host): Promise<Round> {
   return await Round.underWay(host);
 }
 
-function lastCheck({ session, sheet }: Round): string {
+function lastCheck(round: Round): string {
+  const { session, sheet } = round;
   const unanswered = taskQuestions(session, sheet.text).filter(
     ({ id }) => writtenAnswer(sheet.text, { part: "question", id }) === "",
   );
   return paragraphs(
     "The round has not ended yet. kata will score this board:",
     designText(session.system, sheet.text),
+    missingOperations(round),
     bulletList(
       "Without an answer:",
       unanswered.map(({ id, ask }) => `${id}: ${ask}`),
@@ -103,8 +106,8 @@ function lastCheck({ session, sheet }: Round): string {
       unquotedSentences(session, session.events).slice(-MAX_SENTENCES),
     ),
     unaskedSilence(session, sheet) &&
-      "kata has found no fault so far, but cannot pass the design until a few more questions are answered. Unless the candidate has to stop, call next_question first.",
-    `Draw any decision that the board lacks, and remove anything that they did not say. Then call finish_round with the revision, now ${revisionOf(sheet.text)}.`,
+      "kata has no verdict until a few more questions are answered. Unless the candidate has to stop, call next_question first.",
+    `Check that each call they described, even in an API line or a note, is a step of its request. Draw any decision that the board lacks, and remove anything that they did not say. Then call finish_round with the revision, now ${revisionOf(sheet.text)}.`,
   );
 }
 
@@ -122,7 +125,7 @@ function resultText({ session, sheet }: Round): string {
       .join(", "),
     bulletList(
       "Gaps in the data model and the API:",
-      gaps.map(({ text, more = "" }) => `${text} ${more}`),
+      gaps.map(({ text, more = "" }) => [text, more].filter(Boolean).join("; ")),
     ),
     ...partsMarkdown(
       roundReport(session, score).filter(({ title }) => SHOWN_PARTS.includes(title)),

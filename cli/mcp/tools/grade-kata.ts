@@ -6,7 +6,7 @@ export const GRADE_KATA = defineTool({
   name: "grade_kata",
   title: "Grade a kata",
   description:
-    "Runs the user's saved code against a kata's spec, and records the grade in their history. Returns the score and the smallest failing input. It takes a few seconds. Passing a level opens the next, which read_kata then shows.",
+    "Runs the user's saved code against a kata's spec, and records the grade in their history. Returns the score and a counterexample. It takes a few seconds. Passing a level opens the next, which read_kata then shows.",
   input: z.strictObject({ kata: z.string().min(1).max(200).describe("Such as lru-cache") }),
   isReadOnly: false,
   async run({ workspace, signal, reportProgress }, { kata }) {

@@ -8,7 +8,7 @@ export const TAKE_HINT = defineTool({
   name: "take_hint",
   title: "Take the next hint",
   description:
-    "Returns the next hint for a kata, or for the round's current question. Every hint is counted in the user's history, so call this only when they ask for one. A round's hint cannot be about anything else. Pass it on, and add nothing.",
+    "Returns the next hint for a kata, or for the round's current question. Every hint is counted in the user's history, so call this only when they ask for one. A round's hint is about the last question from next_question, so if they want help with something else, say that first. Add no help of your own.",
   input: z.strictObject({
     kata: z.string().max(200).optional().describe("Such as lru-cache. Leave it out in a round"),
   }),

@@ -4,7 +4,7 @@ import { LETTERS } from "../../design/read/read-answers.ts";
 import { seededNumber } from "../choose-follow-up.ts";
 import { gradeNow } from "../grade-round.ts";
 import type { Session } from "../session.ts";
-import { lineId, withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
+import { withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
 
 /** A question whose answer is one of a few choices. Nothing here says which choice is right. */
 export interface ChoiceQuestion {
@@ -30,13 +30,13 @@ export function choiceQuestions(session: Session, sheet: string): ChoiceQuestion
 export function stepQuestions(session: Session, sheet: string): ChoiceQuestion[] {
   const [board, lines] = [readBoard(sheet), sheet.split("\n")];
   const questions = gradeNow(session, sheet).design?.questions ?? [];
-  return questions.map(({ ask, choices, lines: numbers }) => {
+  return questions.map(({ ask, choices, lines: numbers }, at) => {
     const [line = 1] = numbers;
-    // Without attributes, so that the ID survives an answer to another question at the same step.
-    const place = lineId(lines, line - 1).replace(/ *\[[^\]]*\]/g, "");
+    // The ID leaves out the line, so that it survives other edits of the path.
+    const nth = questions.slice(0, at).filter((it) => it.ask === ask).length;
     const diagrams = new Set(numbers.flatMap((it) => diagramAt(board, it)?.id ?? []));
     return {
-      id: `q${seededNumber(0, place + ask).toString(36)}`,
+      id: `q${seededNumber(nth, `${diagramAt(board, line)?.id} ${ask}`).toString(36)}`,
       ask,
       step: {
         line,

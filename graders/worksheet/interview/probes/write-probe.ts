@@ -117,7 +117,8 @@ export function faultText({ check, fault }: WeakPoint): string {
     return `About \`${name}\`: ${sentence(fault.text)}`;
   if (family === "request")
     return `I follow \`${name}\` through your boxes, and ${sentence(fault.text)}`;
-  if (family === "question") return `${check.label} ${sentence(capitalize(fault.text))}`;
+  if (family === "question" && !fault.text.includes(check.label))
+    return `${check.label} ${sentence(capitalize(fault.text))}`;
   if (fault.isQuestion === true) return sentence(capitalize(fault.text));
   return `${check.label}: ${sentence(fault.text)}`;
 }

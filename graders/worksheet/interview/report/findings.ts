@@ -24,9 +24,12 @@ export function findings(
   const selfFixed = faultsIn(first).filter(
     ({ key }) => isSettled(final, key) && !probes.some((it) => it.key === key),
   );
-  const predicted = exchanges.filter(({ events }) =>
-    events.some((it) => it.kind === "figure" && it.isPredicted === true),
-  );
+  const predicted = exchanges.flatMap(({ ask, probe, events }) => {
+    const figure = events.find((it) => it.kind === "figure");
+    // Several boxes can be right, and the interviewer's reply names the candidate's.
+    const box = probe?.boxes.find((name) => figure?.text.startsWith(`Yes, ${name}.`));
+    return box === undefined ? [] : `You predicted ${box}: ${ask.replace(/: [^:]*$/, "?")}`;
+  });
   const unaided = [
     ...(held.length === 0
       ? []
@@ -35,9 +38,7 @@ export function findings(
     ...(wasAssisted ? [] : selfFixed).map(
       (point) => `You fixed this before it was asked. ${faultText(point)}`,
     ),
-    ...predicted.map(
-      ({ ask, probe }) => `You predicted ${probe?.boxes[0]}: ${ask.replace(/: [^:]*$/, "?")}`,
-    ),
+    ...predicted,
   ];
   const shown = probes.filter(({ topic, key }) => topic === "weakness" && isSettled(final, key));
   const lists = {
