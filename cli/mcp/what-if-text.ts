@@ -73,10 +73,7 @@ export function whatIfText(
   const mustSurvive = trafficTimes <= 1 && deadBoxes.length === 0;
   return {
     text: paragraphs(
-      bulletList(
-        `Use of each sized box, at ${trafficTimes} times the peak:`,
-        boxes.flatMap(boxText),
-      ),
+      bulletList(`Use of each box, at ${trafficTimes} times the peak:`, boxes.flatMap(boxText)),
       bulletList("Requests:", paths.filter((_, at) => traced[at]).map(pathText)),
       bulletList(
         "Whatever the load:",
