@@ -10,6 +10,7 @@ import { rejectionRows, type Rejections } from "./rejections.ts";
 import type { Guard, Judge, Runner, RandomProperty } from "./runner.ts";
 import type { Player, Script } from "./script.ts";
 import { playCrowd } from "./scripts/play-crowd.ts";
+import { Scripts } from "./scripts/scripts.ts";
 import type { CallScript, Step } from "./scripts/step.ts";
 import { explainFailure } from "./sim/explain-failure.ts";
 import { judgeScenario, type SimulationSpec } from "./sim/judge-run.ts";
@@ -17,6 +18,7 @@ import { variantsOf, withStories, type Stories } from "./sim/stories.ts";
 import { traceExample, type TracedExample } from "./sim/trace-example.ts";
 import { sweeping, sweepOf } from "./sweep.ts";
 import { equal, stringify } from "./violation.ts";
+import { caseRows } from "./worked-cases.ts";
 
 const DEFAULT_RUNS = 100;
 /** Lower than the default because each run plays its script five times. */
@@ -266,7 +268,9 @@ export class Check {
       const drawn = withRareInputs(build(arbitrary, guard), runs, rare);
       return sweep === undefined ? drawn : sweeping(drawn, runs + once.length, sweep);
     };
-    const judge: Judge = { kind: "random", examples, property, sweep, ...more };
+    const preferred = arbitrary instanceof Scripts ? arbitrary.swarmRuns : undefined;
+    const { swarmRuns = preferred ?? Math.floor(runs / 3) } = meta;
+    const judge: Judge = { kind: "random", examples, property, sweep, swarmRuns, ...more };
     this.declare(id, meta, runs + once.length, judge);
   }
 
@@ -288,6 +292,6 @@ export class Check {
       ...(judge.kind === "act" && { act: judge.declared }),
     };
     const declared = { id, rules, points, runs, limitMs, random, ...optional };
-    this.runners.push({ declared, judge });
+    this.runners.push({ declared, judge, cases: caseRows(meta.cases) });
   }
 }

@@ -14,6 +14,7 @@ import { notePrinted } from "./printed.ts";
 import { runProperty } from "./run-property.ts";
 import type { Runner } from "./runner.ts";
 import { captureConsole, emit, isChannelOpen, openChannel } from "./sink.ts";
+import { Surveyor } from "./surveyor.ts";
 import { tryMutants } from "./try-mutants.ts";
 import { watchSubject } from "./watch-subject.ts";
 
@@ -62,12 +63,16 @@ export function defineSpec<Stub extends object>(
     describe(name, () => {
       let runners: ReadonlyMap<string, Runner> | undefined;
       const counter = new CallCounter();
+      const surveyor = subject.isSurveyed === true ? new Surveyor() : undefined;
       test("loads", { timeout: 0 }, async () => {
         if (afterSuccess && !ideaHeld) return;
         ideaHeld = true;
         emit({ t: "loading", subject: name });
         const loaded = await loadSubject<Stub>(name, file, plan.exports);
-        const seen = plan.countsCalls === true ? watchSubject(loaded, counter) : loaded;
+        const seen =
+          plan.countsCalls === true
+            ? watchSubject(loaded, counter)
+            : (surveyor?.watch(loaded) ?? loaded);
         const check = collect(
           define,
           plan.announces === "calls" ? announceCalls(seen, name) : seen,
@@ -96,7 +101,7 @@ export function defineSpec<Stub extends object>(
           }
           const what = changedIntrinsic();
           if (what !== undefined) emit({ t: "tampered", subject: name, what });
-          emit(record);
+          emit({ ...record, survey: surveyor?.take() });
           if (record.outcome !== "held" && !polish) ideaHeld = false;
           if (subject.untilFailure && !["held", "too-slow"].includes(record.outcome))
             runners = undefined;

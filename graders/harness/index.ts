@@ -44,6 +44,10 @@ export {
 } from "./scripts/system.ts";
 export { withSteps } from "./scripts/with-steps.ts";
 export { withSweep } from "./sweep.ts";
+export { inSwarm } from "./swarm/swarm.ts";
+/** Generators that mix readable values with awkward ones, and shrink to the readable. */
+export * as awkward from "./arbitraries/awkward.ts";
+export { upTo, type WorkedCases } from "./worked-cases.ts";
 export { withChart, type Plot, type PlotValues } from "./with-chart.ts";
 export { inBatches } from "./in-batches.ts";
 export { drainMicrotasks } from "./ambient-guard.ts";

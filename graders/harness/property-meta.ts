@@ -1,4 +1,5 @@
 import type fc from "fast-check";
+import type { WorkedCases } from "./worked-cases.ts";
 
 /** What a property claims, which rule it checks and what it is worth. */
 export interface PropertyMeta {
@@ -15,6 +16,10 @@ export interface PropertyMeta {
   readonly polish?: boolean;
   /** Random runs, default 100. */
   readonly runs?: number;
+  /** Swarm runs. Default: a third of `runs`; 160 for the main `scripts` of a spec, and 50 for its main `timelines`. */
+  readonly swarmRuns?: number;
+  /** Named cases with a worked answer. A grade runs them once, after all other inputs. */
+  readonly cases?: WorkedCases;
   /** Time after which the property counts as too slow, in ms; default 4,000, or 8,000 with a sweep. */
   readonly limitMs?: number;
   /**

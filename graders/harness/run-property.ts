@@ -1,50 +1,27 @@
 import fc from "fast-check";
-import type {
-  Failure,
-  PlannedSubject,
-  PropertyRecord,
-  SpecPlan,
-} from "../content/model/outcome.ts";
+import type { PlannedSubject, PropertyRecord, SpecPlan } from "../content/model/outcome.ts";
 import { hash32 } from "../kit/hash32.ts";
 import { withGuard } from "./ambient-guard.ts";
 import { describeFailure } from "./describe-failure.ts";
 import { inputSize } from "./input-size.ts";
+import { judgeTable } from "./judge-table.ts";
 import { forgetPrinted, printed } from "./printed.ts";
 import type { Guard, Judge, Runner, TableRow } from "./runner.ts";
 import { explainBackstop, limitByEvents, limitBySize, SHRINK_BACKSTOP_MS } from "./shrink-limit.ts";
 import { emit } from "./sink.ts";
+import { scheduleRuns } from "./schedule-runs.ts";
 import { timeRuns } from "./time-runs.ts";
-import { Violation, stringify } from "./violation.ts";
+import type { Judged, Trial } from "./trial.ts";
+import { stringify } from "./violation.ts";
 import { inputAt, reportingPaths } from "./walk.ts";
-
-type Judged = Pick<
-  PropertyRecord,
-  "outcome" | "runs" | "shrinks" | "path" | "cutShort" | "failure" | "act"
->;
-
-/** How one property is run on one subject. */
-interface Trial {
-  readonly seed: number;
-  readonly runs: number;
-  readonly limitMs: number;
-  /** In a replay, the path of the single input to run. */
-  readonly only: string | undefined;
-  readonly shrinks: boolean;
-  readonly briefly: boolean;
-  readonly unaided: boolean;
-  /** A table goes on after a failure, to list every case that fails. */
-  readonly listsAll: boolean;
-  readonly isDebugged: boolean;
-  readonly onRun: (path: string) => void;
-  readonly onInput: (text: string) => void;
-  readonly onShrinking: () => void;
-}
 
 /**
  * The result of replaying an invalid path. With zero runs, the grader does not count it as held.
  */
 const NO_SUCH_RUN: Judged = { outcome: "held", runs: 0, shrinks: 0 };
 
+/** The paths of worked cases start here, beyond those of any runs. */
+const FIRST_CASE_PATH = 9_000_000;
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 const { check, PreconditionFailure } = fc;
@@ -58,13 +35,14 @@ export async function runProperty(
   runner: Runner,
   plan: SpecPlan,
 ): Promise<PropertyRecord> {
-  const { declared, judge } = runner;
+  const { declared } = runner;
   const seed = plan.replay?.seed ?? signed(hash32(`${plan.slug}/${declared.id}`, plan.seed));
   const startedMs = now();
+  const { judge, runs, cases } = scheduleRuns(subject, runner, plan);
   const { name, briefly = false, unaided = false } = subject;
   const trial: Trial = {
     seed,
-    runs: runsOf(subject, runner, plan),
+    runs,
     limitMs: plan.debug === undefined ? declared.limitMs : LONGEST_TIMER_MS,
     only: plan.replay?.path || undefined,
     shrinks: (plan.shrinks ?? true) && !briefly,
@@ -79,7 +57,12 @@ export async function runProperty(
     onInput: (text) => plan.announces && emit({ t: "input", subject: name, input: text }),
     onShrinking: () => emit({ t: "shrinking", subject: name, id: declared.id }),
   };
-  const judged = await judgeBy(judge, trial, plan.debug?.scenario);
+  const judged = await thenCases(() => judgeBy(judge, trial, plan.debug?.scenario), cases, trial);
+  const isFixedInput =
+    judge.kind === "random" &&
+    plan.runs === undefined &&
+    judged.path !== undefined &&
+    Number.parseInt(judged.path, 10) >= declared.runs + judge.examples.length;
   return {
     t: "outcome",
     subject: subject.name,
@@ -87,18 +70,20 @@ export async function runProperty(
     seed,
     ms: now() - startedMs,
     ...judged,
+    ...(isFixedInput && { isFixedInput }),
   };
 }
 
-/** A sweep follows the declared runs, so a trial with fewer never reaches it. */
-function runsOf(
-  { seed, repeatsSweeps = false }: Omit<PlannedSubject, "file">,
-  { declared, judge }: Runner,
-  { runs = declared.runs }: SpecPlan,
-): number {
-  if (judge.kind !== "random" || runs < declared.runs) return runs;
-  const isRepeat = seed !== undefined && !repeatsSweeps && runs === declared.runs;
-  return isRepeat ? runs : runs + (judge.sweep?.().length ?? 0);
+async function thenCases(
+  judgeInputs: () => Promise<Judged>,
+  cases: readonly TableRow[],
+  trial: Trial,
+): Promise<Judged> {
+  if (Number(trial.only) >= FIRST_CASE_PATH) return await judgeTable(cases, trial, FIRST_CASE_PATH);
+  const judged = await judgeInputs();
+  if (judged.outcome !== "held" || trial.only !== undefined) return judged;
+  const worked = await judgeTable(cases, trial, FIRST_CASE_PATH);
+  return { ...judged, ...worked, runs: judged.runs + worked.runs };
 }
 
 function judgeBy(judge: Judge, trial: Trial, scenario: string | undefined): Promise<Judged> {
@@ -213,54 +198,6 @@ async function judgeAct(
   const counts = { runs: 1, shrinks: 0, act: report };
   if (error === undefined) return { outcome: "held", ...counts };
   return { ...describeFailure(error, "", printed()), ...counts, path: "0" };
-}
-
-async function judgeTable(
-  table: readonly TableRow[],
-  { limitMs, only, listsAll, onRun, onInput }: Trial,
-): Promise<Judged> {
-  const rows = table.filter((_, index) => only === undefined || only === `${index}`);
-  const startedMs = now();
-  let runs = 0;
-  for (const row of rows) {
-    const path = only ?? `${runs}`;
-    // Read before the run: the subject may mutate its input.
-    const { input } = row;
-    onRun(path);
-    if (only !== undefined) onInput(input);
-    try {
-      await withGuard(row.run);
-    } catch (error) {
-      const { outcome, failure } = describeFailure(error, input, printed());
-      const rest = listsAll ? rows.slice(runs + 1) : [];
-      const otherCases = await failingCases(rest, (index) => onRun(`${runs + 1 + index}`));
-      const listed = { ...failure, ...(otherCases.length > 0 && { otherCases }) };
-      return { outcome, failure: listed, runs: runs + 1, shrinks: 0, path };
-    }
-    runs += 1;
-    if (now() - startedMs > limitMs && runs < rows.length) {
-      const what = `still running after ${limitMs} ms, in case ${runs + 1} of ${rows.length}`;
-      return { outcome: "too-slow", runs, shrinks: 0, failure: { what } };
-    }
-  }
-  return { outcome: "held", runs, shrinks: 0 };
-}
-
-async function failingCases(
-  rows: readonly TableRow[],
-  onRow: (index: number) => void,
-): Promise<NonNullable<Failure["otherCases"]>> {
-  const cases = [];
-  for (const [index, { input, run }] of rows.entries()) {
-    onRow(index);
-    try {
-      await withGuard(run);
-    } catch (error) {
-      const { what, expected, actual } = describeFailure(error, input, "").failure;
-      cases.push({ what: error instanceof Violation ? what : input, expected, actual });
-    }
-  }
-  return cases;
 }
 
 /** Undefined for a scenario whose setup is not plain data. */

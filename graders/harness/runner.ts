@@ -7,6 +7,8 @@ import type { Explained } from "./sim/explain-failure.ts";
 export interface Runner {
   readonly declared: DeclaredProperty;
   readonly judge: Judge;
+  /** The worked cases, which follow the inputs of `judge`. */
+  readonly cases?: readonly TableRow[];
 }
 export type Judge =
   | {
@@ -15,6 +17,8 @@ export type Judge =
       readonly examples: readonly unknown[];
       /** The fixed inputs that `property` takes after its declared runs. */
       readonly sweep?: (() => readonly unknown[]) | undefined;
+      /** How many swarm runs follow the sweep. Default 0. */
+      readonly swarmRuns?: number;
       /** Shrinks a failing input with a custom strategy and traces its run. */
       readonly explain?: (
         input: unknown,

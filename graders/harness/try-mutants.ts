@@ -95,13 +95,13 @@ class Trial {
 
   async #tryOnce(
     mutant: string,
-    { declared, judge }: Runner,
+    { declared, ...runner }: Runner,
     coverage: Coverage,
     limitMs: number,
   ): Promise<MutantFate["fate"] | "too-slow"> {
     emit({ t: "trying", mutant, by: declared.id, limitMs });
     this.#switch.activate(mutant, WORK_FACTOR * (coverage.hits[mutant] ?? 0) + FREE_HITS);
-    const limited = { declared: { ...declared, limitMs }, judge };
+    const limited = { ...runner, declared: { ...declared, limitMs } };
     const { outcome, ms } = await runProperty(REFERENCE, limited, this.#plan);
     this.#switch.deactivate();
     this.#recordOf(coverage).add(ms, outcome !== "held");

@@ -34,6 +34,7 @@ export function contentHash(kata: Kata): string {
       examples,
     ]),
     ...(!isLegacy(kata) && { isStrict: true }),
+    judgeVersion: manifest.judgeVersion,
     waivers: manifest.waivers.map(({ check, about }) => [releasedCheckId(check), about]),
   };
   return createHash("sha256").update(JSON.stringify(content)).digest("hex").slice(0, 16);

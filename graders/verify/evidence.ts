@@ -8,6 +8,7 @@ import type { VerdictRecord } from "../content/model/verdict-record.ts";
 import type { SubjectRun } from "../grading/run/run-spec.ts";
 import type { JobQueue } from "./job-queue.ts";
 import type { Matrix } from "./matrix.ts";
+import type { Surveyed } from "./survey-inputs.ts";
 
 /** How much of a kata is checked. */
 export type Depth =
@@ -53,6 +54,8 @@ export interface Evidence {
   readonly stock: readonly StockResult[];
   /** The properties of the idea, run on answers that lack only polish. */
   readonly unpolished: ReadonlyMap<string, SubjectRun>;
+  /** What each property of the idea passes to the reference. */
+  readonly surveys: readonly Surveyed[];
   /** The CPU time of importing the spec. */
   readonly importMs: number;
   /** The kata at the base commit; undefined outside a repository or for a new kata. */

@@ -10,8 +10,8 @@ export interface Kill {
   /** The run that caught it with the common seed. Undefined for a budget. */
   readonly run?: number;
   /**
-   * On how many of the author's seeds a random property catches it. Undefined for tables and
-   * budgets, which do not depend on the seed.
+   * On how many of the author's seeds a random property catches it. Undefined for tables, fixed
+   * inputs and budgets, which do not depend on the seed.
    */
   readonly seeds?: { readonly broken: number; readonly of: number };
   readonly failure?: Failure;
@@ -20,11 +20,9 @@ export interface Kill {
 /** Maps each wrong answer to whatever caught it. */
 export type Matrix = Readonly<Record<string, readonly Kill[]>>;
 
-/** A killer must catch its wrong answer on at least this share of the author's seeds. */
-const MIN_KILL_SHARE = 0.9;
-
+/** Whether a killer catches its wrong answer on each of the author's seeds. */
 export function isReliable({ seeds }: Kill): boolean {
-  return seeds === undefined || seeds.broken >= seeds.of * MIN_KILL_SHARE;
+  return seeds === undefined || seeds.broken === seeds.of;
 }
 
 /** The properties that failed in a run. A crash or hang counts for the property that was running. */

@@ -1,4 +1,5 @@
 import type { Finding } from "../content/model/finding.ts";
+import { reachesRareCases } from "../content/model/kata-manifest.ts";
 import type { Kata } from "../content/model/kata.ts";
 import type { DeclaredProperty } from "../content/model/outcome.ts";
 import { STOCK_MISTAKES } from "./stock/stock-mistakes.ts";
@@ -11,14 +12,22 @@ const NEWER_CHECKS: ReadonlySet<string> = new Set([
   "spec-duration",
 ]);
 
-/** Whether a kata predates those checks: it has the flat layout of format 1, or is marked `legacy`. */
+/** Checks that judge version 2 adds. */
+const RARE_CASE_CHECKS: ReadonlySet<string> = new Set([
+  "narrow-pools",
+  "options-meet",
+  "sizes-reached",
+  "every-seed",
+]);
+
+/** Whether a kata predates the newer checks: it has the flat layout of format 1, or is marked `legacy`. */
 export function isLegacy({ paths, manifest }: Kata): boolean {
   return paths.isFlat || manifest.legacy === true;
 }
 
 /**
  * An upgrade must not reject a kata that used to pass, so the newer checks only remark on legacy
- * katas, and the newer stock mistakes only on specs without a sweep.
+ * katas or an older judge version, and the newer stock mistakes only on specs without a sweep.
  */
 export function separateRemarks(
   kata: Kata,
@@ -29,6 +38,7 @@ export function separateRemarks(
   const excused = STOCK_MISTAKES.filter(({ needsSweep }) => needsSweep && !hasSweep);
   const isRemark = ({ check, about }: Finding): boolean =>
     (isLegacy(kata) && NEWER_CHECKS.has(check)) ||
+    (!reachesRareCases(kata.manifest) && RARE_CASE_CHECKS.has(check)) ||
     (check === "stock-mistakes" && excused.some(({ id }) => id === about));
   return { findings: found.filter((it) => !isRemark(it)), remarks: found.filter(isRemark) };
 }

@@ -61,7 +61,10 @@ export async function retimeReference(
 ): Promise<Pick<Evidence, "second" | "seeds">> {
   const { reference } = kata;
   const seeded = CORRECT_SEEDS.slice(0, 3).map((seed) => ({ subject: reference, seed }));
-  const planned = [reference, ...seeded.map(({ seed }) => atSeed(reference, seed))];
+  const planned = [
+    reference,
+    ...seeded.map(({ seed }) => atSeed({ ...reference, isSpotCheck: true }, seed)),
+  ];
   const work = (): Promise<SubjectsRun> => {
     onStep(`timing: ${reference.name}`);
     return runSubjects(kata, planned, COMMON_SEED, { signal });
@@ -83,7 +86,9 @@ export async function runAuthorSeeds(
   const finished = ({ name }: Wrong) =>
     first.subjects.get(name)?.records.filter(({ outcome }) => outcome !== "too-slow") ?? [];
   const seeded = (wrong: Wrong): string[] =>
-    finished(wrong).flatMap(({ id, outcome }) => (outcome !== "held" && random.has(id) ? id : []));
+    finished(wrong).flatMap(({ id, outcome, isFixedInput = false }) =>
+      outcome !== "held" && random.has(id) && !isFixedInput ? id : [],
+    );
   const unaided = manifest.kind === "simulation";
   const planned = wrongs.flatMap((wrong) => [
     { ...plan(trial, wrong), only: finished(wrong).map(({ id }) => id) },

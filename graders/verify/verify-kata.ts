@@ -10,6 +10,7 @@ import type { VerdictRecord } from "../content/model/verdict-record.ts";
 import { typecheckEach } from "../grading/run/typecheck.ts";
 import { baseVersion } from "./base-version.ts";
 import { actMargins } from "./checks/act-margins.ts";
+import { benchLoads } from "./checks/bench-loads.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
 import { budgetSensitivity } from "./checks/budget-sensitivity.ts";
 import { builtIns } from "./checks/built-ins.ts";
@@ -23,11 +24,14 @@ import { files } from "./checks/files.ts";
 import { forbiddenApis } from "./checks/forbidden-apis.ts";
 import { idsImmutable } from "./checks/ids-immutable.ts";
 import { levels } from "./checks/levels.ts";
+import { narrowPools } from "./checks/narrow-pools.ts";
+import { optionsMeet } from "./checks/options-meet.ts";
 import { placeholders } from "./checks/placeholders.ts";
 import { points } from "./checks/points.ts";
 import { polish } from "./checks/polish.ts";
 import { requiredMistakes } from "./checks/required-mistakes.ts";
 import { rulesCovered } from "./checks/rules-covered.ts";
+import { sizesReached } from "./checks/sizes-reached.ts";
 import { specDuration } from "./checks/spec-duration.ts";
 import { specIsQuick } from "./checks/spec-is-quick.ts";
 import { statement } from "./checks/statement.ts";
@@ -56,6 +60,7 @@ import { retimeReference, runCommonSeed, runOtherSeeds } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
 import { runUnpolished } from "./run-unpolished.ts";
 import { tryStockMistakes } from "./stock/try-stock-mistakes.ts";
+import { surveyInputs } from "./survey-inputs.ts";
 import { collectVerdicts } from "./verdicts/collect-verdicts.ts";
 import { applyWaivers, type Waived } from "./waivers.ts";
 
@@ -81,6 +86,9 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   wrongsKilled,
   actMargins,
   stockMistakesCaught,
+  narrowPools,
+  optionsMeet,
+  sizesReached,
   unusedProperties,
   budgetFits,
   budgetSensitivity,
@@ -205,7 +213,10 @@ async function checkByRunning(trial: Trial, base: string | undefined): Promise<R
   const exampleFindings = await examples.find(trial);
   const levelFindings =
     exampleFindings.length > 0 ? [] : await levels.find(trial, ran.evidence?.declared ?? []);
-  return { ...ran, found: [...ran.found, ...exampleFindings, ...levelFindings] };
+  return {
+    ...ran,
+    found: [...ran.found, ...exampleFindings, ...levelFindings, ...(await benchLoads.find(trial))],
+  };
 }
 
 /** Runs the common seed, then the other seeds and budgets. Stops early if the reference fails. */
@@ -228,6 +239,7 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
     planted: [],
     stock: [],
     unpolished: new Map(),
+    surveys: [],
     base: baseVersion(kata, base),
   };
   if (!holdsAll(first.get(kata.reference.name))) {
@@ -236,17 +248,18 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
   }
   if (depth === "quick") return check(QUICK_CHECKS, quick);
 
-  const [measured, seeded, stock, unpolished] = await Promise.all([
+  const [measured, seeded, stock, unpolished, surveys] = await Promise.all([
     runBudgets(trial),
     runOtherSeeds(trial, common),
     tryStockMistakes(trial),
     runUnpolished(trial, declared),
+    surveyInputs(trial, declared),
   ]);
   const matrix = byWrong((name) => [
     ...seeded.matrix[name]!,
     ...budgetKills(measured.budgets[name]),
   ]);
-  const evidence = { ...quick, ...seeded, ...measured, stock, unpolished, matrix };
+  const evidence = { ...quick, ...seeded, ...measured, stock, unpolished, surveys, matrix };
   const isSlow =
     specDuration.find(evidence).length > 0 && deterministic.find(evidence).length === 0;
   const retimed = isSlow ? await retimeReference(trial, evidence) : {};

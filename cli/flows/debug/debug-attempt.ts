@@ -61,7 +61,7 @@ export async function debugAttempt(ctx: CliContext, args: DebugOptions): Promise
       );
     const env = {
       ...ctx.env,
-      KATA_PLAN: JSON.stringify(debugPlan(attempt.file, token, failed?.failure)),
+      KATA_PLAN: JSON.stringify(debugPlan(attempt.kata, attempt.file, token, failed?.failure)),
     };
     return exitOf(
       await runVitest(

@@ -29,5 +29,5 @@ export function prebuilt(kata: Kata): Prebuilt | undefined {
 export function sourceKey({ slug, paths, manifest }: Kata): string {
   const files = [...specFiles(paths), paths.stub, ...modulesIn(paths.solutionDir)];
   const contents = files.filter(existsSync).map((file) => readFileSync(file));
-  return shortHash([`${slug} ${manifest.specVersion}`, ...contents]);
+  return shortHash([`${slug} ${manifest.specVersion} ${manifest.judgeVersion}`, ...contents]);
 }

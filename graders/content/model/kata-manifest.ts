@@ -86,6 +86,8 @@ export const KataManifest = z.strictObject({
   status: z.enum(["draft", "stable"]),
   /** Part of the spec hash. Raise it when the engine judges this kata differently. Defaults to 1. */
   specVersion: z.int().min(1).optional(),
+  /** Part of the spec hash. Version 2 adds swarm runs, and the checks of what a spec reaches. Defaults to 1. */
+  judgeVersion: z.literal([1, 2]).optional(),
   /** A level unlocks when the properties of all earlier levels hold. */
   levels: z.array(KataLevel).min(2).max(9).optional(),
   /** The kata predates claims and stock mistakes, so the newer checks only produce remarks. */
@@ -130,3 +132,10 @@ export const KataManifest = z.strictObject({
   proven: z.string().optional(),
 });
 export type KataManifest = z.infer<typeof KataManifest>;
+
+/** A pack chooses when to move to the stricter judge, because the move outdates its students' scores. */
+export function reachesRareCases({
+  judgeVersion = 1,
+}: Pick<KataManifest, "judgeVersion">): boolean {
+  return judgeVersion >= 2;
+}

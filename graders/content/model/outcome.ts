@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { ActReport, DeclaredAct } from "./act-report.ts";
+import { InputSurvey } from "./input-survey.ts";
 import type { MutationPlan } from "./mutation.ts";
 import { ChartPanel } from "./time-chart.ts";
 import { Trace } from "./trace.ts";
@@ -87,10 +88,13 @@ export const PropertyRecord = z.strictObject({
   seed: z.int(),
   /** fast-check's path to the counterexample, or the row of a table; replays it together with the seed. */
   path: z.string().optional(),
+  /** A random property failed on an input that every seed has: of its sweep, swarm or worked cases. */
+  isFixedInput: z.boolean().optional(),
   /** The subject was too slow to finish shrinking, so the failure's size depends on the machine. */
   cutShort: z.boolean().optional(),
   failure: Failure.optional(),
   act: ActReport.optional(),
+  survey: InputSurvey.optional(),
 });
 export type PropertyRecord = z.infer<typeof PropertyRecord>;
 
@@ -147,6 +151,10 @@ export interface PlannedSubject {
   readonly seed?: number;
   /** Runs sweeps despite `seed`, to see whether a whole grade with that seed would fail. */
   readonly repeatsSweeps?: boolean;
+  /** The second pass of a grade, with a fresh `seed`. A property that has a swarm makes half of its runs. */
+  readonly isSpotCheck?: boolean;
+  /** Reports what the spec passes to the subject. */
+  readonly isSurveyed?: boolean;
   /** Plays acts with `seed` too. A grade plays them only with the common seed, for equal figures. */
   readonly repeatsActs?: boolean;
   /** Judged only if the previous subject had no failure, polish aside. */
@@ -173,6 +181,8 @@ export interface SpecPlan {
   /** Overrides the number of runs of each random property. */
   readonly runs?: number;
   readonly only?: string;
+  /** Whether random properties end with swarm runs. */
+  readonly swarms?: boolean;
   /** Announces each run before it starts, or each call as well. */
   readonly announces?: "runs" | "calls";
   /** Reports how many calls each property makes on the subject. */

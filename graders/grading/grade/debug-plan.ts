@@ -1,15 +1,23 @@
+import { reachesRareCases } from "../../content/model/kata-manifest.ts";
+import type { Kata } from "../../content/model/kata.ts";
 import { canonicalPath } from "../../content/files/canonical-path.ts";
 import type { Failure, SpecPlan } from "../../content/model/outcome.ts";
 import { decodeReplayToken } from "./replay-token.ts";
 
 /** The plan that runs the input of one failure exactly once, without a deadline. */
-export function debugPlan(file: string, token: string, failure: Failure | undefined): SpecPlan {
+export function debugPlan(
+  { manifest }: Kata,
+  file: string,
+  token: string,
+  failure: Failure | undefined,
+): SpecPlan {
   const { kata, property, seed, path, pins } = decodeReplayToken(token);
   return {
     slug: kata,
     subjects: [{ name: "attempt", file: canonicalPath(file), unaided: !pins, briefly: true }],
     exports: [],
     seed,
+    swarms: reachesRareCases(manifest),
     only: property,
     replay: { seed, path },
     debug: { scenario: failure?.scenario },

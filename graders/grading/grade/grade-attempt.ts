@@ -275,7 +275,15 @@ function specPlan(
       { name: "attempt", ...subject },
       ...(secondSeed === undefined
         ? []
-        : [{ name: FRESH_SEED_SUBJECT, ...subject, seed: secondSeed, afterSuccess: true }]),
+        : [
+            {
+              name: FRESH_SEED_SUBJECT,
+              ...subject,
+              seed: secondSeed,
+              afterSuccess: true,
+              isSpotCheck: true,
+            },
+          ]),
     ],
     exports: valueExports(readFileSync(stub, "utf8")),
     seed: seed ?? COMMON_SEED,

@@ -1,3 +1,4 @@
+import { reachesRareCases } from "../../content/model/kata-manifest.ts";
 import type { Kata } from "../../content/model/kata.ts";
 import type { SpecPlan } from "../../content/model/outcome.ts";
 import { RunnerRecord, type TestResult } from "../../content/model/spec-job.ts";
@@ -29,7 +30,7 @@ export interface SpecEnd extends ProcessEnd {
 
 /** Runs a spec in one contained process, and resolves however the process ends. */
 export async function containSpec(
-  { paths }: Pick<Kata, "paths">,
+  { paths, manifest }: Pick<Kata, "paths"> & Partial<Pick<Kata, "manifest">>,
   plan: SpecPlan,
   { signal, replaced, warm, onRecord }: ContainSpecOptions,
 ): Promise<SpecEnd> {
@@ -40,7 +41,7 @@ export async function containSpec(
   const { code, maps } = await withCopiers(compiled.code, compiled.sources);
   const locations = new SourceLocations(compiled.sources, maps);
   let result: Pick<SpecEnd, "problem" | "tests"> = { problem: undefined, tests: [] };
-  worker.begin({ ...plan, code }, (json) => {
+  worker.begin({ ...plan, swarms: reachesRareCases(manifest ?? {}), code }, (json) => {
     const record = isFromRunner(json) ? RunnerRecord.safeParse(json).data : undefined;
     if (record === undefined) return onRecord(locations.restore(json), worker);
     if (record.t === "importing") {

@@ -64,7 +64,7 @@ export type SpecProgress =
  * @throws KataError `content-broken` when the spec itself cannot be defined.
  */
 export async function runSpec(
-  kata: Pick<Kata, "paths">,
+  kata: Pick<Kata, "paths" | "manifest">,
   plan: SpecPlan,
   {
     signal,

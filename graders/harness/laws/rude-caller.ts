@@ -3,6 +3,7 @@ import { deepEqual } from "../deep-equal.ts";
 import { type Around, intercept, type Use } from "../intercept.ts";
 import { stepsSoFar } from "../play-script.ts";
 import type { Player, Script } from "../script.ts";
+import { inSwarm } from "../swarm/swarm.ts";
 import { StepThrew, Violation, stringify } from "../violation.ts";
 import { copyData, hasMethods, spoilData } from "./caller-data.ts";
 
@@ -33,24 +34,37 @@ export interface RudeCaller<Exports, Setup, Step> {
 interface RudeScript<Setup, Step> extends Script<Setup, Step> {
   /** What the second instance does meanwhile. */
   readonly neighbour: Script<Setup, Step>;
+  /** Whether the caller also checks that its arguments come back unchanged. */
+  readonly checksArguments?: boolean;
 }
 
 export function withNeighbour<Setup, Step>(
   scripts: fc.Arbitrary<Script<Setup, Step>>,
 ): fc.Arbitrary<RudeScript<Setup, Step>> {
-  return fc
+  const apart = fc
     .tuple(scripts, scripts)
     .map(([{ setup, steps }, neighbour]) => ({ setup, steps, neighbour }));
+  // A twin makes each call just before the subject, so a promise that instances share is still pending.
+  const twins = scripts.map(({ setup, steps }) => ({
+    setup,
+    steps,
+    neighbour: { setup, steps },
+    checksArguments: true,
+  }));
+  return inSwarm<RudeScript<Setup, Step>>(apart, twins);
 }
 
 /** Plays a script undisturbed, then once for each rudeness: the answers must be the same. */
 export async function judgeRudeCaller<Exports extends object, Setup, Step>(
-  { setup, steps, neighbour }: RudeScript<Setup, Step>,
+  { setup, steps, neighbour, checksArguments = false }: RudeScript<Setup, Step>,
   { exports, subject, except = [] }: RudeCaller<Exports, Setup, Step>,
 ): Promise<void> {
-  const polite = subject(exports, setup);
+  let change: Violation | undefined;
+  const watch = watchArguments(except, (found) => (change ??= found));
+  const polite = subject(checksArguments ? intercept(exports, watch) : exports, setup);
   const answers: unknown[] = [];
   for (const step of steps) answers.push(copyData(await polite(step)));
+  if (change !== undefined) throw change;
 
   for (const [name, { does, around }] of Object.entries(RUDENESS)) {
     if (except.includes(name as Rudeness)) continue;
@@ -77,6 +91,30 @@ export async function judgeRudeCaller<Exports extends object, Setup, Step>(
         throw new Violation({ ...failure(), actual: stringify(answer) });
     }
   }
+}
+
+/** Reports instead of throwing, because a spec may take an exception for the subject's answer. */
+function watchArguments(
+  except: readonly Rudeness[],
+  onChange: (change: Violation) => void,
+): Around {
+  return ({ kind, name, args }, proceed) => {
+    if (except.includes(kind === "new" ? "options" : "arguments")) return proceed(args);
+    const lent = args.map(copyData);
+    const result = proceed(lent);
+    const i = lent.findIndex((argument, at) => !deepEqual(argument, args[at]));
+    if (i >= 0) {
+      const what = `argument ${i + 1} of ${name}, after the call`;
+      onChange(
+        new Violation({
+          what,
+          expected: `${stringify(args[i])}, unchanged`,
+          actual: stringify(lent[i]),
+        }),
+      );
+    }
+    return result;
+  };
 }
 
 /** The subject gets copies, which are spoiled as soon as it returns, before any promise settles. */

@@ -1,3 +1,5 @@
+import fc from "fast-check";
+import * as awkward from "../arbitraries/awkward.ts";
 import {
   ABSENT,
   type Choices,
@@ -14,10 +16,13 @@ const LETTERS = ["a", "b", "c", "d"];
 /** "B" sorts before "a", and "10" before "9". */
 const ODD_KEYS = ["B", "", "A", "10", "9", "é", "😀"];
 const FALSY = [0, "", false, null, undefined];
+/** The smallest n for which `n * (1 / n)` is not 1. */
+const INEXACT = 49;
 const WORD_LIMITS = [2 ** 31, 2 ** 32 + 1];
 
 /**
- * Names an entry. Short sequences use the first two, and large scripts make up sorted strings.
+ * Names an entry. Short sequences use the first two, and large scripts make up sorted strings. If the
+ * edges have a capital letter and a digit, as by default, swarm runs make up similar keys, and many keys.
  * @param usual default "a" to "d"
  * @param edges default "", and strings that differ in case, sort unexpectedly or are not ASCII
  */
@@ -25,7 +30,17 @@ export function key<T = string>(
   usual: readonly T[] = LETTERS as T[],
   edges: readonly T[] = ODD_KEYS as T[],
 ): Domain<T> {
-  return { ...domainOf(usual), edges, largest: usual[0] as T, enumerated: 2, role: "key" };
+  const has = (pattern: RegExp): boolean =>
+    edges.some((it) => typeof it === "string" && pattern.test(it));
+  const isAnyString = typeof usual[0] === "string" && has(/^[A-Z]/) && has(/^\d/);
+  return {
+    ...domainOf(usual),
+    edges,
+    largest: usual[0] as T,
+    enumerated: 2,
+    role: "key",
+    isAnyString,
+  };
 }
 
 /**
@@ -37,7 +52,8 @@ export function value<T = unknown>(
   usual: readonly T[] = [1, 2, 3] as T[],
   edges: readonly T[] = FALSY as T[],
 ): Domain<T> {
-  return { ...domainOf(usual), edges, role: "value" };
+  const more = Object.is(edges, FALSY) ? (awkward.value() as fc.Arbitrary<T>) : undefined;
+  return { ...domainOf(usual), edges, role: "value", wide: more };
 }
 
 /** A new ID in each call: "A", "B", "C" and so on. */
@@ -59,11 +75,34 @@ export function earlierId(count = 8): Domain<string> {
 /**
  * An integer in the range that the statement allows. Its edges are both ends, 0, 1, and numbers past
  * 31 and 32 bits. Pass `Infinity` as `max` if there is no limit: the end is then the largest safe integer.
+ * Swarm runs draw from the whole range, mostly near the usual values.
  */
 export function integer(min: number, max: number, usual: readonly number[]): Domain<number> {
   const largest = Math.min(max, Number.MAX_SAFE_INTEGER);
   const edges = [min, 0, 1, ...WORD_LIMITS, largest].filter((n) => n >= min && n <= max);
-  return { ...domainOf(usual), edges, largest };
+  const domain = { ...domainOf(usual), edges, largest };
+  const isRange = [min, largest, ...usual].every(Number.isSafeInteger) && min <= largest;
+  if (!isRange) return domain;
+  const near = fc.integer({
+    min: Math.max(min, Math.min(0, largest, ...usual)),
+    max: Math.min(largest, Math.max(min, 2 * Math.abs(usual[0]!) + 6)),
+  });
+  const inexact = min <= INEXACT && INEXACT <= max ? fc.constant(INEXACT) : near;
+  const any = awkward.count(min, max, usual);
+  return wide(domain, fc.oneof(near, any, any, inexact));
+}
+
+/** Adds the values of any generator, for swarm runs: `arg.wide([50, 100], awkward.count(1, 100))`. */
+export function wide<T>(choices: Choices<T>, more: fc.Arbitrary<T>): Domain<T> {
+  return { ...domainOf(choices), wide: more };
+}
+
+/**
+ * How far a token, attempt or epoch is from the current one: mostly 0, below 0 for a stale one, and
+ * above 0 for one from the future. Add it to the current number in a wrapper.
+ */
+export function staleOrEarly(): Domain<number> {
+  return { ...domainOf([0, -1, 1, 0, 0, 0]), edges: [-2, 2], largest: 0, enumerated: 3 };
 }
 
 /** A time relative to that of the call: -5 is 5 ms before it. It is never below 0. */
@@ -83,9 +122,9 @@ export function each<const T>(values: readonly T[]): Domain<T> {
 
 /** An argument or option that may be left out. Leaving it out counts as simplest and as largest. */
 export function optional<T>(choices: Choices<T>): Domain<T | undefined> {
-  const { usual, edges } = domainOf(choices);
+  const { usual, edges, wide: more } = domainOf(choices);
   const absent = ABSENT as unknown as undefined;
-  return { usual: [absent, ...usual], edges, largest: absent, enumerated: 1 };
+  return { usual: [absent, ...usual], edges, largest: absent, enumerated: 1, wide: more };
 }
 
 /** An options object. Each edge of each field is tried alone, and each pair of fields together. */

@@ -1,3 +1,5 @@
+import type fc from "fast-check";
+
 /** The values that one argument or option can take. Make one with `arg`. */
 export interface Domain<T = unknown> {
   /** What most calls use, simplest first. Failures shrink toward the first. */
@@ -10,6 +12,10 @@ export interface Domain<T = unknown> {
   readonly enumerated: number;
   /** Set by the function of `arg` that has this name. */
   readonly role?: "key" | "id" | "number" | "value" | "instant";
+  /** More values, which only swarm runs draw. */
+  readonly wide?: fc.Arbitrary<T> | undefined;
+  /** Whether swarm runs may make up keys. */
+  readonly isAnyString?: boolean | undefined;
   /** Set for an options object. */
   readonly fields?: Fields;
 }

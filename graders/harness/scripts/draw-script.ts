@@ -4,7 +4,7 @@ import { lookAt, type Move, moveOf, type Operation, type Recipe, scriptOf } from
 import type { CallScript } from "./step.ts";
 
 /** The start of time, just before 32 bits run out, and today. */
-const STARTS_MS = [0, 0, 2 ** 32 - 5, 1_700_000_000_000];
+export const STARTS_MS: readonly number[] = [0, 0, 2 ** 32 - 5, 1_700_000_000_000];
 const MAX_FINAL_KEYS = 4;
 const MAX_SETUP_DRAWS = 1_000;
 
@@ -26,6 +26,27 @@ export function keysIn(moves: readonly Move[]): unknown[] {
   return [...new Set(keys)];
 }
 
+/** A setup that `where` allows. Each try takes its values from a new source. */
+export function drawSetup(
+  recipe: Recipe,
+  newSource: () => { value(field: Domain): unknown },
+): object {
+  for (let draws = 0; draws < MAX_SETUP_DRAWS; draws += 1) {
+    const source = newSource();
+    const setup = mapFields(recipe.setup, (field) => source.value(field));
+    if (recipe.allows(setup)) return setup;
+  }
+  throw new Error("scripts: `where` refuses every setup");
+}
+
+export function weighted<T extends { readonly weight: number }>(
+  choices: readonly T[],
+  random: Random,
+): T {
+  let left = random.next() * choices.reduce((sum, { weight }) => sum + weight, 0);
+  return choices.find(({ weight }) => (left -= weight) < 0) ?? choices[0]!;
+}
+
 /** Draws the parts of one script. */
 export class Draw {
   readonly #recipe: Recipe;
@@ -45,11 +66,7 @@ export class Draw {
   }
 
   setup(): object {
-    for (let draws = 0; draws < MAX_SETUP_DRAWS; draws += 1) {
-      const setup = mapFields(this.#recipe.setup, (field) => this.#value(field));
-      if (this.#recipe.allows(setup)) return setup;
-    }
-    throw new Error("scripts: `where` refuses every setup");
+    return drawSetup(this.#recipe, () => ({ value: (field) => this.#value(field) }));
   }
 
   moves(count: number): Move[] {
@@ -62,16 +79,11 @@ export class Draw {
     const moves: Move[] = [];
     for (let i = 0; i < count; i += 1) {
       if (gapsMs.length > 0) moves.push(this.oneOf(gapsMs));
-      const operation = this.#weighted(steps);
+      const operation = weighted(steps, this.#random);
       moves.push(move(operation));
-      if (joins.includes(operation)) moves.push(move(this.#weighted(calls)));
+      if (joins.includes(operation)) moves.push(move(weighted(calls, this.#random)));
     }
     return moves;
-  }
-
-  #weighted(operations: readonly Operation[]): Operation {
-    let left = this.#random.next() * operations.reduce((sum, { weight }) => sum + weight, 0);
-    return operations.find(({ weight }) => (left -= weight) < 0) ?? operations[0]!;
   }
 
   #value(domain: Domain): unknown {

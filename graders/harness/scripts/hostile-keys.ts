@@ -9,6 +9,6 @@ export function withHostileKeys(domain: Domain): Domain {
   if (fields !== undefined)
     return { ...domain, fields: mapFields(fields, withHostileKeys) as Fields };
   return role === "key" && typeof usual[0] === "string"
-    ? { ...domain, edges: HOSTILE_KEYS }
+    ? { ...domain, edges: HOSTILE_KEYS, isAnyString: true }
     : domain;
 }

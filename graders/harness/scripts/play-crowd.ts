@@ -6,6 +6,13 @@ import type { Crowd, Step } from "./step.ts";
 const MAX_CPU_MS = 700;
 const WARM_UP_MS = 100;
 
+let isPlaying = false;
+
+/** Whether the call that is under way belongs to a crowd, so that its answer is not judged. */
+export function isCrowdCall(): boolean {
+  return isPlaying;
+}
+
 /** Plays a crowd and the steps after it. No answer is judged: only an exception is a failure. */
 export function playCrowd(
   { size, stepAt }: Crowd,
@@ -14,6 +21,7 @@ export function playCrowd(
 ): void {
   const played: string[] = [];
   const play = (step: Step, entries: number): void => {
+    isPlaying = true;
     try {
       subject(step);
     } catch (error) {
@@ -23,6 +31,8 @@ export function playCrowd(
       const soFar = [...(entries > 0 ? [crowd] : []), ...played, stringify(step)];
       const what = `${stringify(step)}, after ${calls}`;
       throw new StepThrew({ what, steps: soFar, expected: "an answer" }, error);
+    } finally {
+      isPlaying = false;
     }
   };
   const startMs = usedMs();

@@ -1,5 +1,7 @@
 import fc from "fast-check";
 import { SeededRandom } from "../../kit/seeded-random.ts";
+import { SwarmRandom } from "../swarm/swarm-random.ts";
+import { swarmScript } from "../swarm/swarm-script.ts";
 import { withSweep } from "../sweep.ts";
 import type { Choices } from "./domain.ts";
 import { drawScript } from "./draw-script.ts";
@@ -25,6 +27,8 @@ const SWEEP = [
   floodedHistories,
   hugeScripts,
 ];
+const SWARM_RUNS = 160;
+const TIMELINE_SWARM_RUNS = 50;
 
 /**
  * Generates scripts of calls. After the random ones, a property sweeps what authors forget: all short
@@ -47,7 +51,7 @@ export function sweptScripts<Setup, More>(
   toRecipe: (options: ScriptOptions<Setup> & More) => Recipe,
 ): Scripts<Setup, More> {
   const recipe = toRecipe(options);
-  return withSweep(new Scripts<Setup, More>(options, toRecipe), () => [
+  return withSweep(new Scripts<Setup, More>(options, toRecipe, true), () => [
     ...(options.stories ?? []),
     ...(SWEEP.flatMap((part) => part(recipe)) as CallScript<Setup>[]),
   ]);
@@ -63,13 +67,17 @@ export class Scripts<Setup, More = unknown> extends fc.Arbitrary<CallScript<Setu
   readonly #options: ScriptOptions<Setup> & More;
   readonly #recipeOf: (options: ScriptOptions<Setup> & More) => Recipe;
   readonly #recipe: Recipe;
+  /** False for a variant. */
+  readonly #isMain: boolean;
 
   /** @internal */
   constructor(
     options: ScriptOptions<Setup> & More,
     toRecipe: (options: ScriptOptions<Setup> & More) => Recipe,
+    isMain = false,
   ) {
     super();
+    this.#isMain = isMain;
     this.#options = options;
     this.#recipeOf = toRecipe;
     this.#recipe = toRecipe(options);
@@ -111,9 +119,18 @@ export class Scripts<Setup, More = unknown> extends fc.Arbitrary<CallScript<Setu
     return new Scripts<Setup, More>({ ...this.#options, ...tables }, this.#recipeOf);
   }
 
+  /** @internal The main scripts get the most swarm runs, because all features meet in them. */
+  get swarmRuns(): number | undefined {
+    if (!this.#isMain) return undefined;
+    return this.#recipe.finish.length > 0 ? TIMELINE_SWARM_RUNS : SWARM_RUNS;
+  }
+
   /** @internal */
   generate(random: fc.Random): fc.Value<CallScript<Setup>> {
-    const script = drawScript(this.#recipe, new SeededRandom(random.nextInt(0, 2 ** 31 - 1)));
+    const script =
+      random instanceof SwarmRandom
+        ? swarmScript(this.#recipe, random.uniform, this.#isMain)
+        : drawScript(this.#recipe, new SeededRandom(random.nextInt(0, 2 ** 31 - 1)));
     return new fc.Value(script as CallScript<Setup>, Infinity);
   }
 

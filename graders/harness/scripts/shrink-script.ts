@@ -24,26 +24,60 @@ export function* smallerScripts(
     }
   }
   if (steps.length > MAX_READABLE_STEPS) return;
-  for (const setup of simplerValues({ fields: recipe.setup }, script.setup) as object[]) {
-    if (recipe.allows(setup)) yield [{ ...script, setup }, 2];
-  }
+  yield* simplerSetups(recipe, script, earlierValues);
   for (const simplify of [renamedKeys, simplerArguments, earlierTimes]) {
     for (const simpler of simplify(recipe, steps)) yield [{ ...script, steps: simpler }, 2];
   }
+  // Last, because a replay token counts the candidates before its own.
+  yield* simplerSetups(recipe, script, usualValues);
+  for (const simpler of simplerArguments(recipe, steps, usualValues))
+    yield [{ ...script, steps: simpler }, 2];
 }
 
+/** Proposes replacements for a value. */
+type Simplify = (domain: Domain, value: unknown) => readonly unknown[];
+
 /** The values that come before this one in its domain. None, if it is not from the domain. */
-function simplerValues(domain: Domain | Pick<Domain, "fields">, value: unknown): unknown[] {
-  const { fields } = domain;
-  if (fields === undefined) {
-    const values = valuesOf(domain as Domain);
-    const rank = values.findIndex((other) => Object.is(other, value));
-    return values.slice(0, Math.max(0, rank));
+function earlierValues(domain: Domain, value: unknown): unknown[] {
+  const values = valuesOf(domain);
+  return values.slice(
+    0,
+    Math.max(
+      0,
+      values.findIndex((other) => Object.is(other, value)),
+    ),
+  );
+}
+
+/** The usual values, in place of a value that a swarm run made up. */
+function usualValues(domain: Domain, value: unknown): readonly unknown[] {
+  const isMadeUp =
+    domain.wide !== undefined && value !== ABSENT && !valuesOf(domain).includes(value);
+  return isMadeUp ? domain.usual : [];
+}
+
+function* simplerSetups(
+  recipe: Recipe,
+  script: Script,
+  simplify: Simplify,
+): Generator<[Script, number]> {
+  for (const setup of simplerValues({ fields: recipe.setup }, script.setup, simplify) as object[]) {
+    if (recipe.allows(setup)) yield [{ ...script, setup }, 2];
   }
+}
+
+/** An options object is simplified one field at a time. */
+function simplerValues(
+  domain: Domain | Pick<Domain, "fields">,
+  value: unknown,
+  simplify: Simplify = earlierValues,
+): readonly unknown[] {
+  const { fields } = domain;
+  if (fields === undefined) return simplify(domain as Domain, value);
   const given = Object(value) as Record<string, unknown>;
   const current = (name: string): unknown => (name in given ? given[name] : ABSENT);
   return Object.entries(fields).flatMap(([name, field]) =>
-    simplerValues(field, current(name)).map((simpler) =>
+    simplerValues(field, current(name), simplify).map((simpler) =>
       mapFields({ ...given, ...fields }, (_, other) => (other === name ? simpler : current(other))),
     ),
   );
@@ -74,13 +108,17 @@ function* renamedKeys(recipe: Recipe, steps: readonly Step[]): Generator<Step[]>
   }
 }
 
-function* simplerArguments(recipe: Recipe, steps: readonly Step[]): Generator<Step[]> {
+function* simplerArguments(
+  recipe: Recipe,
+  steps: readonly Step[],
+  simplify?: Simplify,
+): Generator<Step[]> {
   for (const [index, step] of steps.entries()) {
     const domains = domainsOf(recipe, step) ?? [];
     const args = domains.map((_, i) => (i < step.args.length ? step.args[i] : ABSENT));
     for (const [i, domain] of domains.entries()) {
       if (domain.role === "instant") continue;
-      for (const simpler of simplerValues(domain, args[i])) {
+      for (const simpler of simplerValues(domain, args[i], simplify)) {
         yield steps.with(index, rebuilt(recipe, step, args.with(i, simpler), step.atMs));
       }
     }

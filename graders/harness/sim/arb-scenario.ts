@@ -8,6 +8,8 @@ import type {
   Profile,
   Scenario,
 } from "../../kit/sim/scenario.ts";
+import { inSwarm } from "../swarm/swarm.ts";
+import { staleMessages } from "./stale-messages.ts";
 
 /** The range of scenarios that `arbScenario` generates. */
 export interface ScenarioSpec<Req, Setup> {
@@ -73,8 +75,12 @@ export function arbScenario<Req = never, Setup = null>(
         maxLength: (spec.faults ?? []).length === 0 ? 0 : (spec.maxFaults ?? 8),
       }),
       setup: setup ?? fc.constant(undefined),
+      stale: inSwarm(
+        fc.constant<Fault[]>([]),
+        staleMessages(spec.faults ?? [], (kind) => arbFaultOf(kind, length)),
+      ),
     })
-    .map(({ seed, nodes, ops, faults, setup: drawn, ...noise }): Scenario<Req, Setup> => {
+    .map(({ seed, nodes, ops, faults, stale, setup: drawn, ...noise }): Scenario<Req, Setup> => {
       const travel = perKb === undefined ? {} : { perKb };
       const profile: Profile = { ...noise, ...travel, fifo, shuffleTies };
       return {
@@ -82,7 +88,7 @@ export function arbScenario<Req = never, Setup = null>(
         nodes,
         profile,
         ops: ops.map((op) => ({ ...op, node: op.node % nodes })),
-        faults: faults.map((fault) => fitFault(fault, nodes)),
+        faults: [...faults, ...stale].map((fault) => fitFault(fault, nodes)),
         healAt: length,
         settle,
         maxDown: typeof maxDown === "number" ? maxDown : maxDown(nodes),

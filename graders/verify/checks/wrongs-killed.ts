@@ -4,7 +4,7 @@ import type { EvidenceCheck } from "../evidence.ts";
 import { isReliable } from "../matrix.ts";
 import { timingOf } from "../noise.ts";
 
-/** Every wrong answer is caught by each property and budget it names, on nearly every seed. */
+/** Every wrong answer is caught by each property and budget it names, on every seed. */
 export const wrongsKilled: EvidenceCheck = {
   id: "wrongs-killed",
   find({ kata, depth, matrix, budgets }) {
@@ -26,8 +26,15 @@ export const wrongsKilled: EvidenceCheck = {
         if (kill.seeds === undefined || isReliable(kill)) return [];
         const { broken, of } = kill.seeds;
         const message = `${name} survives ${killer} at ${of - broken} of ${of} seeds`;
+        // A single miss has an ID of its own, because judge version 1 only remarks on it.
+        const check = of - broken === 1 ? "every-seed" : where.check;
         return [
-          { ...where, message, fix: "Aim the generator at it, or give the property more runs." },
+          {
+            ...where,
+            check,
+            message,
+            fix: "Aim the generator at it, or add a story that shows it.",
+          },
         ];
       });
     });

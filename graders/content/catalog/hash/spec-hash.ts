@@ -14,18 +14,12 @@ import { prebuilt } from "../prebuilt.ts";
 import { codeHash, interfaceHash } from "./code-hash.ts";
 import { HASH_DIGITS, shortHash } from "./short-hash.ts";
 
-/**
- * Stands for the engine in every spec hash. Raising it outdates all scores, those of packs too, so
- * raise it only for a change that judges most katas differently. For a few, raise their `specVersion`.
- */
-const JUDGE_VERSION: number = 1;
-
 /** Released hashes of packs include this version of fast-check. It does not follow upgrades. */
 const RELEASED_FAST_CHECK = "4.10.2";
 
 /**
  * Scores with equal spec hashes are comparable. The hash covers a kata's stub, spec, bench and
- * families, its `specVersion` and the judge version, but none of the engine's code.
+ * families, its `specVersion` and `judgeVersion`, but none of the engine's code.
  */
 export function specHash(kata: Kata): string {
   return isBuiltIn(kata) ? (prebuilt(kata)?.specHash ?? hashByCode(kata)) : hashByBytes(kata);
@@ -47,7 +41,8 @@ export function equalSpecs(kata: Kata): SpecVersion[] {
 /** The hashes that earlier releases gave the current files of a third-party kata. */
 function earlierSpecs(kata: Kata, current: SpecVersion): SpecVersion[] {
   // The first release hashed no versions, so its hash would outlive a raised version.
-  const isFirstVersion = JUDGE_VERSION === 1 && (kata.manifest.specVersion ?? 1) === 1;
+  const { judgeVersion = 1, specVersion = 1 } = kata.manifest;
+  const isFirstVersion = judgeVersion === 1 && specVersion === 1;
   const hashes = new Set(
     (isFirstVersion ? [specHashOf1c3bc04, hashByBytes] : []).flatMap((hash) =>
       HASHED_LINE_ENDINGS.map((ends) => hash(kata, ends)),
@@ -98,6 +93,6 @@ function hashByBytes(kata: Kata, lineEnds?: LineEndings): string {
   return shortHash([...contents, ...versions(kata), RELEASED_FAST_CHECK]);
 }
 
-function versions({ manifest: { specVersion = 1 } }: Kata): string[] {
-  return [`judge ${JUDGE_VERSION}`, ...(specVersion === 1 ? [] : [`spec ${specVersion}`])];
+function versions({ manifest: { judgeVersion = 1, specVersion = 1 } }: Kata): string[] {
+  return [`judge ${judgeVersion}`, ...(specVersion === 1 ? [] : [`spec ${specVersion}`])];
 }

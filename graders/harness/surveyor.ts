@@ -1,0 +1,101 @@
+import type { InputSurvey } from "../content/model/input-survey.ts";
+import { type Around, intercept } from "./intercept.ts";
+import { hasMethods } from "./laws/caller-data.ts";
+import { isCrowdCall } from "./scripts/play-crowd.ts";
+
+const MAX_VALUES = 12;
+const MAX_TEXT_LENGTH = 100;
+const MAX_PLACES = 300;
+const MAX_SWITCH_SETS = 64;
+const MAX_DEPTH = 4;
+/** Of a longer list, only the first items are looked at. */
+const MAX_ITEMS = 12;
+
+/** Records what a spec passes to its subject, so that `kata author verify` can tell what it never tries. */
+export class Surveyor {
+  #values = new Map<string, Set<string | number>>();
+  #switches = new Map<string, Map<string, string[]>>();
+  #largestSize = 0;
+  /** Since the latest instance was built. */
+  readonly #calls = new Map<string, number>();
+
+  watch<Exports extends object>(exports: Exports): Exports {
+    const around: Around = ({ kind, name, args }, proceed) => {
+      if (kind === "read" || isCrowdCall()) return proceed(args);
+      const builds = kind === "new" || (/^(create|open)/.test(name) && name in exports);
+      if (builds) this.#calls.clear();
+      else if (!(name in exports)) this.#count(name);
+      const callee = kind === "new" ? `new ${name}` : name;
+      args.forEach((arg, i) => this.#note(`${callee}(#${i + 1})`, arg, MAX_DEPTH));
+      const result = proceed(args);
+      if (Array.isArray(result)) this.#reach(result.length);
+      // The handlers of a node or a service.
+      return builds && hasMethods(result) ? intercept(result as object, around) : result;
+    };
+    return intercept(exports, around);
+  }
+
+  /** Everything since the last time. */
+  take(): InputSurvey {
+    const survey = {
+      values: Object.fromEntries([...this.#values].map(([place, all]) => [place, [...all]])),
+      switches: Object.fromEntries(
+        [...this.#switches].map(([place, all]) => [place, [...all.values()]]),
+      ),
+      largestSize: this.#largestSize,
+    };
+    [this.#values, this.#switches, this.#largestSize] = [new Map(), new Map(), 0];
+    return survey;
+  }
+
+  #count(method: string): void {
+    const calls = (this.#calls.get(method) ?? 0) + 1;
+    this.#calls.set(method, calls);
+    this.#reach(calls);
+  }
+
+  #reach(size: number): void {
+    this.#largestSize = Math.max(this.#largestSize, size);
+  }
+
+  #note(place: string, value: unknown, depth: number): void {
+    if (typeof value === "string") {
+      this.#reach(value.length);
+      this.#noteValue(place, value.slice(0, MAX_TEXT_LENGTH));
+    } else if (Number.isFinite(value)) this.#noteValue(place, value as number);
+    else if (typeof value !== "object" || value === null || depth === 0) return;
+    else if (value instanceof Uint8Array) this.#reach(value.length);
+    else if (value instanceof Map || value instanceof Set) this.#reach(value.size);
+    else if (Array.isArray(value)) {
+      this.#reach(value.length);
+      for (const item of value.slice(0, MAX_ITEMS)) this.#note(`${place}[]`, item, depth - 1);
+    } else if ([Object.prototype, null].includes(Reflect.getPrototypeOf(value))) {
+      this.#noteFields(place, value, depth);
+    }
+  }
+
+  #noteFields(place: string, object: object, depth: number): void {
+    const names = Object.keys(object);
+    this.#reach(names.length);
+    const on: string[] = [];
+    for (const name of names.slice(0, 2 * MAX_ITEMS)) {
+      // A spec may count the reads of a getter.
+      const field: unknown = Reflect.getOwnPropertyDescriptor(object, name)?.value;
+      if (field !== undefined && field !== false) on.push(name);
+      this.#note(`${place}.${name}`, field, depth - 1);
+    }
+    const sets = entryAt(this.#switches, place, () => new Map<string, string[]>());
+    if (sets !== undefined && sets.size < MAX_SWITCH_SETS) sets.set(on.join(), on);
+  }
+
+  #noteValue(place: string, value: string | number): void {
+    const values = entryAt(this.#values, place, () => new Set<string | number>());
+    if (values !== undefined && values.size < MAX_VALUES) values.add(value);
+  }
+}
+
+/** An object that serves as a map has a place for each of its keys, so their number is limited. */
+function entryAt<T>(entries: Map<string, T>, place: string, create: () => T): T | undefined {
+  if (!entries.has(place) && entries.size < MAX_PLACES) entries.set(place, create());
+  return entries.get(place);
+}
