@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Rollout } from "./stub.ts";
+import { planRollout, Rollout } from "./stub.ts";
 
 const options = {
   clock: { now: () => 0 },
@@ -35,4 +35,17 @@ test("rolls a worse version back for good", () => {
 test("blames neither a shared outage nor chance on the canary", () => {
   expect(new Rollout(options).tick(bad, bad)).toBe(10);
   expect(new Rollout(options).tick(good, { requests: 100, errors: 3 })).toBe(10);
+});
+
+test("plans to start small, try real load and finish on time", () => {
+  const { stages, bakeMs } = planRollout({
+    requestsPerMinute: 600_000,
+    errorRate: 0.01,
+    maxFailedRequests: 3_000,
+    slowFaultMinutes: 10,
+    deadlineMinutes: 60,
+  });
+  expect(stages[0]).toBeLessThanOrEqual(0.5);
+  expect(stages.at(-1)).toBeGreaterThanOrEqual(25);
+  expect(stages.length * bakeMs).toBeLessThanOrEqual(60 * 60_000);
 });

@@ -28,3 +28,23 @@ export class Rollout {
     throw new Error("unimplemented: Rollout.tick");
   }
 }
+
+/** Always valid. All but `errorRate` are integers. */
+export interface Service {
+  /** From 1,000 to 10^7. */
+  readonly requestsPerMinute: number;
+  /** The share of requests that usually fail, from 0.001 to 0.02. */
+  readonly errorRate: number;
+  /** How many requests a broken version may fail. At least 1,000. */
+  readonly maxFailedRequests: number;
+  /** The latest minute in which a slow fault, such as a leak, shows. From 1 to 60. */
+  readonly slowFaultMinutes: number;
+  /** At least 20, at least 4 × `slowFaultMinutes`, and long enough for 2,000 usual errors. */
+  readonly deadlineMinutes: number;
+}
+
+export type Plan = Omit<RolloutOptions, "clock">;
+
+export function planRollout(service: Service): Plan {
+  throw new Error("unimplemented: planRollout");
+}

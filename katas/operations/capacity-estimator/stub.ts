@@ -47,7 +47,7 @@ export function serversNeeded(load: Load): number {
   throw new Error("unimplemented: serversNeeded");
 }
 
-/** `bytes` is finite and at least 0. `base` defaults to 1000. */
+/** Polish. `bytes` is finite and at least 0. `base` defaults to 1000. */
 export function formatBytes(bytes: number, base?: 1000 | 1024): string {
   throw new Error("unimplemented: formatBytes");
 }

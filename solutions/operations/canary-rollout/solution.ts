@@ -1,5 +1,11 @@
-import type { Counts, RolloutOptions } from "../../../katas/operations/canary-rollout/stub.ts";
+import type {
+  Counts,
+  Plan,
+  RolloutOptions,
+  Service,
+} from "../../../katas/operations/canary-rollout/stub.ts";
 
+const MINUTE_MS = 60_000;
 const NONE: Counts = { requests: 0, errors: 0 };
 
 /*
@@ -51,6 +57,24 @@ export class Rollout {
     const variance = pooled * (1 - pooled) * (1 / stable.requests + 1 / canary.requests);
     return delta > maxErrorDelta && delta > maxZ * Math.sqrt(variance);
   }
+}
+
+/** The first stage limits the damage, the second tries some load, and the last gathers evidence. */
+export function planRollout(service: Service): Plan {
+  const { requestsPerMinute, errorRate: usualRate, maxFailedRequests, deadlineMinutes } = service;
+  // Half of the budget pays for minRequests, and half for the minute until the next tick.
+  const affordablePercent = (100 * (maxFailedRequests / 2)) / requestsPerMinute;
+  const stages = [Math.min(affordablePercent, 5), 10, 50];
+  return {
+    stages,
+    // A third of the deadline outlasts any slow fault. Stages end only at ticks, so round down.
+    bakeMs: Math.floor(deadlineMinutes / stages.length) * MINUTE_MS,
+    minRequests: 500,
+    // Between a harmless tenth more errors and a harmful doubling.
+    maxErrorDelta: usualRate / 2,
+    // Chance gets another try at every tick.
+    maxZ: 5,
+  };
 }
 
 function add(a: Counts, b: Counts): Counts {

@@ -8,7 +8,7 @@ const SECONDS_PER_DAY = 86_400;
 /** Larger than any rounding error, and smaller than any real need. */
 const SLACK = 1e-9;
 const UNITS = {
-  1000: ["B", "kB", "MB", "GB", "TB", "PB", "EB"],
+  1000: ["B", "KB", "MB", "GB", "TB", "PB", "EB"],
   1024: ["B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"],
 };
 

@@ -1,8 +1,20 @@
 /** Judges `canary-rollout` by the rules in katas/operations/canary-rollout/README.md. */
-import { arg, call, callAt, construct, defineSpec, equal, scripts, system } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  callAt,
+  construct,
+  defineSpec,
+  equal,
+  scripts,
+  system,
+} from "kata/harness";
 import type * as Stub from "../../../katas/operations/canary-rollout/stub.ts";
 import { NaiveRollout } from "./model.ts";
 import { DEFAULTS, judgeRelease, type Release } from "./releases.ts";
+import { crashes, goodVersions, overloads, regressions, SERVICES } from "./stories.ts";
+import { judgePlan } from "./trials.ts";
 
 type Setup = Omit<Stub.RolloutOptions, "clock">;
 const of = (errors: number, requests: number): Stub.Counts => ({ requests, errors });
@@ -29,16 +41,20 @@ const QUIET: Record<string, Release> = {
   }),
 };
 
-const counts = arg.oneOf(
+const anyCounts = awkward
+  .share(1e10)
+  .map(({ total, percent }) => of(Math.floor((total * percent) / 100), total));
+const usualCounts = arg.oneOf(
   [of(0, 10), of(5, 10), of(0, 0), of(1, 1), of(1, 9), of(10, 100)],
   [of(1e9, 1e10)],
 );
+const counts = arg.wide(usualCounts, anyCounts);
 const mixed = scripts<Setup>({
   // Odd limits keep the drawn counts away from ties that rounding would decide.
   setup: {
     stages: [[1, 10, 50], [99], [0.5, 2, 5, 25, 75]],
     bakeMs: arg.integer(0, 1e10, [10, 0]),
-    minRequests: [10, 1, 20],
+    minRequests: arg.wide([10, 1, 20], awkward.count(1, 1e10)),
     maxErrorDelta: [0.012_347, 0.312_347],
     maxZ: [2.3263, 1.2816, 0],
   },
@@ -48,13 +64,13 @@ const mixed = scripts<Setup>({
   maxSteps: 15,
   stories: [
     {
-      setup: { ...DEFAULTS, bakeMs: 0, minRequests: 400 },
-      steps: Array.from({ length: 400 }, (_, i) => callAt(i, "tick", of(0, 1), of(0, 1))),
+      setup: { ...DEFAULTS, bakeMs: 0, minRequests: 1_100 },
+      steps: Array.from({ length: 1_100 }, (_, i) => callAt(i, "tick", of(0, 1), of(0, 1))),
     },
   ],
 });
 
-defineSpec<typeof Stub>("canary-rollout", ({ Rollout }, check) => {
+defineSpec<typeof Stub>("canary-rollout", ({ Rollout, planRollout }, check) => {
   const rollout = system(
     { Rollout },
     (it, setup: Setup, { clock }) => new it.Rollout({ ...setup, clock }),
@@ -62,33 +78,36 @@ defineSpec<typeof Stub>("canary-rollout", ({ Rollout }, check) => {
   const options = { ...DEFAULTS, minRequests: 1, maxErrorDelta: 0, clock: { now: () => 0 } };
 
   check.vector(
-    "stops-bad-release",
+    "rolls-back",
     {
       claim: "a worse version is rolled back as soon as the evidence is in",
       rule: [3, 6],
-      points: 20,
+      points: 4,
+      replaces: "stops-bad-release",
     },
     Object.keys(BAD),
     (name) => judgeRelease(Rollout, BAD[name]!),
   );
 
   check.vector(
-    "ships-good-release",
+    "promotes",
     {
       claim: "a version that is not clearly worse reaches everyone, stage by stage",
       rule: [1, 3, 5],
-      points: 25,
+      points: 4,
+      replaces: "ships-good-release",
     },
     Object.keys(GOOD),
     (name) => judgeRelease(Rollout, GOOD[name]!),
   );
 
   check.vector(
-    "waits-for-evidence",
+    "needs-evidence",
     {
       claim: "too few requests prove nothing, and the wait shortens no later stage",
       rule: [2, 3, 5],
-      points: 20,
+      points: 4,
+      replaces: "waits-for-evidence",
     },
     Object.keys(QUIET),
     (name) => judgeRelease(Rollout, QUIET[name]!),
@@ -122,6 +141,46 @@ defineSpec<typeof Stub>("canary-rollout", ({ Rollout }, check) => {
     },
     mixed,
     rollout.against({ Rollout: NaiveRollout }),
+  );
+
+  check.vector(
+    "blast-radius",
+    {
+      claim: "a version that breaks, at once or later, fails few requests",
+      rule: [9, 10],
+      points: 16,
+    },
+    SERVICES,
+    (service) => judgePlan({ Rollout, planRollout }, service, crashes(service)),
+  );
+
+  check.vector(
+    "ramps-up",
+    {
+      claim: "a version that breaks under load is stopped near that load",
+      rule: [9, 11],
+      points: 11,
+    },
+    SERVICES,
+    (service) => judgePlan({ Rollout, planRollout }, service, overloads(service)),
+  );
+
+  check.vector(
+    "finds-subtle-faults",
+    { claim: "a version with twice the errors is rolled back", rule: [9, 12], points: 12 },
+    SERVICES,
+    (service) => judgePlan({ Rollout, planRollout }, service, regressions(service)),
+  );
+
+  check.vector(
+    "ships-on-time",
+    {
+      claim: "noise and shared outages keep no good version from its deadline",
+      rule: [9, 13],
+      points: 14,
+    },
+    SERVICES,
+    (service) => judgePlan({ Rollout, planRollout }, service, goodVersions(service)),
   );
 
   check.refuses(

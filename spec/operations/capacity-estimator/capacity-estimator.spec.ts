@@ -5,6 +5,7 @@ import type * as Stub from "../../../katas/operations/capacity-estimator/stub.ts
 import {
   borderSizes,
   ordinarySizes,
+  products,
   type Size,
   type Sizing,
   sizings,
@@ -89,6 +90,30 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
   );
 
   check.property(
+    "carries-the-peak",
+    {
+      claim: "a product gets enough servers for its busiest moment, and not one more",
+      rule: [1, 4],
+      points: 11,
+    },
+    products,
+    ({ workload, server }) => {
+      const requestsPerSecond = estimate({ ...workload }).peakRequestsPerSecond;
+      const servers = serversNeeded({ ...server, requestsPerSecond });
+      const peak = perUser(workload).peakRequestsPerSecond * workload.dailyUsers;
+      const each = server.slotsPerServer * server.maxUtilization * (1_000 / server.serviceTimeMs);
+      // Either answer will do this close to an exact fit, which is polish.
+      const spare = servers - peak / each;
+      holds(
+        Number.isInteger(servers) && spare > -0.001 && spare < 1.001,
+        `servers for a peak of ${peak.toFixed(2)} requests per second, at ${each.toFixed(2)} each`,
+        String(Math.ceil(peak / each)),
+        stringify(servers),
+      );
+    },
+  );
+
+  check.property(
     "exact-fit",
     {
       claim: "a rounding error does not cost a server",
@@ -102,8 +127,14 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
   );
 
   check.property(
-    "formats",
-    { claim: "a size is about right, in the largest unit that fits", rule: 6, points: 12 },
+    "units",
+    {
+      claim: "a size is about right, in the largest unit that fits",
+      rule: 6,
+      points: 1,
+      polish: true,
+      replaces: "formats",
+    },
     ordinarySizes.filter(({ bytes }) => bytes >= 1),
     ({ bytes, base, text }) => {
       judgeRoughly(formatBytes(bytes, base), text, `formatBytes(${bytes}, ${base})`);
@@ -112,8 +143,8 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
   );
 
   const judgeSize = ({ bytes, base, text }: Size): void => {
-    equal(formatBytes(bytes, base), text, `formatBytes(${bytes}, ${base})`);
-    if (base === 1000) equal(formatBytes(bytes), text, `formatBytes(${bytes})`);
+    equal(withCapitalK(formatBytes(bytes, base)), text, `formatBytes(${bytes}, ${base})`);
+    if (base === 1000) equal(withCapitalK(formatBytes(bytes)), text, `formatBytes(${bytes})`);
   };
 
   check.property(
@@ -207,6 +238,11 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
     },
   );
 });
+
+/** "KB" and "kB" are both right. */
+function withCapitalK(text: string): string {
+  return typeof text === "string" ? text.replace(/ kB$/, " KB") : text;
+}
 
 /** Accepts any rounding to one decimal place or more, and "KB" for "kB". */
 function judgeRoughly(actual: string, expected: string, what: string): void {

@@ -1,5 +1,6 @@
 /** Workloads, loads and sizes for `capacity-estimator`. */
 import fc from "fast-check";
+import { awkward } from "kata/harness";
 import type { Load, Workload } from "../../../katas/operations/capacity-estimator/stub.ts";
 
 const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
@@ -7,10 +8,14 @@ const fractions = fc.constantFrom(0.5, 1, 0, 0.1, 0.01, 0.99, 1 / 3);
 const factors = fc.constantFrom(2, 1, 3, 1.5, 10);
 const sizes = fc.constantFrom(100, 1, 0, 0.5, 280, 4_096, 50_000, 2.5e9);
 
-/** Round numbers, so that a failure can be checked by hand. */
+/** Shrinks to round numbers, so that a failure can be checked by hand. */
 export const workloads: fc.Arbitrary<Workload> = fc.record(
   {
-    dailyUsers: fc.constantFrom(86_400, 0, 1, 0.5, 1_000, 123_457, 5e7, 3e9),
+    dailyUsers: fc.oneof(
+      { withCrossShrink: true },
+      fc.constantFrom(86_400, 0, 1, 0.5, 1_000, 123_457, 5e7, 3e9),
+      awkward.count(1, 5e9),
+    ),
     actionsPerUserPerDay: fc.constantFrom(1, 0, 0.1, 5, 40, 2_500),
     writeFraction: fractions,
     bytesPerWrite: sizes,
@@ -32,6 +37,31 @@ export const workloads: fc.Arbitrary<Workload> = fc.record(
     ],
     noNullPrototype: true,
   },
+);
+
+interface Product {
+  readonly workload: Workload;
+  readonly server: Omit<Load, "requestsPerSecond">;
+}
+
+/** Products that need fewer than 100,000 servers, in numbers that do not divide evenly. */
+export const products: fc.Arbitrary<Product> = fc.record(
+  {
+    workload: fc.tuple(workloads, range(1, 300)).map(([workload, size]) => ({
+      ...workload,
+      dailyUsers: 100_000 * size,
+      actionsPerUserPerDay: 7,
+    })),
+    server: fc.record(
+      {
+        serviceTimeMs: fc.constantFrom(100, 7.3, 37, 613, 1_700),
+        slotsPerServer: awkward.count(2, 500),
+        maxUtilization: fc.constantFrom(0.5, 1, 0.37, 0.625, 2 / 3),
+      },
+      { noNullPrototype: true },
+    ),
+  },
+  { noNullPrototype: true },
 );
 
 export interface Sizing {
@@ -69,12 +99,12 @@ export interface Size {
   readonly text: string;
 }
 
-const PREFIXES = ["", "k", "M", "G", "T", "P", "E"];
+const PREFIXES = ["", "K", "M", "G", "T", "P", "E"];
 const bases = fc.constantFrom(1000, 1024);
 
 function sizeOf(value: number, shown: number, power: number, base: Size["base"]): Size {
   const prefix = PREFIXES[power]!;
-  const unit = base === 1024 && power > 0 ? `${prefix.toUpperCase()}iB` : `${prefix}B`;
+  const unit = base === 1024 && power > 0 ? `${prefix}iB` : `${prefix}B`;
   return { bytes: value * base ** power, base, text: `${shown} ${unit}` };
 }
 

@@ -1,5 +1,10 @@
-/** @design The rollout as a generator that reads from top to bottom, and pauses for each tick. */
-import type { Counts, RolloutOptions } from "../../../../katas/operations/canary-rollout/stub.ts";
+/** @design The rollout as a generator that pauses for each tick, and a plan of four stages up to 30%. */
+import type {
+  Counts,
+  Plan,
+  RolloutOptions,
+  Service,
+} from "../../../../katas/operations/canary-rollout/stub.ts";
 
 type Run = Generator<number, never, [Counts, Counts]>;
 
@@ -41,4 +46,15 @@ function* run({ clock, stages, bakeMs, minRequests, maxErrorDelta, maxZ }: Rollo
     }
   }
   for (;;) yield 100;
+}
+
+export function planRollout(service: Service): Plan {
+  const first = Math.min(2, (100 * service.maxFailedRequests) / service.requestsPerMinute);
+  return {
+    stages: [first, 5, 15, 30],
+    bakeMs: Math.floor(service.deadlineMinutes / 4) * 60_000,
+    minRequests: 200,
+    maxErrorDelta: 0.4 * service.errorRate,
+    maxZ: 5,
+  };
 }
