@@ -1,7 +1,23 @@
 import { expect, test } from "vitest";
-import { greedyFill, planFill, type Title } from "./stub.ts";
+import { AdmissionPolicy, greedyFill, planFill, type Title } from "./stub.ts";
 
 const title = (id: string, sizeGb: number, hits: number): Title => ({ id, sizeGb, hits });
+
+test("admits a key once it is more popular than the victim", () => {
+  const policy = new AdmissionPolicy(100);
+  policy.record("lamp");
+  policy.record("desk");
+  expect(policy.admits("desk", "lamp")).toBe(false);
+  policy.record("desk");
+  expect(policy.admits("desk", "lamp")).toBe(true);
+});
+
+test("lets an old favorite fade", () => {
+  const policy = new AdmissionPolicy(100);
+  for (let i = 0; i < 20_000; i += 1) policy.record("old");
+  for (let i = 0; i < 5_000; i += 1) policy.record("new");
+  expect(policy.admits("new", "old")).toBe(true);
+});
 
 test("prefers several small titles to the most popular one", () => {
   const clips = ["a", "b", "c"].map((id) => title(id, 1, 9));

@@ -1,3 +1,20 @@
+export class AdmissionPolicy {
+  /** `capacity` is how many entries the cache holds: an integer from 100 to 10,000. */
+  constructor(capacity: number) {
+    throw new Error("unimplemented: AdmissionPolicy.constructor");
+  }
+
+  /** Called for every request, hit or miss. */
+  record(key: string): void {
+    throw new Error("unimplemented: AdmissionPolicy.record");
+  }
+
+  /** May `candidate` take the place of `victim`? */
+  admits(candidate: string, victim: string): boolean {
+    throw new Error("unimplemented: AdmissionPolicy.admits");
+  }
+}
+
 export interface Title {
   readonly id: string;
   /** An integer >= 1. */

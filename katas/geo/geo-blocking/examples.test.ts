@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { GeoBlocker } from "./stub.ts";
+import { edgeAccepts, GeoBlocker } from "./stub.ts";
 
 const blockerAt = (nowMs: number): GeoBlocker =>
   new GeoBlocker({
@@ -16,6 +16,16 @@ test("locates an address", () => {
 
 test("refuses once the license has ended", () => {
   expect(blockerAt(10).decide("film", "192.0.2.7", "")).toBe("not-licensed");
+});
+
+test("issues a pass for one address, which ends with the license", () => {
+  const sign = (text: string): string =>
+    text.replaceAll(/./gs, (it) => it.charCodeAt(0).toString(16));
+  const pass = blockerAt(0).issuePass("film", "192.0.2.7", 60, sign)!;
+  const request = { titleId: "film", viewerIp: "192.0.2.7", nowMs: 9 };
+  expect(edgeAccepts(pass, request, sign)).toBe(true);
+  expect(edgeAccepts(pass, { ...request, nowMs: 10 }, sign)).toBe(false);
+  expect(edgeAccepts(pass, { ...request, viewerIp: "203.0.113.9" }, sign)).toBe(false);
 });
 
 test("believes the header only from a trusted proxy", () => {

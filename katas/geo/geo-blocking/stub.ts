@@ -34,4 +34,23 @@ export class GeoBlocker {
   decide(titleId: string, peerIp: string, forwardedFor: string): Decision {
     throw new Error("unimplemented: GeoBlocker.decide");
   }
+
+  /** `viewerIp` is never a proxy. `ttlMs` is an integer from 1 to 10^10. Gives `undefined` to refuse. */
+  issuePass(titleId: string, viewerIp: string, ttlMs: number, sign: Sign): string | undefined {
+    throw new Error("unimplemented: GeoBlocker.issuePass");
+  }
+}
+
+/** Signs with a secret that the API and the edge share. The same text gives the same hex digits. */
+export type Sign = (text: string) => string;
+
+export interface EdgeRequest {
+  /** May contain any characters. */
+  readonly titleId: string;
+  readonly viewerIp: string;
+  readonly nowMs: number;
+}
+
+export function edgeAccepts(pass: string, request: EdgeRequest, sign: Sign): boolean {
+  throw new Error("unimplemented: edgeAccepts");
 }

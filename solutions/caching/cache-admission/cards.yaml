@@ -1,3 +1,14 @@
+- id: sudden-burst
+  question: A cache admits keys by recent popularity. What happens to a story that has just broken?
+  answer: >-
+    It misses until its count passes that of a victim, so a short burst may be over before it gets in.
+    W-TinyLFU puts a small LRU window in front, which admits everything. A key has to compete only when it
+    leaves that window.
+  tradeOff: A larger window serves bursts, but takes space from keys with a steady demand.
+  source:
+    title: Einziger, Friedman and Manes, TinyLFU
+    url: https://arxiv.org/abs/1512.00727
+
 - id: hits-or-bytes
   question: You pay for origin bandwidth, not for requests. How do you rank files for an edge disk?
   answer: >-

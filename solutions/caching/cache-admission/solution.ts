@@ -1,5 +1,45 @@
 import type { Title } from "../../../katas/caching/cache-admission/stub.ts";
 
+/** Long enough for a key that deserves a place to be requested several times. */
+const REQUESTS_PER_ENTRY = 10;
+
+/*
+ * Idea: count requests for all keys, cached or not, and halve the counts regularly so that the past fades.
+ *
+ * Cost: amortized O(1).
+ * Invariant: the counts are positive and add up to at most two periods, which bounds the map.
+ */
+export class AdmissionPolicy {
+  readonly #counts = new Map<string, number>();
+  readonly #periodRequests: number;
+  #requests = 0;
+
+  constructor(capacity: number) {
+    this.#periodRequests = REQUESTS_PER_ENTRY * capacity;
+  }
+
+  record(key: string): void {
+    this.#counts.set(key, this.#countOf(key) + 1);
+    this.#requests += 1;
+    if (this.#requests % this.#periodRequests === 0) this.#halve();
+  }
+
+  admits(candidate: string, victim: string): boolean {
+    return this.#countOf(candidate) > this.#countOf(victim);
+  }
+
+  #countOf(key: string): number {
+    return this.#counts.get(key) ?? 0;
+  }
+
+  #halve(): void {
+    for (const [key, count] of this.#counts) {
+      if (count === 1) this.#counts.delete(key);
+      else this.#counts.set(key, Math.floor(count / 2));
+    }
+  }
+}
+
 /*
  * Idea: each title is either skipped, or taken along with the best plan for the space that remains.
  *

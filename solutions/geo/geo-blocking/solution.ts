@@ -1,8 +1,10 @@
 import type {
   Decision,
+  EdgeRequest,
   GeoOptions,
   IpRange,
   License,
+  Sign,
 } from "../../../katas/geo/geo-blocking/stub.ts";
 
 interface Row extends IpRange {
@@ -11,8 +13,8 @@ interface Row extends IpRange {
 }
 
 /*
- * Idea: each trusted proxy vouches for the hop before it, so the viewer is the last hop that is not
- * ours. Any lookup that finds nothing refuses the request.
+ * Idea: go from address to country to license, and refuse if any lookup finds nothing. A signed pass
+ * carries the answer to the edge, for no longer than it stays true.
  *
  * Cost: O(log n) for n ranges, plus the header and the title's licenses.
  * Invariant: the rows are sorted and do not overlap.
@@ -49,6 +51,25 @@ export class GeoBlocker {
     return isLicensed ? "allowed" : "not-licensed";
   }
 
+  issuePass(titleId: string, viewerIp: string, ttlMs: number, sign: Sign): string | undefined {
+    const place = this.#locate(viewerIp);
+    if (place === undefined || place.isVpn) return undefined;
+    const issuedMs = this.#clock.now();
+    const endMs = this.#rightsEndMs(titleId, place.country, issuedMs);
+    if (endMs === issuedMs) return undefined;
+    return passFor(titleId, viewerIp, Math.min(issuedMs + ttlMs, endMs), sign);
+  }
+
+  /** The first moment from `startMs` on that no license covers. */
+  #rightsEndMs(titleId: string, country: string, startMs: number): number {
+    const local = (this.#byTitle.get(titleId) ?? []).filter((it) => it.countries.includes(country));
+    let endMs = startMs;
+    for (const { fromMs, untilMs } of local.toSorted((a, b) => a.fromMs - b.fromMs)) {
+      if (fromMs <= endMs) endMs = Math.max(endMs, untilMs);
+    }
+    return endMs;
+  }
+
   #locate(ip: string): Row | undefined {
     const address = parseIp(ip);
     if (address === undefined) return undefined;
@@ -63,6 +84,17 @@ export class GeoBlocker {
     }
     return undefined;
   }
+}
+
+export function edgeAccepts(pass: string, request: EdgeRequest, sign: Sign): boolean {
+  const { titleId, viewerIp, nowMs } = request;
+  const expiresMs = Number(pass.split(".")[0]);
+  return nowMs < expiresMs && pass === passFor(titleId, viewerIp, expiresMs, sign);
+}
+
+/** The request repeats the title and the address, so only the expiry has to travel. */
+function passFor(titleId: string, viewerIp: string, expiresMs: number, sign: Sign): string {
+  return `${expiresMs}.${sign(JSON.stringify([titleId, viewerIp, expiresMs]))}`;
 }
 
 function parseIp(text: string): number | undefined {

@@ -1,83 +1,121 @@
 /** Judges `cache-admission` by the rules in katas/caching/cache-admission/README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, stringify, within } from "kata/harness";
+import { awkward, call, defineSpec, equal, within } from "kata/harness";
 import type * as Stub from "../../../katas/caching/cache-admission/stub.ts";
+import { bestHits, diskOf, disks, judge, traps } from "./disks.ts";
+import { GuardedCache } from "./guarded-cache.ts";
 
-interface Disk {
-  capacityGb: number;
-  titles: Stub.Title[];
-}
-type Row = [sizeGb: number, hits: number];
-
-const diskOf = (capacityGb: number, rows: Row[]): Disk => ({
-  capacityGb,
-  titles: rows.map(([sizeGb, hits], i) => ({ id: `t${i}`, sizeGb, hits })),
-});
-const times = (length: number, row: Row): Row[] => Array.from({ length }, () => row);
-const disks = fc
-  .tuple(
-    fc.nat(20),
-    fc.array(fc.tuple(fc.integer({ min: 1, max: 12 }), fc.nat(30)), { maxLength: 9 }),
-  )
-  .map(([capacityGb, rows]) => diskOf(capacityGb, rows));
-
-/** Each defeats a simpler order: by hits, by size, by a rounded ratio, or by the ratio alone. */
-const traps = [
-  diskOf(4, [[4, 10], ...times(4, [1, 9])]),
-  diskOf(8, [...times(8, [1, 1]), ...times(4, [2, 9])]),
-  diskOf(40, [...times(4, [10, 1]), ...times(4, [10, 4]), ...times(4, [10, 1])]),
-  diskOf(100, [
-    [1, 2],
-    [100, 100],
-    [101, 999],
-  ]),
-  diskOf(4, [[5, 99], ...times(4, [1, 9])]),
-  diskOf(2, [
-    [2, 2 ** 40 - 1],
-    [2, 2 ** 40],
-    [1, 5],
-  ]),
-].map((disk) => fc.constant(disk));
-
-/** Tries every subset that fits. */
-function bestHits({ titles: [first, ...titles], capacityGb }: Disk): number {
-  if (!first) return 0;
-  const taken =
-    first.sizeGb > capacityGb
-      ? 0
-      : first.hits + bestHits({ titles, capacityGb: capacityGb - first.sizeGb });
-  return Math.max(taken, bestHits({ titles, capacityGb }));
-}
-
-/** Checks rule 1, and then that the plan has enough hits. */
-function judge(
-  fill: typeof Stub.planFill,
-  { titles, capacityGb }: Disk,
-  minHits: number,
-  maxHits: number,
-): void {
-  const ids = fill(
-    titles.map((title) => ({ ...title })),
-    capacityGb,
-  );
-  const chosen = new Set(ids);
-  const plan = titles.filter(({ id }) => chosen.has(id));
-  const total = (field: "sizeGb" | "hits"): number =>
-    plan.reduce((sum, title) => sum + title[field], 0);
-  const name = `${stringify(ids)} from ${fill.name}`;
-  equal(plan.length, ids.length, `different, known titles in ${name}`);
-  within(total("sizeGb"), 0, capacityGb, `the gigabytes of ${name}`);
-  if (minHits === maxHits) equal(total("hits"), maxHits, `the hits of ${name}`);
-  else within(total("hits"), minHits, maxHits, `the hits of ${name}`);
-}
-
-defineSpec<typeof Stub>("cache-admission", ({ planFill, greedyFill }, check) => {
+defineSpec<typeof Stub>("cache-admission", ({ AdmissionPolicy, planFill, greedyFill }, check) => {
   check.property(
-    "best-plan",
+    "popular-wins",
+    {
+      claim: "a candidate gets in only with more requests than the victim",
+      rule: 1,
+      points: 20,
+      runs: 60,
+    },
+    fc.record({
+      capacity: awkward.count(100, 10_000),
+      requests: awkward.similarKeys().chain((keys) =>
+        fc.shuffledSubarray(
+          keys.flatMap((key) => Array<string>(10).fill(key)),
+          { minLength: 1 },
+        ),
+      ),
+    }),
+    ({ capacity, requests }) => {
+      const policy = new AdmissionPolicy(capacity);
+      const counts = new Map(requests.map((key) => [key, 0]));
+      for (const key of requests) {
+        policy.record(key);
+        counts.set(key, counts.get(key)! + 1);
+        for (const [candidate, wanted] of counts) {
+          for (const [victim, held] of counts) {
+            if (candidate === victim) continue;
+            equal(
+              policy.admits(candidate, victim),
+              wanted > held,
+              `admits("${candidate}", "${victim}") after ${wanted} and ${held} requests for them`,
+            );
+          }
+        }
+      }
+    },
+  );
+
+  check.vector(
+    "survives-scans",
+    { claim: "keys that never return do not push out the hot ones", rule: 2, points: 20 },
+    [
+      { capacity: 100, scannedPerHot: 2 },
+      { capacity: 257, scannedPerHot: 1 },
+      { capacity: 1_103, scannedPerHot: 2 },
+    ],
+    ({ capacity, scannedPerHot }) => {
+      const cache = new GuardedCache(new AdmissionPolicy(capacity), capacity);
+      // The scan comes first, so that hot keys have to win their places.
+      cache.fill();
+      cache.play("item", scannedPerHot, 50 * capacity);
+      within(
+        cache.play("item", scannedPerHot, 20 * capacity),
+        70,
+        100,
+        "the hit rate of hot keys, in percent",
+      );
+    },
+  );
+
+  check.vector(
+    "popularity-fades",
+    { claim: "new hot keys take the places of the old ones", rule: [2, 3], points: 23 },
+    [
+      { capacity: 100, oldRequests: 70_000, scannedPerHot: 0 },
+      { capacity: 131, oldRequests: 20_011, scannedPerHot: 2 },
+    ],
+    ({ capacity, oldRequests, scannedPerHot }) => {
+      const cache = new GuardedCache(new AdmissionPolicy(capacity), capacity);
+      cache.play("monday", scannedPerHot, oldRequests);
+      for (const day of ["tuesday", "wednesday"]) {
+        cache.play(day, scannedPerHot, 50 * capacity);
+        within(
+          cache.play(day, scannedPerHot, 20 * capacity),
+          70,
+          100,
+          `the hit rate of the hot keys "${day}/…", in percent`,
+        );
+      }
+    },
+  );
+
+  check.vector(
+    "no-amnesia",
+    {
+      claim: "a key with nine of ten requests always beats one with a single request",
+      rule: 4,
+      points: 12,
+    },
+    [
+      { capacity: 101, requests: 6_000 },
+      { capacity: 10_000, requests: 75_000 },
+    ],
+    ({ capacity, requests }) => {
+      const policy = new AdmissionPolicy(capacity);
+      for (let n = 1; n <= requests; n += 1) {
+        const rare = `page/${Math.floor(n / 10)}`;
+        policy.record(n % 10 === 0 ? rare : "lamp");
+        if (n >= 10)
+          equal(policy.admits("lamp", rare), true, `admits("lamp", "${rare}") after ${n} requests`);
+      }
+    },
+  );
+
+  check.property(
+    "exact-plan",
     {
       claim: "planFill fits, and no subset that fits has more hits",
-      rule: [1, 2],
-      points: 35,
+      replaces: "best-plan",
+      rule: [6, 7],
+      points: 7,
       runs: 200,
       once: traps,
     },
@@ -86,11 +124,12 @@ defineSpec<typeof Stub>("cache-admission", ({ planFill, greedyFill }, check) => 
   );
 
   check.property(
-    "within-one-title",
+    "greedy-within-one",
     {
       claim: "greedyFill fits, and loses at most the hits of one title",
-      rule: [1, 3],
-      points: 27,
+      replaces: "within-one-title",
+      rule: [6, 8],
+      points: 7,
       once: traps,
     },
     disks,
@@ -106,11 +145,12 @@ defineSpec<typeof Stub>("cache-admission", ({ planFill, greedyFill }, check) => 
   );
 
   check.property(
-    "at-least-half",
+    "greedy-half",
     {
       claim: "greedyFill fits, and gets half the hits of the best plan",
-      rule: [1, 4],
-      points: 20,
+      replaces: "at-least-half",
+      rule: [6, 9],
+      points: 4,
       once: traps,
     },
     disks,
@@ -118,11 +158,12 @@ defineSpec<typeof Stub>("cache-admission", ({ planFill, greedyFill }, check) => 
   );
 
   check.vector(
-    "large-catalogs",
+    "large-plans",
     {
       claim: "of many equally large titles with 1, 2, 3, … hits, the best are taken",
-      rule: [2, 3, 5],
-      points: 10,
+      replaces: "large-catalogs",
+      rule: [7, 8, 10],
+      points: 3,
     },
     [
       { isExact: true, titles: 300, sizeGb: 3, roomFor: 280 },
@@ -140,8 +181,14 @@ defineSpec<typeof Stub>("cache-admission", ({ planFill, greedyFill }, check) => 
 
   const good = { id: "a", sizeGb: 1, hits: 1 };
   check.refuses(
-    "bad-input",
-    { claim: "a bad number or a repeated ID is a RangeError", rule: 6, points: 4, polish: true },
+    "bad-plan-input",
+    {
+      claim: "a bad number or a repeated ID is a RangeError",
+      replaces: "bad-input",
+      rule: 11,
+      points: 2,
+      polish: true,
+    },
     {
       given: () => ({ planFill, greedyFill }),
       RangeError: (["planFill", "greedyFill"] as const).flatMap((name) => [
@@ -155,8 +202,15 @@ defineSpec<typeof Stub>("cache-admission", ({ planFill, greedyFill }, check) => 
   );
 
   check.property(
-    "titles-untouched",
-    { claim: "the caller's titles stay as they were", rule: 7, points: 4, runs: 30, polish: true },
+    "titles-unchanged",
+    {
+      claim: "the caller's titles stay as they were",
+      replaces: "titles-untouched",
+      rule: 12,
+      points: 2,
+      runs: 30,
+      polish: true,
+    },
     disks,
     ({ titles, capacityGb }) => {
       const given = titles.map((title) => ({ ...title }));

@@ -1,7 +1,7 @@
 /** Budgets of `geo-blocking`: decisions as the tables grow, and what viewers leave behind. */
 import { defineBench, inBatches } from "kata/harness";
 import type * as Stub from "../../../katas/geo/geo-blocking/stub.ts";
-import { dotted, largeWorld } from "./world.ts";
+import { dotted, largeWorld, rangeOf, worldWith } from "./world.ts";
 
 export const bench = defineBench<typeof Stub>("geo-blocking", {
   growth: [
@@ -26,8 +26,11 @@ export const bench = defineBench<typeof Stub>("geo-blocking", {
       elements: 50_000,
       maxBytes: 10,
       fill: ({ GeoBlocker }) => {
-        const blocker = new GeoBlocker(largeWorld(10));
-        for (let i = 0; i < 50_000; i += 1) blocker.decide("t0", dotted(i), "");
+        const blocker = new GeoBlocker(worldWith({ ranges: [rangeOf(0, 24_999)] }));
+        for (let i = 0; i < 50_000; i += 1) {
+          blocker.decide("film", dotted(i), "");
+          blocker.issuePass("film", dotted(i), 1, () => i.toString(16));
+        }
         return blocker;
       },
     },

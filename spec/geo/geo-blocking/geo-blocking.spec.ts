@@ -1,8 +1,9 @@
 /** Judges `geo-blocking` by the rules in katas/geo/geo-blocking/README.md. */
 import fc from "fast-check";
-import { defineSpec, equal, scripts, stringify, system } from "kata/harness";
+import { awkward, defineSpec, equal, scripts, stringify, system } from "kata/harness";
 import type * as Stub from "../../../katas/geo/geo-blocking/stub.ts";
-import { dotted, largeWorld, rangeOf, worldWith } from "./world.ts";
+import { editsOf, passStories, renewals, signWith } from "./passes.ts";
+import { coversFilm, dotted, largeWorld, rangeOf, worldWith } from "./world.ts";
 
 const [FRANCE, JAPAN, VPN, NOWHERE] = ["192.0.2.7", "198.51.100.7", "203.0.113.7", "240.0.0.7"];
 const VERDICTS = new Map([
@@ -12,8 +13,6 @@ const VERDICTS = new Map([
   [NOWHERE, "unknown-location"],
 ]);
 const MALFORMED = [
-  "",
-  "unknown",
   "192.0.2",
   "0.192.0.2.7",
   "192.0.2.256",
@@ -30,14 +29,23 @@ const SPANS = BORDERS.slice(1).map((next, i) => ({
   end: next - 1,
   range: rangeOf(BORDERS[i]!, next - 1, i % 2 === 0 ? "FR" : "JP"),
 }));
+const sign = signWith(1);
 const DAY_MS = 86_400_000;
 
-const requests = fc.record({
-  viewer: fc.constantFrom(...VERDICTS.keys()),
-  forged: fc.array(fc.constantFrom(FRANCE, JAPAN, "junk", ...PROXIES), { maxLength: 3 }),
-  trustedHops: fc.array(fc.constantFrom(...PROXIES), { maxLength: 3 }),
-  comma: fc.constantFrom(", ", ",", " , "),
-});
+/** Some proxies have addresses that a partial match confuses with a viewer's. */
+const proxyLists = fc.subarray(
+  [...PROXIES, "192.0.2.70", "198.51.100.71", "98.51.100.7", "3.0.113.7", "172.16.4.9"],
+  { minLength: 1 },
+);
+const requests = proxyLists.chain((trustedProxies) =>
+  fc.record({
+    trustedProxies: fc.constant(trustedProxies),
+    viewer: fc.constantFrom(...VERDICTS.keys()),
+    forged: fc.array(fc.constantFrom(FRANCE, JAPAN, "junk", ...trustedProxies), { maxLength: 3 }),
+    trustedHops: fc.array(fc.constantFrom(...trustedProxies), { maxLength: 3 }),
+    comma: fc.constantFrom(", ", ",", " , "),
+  }),
+);
 const licenseLists = fc.array(
   fc.record({
     titleId: fc.constantFrom("film", "show"),
@@ -48,7 +56,7 @@ const licenseLists = fc.array(
   { maxLength: 5 },
 );
 
-defineSpec<typeof Stub>("geo-blocking", ({ GeoBlocker }, check) => {
+defineSpec<typeof Stub>("geo-blocking", ({ GeoBlocker, edgeAccepts }, check) => {
   function expectFrom(
     blocker: Stub.GeoBlocker,
     args: [string, string, string],
@@ -85,17 +93,18 @@ defineSpec<typeof Stub>("geo-blocking", ({ GeoBlocker }, check) => {
   );
 
   check.property(
-    "ignores-forgery",
+    "trusts-own-proxies",
     {
       claim: "nothing that the viewer puts in the header changes the decision",
-      rule: [1, 3],
-      points: 30,
+      replaces: "ignores-forgery",
+      rule: [1, 9],
+      points: 7,
     },
     requests,
-    ({ viewer, forged, trustedHops, comma }) => {
+    ({ trustedProxies, viewer, forged, trustedHops, comma }) => {
       const hops = [...forged, viewer, ...trustedHops];
       expectFrom(
-        new GeoBlocker(worldWith({})),
+        new GeoBlocker(worldWith({ trustedProxies: [...trustedProxies] })),
         ["film", hops.at(-1)!, hops.slice(0, -1).join(comma)],
         VERDICTS.get(viewer),
       );
@@ -103,9 +112,9 @@ defineSpec<typeof Stub>("geo-blocking", ({ GeoBlocker }, check) => {
   );
 
   check.vector(
-    "fails-closed",
-    { claim: "a missing or malformed viewer has no location", rule: [1, 2, 3], points: 15 },
-    ["", ...PROXIES, ...MALFORMED.map((entry) => `${FRANCE}, ${entry}`)],
+    "missing-viewer",
+    { claim: "a missing viewer has no location", replaces: "fails-closed", rule: 9, points: 3 },
+    ["", ...PROXIES, ...["", "unknown"].map((entry) => `${FRANCE}, ${entry}`)],
     (header) => {
       for (const title of ["film", "unknown"])
         expectFrom(new GeoBlocker(worldWith({})), [title, PROXIES[0]!, header], "unknown-location");
@@ -123,17 +132,10 @@ defineSpec<typeof Stub>("geo-blocking", ({ GeoBlocker }, check) => {
       );
       for (nowMs of [0, 9, 10, 19, 20, 60 * DAY_MS]) {
         for (const [country, ip] of Object.entries({ FR: FRANCE, JP: JAPAN })) {
-          const isCovered = licenses.some(
-            (it) =>
-              it.titleId === "film" &&
-              it.countries.includes(country) &&
-              it.fromMs <= nowMs &&
-              nowMs < it.untilMs,
-          );
           expectFrom(
             blocker,
             ["film", ip, ""],
-            isCovered ? "allowed" : "not-licensed",
+            coversFilm(licenses, country, nowMs) ? "allowed" : "not-licensed",
             ` from ${country} at ${nowMs} ms`,
           );
         }
@@ -154,9 +156,106 @@ defineSpec<typeof Stub>("geo-blocking", ({ GeoBlocker }, check) => {
       const blocker = new GeoBlocker(largeWorld(ranges));
       for (let i = 0; i < ranges; i += 1) {
         expectFrom(blocker, [`t${i}`, dotted(1_000 * i + 50), ""], "allowed");
+        expectFrom(blocker, [`t${i + 32}`, dotted(1_000 * i), ""], "not-licensed");
         expectFrom(blocker, [`t${i}`, dotted(1_000 * i + 100), ""], "unknown-location");
       }
     },
+  );
+
+  check.property(
+    "pass-follows-rights",
+    {
+      claim: "an allowed viewer's pass works until its time or the rights run out",
+      rule: 7,
+      points: 18,
+      once: [renewals],
+    },
+    passStories,
+    ({ licenses, issuedMs, ttlMs }) => {
+      let clockMs = 0;
+      const blocker = new GeoBlocker(
+        worldWith({ licenses: structuredClone(licenses), clock: { now: () => clockMs } }),
+      );
+      clockMs = issuedMs;
+      const lastMs = issuedMs + ttlMs;
+      // The answer can change only at these moments.
+      const momentsMs = [issuedMs, lastMs, ...licenses.flatMap((it) => [it.fromMs, it.untilMs])]
+        .flatMap((ms) => [ms - 1, ms])
+        .filter((ms) => ms >= issuedMs && ms < Infinity)
+        .toSorted((a, b) => a - b);
+      for (const [place, viewerIp] of Object.entries({ FR: FRANCE, JP: JAPAN, VPN, NOWHERE })) {
+        const pass = blocker.issuePass("film", viewerIp, ttlMs, sign);
+        let isValid = coversFilm(licenses, place, issuedMs);
+        equal(pass !== undefined, isValid, `whether ${viewerIp} (${place}) gets a pass for "film"`);
+        if (pass === undefined) continue;
+        for (const nowMs of momentsMs) {
+          isValid &&= nowMs < lastMs && coversFilm(licenses, place, nowMs);
+          equal(
+            edgeAccepts(pass, { titleId: "film", viewerIp, nowMs }, sign),
+            isValid,
+            `edgeAccepts for "film" in ${place} at ${nowMs} ms`,
+          );
+        }
+      }
+    },
+  );
+
+  check.property(
+    "pass-is-bound",
+    {
+      claim: "a pass serves one title at one address, and cannot be forged",
+      rule: [7, 8],
+      points: 14,
+      runs: 15,
+      once: [fc.constant(["a.b:c|d,e/f-g_h é", "a"])],
+    },
+    fc.oneof(awkward.similarKeys(), awkward.separatedKeys()),
+    (titles) => {
+      const licenses = titles.map((titleId) => ({
+        titleId,
+        countries: ["FR"],
+        fromMs: 0,
+        untilMs: Infinity,
+      }));
+      const blocker = new GeoBlocker(worldWith({ licenses }));
+      for (const titleId of titles) {
+        const own = { titleId, viewerIp: "192.0.2.17", nowMs: 0 };
+        const pass = blocker.issuePass(titleId, own.viewerIp, 1_234, sign) ?? "";
+        const expectRefused = (text: string, change: Partial<Stub.EdgeRequest>): void =>
+          equal(
+            edgeAccepts(text, { ...own, ...change }, sign),
+            false,
+            `edgeAccepts(${stringify(text)}) with ${stringify(change)}, after issuing ${stringify(pass)} for ${stringify(own)}`,
+          );
+        equal(edgeAccepts(pass, own, sign), true, `edgeAccepts for the owner, ${stringify(own)}`);
+        equal(edgeAccepts(pass, own, signWith(2)), false, "edgeAccepts with another secret");
+        for (const viewerIp of [JAPAN, "192.0.2.1", "192.0.2.170"]) {
+          for (const text of [pass, pass.replace(own.viewerIp, viewerIp)])
+            expectRefused(text, { viewerIp });
+        }
+        for (const other of titles.filter((it) => it !== titleId)) {
+          for (const text of [pass, pass.replace(titleId, other)])
+            expectRefused(text, { titleId: other });
+        }
+        // Without a separator, these read the same as the owner's title and address.
+        expectRefused(pass, { titleId: `${titleId}1`, viewerIp: "92.0.2.17" });
+        expectRefused(pass, { titleId: `7${titleId}`, viewerIp: "192.0.2.1" });
+        for (const text of ["", "null", "{}", "9999", "9999."]) expectRefused(text, {});
+        for (const text of editsOf(pass)) expectRefused(text, { nowMs: 1_234 });
+      }
+    },
+  );
+
+  check.vector(
+    "malformed-viewer",
+    { claim: "a malformed address has no location", rule: 10, points: 3, polish: true },
+    MALFORMED,
+    (entry) =>
+      expectFrom(
+        new GeoBlocker(worldWith({})),
+        ["film", PROXIES[0]!, `${FRANCE}, ${entry}`],
+        "unknown-location",
+      ),
   );
 
   check.rudeCaller(

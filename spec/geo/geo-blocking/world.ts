@@ -1,5 +1,5 @@
 /** Builds options from numbers, so that expected answers need no parser. */
-import type { GeoOptions, IpRange } from "../../../katas/geo/geo-blocking/stub.ts";
+import type { GeoOptions, IpRange, License } from "../../../katas/geo/geo-blocking/stub.ts";
 
 export const dotted = (address: number): string =>
   [24, 16, 8, 0].map((shift) => (address >>> shift) & 255).join(".");
@@ -23,15 +23,31 @@ export function worldWith(changes: Partial<GeoOptions>): GeoOptions {
   };
 }
 
+/** One of 250 codes, about as many as there are countries. */
+const countryOf = (i: number): string =>
+  String.fromCharCode(65 + (i % 25), 65 + (Math.floor(i / 25) % 10));
+
 /** Range i has the 100 addresses from 1,000 i on, and title i is licensed there. */
 export function largeWorld(size: number): GeoOptions {
   return worldWith({
-    ranges: Array.from({ length: size }, (_, i) => rangeOf(1_000 * i, 1_000 * i + 99)),
+    ranges: Array.from({ length: size }, (_, i) =>
+      rangeOf(1_000 * i, 1_000 * i + 99, countryOf(i)),
+    ),
     licenses: Array.from({ length: size }, (_, i) => ({
       titleId: `t${i}`,
-      countries: ["FR"],
+      countries: [countryOf(i)],
       fromMs: 0,
       untilMs: 1,
     })),
   });
+}
+
+export function coversFilm(licenses: readonly License[], country: string, atMs: number): boolean {
+  return licenses.some(
+    (it) =>
+      it.titleId === "film" &&
+      it.countries.includes(country) &&
+      it.fromMs <= atMs &&
+      atMs < it.untilMs,
+  );
 }

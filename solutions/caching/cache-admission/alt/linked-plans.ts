@@ -1,5 +1,41 @@
-/** @design One row of linked plans, and a greedy plan that stops at the first title that does not fit. */
+/** @design A count-min sketch, one row of linked plans, and a greedy plan that stops at the first misfit. */
+import { hash32 } from "kata/kit";
 import type { Title } from "../../../../katas/caching/cache-admission/stub.ts";
+
+const ROWS = [0, 1, 2, 3];
+
+export class AdmissionPolicy {
+  readonly #width: number;
+  #counters: Uint8Array;
+  #requests = 0;
+
+  constructor(capacity: number) {
+    this.#width = 4 * capacity;
+    this.#counters = new Uint8Array(ROWS.length * this.#width);
+  }
+
+  record(key: string): void {
+    for (const cell of this.#cellsOf(key)) {
+      this.#counters[cell] = Math.min(15, this.#counters[cell]! + 1);
+    }
+    this.#requests += 1;
+    if (this.#requests % (3 * this.#width) === 0) {
+      this.#counters = this.#counters.map((count) => count >> 1);
+    }
+  }
+
+  admits(candidate: string, victim: string): boolean {
+    return this.#estimate(candidate) > this.#estimate(victim);
+  }
+
+  #estimate(key: string): number {
+    return Math.min(...this.#cellsOf(key).map((cell) => this.#counters[cell]!));
+  }
+
+  #cellsOf(key: string): number[] {
+    return ROWS.map((row) => row * this.#width + (hash32(key, row) % this.#width));
+  }
+}
 
 interface Plan {
   id: string;

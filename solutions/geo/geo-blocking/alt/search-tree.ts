@@ -1,5 +1,11 @@
 /** @design A balanced tree of zero-padded addresses, and license windows by title and country. */
-import type { Decision, GeoOptions, IpRange } from "../../../../katas/geo/geo-blocking/stub.ts";
+import type {
+  Decision,
+  EdgeRequest,
+  GeoOptions,
+  IpRange,
+  Sign,
+} from "../../../../katas/geo/geo-blocking/stub.ts";
 
 interface Tree {
   range: IpRange;
@@ -26,9 +32,11 @@ function find(tree: Tree | undefined, ip: string): IpRange | undefined {
 export class GeoBlocker {
   readonly #proxies: string[];
   readonly #tree: Tree | undefined;
-  readonly #windows = new Map<string, (() => boolean)[]>();
+  readonly #windows = new Map<string, [fromMs: number, untilMs: number][]>();
+  readonly #clock: GeoOptions["clock"];
 
   constructor({ clock, trustedProxies, ranges, licenses }: GeoOptions) {
+    this.#clock = clock;
     this.#proxies = [...trustedProxies];
     const padded = ranges.map((range) => ({
       ...range,
@@ -37,9 +45,8 @@ export class GeoBlocker {
     }));
     this.#tree = treeOf(padded.sort((a, b) => (a.first < b.first ? -1 : 1)));
     for (const { titleId, countries, fromMs, untilMs } of licenses) {
-      const isOpen = (): boolean => clock.now() >= fromMs && clock.now() < untilMs;
       for (const key of countries.map((country) => JSON.stringify([titleId, country]))) {
-        this.#windows.set(key, [...(this.#windows.get(key) ?? []), isOpen]);
+        this.#windows.set(key, [...(this.#windows.get(key) ?? []), [fromMs, untilMs]]);
       }
     }
   }
@@ -51,7 +58,32 @@ export class GeoBlocker {
     const range = DOTTED.test(`${ip}.`) && find(this.#tree, pad(ip));
     if (!range) return "unknown-location";
     if (range.isVpn) return "vpn";
-    const windows = this.#windows.get(JSON.stringify([titleId, range.country]));
-    return windows?.some((isOpen) => isOpen()) ? "allowed" : "not-licensed";
+    return this.#openUntilMs(titleId, range.country, this.#clock.now()) === undefined
+      ? "not-licensed"
+      : "allowed";
   }
+
+  issuePass(titleId: string, viewerIp: string, ttlMs: number, sign: Sign): string | undefined {
+    if (this.decide(titleId, viewerIp, "") !== "allowed") return undefined;
+    const { country } = find(this.#tree, pad(viewerIp))!;
+    const follow = (atMs: number): number => {
+      const nextMs = this.#openUntilMs(titleId, country, atMs);
+      return nextMs === undefined ? atMs : follow(nextMs);
+    };
+    const nowMs = this.#clock.now();
+    const claims = JSON.stringify([titleId, viewerIp, Math.min(nowMs + ttlMs, follow(nowMs))]);
+    return `${sign(claims)}:${claims}`;
+  }
+
+  #openUntilMs(titleId: string, country: string, atMs: number): number | undefined {
+    const windows = this.#windows.get(JSON.stringify([titleId, country]));
+    return windows?.find(([fromMs, untilMs]) => fromMs <= atMs && atMs < untilMs)?.[1];
+  }
+}
+
+export function edgeAccepts(pass: string, request: EdgeRequest, sign: Sign): boolean {
+  const claims = pass.slice(pass.indexOf(":") + 1);
+  if (pass !== `${sign(claims)}:${claims}`) return false;
+  const [titleId, viewerIp, expiresMs] = JSON.parse(claims) as [string, string, number];
+  return titleId === request.titleId && viewerIp === request.viewerIp && request.nowMs < expiresMs;
 }
