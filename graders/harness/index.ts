@@ -105,3 +105,5 @@ export {
 } from "./disk/every-crash-point.ts";
 // Last: the time that a spec takes to import counts from the loading of this module.
 export { defineSpec } from "./define-spec.ts";
+export { oneOf, type Shape } from "./sim/shape.ts";
+export { withFormats, type Formats } from "./sim/with-formats.ts";

@@ -1,11 +1,13 @@
 /** Grades chat-delivery with phones that lose their signal and nodes that crash. */
-import { afterPause, defineSpec, quietAfter } from "kata/harness";
+import { afterPause, defineSpec, quietAfter, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/chat-delivery/stub.ts";
+import { formats } from "./formats.ts";
 import * as chats from "./inputs.ts";
 import { nothingLost, onceInOrder, repliesAtOnce, SERVER, viaServer } from "./shows.ts";
 import { honestTicks, isQuick, sentIsSafe, ticksArrive } from "./ticks.ts";
 
-defineSpec<typeof Stub>("chat-delivery", ({ createNode }, check) => {
+defineSpec<typeof Stub>("chat-delivery", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: { server: SERVER }, clientTimeoutMs: 50 };
 
   check.example(chats.example, cluster);

@@ -1,11 +1,13 @@
 /** Grades causal-broadcast on networks that delay, reorder and duplicate. */
-import { afterPause, defineSpec } from "kata/harness";
+import { afterPause, defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/causal-broadcast/stub.ts";
 import { causesComeFirst, deliversAll, deliversOnce, deliversOwnPost } from "./deliveries.ts";
+import { formats } from "./formats.ts";
 import { backlog, chats, overtaken, stories } from "./inputs.ts";
 import { actsInHandler, waitsOnlyForCauses } from "./promptness.ts";
 
-defineSpec<typeof Stub>("causal-broadcast", ({ createNode }, check) => {
+defineSpec<typeof Stub>("causal-broadcast", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: undefined };
 
   check.example(overtaken, cluster);

@@ -1,6 +1,7 @@
 /** Grades gossip-broadcast on lossy networks of many shapes, with crashes between any two effects. */
-import { defineSpec } from "kata/harness";
+import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/gossip-broadcast/stub.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   allAgree,
@@ -19,7 +20,8 @@ import {
 import * as stories from "./stories.ts";
 import { optionsOf } from "./topologies.ts";
 
-defineSpec<typeof Stub>("gossip-broadcast", ({ createNode }, check) => {
+defineSpec<typeof Stub>("gossip-broadcast", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: optionsOf, clientTimeoutMs: 100 };
   const liveCluster = { ...cluster, live: answersAfterHealing };
 

@@ -1,6 +1,7 @@
 /** Grades gossip-membership on outputs and message counts, whatever the messages. */
-import { defineSpec } from "kata/harness";
+import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/gossip-membership/stub.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   deadStayDead,
@@ -12,7 +13,8 @@ import {
   waitsForRefutation,
 } from "./invariants.ts";
 
-defineSpec<typeof Stub>("gossip-membership", ({ createNode }, check) => {
+defineSpec<typeof Stub>("gossip-membership", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: inputs.options };
 
   check.example(inputs.example, cluster);

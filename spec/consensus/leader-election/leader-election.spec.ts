@@ -1,6 +1,7 @@
 /** Grades leader-election on outputs, answers and message counts, whatever the algorithm. */
-import { defineSpec } from "kata/harness";
+import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/leader-election/stub.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   answersAgree,
@@ -14,7 +15,8 @@ import {
 } from "./invariants.ts";
 import * as stories from "./stories.ts";
 
-defineSpec<typeof Stub>("leader-election", ({ createNode }, check) => {
+defineSpec<typeof Stub>("leader-election", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   check.example(stories.example, { createNode, options });
 
   check.simulation(

@@ -1,10 +1,20 @@
 /** Grades paxos-single: each role alone, where a failure is a few lines, then as a cluster. */
 import fc from "fast-check";
-import { arbScenario, defineSpec, equal, fail, onOutputs, scenario, wire } from "kata/harness";
+import {
+  arbScenario,
+  defineSpec,
+  equal,
+  fail,
+  onOutputs,
+  scenario,
+  wire,
+  withFormats,
+} from "kata/harness";
 import type { Run, Scenario } from "kata/harness";
 import { agreement, integrity, judgeOutputs, validity } from "kata/harness/check";
 import type * as Stub from "../../../katas/consensus/paxos-single/stub.ts";
 import { messages, modelAcceptor, playAcceptor } from "./acceptor.ts";
+import { formats } from "./formats.ts";
 import * as proposer from "./proposer.ts";
 
 type Story = Scenario<Stub.Request, null>;
@@ -74,7 +84,8 @@ function answersAll({ history, isUp }: Run, { healAt }: Story): void {
     );
 }
 
-defineSpec<typeof Stub>("paxos-single", ({ createNode }, check) => {
+defineSpec<typeof Stub>("paxos-single", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const boot = (nodes: number, seed = 1) => wire(createNode, { nodes, options, seed }).boot();
   const invariants = [onOutputs(agreement(decisionOf)), onOutputs(integrity(decisionOf))];
   const cluster = { createNode, options, invariants, clientTimeoutMs: 10_000, check: repliesAgree };

@@ -1,6 +1,7 @@
 /** Grades raft-election, both as a cluster under faults and one node at a time. */
-import { defineSpec, equal, withSweep } from "kata/harness";
+import { defineSpec, equal, withFormats, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/raft-election/stub.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   knowsLeader,
@@ -17,7 +18,8 @@ import { closeRaces, firstRace, highTerms, lostVotes } from "./stories.ts";
 
 const { options } = inputs;
 
-defineSpec<typeof Stub>("raft-election", ({ createNode }, check) => {
+defineSpec<typeof Stub>("raft-election", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   check.example(inputs.firstElection, { createNode, options });
 
   check.simulation(

@@ -1,13 +1,15 @@
 /** Grades raft-replication: one node at a time, where a failure is a few lines, then as a cluster. */
-import { defineSpec, withSweep } from "kata/harness";
+import { defineSpec, withFormats, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/raft-replication/stub.ts";
 import * as runs from "./cluster.ts";
 import * as follower from "./follower.ts";
+import { formats } from "./formats.ts";
 import * as leader from "./leader.ts";
 import { boot, options } from "./model.ts";
 import { catchesUp, gaps, keepsOwnEntry } from "./takeover.ts";
 
-defineSpec<typeof Stub>("raft-replication", (subject, check) => {
+defineSpec<typeof Stub>("raft-replication", ({ createNode }, check) => {
+  const subject = { createNode: withFormats(createNode, formats) };
   const nodes = { createNode: subject.createNode, options, invariants: runs.safety };
   const store = {
     ...nodes,

@@ -1,6 +1,7 @@
 /** Grades failover-cluster on outputs, and on when messages leave and arrive. */
-import { defineSpec, simulate } from "kata/harness";
+import { defineSpec, simulate, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/load-balancing/failover-cluster/stub.ts";
+import { formats } from "./formats.ts";
 import { example, optionsOf, shortSplit, stories, stormy } from "./inputs.ts";
 import {
   endsWithOneActive,
@@ -11,7 +12,8 @@ import {
   yieldsToHigher,
 } from "./invariants.ts";
 
-defineSpec<typeof Stub>("failover-cluster", ({ createNode }, check) => {
+defineSpec<typeof Stub>("failover-cluster", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: optionsOf };
   const sweep = { runs: 30, stories };
 

@@ -1,7 +1,8 @@
 /** Grades fault-tolerant-queue by what its clients see. */
-import { defineSpec } from "kata/harness";
+import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/messaging/fault-tolerant-queue/stub.ts";
 import { deliversAll, likeOneQueue } from "./checks.ts";
+import { formats } from "./formats.ts";
 import {
   calmRuns,
   example,
@@ -14,7 +15,7 @@ import {
 import { onLog, options } from "./log.ts";
 
 defineSpec<typeof Stub>("fault-tolerant-queue", (subject, check) => {
-  const cluster = { createNode: onLog(subject), options, onClient };
+  const cluster = { createNode: withFormats(onLog(subject), formats), options, onClient };
   check.example(example, cluster);
 
   check.simulation(

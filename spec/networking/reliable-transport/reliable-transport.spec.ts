@@ -1,11 +1,13 @@
 /** Grades reliable-transport on a link that loses, duplicates and reorders. */
-import { defineSpec } from "kata/harness";
+import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/networking/reliable-transport/stub.ts";
+import { formats } from "./formats.ts";
 import { backlogs, oneLoss, optionsOf, stories, transfers, type Story } from "./inputs.ts";
 import { acksCumulatively, deliversAll, deliversInOrder } from "./receiver.ts";
 import { fillsWindow, keepsTime } from "./sender.ts";
 
-defineSpec<typeof Stub>("reliable-transport", ({ createNode }, check) => {
+defineSpec<typeof Stub>("reliable-transport", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   // An invariant is not shown its scenario, but starts right after that scenario's options are made.
   let current = optionsOf(oneLoss);
   const cluster = { createNode, options: (story: Story) => ({ ...(current = optionsOf(story)) }) };

@@ -1,9 +1,10 @@
 /** Grades cap-store on what clients see in each mode: in a partition, without one, and after it. */
 import fc from "fast-check";
-import { afterPause, defineSpec, quietAfter, type Run } from "kata/harness";
+import { afterPause, defineSpec, quietAfter, withFormats, type Run } from "kata/harness";
 import type * as Stub from "../../../katas/replication/cap-store/stub.ts";
 import { CLIENT_TIMEOUT_MS, GOSSIP_MS, optionsOf, type StoreScenario } from "./cluster.ts";
 import { finalGetsAgree, isLinearizable, neverGoesBack } from "./consistency.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   onlyMajoritySucceeds,
@@ -15,7 +16,8 @@ import { justBack, oneWitness, overwrite, partitionStory } from "./stories.ts";
 
 type Judge = (run: Run, scenario: StoreScenario) => void;
 
-defineSpec<typeof Stub>("cap-store", ({ createNode }, check) => {
+defineSpec<typeof Stub>("cap-store", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: optionsOf, clientTimeoutMs: CLIENT_TIMEOUT_MS };
   const judgedBy = (...judges: Judge[]) => ({
     ...cluster,

@@ -1,6 +1,7 @@
 /** Grades leader-follower on outputs and replies, whatever the messages. */
-import { defineSpec, equal } from "kata/harness";
+import { defineSpec, equal, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/replication/leader-follower/stub.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   catchesUp,
@@ -16,7 +17,7 @@ const syncAcksOf = (nodes: number): number => (nodes === 4 ? 3 : nodes >> 1);
 
 defineSpec<typeof Stub>("leader-follower", (subject, check) => {
   const cluster = (acksOf: (nodes: number) => number) => ({
-    createNode: subject.createNode,
+    createNode: withFormats(subject.createNode, formats),
     options: ({ nodes }: { nodes: number }) => ({ syncAcks: acksOf(nodes), retryMs: 100 }),
     clientTimeoutMs: 320,
     invariants: [matchesOutputs, waitsForFollowers(acksOf)],

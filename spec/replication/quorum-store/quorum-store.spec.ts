@@ -1,7 +1,8 @@
 /** Grades quorum-store on what clients see under faults, and on what replicas hold afterward. */
-import { defineSpec, quietAfter } from "kata/harness";
+import { defineSpec, quietAfter, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/replication/quorum-store/stub.ts";
 import { IDLE_MS, optionsOf, RETRY_MS, TIMEOUT_MS } from "./cluster.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   acknowledgedPutsSurvive,
@@ -18,7 +19,8 @@ import * as stories from "./stories.ts";
 /** Just over the node's timeout plus 5 ms each way. */
 const CLIENT_TIMEOUT_MS = TIMEOUT_MS + 11;
 
-defineSpec<typeof Stub>("quorum-store", ({ createNode }, check) => {
+defineSpec<typeof Stub>("quorum-store", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: optionsOf, clientTimeoutMs: CLIENT_TIMEOUT_MS };
   const liveCluster = { ...cluster, live: answersFinalLocals };
 

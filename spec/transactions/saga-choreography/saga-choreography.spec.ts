@@ -1,10 +1,12 @@
 /** Grades saga-choreography with lost, late and repeated messages, and a crash at every point. */
-import { afterPause, defineSpec, quietAfter, scenario } from "kata/harness";
+import { afterPause, defineSpec, quietAfter, scenario, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/saga-choreography/stub.ts";
+import { formats } from "./formats.ts";
 import { backlog, crashStories, optionsOf, overtaken, sagas, stories } from "./inputs.ts";
 import * as rules from "./invariants.ts";
 
-defineSpec<typeof Stub>("saga-choreography", ({ createNode }, check) => {
+defineSpec<typeof Stub>("saga-choreography", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: optionsOf, clientTimeoutMs: 50 };
   const brief = crashStories.map((story) => scenario(story, { settle: 1_500 }));
 

@@ -1,5 +1,5 @@
 /** Grades three-phase-commit with crashes in the middle of broadcasts, and right after decisions. */
-import { defineSpec } from "kata/harness";
+import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/three-phase-commit/stub.ts";
 import {
   followsVotes,
@@ -8,12 +8,13 @@ import {
   ownVoteOnly,
   survivorsDecide,
 } from "./decisions.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 
 defineSpec<typeof Stub>("three-phase-commit", (subject, check) => {
   const createNode: typeof Stub.createNode = (ctx, options) =>
     subject.createNode(ctx, { ...options, canCommit: ownVoteOnly(ctx.id, options.canCommit) });
-  const cluster = { createNode, options: inputs.optionsOf };
+  const cluster = { createNode: withFormats(createNode, formats), options: inputs.optionsOf };
   const { crashes, manyCrashes, refusals, slowest } = inputs;
 
   check.example(inputs.example, cluster);

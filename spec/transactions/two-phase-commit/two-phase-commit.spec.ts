@@ -1,6 +1,7 @@
 /** Grades two-phase-commit, both as a cluster under faults and one node at a time. */
-import { defineSpec } from "kata/harness";
+import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/two-phase-commit/stub.ts";
+import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   allVotersDecide,
@@ -16,7 +17,8 @@ import { playOn, type Setup } from "./play-steps.ts";
 import { coordinatorScripts, oddlyNamed, participantScripts } from "./scripts.ts";
 import * as stories from "./stories.ts";
 
-defineSpec<typeof Stub>("two-phase-commit", ({ createNode }, check) => {
+defineSpec<typeof Stub>("two-phase-commit", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = { createNode, options: inputs.optionsOf };
   const node = {
     subject: (setup: Setup) => playOn(createNode, setup),
