@@ -46,7 +46,7 @@ const MAY_IMPORT = {
   "graders/grading/run/spec-runner.ts": `${MODEL} ${engine("kit", "harness")} vitest @vitest/runner fast-check
     graders/grading/run/module-loader.ts graders/grading/run/optimize-less.ts graders/grading/run/test-results.ts`,
   "graders/grading/run/*": `${BELOW_RUN} @vitest/runner tinybench rolldown rolldown/utils`,
-  "graders/grading/local/*": `${BELOW_RUN} vitest type:vitest/config`,
+  "graders/grading/local/*": `${BELOW_RUN} vitest type:vitest/config type:vitest/node`,
   "graders/grading/grade/*": `${BELOW_RUN} ${engine("grading/run")} zod`,
   "graders/grading/batch/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade")}`,
   "graders/verify/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade", "content/mistakes")} @stryker-mutator/*`,

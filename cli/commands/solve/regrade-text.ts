@@ -33,7 +33,7 @@ export function regradeLine(
 }
 
 function wordFor({ solved, reason, verdict }: NonNullable<Regraded["after"]>): string {
-  return solved ? "solved" : (reason ?? verdict);
+  return solved ? "solved" : (reason?.replace("rejected", "not solved") ?? verdict);
 }
 
 /** How many attempts were regraded, and which got worse. */

@@ -1,4 +1,4 @@
-import { EXIT, type ExitCode, runVitest } from "../../../graders/index.ts";
+import { EXIT, type ExitCode, loadKata, runVitest } from "../../../graders/index.ts";
 import type { CliContext } from "../../context.ts";
 import { openAttempt } from "../../flows/debug/open-attempt.ts";
 import { requireTests } from "../../flows/debug/require-tests.ts";
@@ -21,8 +21,9 @@ export async function run(
     ...filters,
     ...(testNamePattern === undefined ? [] : [`--testNamePattern=${testNamePattern}`]),
   ];
+  const { polishExamples } = loadKata(ctx, attempt.slug).manifest;
   return await untilInterrupted(async (signal) => {
-    const passed = await runVitest(attempt.local, { ...ctx, args, signal });
+    const passed = await runVitest({ ...attempt.local, polishExamples }, { ...ctx, args, signal });
     if (signal.aborted) return EXIT.inconclusive;
     if (passed) ctx.stderr.write(`Tests are not scored. For a grade: kata grade ${attempt.slug}\n`);
     return passed ? EXIT.ok : EXIT.failed;

@@ -1,5 +1,10 @@
 import type { GradeReport, PropertyResult } from "../../../graders/index.ts";
-import { DEFAULT_LIMITS, failureBlock, type FailureLimits } from "../../ui/grade/failure-text.ts";
+import {
+  DEFAULT_LIMITS,
+  failureBlock,
+  TIGHT_LIMITS,
+  type FailureLimits,
+} from "../../ui/grade/failure-text.ts";
 import { rankFailures } from "../../ui/grade/rank-failures.ts";
 import { textWidth, type Style } from "../../ui/terminal/style.ts";
 
@@ -8,7 +13,7 @@ const DETAIL_LIMITS: readonly FailureLimits[] = [
   DEFAULT_LIMITS,
   { ...DEFAULT_LIMITS, rulesInFull: 0, printedLines: 10 },
   { valueLength: 200, rulesInFull: 0, steps: 10, printedLines: 5 },
-  { valueLength: 120, rulesInFull: 0, steps: 4, printedLines: 3 },
+  ...TIGHT_LIMITS,
 ];
 
 /** The failure to fix first, which is the one that a grade shows whole. */

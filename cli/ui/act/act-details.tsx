@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { shareOfLimit } from "../../../graders/content/model/measure.ts";
 import type { ActReport, Failure } from "../../../graders/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
+import { withCodePoints } from "../grade/look-alikes.ts";
 import { Fact } from "../report/fact.tsx";
 import { actCharts, eventsOf } from "./act-charts.ts";
 import {
@@ -23,7 +24,8 @@ interface Props {
 }
 
 /** A system under load: where the load went, the limits, one slow request, and charts over time. */
-export function ActDetails({ id, act, failure }: Props): ReactNode {
+export function ActDetails({ id, act, failure: found }: Props): ReactNode {
+  const failure = found && withCodePoints(found);
   const { story, measures, wrongAnswers, slowRequest } = act;
   const { of, flows } = culpritsOf(act);
   return (

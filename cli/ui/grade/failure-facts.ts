@@ -18,6 +18,9 @@ export function setupOf(input: string | undefined): string | undefined {
 }
 
 /** The events of a cluster that matter for its failure. */
-export function shortTrace({ story, what, actual = "" }: Failure): Trace | undefined {
-  return story && condenseTrace(story, `${what} ${actual}`);
+export function shortTrace(
+  { story, what, expected = "", actual = "" }: Failure,
+  maxRows?: number,
+): Trace | undefined {
+  return story && condenseTrace(story, `${what} ${expected} ${actual}`, maxRows);
 }

@@ -17,6 +17,7 @@ import { setupOf, shortTrace } from "./failure-facts.ts";
 import { frameIn, replayCommand } from "./attempt-pointers.ts";
 import { stripMarkdown } from "./grade-facts.ts";
 import { foldRepeats } from "./fold-repeats.ts";
+import { withCodePoints } from "./look-alikes.ts";
 
 /** How much of each part of a failure is shown. */
 export interface FailureLimits {
@@ -24,7 +25,13 @@ export interface FailureLimits {
   readonly rulesInFull: number;
   readonly steps: number;
   readonly printedLines: number;
+  readonly traceRows?: number;
 }
+
+/** The last resorts. A trace gives up its least telling rows, so that no cut has to be blind. */
+export const TIGHT_LIMITS: readonly FailureLimits[] = [30, 25, 20, 18, 16, 14, 12, 10, 8].map(
+  (traceRows) => ({ valueLength: 120, rulesInFull: 0, steps: 4, printedLines: 3, traceRows }),
+);
 
 export const DEFAULT_LIMITS: FailureLimits = {
   valueLength: 600,
@@ -45,11 +52,12 @@ export function replayLines(report: GradeReport, { replay }: PropertyResult): st
 /** One broken property: what it claims, its rules, the counterexample, and what it printed. */
 export function failureBlock(
   report: GradeReport,
-  { id, claim, rules, rulesText, outcome, polish, failure, isAct, act }: PropertyResult,
+  { id, claim, rules, rulesText, outcome, polish, failure: found, isAct, act }: PropertyResult,
   style: Style,
   width: number,
   limits: FailureLimits = DEFAULT_LIMITS,
 ): string {
+  const failure = found && withCodePoints(found);
   const mark = polish ? style.yellow(MARKS.warning) : style.red(MARKS.bad);
   const lines = [`${mark} ${style.bold(id)}  ${outcome}${polish ? " (polish)" : ""}`];
   lines.push(field("Claim", claim, width));
@@ -67,9 +75,9 @@ export function failureBlock(
     lines.push(field("Expected", shown.expected, width), field("Got", shown.actual, width));
     lines.push(field("Thrown", frameIn(report.subject.file, stack), width));
     if (failure.chart !== undefined) lines.push(...timeChartLines(failure.chart, style, width));
-    const brief = shortTrace(failure);
+    const brief = shortTrace(failure, limits.traceRows);
     if (brief !== undefined) {
-      lines.push(traceText(brief, style, width, { truncatesRows: true }));
+      lines.push(traceText(brief, style, width, { truncatesRows: brief !== failure.story }));
       const more =
         "(shortened; for the full trace, use kata debug --trace with the same --replay token)";
       if (brief !== failure.story) lines.push(style.dim(wrap(more, width, "  ")));

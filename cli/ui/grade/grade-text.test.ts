@@ -227,7 +227,7 @@ describe("with the command and the next prompt, 50 rows hold", () => {
       fifteen({ steps: times(40, (at) => `at ${at} ms: ${LONG}`) }),
       /at 39 ms[^]*Got/,
     ],
-    ["a cluster trace", fifteen({ story }), /Got[^]*v199/],
+    ["a cluster trace", fifteen({ story }), /^(?![^]*\n {2}…\n)[^]*Got[^]*v199/],
     ["a huge input", fifteen({ input: LONG.repeat(20), actual: LONG.repeat(9) }), /Claim[^]*Got/],
     ["much printing", fifteen({ printed: `${LONG}\n`.repeat(90) }), /Got[^]*Printed/],
     ["budget charts", overBudget, /▇[^]*budget-7/],
@@ -263,4 +263,30 @@ test("a chart comes before a long script, in the terminal and on the page", () =
   const page = gradeHtml(report, process.cwd());
   expect(page).toContain("yours: 0 at 0 s, 7 at 60 s.");
   expect(page).not.toContain("<replicas>");
+});
+
+describe.each([
+  ["terminal", (report: GradeReport) => show(report)],
+  ["page", (report: GradeReport) => gradeHtml(report, process.cwd())],
+])("the %s", (_, render) => {
+  test("counts polish apart from the idea", () => {
+    const report = rejected([broken("order"), ...times(4, (at) => badInput(`bad-${at}`, 1))]);
+    expect(render(report)).toContain(
+      "Main rules: 1 property failed. Polish, which can wait: 4 more.",
+    );
+  });
+
+  test("tells two spellings of a name apart", () => {
+    const report = rejected([broken("order", { steps: ["\u00e9 types", "e\u0301 types"] })]);
+    expect(render(report)).toMatch(/\\u00e9 types[^]*e\\u0301 types/);
+  });
+
+  test("shows a cluster's setup, and the whole of the row that ends a long trace", () => {
+    const text = `append(${"padding 0, ".repeat(6)}culprit true, ${"padding 0, ".repeat(3)}end 0)`;
+    const rows = times(50, (at) => ({ at, lane: "n0", kind: "message" as const, text }));
+    const story = { setting: "", setup: "{r 1, w 3}", faults: [], lanes: ["n0"], rows, hidden: 0 };
+    expect(render(rejected([broken("order", { story })]))).toMatch(
+      /Setup:? +\{r 1, w 3\}[^]*culprit/,
+    );
+  });
 });

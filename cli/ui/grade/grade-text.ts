@@ -63,7 +63,11 @@ export function gradeText(report: GradeReport, ctx: Where, options: GradeTextOpt
   const gap = style.dim("  …");
   const rest = lines([cutMiddle(last.rest, gap, ctx.columns, maxRows >> 2), pointer]);
   const room = maxRows - rowsOf(screen(rest), ctx.columns) - 1;
-  return `${screen(cutMiddle(last.main, gap, ctx.columns, room), rest)}\n`;
+  // What is left of a trace is decisive, and worth scrolling for.
+  const hasTrace =
+    !isAccepted(report) && rankFailures(report.properties)[0]?.failure?.story !== undefined;
+  const main = hasTrace ? last.main : cutMiddle(last.main, gap, ctx.columns, room);
+  return `${screen(main, rest)}\n`;
 }
 
 interface Body {

@@ -1,5 +1,5 @@
 import type { BudgetLayout } from "./budget-text.ts";
-import { DEFAULT_LIMITS, type FailureLimits } from "./failure-text.ts";
+import { DEFAULT_LIMITS, TIGHT_LIMITS, type FailureLimits } from "./failure-text.ts";
 import type { CaseLayout } from "./polish-text.ts";
 
 /** How much room each part of a grade gets. */
@@ -46,7 +46,7 @@ const CUTS: readonly Partial<Layout>[] = [
     problems: 2,
     failure: { valueLength: 200, rulesInFull: 0, steps: 8, printedLines: 3 },
   },
-  { problems: 1, failure: { valueLength: 120, rulesInFull: 0, steps: 4, printedLines: 3 } },
+  ...TIGHT_LIMITS.map((failure) => ({ problems: 1, failure })),
 ];
 
 /** Tried in this order until the grade fits the screen. */

@@ -1,5 +1,6 @@
 import { withoutControls } from "../../../graders/content/model/without-controls.ts";
 import type { Failure } from "../../../graders/index.ts";
+import { withCodePoints } from "./look-alikes.ts";
 
 /** Cases that fail in the same way. */
 export interface MissedCases {
@@ -11,7 +12,8 @@ export interface MissedCases {
 /** Every failing case of a property, grouped by what was expected. */
 export function missedCases(failure: Failure | undefined): MissedCases[] {
   if (failure === undefined) return [];
-  const all = [failure, ...(failure.otherCases ?? [])];
+  const first = withCodePoints(failure);
+  const all = [first, ...(first.otherCases ?? [])];
   return [...new Set(all.map(({ expected }) => expected))].map((expected) => {
     const cases = all.filter((it) => it.expected === expected);
     const error = /^throws (.+)/.exec(expected ?? "")?.[1];

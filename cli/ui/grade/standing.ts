@@ -1,4 +1,6 @@
-import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
+import { ideaHolds, polishLeft } from "../../../graders/grading/judge/idea.ts";
+import { judgeFailures } from "../../../graders/grading/judge/verdict.ts";
+import { plural } from "../../../graders/content/model/plural.ts";
 import { isFromBrowser } from "../../../graders/content/model/in-browser.ts";
 import type { GradeReport } from "../../../graders/index.ts";
 import { scopeOf } from "../../../graders/practice/record/grade.ts";
@@ -39,4 +41,16 @@ export function headline(report: GradeReport): string {
   if (levels !== undefined && levels.judged < levels.of) return `level ${levels.judged} passed`;
   if (verdict !== "passed") return "the main rules hold";
   return !options.budget && scopeOf(report) === "properties" ? "properties passed" : "passed";
+}
+
+/** The sentence under the headline. Unlike the report's `detail`, it counts polish apart from the idea. */
+export function detailOf(report: GradeReport): string | undefined {
+  const { reason, properties, detail } = report;
+  const count = polishLeft(properties).length;
+  const isCount = reason === "rejected" || reason === "too-slow";
+  if (!isCount || count === 0 || ideaHolds(report)) return detail;
+  const idea = judgeFailures(properties.filter(({ polish }) => !polish))?.detail;
+  if (idea === undefined)
+    return `${count} ${plural(count, "property is", "properties are")} left to polish.`;
+  return `Main rules: ${idea} Polish, which can wait: ${count} more.`;
 }

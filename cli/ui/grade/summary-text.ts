@@ -12,7 +12,7 @@ import { wrap } from "../terminal/wrap.ts";
 import { budgetAdvice, unmeasuredNote } from "./budget-notes.ts";
 import { formatPoints } from "./grade-facts.ts";
 import { levelStep, levelsText } from "./level-text.ts";
-import { headline, isAccepted, isSolved } from "./standing.ts";
+import { detailOf, headline, isAccepted, isSolved } from "./standing.ts";
 
 /** The end of a grade: verdict, score and what to do next. */
 export function summaryBlock(
@@ -37,7 +37,7 @@ export function summaryBlock(
     style,
   );
   const sentences = [
-    isAccepted(report) ? polishNote(report) : report.detail,
+    isAccepted(report) ? polishNote(report) : detailOf(report),
     levelsText(report),
     hasScore && !solved ? `Score ${total}  ${parts}` : undefined,
     hasScore && score.judged < 100

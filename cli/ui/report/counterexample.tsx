@@ -4,6 +4,7 @@ import { LineChart } from "../chart/line-chart.tsx";
 import { aroundDifference } from "../grade/around-difference.ts";
 import { setupOf, shortTrace } from "../grade/failure-facts.ts";
 import { foldRepeats } from "../grade/fold-repeats.ts";
+import { withCodePoints } from "../grade/look-alikes.ts";
 import { missedCases } from "../grade/missed-cases.ts";
 import { timeCharts } from "../time-chart/time-charts.ts";
 import { TraceDiagram, TraceSetting } from "../trace/trace-diagram.tsx";
@@ -20,7 +21,8 @@ interface Props {
 }
 
 /** The smallest input that the grader found to fail, in the order in which things happened. */
-export function Counterexample({ failure, thrownAt }: Props): ReactNode {
+export function Counterexample({ failure: found, thrownAt }: Props): ReactNode {
+  const failure = withCodePoints(found);
   const { what, input, steps, chart, printed, otherCases } = failure;
   const { expected, actual } = aroundDifference(failure.expected, failure.actual, MAX_VALUE_LENGTH);
   const setup = steps && setupOf(input);

@@ -4,10 +4,10 @@ import type { GradeReport } from "../../../graders/index.ts";
 import { unmeasuredNote } from "../grade/budget-notes.ts";
 import { formatPoints } from "../grade/grade-facts.ts";
 import { levelsText } from "../grade/level-text.ts";
-import { headline, isAccepted } from "../grade/standing.ts";
+import { detailOf, headline, isAccepted } from "../grade/standing.ts";
 
 export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
-  const { verdict, score, detail, isSystem } = report;
+  const { verdict, score, isSystem } = report;
   const tone = isAccepted(report) ? "good" : verdict === "failed" ? "bad" : "warn";
   const hasScore = verdict !== "ungradable";
   return (
@@ -21,7 +21,7 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
       <div>
         <p className="headline">{headline(report)}</p>
         <p>
-          {levelsText(report)} {!isAccepted(report) && detail} {unmeasuredNote(report)}
+          {levelsText(report)} {!isAccepted(report) && detailOf(report)} {unmeasuredNote(report)}
         </p>
         {hasScore && (
           <p className="soft">

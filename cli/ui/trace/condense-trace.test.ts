@@ -68,3 +68,12 @@ test("of many faults, those of single messages are counted", () => {
   const brief = condenseTrace(traceOf(writes(1, "x"), faults), "");
   expect([brief.faults[0], brief.faults.at(-1)]).toEqual(["n0 crashes at 5 ms", "… and 84 more"]);
 });
+
+test("keeps the request that the failure cites, and its answer, however many writes follow", () => {
+  const read: Row[] = [
+    { at: 55, lane: "n0", kind: "client", text: "asks {op get}", from: "c1", sentAt: 50 },
+    { at: 60, lane: "c1", kind: "client", text: "answers {ok true}", from: "n0", sentAt: 55 },
+  ];
+  const brief = condenseTrace(traceOf([...read, ...writes(60, "x")]), "the read of x (50 ms)");
+  expect(textsOf(brief).slice(1, 3)).toEqual(["asks {op get}", "answers {ok true}"]);
+});

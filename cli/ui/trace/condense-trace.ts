@@ -1,5 +1,6 @@
 import { plural } from "../../../graders/content/model/plural.ts";
 import type { Trace } from "../../../graders/index.ts";
+import { decisiveRows } from "./decisive-rows.ts";
 import { failureTerms, wordsIn, type FailureTerms } from "./failure-terms.ts";
 
 type Row = Trace["rows"][number];
@@ -10,6 +11,7 @@ const MAX_ROWS = 30;
 const MAX_FAULTS = 8;
 /** What is left of an 80-column line after a row's time and route. */
 const TEXT_LENGTH = 56;
+const DECISIVE = 1_000;
 const ESSENTIAL = 100;
 const REDUNDANT = -1;
 /** What clients and the spec see matters most, then what went wrong on the way. */
@@ -26,7 +28,7 @@ const WEIGHT: Readonly<Record<Row["kind"], number>> = {
 };
 
 /**
- * Shortens a trace to fit a screen, or returns it unchanged if it fits. It keeps the last row, the
+ * Shortens a trace to fit a screen, or returns it unchanged if it fits. It keeps the decisive rows whole, the
  * faults, and every change to the failing key, and fills up with the rows that are closest
  * to the failure. If even the essential rows do not fit, it says how many are missing.
  */
@@ -36,7 +38,8 @@ export function condenseTrace(trace: Trace, failure: string, maxRows: number = M
   if (trace.rows.length <= targetRows && faults.length <= MAX_FAULTS) return trace;
   const rows = mergeCopies(trace.rows);
   const terms = failureTerms(trace, failure);
-  const weights = weighRows(rows, terms);
+  const decisive = decisiveRows(rows, failure);
+  const weights = weighRows(rows, terms, decisive);
   const essentialCount = weights.filter((weight) => weight >= ESSENTIAL).length;
   const heaviest = new Set(
     [...rows.keys()]
@@ -46,7 +49,11 @@ export function condenseTrace(trace: Trace, failure: string, maxRows: number = M
   );
   const kept = rows
     .filter((_, index) => heaviest.has(index))
-    .map((row) => ({ ...row, text: aroundValue(row.text, terms.values) }));
+    .map((row) =>
+      decisive.has(row) || row.essential === true
+        ? { ...row, essential: true }
+        : { ...row, text: aroundValue(row.text, terms.values) },
+    );
   const missing = essentialCount - maxRows;
   if (missing > 0) {
     const text = `… ${missing} more ${plural(missing, "row")} about faults and writes did not fit`;
@@ -74,7 +81,11 @@ function mergeCopies(rows: readonly Row[]): Row[] {
   });
 }
 
-function weighRows(rows: readonly Row[], { keys, values }: FailureTerms): number[] {
+function weighRows(
+  rows: readonly Row[],
+  { keys, values }: FailureTerms,
+  decisive: ReadonlySet<Row>,
+): number[] {
   const seen = new Set<string>();
   const isFirst = (what: string): boolean => !seen.has(what) && seen.add(what).has(what);
   const lastAtLane = new Map<string, number>();
@@ -111,7 +122,7 @@ function weighRows(rows: readonly Row[], { keys, values }: FailureTerms): number
     if (!isOnTopic || cause === undefined || !text.startsWith("deletes")) continue;
     weights[cause] = ESSENTIAL + rank;
   }
-  return weights.map((weight, index) => (index === rows.length - 1 ? Infinity : weight));
+  return rows.map((row, index) => (decisive.has(row) ? DECISIVE + index : Number(weights[index])));
 }
 
 /** Shortens a long text so that a value stays in sight: one of the failure, or else any like `v4`. */

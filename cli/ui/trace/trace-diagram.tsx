@@ -32,10 +32,11 @@ export function TraceDiagram({ lanes, rows }: Trace): ReactNode {
 }
 
 /** The cluster and the faults that a trace was made with. */
-export function TraceSetting({ setting, steps, faults, hidden }: Trace): ReactNode {
+export function TraceSetting({ setting, setup, steps, faults, hidden }: Trace): ReactNode {
   return (
     <>
       <p>{steps === undefined ? setting : `${steps} (${setting})`}</p>
+      {setup !== undefined && <p>{`Setup: ${setup}`}</p>}
       {faults.length > 0 && (
         <ul>
           {faults.map((fault, at) => (

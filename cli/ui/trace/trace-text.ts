@@ -13,12 +13,13 @@ export function traceText(
   width: number,
   { truncatesRows = false } = {},
 ): string {
-  const { setting, steps, faults, rows, hidden } = trace;
+  const { setting, setup, steps, faults, rows, hidden } = trace;
   const routeWidth = Math.max(0, ...rows.map((row) => textWidth(route(row))));
   const lines = [
     steps === undefined
       ? field("Cluster", setting, width)
       : field("Scenario", `${steps} (${setting})`, width),
+    ...(setup === undefined ? [] : [field("Setup", setup, width)]),
     ...faults.map((fault, i) => field(i === 0 ? "Faults" : "", fault, width)),
     `${INDENT}Trace   ms`,
   ];
@@ -28,7 +29,7 @@ export function traceText(
     const full = withoutControls(row.text);
     const maxWidth = Math.max(40, width - textWidth(first));
     const shown =
-      truncatesRows && textWidth(full) > maxWidth
+      truncatesRows && row.essential !== true && textWidth(full) > maxWidth
         ? `${truncate(full, maxWidth - 17)}…${truncateStart(full, 16)}`
         : full;
     const text = wrap(shown, width, first, " ".repeat(textWidth(first)));

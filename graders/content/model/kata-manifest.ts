@@ -90,6 +90,8 @@ export const KataManifest = z.strictObject({
   judgeVersion: z.literal([1, 2]).optional(),
   /** A level unlocks when the properties of all earlier levels hold. */
   levels: z.array(KataLevel).min(2).max(9).optional(),
+  /** Names of the example tests that code with the right idea may still fail. */
+  polishExamples: z.array(z.string()).optional(),
   /** The kata predates claims and stock mistakes, so the newer checks only produce remarks. */
   legacy: z.boolean().optional(),
   /** Findings of `kata author verify` that the author accepts, with reasons. Every report lists them. */

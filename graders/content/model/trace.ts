@@ -25,6 +25,8 @@ const TraceRow = z.strictObject({
 /** A readable account of a simulated cluster's run, event by event. */
 export const Trace = z.strictObject({
   setting: z.string(),
+  /** What else the scenario chose, such as a mode or a topology. */
+  setup: z.string().optional(),
   /** What the users of a system do, in a line. */
   steps: z.string().optional(),
   /** Human-readable descriptions. */

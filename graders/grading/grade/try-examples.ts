@@ -7,7 +7,11 @@ import { staticCheck } from "../run/static-check.ts";
 const LIMIT_SECONDS = 20;
 
 export interface ExampleRun {
-  readonly tests: readonly { readonly name: string; readonly failure?: string | undefined }[];
+  readonly tests: readonly {
+    readonly name: string;
+    readonly failure?: string | undefined;
+    readonly polish?: boolean;
+  }[];
   /** Why the tests did not run to their end. */
   readonly problem: string | undefined;
   readonly output: string;
@@ -35,5 +39,9 @@ export async function tryExamples(
   );
   if (signal.aborted) throw new KataError("interrupted", { slug: kata.slug });
   const late = `They were stopped after ${LIMIT_SECONDS} seconds. Look for a loop that never ends.`;
-  return { tests, output, problem: limit.aborted ? late : problem };
+  const { polishExamples = [] } = kata.manifest;
+  const marked = tests.map((it) =>
+    polishExamples.includes(it.name) ? { ...it, polish: true } : it,
+  );
+  return { tests: marked, output, problem: limit.aborted ? late : problem };
 }

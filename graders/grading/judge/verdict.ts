@@ -46,7 +46,8 @@ export function judgeVerdict(
   };
 }
 
-function judgeFailures(properties: readonly PropertyResult[]): Judgment | undefined {
+/** The verdict on these properties, if one is broken or too slow. */
+export function judgeFailures(properties: readonly PropertyResult[]): Judgment | undefined {
   const broken = properties.filter(({ outcome }) => ["violated", "errored"].includes(outcome));
   if (broken.length > 0) {
     return { verdict: "failed", reason: "rejected", detail: `${countOf(broken)} failed.` };

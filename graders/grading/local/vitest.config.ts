@@ -4,9 +4,10 @@ import type { ViteUserConfig } from "vitest/config";
 import { BUILT, kataModules } from "../../content/catalog/paths.ts";
 import { servedModules } from "./served-modules.ts";
 import { readLocalRun } from "./local-run.ts";
+import { polishReporter } from "./polish-reporter.ts";
 
 /* The config for `kata test` and `kata debug`. It writes nothing to the attempt's folder. */
-const { file, usualName, spec, debug } = readLocalRun();
+const { file, usualName, polishExamples, spec, debug } = readLocalRun();
 const root = dirname(spec ?? file);
 
 export default {
@@ -25,6 +26,7 @@ export default {
     include: [spec === undefined ? "*.{test,spec}.{ts,js}" : basename(spec)],
     cache: false,
     server: { deps: servedModules([root]) },
+    ...(polishExamples && { reporters: ["default", polishReporter(polishExamples)] }),
     ...(debug !== undefined && {
       setupFiles: [BUILT.debugSetup],
       fileParallelism: false,

@@ -43,7 +43,7 @@ export function explainFailure<Req, Setup, Options>(
   const input = mayShrink() ? shrunk : trimScenario(shrunk, fails, () => !mayTrim() || isLate());
   const { run, error = first.error } = attempt(input, spec, "full");
   const last = run.outcome === "threw" ? run.trace.at(-1)?.index : run.violation?.event;
-  return { error, input, story: buildTrace(input, run, last) };
+  return { error, input, story: buildTrace(input, run, last, spec.describeSetup) };
 }
 
 function firstFailure<Req, Setup, Options>(

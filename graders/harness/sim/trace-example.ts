@@ -15,7 +15,7 @@ export function traceExample<Req, Setup, Options>(
   spec: SimulationSpec<Req, Setup, Options>,
 ): TracedExample {
   const run = simulate(scenario, spec.createNode, { ...runOptions(scenario, spec), trace: "full" });
-  const story = buildTrace(scenario, run);
+  const story = buildTrace(scenario, run, undefined, spec.describeSetup);
   const broken = run.error?.message ?? run.violation?.detail ?? run.reason;
   return broken === undefined ? { story } : { story, broken };
 }

@@ -44,6 +44,11 @@ export const examples = {
             lineOf(source, name),
           ),
         ),
+      ...(kata.manifest.polishExamples ?? [])
+        .filter((name) => !onStub.some((test) => test.name === name))
+        .map((name) =>
+          finding(`there is no test "${name}"`, "Correct polishExamples in kata.json."),
+        ),
       ...onRight
         .filter(({ failure }) => failure !== undefined)
         .map(({ suite, name, failure }) =>

@@ -23,6 +23,11 @@ export const LAST = "last";
 export type Refusals = readonly string[];
 export type CommitScenario = Scenario<Stub.Request, Refusals>;
 
+export function describeSetup(setup: Refusals): string {
+  const refused = [...new Set(setup)].map((pair) => pair.replace(" ", " at ")).join(", ");
+  return refused === "" ? "canCommit is always true" : `canCommit is false for ${refused}`;
+}
+
 export function optionsOf({ setup = [] }: { readonly setup?: Refusals }): Stub.Options {
   return {
     coordinator: "n0",

@@ -19,7 +19,7 @@ import * as stories from "./stories.ts";
 
 defineSpec<typeof Stub>("two-phase-commit", (subject, check) => {
   const createNode = withFormats(subject.createNode, formats);
-  const cluster = { createNode, options: inputs.optionsOf };
+  const cluster = { createNode, options: inputs.optionsOf, describeSetup: inputs.describeSetup };
   const node = {
     subject: (setup: Setup) => playOn(createNode, setup),
     referee,

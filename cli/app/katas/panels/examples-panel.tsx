@@ -28,7 +28,8 @@ export function ExamplesPanel({ source, run }: Props): ReactElement {
 
 function Outcome({ tests, problem, output }: ExampleRun): ReactElement {
   const passed = tests.filter(({ failure }) => failure === undefined).length;
-  const isDone = problem === undefined && passed === tests.length;
+  const isDone =
+    problem === undefined && tests.every(({ failure, polish }) => failure === undefined || polish);
   return (
     <>
       <div className="notice" data-tone={isDone ? "good" : "bad"}>
@@ -38,13 +39,15 @@ function Outcome({ tests, problem, output }: ExampleRun): ReactElement {
               ? `${passed} of ${tests.length} examples pass.`
               : "The examples could not run."}
           </strong>{" "}
+          {isDone && passed < tests.length && "The rest is polish, which can wait. "}
           {isDone && "Next, choose Grade, which tries far more inputs."}
         </p>
       </div>
       {problem && <pre>{clip(problem)}</pre>}
-      {tests.map(({ name, failure }, at) => (
+      {tests.map(({ name, failure, polish = false }, at) => (
         <div key={at} className="entry">
-          <OutcomePill outcome={failure === undefined ? "held" : "violated"} /> {name}
+          <OutcomePill outcome={failure === undefined ? "held" : "violated"} polish={polish} />{" "}
+          {name}
           {failure && <pre className="problem">{clip(failure)}</pre>}
         </div>
       ))}

@@ -5,6 +5,7 @@ import { failureBlock, replayLines } from "../../../ui/grade/failure-text.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
 import { createStyle } from "../../../ui/terminal/style.ts";
 import { notesFor } from "../report/feedback.tsx";
+import { detailOf } from "../../../ui/grade/standing.ts";
 import { totalPoints } from "./total-points.ts";
 
 const COLUMNS = 100;
@@ -16,7 +17,9 @@ export function gradescopeResults(student: StudentMarks, cwd: string): object {
     const { kata, status, solved, maximum, report } = mark;
     const head = `${kata}: ${solved && status === "failed" ? "solved" : status}, ${report?.score.points ?? 0} of ${maximum} points.`;
     const again = mark.points === undefined ? "This is not a final grade: submit again." : [];
-    return [head, report?.detail ?? [], notesFor(student, mark), again].flat().join(" ");
+    return [head, (report && detailOf(report)) ?? [], notesFor(student, mark), again]
+      .flat()
+      .join(" ");
   });
   return {
     // Overrides the sum of the tests, which ignores late penalties.

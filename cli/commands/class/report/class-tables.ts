@@ -2,6 +2,7 @@ import type { SimilarPair } from "../../../../graders/class/class-state.ts";
 import type { Item } from "../../../../graders/class/gradebook/class-items.ts";
 import type { Mark, StudentMarks } from "../../../../graders/class/gradebook/gradebook.ts";
 import { type Cell, csvText, BYTE_ORDER_MARK } from "../../../ui/page/csv-text.ts";
+import { detailOf } from "../../../ui/grade/standing.ts";
 
 /** One row per student and kata. */
 export function gradesCsv(students: readonly StudentMarks[], items: readonly Item[]): string {
@@ -40,7 +41,7 @@ export function gradesCsv(students: readonly StudentMarks[], items: readonly Ite
       it.name,
       it.id,
       mark.file,
-      [...mark.notes, mark.report?.detail ?? [], ...it.notes].flat().join(" "),
+      [...mark.notes, (mark.report && detailOf(mark.report)) ?? [], ...it.notes].flat().join(" "),
       mark.points === undefined || mark.report?.options.budget === false
         ? ""
         : mark.solved

@@ -1,15 +1,19 @@
+import type { Json } from "../node.ts";
 import type { Run } from "../run.ts";
 import type { Scenario } from "../scenario.ts";
 import type { EventKind } from "../trace-event.ts";
 import { causalCone } from "./causal-cone.ts";
 import { formatFault } from "./format-fault.ts";
 import { keysOfEvents } from "./keys-of-events.ts";
-import { createRowWriter, type TraceRow } from "./trace-rows.ts";
+import { label } from "./label.ts";
+import { createRowWriter, departureRow, type TraceRow } from "./trace-rows.ts";
 
 /** A readable account of a run, event by event. */
 export interface Trace {
   /** `3 nodes, 5 ms a message, seed 7`. */
   readonly setting: string;
+  /** What else the scenario chose, such as a mode or a topology. */
+  readonly setup?: string;
   /** What the users of a system do, in a line. */
   readonly steps?: string;
   readonly faults: string[];
@@ -29,7 +33,13 @@ const LAST_ROWS = 100;
  * did not lead to that event are marked `offPath`. Without `end`, the outcome is taken to be the
  * outputs, replies, timeouts and faults.
  */
-export function buildTrace(scenario: Scenario<unknown, unknown>, run: Run, end?: number): Trace {
+export function buildTrace<Setup>(
+  scenario: Scenario<unknown, Setup>,
+  run: Run,
+  end?: number,
+  describeSetup: (setup: Setup) => string = (setup) => label(setup as Json),
+): Trace {
+  const { setup } = scenario;
   const { trace } = run;
   const past = end === undefined ? trace : trace.filter(({ index }) => index <= end);
   const roots =
@@ -40,7 +50,7 @@ export function buildTrace(scenario: Scenario<unknown, unknown>, run: Run, end?:
   const keysByEvent = keysOfEvents(past);
   const rowOf = createRowWriter(past, scenario.profile.base + scenario.profile.jitter);
   const all = past.flatMap((event) => {
-    const row = rowOf(event);
+    const row = rowOf(event) ?? (event.index === end ? departureRow(event) : undefined);
     if (row === undefined) return [];
     const keys = keysByEvent.get(event.index);
     return { ...row, ...(keys && { keys: [...keys] }), ...(!cone.has(event) && { offPath: true }) };
@@ -52,6 +62,7 @@ export function buildTrace(scenario: Scenario<unknown, unknown>, run: Run, end?:
   lanes.delete("");
   return {
     setting: settingOf(scenario),
+    ...(setup !== undefined && setup !== null && { setup: describeSetup(setup) }),
     faults: scenario.faults.map(formatFault),
     lanes: [...lanes].toSorted(byLane),
     rows,

@@ -103,6 +103,13 @@ export function createRowWriter(
   };
 }
 
+/** The row of a send or a reply that ends the run, and so never arrives. */
+export function departureRow({ at, node, kind, peer, data }: TraceEvent): TraceRow | undefined {
+  if (kind !== "send" && kind !== "reply") return undefined;
+  const verb = kind === "send" ? `sends ${peer}` : "answers";
+  return { at, lane: node, kind: "output", text: `${verb} ${label(data)}` };
+}
+
 /** A send or a reply has no row until it arrives, so a crash right after one names it. */
 function crashText(effect: string, cause: TraceEvent | undefined): string {
   switch (effect) {

@@ -1,0 +1,45 @@
+import type { Failure } from "../../../graders/index.ts";
+
+/** A letter with its accents, or a Hangul syllable in parts. */
+const LETTER = /\p{L}[\p{M}\u1160-\u11FF]*/gu;
+const INVISIBLE = /(?![ \n\t])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
+
+/**
+ * A failure with code points in place of what the eye cannot tell apart: invisible characters, and
+ * letters that it spells in more than one way.
+ */
+export function withCodePoints(failure: Failure): Failure {
+  const { what, expected, actual, input, steps, story, otherCases } = failure;
+  const values = { what, expected, actual, input, steps, story, otherCases };
+  const json = JSON.stringify(values);
+  const alike = lookAlikesIn(json);
+  const spelled: typeof values = JSON.parse(json, (_, value: unknown) => {
+    if (typeof value !== "string") return value;
+    return value
+      .replace(LETTER, (letter) => (alike.has(letter) ? escaped(letter) : letter))
+      .replace(INVISIBLE, escaped);
+  });
+  return { ...failure, ...spelled };
+}
+
+function lookAlikesIn(text: string): Set<string> {
+  const letters = [...new Set(text.match(LETTER))];
+  return new Set(
+    letters.flatMap((letter) => {
+      const usual = letter.normalize("NFKC");
+      if (usual === letter) return [];
+      const hasTwin = letters.some(
+        (other) => other !== letter && other.normalize("NFKC") === usual,
+      );
+      return hasTwin || text.includes(usual) ? [letter, usual] : [];
+    }),
+  );
+}
+
+/** As in a JavaScript string, so that a value can be pasted into a test. */
+function escaped(text: string): string {
+  return text.replace(/[^ -~]/gu, (character) => {
+    const hex = Number(character.codePointAt(0)).toString(16);
+    return hex.length > 4 ? `\\u{${hex}}` : `\\u${hex.padStart(4, "0")}`;
+  });
+}

@@ -1,0 +1,48 @@
+import type { Trace } from "../../../graders/index.ts";
+import { wordsIn } from "./failure-terms.ts";
+
+type Row = Trace["rows"][number];
+
+const MAX_CITED = 3;
+
+/** The rows that a failure makes no sense without: the last one, those it cites, and what led to each. */
+export function decisiveRows(rows: readonly Row[], failure: string): Set<Row> {
+  const found = [...citedRows(rows, failure), ...rows.slice(-1)];
+  return new Set([...found, ...found.flatMap((row) => partnerOf(row, rows) ?? [])]);
+}
+
+/** The requests, replies and outputs that share most with the failure. A rare word counts for more. */
+function citedRows(rows: readonly Row[], failure: string): Row[] {
+  const seen = rows
+    .filter(({ kind }) => kind === "client" || kind === "output")
+    .map((row) => {
+      const { at, sentAt = at, lane, from = lane, text } = row;
+      return { row, words: wordsIn(`${at}ms ${sentAt}ms ${from} ${lane} ${text}`), score: 0 };
+    });
+  for (const word of new Set(wordsIn(failure.replaceAll(/event \d+| (?=ms\b)/g, "")))) {
+    const sharing = seen.filter(({ words }) => words.includes(word));
+    for (const each of sharing) each.score += 1 / sharing.length;
+  }
+  return seen
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => a.score - b.score)
+    .slice(-MAX_CITED)
+    .map(({ row }) => row);
+}
+
+/** The answer to a request, the request of an answer, or the event that a node was handling. */
+function partnerOf(row: Row, rows: readonly Row[]): Row | undefined {
+  const index = rows.indexOf(row);
+  const before = rows.slice(0, index);
+  if (row.kind === "client") {
+    return row.text.startsWith("asks")
+      ? rows.slice(index).find(({ lane }) => lane === row.from)
+      : before.findLast(({ from }) => from === row.lane);
+  }
+  if (isHandled(row)) return undefined;
+  return before.findLast((it) => it.lane === row.lane && it.at === row.at && isHandled(it));
+}
+
+function isHandled({ kind }: Row): boolean {
+  return ["message", "client", "timer", "boot"].includes(kind);
+}
