@@ -16,6 +16,7 @@ export class Surveyor {
   #values = new Map<string, Set<string | number>>();
   #switches = new Map<string, Map<string, string[]>>();
   #largestSize = 0;
+  #longestText = 0;
   /** Since the latest instance was built. */
   readonly #calls = new Map<string, number>();
 
@@ -43,7 +44,9 @@ export class Surveyor {
         [...this.#switches].map(([place, all]) => [place, [...all.values()]]),
       ),
       largestSize: this.#largestSize,
+      longestText: this.#longestText,
     };
+    this.#longestText = 0;
     [this.#values, this.#switches, this.#largestSize] = [new Map(), new Map(), 0];
     return survey;
   }
@@ -58,13 +61,17 @@ export class Surveyor {
     this.#largestSize = Math.max(this.#largestSize, size);
   }
 
+  #reachText({ length }: string | Uint8Array): void {
+    this.#longestText = Math.max(this.#longestText, length);
+  }
+
   #note(place: string, value: unknown, depth: number): void {
     if (typeof value === "string") {
-      this.#reach(value.length);
+      this.#reachText(value);
       this.#noteValue(place, value.slice(0, MAX_TEXT_LENGTH));
     } else if (Number.isFinite(value)) this.#noteValue(place, value as number);
     else if (typeof value !== "object" || value === null || depth === 0) return;
-    else if (value instanceof Uint8Array) this.#reach(value.length);
+    else if (value instanceof Uint8Array) this.#reachText(value);
     else if (value instanceof Map || value instanceof Set) this.#reach(value.size);
     else if (Array.isArray(value)) {
       this.#reach(value.length);

@@ -1,6 +1,7 @@
 import type { Wrong } from "../content/mistakes/with-wrong-answers.ts";
 import type { Finding } from "../content/model/finding.ts";
 import type { BudgetResult } from "../content/model/grade-report.ts";
+import type { InputSurvey } from "../content/model/input-survey.ts";
 import type { Kata } from "../content/model/kata.ts";
 import type { DeclaredProperty } from "../content/model/outcome.ts";
 import type { Subject } from "../content/model/subject.ts";
@@ -8,7 +9,6 @@ import type { VerdictRecord } from "../content/model/verdict-record.ts";
 import type { SubjectRun } from "../grading/run/run-spec.ts";
 import type { JobQueue } from "./job-queue.ts";
 import type { Matrix } from "./matrix.ts";
-import type { Surveyed } from "./survey-inputs.ts";
 
 /** How much of a kata is checked. */
 export type Depth =
@@ -60,6 +60,11 @@ export interface Evidence {
   readonly importMs: number;
   /** The kata at the base commit; undefined outside a repository or for a new kata. */
   readonly base: BaseVersion | undefined;
+}
+
+/** What one property passes to the reference. */
+export interface Surveyed extends InputSurvey {
+  readonly rules: readonly number[];
 }
 
 /** A kata as of the base commit. */

@@ -5,7 +5,8 @@ import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
 import { runSubjects } from "./run-subjects.ts";
 
 /**
- * The mistakes that break a property about the idea. Finding a missing argument check teaches little.
+ * The mistakes that break a property about the idea. Finding a missing argument check teaches little,
+ * and so does guessing a rare input.
  * @throws KataError `interrupted`
  */
 export async function ideaMistakes<Known extends Mistake>(
@@ -18,5 +19,7 @@ export async function ideaMistakes<Known extends Mistake>(
   const { declared } = await runSubjects(kata, [subject], COMMON_SEED, { signal });
   if (signal.aborted) throw new KataError("interrupted", { slug: kata.slug });
   const polish = new Set(declared.filter((it) => it.polish === true).map(({ id }) => id));
-  return mistakes.filter((mistake) => namedProperties(mistake).some((id) => !polish.has(id)));
+  return mistakes.filter(
+    (mistake) => mistake.isRare !== true && namedProperties(mistake).some((id) => !polish.has(id)),
+  );
 }

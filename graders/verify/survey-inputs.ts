@@ -1,14 +1,8 @@
-import type { InputSurvey } from "../content/model/input-survey.ts";
 import type { DeclaredProperty } from "../content/model/outcome.ts";
 import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
-import type { Trial } from "./evidence.ts";
+import type { Surveyed, Trial } from "./evidence.ts";
 import { brief } from "./run-specs.ts";
 import { runSubjects } from "./run-subjects.ts";
-
-/** What one property passes to the reference. */
-export interface Surveyed extends InputSurvey {
-  readonly rules: readonly number[];
-}
 
 /** Surveys the properties of the idea. What only polish tries cannot keep an attempt from being solved. */
 export async function surveyInputs(

@@ -1,4 +1,11 @@
-import { debugPlan, EXIT, type ExitCode, KataError, runVitest } from "../../../graders/index.ts";
+import {
+  debugPlan,
+  EXIT,
+  type ExitCode,
+  KataError,
+  loadKata,
+  runVitest,
+} from "../../../graders/index.ts";
 import type { CliContext } from "../../context.ts";
 import { failureBlock } from "../../ui/grade/failure-text.ts";
 import { gradeText } from "../../ui/grade/grade-text.ts";
@@ -61,7 +68,9 @@ export async function debugAttempt(ctx: CliContext, args: DebugOptions): Promise
       );
     const env = {
       ...ctx.env,
-      KATA_PLAN: JSON.stringify(debugPlan(attempt.kata, attempt.file, token, failed?.failure)),
+      KATA_PLAN: JSON.stringify(
+        debugPlan(loadKata(ctx, attempt.slug), attempt.file, token, failed?.failure),
+      ),
     };
     return exitOf(
       await runVitest(

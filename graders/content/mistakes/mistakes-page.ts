@@ -17,6 +17,8 @@ export interface Entry {
   readonly bug: string;
   /** The properties, or `budget:<id>`, that must catch it. */
   readonly killedBy: readonly string[];
+  /** It shows only on an input that nobody would guess, so hunts and repairs leave it out. */
+  readonly isRare?: boolean;
   /** Undefined unless there is exactly one diff. */
   readonly edit: Edit | undefined;
 }
@@ -27,6 +29,7 @@ Changes that look harmless. Each breaks code that works; the property named with
 `;
 
 const KILLERS = / ?Caught by (`[^`]+`(?:,? (?:and )?`[^`]+`)*)\.?/;
+const RARE = " Needs a rare input.";
 const WIDTH = 100;
 
 /** Parses leniently. `kata author verify` reports what an entry is missing. */
@@ -37,7 +40,9 @@ export function parsePage(page: string): (Entry & { readonly line: number })[] {
     const [prose = ""] = body.split(/^```/m);
     const [before = "", killers = "", after = ""] = prose.replaceAll(/\s+/g, " ").split(KILLERS);
     const killedBy = [...killers.matchAll(/`([^`]+)`/g)].map(([, killer = ""]) => killer);
-    return { id, line: from + 1, bug: `${before}${after}`.trim(), killedBy, edit: parseEdit(body) };
+    const bug = `${before}${after.replace(RARE, "")}`.trim();
+    const rarity = after.includes(RARE) && { isRare: true };
+    return { id, line: from + 1, bug, killedBy, ...rarity, edit: parseEdit(body) };
   });
 }
 
@@ -69,9 +74,9 @@ export function withEntry(page: string, entry: Entry): string {
     .trimEnd()}\n`;
 }
 
-function formatEntry({ id, bug, killedBy, edit }: Entry): string {
+function formatEntry({ id, bug, killedBy, isRare = false, edit }: Entry): string {
   const killers = new Intl.ListFormat("en-GB").format(killedBy.map((killer) => `\`${killer}\``));
-  const prose = `${bug} Caught by ${killers}.`.replaceAll(/\s+/g, " ");
+  const prose = `${bug} Caught by ${killers}.${isRare ? RARE : ""}`.replaceAll(/\s+/g, " ");
   // Break only before a word, or Markdown might read the next line as a list or a block quote.
   const wrapped = prose.replaceAll(new RegExp(`(.{1,${WIDTH}})(?:$| (?=[a-zA-Z\`]))`, "g"), "$1\n");
   const diff = edit === undefined ? "" : `\`\`\`diff ${edit.base}\n${formatDiff(edit)}\n\`\`\``;

@@ -6,7 +6,9 @@ export const InputSurvey = z.strictObject({
   values: z.record(z.string(), z.array(z.union([z.string(), z.number()]))),
   /** Each distinct set of fields that were switched on in the object at a place. */
   switches: z.record(z.string(), z.array(z.array(z.string()))),
-  /** The longest list or text in an argument or result, or the most calls of one method on one instance. */
+  /** The longest list in an argument or result, or the most calls of one method on one instance. */
   largestSize: z.number(),
+  /** The longest string or array of bytes in an argument. */
+  longestText: z.number(),
 });
 export type InputSurvey = z.infer<typeof InputSurvey>;

@@ -1,9 +1,11 @@
-import { separatedKeys, similarKeys } from "../arbitraries/awkward.ts";
+import { longKeys, separatedKeys, similarKeys } from "../arbitraries/awkward.ts";
 import { ABSENT, type Domain, mapFields } from "../scripts/domain.ts";
 import type { Dice } from "./dice.ts";
 
 const SIMILAR_KEYS = similarKeys();
 const SEPARATED_KEYS = separatedKeys();
+/** Past 4,096 characters, which is also long enough for a report to fold them. */
+const LONG_KEYS = longKeys(4_201);
 const LETTERS = Array.from("abcdefghijklmnopqrstuvwx");
 
 /** The values that one swarm script keeps to, in each domain. */
@@ -19,6 +21,7 @@ export class Palette {
     this.#dice = dice;
     this.#oddness = dice.oneOf([0, 0.2, 0.4, 0.8]);
     if (hostileKeys) this.#keys = dice.sample(SEPARATED_KEYS);
+    else if (dice.chance(0.025)) this.#keys = LONG_KEYS;
     else if (dice.chance(0.25)) this.#keys = dice.sample(SIMILAR_KEYS);
   }
 

@@ -8,6 +8,7 @@ const STATED_SIZE = /\b(?:up to|at most) (\d{3}|\d{1,3}(?:,\d{3})+) (?!ms\b|bits
 const UNBOUNDED = /\b(?:however (?:long|many|large|deep)|any (?:number of|length|size|depth))\b/i;
 /** Budgets check these rules, at the sizes in the statement's table. */
 const ABOUT_COST = /\bO\(|^\*\*(?:Cost|Memory)|\bbudgets?\b/i;
+const ABOUT_TEXT = /characters|bytes|code|long|length|size/;
 const USUAL_CAP = 1_024;
 
 /** A property of each rule reaches the size that the rule names, or goes past the usual caps if it promises any. */
@@ -19,7 +20,10 @@ export const sizesReached: EvidenceCheck = {
         const promise = promiseIn(text);
         const own = surveys.filter(({ rules }) => rule === undefined || rules.includes(rule));
         if (promise === undefined || own.length === 0) return [];
-        const reached = Math.max(...own.map(({ largestSize }) => largestSize));
+        const isText = ABOUT_TEXT.test(promise.words);
+        const reached = Math.max(
+          ...own.map((it) => Math.max(it.largestSize, isText ? it.longestText : 0)),
+        );
         const isPassed = own.some(({ values }) =>
           Object.values(values).flat().includes(promise.size),
         );
