@@ -2,6 +2,7 @@
 import { type CallCounter, defineBench } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/distributed-rate-limiter/stub.ts";
+import { InstantStore } from "./instant-store.ts";
 
 type Subject = typeof Stub;
 const options = { limit: 1_000_000, windowMs: 1_000, onStoreError: "deny" } as const;
@@ -45,31 +46,6 @@ export const bench = defineBench<Subject>("distributed-rate-limiter", {
     },
   ],
 });
-
-/** Answers at once, from memory; the bench stays within a window. */
-class InstantStore implements Stub.CounterStore {
-  readonly #counters = new Map<string, number>();
-
-  async get(key: string): Promise<number | undefined> {
-    return this.#counters.get(key);
-  }
-
-  async set(key: string, value: number): Promise<void> {
-    this.#counters.set(key, value);
-  }
-
-  async incrBy(key: string, amount: number): Promise<number> {
-    const sum = (this.#counters.get(key) ?? 0) + amount;
-    this.#counters.set(key, sum);
-    return sum;
-  }
-
-  async compareAndSet(key: string, expected: number | undefined, next: number): Promise<boolean> {
-    if (this.#counters.get(key) !== expected) return false;
-    this.#counters.set(key, next);
-    return true;
-  }
-}
 
 /** Finds every counter absent. */
 class ForgetfulStore implements Stub.CounterStore {

@@ -7,12 +7,14 @@ import { badOptions, call, defineSpec, notIntegersIn } from "kata/harness";
 import { asyncSystem } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/distributed-rate-limiter/stub.ts";
+import { outageCases } from "./cases.ts";
 import {
   afterDenial,
   alike,
   atOnce,
   failedBooking,
   failedRefund,
+  gluedNames,
   inTurn,
   lateArrivals,
   lateRefund,
@@ -20,6 +22,7 @@ import {
   oneByOne,
   settlesBefore,
   similarKeys,
+  slowAnswers,
   traffic,
   usual,
   windowEdge,
@@ -84,9 +87,12 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       rule: [1, 3, 5],
       points: 14,
       runs: 30,
-      once: [oneByOne(3, 4, 2, 1), oneByOne(2 ** 32 + 1, 2 ** 31, 5), windowEdge].map((it) =>
-        fc.constant(it),
-      ),
+      once: [
+        oneByOne(3, 4, 2, 1),
+        oneByOne(2 ** 32 + 1, 2 ** 31, 5),
+        windowEdge,
+        ...slowAnswers,
+      ].map((it) => fc.constant(it)),
     },
     traffic({ nodes: 3, waits: [0.1, 0.4, 0.99, 1, 2, 100_000] }).map(inTurn),
     nodes.refereedBy(judgedBy(judgeAnswers)),
@@ -99,6 +105,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       rule: [2, 4],
       points: 10,
       runs: 35,
+      cases: outageCases(subject),
       examples: [failedRefund],
     },
     traffic({ waits: [0.1, 0.25, 1], storeFails: true, maxSteps: 50 }).map(settlesBefore(0)),
@@ -112,6 +119,7 @@ defineSpec<typeof Stub>("distributed-rate-limiter", (subject, check) => {
       rule: [2, 6],
       points: 10,
       runs: 65,
+      once: [fc.constant(gluedNames)],
       examples: [lateRefund, lateArrivals],
     },
     traffic({ keys: ["a"], waits: [1, 0.5, 1, 1.5, 2, 3], takesRest: true }),

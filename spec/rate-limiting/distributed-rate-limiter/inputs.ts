@@ -1,6 +1,6 @@
 /** Timelines for `distributed-rate-limiter`. */
 import fc from "fast-check";
-import { arg, call, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, inSwarm, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 import type { Setup } from "./nodes.ts";
 
@@ -29,7 +29,7 @@ export function traffic({
   const scripts = (windowMs: number): fc.Arbitrary<Story> =>
     timelines<Setup>({
       setup: {
-        limit: arg.oneOf([1, 2, 3, 4, 5, 6], [0, 1e6]),
+        limit: arg.wide(arg.oneOf([1, 2, 3, 4, 5, 6], [0, 1e6]), awkward.count(0, 1e6)),
         windowMs: [windowMs],
         onStoreError: ["deny", "allow"],
       },
@@ -40,10 +40,11 @@ export function traffic({
       races: ["same tick", "on answer"],
       maxSteps,
     });
-  return fc.oneof(
+  const round = fc.oneof(
     { withCrossShrink: true },
     ...[10, 100, 1, 1e9].map((ms, i) => ({ arbitrary: scripts(ms), weight: i < 2 ? 20 : 1 })),
   );
+  return inSwarm(round, fc.oneof(...[49, 7, 103, 3_600_000, 999_999_937].map(scripts)));
 }
 
 /** Each request is answered before the next step. */
@@ -97,6 +98,18 @@ const full = [ask(0, 5), finishAll];
 const reject = event.reject("store");
 /** Two requests of one node reach the store just as their window ends. */
 export const lateArrivals = story(...full, ask(0, 1), ask(0, 1), wait(100));
+/** Requests at the start of a window, which the store answers in its last millisecond. */
+export const slowAnswers: Story[] = [49, 999_999_937].map((windowMs) => ({
+  setup: { ...usual, limit: 1e6, windowMs },
+  steps: [1, 2, 3].flatMap(() => [
+    ask(0, 999_999),
+    wait(windowMs - 1),
+    finishAll,
+    ask(1, 2),
+    finishAll,
+    wait(1),
+  ]),
+}));
 export const failedBooking = story(...full, ask(1, 1), reject, finishAll, ask(2, 1));
 export const failedRefund = story(...full, ask(1, 1), resolve(), reject);
 
@@ -122,7 +135,7 @@ export const alike = fc.oneof(
   ].map((keys) => traffic({ keys, waits: [0.25, 1, 2] }).map(inTurn)),
 );
 
-const LONG_KEYS = ["a", "b"].map((end) => "x".repeat(300) + end);
+const LONG_KEYS = [...["a", "b"].map((end) => "x".repeat(300) + end), ...awkward.longKeys(4_201)];
 const SEPARATORS = [":", "_", "-", ".", "/", "|", "#", " ", "", "::", "%3A", "\\:"];
 
 export const similarKeys = eachOnce(["a", "A", " a", "a ", "", "é", ...LONG_KEYS]);
@@ -140,3 +153,15 @@ function eachOnce(keys: readonly string[]): Story {
     steps: keys.map((key, node) => ask(node, 1, key)),
   };
 }
+
+/** Calls from window 1 land in window 11, where "a1" + "1" reads like "a" + "11". */
+export const gluedNames = story(
+  wait(100),
+  ask(0, 5, "a1"),
+  ask(1, 5, "1a"),
+  wait(1_000),
+  event.takeEffect("store", 0),
+  event.takeEffect("store", -1),
+  ask(2, 5),
+  resolve(-1),
+);

@@ -1,9 +1,18 @@
 /** Properties of `expiring-counter`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, construct, defineSpec, equal, notIntegersIn, system } from "kata/harness";
+import { call, construct, defineSpec, equal, inSwarm, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/expiring-counter/stub.ts";
-import { backward, lateStart, mixed, type Setup, shorterWindows, silences } from "./inputs.ts";
+import { crowdCases } from "./cases.ts";
+import {
+  backward,
+  lateStart,
+  mixed,
+  type Setup,
+  shorterWindows,
+  silences,
+  wholeSlots,
+} from "./inputs.ts";
 import { NaiveCounter } from "./model.ts";
 
 defineSpec<typeof Stub>("expiring-counter", ({ ExpiringCounter }, check) => {
@@ -23,6 +32,7 @@ defineSpec<typeof Stub>("expiring-counter", ({ ExpiringCounter }, check) => {
       rule: [1, 2, 3],
       points: 35,
       runs: 50,
+      swarmRuns: 110,
       once: [fc.constant(lateStart)],
     },
     mixed,
@@ -36,8 +46,9 @@ defineSpec<typeof Stub>("expiring-counter", ({ ExpiringCounter }, check) => {
       rule: 4,
       points: 12,
       runs: 40,
+      swarmRuns: 30,
     },
-    shorterWindows,
+    inSwarm(shorterWindows, wholeSlots),
     likeNaive,
   );
 
@@ -116,7 +127,12 @@ defineSpec<typeof Stub>("expiring-counter", ({ ExpiringCounter }, check) => {
 
   check.vector(
     "large-counts",
-    { claim: "large sums, many slots and many keys are counted exactly", rule: [3, 5], points: 5 },
+    {
+      claim: "large sums, many slots and many keys are counted exactly",
+      rule: [3, 5],
+      points: 5,
+      cases: crowdCases({ ExpiringCounter }),
+    },
     [
       { slots: 1, keys: 1, hitsPerKeyAndSlot: 5_000, times: 1e6 },
       { slots: 10_000, keys: 1, hitsPerKeyAndSlot: 1, times: 1 },

@@ -53,3 +53,12 @@ export const silences = mixed.with({
     },
   ],
 });
+
+const anyLast = arg.optional([1, 2, 3, 4, 5, 6, 7]);
+
+/** Pauses of whole slots, and every length of a shorter window. */
+export const wholeSlots = mixed.with({
+  setup: { slotMs: [49], slots: [7, 8, 11] },
+  reads: { count: [3, key, anyLast], total: [3, anyLast] },
+  gapsMs: [0, 0, 49, 49, 98, 147, 48, 1],
+});

@@ -1,17 +1,20 @@
 /** Properties of `fixed-window-counter`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { badOptions, callsAt, defineSpec, equal } from "kata/harness";
+import { badOptions, callsAt, defineSpec, equal, inSwarm } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/fixed-window-counter/stub.ts";
+import { limiterFamily } from "../limiters/family.ts";
 import { lastCalls } from "../limiters/inputs.ts";
 import { decisionOf, limiterJudges, withinAlignedWindows } from "../limiters/judges.ts";
-import { edges, inputs, setups } from "./inputs.ts";
+import { edges, inputs, setups, wide } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) => {
   const create = (setup: Setup, clock: Stub.Clock = new VirtualClock()): Stub.FixedWindowCounter =>
     new FixedWindowCounter({ ...setup, clock });
-  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, decisionOf);
+  const judges = limiterJudges(create, naive, decisionOf);
+  const { laws, likeNaive } = judges;
+  const family = limiterFamily(check, judges, inputs);
 
   check.model(
     "matches-model",
@@ -20,6 +23,13 @@ defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) 
       rule: [1, 2, 3, 4, 6, 7],
       points: 30,
       runs: 100,
+      // In floating point, 49 * (1 / 49) is below 1.
+      once: [
+        fc.constant({
+          setup: { limit: 1, windowMs: 49 },
+          steps: callsAt(48, 49, 49, 97, 98, 98, 196, 196),
+        }),
+      ],
       examples: [
         {
           setup: { limit: 2, windowMs: 1_000 },
@@ -28,21 +38,11 @@ defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) 
         { setup: { limit: 2, windowMs: 7 }, steps: lastCalls },
       ],
     },
-    inputs.plain,
+    inSwarm(inputs.plain, wide),
     likeNaive,
   );
 
-  check.model(
-    "edge-cases",
-    {
-      claim: "decisions stay right at the ends of every range, and after months",
-      rule: [1, 2, 6, 7],
-      points: 10,
-      runs: 20,
-    },
-    edges,
-    likeNaive,
-  );
+  family.check.edgeCases("edge-cases", { rule: [1, 2, 6, 7], points: 10 }, edges);
 
   check.property(
     "limit-per-window",
@@ -81,78 +81,17 @@ defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) 
     },
   );
 
-  check.property(
+  family.check.retryAfterExact(
     "retry-after-exact",
-    {
-      claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
-      rule: [4, 6],
-      points: 15,
-      runs: 100,
-    },
-    inputs.short,
-    laws.retryAfterExact(({ limit }, cost) => cost > limit),
+    { rule: [4, 6], points: 15 },
+    ({ limit }, cost) => cost > limit,
   );
 
-  check.property(
-    "keys-independent",
-    {
-      claim: "calls for other keys change no decision",
-      rule: 7,
-      points: 5,
-      runs: 60,
-      examples: inputs.examples.crowded,
-    },
-    inputs.crowded,
-    keysAreIndependent,
-  );
-
-  check.property(
-    "denied-is-free",
-    { claim: "leaving out denied calls changes no other decision", rule: 2, points: 5, runs: 50 },
-    inputs.plain,
-    laws.deniedIsFree,
-  );
-
-  check.model(
-    "backward-clock",
-    {
-      claim: "a clock that steps back stands still, for all keys",
-      rule: 5,
-      points: 3,
-      runs: 40,
-      polish: true,
-      examples: inputs.examples.backward,
-    },
-    inputs.backward,
-    likeNaive,
-  );
-
-  check.model(
-    "odd-keys",
-    {
-      claim: "keys are told apart, whatever their names",
-      rule: 10,
-      points: 2,
-      runs: 10,
-      polish: true,
-      examples: inputs.examples.oddKeys,
-    },
-    inputs.oddKeys,
-    likeNaive,
-  );
-
-  check.property(
-    "self-contained-calls",
-    {
-      claim: "a call reads the clock once, and its decision never changes",
-      rule: [5, 10],
-      points: 2,
-      runs: 30,
-      polish: true,
-    },
-    inputs.crowded,
-    laws.keysAreIndependent,
-  );
+  family.check.keysIndependent("keys-independent", { rule: 7, points: 5 });
+  family.check.deniedIsFree("denied-is-free", { rule: 2, points: 5 });
+  family.check.backwardClock("backward-clock", { rule: 5, points: 3 });
+  family.check.oddKeys("odd-keys", { rule: 10, points: 2 });
+  family.check.selfContainedCalls("self-contained-calls", { rule: [5, 10], points: 2 });
 
   const valid: Setup = { limit: 3, windowMs: 100 };
   const ranges = { limit: [0, 1e6], windowMs: [1, 1e9] } as const;

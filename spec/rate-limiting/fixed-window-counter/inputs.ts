@@ -1,7 +1,7 @@
 /** Generators of options and calls for `fixed-window-counter`. */
 import fc from "fast-check";
-import { arg, type LimiterMoves } from "kata/harness";
-import { edgeScripts, limiterInputs, range } from "../limiters/inputs.ts";
+import { arg, awkward, type LimiterMoves, limiterScripts } from "kata/harness";
+import { comebacks, edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
 export const setups: fc.Arbitrary<Setup> = fc.oneof(
@@ -43,3 +43,11 @@ export const edges = edgeScripts<Setup>({
   limit: arg.integer(0, 1e6, [3, 2]),
   windowMs: arg.integer(1, 1e9, [8, 10]),
 });
+
+const wideSetups = fc.record({ limit: awkward.count(1, 1e6), windowMs: awkward.timeMs(1, 1e9) });
+
+/** Options of every magnitude, for swarm runs. */
+export const wide = fc.oneof(
+  limiterScripts({ setups: wideSetups, jumps, costs }, PLAIN),
+  comebacks(wideSetups, ({ limit, windowMs }) => ({ spanMs: windowMs, costs: [limit] })),
+);

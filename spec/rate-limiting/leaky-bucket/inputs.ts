@@ -1,7 +1,14 @@
 /** Generators of options and calls for `leaky-bucket`. */
 import fc from "fast-check";
-import { arg, callsAt, type LimiterCall, type LimiterMoves } from "kata/harness";
-import { edgeScripts, limiterInputs, range } from "../limiters/inputs.ts";
+import {
+  arg,
+  awkward,
+  callsAt,
+  type LimiterCall,
+  type LimiterMoves,
+  limiterScripts,
+} from "kata/harness";
+import { comebacks, edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
 const setupOf = (
@@ -57,3 +64,14 @@ export const quietQueue = fc.constant({
     ...callsAt(30),
   ],
 });
+
+const wideSetups = setupOf(range(0, 7), fc.oneof(awkward.timeMs(1, 1e9), range(1, 1e9)));
+
+/** Options of every magnitude, for swarm runs. */
+export const wide = fc.oneof(
+  limiterScripts({ setups: wideSetups, jumps }, PLAIN),
+  comebacks(wideSetups, ({ queue, intervalMs }) => ({
+    spanMs: (queue + 1) * intervalMs,
+    costs: Array<undefined>(queue + 1).fill(undefined),
+  })),
+);

@@ -1,20 +1,24 @@
 /** Properties of `leaky-bucket`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { badOptions, callsAt, defineSpec, equal, stringify, within } from "kata/harness";
+import { badOptions, callsAt, defineSpec, equal, inSwarm, stringify, within } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/leaky-bucket/stub.ts";
+import { limiterFamily } from "../limiters/family.ts";
 import { lastCalls, range } from "../limiters/inputs.ts";
 import { decisionOf, limiterJudges } from "../limiters/judges.ts";
-import { edges, inputs, longQueue, quietQueue } from "./inputs.ts";
+import { longQueueCases } from "./cases.ts";
+import { edges, inputs, longQueue, quietQueue, wide } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
   const create = (setup: Setup, clock: Stub.Clock = new VirtualClock()): Stub.LeakyBucket =>
     new LeakyBucket({ ...setup, clock });
-  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, (answer) => ({
+  const judges = limiterJudges(create, naive, (answer) => ({
     ...decisionOf(answer),
     delayMs: answer.delayMs,
   }));
+  const { laws, likeNaive } = judges;
+  const family = limiterFamily(check, judges, inputs);
 
   check.model(
     "matches-queue-model",
@@ -29,21 +33,11 @@ defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
       ],
       once: [longQueue, quietQueue],
     },
-    inputs.plain,
+    inSwarm(inputs.plain, wide),
     likeNaive,
   );
 
-  check.model(
-    "edge-cases",
-    {
-      claim: "decisions stay right at the ends of every range, and after months",
-      rule: [1, 2, 3, 7],
-      points: 10,
-      runs: 20,
-    },
-    edges,
-    likeNaive,
-  );
+  family.check.edgeCases("edge-cases", { rule: [1, 2, 3, 7], points: 10 }, edges);
 
   check.property(
     "even-departures",
@@ -75,6 +69,7 @@ defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
       rule: [1, 2],
       points: 10,
       runs: 100,
+      cases: longQueueCases({ LeakyBucket }),
     },
     inputs.plain,
     (script) => {
@@ -121,74 +116,16 @@ defineSpec<typeof Stub>("leaky-bucket", ({ LeakyBucket }, check) => {
     },
   );
 
-  check.property(
-    "retry-after-exact",
-    {
-      claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
-      rule: 5,
-      points: 10,
-      runs: 100,
-    },
-    inputs.short,
-    laws.retryAfterExact(() => false),
-  );
+  family.check.retryAfterExact("retry-after-exact", { rule: 5, points: 10 }, () => false);
 
-  check.property(
-    "denied-is-free-and-keys-independent",
-    {
-      claim: "denied calls and calls for other keys change no decision",
-      rule: [2, 7],
-      points: 5,
-      runs: 30,
-      examples: inputs.examples.crowded,
-    },
-    inputs.crowded,
-    (script) => {
-      laws.deniedIsFree(script);
-      keysAreIndependent(script);
-    },
-  );
-
-  check.model(
-    "backward-clock",
-    {
-      claim: "a clock that steps back stands still, for all keys",
-      rule: 6,
-      points: 3,
-      runs: 40,
-      polish: true,
-      examples: inputs.examples.backward,
-    },
-    inputs.backward,
-    likeNaive,
-  );
-
-  check.model(
-    "odd-keys",
-    {
-      claim: "keys are told apart, whatever their names",
-      rule: 10,
-      points: 2,
-      runs: 10,
-      polish: true,
-      examples: inputs.examples.oddKeys,
-    },
-    inputs.oddKeys,
-    likeNaive,
-  );
-
-  check.property(
-    "self-contained-calls",
-    {
-      claim: "a call reads the clock once, and its decision never changes",
-      rule: [6, 10],
-      points: 2,
-      runs: 30,
-      polish: true,
-    },
-    inputs.crowded,
-    laws.keysAreIndependent,
-  );
+  family.check.onlyOwnSpendingCounts("denied-is-free-and-keys-independent", {
+    rule: [2, 7],
+    points: 5,
+    runs: 30,
+  });
+  family.check.backwardClock("backward-clock", { rule: 6, points: 3 });
+  family.check.oddKeys("odd-keys", { rule: 10, points: 2 });
+  family.check.selfContainedCalls("self-contained-calls", { rule: [6, 10], points: 2 });
 
   const valid: Setup = { queue: 3, intervalMs: 100 };
   const ranges = { queue: [0, 1e6], intervalMs: [1, 1e9] } as const;

@@ -17,7 +17,9 @@ type Calls<Setup> = Script<Setup, LimiterCall>;
 /** `crowd` is the number of other keys that call just before the last step. */
 export type Crowded<Setup> = Calls<Setup> & { readonly crowd: number };
 
-interface LimiterInputs<Setup> {
+export interface LimiterInputs<Setup> {
+  /** Allows each key one call in about a second. */
+  readonly strict: Setup;
   /** Ordinary keys, and a clock that moves forward. */
   readonly plain: fc.Arbitrary<Calls<Setup>>;
   /** For laws that replay a script once for each denied call. */
@@ -39,7 +41,6 @@ export function range(min: number, max: number): fc.Arbitrary<number> {
   return fc.integer({ min, max });
 }
 
-/** @param strict a setup that allows each key one call in about a second */
 export function limiterInputs<Setup>(
   moves: LimiterMoves<Setup>,
   strict: Setup,
@@ -50,6 +51,7 @@ export function limiterInputs<Setup>(
   // The call for "b" moves the time for "a" too.
   const back = [...callsAt(0), callBy("b", 5_000), ...callsAt(10), callBy("b", 10)];
   return {
+    strict,
     plain: limiterScripts(moves, PLAIN),
     short,
     crowded: fc.tuple(short, fc.nat(3)).map(([script, crowd]) => ({ ...script, crowd })),
@@ -57,7 +59,7 @@ export function limiterInputs<Setup>(
     oddKeys: limiterScripts(moves, { ...PLAIN, hostileKeys: true }),
     examples: {
       // Many other keys must not evict one that is at its limit.
-      crowded: [{ setup: strict, steps: callsAt(0, 500), crowd: 20_000 }],
+      crowded: [{ setup: strict, steps: callsAt(0, 500), crowd: 300 }],
       backward: [{ setup: strict, steps: [...back, ...callsAt(5_000, 5_001)] }],
       oddKeys: [{ setup: strict, steps: [...odd, ...odd] }],
     },
@@ -80,8 +82,40 @@ export function edgeScripts<Setup extends object>(
     reads: { tryAcquire: [1, key] },
     gapsMs: [0, 0, 0, 1, 2, 7, 8],
     historySteps: 600,
-    // The crowd of `limiterInputs` is larger, and its answers are checked.
+    // The crowd of `keyCases` is larger, and its answers are checked.
     maxSize: 300,
     depth: 4,
   });
+}
+
+/** How a key uses up its allowance, and for how long a limiter must remember that. */
+export interface Spending {
+  readonly spanMs: number;
+  readonly costs: readonly (number | undefined)[];
+}
+
+/**
+ * One key after another spends all that it may, and comes back shortly before that is forgotten.
+ * Whenever a limiter frees idle keys, it is the worst moment for one of them.
+ */
+export function comebacks<Setup>(
+  setups: fc.Arbitrary<Setup>,
+  spending: (setup: Setup) => Spending,
+): fc.Arbitrary<Calls<Setup>> {
+  return fc
+    .tuple(setups, fc.constantFrom(1, 1, 0.9, 0.6), range(1, 40))
+    .map(([setup, share, keys]) => {
+      const { spanMs, costs } = spending(setup);
+      const awayMs = Math.max(0, Math.floor(share * spanMs) - 1);
+      const visits = Array.from({ length: keys }, (_, i) => {
+        const firstMs = Math.floor((1.25 * i * spanMs) / keys);
+        return [firstMs, firstMs + awayMs].flatMap((at) =>
+          costs.map((cost): LimiterCall => ({
+            at,
+            tryAcquire: cost === undefined ? [`k${i}`] : [`k${i}`, cost],
+          })),
+        );
+      });
+      return { setup, steps: visits.flat().sort((a, b) => a.at - b.at) };
+    });
 }

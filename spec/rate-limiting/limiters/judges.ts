@@ -11,7 +11,7 @@ import {
 import { type Clock, VirtualClock } from "kata/kit";
 import type { Crowded } from "./inputs.ts";
 
-interface Decision {
+export interface Decision {
   readonly allowed: boolean;
   readonly remaining: number;
   readonly retryAfterMs: number;
@@ -24,7 +24,7 @@ interface Limiter<Answer> {
 type Laws<Setup, Answer extends Decision> = ReturnType<typeof limiterLaws<Setup, Answer>>;
 type Open<Setup> = (setup: Setup) => Player<LimiterCall | Step>;
 
-interface Judges<Setup, Answer extends Decision> {
+export interface Judges<Setup, Answer extends Decision> {
   readonly laws: Laws<Setup, Answer>;
   /** For `check.model`, with the scripts of `limiterInputs` or of `edgeScripts`. */
   readonly likeNaive: { readonly subject: Open<Setup>; readonly model: Open<Setup> };

@@ -1,7 +1,14 @@
 /** Generators of options and calls for `sliding-window-counter`. */
 import fc from "fast-check";
-import { arg, callsAt, type LimiterCall, type LimiterMoves, limiterScripts } from "kata/harness";
-import { edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
+import {
+  arg,
+  awkward,
+  callsAt,
+  type LimiterCall,
+  type LimiterMoves,
+  limiterScripts,
+} from "kata/harness";
+import { comebacks, edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
 const setupOf = (
@@ -55,7 +62,7 @@ const costs: LimiterMoves<Setup>["costs"] = fc.oneof(
 );
 
 export const inputs = limiterInputs({ setups, jumps, costs }, { limit: 1, windowMs: 1_024 });
-export const awkward = limiterScripts({ setups: awkwardSetups, jumps, costs }, PLAIN);
+export const inexact = limiterScripts({ setups: awkwardSetups, jumps, costs }, PLAIN);
 
 /** After a full window, a call in each millisecond meets every weight. */
 export const polledWindows = [7, 9, 10].flatMap((limit) =>
@@ -71,4 +78,23 @@ export const polledWindows = [7, 9, 10].flatMap((limit) =>
 export const edges = edgeScripts<Setup>({
   limit: arg.integer(0, 1e6, [3, 2]),
   windowMs: arg.oneOf([8, 4], [1, 2 ** 29]),
+});
+
+const wideSetups = setupOf(
+  awkward.count(1, 1e6),
+  range(0, 29).map((bits) => 2 ** bits),
+);
+
+/** Options of every magnitude, for swarm runs. */
+export const wide = fc.oneof(
+  limiterScripts({ setups: wideSetups, jumps, costs }, PLAIN),
+  comebacks(wideSetups, ({ limit, windowMs }) => ({ spanMs: 2 * windowMs, costs: [limit] })),
+);
+
+/** After a full window of 98, every cost has its own wait, and `49 * (64 / 98)` is not 32. */
+export const everyWait = fc.constant({
+  setup: { limit: 98, windowMs: 64 },
+  steps: [0, 64].flatMap((at) =>
+    Array.from({ length: 98 }, (_, i): LimiterCall => ({ at, tryAcquire: ["a", 98 - i] })),
+  ),
 });

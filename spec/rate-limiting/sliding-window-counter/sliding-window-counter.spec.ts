@@ -1,11 +1,12 @@
 /** Properties of `sliding-window-counter`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { badOptions, defineSpec, equal } from "kata/harness";
+import { badOptions, defineSpec, equal, inSwarm } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/sliding-window-counter/stub.ts";
+import { limiterFamily } from "../limiters/family.ts";
 import { lastCalls, range } from "../limiters/inputs.ts";
 import { decisionOf, limiterJudges, withinAlignedWindows } from "../limiters/judges.ts";
-import { awkward, edges, inputs, polledWindows, setups } from "./inputs.ts";
+import { edges, everyWait, inexact, inputs, polledWindows, setups, wide } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 const nonzeroSetups = setups.filter(({ limit }) => limit >= 1);
@@ -15,7 +16,9 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
     setup: Setup,
     clock: Stub.Clock = new VirtualClock(),
   ): Stub.SlidingWindowCounter => new SlidingWindowCounter({ ...setup, clock });
-  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, decisionOf);
+  const judges = limiterJudges(create, naive, decisionOf);
+  const { laws, likeNaive } = judges;
+  const family = limiterFamily(check, judges, inputs);
 
   check.model(
     "matches-model",
@@ -26,32 +29,15 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
       runs: 150,
       examples: [{ setup: { limit: 2, windowMs: 8 }, steps: lastCalls }],
     },
-    inputs.plain,
+    inSwarm(inputs.plain, wide),
     likeNaive,
   );
 
-  check.model(
-    "edge-cases",
-    {
-      claim: "decisions stay right at the ends of every range, and after months",
-      rule: [1, 2, 6, 7],
-      points: 10,
-      runs: 20,
-    },
-    edges,
-    likeNaive,
-  );
-
-  check.property(
+  family.check.edgeCases("edge-cases", { rule: [1, 2, 6, 7], points: 10 }, edges);
+  family.check.retryAfterExact(
     "retry-after-exact",
-    {
-      claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
-      rule: [4, 6],
-      points: 15,
-      runs: 100,
-    },
-    inputs.short,
-    laws.retryAfterExact(({ limit }, cost) => cost > limit),
+    { rule: [4, 6], points: 15 },
+    ({ limit }, cost) => cost > limit,
   );
 
   check.property(
@@ -90,7 +76,7 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
   check.property(
     "never-over-aligned",
     { claim: "no key spends more than the limit in one aligned window", rule: [1, 2], points: 10 },
-    awkward,
+    inexact,
     withinAlignedWindows(laws),
   );
 
@@ -124,21 +110,10 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
     },
   );
 
-  check.property(
-    "denied-is-free-and-keys-independent",
-    {
-      claim: "denied calls and calls for other keys change no decision",
-      rule: [2, 7],
-      points: 5,
-      runs: 60,
-      examples: inputs.examples.crowded,
-    },
-    inputs.crowded,
-    (script) => {
-      laws.deniedIsFree(script);
-      keysAreIndependent(script);
-    },
-  );
+  family.check.onlyOwnSpendingCounts("denied-is-free-and-keys-independent", {
+    rule: [2, 7],
+    points: 5,
+  });
 
   check.model(
     "exact-fractions",
@@ -147,53 +122,17 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
       rule: 11,
       points: 3,
       runs: 60,
+      once: [everyWait],
       polish: true,
       examples: polledWindows,
     },
-    awkward,
+    inexact,
     likeNaive,
   );
 
-  check.model(
-    "backward-clock",
-    {
-      claim: "a clock that steps back stands still, for all keys",
-      rule: 5,
-      points: 2,
-      runs: 40,
-      polish: true,
-      examples: inputs.examples.backward,
-    },
-    inputs.backward,
-    likeNaive,
-  );
-
-  check.model(
-    "odd-keys",
-    {
-      claim: "keys are told apart, whatever their names",
-      rule: 10,
-      points: 2,
-      runs: 10,
-      polish: true,
-      examples: inputs.examples.oddKeys,
-    },
-    inputs.oddKeys,
-    likeNaive,
-  );
-
-  check.property(
-    "self-contained-calls",
-    {
-      claim: "a call reads the clock once, and its decision never changes",
-      rule: [5, 10],
-      points: 2,
-      runs: 30,
-      polish: true,
-    },
-    inputs.crowded,
-    laws.keysAreIndependent,
-  );
+  family.check.backwardClock("backward-clock", { rule: 5, points: 2 });
+  family.check.oddKeys("odd-keys", { rule: 10, points: 2 });
+  family.check.selfContainedCalls("self-contained-calls", { rule: [5, 10], points: 2 });
 
   const valid: Setup = { limit: 3, windowMs: 100 };
   const ranges = { limit: [0, 1e6], windowMs: [1, 1e9] } as const;

@@ -1,7 +1,7 @@
 /** Generators of options and calls for `sliding-window-log`. */
 import fc from "fast-check";
-import { arg, callsAt, type LimiterMoves } from "kata/harness";
-import { edgeScripts, limiterInputs, range } from "../limiters/inputs.ts";
+import { arg, awkward, callsAt, type LimiterMoves, limiterScripts } from "kata/harness";
+import { comebacks, edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
 const setupOf = (
@@ -55,3 +55,11 @@ export const longLog = fc.constant({
   setup: { limit: 300, windowMs: 320 },
   steps: [...callsAt(...Array(700).keys()), { at: 700, tryAcquire: ["a", 280] as const }],
 });
+
+const wideSetups = fc.record({ limit: awkward.count(1, 1e6), windowMs: awkward.timeMs(1, 1e9) });
+
+/** Options of every magnitude, for swarm runs. */
+export const wide = fc.oneof(
+  limiterScripts({ setups: wideSetups, jumps, costs }, PLAIN),
+  comebacks(wideSetups, ({ limit, windowMs }) => ({ spanMs: windowMs, costs: [limit] })),
+);

@@ -1,7 +1,14 @@
 /** Generators of options and calls for `token-bucket`. */
 import fc from "fast-check";
-import { arg, type LimiterCall, type LimiterMoves, limiterScripts } from "kata/harness";
-import { edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
+import { arg, awkward, type LimiterCall, type LimiterMoves, limiterScripts } from "kata/harness";
+import {
+  comebacks,
+  edgeScripts,
+  limiterInputs,
+  PLAIN,
+  range,
+  type Spending,
+} from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
 const setupOf = (
@@ -76,3 +83,27 @@ export const edges = edgeScripts<Setup>({
   refillTokens: arg.oneOf([1, 2], [0, 1_024]),
   refillMs: arg.oneOf([4, 16], [1, 2 ** 24]),
 });
+
+const wideSetups = setupOf(awkward.count(1, 1e6), fc.constantFrom(1, 2, 4, 16), [
+  2,
+  32,
+  2 ** 12,
+  2 ** 20,
+  2 ** 28,
+]);
+
+/** Options of every magnitude, for swarm runs. */
+export const wide = fc.oneof(
+  limiterScripts({ setups: wideSetups, jumps, costs }, PLAIN),
+  comebacks(wideSetups, emptying),
+);
+
+/** Any rate will do: a key comes back at least 1 ms early, which no rounding error makes up for. */
+export const earlyComebacks = comebacks(
+  setupOf(fc.oneof(range(1, 10), range(1, 200)), range(1, 9), [10, 3, 7, 49, 100, 1e9]),
+  emptying,
+);
+
+function emptying({ capacity, refillTokens, refillMs }: Setup): Spending {
+  return { spanMs: (capacity * refillMs) / refillTokens, costs: [capacity] };
+}

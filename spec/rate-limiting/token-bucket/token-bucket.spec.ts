@@ -1,17 +1,20 @@
 /** Properties of `token-bucket`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { badOptions, callsAt, defineSpec, stringify, within } from "kata/harness";
+import { badOptions, callsAt, defineSpec, inSwarm, stringify, within } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/rate-limiting/token-bucket/stub.ts";
+import { limiterFamily } from "../limiters/family.ts";
 import { lastCalls, range } from "../limiters/inputs.ts";
 import { decisionOf, limiterJudges } from "../limiters/judges.ts";
-import { edges, inputs, pollingScripts, roomySetups } from "./inputs.ts";
+import { earlyComebacks, edges, inputs, pollingScripts, roomySetups, wide } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
   const create = (setup: Setup, clock: Stub.Clock = new VirtualClock()): Stub.TokenBucket =>
     new TokenBucket({ ...setup, clock });
-  const { laws, likeNaive, keysAreIndependent } = limiterJudges(create, naive, decisionOf);
+  const judges = limiterJudges(create, naive, decisionOf);
+  const { laws, likeNaive } = judges;
+  const family = limiterFamily(check, judges, inputs);
 
   check.model(
     "matches-model-dyadic",
@@ -21,21 +24,11 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
       points: 31,
       runs: 150,
     },
-    inputs.plain,
+    inSwarm(inputs.plain, wide),
     likeNaive,
   );
 
-  check.model(
-    "edge-cases",
-    {
-      claim: "decisions stay right at the ends of every range, and after months",
-      rule: [1, 2, 7, 8],
-      points: 10,
-      runs: 20,
-    },
-    edges,
-    likeNaive,
-  );
+  family.check.edgeCases("edge-cases", { rule: [1, 2, 7, 8], points: 10 }, edges);
 
   check.property(
     "burst-plus-rate",
@@ -44,6 +37,7 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
       rule: [1, 2],
       points: 15,
       runs: 100,
+      swarmRuns: 60,
       examples: [
         // The double burst that a fixed window allows.
         {
@@ -52,7 +46,7 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
         },
       ],
     },
-    inputs.plain,
+    inSwarm(inputs.plain, earlyComebacks),
     (script) => {
       const { capacity, refillTokens, refillMs } = script.setup;
       const passed = laws.passed(script);
@@ -89,36 +83,21 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
     },
   );
 
-  check.property(
+  family.check.retryAfterExact(
     "retry-after-exact",
     {
-      claim: "a denied call is allowed after retryAfterMs, and not 1 ms sooner",
       rule: 4,
       points: 15,
       // Half a millisecond is missing.
       examples: [{ setup: { capacity: 1, refillTokens: 2, refillMs: 1 }, steps: callsAt(0, 0) }],
     },
-    inputs.short,
-    laws.retryAfterExact(
-      ({ capacity, refillTokens }, cost) => cost > capacity || refillTokens === 0,
-    ),
+    ({ capacity, refillTokens }, cost) => cost > capacity || refillTokens === 0,
   );
 
-  check.property(
-    "denied-is-free-and-keys-independent",
-    {
-      claim: "denied calls and calls for other keys change no decision",
-      rule: [2, 8],
-      points: 5,
-      runs: 60,
-      examples: inputs.examples.crowded,
-    },
-    inputs.crowded,
-    (script) => {
-      laws.deniedIsFree(script);
-      keysAreIndependent(script);
-    },
-  );
+  family.check.onlyOwnSpendingCounts("denied-is-free-and-keys-independent", {
+    rule: [2, 8],
+    points: 5,
+  });
 
   check.model(
     "exact-fractions",
@@ -140,46 +119,9 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
     likeNaive,
   );
 
-  check.model(
-    "backward-clock",
-    {
-      claim: "a clock that steps back stands still, for all keys",
-      rule: 6,
-      points: 2,
-      runs: 40,
-      polish: true,
-      examples: inputs.examples.backward,
-    },
-    inputs.backward,
-    likeNaive,
-  );
-
-  check.model(
-    "odd-keys",
-    {
-      claim: "keys are told apart, whatever their names",
-      rule: 11,
-      points: 2,
-      runs: 10,
-      polish: true,
-      examples: inputs.examples.oddKeys,
-    },
-    inputs.oddKeys,
-    likeNaive,
-  );
-
-  check.property(
-    "self-contained-calls",
-    {
-      claim: "a call reads the clock once, and its decision never changes",
-      rule: [6, 11],
-      points: 2,
-      runs: 30,
-      polish: true,
-    },
-    inputs.crowded,
-    laws.keysAreIndependent,
-  );
+  family.check.backwardClock("backward-clock", { rule: 6, points: 2 });
+  family.check.oddKeys("odd-keys", { rule: 11, points: 2 });
+  family.check.selfContainedCalls("self-contained-calls", { rule: [6, 11], points: 2 });
 
   const valid: Setup = { capacity: 3, refillTokens: 1, refillMs: 100 };
   const ranges = { capacity: [0, 1e6], refillTokens: [0, 1e6], refillMs: [1, 1e9] } as const;
