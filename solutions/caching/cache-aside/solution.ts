@@ -16,9 +16,9 @@ interface Entry<V> {
  */
 export class CacheAside<V> {
   readonly #options: Required<CacheAsideOptions<V>>;
-  /** In the order in which they were stored. */
   readonly #entries = new Map<string, Entry<V>>();
   readonly #loads = new Map<string, Promise<V | undefined>>();
+  #storesUntilSweep = 0;
 
   constructor({ clock, load, ttlMs, staleMs = 0, negativeTtlMs = 0 }: CacheAsideOptions<V>) {
     checkInteger("ttlMs", ttlMs, 1);
@@ -74,12 +74,16 @@ export class CacheAside<V> {
     const { clock, ttlMs, staleMs, negativeTtlMs } = this.#options;
     const staleAt = clock.now() + (value === undefined ? negativeTtlMs : ttlMs);
     const goneAt = value === undefined ? staleAt : staleAt + staleMs;
-    this.#entries.delete(key);
     this.#entries.set(key, { value, staleAt, goneAt });
-    for (const oldest of this.#entries.keys()) {
-      if (this.#usable(oldest) !== undefined) break;
-      this.#entries.delete(oldest);
+    this.#storesUntilSweep -= 1;
+    if (this.#storesUntilSweep <= 0) this.#sweep();
+  }
+
+  #sweep(): void {
+    for (const key of this.#entries.keys()) {
+      if (this.#usable(key) === undefined) this.#entries.delete(key);
     }
+    this.#storesUntilSweep = this.#entries.size;
   }
 }
 

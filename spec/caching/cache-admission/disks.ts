@@ -37,6 +37,19 @@ export const traps: fc.Arbitrary<Disk>[] = [
     [2, 2 ** 40],
     [1, 5],
   ]),
+  // Several titles each beat the greedy plan alone, and the best comes first, between or last.
+  ...[
+    [100, 3, 4],
+    [3, 100, 4],
+    [3, 4, 100],
+  ].map((films) => diskOf(100, [[1, 2], ...films.map((hits): Row => [100, hits])])),
+  // The greedy plan goes on after it has left out the best title.
+  diskOf(100, [
+    [1, 2],
+    [100, 100],
+    [2, 1],
+    [99, 3],
+  ]),
 ].map((disk) => fc.constant(disk));
 
 /** Tries every subset that fits. */

@@ -32,7 +32,7 @@ export const bench = defineBench<typeof Stub>("cache-aside", {
       elements: 4 * KEYS,
       // Any one of the four kinds, if it is kept, adds about 20 bytes per key.
       maxBytes: 8,
-      fill: ({ CacheAside }) => {
+      fill: async ({ CacheAside }) => {
         const clock = new VirtualClock();
         const error = new Error("the origin is down");
         const load = async (key: string): Promise<string | undefined> => {
@@ -40,18 +40,15 @@ export const bench = defineBench<typeof Stub>("cache-aside", {
           return key.startsWith("missing") ? undefined : key;
         };
         const cache = new CacheAside({ clock, load, ttlMs: 10, staleMs: 10, negativeTtlMs: 5 });
-        // Only promise callbacks are involved, so this is done before the cache is weighed.
-        void (async () => {
-          for (let i = 0; i < KEYS; i += 1) {
-            clock.advance(1);
-            // It is refreshed before it is gone, so a sweep cannot stop at the first key it saw.
-            await cache.get("hot");
-            await cache.get(`found-${i}`);
-            await cache.get(`missing-${i}`);
-            await cache.get(`failing-${i}`).catch(() => {});
-            cache.invalidate(`invalidated-${i}`);
-          }
-        })();
+        for (let i = 0; i < KEYS; i += 1) {
+          clock.advance(1);
+          // It is refreshed before it is gone, so a sweep cannot stop at the first key it saw.
+          await cache.get("hot");
+          await cache.get(`found-${i}`);
+          await cache.get(`missing-${i}`);
+          await cache.get(`failing-${i}`).catch(() => {});
+          cache.invalidate(`invalidated-${i}`);
+        }
         return cache;
       },
     },

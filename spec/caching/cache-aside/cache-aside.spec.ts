@@ -3,6 +3,7 @@ import { badOptions, defineSpec } from "kata/harness";
 import { asyncSystem } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/caching/cache-aside/stub.ts";
+import { crowdCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
 
@@ -88,6 +89,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       rule: [1, 2, 3, 4, 5, 6, 7],
       runs: 15,
       points: 10,
+      cases: crowdCases({ CacheAside }),
     },
     inputs.mixed,
     likeNaive,

@@ -20,11 +20,12 @@ export const mixed = timelines<Setup>({
 });
 
 const [get, peek, invalidate] = [call("get", "a"), call("peek", "a"), call("invalidate", "a")];
-const [loaded, failed, missing] = [
-  event.resolve("load"),
-  event.reject("load"),
-  event.resolve("load", 0, undefined),
+const endsOf = (pick: number): [Step, Step, Step] => [
+  event.resolve("load", pick),
+  event.reject("load", pick),
+  event.resolve("load", pick, undefined),
 ];
+const [loaded, failed, missing] = endsOf(0);
 const { wait, sameTick, onNextAnswer } = event;
 const stale = [get, loaded, wait(100)];
 const crowd = (size: number): Step[] => Array.from({ length: size }, () => [sameTick, get]).flat();
@@ -68,6 +69,14 @@ export const refreshes = basic.with({
     story(GRACE, ...stale, event.throwNext("load"), get, get),
     // The value runs out during its refresh.
     ...[loaded, failed].map((end) => story(GRACE, ...stale, get, wait(49), get, wait(1), get, end)),
+    story(
+      GRACE,
+      ...stale,
+      ...Array.from({ length: 40 }, () => [get, failed]).flat(),
+      get,
+      loaded,
+      get,
+    ),
   ],
 });
 
@@ -92,6 +101,26 @@ export const invalidations = basic.with({
     ...[loaded, failed].map((end) => story({}, get, invalidate, get, end, get, loaded, peek)),
     // The same race with a background refresh.
     story(GRACE, ...stale, get, invalidate, peek, loaded, get),
+    // A disowned load or refresh and its successor end in either order, and in every way.
+    ...[[], stale].flatMap((before) =>
+      [0, 1].flatMap((pick) =>
+        endsOf(pick).flatMap((first) =>
+          endsOf(0).map((second) =>
+            story(
+              { ...GRACE, negativeTtlMs: 30 },
+              ...before,
+              get,
+              invalidate,
+              get,
+              first,
+              get,
+              second,
+              get,
+            ),
+          ),
+        ),
+      ),
+    ),
   ],
 });
 

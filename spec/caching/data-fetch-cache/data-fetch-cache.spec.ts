@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { arg, call, construct, defineSpec, type Step, stringify } from "kata/harness";
 import { asyncSystem, event, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/data-fetch-cache/stub.ts";
+import { crowdCases } from "./cases.ts";
 import { NaiveCache } from "./model.ts";
 
 interface Setup {
@@ -42,17 +43,25 @@ const lateLoads = ends.flatMap((end) => [
   story(read, call("mutate", "a", 1), end("save"), event.resolve("load")),
 ]);
 /** Three edits, which end in every order and with every outcome. */
-const overlaps = [[0, 1, 2], [0, 1], [0]]
-  .reduce<Step[][]>(
-    (paths, picks) =>
-      paths.flatMap((path) =>
-        picks.flatMap((pick) => ends.map((end) => [...path, read, end("save", pick)])),
-      ),
-    [[]],
-  )
-  .map((path) =>
-    story(...loaded, ...[1, 2, 3].map((value) => call("mutate", "a", value)), ...path),
-  );
+const endings = [[0, 1, 2], [0, 1], [0]].reduce<Step[][]>(
+  (paths, picks) =>
+    paths.flatMap((path) =>
+      picks.flatMap((pick) => ends.map((end) => [...path, read, end("save", pick)])),
+    ),
+  [[]],
+);
+const overlaps = [
+  [1, 2, 3],
+  [1, undefined, 1],
+].flatMap((values) =>
+  endings.map((path) =>
+    story(...loaded, ...values.map((value) => call("mutate", "a", value)), ...path),
+  ),
+);
+/** A reload brings a value that looks like none. */
+const emptied = [undefined, null, 0].map((value) =>
+  story(...loaded, event.wait(100), read, event.resolve("load", 0, value)),
+);
 
 defineSpec<typeof Stub>("data-fetch-cache", ({ QueryCache }, check) => {
   const [quiet, watched] = [false, true].map((logsChanges) =>
@@ -81,7 +90,7 @@ defineSpec<typeof Stub>("data-fetch-cache", ({ QueryCache }, check) => {
       points: 23,
       runs: 25,
     },
-    mixed.only("read", "invalidate").with({ stories: aging }),
+    mixed.only("read", "invalidate").with({ stories: [...aging, ...emptied] }),
     likeNaive,
   );
   check.timeline(
@@ -102,6 +111,7 @@ defineSpec<typeof Stub>("data-fetch-cache", ({ QueryCache }, check) => {
       rule: [1, 4, 5],
       points: 27,
       runs: 20,
+      cases: crowdCases({ QueryCache }),
     },
     mixed.only("mutate", "read").with({ stories: overlaps }),
     likeNaive,

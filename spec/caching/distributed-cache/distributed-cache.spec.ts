@@ -5,7 +5,7 @@ import type * as Stub from "../../../katas/caching/distributed-cache/stub.ts";
 import { type Build, openCluster } from "./cluster.ts";
 import { COMEBACKS, EXPIRIES, LOSSES, ODD_KEY, outages, overlaps } from "./inputs.ts";
 import { naiveCache } from "./model.ts";
-import { hash, IDLE, judgePlacement, memberships, withServers } from "./placement.ts";
+import { hash, IDLE, judgePlacement, lookalikes, memberships, withServers } from "./placement.ts";
 
 const BAD = notIntegersIn(1, Number.MAX_SAFE_INTEGER);
 const good = { clock: { now: () => 0 }, hash, replicas: 2, tombstoneMs: 100 };
@@ -25,6 +25,7 @@ defineSpec<typeof Stub>("distributed-cache", (subject, check) => {
       rule: [1, 2],
       points: 14,
       runs: 25,
+      once: [lookalikes],
     },
     memberships,
     (membership) => judgePlacement(subject, membership),

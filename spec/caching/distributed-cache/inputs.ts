@@ -1,5 +1,5 @@
 /** Timelines for `distributed-cache`, and the failures that chance would rarely bring. */
-import { arg, call, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 
 export interface Setup {
@@ -18,9 +18,9 @@ const ids = [["n1"], [], ["n2"], [], ["n3"], ["n1", "n2"]];
 
 export const outages = timelines<Setup>({
   setup: {
-    servers: arg.oneOf([2, 3, 1], [0]),
-    replicas: [2, 1, 3],
-    tombstoneMs: [1_000, 50],
+    servers: arg.wide(arg.oneOf([2, 3, 1], [0]), awkward.count(3, 7)),
+    replicas: arg.wide([2, 1, 3], awkward.count(1, 7)),
+    tombstoneMs: arg.wide([1_000, 50], awkward.timeMs(1, 2 ** 40)),
     dropsExpired: arg.optional([true]),
   },
   writes: {
@@ -63,6 +63,18 @@ export const COMEBACKS = eitherOwner((it, other) => [
   [call("outage", [other], [it]), set("v1"), down(it), set("v2"), heal, get],
   // Versions compare as numbers: 10 is above 9.
   [...Array<Step>(9).fill(set("v1")), down(it), set("v2"), heal, get],
+  // Versions outlast the servers.
+  [
+    set("v1"),
+    set("v2"),
+    ...[it, other].map((name) => call("removeServer", name)),
+    call("addServer", it),
+    set("v3"),
+    call("addServer", other),
+    get,
+  ],
+  // They also outlast a delete and the expiry of its tombstone.
+  [set("v1"), set("v2", 5_000), down(it), erase, wait(1_000), get, set("v3"), heal, get],
 ]);
 
 export const EXPIRIES = eitherOwner((it, other) => [
@@ -92,6 +104,26 @@ const leaves = call("removeServer", "n1");
 /** n1 has missed "v1", and both have answered a get. */
 const repairing = [set("v1"), drops, stores, get, answers, answers];
 const crowd = Array.from({ length: 260 }, (_, i) => [event.sameTick, set("v1", 100, `k${i}`)]);
+/** Three owners hold two versions and nothing, in each order. One repair fails while the other is running. */
+const threeOwners = [0, 1, 2].flatMap((older) =>
+  [0, 1, 2].map((newer) => ({
+    setup: { ...PAIR, servers: 3, replicas: 3, isSlow: true },
+    steps: [
+      ...[older, newer].flatMap((pick, i) => [
+        set(`v${i + 1}`),
+        event.resolve("write", pick),
+        drops,
+        drops,
+      ]),
+      get,
+      answers,
+      answers,
+      answers,
+      erase,
+      drops,
+    ],
+  })),
+);
 
 export const overlaps = outages.only("set", "get", "delete", "addServer", "removeServer").with({
   setup: { isSlow: [true] },
@@ -109,5 +141,10 @@ export const overlaps = outages.only("set", "get", "delete", "addServer", "remov
     [set("v1"), drops, stores, get, leaves],
     [set("v1"), stores, stores, get, answers, wait(100), answers],
     [leaves, ...crowd.flat(), call("get", "k0")],
-  ].map((steps) => ({ setup: { ...PAIR, isSlow: true }, steps })),
+    [...repairing, wait(100), stores],
+    // An older entry is repaired even if only its version differs.
+    [set("v1"), stores, stores, ...repairing],
+  ]
+    .map((steps) => ({ setup: { ...PAIR, isSlow: true }, steps }))
+    .concat(threeOwners),
 });

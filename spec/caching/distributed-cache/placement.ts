@@ -1,6 +1,6 @@
 /** The laws of `ownersOf`, which hold for any scheme that the rules allow. */
 import fc from "fast-check";
-import { equal, holds, plainKeys, stringify } from "kata/harness";
+import { awkward, equal, holds, inSwarm, plainKeys, stringify } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/caching/distributed-cache/stub.ts";
 
@@ -21,12 +21,22 @@ export const IDLE: Stub.CacheServer = { get: async () => undefined, set: async (
 
 export const memberships: fc.Arbitrary<Membership> = fc.record(
   {
-    ids: fc.uniqueArray(plainKeys(), { minLength: 1, maxLength: 6 }),
+    ids: inSwarm<readonly string[]>(
+      fc.uniqueArray(plainKeys(), { minLength: 1, maxLength: 6 }),
+      awkward.similarKeys(),
+    ),
     replicas: fc.integer({ min: 1, max: 4 }),
     hash: fc.constantFrom("good", "0 or the largest", "only 4 values"),
   },
   { noNullPrototype: true },
 );
+
+/** More owners than usual, whose IDs look alike and whose hashes tie. */
+export const lookalikes: fc.Arbitrary<Membership> = fc.constant<Membership>({
+  ids: ["a", "A", "b", "B", "1", "01", "11", "e", "é"],
+  replicas: 8,
+  hash: "0 or the largest",
+});
 
 export function withServers(
   { DistributedCache }: typeof Stub,

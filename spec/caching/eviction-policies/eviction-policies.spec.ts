@@ -2,6 +2,8 @@
 import { construct, defineSpec, equal, notIntegersIn, within } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/caching/eviction-policies/stub.ts";
+import { hookCases } from "../in-memory/hook.ts";
+import { orderedCases, randomCases } from "./cases.ts";
 import { ALL, anyPolicy, mixed, oddKeys, randomOnly, replacements, type Setup } from "./inputs.ts";
 import { observe, referee } from "./referee.ts";
 
@@ -18,6 +20,7 @@ defineSpec<typeof Stub>("eviction-policies", ({ PolicyCache }, check) => {
       rule: [1, 2, 3, 5],
       points: 35,
       runs: 60,
+      cases: orderedCases({ PolicyCache }),
     },
     mixed,
     byTheRules,
@@ -51,7 +54,12 @@ defineSpec<typeof Stub>("eviction-policies", ({ PolicyCache }, check) => {
   // The bounds are 7.2 of those away: a false alarm in any of the 40 counts is rarer than 1e-9.
   check.vector(
     "random-is-uniform",
-    { claim: "random evicts old and new entries equally often", rule: 4, points: 15 },
+    {
+      claim: "random evicts old and new entries equally often",
+      rule: 4,
+      points: 15,
+      cases: randomCases({ PolicyCache }),
+    },
     [
       { capacity: 8, beforeEachEviction: "nothing" },
       { capacity: 8, beforeEachEviction: "get the oldest" },
@@ -123,6 +131,9 @@ defineSpec<typeof Stub>("eviction-policies", ({ PolicyCache }, check) => {
       rule: 6,
       points: 10,
       runs: 40,
+      cases: hookCases(
+        (options) => new PolicyCache({ ...options, policy: "fifo", random: new SeededRandom(1) }),
+      ),
     },
     anyPolicy.with({ setup: { onEvictThrows: [true] } }),
     byTheRules,

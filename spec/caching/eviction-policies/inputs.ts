@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { arg, call, type Call, type Script, scripts } from "kata/harness";
 import type { Policy } from "../../../katas/caching/eviction-policies/stub.ts";
+import { quietUses } from "../in-memory/uses.ts";
 
 export interface Setup {
   readonly policy: Policy;
@@ -25,7 +26,11 @@ export const mixed = scripts<Setup>({
   writes: { set: [6, key, arg.value()], get: [4, key], delete: [2, key] },
   reads: { has: [2, key] },
   maxSteps: 40,
-  stories: ORDERED.flatMap((policy) => [large(policy), evictsEach(policy, ["", 0])]),
+  maxSize: 300,
+  stories: [
+    ...ORDERED.flatMap((policy) => [large(policy), evictsEach(policy, ["", 0])]),
+    ...ORDERED.flatMap((policy) => quietUses({ policy, capacity: 2 })),
+  ],
 });
 
 export const randomOnly = mixed.with({
@@ -34,7 +39,11 @@ export const randomOnly = mixed.with({
     capacity: [2, 1, 3, 4, 5],
     draws: [[], [0, 0], [ALMOST_ONE, 0.5, ALMOST_ONE]],
   },
-  stories: [large("random"), evictsEach("random", ["", 0])],
+  stories: [
+    large("random"),
+    evictsEach("random", ["", 0]),
+    ...quietUses<Setup>({ policy: "random", capacity: 2 }),
+  ],
 });
 
 export const anyPolicy = mixed.with({ setup: { policy: ALL, capacity: [2, 1, 3] } });

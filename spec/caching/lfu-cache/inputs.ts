@@ -1,6 +1,7 @@
 /** Scripts of calls for `lfu-cache`. */
 import fc from "fast-check";
 import { arg, call, type Call, type Script, scripts } from "kata/harness";
+import { quietUses } from "../in-memory/uses.ts";
 
 export interface Setup {
   readonly capacity: number;
@@ -22,6 +23,7 @@ export const mixed = scripts<Setup>({
   historySteps: 600,
   // `large-cache` goes further, at a lower price.
   maxSize: 300,
+  stories: quietUses({ capacity: 2 }),
 });
 
 const sets = (keys: readonly unknown[]): Call[] => keys.map((key) => call("set", key, 1));

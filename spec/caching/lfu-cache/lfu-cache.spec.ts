@@ -1,7 +1,9 @@
 /** Judges `lfu-cache` by the rules in katas/caching/lfu-cache/README.md. */
 import fc from "fast-check";
-import { construct, defineSpec, equal, notIntegersIn, stringify, system } from "kata/harness";
+import { construct, defineSpec, equal, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/caching/lfu-cache/stub.ts";
+import { hookCases, loggingHook } from "../in-memory/hook.ts";
+import { orderCases } from "../in-memory/order.ts";
 import {
   comebacks,
   falsyVictim,
@@ -13,20 +15,15 @@ import {
 } from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
 
-class HookError extends Error {
-  override readonly name = "HookError";
-}
-
 defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
   const counting = system(
     { LfuCache },
     (it, { capacity, onEvict: hook }: Setup, { log }) => {
-      const onEvict = (key: unknown, value: unknown): void => {
-        const when = made.has(key) ? ", which is still there" : "";
-        log(`onEvict(${stringify(key)}, ${stringify(value)})${when}`);
-        if (hook === "throws") throw new HookError();
-      };
-      const made = new it.LfuCache<unknown, unknown>({ capacity, ...(hook && { onEvict }) });
+      const onEvict = loggingHook(hook, (key): boolean => made.has(key), log);
+      const made: Stub.LfuCache<unknown, unknown> = new it.LfuCache({
+        capacity,
+        ...(hook && { onEvict }),
+      });
       return made;
     },
     { ignores: ["set", "clear"], throws: ["HookError"] },
@@ -96,7 +93,12 @@ defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
 
   check.vector(
     "large-cache",
-    { claim: "a large cache evicts and lists like a small one", rule: [2, 5], points: 3 },
+    {
+      claim: "a large cache evicts and lists like a small one",
+      rule: [2, 5],
+      points: 3,
+      cases: orderCases((capacity) => new LfuCache<number, number>({ capacity })),
+    },
     [{ capacity: 130_000 }],
     ({ capacity }) => {
       const cache = new LfuCache<number, number>({ capacity });
@@ -114,6 +116,7 @@ defineSpec<typeof Stub>("lfu-cache", ({ LfuCache }, check) => {
       rule: 6,
       points: 5,
       runs: 20,
+      cases: hookCases((options) => new LfuCache(options)),
     },
     mixed.with({ setup: { capacity: [1, 2, 3], onEvict: ["returns", "throws"] } }),
     likeNaive,

@@ -1,6 +1,7 @@
 /** Scripts of calls for `lru-cache`. */
 import fc from "fast-check";
 import { arg, call, scripts, type Script, type Step } from "kata/harness";
+import { quietUses } from "../in-memory/uses.ts";
 
 export interface Setup {
   readonly capacity: number;
@@ -20,6 +21,8 @@ export const mixed = scripts<Setup>({
   },
   writes: { set: [9, key, arg.value()], get: [5, key], delete: [3, key], clear: [1] },
   reads: { peek: [1, key], has: [1, key], keys: [2], size: 1 },
+  // `any-capacity` goes further, and checks the answers.
+  maxSize: 300,
 });
 
 /** A cache with more entries than the small ones, so that uses reach into the middle of the order. */
@@ -27,6 +30,7 @@ export const roomy = mixed.only("set", "get", "keys").with({
   setup: { capacity: [9, 10] },
   writes: { set: [3, arg.key(LETTERS, []), [1]], get: [1, arg.key(LETTERS, [])] },
   maxSteps: 80,
+  stories: quietUses({ capacity: 2 }),
 });
 
 /** Two objects with no fields, which a counterexample shows by name. */

@@ -11,23 +11,20 @@ import {
   withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/caching/lru-cache/stub.ts";
+import { hookCases, loggingHook } from "../in-memory/hook.ts";
+import { orderCases } from "../in-memory/order.ts";
 import { busyHooks, lookalikes, mixed, roomy, type Setup } from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
-
-class HookError extends Error {
-  override readonly name = "HookError";
-}
 
 defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
   const cache = system(
     { LruCache },
     (it, { capacity, onEvict: hook, showsKeys }: Setup, { log }) => {
-      const onEvict = (key: unknown, value: unknown): void => {
-        const when = made.has(key) ? ", which is still there" : "";
-        log(`onEvict(${stringify(key)}, ${stringify(value)})${when}`);
-        if (hook === "throws") throw new HookError();
-      };
-      const made = new it.LruCache<unknown, unknown>({ capacity, ...(hook && { onEvict }) });
+      const onEvict = loggingHook(hook, (key): boolean => made.has(key), log);
+      const made: Stub.LruCache<unknown, unknown> = new it.LruCache({
+        capacity,
+        ...(hook && { onEvict }),
+      });
       const set = (key: unknown, value: unknown): void => {
         made.set(key, value);
         log(`then keys() is ${stringify([...made.keys()])}`);
@@ -95,6 +92,7 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
       rule: 4,
       points: 10,
       runs: 40,
+      cases: hookCases((options) => new LruCache(options)),
     },
     mixed.with({ setup: { capacity: [1, 2, 3], onEvict: ["returns", "throws"] } }),
     likeNaive,
@@ -142,6 +140,7 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
       rule: [1, 2],
       points: 10,
       runs: 20,
+      cases: orderCases((capacity) => new LruCache<number, number>({ capacity })),
       replaces: "inclusion",
     },
     roomy,

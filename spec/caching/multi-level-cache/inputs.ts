@@ -10,12 +10,20 @@ import {
   scripts,
 } from "kata/harness";
 import type { Level, MultiLevelOptions } from "../../../katas/caching/multi-level-cache/stub.ts";
+import { quietUses } from "../in-memory/uses.ts";
 
 type Calls = Script<MultiLevelOptions, Call>;
 
 const LETTERS = "abcdefg".split("");
 const ODD_KEYS = [undefined, Number.NaN, 0, "0", null, "__proto__", 1n, "1"];
 const LATENCIES_MS = [1, 2.5, 0, 0.0001];
+const anyMs = fc
+  .tuple(fc.nat(30), fc.constantFrom(1, 1 / 7, 1e-7, 1e9))
+  .map(([n, unit]) => n * unit);
+const anyLevels = fc.array<Level>(
+  fc.record({ capacity: fc.integer({ min: 1, max: 4 }), latencyMs: anyMs }),
+  { minLength: 1, maxLength: 6 },
+);
 
 function levelsOf(capacities: readonly number[]): Level[] {
   return capacities.map((capacity, i) => ({ capacity, latencyMs: LATENCIES_MS[i % 4]! }));
@@ -32,14 +40,18 @@ function callsOn(
 
 export const mixed = scripts<MultiLevelOptions>({
   setup: {
-    levels: arg.oneOf(
-      [[1, 1], [2, 2], [1], [1, 2, 1], [3, 1], [2, 1, 1, 2], [3, 1e6]].map(levelsOf),
-      [levelsOf(Array<number>(12).fill(1))],
+    levels: arg.wide(
+      arg.oneOf([[1, 1], [2, 2], [1], [1, 2, 1], [3, 1], [2, 1, 1, 2], [3, 1e6]].map(levelsOf), [
+        levelsOf(Array<number>(12).fill(1)),
+      ]),
+      anyLevels,
     ),
-    missPenaltyMs: [100, 0, 0.5],
+    missPenaltyMs: arg.wide([100, 0, 0.5], anyMs),
   },
   ...callsOn(arg.key(LETTERS)),
   maxSteps: 40,
+  maxSize: 300,
+  stories: quietUses({ levels: levelsOf([2, 1]), missPenaltyMs: 1 }),
 });
 
 /** For the properties that need no second sweep. */
@@ -67,3 +79,18 @@ export const large: fc.Arbitrary<Calls> = fc.constant({
     call("stats"),
   ],
 });
+
+/** Three levels of one. Each subset of them is emptied, and then each key is looked for first. */
+export const gaps: Calls[] = ["a", "b", "c", "ab", "ac", "bc", "abc"].flatMap((deleted) =>
+  ["a", "b", "c"].map((wanted) => ({
+    setup: {
+      levels: [1 / 7, 3, 20].map((latencyMs) => ({ capacity: 1, latencyMs })),
+      missPenaltyMs: 100,
+    },
+    steps: [
+      ...Array.from("abc", (key) => call("set", key, 1)),
+      ...Array.from(deleted, (key) => call("delete", key)),
+      ...Array.from(`${wanted}abc`, (key) => call("get", key)),
+    ],
+  })),
+);

@@ -10,7 +10,8 @@ import {
   type Player,
 } from "kata/harness";
 import type * as Stub from "../../../katas/caching/multi-level-cache/stub.ts";
-import { large, mixed, oddKeys, rewrites, unswept } from "./inputs.ts";
+import { largeCases } from "./cases.ts";
+import { gaps, large, mixed, oddKeys, rewrites, unswept } from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
 
 type Cache = Stub.MultiLevelCache<unknown, unknown>;
@@ -111,6 +112,7 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
       rule: [2, 3, 4, 5],
       points: 15,
       runs: 50,
+      cases: largeCases({ MultiLevelCache }),
     },
     unswept,
     likeNaive(withPlacement),
@@ -124,7 +126,7 @@ defineSpec<typeof Stub>("multi-level-cache", ({ MultiLevelCache }, check) => {
       points: 10,
       runs: 30,
     },
-    unswept,
+    mixed.with({ stories: gaps }),
     {
       subject: (setup) => {
         const cache = new MultiLevelCache(copyOf(setup));

@@ -30,6 +30,18 @@ export const STALE_FILLS: Story[] = [
   [...slowGet, ...written, setA, write.rejects, read.resolves],
   // A newer read is running when the old one arrives, so the key does have a read again.
   [...slowGet, ...writtenAndGone, getA, read.resolves],
+  // The set that succeeds was waiting behind one that failed.
+  [setA, setA, write.rejects, ...slowGet, write.resolves, read.resolves],
+  // Two reads are overtaken, each by its own set, and end in either order.
+  ...[read, lastRead].map((first) => [
+    ...slowGet,
+    ...writtenAndGone,
+    getA,
+    lastRead.takesEffect,
+    ...writtenAndGone,
+    first.resolves,
+    read.resolves,
+  ]),
 ].map((steps) => story(1, ...steps));
 
 /** A second set takes effect, and the oldest read finds its value. */
@@ -57,6 +69,8 @@ export const WRITE_ORDER: Story[] = [
   [setA, setA, write.rejects],
   [setA, set("b"), get("b")],
   [getA, ...written],
+  [setA, setA, write.rejects, setA],
+  [setA, setA, ...written, write.rejects, setA],
 ].map((steps) => story(1, ...steps));
 
 /** Sets that succeed or fail, with their own key or another one cached. */
@@ -74,6 +88,17 @@ export const STAMPEDES: Story[] = [
   [get("c"), get("c"), read.resolves],
   // An overtaken read ends while its successor is running.
   [getA, ...writtenAndGone, getA, read.resolves, getA],
+  [getA, ...writtenAndGone, getA, read.rejects, getA],
+  // The successor fails first, and a third read is running when the overtaken one ends.
+  ...[read.resolves, read.rejects].map((end) => [
+    ...slowGet,
+    ...writtenAndGone,
+    getA,
+    lastRead.rejects,
+    getA,
+    end,
+    getA,
+  ]),
 ].map((steps) => story(1, ...steps));
 
 export const HOSTILE_KEYS: Story[] = ["__proto__", "constructor"].map((name) =>

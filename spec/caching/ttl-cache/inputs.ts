@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import {
   arg,
+  awkward,
   callAt,
   type Domain,
   type Script,
@@ -11,6 +12,7 @@ import {
   verbatim,
 } from "kata/harness";
 import { SeededRandom } from "kata/kit";
+import { quietUses } from "../in-memory/uses.ts";
 
 export interface Setup {
   readonly ttlMs: number;
@@ -23,7 +25,9 @@ const LONG_TTLS = [2 ** 31, 2 ** 32 + 1, 1e15];
 const READS = ["get", "has", "ttl", "size"] as const;
 
 function callsOn(key: Domain): Required<Pick<ScriptOptions<Setup>, "writes" | "reads">> {
-  const ttlMs = arg.optional(arg.oneOf([2, 1, 5, 20, Infinity], LONG_TTLS));
+  const ttlMs = arg.optional(
+    arg.wide(arg.oneOf([2, 1, 5, 20, Infinity], LONG_TTLS), awkward.timeMs(1, 1e12)),
+  );
   return {
     writes: { set: [8, key, arg.value(), ttlMs], delete: [2, key], prune: [1] },
     reads: { size: 1, get: [3, key], has: [1, key], ttl: [1, key] },
@@ -34,10 +38,15 @@ function callsOn(key: Domain): Required<Pick<ScriptOptions<Setup>, "writes" | "r
 export const mixed = scripts<Setup>({
   setup: {
     ttlMs: arg.oneOf([10, 3, Infinity], [1, ...LONG_TTLS]),
-    capacity: arg.oneOf([2, 1, 3, undefined], [1e6, Infinity]),
+    capacity: arg.wide<number | undefined>(
+      arg.oneOf([2, 1, 3, undefined], [1e6, Infinity]),
+      fc.integer({ min: 4, max: 12 }),
+    ),
   },
   ...callsOn(arg.key(LETTERS)),
   gapsMs: [0, 0, 0, 1, 1, 2, 5],
+  maxSize: 300,
+  stories: quietUses({ ttlMs: 10, capacity: 2 }),
 });
 
 /** Each list has keys that a plain object or `===` would confuse. */

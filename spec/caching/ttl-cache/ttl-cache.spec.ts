@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { call, construct, defineSpec, system } from "kata/harness";
 import type * as Stub from "../../../katas/caching/ttl-cache/stub.ts";
+import { expiryCases, tieCases } from "./cases.ts";
 import {
   atTheDeadline,
   crowded,
@@ -32,6 +33,7 @@ defineSpec<typeof Stub>("ttl-cache", ({ TtlCache }, check) => {
       rule: 1,
       points: 15,
       runs: 70,
+      cases: expiryCases({ TtlCache }),
     },
     atTheDeadline,
     likeNaive,
@@ -63,6 +65,7 @@ defineSpec<typeof Stub>("ttl-cache", ({ TtlCache }, check) => {
       rule: 4,
       points: 18,
       runs: 40,
+      cases: tieCases({ TtlCache }),
       once: [crowded],
     },
     fc.oneof(

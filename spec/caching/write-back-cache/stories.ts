@@ -59,4 +59,6 @@ export const FLUSHES: Story[] = [
   story(1, setA, flush, setA, ...flushed),
   story(2, setA, setB, flush, write.rejects),
   story(1, setA, event.sameTick, flush),
+  // The victim is set again during each of 20 writes, which is no reason to give up.
+  story(1, setA, setB, ...Array.from({ length: 20 }, () => [setA, write.resolves]).flat()),
 ];

@@ -2,13 +2,15 @@
 import { defineSpec } from "kata/harness";
 import { asyncSystem, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/write-back-cache/stub.ts";
-import { badCapacities, badValues } from "../store-backed/bad-input.ts";
 import type { Setup } from "../store-backed/cache.ts";
+import { capacityCases, readCases } from "../store-backed/cases.ts";
+import { storeBackedFamily } from "../store-backed/family.ts";
 import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
 import { races as plainRaces } from "../store-backed/races.ts";
 import { neverOlder, sharesReads } from "../store-backed/read-referees.ts";
-import { HOSTILE_KEYS, STAMPEDES } from "../store-backed/stories.ts";
+import { STAMPEDES } from "../store-backed/stories.ts";
 import { oneWritePerKey, sizeIsRight } from "../store-backed/write-referees.ts";
+import { flushCases } from "./cases.ts";
 import { NaiveWriteBack } from "./model.ts";
 import { WriteBackRace } from "./race.ts";
 import * as referees from "./referees.ts";
@@ -33,6 +35,12 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
     (it, setup: Setup, t) => new WriteBackRace(it.WriteBackCache, setup, t),
   );
   const neverOlderThanAccepted = neverOlder(referees.acceptedOf);
+  const family = storeBackedFamily(check, {
+    Subject: WriteBackCache,
+    Naive: NaiveWriteBack,
+    cache,
+    calls,
+  });
 
   check.timeline(
     "matches-model",
@@ -42,6 +50,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       rule: [1, 2, 4, 5, 6, 7],
       points: 15,
       runs: 10,
+      cases: capacityCases(WriteBackCache),
     },
     calls,
     cache.against({ Cache: NaiveWriteBack }),
@@ -91,6 +100,7 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       rule: 6,
       points: 15,
       runs: 20,
+      cases: flushCases({ WriteBackCache }),
     },
     flushes,
     race.refereedBy(referees.flushStoresAll, referees.rejectsOnlyForWrites),
@@ -127,40 +137,13 @@ defineSpec<typeof Stub>("write-back-cache", ({ WriteBackCache }, check) => {
       rule: 7,
       points: 5,
       runs: 15,
+      cases: readCases(WriteBackCache),
     },
     races.with({ stories: STAMPEDES }),
     race.refereedBy(sharesReads(referees.hasRoom), neverOlderThanAccepted),
   );
 
-  check.timeline(
-    "hostile-keys",
-    { claim: "any string is a key", rule: 9, points: 2, runs: 3, polish: true },
-    calls.with({ hostileKeys: true, stories: HOSTILE_KEYS }),
-    cache.against({ Cache: NaiveWriteBack }),
-  );
-
-  check.rejects(
-    "bad-input",
-    {
-      claim: "a bad capacity or an undefined value is refused and changes nothing",
-      rule: 9,
-      points: 3,
-      polish: true,
-    },
-    badCapacities("WriteBackCache", WriteBackCache),
-    badValues(WriteBackCache, (it) => it.flush()),
-  );
-
-  check.rudeCaller(
-    "rude-caller",
-    {
-      claim: "options are read once, and caches share nothing",
-      rule: 9,
-      points: 2,
-      polish: true,
-      runs: 4,
-    },
-    calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
-    cache,
-  );
+  family.check.hostileKeys("hostile-keys", { rule: 9, points: 2 });
+  family.check.badInput("bad-input", { rule: 9, points: 3 }, "WriteBackCache", (it) => it.flush());
+  family.check.rudeCaller("rude-caller", { rule: 9, points: 2, runs: 4 });
 });

@@ -2,28 +2,16 @@
 import { defineSpec } from "kata/harness";
 import { timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/caching/write-through-cache/stub.ts";
-import { badCapacities, badValues } from "../store-backed/bad-input.ts";
 import type { Setup } from "../store-backed/cache.ts";
+import { capacityCases } from "../store-backed/cases.ts";
+import { storeBackedFamily } from "../store-backed/family.ts";
 import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
 import { NaiveCache } from "../store-backed/naive-cache.ts";
 import { racing } from "../store-backed/race.ts";
 import { races } from "../store-backed/races.ts";
-import { neverOlder, sharesReads } from "../store-backed/read-referees.ts";
-import {
-  HOSTILE_KEYS,
-  SETS,
-  STALE_ANSWERS,
-  STALE_FILLS,
-  STAMPEDES,
-  WRITE_ORDER,
-} from "../store-backed/stories.ts";
-import {
-  noStaleFill,
-  oneWritePerKey,
-  sizeIsRight,
-  waitsOnlyFor,
-  writesInOrder,
-} from "../store-backed/write-referees.ts";
+import { neverOlder } from "../store-backed/read-referees.ts";
+import { SETS } from "../store-backed/stories.ts";
+import { noStaleFill } from "../store-backed/write-referees.ts";
 import { storeFirst } from "./referees.ts";
 
 class NaiveWriteThrough extends NaiveCache {
@@ -44,6 +32,12 @@ const calls = timelines<Setup>({
 defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) => {
   const cache = inTurn(WriteThroughCache);
   const race = racing(WriteThroughCache);
+  const family = storeBackedFamily(check, {
+    Subject: WriteThroughCache,
+    Naive: NaiveWriteThrough,
+    cache,
+    calls,
+  });
 
   check.timeline(
     "matches-model",
@@ -52,6 +46,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       rule: [1, 3, 7],
       points: 15,
       runs: 10,
+      cases: capacityCases(WriteThroughCache),
     },
     calls,
     cache.against({ Cache: NaiveWriteThrough }),
@@ -69,7 +64,7 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
     race.refereedBy(storeFirst),
   );
 
-  check.timeline(
+  family.check.storeOrder(
     "store-order",
     {
       claim: "each key's writes reach the store one at a time, in order, and hold up no other key",
@@ -77,79 +72,13 @@ defineSpec<typeof Stub>("write-through-cache", ({ WriteThroughCache }, check) =>
       points: 15,
       runs: 15,
     },
-    races.with({ stories: WRITE_ORDER }),
-    race.refereedBy(
-      oneWritePerKey,
-      writesInOrder,
-      waitsOnlyFor({ get: ["read", "write"], set: ["read", "write"] }),
-    ),
+    { get: ["read", "write"], set: ["read", "write"] },
   );
 
-  check.timeline(
-    "shared-reads",
-    {
-      claim: "gets that miss share one read, and its failure does not stick",
-      rule: [1, 2],
-      points: 10,
-      runs: 15,
-    },
-    races.with({ stories: STAMPEDES }),
-    race.refereedBy(sharesReads(), neverOlder()),
-  );
-
-  check.timeline(
-    "no-stale-fill",
-    {
-      claim: "once a set has resolved, no older value is ever cached",
-      rule: [6, 7],
-      points: 20,
-      runs: 15,
-    },
-    races.with({ stories: STALE_FILLS }),
-    race.refereedBy(noStaleFill, sizeIsRight),
-  );
-
-  check.timeline(
-    "never-older",
-    {
-      claim: "a get never returns a value older than one that was already acknowledged or seen",
-      rule: 5,
-      points: 23,
-      runs: 25,
-    },
-    races.with({ stories: STALE_ANSWERS }),
-    race.refereedBy(neverOlder()),
-  );
-
-  check.timeline(
-    "hostile-keys",
-    { claim: "any string is a key", rule: 8, points: 2, runs: 3, polish: true },
-    calls.with({ hostileKeys: true, stories: HOSTILE_KEYS }),
-    cache.against({ Cache: NaiveWriteThrough }),
-  );
-
-  check.rejects(
-    "bad-input",
-    {
-      claim: "a bad capacity or an undefined value is refused and changes nothing",
-      rule: 8,
-      points: 3,
-      polish: true,
-    },
-    badCapacities("WriteThroughCache", WriteThroughCache),
-    badValues(WriteThroughCache),
-  );
-
-  check.rudeCaller(
-    "rude-caller",
-    {
-      claim: "options are read once, and caches share nothing",
-      rule: 8,
-      points: 2,
-      polish: true,
-      runs: 4,
-    },
-    calls.with({ setup: { capacity: [1] }, maxSteps: 15 }),
-    cache,
-  );
+  family.check.sharedReads("shared-reads", { rule: [1, 2], points: 10, runs: 15 });
+  family.check.noStaleFill("no-stale-fill", { rule: [6, 7], points: 20, runs: 15 });
+  family.check.neverOlder("never-older", { rule: 5, points: 23, runs: 25 });
+  family.check.hostileKeys("hostile-keys", { rule: 8, points: 2 });
+  family.check.badInput("bad-input", { rule: 8, points: 3 }, "WriteThroughCache");
+  family.check.rudeCaller("rude-caller", { rule: 8, points: 2, runs: 4 });
 });
