@@ -13,15 +13,9 @@ import {
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/bloom-filter/stub.ts";
-import {
-  hashStartingWith,
-  keyLists,
-  numbered,
-  ordinaryKeys,
-  SIMILAR_KEYS,
-  sizes,
-  type Trial,
-} from "./inputs.ts";
+import { EXTREME_HASHES, hashStartingWith, ODD_KEYS, ordinaryKeys } from "../sketches/keys.ts";
+import { lookalikeCases, repeatCases, unionCases } from "./cases.ts";
+import { keyLists, numbered, SIMILAR_KEYS, sizes, type Trial } from "./inputs.ts";
 
 defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
   const build = (
@@ -67,7 +61,6 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
     },
   );
 
-  const extremes = [0, 2 ** 31, 2 ** 32 - 1];
   check.vector(
     "extreme-hashes",
     {
@@ -75,7 +68,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       rule: 1,
       points: 3,
     },
-    extremes.flatMap((first) => extremes.map((second) => ({ firstHashes: [first, second] }))),
+    EXTREME_HASHES,
     ({ firstHashes }) => {
       const filter = build(10, 0.01, ["a"], hashStartingWith(firstHashes));
       equal(filter.has("a"), true, 'has("a") after add (n 10, p 0.01)');
@@ -164,6 +157,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       claim: "the false positive rate also holds for nearly identical keys",
       rule: [4, 6],
       points: 7,
+      cases: lookalikeCases(build),
       limitMs: 10_000,
     },
     Object.keys(SIMILAR_KEYS),
@@ -177,6 +171,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       rule: 5,
       points: 10,
       runs: 25,
+      cases: unionCases(build),
       examples: [{ left: ["a"], right: ["b"], others: [], n: 100_000, later: "c" }],
     },
     fc.record({
@@ -210,6 +205,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       rule: 7,
       points: 5,
       runs: 50,
+      cases: repeatCases(build),
     },
     keyLists.chain((keys) =>
       fc.record({
@@ -232,7 +228,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
   check.vector(
     "odd-keys",
     { claim: "any string can be added and found", rule: 10, points: 3, polish: true },
-    ["constructor", "__proto__", "a\u0000", "\ud800", "\udc00x"],
+    ODD_KEYS,
     (key) => {
       const answers = [build(10, 0.01).has(key), build(10, 0.01, [key]).has(key)];
       equal(answers, [false, true], `has(${stringify(key)}) before and after add`);

@@ -1,7 +1,6 @@
 /** Sizes and keys for `bloom-filter`. */
 import fc from "fast-check";
-import { plainKeys } from "kata/harness";
-import { type Hash32, hash32 } from "kata/kit";
+import { ordinaryKeys } from "../sketches/keys.ts";
 
 export const sizes = fc.record({
   n: fc.oneof(fc.integer({ min: 1, max: 300 }), fc.integer({ min: 1, max: 1_000_000 })),
@@ -11,18 +10,7 @@ export const sizes = fc.record({
   ),
 });
 
-export const ordinaryKeys = fc.oneof({ arbitrary: plainKeys(), weight: 19 }, fc.constant(""));
 export const keyLists: fc.Arbitrary<string[]> = fc.array(ordinaryKeys);
-
-/** A hash that gives these values to the first inputs it is asked about, and is fair after that. */
-export function hashStartingWith(values: readonly number[]): Hash32 {
-  const given = new Map<string, number>();
-  return (text, seed) => {
-    const input = `${seed} ${text}`;
-    if (!given.has(input)) given.set(input, values[given.size] ?? hash32(text, seed));
-    return given.get(input)!;
-  };
-}
 
 /** `key-0`, `key-1`, and so on. */
 export function numbered(count: number): string[] {

@@ -16,6 +16,7 @@ import {
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/count-min-sketch/stub.ts";
 import { EXTREME_HASHES, hashStartingWith, LOOKALIKES, ODD_KEYS } from "../sketches/keys.ts";
+import { mergingCases } from "./cases.ts";
 import { numbered, smallSizes, type Stream, streams, totalOf } from "./inputs.ts";
 
 type Size = Omit<Stub.CountMinOptions, "hash">;
@@ -153,6 +154,7 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
       rule: 4,
       points: 20,
       runs: 60,
+      cases: mergingCases(build),
     },
     fc.record({ size: smallSizes, mine: streams, theirs: streams }),
     ({ size, mine, theirs }) => {

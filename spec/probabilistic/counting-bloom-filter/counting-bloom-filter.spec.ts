@@ -5,6 +5,7 @@ import { system, verbatim, within } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/counting-bloom-filter/stub.ts";
 import { EXTREME_HASHES, hashStartingWith, LOOKALIKES, ODD_KEYS } from "../sketches/keys.ts";
+import { saturationCases } from "./cases.ts";
 import {
   largeScripts,
   mixed,
@@ -16,28 +17,7 @@ import {
   type Setup,
   type Size,
 } from "./inputs.ts";
-
-/** Each step answers with the remaining keys that are not found. Only a remaining key is removed. */
-function watched(
-  filter: Pick<Stub.CountingBloomFilter, "add" | "remove" | "has">,
-  { keysAddedFirst = 0 }: Setup,
-): object {
-  const counts = new Map(numbered(0, keysAddedFirst).map((key) => [key, 1]));
-  for (const key of counts.keys()) filter.add(key);
-  const notFound = (): string[] =>
-    [...counts.keys()].filter((key) => counts.get(key)! > 0 && !filter.has(key));
-  const add = (key: string, times = 1): object => {
-    counts.set(key, (counts.get(key) ?? 0) + times);
-    for (let i = 0; i < times; i += 1) filter.add(key);
-    return { notFound: notFound() };
-  };
-  const remove = (key: string): object => {
-    if (!counts.get(key)) return verbatim("(skipped)");
-    counts.set(key, counts.get(key)! - 1);
-    return { returned: filter.remove(key), notFound: notFound() };
-  };
-  return { add, addTimes: add, remove };
-}
+import { watched } from "./watched.ts";
 
 defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check) => {
   const build = (
@@ -60,6 +40,7 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
       rule: [1, 2, 5, 7],
       points: 25,
       runs: 70,
+      swarmRuns: 40,
       once: largeScripts,
     },
     mixed,
@@ -133,6 +114,7 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
       claim: "up to 14 adds of a key can be undone, but after 15 it stays forever",
       rule: 2,
       points: 17,
+      cases: saturationCases(build),
     },
     [1, 2, 3, 7, 8, 13, 14, 15, 16, 17, 30, 31, 32, 33, 64, 100].map((times) => ({ times })),
     ({ times }) => {

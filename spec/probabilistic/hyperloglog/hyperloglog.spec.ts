@@ -22,6 +22,7 @@ import {
   ODD_KEYS,
   ordinaryKeys,
 } from "../sketches/keys.ts";
+import { countingCases, mergingCases } from "./cases.ts";
 
 defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
   const build = (precision: number, keys: Iterable<string> = []): Stub.HyperLogLog => {
@@ -48,6 +49,7 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
       rule: 2,
       points: 7,
       runs: 150,
+      swarmRuns: 0,
       once: [
         longTexts()
           .at(-1)!
@@ -116,7 +118,7 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
       { precision: 12, keys: 50_000, looks: 20 },
       { precision: 13, keys: 100_000, looks: 20 },
       // Allows 4%, which shows a constant that is a little off.
-      { precision: 16, keys: 330_000, looks: 1 },
+      { precision: 16, keys: 400_000, looks: 1 },
     ],
     ({ precision, keys, looks }) => {
       const sketch = build(precision);
@@ -145,6 +147,8 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
       rule: 4,
       points: 10,
       runs: 25,
+      swarmRuns: 0,
+      cases: countingCases(build),
     },
     fc.record({ precision: precisions, keys: fc.nat(600) }),
     ({ precision, keys }) => {
@@ -168,6 +172,8 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
       rule: 5,
       points: 20,
       runs: 50,
+      swarmRuns: 0,
+      cases: mergingCases(build),
       once: [fc.constant({ precision: 14, onlyA: 2_000, both: 2_000, onlyB: 2_000 })],
     },
     fc.record({

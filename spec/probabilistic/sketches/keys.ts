@@ -10,7 +10,11 @@ export const ordinaryKeys: fc.Arbitrary<string> = fc.oneof(
 
 export const ODD_KEYS = ["constructor", "__proto__", "a\u0000", "\ud800", "\udc00x"];
 
-const LONG = "x".repeat(1_000);
+/** Hashing takes time, so only the first pairs are very long. */
+function buried(middle: string, i: number): string {
+  const side = "x".repeat(i < 12 ? 9_000 : 1_000);
+  return `${side}${middle}${i}${side}`;
+}
 
 /** For each way to confuse keys, the i-th pair that it confuses. */
 export const LOOKALIKES: Readonly<Record<string, (i: number) => [string, string]>> = {
@@ -19,7 +23,9 @@ export const LOOKALIKES: Readonly<Record<string, (i: number) => [string, string]
   "keys that differ in normalization form": (i) => [`${i}\u00e9`, `${i}e\u0301`],
   "keys that differ in the high byte of a character": (i) => [`${i}\u0141`, `${i}\u0241`],
   "keys that differ in the order of characters": (i) => [`${i}ab`, `${i}ba`],
-  "long keys that differ in the middle": (i) => [`${LONG}a${i}${LONG}`, `${LONG}b${i}${LONG}`],
+  "long keys that differ in the middle": (i) => [buried("a", i), buried("b", i)],
+  "keys that differ in a leading zero": (i) => [`${i}`, `0${i}`],
+  "keys that differ in the second half of an emoji": (i) => [`${i}😀`, `${i}😁`],
 };
 
 const EXTREMES = [0, 2 ** 31, 2 ** 32 - 1];
