@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { afterPause, defineSpec, quietAfter, withFormats, type Run } from "kata/harness";
 import type * as Stub from "../../../katas/replication/cap-store/stub.ts";
+import { versionCases } from "./cases.ts";
 import { CLIENT_TIMEOUT_MS, GOSSIP_MS, optionsOf, type StoreScenario } from "./cluster.ts";
 import { finalGetsAgree, isLinearizable, neverGoesBack } from "./consistency.ts";
 import { formats } from "./formats.ts";
@@ -12,7 +13,7 @@ import {
   repliesInTime,
   takesTwoRoundTrips,
 } from "./replies.ts";
-import { justBack, oneWitness, overwrite, partitionStory } from "./stories.ts";
+import { justBack, oneWitness, overwrite, partitionStory, valueReturns } from "./stories.ts";
 
 type Judge = (run: Run, scenario: StoreScenario) => void;
 
@@ -36,6 +37,7 @@ defineSpec<typeof Stub>("cap-store", (subject, check) => {
       rule: [1, 2, 9, 10],
       points: 25,
       runs: 110,
+      swarmRuns: 10,
       everyCrashIn: [overwrite("PC/EC"), oneWitness],
       stories: inputs.rareRaces,
     },
@@ -50,6 +52,8 @@ defineSpec<typeof Stub>("cap-store", (subject, check) => {
       rule: [1, 3],
       points: 15,
       runs: 60,
+      swarmRuns: 0,
+      stories: [inputs.crowdedPc],
     },
     inputs.splitPc,
     judgedBy(onlyMajoritySucceeds),
@@ -62,6 +66,7 @@ defineSpec<typeof Stub>("cap-store", (subject, check) => {
       rule: [1, 4, 5],
       points: 10,
       runs: 25,
+      swarmRuns: 0,
     },
     inputs.hostilePa,
     judgedBy(),
@@ -74,6 +79,7 @@ defineSpec<typeof Stub>("cap-store", (subject, check) => {
       rule: [1, 5, 6, 10],
       points: 15,
       runs: 30,
+      cases: versionCases(createNode),
       everyCrashIn: inputs.PA.map(overwrite),
       stories: inputs.hardOverwrites,
     },
@@ -88,7 +94,7 @@ defineSpec<typeof Stub>("cap-store", (subject, check) => {
       rule: [1, 5],
       points: 10,
       runs: 25,
-      stories: justBack,
+      stories: [...justBack, valueReturns("PA/EC")],
     },
     inputs.reachable,
     judgedBy(isLinearizable),

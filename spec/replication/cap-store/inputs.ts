@@ -16,6 +16,8 @@ type Scenarios = fc.Arbitrary<StoreScenario>;
 
 export const PA: Mode[] = ["PA/EL", "PA/EC"];
 const SIZES = [3, 3, 5];
+const SIMILAR_KEYS = ["a", "A", "aa", "1", "01", "11"];
+const MANY_KEYS = Array.from({ length: 300 }, (_, i) => `k${i}`);
 /** Delays stay within a tenth of the timeout. */
 const SOUND = { like: "weather", base: [1, 10], jitter: [0, 30], drop: 0, crash: 0 } as const;
 
@@ -94,9 +96,13 @@ export const rareRaces = [
   stories.staleNeighbor,
   stories.straggler,
   stories.putsThenGets(["x", "", "0", "é"]),
+  stories.valueReturns("PC/EC"),
+  ...[93, 98, 103].map(stories.putDuringGet),
+  stories.putsThenGets(SIMILAR_KEYS),
 ];
 
 export const splitPc = split("PC/EC");
+export const crowdedPc = stories.crowd(MANY_KEYS);
 export const hostilePa = faulty(PA, 1_000, 14);
 
 /** Requests go only to the majority side, so every one of them can reach a majority. */
@@ -153,10 +159,7 @@ export const hardHealing = [
     stories.writerDies(mode, 5),
     stories.backlog(mode, ["x", "", "0", "é"]),
   ]),
-  stories.backlog(
-    "PA/EC",
-    Array.from({ length: 300 }, (_, i) => `k${i}`),
-  ),
+  stories.backlog("PA/EC", MANY_KEYS),
 ];
 
 /** Names that objects inherit, that a node may use in its own storage, or that contain a separator. */

@@ -95,6 +95,25 @@ export const wrongClocks = (mode: Mode): Story =>
     .skew("n0", { at: 800, byMs: -3_000 })
     .requests(900, "n0", [put("3"), get()], { everyMs: 100 });
 
+/** x goes back to its first value. n1 misses the value in between, and n2 the return. */
+export const valueReturns = (mode: Mode): Story =>
+  story(mode)
+    .requests(10, "n0", [put("1"), put("2"), put("1")], { everyMs: 100 })
+    .partition("n1", { at: 100, forMs: 110 })
+    .partition("n2", { at: 210, forMs: 80 })
+    .partition("n0", { at: 290, forMs: 600 })
+    .request(310, ["n1", "n2"], get());
+
+/** A put reaches only n0, while a get is open there. Then the other three are asked alone. */
+export const putDuringGet = (putMs: number): Story =>
+  story("PC/EC", 5)
+    .request(0, "n4", put("old"))
+    .request(100, "n0", get())
+    .request(putMs, "n1", put("new"))
+    .cut("n1", ["n2", "n3", "n4"], { at: putMs + 13, forMs: 700 })
+    .partition(["n0", "n1"], { at: 150, forMs: 700 })
+    .request(300, "n4", get());
+
 const missesPuts = story("PA/EC")
   .partition("n0", { forMs: 320 })
   .requests(10, "n1", [put("1"), put("2")], { everyMs: 90 });
@@ -175,3 +194,13 @@ export function withIsolatedGets(before: StoreScenario, quietMs: number): Story 
   const isolated = scenario(before, { healAt: at + CLIENT_TIMEOUT_MS + 1 });
   return withFinalGets(isolated.cut("all", "all", { at, forMs: CLIENT_TIMEOUT_MS }), quietMs);
 }
+
+/** All puts are open at once, and then all gets. */
+export const crowd = (keys: readonly string[]): Story =>
+  story("PC/EC")
+    .requests(10, "n0", putsOf(keys))
+    .requests(
+      200,
+      "n1",
+      keys.map((key) => get(key)),
+    );

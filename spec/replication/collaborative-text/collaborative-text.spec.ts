@@ -2,12 +2,14 @@
 import fc from "fast-check";
 import { call, defineSpec, equal, within } from "kata/harness";
 import type * as Stub from "../../../katas/replication/collaborative-text/stub.ts";
+import { longEditCases, textCases } from "./cases.ts";
 import {
   alone,
   anyOrder,
   GLUED_NAMES,
   LOOKALIKE_NAMES,
   inOrder,
+  NUMBERED_NAMES,
   TYPED_INTO_A_DELETE,
   words,
 } from "./inputs.ts";
@@ -29,7 +31,13 @@ defineSpec<typeof Stub>("collaborative-text", ({ SharedText }, check) => {
 
   check.referee(
     "like-a-string",
-    { claim: "alone, a replica behaves like a string", rule: 1, points: 10, runs: 40 },
+    {
+      claim: "alone, a replica behaves like a string",
+      rule: 1,
+      points: 10,
+      runs: 40,
+      cases: textCases(SharedText),
+    },
     alone,
     judgedBy(() => [editsLikeString]),
   );
@@ -48,7 +56,7 @@ defineSpec<typeof Stub>("collaborative-text", ({ SharedText }, check) => {
       rule: 4,
       points: 12,
       runs: 40,
-      once: [TYPED_INTO_A_DELETE],
+      once: [TYPED_INTO_A_DELETE, NUMBERED_NAMES],
     },
     inOrder,
     judgedBy(() => [losesNothing]),
@@ -75,6 +83,7 @@ defineSpec<typeof Stub>("collaborative-text", ({ SharedText }, check) => {
       rule: [1, 2, 3, 4, 5],
       points: 14,
       runs: 100,
+      cases: longEditCases(SharedText),
     },
     anyOrder(),
     byAllRules,

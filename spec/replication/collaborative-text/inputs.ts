@@ -1,15 +1,18 @@
 /** Scripts of moves for `collaborative-text`. */
 import fc from "fast-check";
-import type { Script } from "kata/harness";
+import { inSwarm, type Script } from "kata/harness";
 import { type Move, move, type Setup } from "./session.ts";
 
 type Scripts = fc.Arbitrary<Script<Setup, Move>>;
 
 const TWO = ["Ann", "Ben"];
 const THREE = ["Ann", "Ben", "Cy"];
-const PEOPLE = fc.constantFrom(TWO, THREE, THREE);
+const PEOPLE = inSwarm(
+  fc.constantFrom(TWO, THREE, THREE),
+  fc.constantFrom(THREE, ["ann", "Ben", "Ann", "Anna"], ["u9", "u10", "u2", "U2", "u3"]),
+);
 
-const who = fc.nat(2);
+const who = inSwarm(fc.nat(2), fc.nat(4));
 /** Mostly small, so that edits meet at the same place. */
 const pick = fc.oneof({ withCrossShrink: true }, fc.nat(2), fc.nat(30));
 
@@ -18,7 +21,12 @@ const pick = fc.oneof({ withCrossShrink: true }, fc.nat(2), fc.nat(30));
  * shows by then, and a failure must print the actual call.
  */
 function moves(kinds: Move["kind"][], maxLength: number, minLength = 0): fc.Arbitrary<Move[]> {
-  const one = fc.tuple(fc.constantFrom(...kinds), who, pick, fc.constantFrom(1, 1, 2, 3));
+  const one = fc.tuple(
+    fc.constantFrom(...kinds),
+    who,
+    pick,
+    inSwarm(fc.constantFrom(1, 1, 2, 3), fc.constantFrom(1, 1, 2, 4, 5)),
+  );
   const all = fc.array(one, { minLength, maxLength, size: "max" });
   return all.map((drawn) => drawn.map((args) => move(...args)));
 }
@@ -54,6 +62,11 @@ export const words: Scripts = fc
 const shared = [move("insert", 0, 0, 2), move("finish")];
 export const TYPED_INTO_A_DELETE: Scripts = fc.constant(
   script(TWO, ...shared, move("delete", 0, 0, 2), move("insert", 1, 1), move("finish")),
+);
+
+/** Everyday names that run into a number after them. */
+export const NUMBERED_NAMES: Scripts = fc.constant(
+  script(["u1", "u11"], move("insert", 0, 0, 12), move("insert", 1), move("finish")),
 );
 
 /** The 11th character of "a" and the first of "1a" or "a1" get the same ID if name and number are glued. */

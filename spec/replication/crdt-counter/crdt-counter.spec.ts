@@ -1,9 +1,20 @@
 /** Judges `crdt-counter` against the sum of the adds that each replica has heard of. */
-import { arg, call, type CallTable, defineSpec, scripts, stringify, within } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  type CallTable,
+  defineSpec,
+  scripts,
+  stringify,
+  within,
+} from "kata/harness";
 import type * as Stub from "../../../katas/replication/crdt-counter/stub.ts";
+import { sumCases } from "./cases.ts";
 import {
   afterTurns,
   crowd,
+  lookalikes,
   merging,
   obeysLaws,
   ODD_REPLICAS,
@@ -14,7 +25,10 @@ import {
 } from "../crdts/judges.ts";
 import { network } from "../crdts/network.ts";
 
-const by = arg.oneOf([1, -1, 2, -3, 10], [0, 2 ** 31, 2 ** 32 + 1, -(2 ** 32) - 1]);
+const by = arg.wide(
+  arg.oneOf([1, -1, 2, -3, 10], [0, 2 ** 31, 2 ** 32 + 1, -(2 ** 32) - 1]),
+  awkward.count(-1e12, 1e12),
+);
 const among = (names: string[]): CallTable => ({
   add: [8, arg.each(names), by],
   ...traffic(names),
@@ -44,6 +58,7 @@ defineSpec<typeof Stub>("crdt-counter", ({ PNCounter }, check) => {
       rule: [1, 2],
       points: 25,
       runs: 50,
+      cases: sumCases(PNCounter),
     },
     mixed.only("add", "send"),
     sumsUp,
@@ -75,7 +90,8 @@ defineSpec<typeof Stub>("crdt-counter", ({ PNCounter }, check) => {
       rule: [2, 4],
       points: 12,
       runs: 50,
-      once: [crowd([1], call("restart", "a"))],
+      swarmRuns: 60,
+      once: [crowd([1], call("restart", "a")), ...lookalikes([1], (name) => call("restart", name))],
     },
     mixed,
     sumsUp,

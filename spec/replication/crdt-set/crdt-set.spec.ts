@@ -11,9 +11,11 @@ import {
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/replication/crdt-set/stub.ts";
+import { removalCases, tagCases } from "./cases.ts";
 import {
   afterTurns,
   crowd,
+  lookalikes,
   merging,
   obeysLaws,
   ODD_REPLICAS,
@@ -66,6 +68,20 @@ const TWO_TAGS = story(
   remove("b"),
   send("b", "c"),
 );
+/** Two states have heard of the same adds and have the same size, and still differ. */
+const SAME_SIZE = story(
+  add("a"),
+  call("add", "a", "y"),
+  send("a", "b"),
+  remove("a"),
+  call("remove", "b", "y"),
+  send("a", "c"),
+  send("b", "c"),
+);
+/** An empty state is news too: it overtakes the add that it cancels. */
+const OVERTAKEN = [[], [add("b"), remove("b")]].map((past) =>
+  story(...past, add("a"), send("a", "c"), remove("a"), send("a", "b"), send("c", "b")),
+);
 const RESTART = story(
   add("a"),
   remove("a"),
@@ -105,6 +121,7 @@ defineSpec<typeof Stub>("crdt-set", ({ ORSet }, check) => {
       rule: [1, 2],
       points: 20,
       runs: 30,
+      cases: tagCases(ORSet),
       once: [ADD_AGAIN, REMOVED],
     },
     mixed.with({ writes: among(["a", "b"]) }).only("add", "remove", "send"),
@@ -118,7 +135,8 @@ defineSpec<typeof Stub>("crdt-set", ({ ORSet }, check) => {
       rule: [3, 4],
       points: 15,
       runs: 30,
-      once: [REMOVED],
+      cases: removalCases(ORSet),
+      once: [REMOVED, ...OVERTAKEN],
     },
     mixed.only("add", "remove", "send", "resend"),
     likeModel,
@@ -150,6 +168,8 @@ defineSpec<typeof Stub>("crdt-set", ({ ORSet }, check) => {
         TWO_TAGS,
         RESTART,
         crowd(["x"], remove("a"), call("gather", "a")),
+        ...lookalikes(["x"], remove),
+        SAME_SIZE,
       ],
     },
     mixed,

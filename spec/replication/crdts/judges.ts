@@ -28,6 +28,27 @@ export function crowd(args: unknown[], ...steps: Step[]): fc.Arbitrary<CallScrip
   return story(...adds, call("gather", "a"), ...steps);
 }
 
+/** Two replicas whose names differ in case, or run into a count: add 11 of "r1" and add 1 of "r11". */
+export function lookalikes(
+  args: unknown[],
+  last: (name: string) => Step,
+): fc.Arbitrary<CallScript<object>>[] {
+  return ["r11", "R1"].map((twin) =>
+    story(
+      ...Array.from({ length: 11 }, () => call("add", "r1", ...args)),
+      call("add", twin, ...args),
+      call("send", "r1", "a"),
+      call("send", twin, "b"),
+      call("gather", "c"),
+      last("a"),
+      last("b"),
+      call("send", "a", twin),
+      call("send", twin, "r1"),
+      call("send", "b", "r1"),
+    ),
+  );
+}
+
 /** Ends each script with the step that tries the laws of merging on its three replicas. */
 export function thenMerged(
   scripts: fc.Arbitrary<CallScript<object>>,

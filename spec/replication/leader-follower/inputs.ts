@@ -1,6 +1,13 @@
 /** Scenarios, and the operator who finishes each failover that a scenario begins. */
 import fc from "fast-check";
-import { arbScenario, scenario, type ClientScript, type Scenario } from "kata/harness";
+import {
+  arbScenario,
+  awkward,
+  type ClientScript,
+  inSwarm,
+  type Scenario,
+  scenario,
+} from "kata/harness";
 import type { Candidate, Request } from "../../../katas/replication/leader-follower/stub.ts";
 
 const CATCH_UP_MS = 3_500;
@@ -83,6 +90,18 @@ export const strandedPair = probed(
     .request(10, "n0", write("a"))
     .request(100, "n2", fence(2)),
 );
+/** n0 leads again, and reuses an index that n1 confirmed in its first reign. */
+export const secondReign = probed(
+  begin(5, 2_500)
+    .partition(["n0", "n1"], { forMs: 500 })
+    .request(10, "n0", write("a"))
+    .request(100, "n2", fence(2))
+    .crash("n1", { at: 400, forMs: 2_000 })
+    .request(1_000, "n0", fence(3))
+    .partition(["n0", "n2"], { at: 1_800, forMs: 700 })
+    .request(1_850, "n0", write("b")),
+);
+
 export const oneLeaderStories = [
   probed(oneWrite.crash("n2")),
   probed(begin(3, 500).partition("n0", { forMs: 500 }).requests(10, "n0", many), 10_000),
@@ -102,9 +121,27 @@ export const failoverStories = [
     .request(10, "n1", fence(2))
     .crash("n1", { at: 18, forMs: 1 })
     .request(15, "n0", write("a")),
+  // The old leader drops its entry, and restarts where nobody can tell it again.
+  example
+    .partition("n0", { at: 1_000, forMs: 300 })
+    .crash("n0", { at: 1_050, forMs: 10 })
+    .request(1_100, "n0", read),
+  // The epoch skips numbers and gains a digit.
+  stranded
+    .request(100, "n1", fence(9))
+    .request(200, "n1", write("b"))
+    .request(700, "n2", fence(10)),
+  // The dropped entry had overwritten one that stays.
+  begin(3, 1_500)
+    .requests(10, "n0", [write("a"), write("b"), write("c", "K")], { everyMs: 200 })
+    .partition("n0", { at: 200, forMs: 600 })
+    .request(300, "n1", fence(2)),
 ].map((story) => probed(story));
 
-const last = fc.record({ epoch: fc.constantFrom(1, 2, 10), index: fc.constantFrom(1, 2, 10, 300) });
+const last = fc.record({
+  epoch: inSwarm(fc.constantFrom(1, 2, 10), awkward.count(1, 2 ** 32)),
+  index: inSwarm(fc.constantFrom(1, 2, 10, 300), awkward.count(1, 300)),
+});
 export const candidates = fc.uniqueArray(
   fc.record({ id: fc.constantFrom("n0", "n1", "n2", "n3", "n4"), last }),
   { minLength: 1, selector: ({ id }) => id },

@@ -1,6 +1,7 @@
 /** Grades leader-follower on outputs and replies, whatever the messages. */
 import { defineSpec, equal, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/replication/leader-follower/stub.ts";
+import { repeatCases, waitingCases } from "./cases.ts";
 import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
@@ -16,8 +17,9 @@ import {
 const syncAcksOf = (nodes: number): number => (nodes === 4 ? 3 : nodes >> 1);
 
 defineSpec<typeof Stub>("leader-follower", (subject, check) => {
+  const createNode = withFormats(subject.createNode, formats);
   const cluster = (acksOf: (nodes: number) => number) => ({
-    createNode: withFormats(subject.createNode, formats),
+    createNode,
     options: ({ nodes }: { nodes: number }) => ({ syncAcks: acksOf(nodes), retryMs: 100 }),
     clientTimeoutMs: 320,
     invariants: [matchesOutputs, waitsForFollowers(acksOf)],
@@ -35,6 +37,7 @@ defineSpec<typeof Stub>("leader-follower", (subject, check) => {
       rule: [1, 2, 3],
       points: 20,
       runs: 25,
+      swarmRuns: 0,
       everyCrashIn: [inputs.shortWrite],
       stories: inputs.oneLeaderStories,
     },
@@ -49,6 +52,8 @@ defineSpec<typeof Stub>("leader-follower", (subject, check) => {
       rule: 4,
       points: 20,
       runs: 25,
+      cases: waitingCases(createNode),
+      swarmRuns: 0,
       everyCrashIn: [inputs.shortWrite],
       stories: inputs.oneLeaderStories,
     },
@@ -63,6 +68,7 @@ defineSpec<typeof Stub>("leader-follower", (subject, check) => {
       rule: [5, 6],
       points: 20,
       runs: 30,
+      cases: repeatCases(createNode),
       everyCrashIn: [inputs.shortFailover],
       stories: inputs.failoverStories,
     },
@@ -90,7 +96,7 @@ defineSpec<typeof Stub>("leader-follower", (subject, check) => {
       rule: [3, 7],
       points: 15,
       runs: 20,
-      stories: [inputs.strandedPair],
+      stories: [inputs.strandedPair, inputs.secondReign],
     },
     inputs.failovers(5),
     { ...sync, onClient: inputs.operator(5, 3) },

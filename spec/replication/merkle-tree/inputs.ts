@@ -37,8 +37,17 @@ export const leafLists = (minLength: number, maxLength: number): fc.Arbitrary<By
     fc.array(few, { minLength, maxLength, size: "max" }),
   );
 
+/** Every size up to 17, and the step from 5 levels to 6. */
+export const SIZES: number[] = [...Array.from({ length: 17 }, (_, i) => i + 1), 32, 33];
+
 export const numberedLeaves = (size: number): Bytes[] =>
   Array.from({ length: size }, (_, i) => Uint8Array.of(i >> 8, i));
+/** Views of one array that share their start or their end. */
+export const overlappingLeaves: fc.Arbitrary<Bytes[]> = fc
+  .constant("010203")
+  .map(fromHex)
+  .map((all) => [all.subarray(0, 0), all.subarray(0, 2), all, all, all.subarray(1)]);
+
 export const longLeaves: fc.Arbitrary<Bytes[]> = fc.constant([new Uint8Array(131_073).fill(7)]);
 
 /** Short strings whose concatenations often collide. */
@@ -81,6 +90,17 @@ export const LOOKALIKES: Replicas[] = [
   inOneBucket([set("a", "1"), set("b", "2")], [set("a", "2"), set("b", "1")]),
   inOneBucket([set("a", "bc")], [set("ab", "c")]),
   inOneBucket([set("a", "")], []),
+  // Keys that a careless sort leaves in the order of their arrival.
+  ...[
+    ["a", "A"],
+    ["1", "01"],
+    ["\u00e9", "e\u0301"],
+  ].map((keys) => {
+    const sets = keys.map((key) => set(key, "1"));
+    return inOneBucket(sets, sets.toReversed());
+  }),
+  // These letters have the same low byte.
+  inOneBucket([set("a", "a")], [set("a", "š")]),
 ];
 
 export const ODD_LOOKALIKES: Replicas[] = [

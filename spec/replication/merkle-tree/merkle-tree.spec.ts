@@ -13,6 +13,7 @@ import {
 } from "kata/harness";
 import { sha256 } from "kata/kit";
 import type * as Stub from "../../../katas/replication/merkle-tree/stub.ts";
+import { diffCases } from "./cases.ts";
 import {
   largeReplicas,
   leafLists,
@@ -21,19 +22,18 @@ import {
   numberedLeaves,
   ODD_LOOKALIKES,
   oddReplicas,
+  overlappingLeaves,
   published,
   reads,
   replicas,
   ROOTS,
+  SIZES,
   steps,
 } from "./inputs.ts";
 import { bucketOf, differences, hash, hex, Rfc9162 } from "./model.ts";
 import type { Replicas, Step } from "./model.ts";
 import { EDITS, judgeTampering, ODD_EDITS, tamperings } from "./proof-edits.ts";
 import { readerOf } from "./reader.ts";
-
-/** Every size up to 17, and the step from 5 levels to 6. */
-const SIZES = [...Array.from({ length: 17 }, (_, i) => i + 1), 32, 33];
 
 defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
   const { MerkleTree, MerkleMap, verifyInclusion, differingBuckets } = subject;
@@ -56,7 +56,7 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
       points: 17,
       runs: 12,
       examples: published,
-      once: [fc.constant(numberedLeaves(259))],
+      once: [fc.constant(numberedLeaves(259)), overlappingLeaves],
     },
     leafLists(0, 33),
     (leaves) => {
@@ -176,6 +176,7 @@ defineSpec<typeof Stub>("merkle-tree", (subject, check) => {
       rule: [5, 6],
       points: 13,
       runs: 20,
+      cases: diffCases(subject),
       examples: LOOKALIKES,
       once: largeReplicas,
     },

@@ -30,7 +30,7 @@ export const mixed = scripts<Setup>({
   reads: { values: [4, key], get: [4, key] },
   maxSteps: 40,
   historySteps: 200,
-  maxSize: 10_500,
+  maxSize: 300,
 });
 
 export const lossy = mixed.with({ writes: writesAmong("a", "B", "a1") });
@@ -71,6 +71,24 @@ export const STAMPS = [
   // A count must not spill into the milliseconds, nor be lost beside them.
   story(times(1_100, [call("put", "a", "x", "1")]), put("B", 1, "2")),
   story(times(10, put("a", 1e15, "1")), times(11, put("B", 1e15, "2"))),
+];
+
+const NINE = ["B", "b", "n1", "n11", "n2", "1", "11", "9", "A"];
+
+/** Ten nodes, and IDs that run into their counts if the two are joined. */
+export const CROWDS = [
+  story(
+    ...NINE.map((id) => [call("put", id, "x", id), call("ship", id, "a")]),
+    [call("values", "x"), call("put", "a", "x", "all")],
+    NINE.map((id) => call("ship", "a", id)),
+  ),
+  ...[11, 12].map((count) =>
+    story(
+      times(count, [call("put", "a", "x", "1")]),
+      times(count - 10, [call("put", "a1", "x", "2"), call("put", "1a", "x", "3")]),
+      [call("ship", "a1", "a"), call("ship", "1a", "a")],
+    ),
+  ),
 ];
 
 /** An old batch arrives after a newer one. */

@@ -2,7 +2,8 @@
 import fc from "fast-check";
 import { construct, defineSpec, equal, system, within, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/replication/multi-leader/stub.ts";
-import { LATE_BATCHES, lossy, mixed, type Setup, STAMPS, writesAmong } from "./inputs.ts";
+import { cursorCases, stampCases } from "./cases.ts";
+import { CROWDS, LATE_BATCHES, lossy, mixed, type Setup, STAMPS, writesAmong } from "./inputs.ts";
 import { NaiveNode } from "./model.ts";
 import { asJson, frozen, Network } from "./network.ts";
 
@@ -20,6 +21,7 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
       rule: [1, 3, 4],
       points: 12,
       runs: 1,
+      cases: stampCases(MultiLeaderNode),
     },
     withSweep(fc.constant(STAMPS[0]!), () => STAMPS),
     likeNaive,
@@ -32,6 +34,7 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
       rule: [1, 2, 6],
       points: 28,
       runs: 30,
+      swarmRuns: 50,
       once: [mixed.with({ writes: writesAmong(..."abcdefghij".split("")), maxSteps: 300 })],
     },
     mixed,
@@ -47,7 +50,13 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
 
   check.model(
     "cursors",
-    { claim: "a batch has one change for each key with news", rule: 5, points: 15, runs: 30 },
+    {
+      claim: "a batch has one change for each key with news",
+      rule: 5,
+      points: 15,
+      runs: 30,
+      cases: cursorCases(MultiLeaderNode),
+    },
     lossy.only("put", "delete", "ship", "lose", "again"),
     likeNaive,
   );
@@ -57,7 +66,7 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
     { claim: "order, grouping and repeats do not matter", rule: 6, points: 10, runs: 30 },
     lossy
       .only("put", "delete", "lose", "again", "regroup", "values", "get")
-      .with({ stories: LATE_BATCHES }),
+      .with({ stories: [...LATE_BATCHES, ...CROWDS] }),
     likeNaive,
   );
 

@@ -145,8 +145,8 @@ export const lossyBacklogs = [300, 400, 500, 600].map((drop) =>
 /** Hints that have the empty key, wait a long time, or pile up. */
 export const backlogs = [
   backlog(["", "0", "é"]),
-  backlog(["x"], { awayMs: 30_000 }),
-  backlog(Array.from({ length: 300 }, (_, i) => `k${i}`)),
+  backlog(["x"], { awayMs: 110_000 }),
+  backlog(Array.from({ length: 700 }, (_, i) => `k${i}`)),
 ];
 
 /** Names that objects inherit, that a node may use in its own storage, or that contain a separator. */

@@ -32,7 +32,7 @@ function staleness(
     if (missed === undefined) return undefined;
     return `${key} is null, but ${describe(missed)} was acknowledged earlier`;
   }
-  const put = puts.find(({ input }) => (input as Put).value === value);
+  const put = puts.findLast(({ input }) => (input as Put).value === value);
   if (put === undefined)
     return `${key} is ${JSON.stringify(value)}, which was never put under that key`;
   if (put.status !== "ok") return undefined;
@@ -149,6 +149,15 @@ function replicasWithout({ history }: Run, put: Op): string[] {
 export function answersFinalLocals({ history }: Run): void {
   for (const op of history.filter(isLast)) {
     equal(op.status, "ok", `the result of the final local(${requestOf(op).key}) at ${op.node}`);
+  }
+}
+
+/** For scenarios with one key, whose get comes after all puts and faults. */
+export function agreeAfterRead({ history }: Run): void {
+  if (!history.some((op) => requestOf(op).op === "get" && op.status === "ok")) return;
+  const [first, ...others] = history.filter((op) => isLast(op) && op.status === "ok");
+  for (const op of others) {
+    equal(valueOf(op), valueOf(first!), `x at ${op.node} after a get, given x at ${first!.node}`);
   }
 }
 

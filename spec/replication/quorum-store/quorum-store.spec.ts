@@ -6,6 +6,7 @@ import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
   acknowledgedPutsSurvive,
+  agreeAfterRead,
   answersFinalLocals,
   answersInForm,
   holdsFresh,
@@ -34,7 +35,13 @@ defineSpec<typeof Stub>("quorum-store", (subject, check) => {
       points: 27,
       runs: 50,
       everyCrashIn: [stories.overwrite],
-      stories: [...stories.overwrites, stories.lateResponses, stories.emptyValue],
+      stories: [
+        ...stories.overwrites,
+        stories.lateResponses,
+        stories.emptyValue,
+        stories.valueReturns,
+        stories.similarKeys,
+      ],
     },
     inputs.getsAndPuts,
     { ...cluster, clientTimeoutMs: 600, invariants: [readsFresh, answersInForm] },
@@ -60,6 +67,7 @@ defineSpec<typeof Stub>("quorum-store", (subject, check) => {
       rule: [1, 2, 9],
       points: 15,
       runs: 150,
+      swarmRuns: 0,
     },
     inputs.outages,
     { ...cluster, isDefinite: () => true, check: succeedsOnlyWithQuorum },
@@ -72,9 +80,11 @@ defineSpec<typeof Stub>("quorum-store", (subject, check) => {
       rule: 6,
       points: 10,
       runs: 80,
+      stories: stories.rivalPuts,
+      swarmRuns: 0,
     },
     inputs.lostHints,
-    { ...liveCluster, invariants: [holdsFreshAfterRead] },
+    { ...liveCluster, invariants: [holdsFreshAfterRead], check: agreeAfterRead },
   );
 
   check.simulation(
@@ -84,8 +94,9 @@ defineSpec<typeof Stub>("quorum-store", (subject, check) => {
       rule: 7,
       points: 15,
       runs: 80,
+      swarmRuns: 0,
       once: inputs.lossyBacklogs,
-      stories: [stories.cutOff, ...inputs.backlogs],
+      stories: [stories.cutOff, ...inputs.backlogs, stories.restartedHints],
     },
     inputs.missedPuts,
     { ...liveCluster, invariants: [holdsFresh] },
@@ -98,6 +109,7 @@ defineSpec<typeof Stub>("quorum-store", (subject, check) => {
       rule: [4, 7, 8, 10, 12],
       points: 10,
       runs: 140,
+      swarmRuns: 10,
       everyCrashIn: inputs.hintsThenIdle,
     },
     inputs.putsThenIdle,

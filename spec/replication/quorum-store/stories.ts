@@ -172,7 +172,12 @@ export function replicaAway(spec: {
 /** n2 misses one put per key. Until 1 s after it returns, `drop` of 1,000 messages are lost. */
 export function backlog(keys: string[], { awayMs = 1_000, drop = 0, seed = 1 } = {}): Story {
   const healAt = drop > 0 ? awayMs + 1_000 : awayMs;
-  const settings = { seed, healAt, settle: HANDED_OVER_MS + 200, limits: { events: 200_000 } };
+  const settings = {
+    seed,
+    healAt,
+    settle: HANDED_OVER_MS + 200,
+    limits: { events: 200_000, atOnce: 20_000 },
+  };
   const puts = keys.map((key, i) => put(`v${i + 1}`, key));
   const missed = story(3, { ...settings, setup: { r: 1, w: 1 }, profile: { drop } })
     .partition("n2", { forMs: awayMs })
@@ -180,3 +185,50 @@ export function backlog(keys: string[], { awayMs = 1_000, drop = 0, seed = 1 } =
   const oldestAndNewest = keys.filter((_, i) => i < 3 || i >= keys.length - 3);
   return withLocals(missed, healAt + HANDED_OVER_MS, oldestAndNewest);
 }
+
+/** x goes back to its first value. n1 misses the value in between, and n2 the return. */
+export const valueReturns = story(3)
+  .requests(10, "n0", [put("v1"), put("v2"), put("v1")], { everyMs: 100 })
+  .partition("n1", { at: 100, forMs: 105 })
+  .partition("n2", { at: 205, forMs: 85 })
+  .partition("n0", { at: 290, forMs: 600 })
+  .request(310, ["n1", "n2"], get());
+
+const SIMILAR_KEYS = ["a", "A", "aa", "1", "01", "11"];
+export const similarKeys = story(3)
+  .requests(
+    10,
+    "n0",
+    SIMILAR_KEYS.map((key, i) => put(`v${i + 1}`, key)),
+  )
+  .requests(
+    100,
+    "n1",
+    SIMILAR_KEYS.map((key) => get(key)),
+  );
+
+/** Two puts that know nothing of each other reach different replicas, and their hints are lost. */
+export const rivalPuts = [0, 1, 2].map((alone) =>
+  withLocals(
+    story(5, { setup: { r: 1, w: 1 }, healAt: 2_000 })
+      .partition([alone, 3], { forMs: 600 })
+      .request(10, "n3", put("v1"))
+      .request(10, "n4", put("v2"))
+      .crash(["n3", "n4"], { at: 500 })
+      .request(1_000, "n0", get()),
+    1_600,
+  ),
+);
+
+/** Hints for two replicas, with an empty key or value, outlast two restarts with a put in between. */
+export const restartedHints = withLocals(
+  story(3, { setup: { r: 1, w: 1 }, healAt: 2_500 })
+    .partition("n1", { forMs: 600 })
+    .partition("n2", { forMs: 1_200 })
+    .requests(10, "n0", [put(""), put("v1", "")])
+    .crash("n0", { at: 100, forMs: 10 })
+    .request(200, "n0", put("v2", "y"))
+    .crash("n0", { at: 900, forMs: 10 }),
+  1_200 + HANDED_OVER_MS,
+  ["x", "", "y"],
+);

@@ -1,6 +1,7 @@
 /** Grades session-guarantees on replicas that lag, jump ahead, start again and fail. */
 import { arg, call, defineSpec, scripts, type Call } from "kata/harness";
 import type * as Stub from "../../../katas/replication/session-guarantees/stub.ts";
+import { failureCases, replicaCases, tokenCases } from "./cases.ts";
 import { allRulesAfter, causesFirst, judgedBy, keeps, sparesPrimary } from "./referee.ts";
 
 const [key, value, replica] = [arg.key(["a", "b"]), arg.newId(), ["r1", "r2"]];
@@ -19,6 +20,20 @@ const stories = [
   story(1, other, call("othersWrite", "b", "C"), catchUp, call("read", "b"), rebuild, read),
   story(1, call("write", "a", ""), catchUp, read),
   story(1, other, call("write", "b", "C"), call("read", "c"), read),
+  story(
+    1,
+    write,
+    catchUp,
+    call("othersWrite", "a", ""),
+    call("catchUpAfterNextCall", "r1"),
+    read,
+    read,
+    rebuild,
+    call("applyOne", "r1"),
+    read,
+  ),
+  story(1, write, call("othersWrite", "a", ""), read, call("applyOne", "r1"), read),
+  story(1, write, catchUp, other, write, call("applyOne", "r1"), read),
 ];
 
 const all = scripts<{ replicas: number }>({
@@ -99,6 +114,7 @@ defineSpec<typeof Stub>("session-guarantees", ({ Session }, check) => {
       rule: 5,
       points: 20,
       runs: 40,
+      cases: replicaCases(Session),
     },
     lagging,
     judgedBy(Session, sparesPrimary),
@@ -111,6 +127,7 @@ defineSpec<typeof Stub>("session-guarantees", ({ Session }, check) => {
       rule: 7,
       points: 10,
       runs: 40,
+      cases: failureCases(Session),
     },
     failing,
     judgedBy(Session, allRulesAfter("stop", "stopAfterNextCall")),
@@ -123,6 +140,8 @@ defineSpec<typeof Stub>("session-guarantees", ({ Session }, check) => {
       rule: 8,
       points: 15,
       runs: 40,
+      swarmRuns: 80,
+      cases: tokenCases(Session),
     },
     all,
     judgedBy(Session, allRulesAfter("resume", "newUser")),

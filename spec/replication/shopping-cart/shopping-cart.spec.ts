@@ -1,6 +1,7 @@
 /** Judges `shopping-cart` against the adds that each replica has heard of, less those that were cancelled. */
 import {
   arg,
+  awkward,
   call,
   type CallTable,
   defineSpec,
@@ -11,9 +12,11 @@ import {
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/replication/shopping-cart/stub.ts";
+import { removalCases } from "./cases.ts";
 import {
   afterTurns,
   crowd,
+  lookalikes,
   obeysLaws,
   ODD_REPLICAS,
   REPLICAS,
@@ -24,7 +27,7 @@ import {
 } from "../crdts/judges.ts";
 import { type Kind, network } from "../crdts/network.ts";
 
-const quantity = arg.oneOf([1, 2, 5], [2 ** 31, 2 ** 32 + 1]);
+const quantity = arg.wide(arg.oneOf([1, 2, 5], [2 ** 31, 2 ** 32 + 1]), awkward.count(1, 1e12));
 const among = (names: string[], sku = arg.key(["milk", "tea"])): CallTable => ({
   add: [6, arg.each(names), sku, quantity],
   remove: [4, arg.each(names), sku],
@@ -43,6 +46,17 @@ const BOTH_REMOVE = story(...SHARED, aRemoves, bRemoves, ...bothSend, aAdds);
 const FULL_CART = story(
   ...Array.from({ length: 300 }, (_, i) => call("add", "a", `sku${i}`, 2 ** 32 + i)),
   ...bothSend,
+);
+const aSets = call("setQuantity", "a", "milk", 2);
+/** Setting the quantity that the cart already shows is a new add too. */
+const SETS_THE_SAME = [SHARED, [aSets, call("send", "a", "b")]].map((before) =>
+  story(...before, bRemoves, aSets, ...bothSend),
+);
+const JOINED_NAMES = story(
+  call("add", "a", "bc", 1),
+  call("add", "ab", "c", 2),
+  call("add", "ca", "b", 3),
+  call("gather", "a"),
 );
 const REMOVE_CROSSES_SET = story(
   ...SHARED,
@@ -106,6 +120,7 @@ defineSpec<typeof Stub>("shopping-cart", ({ Cart, reconcile }, check) => {
       rule: [2, 4],
       points: 25,
       runs: 40,
+      cases: removalCases({ Cart, reconcile }),
       once: [REMOVE_CROSSES_ADD, BOTH_REMOVE],
     },
     mixed.only("add", "remove", "send", "resend"),
@@ -131,7 +146,15 @@ defineSpec<typeof Stub>("shopping-cart", ({ Cart, reconcile }, check) => {
       rule: [3, 4, 5],
       points: 18,
       runs: 50,
-      once: [REMOVE_CROSSES_SET, FULL_CART, longScripts(mixed, 300), crowd(["milk", 1], aRemoves)],
+      once: [
+        REMOVE_CROSSES_SET,
+        FULL_CART,
+        longScripts(mixed, 300),
+        crowd(["milk", 1], aRemoves),
+        ...lookalikes(["milk", 1], (name) => call("remove", name, "milk")),
+        ...SETS_THE_SAME,
+        JOINED_NAMES,
+      ],
     },
     mixed,
     likeModel,
