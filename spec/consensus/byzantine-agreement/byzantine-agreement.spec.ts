@@ -1,5 +1,5 @@
 /** Grades byzantine-agreement on the decisions of the honest processes, whatever the algorithm. */
-import { defineSpec, fail, stringify } from "kata/harness";
+import { defineSpec, fail, inSwarm, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/byzantine-agreement/stub.ts";
 import { plots, roundsFor, type Plot, type Size } from "./plots.ts";
 
@@ -11,6 +11,12 @@ const ANY_SIZE: Size[] = [
   [6, 1],
   [8, 2],
   [9, 2],
+];
+
+/** Far more processes than the traitors call for. */
+const ROOMY_SIZES: Size[] = [
+  ...[4, 5, 6, 7, 8, 9].map((n): Size => [n, 0]),
+  ...[7, 8, 9].map((n): Size => [n, 1]),
 ];
 
 defineSpec<typeof Stub>("byzantine-agreement", ({ createProcess }, check) => {
@@ -56,7 +62,13 @@ defineSpec<typeof Stub>("byzantine-agreement", ({ createProcess }, check) => {
 
   check.property(
     "validity",
-    { claim: "traitors cannot overturn a unanimous input", rule: [1, 2, 4], points: 25, runs: 300 },
+    {
+      claim: "traitors cannot overturn a unanimous input",
+      rule: [1, 2, 4],
+      points: 25,
+      runs: 300,
+      swarmRuns: 0,
+    },
     plots([[4, 1]], true),
     (plot) => play(plot),
   );
@@ -68,6 +80,7 @@ defineSpec<typeof Stub>("byzantine-agreement", ({ createProcess }, check) => {
       rule: [2, 3],
       points: 30,
       runs: 2_000,
+      swarmRuns: 0,
     },
     plots([[4, 1]]),
     (plot) => play(plot),
@@ -80,6 +93,7 @@ defineSpec<typeof Stub>("byzantine-agreement", ({ createProcess }, check) => {
       rule: [2, 3, 4],
       points: 25,
       runs: 2_000,
+      swarmRuns: 0,
     },
     plots([[7, 2]]),
     (plot) => play(plot),
@@ -88,7 +102,7 @@ defineSpec<typeof Stub>("byzantine-agreement", ({ createProcess }, check) => {
   check.property(
     "any-size",
     { claim: "they also agree when n is not 3f + 1, or f is 0", rule: 5, points: 15, runs: 2_000 },
-    plots(ANY_SIZE),
+    inSwarm(plots(ANY_SIZE), plots(ROOMY_SIZES)),
     (plot) => play(plot),
   );
 

@@ -1,6 +1,7 @@
 /** Grades causal-broadcast on networks that delay, reorder and duplicate. */
 import { afterPause, defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/causal-broadcast/stub.ts";
+import { backlogCases } from "./cases.ts";
 import { causesComeFirst, deliversAll, deliversOnce, deliversOwnPost } from "./deliveries.ts";
 import { formats } from "./formats.ts";
 import { backlog, chats, overtaken, stories } from "./inputs.ts";
@@ -19,6 +20,7 @@ defineSpec<typeof Stub>("causal-broadcast", (subject, check) => {
       rule: 1,
       points: 10,
       runs: 30,
+      swarmRuns: 0,
       stories,
     },
     chats,
@@ -32,6 +34,8 @@ defineSpec<typeof Stub>("causal-broadcast", (subject, check) => {
       rule: [3, 5],
       points: 40,
       runs: 80,
+      swarmRuns: 0,
+      cases: backlogCases(createNode),
       stories,
     },
     chats,

@@ -52,6 +52,10 @@ export const stories = [
   scenario<Request>(2, { healAt: 9_000 })
     .delay("n0", "n1", { byMs: 8_000 })
     .requests(10, "n0", [post("first"), post("second")], { everyMs: 20 }),
+  // IDs that are empty or look alike wait behind a post, and one of them comes twice.
+  slowQuestion(3)
+    .requests(50, "n1", ["", "0", "a", "A", "1", "01"].map(post), { everyMs: 10 })
+    .duplicate("n1", "n2", { afterMs: 900 }),
 ];
 
 const many = (name: string): Request[] => Array.from({ length: 150 }, (_, i) => post(name + i));

@@ -1,6 +1,7 @@
 /** Grades gossip-broadcast on lossy networks of many shapes, with crashes between any two effects. */
 import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/gossip-broadcast/stub.ts";
+import { backlogCases } from "./cases.ts";
 import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
@@ -35,6 +36,8 @@ defineSpec<typeof Stub>("gossip-broadcast", (subject, check) => {
       rule: [2, 7, 8],
       points: 30,
       runs: 50,
+      swarmRuns: 0,
+      cases: backlogCases(createNode),
       everyCrashIn: [stories.oneHop],
       stories: stories.losses,
     },
@@ -53,6 +56,7 @@ defineSpec<typeof Stub>("gossip-broadcast", (subject, check) => {
       rule: [2, 5],
       points: 15,
       runs: 50,
+      swarmRuns: 0,
       everyCrashIn: [stories.oneHop],
       stories: stories.lookalikes,
     },
@@ -67,6 +71,7 @@ defineSpec<typeof Stub>("gossip-broadcast", (subject, check) => {
       rule: 1,
       points: 20,
       runs: 50,
+      swarmRuns: 0,
       everyCrashIn: [stories.cutOff],
     },
     inputs.isolatedCrashes,
@@ -113,6 +118,7 @@ defineSpec<typeof Stub>("gossip-broadcast", (subject, check) => {
       rule: 6,
       points: 15,
       runs: 30,
+      swarmRuns: 0,
       stories: stories.idle,
     },
     inputs.faultsThenIdle,

@@ -55,6 +55,10 @@ export const lookalikes = [
   apart([1, 6], [2, 5]),
   apart([0], []),
   apart([2 ** 31, Number.MAX_SAFE_INTEGER], [-1, Number.MIN_SAFE_INTEGER]),
+  // Or by their magnitudes, their joined digits or a rounded sum.
+  apart([5], [-5]),
+  apart([1, 234], [12, 34]),
+  apart([2 ** 53 - 1, 2 ** 53 - 4], [2 ** 53 - 2, 2 ** 53 - 3]),
 ];
 
 export const repeats = [

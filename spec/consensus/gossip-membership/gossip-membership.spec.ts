@@ -1,6 +1,7 @@
 /** Grades gossip-membership on outputs and message counts, whatever the messages. */
 import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/gossip-membership/stub.ts";
+import { probeCases, suspicionCases } from "./cases.ts";
 import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
@@ -26,6 +27,7 @@ defineSpec<typeof Stub>("gossip-membership", (subject, check) => {
       rule: [1, 2, 4],
       points: 10,
       runs: 2,
+      swarmRuns: 0,
       stories: inputs.calmStories,
     },
     inputs.calm,
@@ -39,6 +41,8 @@ defineSpec<typeof Stub>("gossip-membership", (subject, check) => {
       rule: [1, 2, 3],
       points: 20,
       runs: 6,
+      swarmRuns: 0,
+      cases: probeCases(createNode),
       stories: inputs.crashStories,
     },
     inputs.crashes,
@@ -51,14 +55,21 @@ defineSpec<typeof Stub>("gossip-membership", (subject, check) => {
 
   check.simulation(
     "cut-is-harmless",
-    { claim: "one broken link gets nobody suspected", rule: 5, points: 15, runs: 6 },
+    { claim: "one broken link gets nobody suspected", rule: 5, points: 15, runs: 6, swarmRuns: 0 },
     inputs.cuts,
     { ...cluster, invariants: [sparesTheLiving] },
   );
 
   check.simulation(
     "pause-is-refuted",
-    { claim: "a node that was only slow clears its name in time", rule: 6, points: 20, runs: 8 },
+    {
+      claim: "a node that was only slow clears its name in time",
+      rule: 6,
+      points: 20,
+      runs: 8,
+      swarmRuns: 0,
+      cases: suspicionCases(createNode),
+    },
     inputs.pauses,
     { ...cluster, invariants: [emitsChanges, forgivesPauses], live: viewsAreRight },
   );
@@ -70,6 +81,7 @@ defineSpec<typeof Stub>("gossip-membership", (subject, check) => {
       rule: 7,
       points: 15,
       runs: 12,
+      swarmRuns: 0,
       stories: inputs.lateRumors,
     },
     inputs.lastWords,
@@ -83,6 +95,7 @@ defineSpec<typeof Stub>("gossip-membership", (subject, check) => {
       rule: [6, 8],
       points: 20,
       runs: 6,
+      swarmRuns: 0,
       stories: inputs.absenceStories,
     },
     inputs.absences,

@@ -34,7 +34,10 @@ function clusters(
 export const example = begin(3, 3_000).pause("n2", { at: 450, forMs: 800 });
 
 export const calm = clusters([2, 3, 9], { healAt: 5_000 }, (story) => story);
-export const calmStories = [begin(9, 5_000), begin(2, 60_000)];
+export const calmStories = [
+  begin(9, 5_000),
+  scenario(begin(2, 220_000), { healAt: 220_000, limits: { events: 100_000 } }),
+];
 
 export const crashes = clusters([3, 2, 5], { healAt: 1_001, settle: DEADLINE_MS }, (story, drawn) =>
   story.crash(drawn.a, { at: drawn.at }),
@@ -76,4 +79,13 @@ export const absenceStories = [
     .crash("n1", { at: 2_500, forMs: 6_000 }),
   // A node that has cleared its name can still die.
   begin(3, 3_001, DEADLINE_MS).pause("n1", { at: 500, forMs: 1_000 }).crash("n1", { at: 3_000 }),
+  // n0 misses a refutation and hears of the next suspicion, from a node that then dies too.
+  ...[1, 2, 3].map((seed) =>
+    begin(3, 4_401, DEADLINE_MS, seed)
+      .pause("n2", { at: 500, forMs: 1_000 })
+      .cut("all", "n0", { at: 1_450, forMs: 2_200 })
+      .crash("n2", { at: 2_400 })
+      .crash("n1", { at: 4_400 }),
+  ),
+  begin(2, 80_000, DEADLINE_MS).partition("n1", { at: 500, forMs: 79_000 }),
 ];

@@ -1,6 +1,6 @@
 /** Runs of several clocks, and scripts for one. */
 import fc from "fast-check";
-import { arg, callAt, type Script, scripts, type Step, withSweep } from "kata/harness";
+import { arg, awkward, callAt, type Script, scripts, type Step, withSweep } from "kata/harness";
 import { runs } from "../message-runs/runs.ts";
 
 export interface Setup {
@@ -19,7 +19,10 @@ export const skewedRuns = runs({
 function calls(aheadMs: number[], logical: number[], ...stories: Story[]): fc.Arbitrary<Story> {
   const all = scripts<Setup>({
     setup: { maxDriftMs: [5] },
-    writes: { tick: [1], receive: [2, arg.instant(aheadMs), logical] },
+    writes: {
+      tick: [1],
+      receive: [2, arg.instant(aheadMs), arg.wide(logical, awkward.count(0, 65_000))],
+    },
     gapsMs: [0, 0, 1, 4, -3],
     maxSteps: 25,
   });
@@ -45,6 +48,26 @@ export const mixed = calls(
   story(5, receiveAt(1, 0, 0), receiveAt(1e14, 1e14, 0), callAt(1, "tick")),
 );
 
+/** Stamps far behind, far ahead and around the limit, with an empty counter or a full one. */
+const aroundLimits = [0, 1, 49, 60_001, 86_400_000].flatMap((maxDriftMs) =>
+  [0, 65_535].map((logical) => {
+    const leadsMs = [
+      -3e9,
+      -1e12,
+      3e9,
+      2 ** 32,
+      maxDriftMs + 1,
+      maxDriftMs,
+      maxDriftMs,
+      maxDriftMs + 1,
+    ];
+    return story(
+      maxDriftMs,
+      ...leadsMs.map((leadMs) => receiveAt(1.7e12, 1.7e12 + leadMs, logical)),
+    );
+  }),
+);
+
 export const drifting = calls(
   [5, 6, 0, 9, -9],
   [0, 3],
@@ -52,6 +75,15 @@ export const drifting = calls(
   story(1e9, receiveAt(10, 1e9 + 11, 0), receiveAt(10, 1e9 + 10, 0)),
   story(5, callAt(50, "tick"), callAt(10, "tick"), receiveAt(10, 9, 0), receiveAt(10, 16, 0)),
   story(5, receiveAt(50, 56, 0), callAt(10, "tick")),
+  ...aroundLimits,
 );
 
-export const nearlyFull = calls([0, 1, -1], [65_535, 65_534, 65_533]);
+export const nearlyFull = calls(
+  [0, 1, -1],
+  [65_535, 65_534, 65_533],
+  story(
+    0,
+    receiveAt(1.7e12, 1.7e12, 65_534),
+    ...[0, 0, 1, 2].map((ms) => callAt(1.7e12 + ms, "tick")),
+  ),
+);

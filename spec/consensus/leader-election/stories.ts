@@ -43,6 +43,17 @@ export const failOvers = [
     (before, node) => before.crash(node, { at: 1_200 * (7 - node) }),
     story(7, { healAt: 7_201 }),
   ),
+  // The last of 40 failovers must be as quick as the first.
+  Array.from({ length: 39 }, (_, i) => 300 + 1_500 * i).reduce(
+    (before, at) => before.crash("n1", { at, forMs: 1_200 }),
+    story(2, { healAt: 59_001 }).crash("n1", { at: 59_000 }),
+  ),
+  // The next in line crashes too, at any moment of the election.
+  ...Array.from({ length: 16 }, (_, i) =>
+    story(3, { base: 10, healAt: 1_500 })
+      .crash("n2", { at: 1_010 })
+      .crash("n1", { at: 1_100 + 25 * i }),
+  ),
 ];
 
 /** The leader dies after half of its announcement, or returns just as the others time out. */
@@ -53,6 +64,20 @@ export const halfAnnounced = [
 
 /** A heartbeat of n1 is on its way when n2 comes back. */
 export const lateHeartbeat = story(3, { base: 40, healAt: 500 }).crash("n2", { forMs: 420 });
+
+export const comebacks = [1, 40].flatMap((base) => [
+  // A former leader has come back as a follower, and is next in line.
+  story(3, { base, healAt: 5_001 })
+    .crash("n2", { at: 1_000, forMs: 2_000 })
+    .crash("n1", { at: 2_000, forMs: 2_000 })
+    .crash("n2", { at: 5_000 }),
+  // A follower restarts twice between two heartbeats.
+  ...[1_001, 1_031, 1_081].map((at) =>
+    story(2, { base, healAt: 1_100 })
+      .crash("n0", { at, forMs: 1 })
+      .crash("n0", { at: at + 6, forMs: 1 }),
+  ),
+]);
 
 export const longRuns = [
   story(3, { healAt: 20_000 }),

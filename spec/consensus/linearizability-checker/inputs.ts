@@ -1,5 +1,6 @@
 /** Random histories, recorded from simulated processes on a real object. */
 import fc from "fast-check";
+import { inSwarm } from "kata/harness";
 import { historyOf, type History } from "./history.ts";
 import {
   APPLY,
@@ -117,12 +118,25 @@ function lieOf(kind: Kind, { call }: Input, lie: number): Output {
   return kind === "queue" && lie === 0 ? null : lie;
 }
 
+/** Event numbers may be negative, fractional or wider than 32 bits. */
+const numberings = inSwarm(
+  fc.constant<{ first: number; step: number }>({ first: 0, step: 1 }),
+  fc.record({
+    first: fc.constantFrom(0, -1_000, -5, 2 ** 32 - 5, 1.7e12),
+    step: fc.constantFrom(1, 0.125, 2 ** 30),
+  }),
+);
+
 /** Histories of one kind of object, their operations in any order. */
 function histories(kind: Kind, shape: Shape, isLying: boolean): fc.Arbitrary<History> {
   return fc
-    .tuple(moves(shape), fc.array(fc.nat(shape.most), { maxLength: 8 }))
-    .map(([all, swaps]) => {
-      const ops = play(kind, all, shape, isLying);
+    .tuple(moves(shape), fc.array(fc.nat(shape.most), { maxLength: 8 }), numberings)
+    .map(([all, swaps, { first, step }]) => {
+      const ops = play(kind, all, shape, isLying).map((op): Op => ({
+        ...op,
+        call: first + step * op.call,
+        ret: first + step * op.ret,
+      }));
       swaps.forEach((to, from) => {
         if (from >= ops.length || to >= ops.length) return;
         [ops[from], ops[to]] = [ops[to]!, ops[from]!];

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { defineSpec, equal, holds, stringify, throws } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/linearizability-checker/stub.ts";
+import { partitionCases, searchCases } from "./cases.ts";
 import { FAULTS, plant } from "./faults.ts";
 import { historyOf, type History } from "./history.ts";
 import { keyed, legal, mixed, small } from "./inputs.ts";
@@ -45,6 +46,7 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       rule: [1, 2, 8],
       points: 20,
       runs: 70,
+      cases: searchCases(checkLinearizable),
     },
     legal(60),
     (history) => judge(history, modelOf(history.kind), true),
@@ -128,6 +130,7 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       rule: 6,
       points: 10,
       runs: 150,
+      cases: partitionCases(checkLinearizable),
     },
     keyed(["y", "x", ""]),
     namesFirstFailure,

@@ -54,6 +54,29 @@ export const rareArrivals: Arrivals[] = [
     steps: [...Array.from({ length: 400 }, (_, i) => add(i + 1, "a")), observe(400, "b")],
   },
   { setup: { members: crowd }, steps: crowd.map((node) => add(1, node)) },
+  // Items that are lists, or equal to each other.
+  {
+    setup: { members: ["a", "b"] },
+    steps: [
+      ...[[1, 2], [], "x", "x", { time: 1 }].map((it, i) => add(i + 1, "a", it)),
+      add(5, "b", [[3]]),
+    ],
+  },
+  // Ties at large times, in both orders of arrival.
+  ...[
+    ["a", "b", "c"],
+    ["c", "b", "a"],
+  ].map((members) => ({
+    setup: { members },
+    steps: [2 ** 31, 2 ** 32, 1e15 - 1, 1e15].flatMap((time) =>
+      members.map((node) => add(time, node)),
+    ),
+  })),
+  // Time 11 of n1 is not time 1 of n11.
+  {
+    setup: { members: ["n1", "n11"] },
+    steps: [add(11, "n1", "x"), add(1, "n11", "y"), observe(11, "n11")],
+  },
 ];
 
 export function bufferReferee({ members }: Setup): (step: Call, answer: unknown) => void {

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { call, defineSpec, equal, fail, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/logical-clocks/stub.ts";
+import { backlogCases } from "./cases.ts";
 import { formatHeard, History } from "../message-runs/history.ts";
 import { nodesOf, type RunEvent, runs } from "../message-runs/runs.ts";
 import { add, arrivals, bufferReferee, observe, rareArrivals, type Setup } from "./buffer.ts";
@@ -114,6 +115,7 @@ defineSpec<typeof Stub>("logical-clocks", (subject, check) => {
       rule: [4, 5],
       points: 30,
       runs: 50,
+      cases: backlogCases(subject),
       once: rareArrivals.map((script) => fc.constant(script)),
     },
     arrivals(["a", "b"], ["c", "a", "b"], ["a"], ["a", "B", "10", "9"]),

@@ -13,6 +13,7 @@ import {
 import type { Run, Scenario } from "kata/harness";
 import { agreement, integrity, judgeOutputs, validity } from "kata/harness/check";
 import type * as Stub from "../../../katas/consensus/paxos-single/stub.ts";
+import { acceptorCases, decidedCases, refusalCases } from "./cases.ts";
 import { messages, modelAcceptor, playAcceptor } from "./acceptor.ts";
 import { formats } from "./formats.ts";
 import * as proposer from "./proposer.ts";
@@ -98,6 +99,7 @@ defineSpec<typeof Stub>("paxos-single", (subject, check) => {
       rule: [1, 2, 3],
       points: 25,
       runs: 200,
+      cases: acceptorCases(boot),
     },
     messages,
     { subject: ({ nodes }) => playAcceptor(boot(nodes)), model: modelAcceptor },
@@ -109,6 +111,7 @@ defineSpec<typeof Stub>("paxos-single", (subject, check) => {
       claim: "each round has a ballot of the node's own, above all that it knows",
       rule: 4,
       points: 10,
+      cases: refusalCases(boot),
     },
     // The seed also picks the send after which n0 crashes.
     [1, 2].flatMap((seed) => proposer.PASTS.map((past) => ({ past, seed }))),
@@ -122,6 +125,7 @@ defineSpec<typeof Stub>("paxos-single", (subject, check) => {
       rule: [5, 6],
       points: 25,
       runs: 300,
+      cases: decidedCases(boot),
     },
     proposer.rounds,
     { subject: ({ nodes }) => proposer.playProposer(boot(nodes)), model: proposer.modelProposer },

@@ -1,6 +1,7 @@
 /** Grades raft-election, both as a cluster under faults and one node at a time. */
 import { defineSpec, equal, withFormats, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/raft-election/stub.ts";
+import { lateRefusalCases, lateRequestCases } from "./cases.ts";
 import { formats } from "./formats.ts";
 import * as inputs from "./inputs.ts";
 import {
@@ -29,6 +30,7 @@ defineSpec<typeof Stub>("raft-election", (subject, check) => {
       rule: [1, 2, 3, 6],
       points: 30,
       runs: 90,
+      swarmRuns: 0,
       everyCrashIn: [firstRace],
       stories: closeRaces,
     },
@@ -43,6 +45,7 @@ defineSpec<typeof Stub>("raft-election", (subject, check) => {
       rule: [1, 3, 8],
       points: 15,
       runs: 100,
+      swarmRuns: 0,
       examples: lostVotes,
     },
     inputs.voteCases,
@@ -56,6 +59,8 @@ defineSpec<typeof Stub>("raft-election", (subject, check) => {
       rule: [2, 3, 4, 5, 6, 7, 8],
       points: 15,
       runs: 400,
+      swarmRuns: 50,
+      cases: lateRequestCases(createNode),
     },
     withSweep(scripts, () => highTerms),
     {
@@ -74,6 +79,7 @@ defineSpec<typeof Stub>("raft-election", (subject, check) => {
         "a candidate leads exactly when a majority of distinct nodes has voted for it in this term",
       rule: 6,
       points: 10,
+      cases: lateRefusalCases(createNode),
     },
     inputs.tallyCases,
     (input) => needsMajority(boot(createNode, input.nodes, input.seed), input),
@@ -104,6 +110,7 @@ defineSpec<typeof Stub>("raft-election", (subject, check) => {
       rule: [4, 5, 6, 10],
       points: 5,
       runs: 12,
+      swarmRuns: 0,
     },
     inputs.healthy,
     {

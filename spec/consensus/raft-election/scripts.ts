@@ -1,6 +1,6 @@
 /** Random scripts of messages, timeouts and restarts for a single node. */
 import fc from "fast-check";
-import type { Script } from "kata/harness";
+import { inSwarm, type Script } from "kata/harness";
 import { NaiveNode, TYPES, type Setup, type Step } from "./model.ts";
 
 interface Draft {
@@ -16,6 +16,13 @@ const setups = fc.constantFrom<Setup>(
   { nodes: 5, electionMin: 400, electionMax: 900, heartbeat: 120 },
 );
 
+const anySetups = fc
+  .tuple(fc.constantFrom(3, 2, 4, 5), fc.constantFrom(33, 1, 4, 17, 201), fc.nat(40), fc.nat(90))
+  .map(([nodes, heartbeat, slackMs, spreadMs]): Setup => {
+    const electionMin = 2 * heartbeat + 1 + slackMs;
+    return { nodes, electionMin, electionMax: electionMin + 1 + spreadMs, heartbeat };
+  });
+
 const drafts = fc.record<Draft>({
   kind: fc.constantFrom(...TYPES, "crash and boot", "wait", "wait", "times out", "wins"),
   peer: fc.nat(7),
@@ -25,7 +32,13 @@ const drafts = fc.record<Draft>({
 
 /** Scripts that a real cluster could produce, with terms close to n0's. */
 export const scripts: fc.Arbitrary<Script<Setup, Step>> = fc
-  .tuple(setups, fc.array(drafts, { maxLength: 14 }))
+  .tuple(
+    inSwarm(setups, anySetups),
+    inSwarm(
+      fc.array(drafts, { maxLength: 14 }),
+      fc.array(drafts, { minLength: 12, maxLength: 30 }),
+    ),
+  )
   .map(([setup, list]) => {
     const node = new NaiveNode(setup);
     const steps: Step[] = [];

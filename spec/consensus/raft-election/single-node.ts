@@ -137,7 +137,7 @@ function grants(node: Node, candidate: string, term: number): boolean {
 }
 
 /** Advances the clock until n0 starts an election, and returns that time. */
-function timeOut(node: Node, { electionMax } = options): number {
+export function timeOut(node: Node, { electionMax } = options): number {
   node.takeSent();
   for (let ms = 0; ms <= electionMax; ms += 1) {
     const [asked] = take(node.advance(ms === 0 ? 0 : 1), "requestVote");
@@ -148,7 +148,7 @@ function timeOut(node: Node, { electionMax } = options): number {
   return node.now;
 }
 
-function statusOf(node: Node): Stub.Status {
+export function statusOf(node: Node): Stub.Status {
   return node.ask({ type: "status" }) as Stub.Status;
 }
 

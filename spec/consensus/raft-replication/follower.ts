@@ -57,6 +57,19 @@ export const traps = [false, true].flatMap((crashes) =>
   })),
 );
 
+const sameTerm = (length: number, term: number): Terms => Array<number>(length).fill(term);
+
+/** A shorter log replaces a long one. After a restart, none of the old tail may be back. */
+export const cutTails = [1, 2, 3, 11].map((length) => ({
+  setup: SETUP,
+  steps: [
+    stepOf(appendOf(1, sameTerm(12, 1))),
+    stepOf(appendOf(2, sameTerm(length, 2)), true),
+    stepOf(appendOf(3, sameTerm(12, 1), length + 1)),
+    stepOf(appendOf(4, sameTerm(length, 2), length, length)),
+  ],
+}));
+
 const formatAnswer = (reply: Answer["reply"], applied: string): string =>
   `${reply ? `t${reply.term} ${reply.ok ? "ok" : "refused"}, match ${reply.matchIndex}` : "no reply"}, applied ${applied}`;
 

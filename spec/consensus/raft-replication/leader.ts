@@ -66,6 +66,10 @@ export const rareReigns = [
   scriptOf(5, [PUT, PUT, ["ok", 0, 0], ["wins", 0, 2], PUT, ["ok", 1, 0]]),
   // Index 10 sorts before index 9 as text.
   scriptOf(3, [...Array.from({ length: 9 }, () => PUT), ["ok", 0, 1], ["ok", 1, 0]]),
+  // A late confirmation or refusal takes back nothing that n1 has confirmed.
+  ...(["ok", "refused"] as const).map((late) =>
+    scriptOf(5, [PUT, ["ok", 0, 0], [late, 0, 1], ["ok", 1, 0]]),
+  ),
 ];
 
 type Player = (step: Step) => unknown;

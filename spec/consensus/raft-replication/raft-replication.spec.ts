@@ -1,6 +1,7 @@
 /** Grades raft-replication: one node at a time, where a failure is a few lines, then as a cluster. */
 import { defineSpec, withFormats, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/raft-replication/stub.ts";
+import { clientCases, lateRefusalCases, longLogCases } from "./cases.ts";
 import * as runs from "./cluster.ts";
 import * as follower from "./follower.ts";
 import { formats } from "./formats.ts";
@@ -27,8 +28,9 @@ defineSpec<typeof Stub>("raft-replication", ({ createNode }, check) => {
       rule: [2, 3],
       points: 20,
       runs: 120,
+      cases: longLogCases(subject),
     },
-    withSweep(follower.appends, () => follower.traps),
+    withSweep(follower.appends, () => [...follower.traps, ...follower.cutTails]),
     { subject: () => follower.playFollower(boot(subject)), referee: follower.refereeFollower },
   );
 
@@ -49,6 +51,7 @@ defineSpec<typeof Stub>("raft-replication", ({ createNode }, check) => {
       claim: "a leader stores its entries, and brings any follower's log into line with them",
       rule: 4,
       points: 10,
+      cases: lateRefusalCases(subject),
     },
     gaps,
     (gap) => {
@@ -92,6 +95,7 @@ defineSpec<typeof Stub>("raft-replication", ({ createNode }, check) => {
       rule: 6,
       points: 20,
       runs: 12,
+      cases: clientCases(subject),
       everyCrashIn: [runs.blackout],
       stories: [...runs.deposed, ...runs.storms.slice(2)],
     },

@@ -30,12 +30,17 @@ const unsteady = steady.with({
     story(...nextAt(10, 10, 5, 4, 10, 11)),
     story(...nextAt(10, 7, 4, 4, 9)),
     { setup: { ...usual, maxBackwardMs: 1_000 }, steps: nextAt(2_000, 1_000, 999, 2_000) },
+    ...[3e9, 2 ** 32, LAST_MS - 1].map((backMs) =>
+      story(...nextAt(backMs + 1, 1, backMs, backMs + 1)),
+    ),
   ],
 });
 const bursts = [
   story(callAt(10, "take", 4_096), ...nextAt(10, 10, 9, 4, 11, 11)),
   story(callAt(10, "take", 4_000), callAt(8, "take", 96), ...nextAt(8, 10, 11)),
   story(callAt(0, "take", 3_000), callAt(1, "take", 4_096), ...nextAt(1, 2)),
+  story(callAt(10, "take", 4_095), callAt(4, "take", 3), ...nextAt(10, 10, 11)),
+  story(callAt(LAST_MS - 1, "take", 4_097), callAt(LAST_MS, "take", 4_096), ...nextAt(LAST_MS)),
 ];
 
 /** Spells an ID out, because nobody can read one. */
@@ -71,7 +76,13 @@ defineSpec<typeof Stub>("snowflake-id", (subject, check) => {
 
   check.model(
     "matches-model",
-    { claim: "an ID is its millisecond, machine and sequence", rule: [1, 2], points: 25, runs: 30 },
+    {
+      claim: "an ID is its millisecond, machine and sequence",
+      rule: [1, 2],
+      points: 25,
+      runs: 30,
+      swarmRuns: 40,
+    },
     steady,
     likeNaive,
   );
@@ -113,6 +124,7 @@ defineSpec<typeof Stub>("snowflake-id", (subject, check) => {
       [175_928_847_299_117_063n, 1_420_070_400_000, 1_462_015_105_796, 32, 7],
       [0n, 0, 0, 0, 0],
       [4_194_303n, 5, 5, 1_023, 4_095],
+      [4_194_303n, 1_000, 1_000, 1_023, 4_095],
       [2n ** 63n - 1n, 1e13, 1e13 + LAST_MS, 1_023, 4_095],
     ] as const,
     ([id, epochMs, timestamp, machine, sequence]) =>

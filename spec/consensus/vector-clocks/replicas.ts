@@ -1,6 +1,6 @@
 /** Runs of replicas, and a referee that keeps plain sets of writes where a replica has counts. */
 import fc from "fast-check";
-import { equal, type Script, stringify } from "kata/harness";
+import { equal, inSwarm, type Script, stringify } from "kata/harness";
 import type { Crdt, CrdtStep } from "kata/harness/check";
 import type * as Stub from "../../../katas/consensus/vector-clocks/stub.ts";
 import { nodesOf, runs, type RunStep } from "../message-runs/runs.ts";
@@ -24,7 +24,9 @@ export function replicaRuns(
     ...shape,
     detail: fc.record({
       use: fc.constantFrom(...uses),
-      value: values ? fc.constantFrom(...values) : fc.constant(undefined),
+      value: values
+        ? fc.constantFrom(...values)
+        : inSwarm(fc.constant<string | undefined>(undefined), fc.constantFrom("x", "x", "x", "")),
     }),
     describe: ({ id, node, heard }, { use, value = id }) => {
       if (heard && use === "absorb") return `${node}.absorb(state after ${heard})`;

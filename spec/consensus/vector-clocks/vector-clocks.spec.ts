@@ -1,8 +1,9 @@
 /** Properties of `vector-clocks`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, fail, holds, stringify } from "kata/harness";
+import { awkward, call, defineSpec, equal, fail, holds, inSwarm, stringify } from "kata/harness";
 import { crdtLaws } from "kata/harness/check";
 import type * as Stub from "../../../katas/consensus/vector-clocks/stub.ts";
+import { siblingCases } from "./cases.ts";
 import { formatHeard, History, pastOf } from "../message-runs/history.ts";
 import { nodesOf, runs } from "../message-runs/runs.ts";
 import {
@@ -19,9 +20,15 @@ type Clock = Stub.VectorClock;
 const ODD = ["constructor", "__proto__", "toString"];
 const clocksOf = (...nodes: string[]): fc.Arbitrary<Clock> =>
   fc
-    .array(fc.tuple(fc.constantFrom(...nodes), fc.constantFrom(1, 0, 2, 10, 2 ** 32)), {
-      maxLength: 4,
-    })
+    .array(
+      fc.tuple(
+        fc.constantFrom(...nodes),
+        inSwarm(fc.constantFrom(1, 0, 2, 10, 2 ** 32), awkward.count(0, 1e15 - 1)),
+      ),
+      {
+        maxLength: 4,
+      },
+    )
     .map((entries) => Object.fromEntries(entries));
 const countsOf = (clock: Clock): Map<string, number> =>
   new Map(Object.entries(clock).filter(([, count]) => count !== 0));
@@ -144,6 +151,7 @@ defineSpec<typeof Stub>("vector-clocks", (subject, check) => {
       rule: [3, 5],
       points: 16,
       runs: 25,
+      cases: siblingCases(subject),
       once: [replicaRuns(["absorb", "put"], { values: ["", "x"], length: 60 })],
     },
     replicaRuns(["absorb", "absorb", "absorb", "put"]),
@@ -173,7 +181,7 @@ defineSpec<typeof Stub>("vector-clocks", (subject, check) => {
       rule: [3, 4, 5],
       points: 5,
     },
-    [{ putsWithAnEmptyContext: 300 }],
+    [{ putsWithAnEmptyContext: 1_100 }],
     ({ putsWithAnEmptyContext: puts }) => {
       const [a, b] = [new Replica("a"), new Replica("b")];
       a.absorb(throughJson(b.state()));
