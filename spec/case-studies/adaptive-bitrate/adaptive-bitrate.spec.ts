@@ -13,8 +13,22 @@ const LADDERS = [
 const links = LADDERS.flatMap((ladderKbps) =>
   Array.from({ length: 40 }, (_, i) => ({ ladderKbps, kbps: Math.round(910 * 1.09 ** i) })),
 ).filter(({ ladderKbps, kbps }) => kbps < 4 * ladderKbps.at(-1)!);
+/** Ladders that are dense at the top, or very high. Each rung is just within 70% of one link. */
+const unevenLinks = [
+  [300, 1_800, 2_000, 2_200, 2_400, 2_600, 2_800, 3_000],
+  [300, 2_900, 3_000],
+  [2_000, 16_000, 45_000, 250_000],
+].flatMap((ladderKbps) =>
+  ladderKbps
+    .slice(1)
+    .flatMap((rung) =>
+      [1.35, 1.44].map((factor) => ({ ladderKbps, kbps: Math.round(rung * factor) })),
+    ),
+);
 const linksWith = <Variant>(...variants: Variant[]): ((typeof links)[number] & Variant)[] =>
-  variants.flatMap((variant) => links.map((link) => ({ ...link, ...variant })));
+  variants.flatMap((variant) =>
+    [...links, ...unevenLinks].map((link) => ({ ...link, ...variant })),
+  );
 
 defineSpec<typeof Stub>("adaptive-bitrate", ({ AbrController }, check) => {
   const play = (network: Network, judge?: Parameters<typeof watch>[2]): void =>
@@ -27,7 +41,12 @@ defineSpec<typeof Stub>("adaptive-bitrate", ({ AbrController }, check) => {
       rule: [1, 2, 3],
       points: 20,
     },
-    [...links, { ladderKbps: LADDERS[0]!, kbps: 450 }],
+    [
+      ...links,
+      { ladderKbps: LADDERS[0]!, kbps: 450 },
+      ...unevenLinks,
+      ...LADDERS.map((ladderKbps) => ({ ladderKbps, kbps: 1e6 })),
+    ],
     ({ ladderKbps, kbps }) => play({ ladderKbps, bandwidthAt: () => kbps }),
   );
 

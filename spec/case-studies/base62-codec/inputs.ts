@@ -73,4 +73,7 @@ export const similarSecrets = [
   // The same secret once it is reduced to the keyspace, or its halves are folded together.
   { width: 4, secrets: [42n, 42n + sizeOf(4)] as const },
   { width: 7, secrets: [1n, 1n << 32n] as const },
+  // The same secret once it loses its sign or is inverted, or 0 is replaced by a default.
+  ...[1n, 42n].map((secret) => ({ width: 7, secrets: [secret, 2n ** 64n - secret] as const })),
+  ...[1n, SECRET, MAX_SECRET].map((secret) => ({ width: 7, secrets: [0n, secret] as const })),
 ];

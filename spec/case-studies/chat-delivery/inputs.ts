@@ -51,6 +51,16 @@ export const postStories = [
   twoPosts.partition("n2", { forMs: 80 }),
   hi(3, 200).request(10, "n2", post("hello")),
   hi(4, 200).crash("n3"),
+  // The server restarts on a log whose IDs and positions sort differently as text and as numbers.
+  chat(3, 2_000)
+    .partition("n1", { forMs: 100 })
+    .partition("n2", { forMs: 1_900 })
+    .requests(0, "n1", ["7", "3", "10", "1", "01", "0", "a", "A", "ab", "9", "é", "b"].map(post), {
+      everyMs: 1,
+    })
+    .crash("n0", { at: 1_500, forMs: 10 }),
+  // A backoff must not outlast the 10 s that follow a long outage.
+  ...[70_000, 100_000].map((forMs) => hi(3, forMs).partition("n1", { forMs })),
 ];
 
 export const tickStories = [
@@ -59,6 +69,11 @@ export const tickStories = [
   readOnce.request(200, "n1", post("bye")),
   readOnce.partition("n2", { at: 120, forMs: 150 }).crash("n2", { at: 200, forMs: 10 }),
   hi(3, 3_000).request(150, "n2", read).crash("n1", { at: 500, forMs: 10 }),
+  // n2 reads while its own post is still in the outbox, and before it has seen that of n1.
+  hi(3, 500)
+    .partition("n2", { forMs: 400 })
+    .request(50, "n2", post("hello"))
+    .request(100, "n2", read),
 ];
 
 const many = Array.from({ length: 300 }, (_, i) => post(`p${i}`));

@@ -1,6 +1,7 @@
 /** Judges `collaborative-filtering` by the rules in katas/case-studies/collaborative-filtering/README.md. */
 import {
   arg,
+  awkward,
   call,
   close,
   construct,
@@ -13,13 +14,17 @@ import {
   system,
 } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/collaborative-filtering/stub.ts";
+import { crowdCases } from "./cases.ts";
 
 const user = arg.key(["ann", "bob", "cy"]);
-const item = arg.oneOf(["w", "x", "y", "z"], ["", "10"]);
+const item = arg.wide(arg.oneOf(["w", "x", "y", "z"], ["", "10"]), awkward.key());
 const mixed = scripts<Stub.RecommenderOptions>({
-  setup: { minCommon: [1, 2] },
+  setup: { minCommon: arg.wide([1, 2], awkward.count(1, 5)) },
   writes: { like: [9, user, item], unlike: [2, user, item] },
-  reads: { similarity: [3, item, item], recommend: [3, user, [9, 1, 2]] },
+  reads: {
+    similarity: [3, item, item],
+    recommend: [3, user, arg.wide([9, 1, 2], awkward.count(1, 1e9))],
+  },
   maxSize: 300,
 });
 
@@ -34,6 +39,17 @@ const stories = [
     ...lists.flatMap((list, i) => Array.from(list, (name) => call("like", `u${i}`, name))),
     call("recommend", "u0", 1),
     call("recommend", "u0", 999),
+  ],
+}));
+
+/** u0 likes a and b. Their common fans with x and y lie on both sides of each `minCommon`. */
+const thresholds = [1, 2, 3, 4, 5].map((minCommon) => ({
+  setup: { minCommon },
+  steps: [
+    ...["ab", "by", ...Array.from({ length: 4 }, () => ["ax", "ay"]).flat()].flatMap((list, i) =>
+      Array.from(list, (name) => call("like", `u${i}`, name)),
+    ),
+    call("recommend", "u0", 2),
   ],
 }));
 
@@ -102,13 +118,19 @@ defineSpec<typeof Stub>("collaborative-filtering", ({ Recommender }, check) => {
       claim: "the unseen items with the highest sums of similarities come first",
       rule: 3,
       points: 35,
+      cases: crowdCases({ Recommender }),
     },
-    mixed.only("like", "recommend").with({ stories }),
+    mixed.only("like", "recommend").with({ stories: [...stories, ...thresholds] }),
     judged,
   );
   check.referee(
     "matches-model",
-    { claim: "every answer depends only on the current likes", rule: [1, 2, 3], points: 26 },
+    {
+      claim: "every answer depends only on the current likes",
+      rule: [1, 2, 3],
+      points: 26,
+      swarmRuns: 80,
+    },
     mixed,
     judged,
   );

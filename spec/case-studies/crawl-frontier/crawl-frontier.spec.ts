@@ -2,6 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/crawl-frontier/stub.ts";
+import { crowdCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveFrontier } from "./model.ts";
 
@@ -32,7 +33,13 @@ defineSpec<typeof Stub>("crawl-frontier", ({ Frontier }, check) => {
 
   check.model(
     "best-first",
-    { claim: "the best page of any free host comes next", rule: 4, points: 20, runs: 50 },
+    {
+      claim: "the best page of any free host comes next",
+      rule: 4,
+      points: 20,
+      runs: 50,
+      cases: crowdCases({ Frontier }),
+    },
     inputs.ranked,
     likeNaive,
   );

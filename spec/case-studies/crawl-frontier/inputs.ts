@@ -1,5 +1,5 @@
 /** Scripts of calls for `crawl-frontier`. */
-import { arg, callAt, scripts, type TimedCall, verbatim, withSteps } from "kata/harness";
+import { arg, awkward, callAt, scripts, type TimedCall, verbatim, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/crawl-frontier/stub.ts";
 
 export type Setup = Omit<Stub.FrontierOptions, "clock">;
@@ -38,6 +38,18 @@ const SPELLINGS = [
   "http://a.test/?to=http://B.test/",
   "http://www.a.test/x",
 ];
+/** All are different pages. */
+const LOOKALIKES = [
+  "",
+  "x?",
+  "/x",
+  "x?P=2",
+  "x?p=2&q=1",
+  "x?q=1&p=2",
+  "index.html",
+  "x?utm_source=a",
+  ...awkward.longKeys(4_201),
+].map((rest) => `http://a.test/${rest}`);
 const [A1, A2, B1, B2] = ["a.test/1", "a.test/2", "b.test/1", "b.test/2"].map(
   (it) => `http://${it}`,
 );
@@ -96,7 +108,7 @@ export const spellings = mixed.only("add", "next", "done").with({
       add(url),
       callAt(0, "next"),
       callAt(0, "done", LATEST),
-      ...SPELLINGS.map((it) => add(it)),
+      ...[...SPELLINGS, ...LOOKALIKES].map((it) => add(it)),
     ],
   })),
 });
@@ -114,6 +126,17 @@ export const polite = mixed.with({
       callAt(5, "done", A1, ...asked),
       callAt(6, "add", A2, 0),
       ...[14, 15, 24, 25].map((ms) => callAt(ms, "next")),
+    ]),
+    [
+      ...first,
+      add(A2),
+      callAt(0, "done", A1, 1e10),
+      callAt(1e10 - 1, "next"),
+      callAt(1e10, "next"),
+    ],
+    ["a.test", "a.test.org", "aa.test", "www.a.test"].flatMap((host) => [
+      add(`http://${host}/`),
+      callAt(0, "next"),
     ]),
   ].map((steps) => ({ setup, steps })),
 });

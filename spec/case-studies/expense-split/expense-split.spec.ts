@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { call, defineSpec, equal, notIntegersIn, stringify, system, within } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/expense-split/stub.ts";
+import { bookCases, idCases } from "./cases.ts";
 import {
   balancesIn,
   bills,
@@ -50,6 +51,7 @@ defineSpec<typeof Stub>("expense-split", ({ split, Expenses }, check) => {
       rule: [4, 5, 6],
       points: 24,
       runs: 30,
+      cases: idCases({ Expenses }),
     },
     mixed,
     likeNaive,
@@ -64,6 +66,7 @@ defineSpec<typeof Stub>("expense-split", ({ split, Expenses }, check) => {
       runs: 30,
       limitMs: 15_000,
       once: [[], [11], [25], [600]].map((sizes) => balancesIn(sizes)),
+      cases: bookCases({ Expenses }),
     },
     balancesIn([2], [3], [5], [2, 4], [4, 5, 3, 2]),
     (balances) => {

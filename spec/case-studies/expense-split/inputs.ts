@@ -37,6 +37,8 @@ export const LARGE_BILLS = [
   { cents: 1e11, how: by("shares", 10_000, 9_999, 0) },
   { cents: 1e11, how: by("exact", 1e11, 0) },
   { cents: 899, how: by("shares", ...Array<number>(300).fill(3)) },
+  // Fractions that differ by less than a millionth of a cent.
+  { cents: 1, how: by("shares", ...Array<number>(299).fill(9_999), 10_000) },
 ];
 
 /** Different dues with the same fraction, which floating point tells apart. */
@@ -50,14 +52,22 @@ const entry = (n: number): object => ({ ...verbatim(`entry ${n}`), n });
 
 export const mixed = scripts({
   writes: {
-    add: [4, arg.key(["a", "b", "c", "e"], []), cents, hows],
+    add: [
+      4,
+      arg.key(["a", "b", "c", "e"], []),
+      cents,
+      arg.wide(
+        hows,
+        weights.map((values) => by("shares", ...values)),
+      ),
+    ],
     pay: [2, ["a", "d"], ["b", "c"], cents],
     remove: [3, arg.oneOf<unknown>([1, 2, 3, 5].map(entry), [""])],
   },
   reads: { balances: [2], settle: [1] },
   historySteps: 400,
   depth: 4,
-  maxSize: 12_000,
+  maxSize: 300,
   stories: [
     {
       setup: {},
@@ -91,4 +101,10 @@ export function balancesIn(...lists: number[][]): fc.Arbitrary<number[]> {
  * cannot be divided. They come first, last and anywhere.
  */
 const DECOY = [1, 20, -21, 100, -101, 300, -320, 721, -700];
-export const decoys = [fc.constant(DECOY), fc.constant(DECOY.toReversed()), shuffled(DECOY)];
+export const decoys = [
+  fc.constant(DECOY),
+  fc.constant(DECOY.toReversed()),
+  shuffled(DECOY),
+  // In 32 bits, every group of these adds up to 0.
+  fc.constant([7, 4, 3, -2, -2, -3, -7].map((it) => it * 2 ** 32)),
+];

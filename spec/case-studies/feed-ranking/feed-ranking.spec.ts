@@ -1,6 +1,8 @@
 /** Judges `feed-ranking` by the rules in katas/case-studies/feed-ranking/README.md. */
+import fc from "fast-check";
 import {
   arg,
+  awkward,
   call,
   callAt,
   close,
@@ -13,6 +15,7 @@ import {
   withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/feed-ranking/stub.ts";
+import { varietyCases, authorCases } from "./cases.ts";
 
 type Setup = Omit<Stub.RankerOptions, "clock">;
 
@@ -27,16 +30,35 @@ const PAGES = [
   ["c*1@7", "b*11@2", "b*13@2", "b*17@2", "a*50@1", "a*60@1", "a*70@1", "a*80@1", "a*90@1"],
   [],
 ];
+/** The weights are different odd primes, halved, so that no two scores differ only by rounding. */
+const anyPage = fc
+  .uniqueArray(
+    fc.tuple(
+      fc.constantFrom("a", "b", "a", "A"),
+      fc.constantFrom(3, 5, 7, 11, 13, 17, 19, 23, 29, 97),
+      fc.integer({ min: -5, max: 60 }),
+    ),
+    { selector: ([, prime]) => prime },
+  )
+  .map((posts) => posts.map(([name, prime, ageMs]) => `${name}*${prime / 2}@${ageMs}`));
+/** Scores that are tiny, close or 0. */
+const closeCalls = [
+  ["a*1@700", "b*9@701"],
+  ["a*1@9000", "b*9@9001"],
+  ["a*10000001@0", "b*10000003@0"],
+  ["a*1@0", "a*1@1", "b*1@90000"],
+].map((page) => ({ setup: { ...usual, maxRun: 1 }, steps: [callAt(0, "rank", page, 9)] }));
 const mixed = scripts<Setup>({
   setup: {
     affinityHalfLifeMs: arg.integer(1, 2 ** 40, [20, 7]),
-    postHalfLifeMs: [10, 1, 33],
-    maxRun: [2, 1, 3],
+    postHalfLifeMs: arg.wide([10, 1, 33], fc.constantFrom(2, 7, 49, 3_600_000, 2 ** 32 + 1)),
+    maxRun: arg.wide([2, 1, 3], awkward.count(1, 8)),
   },
   writes: { interact: [5, author, arg.integer(1, 2 ** 33, [1, 4])] },
-  reads: { affinity: [2, author], rank: [3, PAGES, [9, 1, 2, 3]] },
+  reads: { affinity: [2, author], rank: [3, arg.wide(PAGES, anyPage), [9, 1, 2, 3]] },
   gapsMs: [0, 20, 1, 45],
   historySteps: 600,
+  maxSize: 300,
 });
 const crowd = {
   setup: usual,
@@ -128,6 +150,7 @@ defineSpec<typeof Stub>("feed-ranking", ({ FeedRanker }, check) => {
       rule: 1,
       points: 25,
       runs: 40,
+      cases: authorCases({ FeedRanker }),
     },
     mixed.only("interact", "affinity"),
     judged,
@@ -145,8 +168,14 @@ defineSpec<typeof Stub>("feed-ranking", ({ FeedRanker }, check) => {
   );
   check.referee(
     "variety",
-    { claim: "a post that would make a run too long moves down", rule: 4, points: 25, runs: 60 },
-    mixed.only("interact", "rank").with({ stories: [crowd] }),
+    {
+      claim: "a post that would make a run too long moves down",
+      rule: 4,
+      points: 25,
+      runs: 60,
+      cases: varietyCases({ FeedRanker }),
+    },
+    mixed.only("interact", "rank").with({ stories: [crowd, ...closeCalls] }),
     judged,
   );
   check.referee(

@@ -2,6 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/fraud-rules/stub.ts";
+import { burstCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveEngine } from "./model.ts";
 
@@ -50,7 +51,13 @@ defineSpec<typeof Stub>("fraud-rules", ({ FraudEngine }, check) => {
 
   check.model(
     "retry-safe",
-    { claim: "a retry gets the first verdict, and is not counted", rule: 5, points: 15, runs: 40 },
+    {
+      claim: "a retry gets the first verdict, and is not counted",
+      rule: 5,
+      points: 15,
+      runs: 40,
+      cases: burstCases({ FraudEngine }),
+    },
     inputs.retries,
     likeNaive,
   );
@@ -62,6 +69,7 @@ defineSpec<typeof Stub>("fraud-rules", ({ FraudEngine }, check) => {
       rule: [1, 2, 3, 4],
       points: 17,
       runs: 50,
+      swarmRuns: 100,
     },
     inputs.mixed,
     likeNaive,

@@ -1,5 +1,5 @@
 /** Timelines for services, and for a client. */
-import { call, type Step } from "kata/harness";
+import { arg, awkward, call, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 import type { ClientSetup, ServiceSetup } from "./systems.ts";
 
@@ -43,7 +43,11 @@ const repeat = (times: number, ...steps: Step[]): Step[] =>
   Array.from({ length: times }, () => steps).flat();
 
 export const client = timelines<ClientSetup>({
-  setup: { batchSize: [2, 1, 3, 6, 100], lowWater: [0, 1, 2, 8, 3], short: [0, 1, 3] },
+  setup: {
+    batchSize: arg.wide([2, 1, 3, 6, 100], awkward.count(1, 1e6)),
+    lowWater: [0, 1, 2, 8, 3],
+    short: [0, 1, 3],
+  },
   writes: { next: [6] },
   ports: { allocate: {} },
   races: ["same tick", "on answer"],

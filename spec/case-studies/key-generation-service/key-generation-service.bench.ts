@@ -42,11 +42,10 @@ export const bench = defineBench<Subject>("key-generation-service", {
   ],
 });
 
-/** The calls need only promise callbacks, so they finish before the client is weighed. */
-function afterKeys(
+async function afterKeys(
   { KeyClient }: Subject,
   { batchSize, keys }: { batchSize: number; keys: number },
-): Stub.KeyClient {
+): Promise<Stub.KeyClient> {
   let free = 0n;
   const allocate = async (count: number): Promise<Stub.KeyRange> => {
     const first = free;
@@ -55,8 +54,8 @@ function afterKeys(
     return { first, count };
   };
   const client = new KeyClient({ service: { allocate }, batchSize, lowWater: 0, format: String });
-  void (async () => {
-    for (let i = 0; i < keys; i += 1) await client.next();
-  })();
+
+  for (let i = 0; i < keys; i += 1) await client.next();
+
   return client;
 }

@@ -2,13 +2,15 @@
 import { call, construct, defineSpec, equal, notIntegersIn, withSteps } from "kata/harness";
 import { asyncSystem } from "kata/harness/async";
 import type * as Stub from "../../../katas/case-studies/key-generation-service/stub.ts";
+import { conflictCases, rangeCases, exhaustionCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { MemoryStore } from "./memory-store.ts";
 import { NaiveClient } from "./model.ts";
 import { dense, disjoint, noOwnErrors, passesErrorsOn } from "./referees.ts";
 import { openClient, openServices } from "./systems.ts";
 
-defineSpec<typeof Stub>("key-generation-service", ({ KeyClient, KeyService }, check) => {
+defineSpec<typeof Stub>("key-generation-service", (subject, check) => {
+  const { KeyClient, KeyService, KeysExhaustedError } = subject;
   const services = asyncSystem({ KeyService }, openServices);
   const likeNaive = asyncSystem({ KeyClient }, openClient).against({ KeyClient: NaiveClient });
   const create = (store = new MemoryStore()): Stub.KeyService =>
@@ -23,7 +25,13 @@ defineSpec<typeof Stub>("key-generation-service", ({ KeyClient, KeyService }, ch
 
   check.timeline(
     "dense-without-faults",
-    { claim: "without faults, there are no gaps", rule: [2, 3], points: 10, runs: 20 },
+    {
+      claim: "without faults, there are no gaps",
+      rule: [2, 3],
+      points: 10,
+      runs: 20,
+      cases: conflictCases({ KeyService }),
+    },
     inputs.healthy,
     services.refereedBy(dense),
   );
@@ -68,7 +76,13 @@ defineSpec<typeof Stub>("key-generation-service", ({ KeyClient, KeyService }, ch
 
   check.timeline(
     "client-order",
-    { claim: "calls get the numbers in order, each exactly once", rule: 6, points: 15, runs: 20 },
+    {
+      claim: "calls get the numbers in order, each exactly once",
+      rule: 6,
+      points: 15,
+      runs: 20,
+      cases: rangeCases({ KeyClient }),
+    },
     inputs.crowded,
     likeNaive,
   );
@@ -87,7 +101,13 @@ defineSpec<typeof Stub>("key-generation-service", ({ KeyClient, KeyService }, ch
 
   check.timeline(
     "failure-isolation",
-    { claim: "a failed allocation affects only the waiting calls", rule: 8, points: 10, runs: 20 },
+    {
+      claim: "a failed allocation affects only the waiting calls",
+      rule: 8,
+      points: 10,
+      runs: 20,
+      cases: exhaustionCases({ KeyClient, KeysExhaustedError }),
+    },
     inputs.client,
     likeNaive,
   );

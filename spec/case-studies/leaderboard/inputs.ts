@@ -1,5 +1,5 @@
 /** Scripts for `leaderboard`. Few players and few scores make ties common. */
-import { arg, call, type Script, scripts, type Step, verbatim } from "kata/harness";
+import { arg, awkward, call, type Script, scripts, type Step, verbatim } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 
 const MAX_SCORE = 1e12;
@@ -23,9 +23,27 @@ const extremeScript: Script<object, Step> = {
   ],
 };
 
+/** The same read on both sides of each kind of change, which shows a stale cache. */
+const repeatedReads = [call("rank", "b"), call("top", 2), call("around", "b", 1)].flatMap((read) =>
+  [
+    call("remove", "c"),
+    call("remove", "b"),
+    call("add", "a", 5),
+    call("set", "c", 0),
+    call("set", "d", 9),
+  ].map((change) => ({
+    setup: {},
+    steps: [...["a", "b", "c"].map((name, i) => call("set", name, i)), read, change, read],
+  })),
+);
+
 export const mixed = scripts<object>({
   writes: {
-    set: [6, player, arg.value([1, 2, 0, -1, 10, 9], [2 ** 32, -(2 ** 32)])],
+    set: [
+      6,
+      player,
+      arg.wide(arg.value([1, 2, 0, -1, 10, 9], [2 ** 32, -(2 ** 32)]), awkward.count(-1e10, 1e10)),
+    ],
     add: [4, player, arg.oneOf([1, -1, 0, 8], [2 ** 31])],
     remove: [2, player],
   },
@@ -34,7 +52,7 @@ export const mixed = scripts<object>({
   // The property launch-day has the large board.
   maxSize: 40,
   depth: 2,
-  stories: [extremeScript],
+  stories: [extremeScript, ...repeatedReads],
 });
 
 export const ties = mixed.with({

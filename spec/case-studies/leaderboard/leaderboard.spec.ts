@@ -136,6 +136,7 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
       for (let i = 1; i <= players; i += 1) board.set(`p${i}`, 0);
       const lastTwo = [players - 1, players].map((i) => ({ rank: 1, player: `p${i}`, score: 0 }));
       equal(board.around(`p${players}`, 1), lastTwo, `around("p${players}", 1)`);
+      equal(board.around("p19000", 12_000).length, 24_001, 'the length of around("p19000", 12000)');
       equal(
         onShortStack(() => board.top(players)).length,
         players,

@@ -44,6 +44,24 @@ export const borderline: Scenario[] = [
   ],
 }));
 
+/** Two equal requests, whose IDs agree in their low 32 bits. */
+const pairOf = (options: Omit<Scenario, "requests">, prompt: number, answer: number): Scenario => ({
+  ...options,
+  requests: [-1, 2 ** 40 - 1].map((id) => ({ id, prompt, limit: answer, answer, atStep: 1 })),
+});
+
+export const pairs: Scenario[] = [
+  // Both fit until their first token, so a prefill that is counted one step too long overflows the cache.
+  ...[49, 75, 103, 50_000].flatMap((prefill) =>
+    [prefill, 7 * prefill, 7 * prefill + 1].map((prompt) =>
+      pairOf({ cache: 2 * prompt + 2, slots: 2, prefill }, prompt, 3),
+    ),
+  ),
+  // A long prefill and a long answer.
+  pairOf({ cache: 6_000, slots: 1, prefill: 1 }, 5_000, 2),
+  pairOf({ cache: 1_200, slots: 2, prefill: 64 }, 1, 1_100),
+];
+
 export interface Stream {
   /** The request that the stream could starve. */
   readonly one: Omit<Arrival, "id" | "limit">;

@@ -1,4 +1,5 @@
 /** Judges `llm-scheduler` by the rules in katas/case-studies/llm-scheduler/README.md. */
+import fc from "fast-check";
 import { badOptions, call, defineSpec, fail, holds, notIntegersIn } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/llm-scheduler/stub.ts";
 import * as inputs from "./inputs.ts";
@@ -59,6 +60,7 @@ defineSpec<typeof Stub>("llm-scheduler", ({ LlmScheduler }, check) => {
       rule: [3, 4, 5],
       points: 16,
       runs: 200,
+      once: inputs.pairs.map((scenario) => fc.constant(scenario)),
     },
     inputs.small,
     (scenario) => void serve(scenario),

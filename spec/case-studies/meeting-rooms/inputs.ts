@@ -1,4 +1,5 @@
 /** Scripts of calls for `meeting-rooms`. Meetings are short and crowded, so most of them touch or overlap. */
+import fc from "fast-check";
 import { arg, call, scripts } from "kata/harness";
 import type { Room } from "../../../katas/case-studies/meeting-rooms/stub.ts";
 import type { Setup } from "./player.ts";
@@ -34,7 +35,14 @@ const largeOffice = {
 };
 
 export const mixed = scripts<Setup>({
-  setup: { rooms: arg.oneOf([roomsOf(3, 2), roomsOf(2), roomsOf(2, 3, 2)], [[]]) },
+  setup: {
+    rooms: arg.wide(
+      arg.oneOf([roomsOf(3, 2), roomsOf(2), roomsOf(2, 3, 2)], [[]]),
+      fc
+        .array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 5 })
+        .map((sizes) => roomsOf(...sizes)),
+    ),
+  },
   writes: { bookFor: [8, start, minutes, groups], cancel: [3, times(6, (i) => `#${i + 1}`)] },
   reads: { agenda: [2, ["ana", "ben", "cy", "di"]], nextSlot: [2, minutes, groups, start] },
   historySteps: 400,
@@ -62,6 +70,19 @@ export const choices = mixed.only("bookFor", "cancel").with({
         call("bookFor", 1, 2, ["ben"]),
         call("cancel", "#3"),
         call("bookFor", 5, 1, ["cy"]),
+      ],
+    },
+    // Size outweighs any idle time, and the last minute decides a tie at any distance.
+    {
+      setup: { rooms: roomsOf(1, 2) },
+      steps: [call("bookFor", 9e8, 5, ["ana", "ben"]), call("bookFor", 9e8 + 5, 4, ["cy"])],
+    },
+    {
+      setup: { rooms: roomsOf(2, 2) },
+      steps: [
+        call("bookFor", 0, 1, ["ana"]),
+        call("bookFor", 0, 2, ["ben"]),
+        call("bookFor", 9e8, 1, ["cy"]),
       ],
     },
   ],

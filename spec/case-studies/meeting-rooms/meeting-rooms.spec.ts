@@ -1,6 +1,7 @@
 /** Properties of `meeting-rooms`. Rule numbers refer to its README.md. */
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/meeting-rooms/stub.ts";
+import { searchCases, idCases } from "./cases.ts";
 import { choices, crowded, mixed, oddNames, searches, touching } from "./inputs.ts";
 import { NaiveOffice } from "./model.ts";
 import { openOffice, type Setup } from "./player.ts";
@@ -17,6 +18,7 @@ defineSpec<typeof Stub>("meeting-rooms", ({ MeetingRooms }, check) => {
       rule: [2, 5, 6],
       points: 20,
       runs: 50,
+      cases: idCases({ MeetingRooms }),
     },
     crowded,
     likeNaive,
@@ -53,6 +55,7 @@ defineSpec<typeof Stub>("meeting-rooms", ({ MeetingRooms }, check) => {
       rule: 7,
       points: 25,
       runs: 50,
+      cases: searchCases({ MeetingRooms }),
     },
     searches,
     likeNaive,
@@ -65,6 +68,7 @@ defineSpec<typeof Stub>("meeting-rooms", ({ MeetingRooms }, check) => {
       rule: [2, 5, 6, 7],
       points: 16,
       runs: 40,
+      swarmRuns: 100,
     },
     mixed,
     likeNaive,

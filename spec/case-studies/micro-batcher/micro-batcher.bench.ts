@@ -17,8 +17,8 @@ export const bench = defineBench<typeof Stub>("micro-batcher", {
         const run = async (items: number[]): Promise<number[]> => items;
         const batcher = new MicroBatcher({ ...limits, scheduler, run });
         for (let round = 0; round < 200; round += 1) {
-          for (let item = 0; item < 100; item += 1) void batcher.submit(item);
-          await scheduler.advance(10);
+          const answers = Array.from({ length: 100 }, (_, item) => batcher.submit(item));
+          await Promise.all([...answers, scheduler.advance(10)]);
         }
         return batcher;
       },

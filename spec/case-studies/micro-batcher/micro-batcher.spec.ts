@@ -4,6 +4,7 @@ import { badOptions, defineSpec } from "kata/harness";
 import { asyncSystem, leavesNothing, type Timeline } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/micro-batcher/stub.ts";
+import { resultCases, slotCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveBatcher } from "./model.ts";
 
@@ -43,6 +44,7 @@ defineSpec<typeof Stub>("micro-batcher", ({ MicroBatcher, QueueFullError }, chec
       rule: [1, 2, 3],
       points: 24,
       runs: 15,
+      cases: slotCases({ MicroBatcher }),
     },
     inputs.busy,
     likeNaive,
@@ -55,6 +57,7 @@ defineSpec<typeof Stub>("micro-batcher", ({ MicroBatcher, QueueFullError }, chec
       rule: [2, 3, 4],
       points: 14,
       runs: 10,
+      cases: resultCases({ MicroBatcher }),
     },
     inputs.endings,
     likeNaive,

@@ -1,5 +1,5 @@
 /** Scripts of calls for `news-feed`. */
-import { arg, call, scripts, type Step } from "kata/harness";
+import { arg, awkward, call, scripts, type Step } from "kata/harness";
 import type { NewsFeedOptions } from "../../../katas/case-studies/news-feed/stub.ts";
 import { LATEST, PREVIOUS } from "./player.ts";
 
@@ -11,7 +11,7 @@ const content = arg.value(["hi", "yo"], [" Hi\n", " ", "e\u0301", "x".repeat(280
 const cursor = arg.optional([LATEST, LATEST, PREVIOUS]);
 
 export const mixed = scripts<NewsFeedOptions>({
-  setup: { celebrityThreshold: arg.optional([0, 1, Infinity]) },
+  setup: { celebrityThreshold: arg.optional(arg.wide([0, 1, Infinity], awkward.count(0, 6))) },
   writes: {
     postTweet: [6, user, content],
     follow: [4, user, user],
@@ -21,6 +21,7 @@ export const mixed = scripts<NewsFeedOptions>({
   reads: { getNewsfeed: [4, user, arg.integer(1, 200, [10, 1, 2, 3]), cursor] },
   maxSteps: 40,
   historySteps: 600,
+  maxSize: 300,
 });
 
 export const flipping = mixed.only("postTweet", "follow", "unfollow", "getNewsfeed").with({
@@ -55,6 +56,14 @@ export const paging = mixed.with({
       ...times(1_300, (i) => call("postTweet", `u${i < 300 ? i : 0}`, "hi")),
       call("follow", "b", "u0"),
       ...["a", "b"].flatMap(pages),
+    ],
+    // The feed ends just before the end of the largest page, at it, or just after it.
+    [
+      ...times(198, () => call("postTweet", "a", "hi")),
+      ...times(3, () => call("postTweet", "a", "hi")).flatMap((post) => [
+        post,
+        call("getNewsfeed", "a", 200),
+      ]),
     ],
   ].map((steps) => ({ setup: {}, steps })),
 });

@@ -1,6 +1,7 @@
 /** Properties of `news-feed`. Rule numbers refer to its README.md. */
 import { call, defineSpec, holds, notIntegersIn, stringify, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/news-feed/stub.ts";
+import { depthCases, crowdCases } from "./cases.ts";
 import { crossing, flipping, mixed, oddInput, paging } from "./inputs.ts";
 import { NaiveFeed } from "./model.ts";
 import { withCursors } from "./player.ts";
@@ -47,6 +48,7 @@ defineSpec<typeof Stub>("news-feed", ({ NewsFeed }, check) => {
       rule: [2, 5, 6],
       points: 25,
       runs: 50,
+      cases: depthCases({ NewsFeed }),
     },
     paging,
     likeNaive,
@@ -59,6 +61,7 @@ defineSpec<typeof Stub>("news-feed", ({ NewsFeed }, check) => {
       rule: 7,
       points: 15,
       runs: 50,
+      cases: crowdCases({ NewsFeed }),
     },
     crossing,
     likeNaive,

@@ -1,5 +1,5 @@
 /** Timelines for `notification-dispatcher`. */
-import { arg, call, notIntegersIn, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, notIntegersIn, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 import type { Push } from "../../../katas/case-studies/notification-dispatcher/stub.ts";
 
@@ -21,13 +21,13 @@ export const mixed = timelines<Setup>({
       6,
       id,
       arg.options({
-        collapseKey: arg.optional(["k", "j"]),
+        collapseKey: arg.optional(arg.wide(["k", "j"], awkward.key())),
         ttlMs: arg.optional(arg.integer(1, MAX_TTL_MS, [30, 10])),
         urgent: arg.optional([true, false]),
         userId: arg.optional(["bob"]),
       }),
     ],
-    quietFor: [2, [10, 30, 0]],
+    quietFor: [2, arg.wide([10, 30, 0], awkward.timeMs(0, MAX_TTL_MS))],
     toggleMute: [1, ["news", "ads"]],
     toggleDevice: [1, ["phone", "tablet"]],
   },
@@ -62,6 +62,9 @@ export const devices = plain.only("submit").with({
     story([a, ok, retry, wait(10), event.reject("send"), wait(20), retry, wait(40)], two),
     story([a, answer("gone", 1), ok], two),
     story([a, wait(70)], { devices: ["broken", "phone"] }),
+    story([a, answer("gone", 11), retry, wait(10)], {
+      devices: Array.from({ length: 140 }, (_, i) => `d${i}`),
+    }),
   ],
 });
 
@@ -72,6 +75,7 @@ export const changes = plain.only("submit", "toggleMute", "toggleDevice").with({
     story([a, retry, mute, unplug, wait(10)]),
     story([a, retry, call("toggleDevice", "tablet"), wait(10)]),
     story([mute, a, submit("B", { urgent: true }), submit("C", { topic: "ads" })]),
+    story([mute, ...["News", "new", "newsletter"].map((topic) => submit(topic, { topic }))]),
   ],
 });
 
@@ -82,6 +86,15 @@ export const nights = plain.only("submit", "quietFor").with({
     story([quietFor(30), a, mute, wait(30)]),
     story([mute, quietFor(30), a]),
     story([a, retry, quietFor(30), wait(30), retry, wait(20)]),
+    // No check is due during a wait that does not fit into 31 bits.
+    story([
+      quietFor(2.3e9),
+      submit("A", { ttlMs: MAX_TTL_MS }),
+      mute,
+      wait(2.2e9),
+      mute,
+      wait(1e8),
+    ]),
   ],
 });
 
@@ -123,6 +136,21 @@ export const bursts = mixed.only("submit", "quietFor").with({
       mute,
       wait(10),
     ]),
+    // One device's delivery ends, in each way, and the other can still be replaced.
+    ...[
+      [ok, retry],
+      [answer("gone"), retry],
+      [retry, retry, unplug],
+    ].map((ending) => story([keyed("A"), ...ending, wait(10), retry, keyed("B"), wait(20)], two)),
+    // Only the exact user and key count, whatever the topic or the urgency.
+    ...[
+      { userId: "Ann" },
+      { userId: "anna" },
+      { userId: "an" },
+      { collapseKey: "K" },
+      { topic: "ads" },
+      { urgent: true },
+    ].map((more) => story([keyed("A"), retry, keyed("B", more), wait(10)])),
   ],
 });
 

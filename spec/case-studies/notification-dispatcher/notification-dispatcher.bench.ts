@@ -20,10 +20,11 @@ export const bench = defineBench<typeof Stub>("notification-dispatcher", {
           send: async () => "ok",
           onTokenGone: () => undefined,
         });
+        const pending: Promise<unknown>[] = [];
         for (let i = 0; i < 10_000; i += 1) {
           const names = { userId: `user ${i}`, collapseKey: `key ${i}` };
-          void dispatcher.submit({ ...names, topic: "news", body: "", ttlMs: 10 });
-          if (i % 100 === 99) await scheduler.advance(20);
+          pending.push(dispatcher.submit({ ...names, topic: "news", body: "", ttlMs: 10 }));
+          if (i % 100 === 99) await Promise.all([...pending.splice(0), scheduler.advance(20)]);
         }
         return dispatcher;
       },

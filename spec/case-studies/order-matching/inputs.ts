@@ -20,7 +20,7 @@ export const comeback = (name: string): Script<object, Step> =>
 export const queues = scripts({
   writes: { limit: order(6) },
   reads: { open: [1, earlier] },
-  maxSize: 12_000,
+  maxSize: 300,
   historySteps: 600,
   stories: [
     comeback("a"),
@@ -34,18 +34,34 @@ export const queues = scripts({
 
 export const limits = queues.only("limit", "open");
 
-export const cancels = queues.with({
-  writes: { cancel: [2, earlier] },
-  // The first, middle or last order of a queue is canceled, and its ID comes back at the end.
-  stories: ["a", "b", "c"].map((canceled) =>
+const QUEUE = ["a", "b", "c", "d", "e"];
+/** Any two orders leave a queue, so that every link between neighbors is used after a change. */
+const cancelPairs = QUEUE.flatMap((one) =>
+  QUEUE.map((other) =>
     story(
-      ...["a", "b", "c"].map((name) => sell(name, 100, 2)),
-      call("cancel", canceled),
-      sell("d", 100, 2),
-      sell(canceled, 100, 3),
+      ...QUEUE.map((name) => sell(name, 100, 2)),
+      call("cancel", one),
+      call("cancel", other),
+      sell("f", 100, 2),
       buy("x", 100, 20),
     ),
   ),
+);
+
+export const cancels = queues.with({
+  writes: { cancel: [2, earlier] },
+  // The first, middle or last order of a queue is canceled, and its ID comes back at the end.
+  stories: ["a", "b", "c"]
+    .map((canceled) =>
+      story(
+        ...["a", "b", "c"].map((name) => sell(name, 100, 2)),
+        call("cancel", canceled),
+        sell("d", 100, 2),
+        sell(canceled, 100, 3),
+        buy("x", 100, 20),
+      ),
+    )
+    .concat(cancelPairs),
 });
 
 const DATA = { best: [2], depth: [2, side, arg.integer(0, 1e9, [9, 1, 2])] } as const;
@@ -60,6 +76,18 @@ export const marketData = cancels.with({
       call("best"),
       ...["b", "e", "a", "d", "c"].map((name) => call("cancel", name)),
       call("depth", "buy", 1),
+    ),
+    // A deep book at the highest prices, whose inner levels come and go.
+    ...[sell, buy].map((place) =>
+      story(
+        ...Array.from({ length: 140 }, (_, i) => place(`o${i}`, 1e9 - 2 * ((i * 33) % 140), 1)),
+        ...[1, 2, 3, 0].flatMap((i) => [
+          call("cancel", `o${i}`),
+          place(`o${i}`, 1e9 - 21 - 2 * i, 2),
+          call("depth", place === sell ? "sell" : "buy", 140),
+          call("best"),
+        ]),
+      ),
     ),
   ],
 });
@@ -86,6 +114,12 @@ export const kills = marketData.with({
       sell("b", 101, 5),
       call("fillOrKill", "x", "buy", 100, 8),
       call("fillOrKill", "x", "buy", 101, 8),
+    ),
+    // More than 32 bits are on offer, and an order that needs each of 140 prices.
+    story(...QUEUE.flatMap((name) => [sell(name, 5, 1e9), call("fillOrKill", "x", "buy", 5, 7)])),
+    story(
+      ...Array.from({ length: 140 }, (_, i) => buy(`o${i}`, i + 1, 1)),
+      ...[141, 140].map((quantity) => call("fillOrKill", "x", "sell", 1, quantity)),
     ),
   ],
 });

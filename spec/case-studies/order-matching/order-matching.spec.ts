@@ -1,6 +1,7 @@
 /** Properties of `order-matching`, level by level. Rule numbers refer to its README.md. */
 import { type Call, call, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/order-matching/stub.ts";
+import { sweepCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { balance, prices } from "./laws.ts";
 import { NaiveBook } from "./model.ts";
@@ -19,6 +20,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       rule: [2, 3, 4],
       points: 12,
       runs: 20,
+      cases: sweepCases({ OrderBook }),
     },
     inputs.limits,
     subject.refereedBy(balance),
@@ -43,6 +45,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       rule: [1, 3, 5],
       points: 17,
       runs: 40,
+      swarmRuns: 50,
     },
     inputs.queues,
     likeNaive,

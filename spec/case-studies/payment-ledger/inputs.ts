@@ -1,5 +1,6 @@
 /** Scripts of calls for `payment-ledger`. */
-import { arg, call, type Call, scripts } from "kata/harness";
+import fc from "fast-check";
+import { arg, awkward, call, type Call, scripts } from "kata/harness";
 import type { LedgerOptions } from "../../../katas/case-studies/payment-ledger/stub.ts";
 import { move } from "./model.ts";
 
@@ -31,17 +32,33 @@ const tricky = [
   move("bank", "ana", 1e12),
 ];
 
+const anyAccount = fc.constantFrom("bank", "ana", "shop", "Bank", "ban");
+const anyPosting = fc
+  .array(fc.tuple(anyAccount, anyAccount, awkward.count(1, 1e12)), { minLength: 1, maxLength: 3 })
+  .map((moves) => moves.flatMap((it) => move(...it)));
+
 export const mixed = scripts<LedgerOptions>({
-  setup: { mayOverdraw: [["bank"], ["shop", "bank"]] },
+  setup: {
+    mayOverdraw: arg.wide(
+      [["bank"], ["shop", "bank"]],
+      fc.uniqueArray(anyAccount, { maxLength: 5 }),
+    ),
+  },
   writes: {
-    post: [5, key, arg.oneOf(usual, tricky)],
-    hold: [3, key, ["ana", "ana", "bank"], ["shop"], arg.integer(1, 1e12, [6, 4, 10])],
+    post: [5, key, arg.wide(arg.oneOf(usual, tricky), anyPosting)],
+    hold: [
+      3,
+      key,
+      arg.wide(["ana", "ana", "bank"], fc.constantFrom("Bank", "ban", "banker")),
+      arg.wide(["shop"], fc.constantFrom("Shop", "Ana", "fees")),
+      arg.integer(1, 1e12, [6, 4, 10]),
+    ],
     capture: [3, key, earlier, arg.integer(0, 1e12, [4, 0, 6, 7])],
     reverse: [2, key, earlier],
   },
   reads: { balance: [2, account], history: [1, account] },
   historySteps: 400,
-  maxSize: 12_000,
+  maxSize: 300,
   stories: [
     // The oldest key, hold and posting are still known after 300 others.
     story(
@@ -86,6 +103,11 @@ export const reversals = mixed.with({
       undo("D", "top-up"),
     ),
     story(ride, undo("A", "ride"), call("capture", "B", "ride", 4), undo("C", "B")),
+    ...[
+      ...tricky,
+      [...move("bank", "ana", 1e12), ...move("bank", "ana", 1e12)],
+      Array.from({ length: 150 }, (_, i) => move("bank", "shop", i + 1)).flat(),
+    ].map((entries) => story(call("post", "A", entries), undo("B", "A"))),
   ],
 });
 
@@ -123,6 +145,23 @@ export const retries = mixed.with({
       ),
     ),
     ...rivals.flatMap((first) => rivals.map((second) => story(ride, tip, first, second, first))),
+    // Postings that agree in their first entries, in their last, or in their net changes.
+    story(
+      ...[[5, 1], [7, 1], [5, 2], [1, 5], [6], [5], [5, 1, 1], [5, 1]].map((parts) =>
+        call(
+          "post",
+          "K",
+          parts.flatMap((cents) => move("bank", "ana", cents)),
+        ),
+      ),
+    ),
+    // Arguments that read the same when they are written together.
+    story(
+      call("hold", "K", "bank", "a1", 1),
+      call("hold", "K", "bank", "a", 11),
+      call("hold", "K", "banka", "1", 1),
+      call("hold", "k", "bank", "a", 11),
+    ),
   ],
 });
 

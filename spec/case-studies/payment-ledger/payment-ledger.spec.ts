@@ -1,6 +1,7 @@
 /** Properties of `payment-ledger`. Rule numbers refer to its README.md. */
 import { call, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/payment-ledger/stub.ts";
+import { historyCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { move, NaiveLedger } from "./model.ts";
 
@@ -22,7 +23,13 @@ defineSpec<typeof Stub>("payment-ledger", ({ Ledger }, check) => {
 
   check.model(
     "retry-safe",
-    { claim: "a key stands for one successful request", rule: 3, points: 20, runs: 30 },
+    {
+      claim: "a key stands for one successful request",
+      rule: 3,
+      points: 20,
+      runs: 30,
+      cases: historyCases({ Ledger }),
+    },
     inputs.retries,
     likeNaive,
   );

@@ -1,9 +1,9 @@
 /** Scripts of calls for `presence-tracker`. Most steps fall on or beside a deadline. */
-import { arg, call, callAt, scripts, type Step } from "kata/harness";
+import { arg, awkward, call, callAt, scripts, type Step } from "kata/harness";
 import type { Setup } from "./player.ts";
 
 const user = arg.key(["ana", "ben"], ["Ana", "10", "é"]);
-const device = ["phone", "laptop"];
+const device = arg.wide(["phone", "laptop"], awkward.key());
 const WATCHERS = ["w1", "w2", "w3"];
 const LISTENERS = ["L1", "L2", "L3", "L4"];
 const USUAL = { ttlMs: 10, graceMs: 5 };
@@ -23,6 +23,7 @@ export const mixed = scripts<Setup>({
   reads: { get: [4, user], onlineCount: [2] },
   gapsMs: [0, 0, 0, 1, 4, 5, 10],
   historySteps: 400,
+  maxSize: 300,
   stories: [
     // A late goodbye, and one device that leaves before the other.
     [beat(0), close(10), callAt(14, "get", "ana"), callAt(15, "get", "ana")],

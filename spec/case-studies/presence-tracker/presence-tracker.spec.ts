@@ -2,6 +2,7 @@
 import { call, construct, defineSpec, equal, notIntegersIn, system, verbatim } from "kata/harness";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/presence-tracker/stub.ts";
+import { listenerCases, crowdCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveTracker } from "./model.ts";
 import { openTracker } from "./player.ts";
@@ -19,6 +20,7 @@ defineSpec<typeof Stub>("presence-tracker", ({ PresenceTracker }, check) => {
       rule: [1, 2, 3],
       points: 40,
       runs: 40,
+      swarmRuns: 100,
     },
     inputs.mixed,
     likeNaive,
@@ -31,6 +33,7 @@ defineSpec<typeof Stub>("presence-tracker", ({ PresenceTracker }, check) => {
       rule: [2, 4],
       points: 27,
       runs: 40,
+      cases: crowdCases({ PresenceTracker }),
     },
     inputs.watched,
     likeNaive,
@@ -38,7 +41,13 @@ defineSpec<typeof Stub>("presence-tracker", ({ PresenceTracker }, check) => {
 
   check.model(
     "subscriptions",
-    { claim: "subscribing again replaces; unsubscribing ends one", rule: 6, points: 12, runs: 40 },
+    {
+      claim: "subscribing again replaces; unsubscribing ends one",
+      rule: 6,
+      points: 12,
+      runs: 40,
+      cases: listenerCases({ PresenceTracker }),
+    },
     inputs.subscriptions,
     likeNaive,
   );

@@ -1,6 +1,8 @@
 /** Judges `resume-playback` by the rules in katas/case-studies/resume-playback/README.md. */
-import { arg, call, callAt, defineSpec, scripts, system, withSteps } from "kata/harness";
+import fc from "fast-check";
+import { arg, awkward, call, callAt, defineSpec, scripts, system, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/resume-playback/stub.ts";
+import { creditCases, rowCases } from "./cases.ts";
 import { NaiveHistory } from "./model.ts";
 
 const durationMsOf = (id: string): number => (id === "b" ? 200 : 100);
@@ -17,18 +19,30 @@ const reportsAt = (...positions: number[]): Stub.Report[] =>
     positions.map((positionMs) => ({ positionMs, watchedAtMs, sentAtMs })),
   );
 
+const anyReport = fc
+  .tuple(fc.nat(210), awkward.timeMs(0, 1e13), awkward.timeMs(0, 1e11))
+  .map(([positionMs, watchedAtMs, ageMs]) => ({
+    positionMs,
+    watchedAtMs,
+    sentAtMs: watchedAtMs + ageMs,
+  }));
+
 type Setup = Pick<Stub.HistoryOptions, "finishedPercent">;
 
 const mixed = scripts<Setup>({
-  setup: { finishedPercent: [95, 100, 94] },
-  writes: { report: [7, video, reportsAt(30, 95, 94, 0, 189, 190)], dismiss: [2, video] },
+  setup: { finishedPercent: arg.wide([95, 100, 94], awkward.count(1, 100)) },
+  writes: {
+    report: [7, video, arg.wide(reportsAt(30, 95, 94, 0, 189, 190), anyReport)],
+    dismiss: [2, video],
+  },
   reads: { resume: [2, video], continueWatching: [3, arg.integer(0, 2 ** 32, [9, 1, 2])] },
   gapsMs: [0, 10, 1],
+  maxSize: 300,
 });
 const tie = {
   setup: { finishedPercent: 95 },
   steps: [
-    ...["a", "B", "c"].map((id) => callAt(0, "report", id, reportsAt(30)[0])),
+    ...["a", "B", "c", "9", "10"].map((id) => callAt(0, "report", id, reportsAt(30)[0])),
     callAt(0, "continueWatching", 9),
   ],
 };
@@ -62,13 +76,19 @@ defineSpec<typeof Stub>("resume-playback", ({ WatchHistory }, check) => {
       claim: "a video is finished from finishedPercent on, until it is watched again later",
       rule: [1, 2, 3],
       points: 20,
+      cases: creditCases({ WatchHistory }),
     },
     mixed.only("report", "resume"),
     likeNaive,
   );
   check.model(
     "the-row",
-    { claim: "the row has the unfinished videos, latest first", rule: [1, 2, 4], points: 20 },
+    {
+      claim: "the row has the unfinished videos, latest first",
+      rule: [1, 2, 4],
+      points: 20,
+      cases: rowCases({ WatchHistory }),
+    },
     mixed.only("report", "continueWatching").with({ stories: [tie] }),
     likeNaive,
   );

@@ -1,5 +1,6 @@
 /** Scripts of calls for `room-nights`. */
-import { arg, callAt, scripts } from "kata/harness";
+import fc from "fast-check";
+import { arg, awkward, callAt, scripts } from "kata/harness";
 import type { NightRule, RoomType } from "../../../katas/case-studies/room-nights/stub.ts";
 import { DAY_MS, days, FIRST, LATEST, PREVIOUS, type Setup } from "./player.ts";
 
@@ -21,6 +22,15 @@ const RESTRICTIONS: NightRule[] = [
   { minStay: 1, closedToArrival: false },
   {},
 ];
+const anyRule = fc.record(
+  {
+    rooms: awkward.count(0, 10_000),
+    minStay: fc.integer({ min: 1, max: 5 }),
+    closedToArrival: fc.boolean(),
+  },
+  { requiredKeys: [], noNullPrototype: true },
+);
+const TYPES = ["king", "kingsize", "single"];
 const LAST_DAY_MS = 1e7 * DAY_MS;
 
 export const mixed = scripts<Setup>({
@@ -33,11 +43,12 @@ export const mixed = scripts<Setup>({
     hold: [6, type, stay, arg.optional(arg.integer(1, 1e6, [1, 2]))],
     confirm: [2, which],
     cancel: [2, which],
-    setNight: [2, type, night, [...STOCKS, ...RESTRICTIONS]],
+    setNight: [2, type, night, arg.wide<NightRule>([...STOCKS, ...RESTRICTIONS], anyRule)],
   },
   reads: { available: [3, type, stay] },
   gapsMs: [0, 0, 0, 0, 1, 4, 10],
   historySteps: 600,
+  maxSize: 300,
   stories: [
     {
       // 300 stays and rules at once, then the ends of every range.
@@ -52,7 +63,22 @@ export const mixed = scripts<Setup>({
         callAt(LAST_DAY_MS, "cancel", FIRST),
         callAt(LAST_DAY_MS, "setNight", "twin", days(0), { rooms: 10_000, minStay: 1_000 }),
         ...[999, 1_000].map((n) => callAt(LAST_DAY_MS, "hold", "twin", days(0, n))),
+        callAt(LAST_DAY_MS, "available", "twin", days(0, 1_000)),
       ],
+    },
+    {
+      // Each type has its own rooms and overbooking, up to the last night of the longest stay.
+      setup: {
+        types: TYPES.map((name, i) => ({ name, rooms: 7 + i, overbookPercent: 17 * i })),
+        holdMs: 10,
+      },
+      steps: TYPES.flatMap((name) => [
+        callAt(0, "hold", name, days(999, 1_001), 2),
+        callAt(0, "hold", name, days(0, 1_000)),
+        callAt(0, "available", name, days(999, 1_000)),
+        callAt(0, "cancel", LATEST),
+        callAt(0, "available", name, days(0, 1_000)),
+      ]),
     },
   ],
 });
@@ -88,7 +114,12 @@ const overDays = mixed.with({
 });
 
 export const limits = overDays.with({
-  setup: { types: OVERBOOKED },
+  setup: {
+    types: arg.wide(
+      OVERBOOKED,
+      awkward.share(10_000).map(({ total, percent }) => twins(total, percent)),
+    ),
+  },
   writes: { setNight: [3, type, night, STOCKS] },
   // The stay begins too soon to overbook, and its fuller night is far enough away until midnight.
   stories: OVERBOOKED.map((types) => ({

@@ -2,6 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/room-nights/stub.ts";
+import { expiryCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveHotel } from "./model.ts";
 import { openHotel, type Setup } from "./player.ts";
@@ -33,6 +34,7 @@ defineSpec<typeof Stub>("room-nights", ({ RoomNights }, check) => {
       rule: [7, 8, 9],
       points: 10,
       runs: 20,
+      cases: expiryCases({ RoomNights }),
     },
     inputs.deadlines,
     likeNaive,

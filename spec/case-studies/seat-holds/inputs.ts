@@ -1,5 +1,6 @@
 /** Scripts of calls for `seat-holds`. */
-import { arg, callAt, scripts } from "kata/harness";
+import fc from "fast-check";
+import { arg, awkward, callAt, scripts } from "kata/harness";
 import type { Seat } from "../../../katas/case-studies/seat-holds/stub.ts";
 import { FIRST, LATEST, PREVIOUS, type Setup } from "./player.ts";
 
@@ -9,7 +10,8 @@ const times = <Item>(length: number, make: (i: number) => Item): Item[] =>
 
 /** Every map has these seats. */
 const [A, B, C, D] = [at(0, 0), at(0, 1), at(0, 2), at(1, 1)];
-const buyer = ["ana", "ben"];
+const buyer = arg.wide(["ana", "ben"], awkward.key());
+const order = arg.wide(["o1", "o2", "o3"], awkward.key());
 const which = [LATEST, LATEST, PREVIOUS, FIRST];
 const LATE_MS = 1e15 - 2_000;
 
@@ -25,7 +27,7 @@ export const mixed = scripts<Setup>({
   },
   writes: {
     hold: [6, buyer, [[A], [B], [D], [B, A], [D, C], [C, A, D]]],
-    confirm: [3, which, ["o1", "o2", "o3"]],
+    confirm: [3, which, order],
     release: [2, which],
     holdTogether: [2, buyer, arg.integer(1, 1e6, [1, 2, 3])],
   },
@@ -53,6 +55,16 @@ export const mixed = scripts<Setup>({
         callAt(0, "holdTogether", "ben", 10_000),
         callAt(0, "confirm", LATEST, "o1"),
         callAt(10, "counts"),
+      ],
+    },
+    {
+      // Both ends of many rows, listed backwards, and a payment that is repeated years later.
+      setup: { rows: [10_000, ...times(300, () => 2)], holdMs: 10 },
+      steps: [
+        callAt(0, "hold", "ana", [...times(300, (i) => at(300 - i, i % 2)), at(0, 9_999), A]),
+        ...[0, 1e13].map((ms) => callAt(ms, "confirm", FIRST, "o1")),
+        callAt(1e13, "holdTogether", "ben", 1),
+        callAt(1e13, "confirm", LATEST, "o1"),
       ],
     },
   ],
@@ -98,17 +110,20 @@ export const deadlines = mixed.with({
 
 export const payments = mixed.with({
   setup: { rows: [[12, 2]] },
-  writes: { confirm: [10, which, ["o1", "o2", "o3"]] },
+  writes: { confirm: [10, which, order] },
 });
 
 export const groups = mixed.only("hold", "holdTogether", "release").with({
   setup: {
-    rows: [
-      [5, 3],
-      [3, 3, 3],
-      [12, 2],
-      [3, 7, 4, 7],
-    ],
+    rows: arg.wide(
+      [
+        [5, 3],
+        [3, 3, 3],
+        [12, 2],
+        [3, 7, 4, 7],
+      ],
+      fc.array(fc.integer({ min: 3, max: 40 }), { minLength: 2, maxLength: 6 }),
+    ),
     maxPerBuyer: arg.optional([5]),
   },
   writes: { holdTogether: [12, buyer, [1, 2, 3, 4]] },

@@ -2,6 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/seat-holds/stub.ts";
+import { expiryCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveMap } from "./model.ts";
 import { openMap, type Setup } from "./player.ts";
@@ -37,6 +38,7 @@ defineSpec<typeof Stub>("seat-holds", ({ SeatMap }, check) => {
       rule: [3, 5],
       points: 15,
       runs: 30,
+      cases: expiryCases({ SeatMap }),
     },
     inputs.deadlines,
     likeNaive,

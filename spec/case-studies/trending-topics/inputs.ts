@@ -1,6 +1,6 @@
 /** Scripts of calls for `trending-topics`. */
 import fc from "fast-check";
-import { arg, callAt, type Scripts, scripts } from "kata/harness";
+import { arg, awkward, callAt, type Scripts, scripts } from "kata/harness";
 import type { TrendingOptions } from "../../../katas/case-studies/trending-topics/stub.ts";
 
 export type Setup = Omit<TrendingOptions, "clock">;
@@ -14,7 +14,7 @@ export const mixed = scripts<Setup>({
     windowMs: arg.oneOf([20, 10, 30, 14, 60], [3_600, 6e9]),
     refreshMs: arg.oneOf([10, 1, 7, 10], [3e9]),
     k: arg.integer(1, 1_000_000, [3, 1, 2]),
-    minCount: [1, 2, 3, 1],
+    minCount: arg.wide([1, 2, 3, 1], awkward.count(1, 12)),
   },
   where: ({ windowMs, refreshMs }) => windowMs % refreshMs === 0 && windowMs / refreshMs <= 3_600,
   writes: { record: [6, topic, arg.optional(arg.integer(1, 2 ** 40, [1, 2, 3]))] },
@@ -48,12 +48,47 @@ function over(topics: string[]): Scripts<Setup> {
 
 export const borders = over(["a"])
   .only("record", "countOf")
-  .with({ gapsMs: [0, 1, 9, 10] });
+  .with({
+    gapsMs: [0, 1, 9, 10],
+    // Both sides of each border, for slots that floating point divides badly, and at a real date.
+    stories: [3, 49, 103, 60_000].flatMap((refreshMs) =>
+      [0, 1e10].map((first) => ({
+        setup: { ...USUAL, refreshMs, windowMs: 2 * refreshMs },
+        steps: [1, 2, 3, 4]
+          .flatMap((slot) => [-1, 0].map((ms) => (first + slot) * refreshMs + ms))
+          .flatMap((atMs) => [callAt(atMs, "record", "a"), callAt(atMs, "countOf", "a")]),
+      })),
+    ),
+  });
 
 /** Neither alphabetical nor numeric order agrees with `<` here. */
 export const tied = over(["a", "b", "z", "é", "10", "9"]).only("record", "top");
 
-export const spelled = over(["a", "#A", " ａ ", "##a", "é", "E\u0301", "e", "null", "", " # "]);
+export const spelled = over([
+  "a",
+  "#A",
+  " ａ ",
+  "##a",
+  "é",
+  "E\u0301",
+  "e",
+  "null",
+  "",
+  " # ",
+]).with({
+  // One topic is a spelling of another.
+  stories: [
+    {
+      setup: USUAL,
+      steps: [0, 10, 20].flatMap((atMs) =>
+        ["##a", "#a", "a"].flatMap((raw, i) => [
+          callAt(atMs, "record", raw, 4 ** i),
+          callAt(atMs, "countOf", raw),
+        ]),
+      ),
+    },
+  ],
+});
 
 export const oddTopics = over([
   "__proto__",
@@ -96,6 +131,8 @@ export const SPELLINGS: [raw: string, topic: string | null][] = [
   ["##", "#"],
   ["# # a", "# a"],
   ...["", " ", "#", " #\t", "＃"].map((raw): [string, null] => [raw, null]),
+  ["E=mc²", "e=mc2"],
+  ["\u00b4a", "\u0301a"],
 ];
 
 export const LONG_SPELLINGS: typeof SPELLINGS = [

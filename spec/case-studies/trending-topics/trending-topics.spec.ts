@@ -93,6 +93,7 @@ defineSpec<typeof Stub>("trending-topics", ({ TrendingTopics, normalizeTopic }, 
         [best],
         'top() with k = 1, one slot after record("t" + i, i + 1) for each i',
       );
+      equal(trends.countOf("t0"), 1, 'countOf("t0")');
     },
   );
 

@@ -1,5 +1,5 @@
 /** Scripts of calls for `typeahead`. */
-import { arg, call, type Scripts, scripts, verbatim } from "kata/harness";
+import { arg, awkward, call, type Scripts, scripts, verbatim } from "kata/harness";
 
 export interface Setup {
   readonly maxK: number | undefined;
@@ -13,7 +13,7 @@ const text = arg.key(
   ["a", "ab", "aa", "aba", "b", "ba", "bb", "c"],
   ["10", "9", "0", "é", "😀", "x".repeat(200)],
 );
-const prefix = ["", "a", "b", "ab", "ac", "d", "abab", ""];
+const prefix = arg.wide(["", "a", "b", "ab", "ac", "d", "abab", ""], awkward.key());
 const delta = arg.optional(
   arg.oneOf([2, 3, 5, -1, -2], [0, 2 ** 31, 2 ** 32, 2 ** 40, -(2 ** 40)]),
 );
@@ -21,11 +21,16 @@ const delta = arg.optional(
 const siblings = Array.from({ length: 300 }, (_, i) => String.fromCodePoint(0x4e00 + i));
 
 export const mixed = scripts<Setup>({
-  setup: { maxK: arg.oneOf([2, 3, 10, 50], [undefined]) },
+  setup: {
+    maxK: arg.wide<number | undefined>(
+      arg.oneOf([2, 3, 10, 50], [undefined]),
+      awkward.count(2, 50),
+    ),
+  },
   writes: { record: [10, text, delta], remove: [2, text] },
   reads: { suggest: [6, prefix, k], weightOf: [1, text], size: 1 },
   historySteps: 400,
-  maxSize: 12_000,
+  maxSize: 300,
   stories: [
     {
       // 300 texts that differ in their first character, then the best fall to the bottom.
@@ -85,7 +90,16 @@ export const tied = over(["a", "z", "é", "_", "1", "az", "aé", "a_"], ["", "a"
 export const spelled = over(
   ["a", " A ", "ab", "a b", "A \t b\n", "é", "E\u0301", "e"],
   ["", " ", "a", " A", "a ", "A\t\u00a0", "a  b", "e", "e\u0301"],
-);
+).with({
+  stories: [
+    {
+      setup: { maxK: 10 },
+      steps: ["record", "weightOf", "remove"].map((method) =>
+        call(method, `a${" ".repeat(1_100)}b`),
+      ),
+    },
+  ],
+});
 
 export const SPELLINGS = [
   "",

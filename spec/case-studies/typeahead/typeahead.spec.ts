@@ -10,6 +10,7 @@ import {
   withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/typeahead/stub.ts";
+import { crowdCases } from "./cases.ts";
 import {
   falling,
   MAX_K,
@@ -43,6 +44,7 @@ defineSpec<typeof Stub>("typeahead", ({ Typeahead, fold }, check) => {
       rule: [3, 4, 5],
       points: 35,
       runs: 40,
+      swarmRuns: 100,
     },
     mixed,
     likeNaive,
@@ -55,6 +57,7 @@ defineSpec<typeof Stub>("typeahead", ({ Typeahead, fold }, check) => {
       rule: [3, 4],
       points: 25,
       runs: 40,
+      cases: crowdCases({ Typeahead }),
     },
     falling,
     likeNaive,

@@ -15,7 +15,10 @@ type Story = Script<Setup, Step>;
 const PAGE = "https://a.com";
 /** Few keys, so that aliases, generated keys and lookups meet. All are valid aliases. */
 const key = arg.key(["sale", "news", "sale", "new-1"], ["Sale", "0000", "Z".repeat(32)]);
-const apiKey = arg.oneOf(["ann-1", "ann-2", "ann-1", "bob-1"], ["nobody", "ann", ""]);
+const apiKey = arg.oneOf(
+  ["ann-1", "ann-2", "ann-1", "bob-1"],
+  ["nobody", "ann", "", "Ann-1", "anna-1", "ANN-1"],
+);
 const url = arg.value([PAGE, "http://b.com/", "https://c.com/Shoes?q=1#top"], []);
 const lifetimeMs = arg.optional(arg.integer(1, 1e14, [2, 1, 3, 10]));
 export const old = (name: string, expiresAtMs: number | null = null): UrlRecord => ({
@@ -43,6 +46,12 @@ export const mixed = scripts<Setup>({
   reads: { records: 1, getUrl: [8, key], clicks: [3, apiKey, key], nextKeyCalls: 1 },
   gapsMs: [0, 0, 0, 1, 1, 2],
   historySteps: 400,
+  maxSize: 300,
+  // Owners whose names look alike.
+  stories: ["Ann-1", "anna-1"].map((other) => ({
+    setup: { cacheSize: 2, stored: [old("sale")] },
+    steps: ["clicks", "deleteUrl"].map((method) => call(method, other, "sale")),
+  })),
 });
 
 /** A link is followed, ends in some way at its expiry, and its key may be used again. */
@@ -105,6 +114,16 @@ export const redirects = mixed.with({
         ...visits(...MANY, "new-2", "new-1"),
       ],
     },
+    // The longest URL, under generated keys that no alias could be.
+    ...["7", "a.b", "123e4567-e89b-12d3-a456-426614174000"].map((name) => ({
+      setup: { cacheSize: 1, nextKeys: [name] },
+      steps: [
+        call("createGenerated", "ann-1", `${PAGE}/`.padEnd(2_048, "x")),
+        ...visits(name, name),
+        call("clicks", "ann-1", name),
+        call("deleteUrl", "ann-1", name),
+      ],
+    })),
   ],
 });
 
@@ -113,7 +132,7 @@ export const collisions = mixed.with({
   writes: { createGenerated: [8, apiKey, url, lifetimeMs] },
   stories: [
     {
-      setup: { cacheSize: 2, nextKeys: MANY.map(() => "sale"), stored: [old("sale")] },
+      setup: { cacheSize: 2, nextKeys: Array<string>(1_100).fill("sale"), stored: [old("sale")] },
       steps: [call("createGenerated", "ann-1", PAGE), call("records")],
     },
   ],

@@ -11,6 +11,7 @@ import {
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/url-shortener/stub.ts";
+import { crowdCases } from "./cases.ts";
 import {
   collisions,
   lifeCycles,
@@ -26,7 +27,13 @@ import { MemoryStore } from "./memory-store.ts";
 import { NaiveShortener } from "./model.ts";
 
 type Exports = Pick<typeof Stub, "UrlShortener">;
-const API_KEYS = { "ann-1": "ann", "ann-2": "ann", "bob-1": "bob" };
+const API_KEYS = {
+  "ann-1": "ann",
+  "ann-2": "ann",
+  "bob-1": "bob",
+  "Ann-1": "Ann",
+  "anna-1": "anna",
+};
 
 function open(
   it: Exports,
@@ -95,6 +102,7 @@ defineSpec<typeof Stub>("url-shortener", ({ UrlShortener }, check) => {
       rule: 9,
       points: 22,
       runs: 50,
+      cases: crowdCases({ UrlShortener }),
     },
     redirects,
     watched.against({ UrlShortener: NaiveShortener }),

@@ -1,8 +1,9 @@
 /** Judges `video-pipeline` by the rules in katas/case-studies/video-pipeline/README.md. */
 import { construct, defineSpec, equal, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/video-pipeline/stub.ts";
+import { retryCases } from "./cases.ts";
 import { NaivePipeline } from "./model.ts";
-import { jobOf, nameOf, optionsOf, reports, type Setup } from "./workers.ts";
+import { jobOf, joins, nameOf, optionsOf, reports, type Setup } from "./workers.ts";
 
 const mixed = reports("complete", "fail", "redrive", "complete again", "fail again");
 
@@ -30,6 +31,7 @@ defineSpec<typeof Stub>("video-pipeline", ({ VideoPipeline }, check) => {
       claim: "a job is issued as soon as all that it needs has completed",
       rule: [1, 2, 6],
       points: 30,
+      once: joins,
     },
     reports("complete"),
     likeNaive,
@@ -46,7 +48,12 @@ defineSpec<typeof Stub>("video-pipeline", ({ VideoPipeline }, check) => {
   );
   check.model(
     "redrive",
-    { claim: "a redrive gives only the dead jobs a new round of attempts", rule: 4, points: 18 },
+    {
+      claim: "a redrive gives only the dead jobs a new round of attempts",
+      rule: 4,
+      points: 18,
+      cases: retryCases({ VideoPipeline }),
+    },
     reports("fail", "fail", "complete", "redrive"),
     likeNaive,
   );
@@ -68,7 +75,7 @@ defineSpec<typeof Stub>("video-pipeline", ({ VideoPipeline }, check) => {
     [
       {
         stages: ["probe", "encode[] after probe", "package after encode"],
-        chunks: 1_800,
+        chunks: 5_000,
         maxAttempts: 1,
       },
     ],

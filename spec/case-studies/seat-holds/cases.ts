@@ -1,0 +1,30 @@
+/** Worked cases for `seat-holds`: sizes and values that its generators do not reach. */
+import { equal, upTo, type WorkedCases } from "kata/harness";
+import { VirtualClock } from "kata/kit";
+import type * as Stub from "../../../katas/case-studies/seat-holds/stub.ts";
+
+export function expiryCases({ SeatMap }: Pick<typeof Stub, "SeatMap">): WorkedCases {
+  return {
+    "of 12,000 holds, 1,100 are sold and the others end at once; the last is confirmed too late":
+      () => {
+        const clock = new VirtualClock();
+        const map = new SeatMap({ clock, rows: [6_000, 6_000], holdMs: 10, maxPerBuyer: 1 });
+        const ids = Array.from(
+          upTo(12_000),
+          (i) => map.hold(`b${i}`, [{ row: i % 2, seat: i >> 1 }])?.id ?? "refused",
+        );
+        for (const i of upTo(1_100)) map.confirm(ids[i]!, `o${i}`);
+        equal(map.confirm(ids.at(-1)!, "o0"), null, "the first order, for another hold");
+        clock.set(10);
+        equal(map.confirm(ids.at(-1)!, "late"), null, "the late payment");
+        const { free, held, sold } = map.counts();
+        equal([free, held, sold], [10_900, 0, 1_100], "free, held and sold seats");
+        equal(
+          map.confirm(ids[0]!, "o0")?.soldAtMs,
+          0,
+          "soldAtMs, when the first payment is repeated",
+        );
+        equal(map.holdTogether("b0", 1), null, "a seat beyond the first buyer's limit");
+      },
+  };
+}
