@@ -13,6 +13,7 @@ import {
 } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/databases/btree-index/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { hostileKeys, mixed, oddKeys, ranges, writes } from "./inputs.ts";
 import { NaiveIndex } from "./model.ts";
 import { drawPages, judgePages } from "./pages.ts";
@@ -32,14 +33,26 @@ defineSpec<typeof Stub>("btree-index", ({ BTreeIndex }, check) => {
 
   check.model(
     "matches-model",
-    { claim: "the index answers like a sorted Map", rule: [1, 3], points: 25, runs: 20 },
+    {
+      claim: "the index answers like a sorted Map",
+      rule: [1, 3],
+      points: 25,
+      runs: 20,
+      swarmRuns: 60,
+    },
     mixed,
     likeNaive,
   );
 
   check.model(
     "ranges",
-    { claim: "a range is the matching part of the sorted pairs", rule: 3, points: 20, runs: 25 },
+    {
+      claim: "a range is the matching part of the sorted pairs",
+      rule: 3,
+      points: 20,
+      runs: 25,
+      cases: sizeCases({ BTreeIndex }),
+    },
     ranges,
     likeNaive,
   );

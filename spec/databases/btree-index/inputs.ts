@@ -1,5 +1,5 @@
 /** Scripts for `btree-index`, with enough keys and steps for a tree of several levels. */
-import { arg, call, type Script, scripts, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, scripts, type Step } from "kata/harness";
 import type { BTreeOptions, RangeOptions } from "../../../katas/databases/btree-index/stub.ts";
 
 const key = arg.key(Array.from("abcdefghijklmnopqrstuvwxyz"));
@@ -11,11 +11,16 @@ const range = arg.options<RangeOptions>({
 });
 
 export const mixed = scripts<BTreeOptions>({
-  setup: { maxKeys: arg.oneOf([3, 3, 5, 7], [1_023]) },
+  setup: {
+    maxKeys: arg.wide(
+      arg.oneOf([3, 3, 5, 7], [1_023]),
+      awkward.count(1, 15).map((half) => 2 * half + 1),
+    ),
+  },
   writes: { set: [6, key, arg.value()], delete: [3, key] },
   reads: { get: [2, key], range: [2, range], size: 1 },
   maxSteps: 80,
-  maxSize: 12_000,
+  maxSize: 300,
 });
 
 const bounds = ["", "b", "c", "f"].flatMap((from) =>
@@ -33,7 +38,7 @@ export const ranges = mixed.only("set", "delete", "range").with({
   })),
 });
 
-const fillAndEmpty = (maxKeys: number, keys: string): Script<BTreeOptions, Step> => ({
+const fillAndEmpty = (maxKeys: number, keys: Iterable<string>): Script<BTreeOptions, Step> => ({
   setup: { maxKeys },
   steps: [
     ...Array.from(keys, (it) => call("set", it, 1)),
@@ -55,7 +60,15 @@ const sorting = (...keys: string[]): Script<BTreeOptions, Step> => ({
 
 export const oddKeys = ranges.with({
   writes: { set: [6, odd, [1]], delete: [1, odd] },
-  stories: [sorting("a", "B"), sorting("9", "10"), sorting("é", "f")],
+  stories: [
+    sorting("a", "B"),
+    sorting("9", "10"),
+    sorting("é", "f"),
+    fillAndEmpty(
+      3,
+      awkward.longKeys(4_201).flatMap((it) => [it, `${it}a`]),
+    ),
+  ],
 });
 
 export const hostileKeys = ranges.with({

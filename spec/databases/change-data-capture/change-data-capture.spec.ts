@@ -1,14 +1,19 @@
 /** Judges `change-data-capture` by the rules in katas/databases/change-data-capture/README.md. */
 import fc from "fast-check";
-import { arg, call, defineSpec, longScripts, scripts, system } from "kata/harness";
+import { arg, awkward, call, defineSpec, longScripts, scripts, system } from "kata/harness";
 import type * as Stub from "../../../katas/databases/change-data-capture/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { openPipeline, type Setup } from "./driver.ts";
 
-const key = ["a", "b", "c", "a", ""];
-const tx = ["T", "U"];
+const key = arg.wide(["a", "b", "c", "a", ""], awkward.key());
+const tx = arg.wide(["T", "U"], fc.constantFrom("T", "U", "V", "W"));
 
 const following = scripts<Setup>({
-  setup: { oldRows: [1, 2, 0, 5], batch: [10, 1, 2, 3], chunkSize: [2, 1, 3] },
+  setup: {
+    oldRows: [1, 2, 0, 5],
+    batch: arg.wide([10, 1, 2, 3], awkward.count(1, Infinity)),
+    chunkSize: arg.wide([2, 1, 3], awkward.count(1, Infinity)),
+  },
   writes: {
     put: [4, key, arg.optional([""])],
     remove: [2, key],
@@ -34,6 +39,16 @@ const largeTransaction = story(
   call("commit", "T"),
 );
 
+/** One transaction writes or deletes the same row again. */
+const repeats = [
+  ["x", "x"],
+  ["x", "y", "x"],
+  [null, null],
+  ["x", null, "x", null],
+].map((rows) =>
+  story(small, ...rows.map((row) => call("write", "T", "a", row)), call("commit", "T")),
+);
+
 defineSpec<typeof Stub>("change-data-capture", ({ Connector }, check) => {
   const judging = (...rules: number[]) => {
     let checks: (() => void)[] = [];
@@ -53,7 +68,8 @@ defineSpec<typeof Stub>("change-data-capture", ({ Connector }, check) => {
       claim: "committed writes come out in commit order, and no others",
       rule: 1,
       points: 25,
-      once: [longScripts(following), largeTransaction],
+      cases: sizeCases({ Connector }),
+      once: [longScripts(following), largeTransaction, ...repeats],
     },
     following,
     judging(1),
@@ -87,6 +103,7 @@ defineSpec<typeof Stub>("change-data-capture", ({ Connector }, check) => {
       runs: 150,
       once: [
         story({ oldRows: 700, batch: 10, chunkSize: 300 }, snapshot),
+        story({ oldRows: 1_200, batch: 10, chunkSize: 1_100 }, snapshot),
         story(small, call("write", "T", "a"), call("rollBack", "T"), snapshot),
         story({ ...small, chunkSize: 1 }, call("put", ""), snapshot),
       ],

@@ -105,7 +105,7 @@ export function openPipeline(
   return {
     put: (key: string, row?: string) => db.put(key, row),
     remove: (key: string) => db.put(key, null),
-    write: (tx: string, key: string) => db.write(tx, key),
+    write: (tx: string, key: string, row?: string | null) => db.write(tx, key, row),
     commit: (tx: string) => db.end(tx, "commit"),
     rollBack: (tx: string) => db.end(tx, "rollback"),
     foreignWatermark: () => void db.writeWatermark(),

@@ -3,6 +3,7 @@ import { badOptions, defineSpec, within } from "kata/harness";
 import { asyncSystem, type Referee } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/databases/connection-pool/stub.ts";
+import { validationCases, queueCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaivePool } from "./model.ts";
 import { openPool } from "./system.ts";
@@ -50,6 +51,7 @@ defineSpec<typeof Stub>(
         rule: [6, 9],
         points: 14,
         runs: 10,
+        cases: queueCases({ ConnectionPool }),
       },
       inputs.timeouts,
       withTimers,
@@ -74,6 +76,7 @@ defineSpec<typeof Stub>(
         rule: [1, 2, 7, 9],
         points: 10,
         runs: 10,
+        cases: validationCases({ ConnectionPool }),
       },
       inputs.breakages,
       likeNaive,

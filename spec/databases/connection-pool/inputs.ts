@@ -1,5 +1,5 @@
 /** Timelines for `connection-pool`: one with everything, and one for each rule with its stories. */
-import { arg, call, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 
 export interface Setup {
@@ -12,7 +12,9 @@ export interface Setup {
 }
 
 const [id, pick, broken] = [arg.newId(), [0, 1, 2], arg.optional([true, false])];
-const limit = (...usual: number[]) => arg.optional(arg.oneOf(usual, [1, Infinity, 2 ** 33]));
+const anyMs = awkward.timeMs(1, 2 ** 33);
+const limit = (...usual: number[]) =>
+  arg.optional(arg.wide(arg.oneOf(usual, [1, Infinity, 2 ** 33]), anyMs));
 const lifetimes = { idleTimeoutMs: limit(5, 10), maxLifetimeMs: limit(10, 20) };
 const limits = { max: arg.integer(1, 1_000, [1, 2, 3]), acquireTimeoutMs: [10] };
 const waitsMs = [10, 5, 1, 4, 9];
@@ -21,7 +23,7 @@ export const mixed = timelines<Setup>({
   setup: {
     ...limits,
     ...lifetimes,
-    acquireTimeoutMs: arg.oneOf([10, 20], [1, 2 ** 32]),
+    acquireTimeoutMs: arg.wide(arg.oneOf([10, 20], [1, 2 ** 32]), anyMs),
     validate: arg.optional(["returns false", "throws"] as const),
     destroy: arg.optional(["throws"] as const),
   },
@@ -147,6 +149,31 @@ export const expiries = basic.with({
       wait(2 ** 32),
       release,
       wait(2 ** 32),
+    ),
+    // Of three connections of different ages, the one that expires became idle first, second or last.
+    ...[
+      [0, 0, 0],
+      [1, 0, 0],
+      [2, 1, 0],
+    ].flatMap((picks) =>
+      [Infinity, 18].map((idleTimeoutMs) =>
+        story(
+          { max: 3, maxLifetimeMs: 20, idleTimeoutMs },
+          A,
+          B,
+          C,
+          created,
+          wait(2),
+          created,
+          wait(2),
+          created,
+          ...picks.map((it) => call("release", it)),
+          wait(17),
+          call("acquire", "D"),
+          wait(2),
+          call("acquire", "E"),
+        ),
+      ),
     ),
   ],
 });

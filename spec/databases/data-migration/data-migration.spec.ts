@@ -1,8 +1,9 @@
 /** Judges `data-migration` by the rules in katas/databases/data-migration/README.md. */
 import fc from "fast-check";
-import { call, defineSpec, type Step } from "kata/harness";
+import { arg, awkward, call, defineSpec, type Step } from "kata/harness";
 import { asyncSystem, event, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/databases/data-migration/stub.ts";
+import { sizeCases } from "./cases.ts";
 import {
   backfillCompletes,
   failsWithItsStore,
@@ -14,10 +15,10 @@ import {
 } from "./referees.ts";
 import { effectOn, oldTable, type Rows, storeOn } from "./stores.ts";
 
-const key = ["a", "b", "a", ""];
+const key = arg.wide(["a", "b", "a", ""], awkward.key());
 const port = { weight: 8, answersLate: true };
 const mixed = timelines<Setup>({
-  setup: { oldRows: [1, 2, 0, 3], batch: [2, 1, 3] },
+  setup: { oldRows: [1, 2, 0, 3], batch: arg.wide([2, 1, 3], awkward.count(1, Infinity)) },
   writes: {
     set: [5, key, ["1", "2", "3", ""]],
     delete: [2, key],
@@ -127,6 +128,7 @@ defineSpec<typeof Stub>("data-migration", ({ Migrator }, check) => {
       rule: 4,
       points: 30,
       runs: 60,
+      cases: sizeCases({ Migrator }),
       once: [
         ...[set, remove].flatMap((write) => [
           story(backfill, takeEffect("from"), write, resolve("from", 1), resolve("to")),
@@ -143,7 +145,7 @@ defineSpec<typeof Stub>("data-migration", ({ Migrator }, check) => {
         ]),
         story(backfill, resolve("from"), resolve("from"), reject("to"), finish, backfill),
         storyOf({ oldRows: 2, batch: 1 }, call("set", "", ""), finish, backfill),
-        storyOf({ oldRows: 270, batch: 260 }, backfill),
+        storyOf({ oldRows: 30, batch: 26 }, backfill),
       ],
     },
     mixed,
@@ -175,6 +177,16 @@ defineSpec<typeof Stub>("data-migration", ({ Migrator }, check) => {
         story(...missed(set), cutover, backfill, finish, cutover),
         story(backfill, finish, ...outage, ...switched),
         story(backfill, finish, set, cutover, resolve("from"), cutover, finish, cutover),
+        // A dirty key stays dirty through a read, and through a write or a repair that fails.
+        ...[set, remove].flatMap((write) =>
+          [
+            [get],
+            ...[set, remove, backfill].flatMap((next) => [
+              [next, reject("from")],
+              [next, resolve("from"), reject("to")],
+            ]),
+          ].map((later) => story(...missed(write), ...later, finish, cutover)),
+        ),
       ],
     },
     mixed,

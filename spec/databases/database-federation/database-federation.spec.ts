@@ -1,7 +1,17 @@
 /** Judges `database-federation` by the rules in katas/databases/database-federation/README.md. */
 import fc from "fast-check";
-import { defineSpec, equal, fail, stringify, verbatim, within } from "kata/harness";
+import {
+  awkward,
+  defineSpec,
+  equal,
+  fail,
+  inSwarm,
+  stringify,
+  verbatim,
+  within,
+} from "kata/harness";
 import type * as Stub from "../../../katas/databases/database-federation/stub.ts";
+import { sizeCases } from "./cases.ts";
 import {
   matching,
   naiveJoin,
@@ -23,7 +33,7 @@ function joinsOf(values: Stub.Value[]): fc.Arbitrary<Join> {
   const column = fc.constantFrom("a", "k", "b");
   const source = fc.record({
     operators: fc.subarray<Stub.Condition["op"]>(["=", "<", ">", "in"]),
-    maxIn: fc.constantFrom(2, 1, 3),
+    maxIn: inSwarm<number>(fc.constantFrom(2, 1, 3), awkward.count(1, Infinity)),
     rows: fc.array(fc.tuple(value, value, value), { maxLength: 6, size: "max" }),
   });
   const condition = fc.record({
@@ -61,6 +71,18 @@ const large = fc.constant({
 });
 const oddKeys = [null, 0, "", 1, "1"].map((key) => [key, 1, 1]);
 const odd = fc.constant({ left: sideOf(oddKeys), right: sideOf(oddKeys) });
+
+/** Conditions on one column that differ only in type, case or a fraction. */
+const LOOKALIKES = [1, "1", 1.5, -1, 9, 10, "9", "10", "B", "a", "A", 2 ** 32 + 1];
+const lookalikes = LOOKALIKES.flatMap((value, i) =>
+  (["=", "<", ">"] as const).flatMap((op) => {
+    const side = sideOf(LOOKALIKES.map((key) => [key, 1, 1]));
+    const first = { column: "k", op, value };
+    return [[first], [first, { ...first, value: LOOKALIKES.at(i - 1)! }]].map((where) =>
+      fc.constant<Join>({ left: { ...side, where }, right: side }),
+    );
+  }),
+);
 
 const inAnyOrder = (items: readonly unknown[]) =>
   items
@@ -112,7 +134,7 @@ defineSpec<typeof Stub>("database-federation", ({ join }, check) => {
       rule: 2,
       points: 15,
       runs: 150,
-      once: [odd],
+      once: [odd, ...lookalikes],
     },
     mixedJoins,
     sameAnswer,
@@ -164,6 +186,7 @@ defineSpec<typeof Stub>("database-federation", ({ join }, check) => {
       rule: 5,
       points: 22,
       runs: 100,
+      cases: sizeCases({ join }),
       once: [large],
     },
     fc.oneof({ withCrossShrink: true }, joins, joinsOf([1, null, 2])),

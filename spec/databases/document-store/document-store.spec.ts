@@ -1,7 +1,9 @@
 /** Properties of `document-store`. Rule numbers refer to its README.md. */
 import { arg, call, defineSpec, holds, scripts, system, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/databases/document-store/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { MemoryDisk, NaiveStore } from "./model.ts";
+import { lives } from "./stories.ts";
 
 interface Setup {
   readonly indexes: readonly string[];
@@ -57,6 +59,7 @@ const mixed = scripts<Setup>({
   reads: { find: [8, filter], get: [1, id] },
   maxSize: 300,
   historySteps: 400,
+  stories: lives,
 });
 const scans = mixed.only("put", "find").with({ setup: { indexes: [[]] } });
 
@@ -137,14 +140,20 @@ defineSpec<typeof Stub>("document-store", ({ DocumentStore }, check) => {
 
   check.model(
     "arrays",
-    { claim: "a path continues in every element of an array", rule: 3, points: 15, runs: 40 },
+    {
+      claim: "a path continues in every element of an array",
+      rule: 3,
+      points: 15,
+      runs: 40,
+      cases: sizeCases({ DocumentStore }),
+    },
     scans.with({ writes: { put: [6, id, nested] } }),
     likeNaive,
   );
 
   check.model(
     "matches-model",
-    { claim: "an index never changes an answer", rule: 5, points: 30, runs: 50 },
+    { claim: "an index never changes an answer", rule: 5, points: 30, runs: 50, swarmRuns: 60 },
     mixed,
     likeNaive,
   );
@@ -152,7 +161,7 @@ defineSpec<typeof Stub>("document-store", ({ DocumentStore }, check) => {
   check.referee(
     "reads",
     { claim: "a call reads no more documents than it needs", rule: 6, points: 20, runs: 50 },
-    mixed.withoutSweep(),
+    mixed.with({ stories: lives }),
     system({ DocumentStore }, (it, setup: Setup) => {
       const disk = new MemoryDisk();
       return metered(driven(new it.DocumentStore(disk), setup), disk);

@@ -1,4 +1,4 @@
-/** Budgets of `graph-store`: records read, in a random graph. */
+/** Budgets of `graph-store`: records read, mostly in a random graph. */
 import { type CallCounter, defineBench } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/databases/graph-store/stub.ts";
@@ -37,6 +37,20 @@ export const bench = defineBench<typeof Stub>("graph-store", {
       what: "records read by within, for 2 hops (reference: 9)",
       maxRatio: 2,
       run: (subject, counter) => open(subject, counter).within("n1", 2, "out"),
+    },
+    {
+      id: "shared-friends",
+      rule: 7,
+      what: "records read by within, for 3 hops through layers of 10 (reference: 21)",
+      maxRatio: 1.2,
+      run: ({ GraphStore }, counter) => {
+        // Each node follows all of the next layer, so many paths lead to it.
+        const edges = Array.from({ length: 300 }, (_, i): Edge => [
+          `n${Math.floor(i / 10)}`,
+          `n${10 * Math.floor(1 + i / 100) + (i % 10)}`,
+        ]);
+        new GraphStore(counter.watch(new MemoryTable(edges), ["get"])).within("n0", 3, "out");
+      },
     },
     {
       id: "both-ends",

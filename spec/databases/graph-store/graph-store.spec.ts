@@ -1,7 +1,17 @@
 /** Properties of `graph-store`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { arg, call, defineSpec, scripts, system, withSteps, type Step } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  defineSpec,
+  scripts,
+  type Step,
+  system,
+  withSteps,
+} from "kata/harness";
 import type * as Stub from "../../../katas/databases/graph-store/stub.ts";
+import { chainCases, reachCases } from "./cases.ts";
 import { type Edge, listed, MemoryTable, naiveGraph } from "./model.ts";
 
 interface Setup {
@@ -18,7 +28,7 @@ const mixed = scripts<Setup>({
   reads: {
     within: [2, id, arg.integer(0, 1e6, [1, 2]), ["out", "in"]],
     distance: [2, id, id],
-    popular: [1, [1, 2, 3]],
+    popular: [1, arg.wide([1, 2, 3], awkward.count(1, Infinity))],
   },
   maxSize: 300,
   historySteps: 200,
@@ -88,6 +98,7 @@ defineSpec<typeof Stub>("graph-store", ({ GraphStore }, check) => {
       rule: 4,
       points: 20,
       runs: 40,
+      cases: reachCases({ GraphStore }),
     },
     onGraphs(
       fc
@@ -103,6 +114,7 @@ defineSpec<typeof Stub>("graph-store", ({ GraphStore }, check) => {
       claim: "distance is the length of a shortest path",
       rule: 5,
       points: 20,
+      cases: chainCases({ GraphStore }),
       once: [onChain(call("distance", "0", "400"))],
     },
     onGraphs(fc.tuple(node, node).map((ends) => call("distance", ...ends))),

@@ -17,9 +17,12 @@ import {
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/databases/hash-index/stub.ts";
+import { sizeCases } from "./cases.ts";
 import {
   churn,
+  emptied,
   exactFits,
+  hugeFiles,
   laterSteps,
   merge,
   mixed,
@@ -57,7 +60,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       points: 10,
       runs: 10,
     },
-    mixed.with({ stories: [exactFits] }),
+    mixed.with({ stories: [exactFits, ...hugeFiles] }),
     {
       subject: (setup) => observed(subject, setup),
       referee: ({ maxFileBytes }) => {
@@ -90,7 +93,13 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
 
   check.referee(
     "space-bound",
-    { claim: "a merge leaves little more than the live data", rule: 8, points: 10, runs: 10 },
+    {
+      claim: "a merge leaves little more than the live data",
+      rule: 8,
+      points: 10,
+      runs: 10,
+      once: emptied.map((script) => fc.constant(script)),
+    },
     churn,
     {
       subject: (setup) => observed(subject, setup),
@@ -168,11 +177,16 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
 
   check.vector(
     "large-data",
-    { claim: "long keys, large values and many keys survive", rule: [1, 10], points: 4 },
+    {
+      claim: "long keys, large values and many keys survive",
+      rule: [1, 10],
+      points: 4,
+      cases: sizeCases({ HashIndexStore }),
+    },
     [
       { keys: 2, keyBytes: 1_000, valueBytes: 256 },
       { keys: 2, keyBytes: 256, valueBytes: 65_536 },
-      { keys: 1, keyBytes: 4, valueBytes: 2 ** 20 },
+      { keys: 1, keyBytes: 1_000, valueBytes: 2 ** 20 },
       { keys: 300, keyBytes: 4, valueBytes: 300 },
     ],
     ({ keys, keyBytes, valueBytes }) => {

@@ -1,5 +1,5 @@
 /** Scripts for `hash-index`. A value is text with one character per byte. */
-import { arg, call, scripts, type Step } from "kata/harness";
+import { arg, awkward, call, scripts, type Step } from "kata/harness";
 
 export interface Setup {
   readonly maxFileBytes: number;
@@ -14,7 +14,7 @@ const LONG_VALUES = [30, 45, 57, 90, 140].map((length) => "x".repeat(length));
 const key = arg.key(["a", "b", "c"], ["", "A", "é", "😀", "\0\n"]);
 
 export const mixed = scripts<Setup>({
-  setup: { maxFileBytes: [64, 65, 100, 512] },
+  setup: { maxFileBytes: arg.wide([64, 65, 100, 512], awkward.count(64, Infinity)) },
   writes: {
     put: [8, key, arg.value([...SHORT_VALUES, ...LONG_VALUES], [])],
     delete: [4, key],
@@ -23,10 +23,17 @@ export const mixed = scripts<Setup>({
   },
   reads: { get: [10, key], keys: [1], size: 1 },
   maxSteps: 40,
-  maxSize: 10_500,
+  maxSize: 300,
   historySteps: 500,
   // The sequences with restarts go deeper.
   depth: 3,
+  // The smallest record may consist of zeros alone.
+  stories: [
+    {
+      setup: { maxFileBytes: 512 },
+      steps: [call("put", "", ""), call("put", "a", "1"), reopen, call("keys")],
+    },
+  ],
 });
 
 /** Whatever the format, some pair of these records fills a file exactly. */
@@ -36,6 +43,19 @@ export const exactFits = {
     [100, 0, length].map((bytes) => call("put", "a", "x".repeat(bytes))),
   ).flat(),
 };
+
+export const hugeFiles = [2 ** 31, 2 ** 32 + 1].map((maxFileBytes) => ({
+  setup: { maxFileBytes },
+  steps: ["a", "b"].map((it) => call("put", it, "1")),
+}));
+
+/** All or nearly all of the files are garbage, which this store or an earlier one has left. */
+export const emptied = [call("delete", "a"), call("put", "a", "")].flatMap((last) =>
+  [[last], [last, reopen], [merge, last]].map((end) => ({
+    setup: { maxFileBytes: 64 },
+    steps: [...LONG_VALUES.map((it) => call("put", "a", it)), ...end, merge],
+  })),
+);
 
 export const oddKeys = mixed.with({
   stories: [["\ufeffa"], ["__proto__", "constructor"], ["é", "e\u0301"]].map((keys) => {

@@ -1,13 +1,17 @@
 /** Judges `index-selection` by the rules in katas/databases/index-selection/README.md. */
 import fc from "fast-check";
-import { close, defineSpec, equal, holds, stringify, within } from "kata/harness";
+import { awkward, close, defineSpec, equal, holds, inSwarm, stringify, within } from "kata/harness";
 import type * as Stub from "../../../katas/databases/index-selection/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { naivePlan } from "./model.ts";
 import { type Case, evenData, openTable, project, satisfies } from "./table.ts";
 
 const column = fc.constantFrom("a", "b", "c");
 const columns = fc.uniqueArray(column, { minLength: 1, maxLength: 3 });
-const value = fc.constantFrom(1, 0, 2, 10, -1);
+const value = inSwarm<number>(
+  fc.constantFrom(1, 0, 2, 10, -1),
+  fc.constantFrom(0.5, 0.25, 0, -0.5, 2 ** 32, 2 ** 32 + 1),
+);
 const predicates = fc
   .array(fc.record({ column, op: fc.constantFrom("=", "<", ">", "="), value }), { maxLength: 4 })
   .map((all) =>
@@ -16,17 +20,32 @@ const predicates = fc
     ),
   );
 const queries = fc.record(
-  { select: columns, where: predicates, orderBy: column, limit: fc.constantFrom(1, 2, 20) },
+  {
+    select: columns,
+    where: predicates,
+    orderBy: column,
+    limit: inSwarm<number>(fc.constantFrom(1, 2, 20), awkward.count(1, Infinity)),
+  },
   { requiredKeys: ["select", "where"] },
 );
-const rows = fc.constantFrom(1_000_000, 1_000, 1, 5e9);
-const plans = fc.record({ rows, index: fc.option(columns), query: queries });
-const cases: fc.Arbitrary<Case> = fc.record({
-  rows,
-  indexes: fc.array(columns, { maxLength: 3 }),
-  query: queries,
-  data: fc.array(fc.tuple(value, value, value), { maxLength: 12 }),
-});
+const rows = inSwarm<number>(fc.constantFrom(1_000_000, 1_000, 1, 5e9), awkward.count(1, 1e12));
+const counts = awkward.count(1, 1e9);
+const distinct = fc.record({ a: counts, b: counts, c: counts });
+/** Swarm runs draw the statistics too. */
+const withStatistics = <T extends object>(usual: fc.Arbitrary<T>): fc.Arbitrary<T> =>
+  inSwarm<T>(
+    usual,
+    fc.tuple(usual, distinct).map(([input, drawn]) => ({ ...input, distinct: drawn })),
+  );
+const plans = withStatistics(fc.record({ rows, index: fc.option(columns), query: queries }));
+const cases: fc.Arbitrary<Case> = withStatistics(
+  fc.record({
+    rows,
+    indexes: fc.array(columns, { maxLength: 3 }),
+    query: queries,
+    data: fc.array(fc.tuple(value, value, value), { maxLength: 12 }),
+  }),
+);
 const large = fc.constant<Case>({
   rows: 600,
   indexes: [],
@@ -41,7 +60,7 @@ defineSpec<typeof Stub>("index-selection", ({ explain, run }, check) => {
   const compare =
     (judge: (actual: Stub.Plan, expected: Stub.Plan) => void) =>
     (input: { rows: number; index: Stub.Index | null; query: Stub.Query }) => {
-      const { table } = openTable({ rows: input.rows, indexes: input.index ? [input.index] : [] });
+      const { table } = openTable({ ...input, indexes: input.index ? [input.index] : [] });
       const actual = explain(table, structuredClone(input.query), table.indexes[0] ?? null);
       judge(actual, naivePlan(table, input.query, input.index));
     };
@@ -98,6 +117,7 @@ defineSpec<typeof Stub>("index-selection", ({ explain, run }, check) => {
       rule: 6,
       points: 15,
       runs: 200,
+      cases: sizeCases({ run }),
       once: [large],
     },
     cases,

@@ -12,6 +12,7 @@ export interface Case {
   indexes: Index[];
   query: Query;
   data?: number[][];
+  distinct?: Table["distinct"];
 }
 
 export const satisfies = (row: Row, where: readonly Predicate[]): boolean =>
@@ -30,7 +31,7 @@ interface Usage {
   pages: number;
 }
 
-export function openTable({ rows, indexes, data = [] }: Omit<Case, "query">): {
+export function openTable({ rows, indexes, distinct, data = [] }: Omit<Case, "query">): {
   table: Table;
   stored: Row[];
   used: Usage;
@@ -39,7 +40,7 @@ export function openTable({ rows, indexes, data = [] }: Omit<Case, "query">): {
   const used: Usage = { paths: [], read: [], fetches: 0, pages: 0 };
   const table: Table = {
     rows,
-    distinct: { a: 4, b: 1_000, c: 50 },
+    distinct: { a: 4, b: 1_000, c: 50, ...distinct },
     indexes: structuredClone(indexes),
     *scan() {
       used.paths.push({ index: null, bounds: [] });

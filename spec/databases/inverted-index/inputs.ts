@@ -1,6 +1,6 @@
 /** Texts, queries and scripts of calls for `inverted-index`. */
 import fc from "fast-check";
-import { arg, call, scripts } from "kata/harness";
+import { arg, awkward, call, type Script, scripts, type Step } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type { InvertedIndexOptions } from "../../../katas/databases/inverted-index/stub.ts";
 
@@ -60,7 +60,20 @@ const words = arg.oneOf(
 const limit = arg.optional(arg.integer(0, Infinity, [1, 2, 100]));
 
 export const mixed = scripts<InvertedIndexOptions>({
-  setup: { k1: arg.optional([0.5, 0, 100]), b: arg.optional([0.3, 0, 1]) },
+  setup: {
+    k1: arg.optional(
+      arg.wide(
+        [0.5, 0, 100],
+        awkward.count(0, 10_000).map((n) => n / 7),
+      ),
+    ),
+    b: arg.optional(
+      arg.wide(
+        [0.3, 0, 1],
+        fc.nat(49).map((n) => n / 49),
+      ),
+    ),
+  },
   writes: { add: [6, id, text], remove: [2, id] },
   reads: { match: [3, filter], search: [3, words, limit], size: 1 },
 });
@@ -91,8 +104,69 @@ const manyIds = arg.key(
   [],
 );
 const many = { writes: { add: [3, manyIds, text] }, maxSteps: 40 } as const;
-export const matches = mixed.only("add", "match").with(many);
-export const searches = mixed.only("add", "search").with(many);
+
+const story = (
+  texts: string[],
+  method: string,
+  queries: string[],
+): Script<InvertedIndexOptions, Step> => ({
+  setup: {},
+  steps: [
+    ...texts.map((it, i) => call("add", `d${i}`, it)),
+    ...queries.map((it) => call(method, it)),
+  ],
+});
+const TEXTS = ["a b", "b a", "ab", "a b ab", "a a a b", "a b a b c", "b"];
+const LOOKALIKES = [
+  "a",
+  "-a",
+  "ab",
+  "a-b",
+  "b-a",
+  "-a-b",
+  '"-a b"',
+  '-"-a"',
+  '" a\nb "',
+  "a-a-b",
+  "a-b-c",
+];
+const LONG_WORDS = awkward.longKeys(4_201);
+/** They differ only in the last of 301 words. */
+const LONG_TEXTS = ["a", "b"].map(
+  (last) => `${Array.from({ length: 300 }, (_, i) => i).join(" ")} ${last}`,
+);
+
+export const matches = mixed.only("add", "match").with({
+  ...many,
+  stories: [
+    story(
+      TEXTS,
+      "match",
+      ["\t", "\n", "\r\n"].flatMap((gap) => [`a${gap}b`, `b${gap}-a`]),
+    ),
+    ...LOOKALIKES.map((first) =>
+      story(
+        TEXTS,
+        "match",
+        LOOKALIKES.map((second) => `${first} ${second}`),
+      ),
+    ),
+    story(LONG_WORDS, "match", LONG_WORDS),
+    story(
+      LONG_TEXTS,
+      "match",
+      LONG_TEXTS.flatMap((it) => [it, `"${it}"`]),
+    ),
+  ],
+});
+export const searches = mixed.only("add", "search").with({
+  ...many,
+  stories: [
+    story(["a", "", ""], "search", ["a"]),
+    story(["a ".repeat(1_100), "a b"], "search", ["a"]),
+    story(LONG_TEXTS, "search", LONG_TEXTS),
+  ],
+});
 
 export const oddQueries = matches.with({
   reads: { match: [3, ['"a b', '-"a b', "a !", "a -", "-! a", '"" a', "－a", "＂b a＂"]] },

@@ -27,7 +27,12 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
 
   check.property(
     "tokenizes",
-    { claim: "a text yields its words, normalized and in lowercase", rule: 1, points: 10 },
+    {
+      claim: "a text yields its words, normalized and in lowercase",
+      rule: 1,
+      points: 10,
+      once: [fc.constant({ text: "A".repeat(4_201), tokens: ["a".repeat(4_201)] })],
+    },
     tokenized,
     ({ text, tokens }) => equal(tokenize(text), tokens, `tokenize(${stringify(text)})`),
   );
@@ -114,6 +119,7 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
         "1000000",
         'the first hit of search("a", 1)',
       );
+      equal(index.match("a").length, documents, 'the length of match("a")');
     },
   );
 

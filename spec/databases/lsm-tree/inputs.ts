@@ -12,8 +12,11 @@ const bound = arg.optional(key);
 
 export const mixed = scripts<Setup>({
   setup: {
-    memtableEntries: arg.oneOf([1, 2, 3, 4], [2 ** 32 + 1]),
-    fanout: [2, 3, 2, 16],
+    memtableEntries: arg.wide(
+      arg.oneOf([1, 2, 3, 4], [2 ** 32 + 1]),
+      fc.integer({ min: 1, max: 12 }),
+    ),
+    fanout: arg.wide([2, 3, 2, 16], fc.integer({ min: 2, max: 16 })),
   },
   writes: {
     put: [12, key, arg.value(["1", "2", "3"], [""])],
@@ -60,6 +63,14 @@ export const growing = mixed.with({
         ),
         call("range", "k2", undefined, 2),
         call("range", "k2", "k201"),
+      ],
+    },
+    // The memtable counts keys, not bytes or writes.
+    {
+      setup: { memtableEntries: 3, fanout: 2 },
+      steps: [
+        call("put", "a", "x".repeat(70_000)),
+        ...Array<Step>(300).fill(call("put", "b", "1")),
       ],
     },
   ],

@@ -13,6 +13,7 @@ import {
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/databases/lsm-tree/stub.ts";
+import { filterCases } from "./cases.ts";
 import { edges, growing, mixed, oddKeys, type Setup, sinkingScripts } from "./inputs.ts";
 import { NaiveTree } from "./model.ts";
 import { type Io, log, readCost, runLifecycle } from "./referees.ts";
@@ -100,7 +101,12 @@ defineSpec<typeof Stub>("lsm-tree", ({ LsmTree }, check) => {
   // There are at least 2,000 pairs. A filter with a true rate of 2% fails with a chance below 1e-14.
   check.vector(
     "bloom-effect",
-    { claim: "a lookup of an absent key asks few runs", rule: [1, 10], points: 15 },
+    {
+      claim: "a lookup of an absent key asks few runs",
+      rule: [1, 10],
+      points: 15,
+      cases: filterCases({ LsmTree }),
+    },
     [{ keys: 3_500, memtableEntries: 500, fanout: 4 }],
     ({ keys, ...setup }) => {
       const runs = new Runs();

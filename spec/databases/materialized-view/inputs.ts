@@ -1,5 +1,5 @@
 /** Scripts of changes and reads for `materialized-view`. The spec numbers the changes. */
-import { arg, call, scripts, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, scripts, type Step } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 
 export interface Setup {
@@ -9,9 +9,12 @@ export interface Setup {
 
 const OPEN = { oslo: "north", rome: "south", lima: "north" };
 const sale = arg.key(["a", "b", "c", "d", "e"]);
-const store = arg.oneOf(["oslo", "rome", "lima"], ["", "a"]);
-const region = arg.oneOf(["north", "south"], ["", "oslo"]);
-const amount = arg.value([10, 30, 5, 0, -5, 9, 100], [1e9, -1e9]);
+const store = arg.wide(arg.oneOf(["oslo", "rome", "lima"], ["", "a"]), awkward.key());
+const region = arg.wide(arg.oneOf(["north", "south"], ["", "oslo"]), awkward.key());
+const amount = arg.wide(
+  arg.value([10, 30, 5, 0, -5, 9, 100], [1e9, -1e9]),
+  awkward.count(-1e9, 1e9),
+);
 
 export const mixed = scripts<Setup>({
   setup: { stores: [OPEN, {}, OPEN] },
@@ -22,6 +25,7 @@ export const mixed = scripts<Setup>({
     deleteStore: [2, store],
   },
   reads: { get: [3, region], rows: [2], lsn: 1 },
+  maxSize: 300,
 });
 
 const times = (length: number, make: (i: number) => Step[]): Step[] =>
@@ -40,9 +44,9 @@ export const sales = mixed.only("putSale", "deleteSale", "get", "rows").with({
 });
 
 /** Deletes a third of the sales from anywhere, and the rest from the lowest or the highest on. */
-function drain(direction: number): Script<Setup, Step> {
+function drain(direction: number, offset = 0): Script<Setup, Step> {
   const random = new SeededRandom(1);
-  const amounts = Array.from({ length: 150 }, () => random.below(200) - 50);
+  const amounts = Array.from({ length: 150 }, () => offset + random.below(200) - 50);
   const rest = [...amounts.keys()]
     .slice(50)
     .sort((a, b) => direction * (amounts[a]! - amounts[b]!));
@@ -51,7 +55,7 @@ function drain(direction: number): Script<Setup, Step> {
 
 export const extremes = sales.with({
   writes: { putSale: [4, sale, ["oslo", "lima"], [1, 2, 3]] },
-  stories: [drain(1), drain(-1)],
+  stories: [drain(1), drain(-1), drain(1, -9e8), drain(-1, 9e8)],
 });
 
 export const replays = mixed.with({ writes: { replay: [6, [1, 2, 3, 8, 1_000]] } });

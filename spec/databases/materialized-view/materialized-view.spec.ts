@@ -1,6 +1,7 @@
 /** Properties of `materialized-view`. Rule numbers refer to its README.md. */
 import { call, defineSpec, notIntegersIn, system, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/databases/materialized-view/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { extremes, large, mixed, oddNames, replays, sales, type Setup } from "./inputs.ts";
 import { NaiveView } from "./model.ts";
 
@@ -51,7 +52,13 @@ defineSpec<typeof Stub>("materialized-view", ({ SalesByRegion }, check) => {
 
   check.model(
     "matches-model",
-    { claim: "answers match the query as stores change", rule: [1, 3, 4], points: 30, runs: 40 },
+    {
+      claim: "answers match the query as stores change",
+      rule: [1, 3, 4],
+      points: 30,
+      runs: 40,
+      swarmRuns: 80,
+    },
     mixed,
     likeNaive,
   );
@@ -65,7 +72,13 @@ defineSpec<typeof Stub>("materialized-view", ({ SalesByRegion }, check) => {
 
   check.model(
     "large-tables",
-    { claim: "the totals stay right in large tables", rule: [1, 2, 3], points: 10, runs: 1 },
+    {
+      claim: "the totals stay right in large tables",
+      rule: [1, 2, 3],
+      points: 10,
+      runs: 1,
+      cases: sizeCases({ SalesByRegion }),
+    },
     large,
     likeNaive,
   );

@@ -1,5 +1,6 @@
 /** Tables for `normalization`, written with one letter per column. */
 import fc from "fast-check";
+import { inSwarm } from "kata/harness";
 import type { Table } from "../../../katas/databases/normalization/stub.ts";
 
 export interface Sketch {
@@ -34,7 +35,10 @@ function drawn(
 ): fc.Arbitrary<Sketch> {
   const side = (maxLength: number) => fc.array(fc.nat(419), { minLength: shortest, maxLength });
   return fc
-    .tuple(fc.integer({ min: 3, max: 6 }), fc.array(fc.tuple(side(3), side(2)), { maxLength: 7 }))
+    .tuple(
+      fc.integer({ min: 3, max: 6 }),
+      fc.array(fc.tuple(inSwarm(side(3), side(6)), inSwarm(side(2), side(4))), { maxLength: 7 }),
+    )
     .map(([width, arrows]) => {
       const letters = (picks: number[]): string[] => picks.map((n) => LETTERS[n % width]!);
       const sides = arrows.flatMap(([from, to]) => {
@@ -74,6 +78,16 @@ export const TRICKY = [
   sketch("ABC", "A→BC", "B→AC"),
   sketch("ABCD", "A→B", "B→C", "A→C", "C→D"),
   sketch("ABCD", "ABC→D", "A→B", "A→C", "B→C"),
+  // Keys of very different sizes.
+  sketch("ABCDEFG", "A→BCDEFG", "BCDEFG→A"),
+  // What follows within a part has a wider left side than anything given.
+  sketch("ABCDEF", "AB→C", "CD→E"),
+  sketch("ABCDEFG", "AB→C", "CD→E", "EF→G"),
+  // Part of a key determines F, but no given left side shows it.
+  sketch("ABCDEF", "A→D", "BD→F", "DE→ABC", "ABC→E"),
+  // Several columns on the left are needless, wherever they stand.
+  ...["ABEC", "BCAE", "AECB"].map((from) => sketch("ABCDE", "A→BC", `${from}→D`)),
+  sketch("ABCDEF", "A→BCD", "ABCDE→F"),
 ];
 
 export const WIDE = [

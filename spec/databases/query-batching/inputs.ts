@@ -1,5 +1,5 @@
 /** Timelines for `query-batching`. */
-import { arg, call, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 
 export interface Setup {
@@ -21,8 +21,8 @@ const crowd = inOneTick(Array.from({ length: 310 }, (_, i) => i));
 
 export const mixed = timelines<Setup>({
   setup: {
-    windowMs: arg.oneOf([5, 0, 1], [2 ** 30]),
-    maxBatchSize: [2, 1, 3, 100],
+    windowMs: arg.wide(arg.oneOf([5, 0, 1], [2 ** 30]), awkward.timeMs(0, 2 ** 33)),
+    maxBatchSize: arg.wide([2, 1, 3, 100], awkward.count(1, Infinity)),
     cache: arg.optional([true]),
     ignoresCase: arg.optional([true]),
   },
@@ -81,6 +81,19 @@ export const many = mixed.with({
   ports: {
     batch: { results: arg.optional([...PARTIAL, "a rejection with text", "falsy values"]) },
   },
+  // Repeated keys meet each option, within a batch and across two.
+  stories: [true, false].flatMap((cache) =>
+    [true, false].flatMap((ignoresCase) =>
+      [1, 2, 3].map((maxBatchSize) =>
+        story(
+          { cache, ignoresCase, maxBatchSize },
+          call("loadMany", ["a", "b", "a", "A", "c", "b"]),
+          event.finishAll,
+          load,
+        ),
+      ),
+    ),
+  ),
 });
 
 const LOOKALIKES = [1, "1", Number.NaN, undefined, null, "undefined", "__proto__", "constructor"];

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { arg, badOptions, defineSpec, equal, holds } from "kata/harness";
 import { asyncSystem, leavesNothing, play } from "kata/harness/async";
 import type * as Stub from "../../../katas/databases/query-batching/stub.ts";
+import { valueCases } from "./cases.ts";
 import {
   badAnswers,
   failures,
@@ -33,7 +34,13 @@ defineSpec<typeof Stub>("query-batching", ({ BatchLoader }, check) => {
 
   check.timeline(
     "answers-right-key",
-    { claim: "each key gets its own value, however batches end", rule: 4, points: 15, runs: 20 },
+    {
+      claim: "each key gets its own value, however batches end",
+      rule: 4,
+      points: 15,
+      runs: 20,
+      cases: valueCases({ BatchLoader }),
+    },
     values,
     likeNaive,
   );

@@ -1,7 +1,17 @@
 /** Properties of `sparse-index`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, defineSpec, holds, perform, system, type Step } from "kata/harness";
+import {
+  awkward,
+  call,
+  defineSpec,
+  holds,
+  inSwarm,
+  perform,
+  type Step,
+  system,
+} from "kata/harness";
 import type * as Stub from "../../../katas/databases/sparse-index/stub.ts";
+import { sizeCases, scanCases } from "./cases.ts";
 
 /** The keys of each page, with spaces between them. */
 interface Setup {
@@ -37,7 +47,12 @@ const scanOf = (rows: Stub.Row[]) => ({
   findByValue: (value: string) => rows.filter((row) => row.value === value),
 });
 
-const key = fc.constantFrom("a", "b", "c", "d", "e", "bb", "B", "10", "9", "é", "");
+/** Hardly any key fits between two of these. */
+const neighbors = fc.constantFrom("a", "a\0", "a\tb", "a!", "A", "aa", ...awkward.longKeys(2_101));
+const key = inSwarm<string>(
+  fc.constantFrom("a", "b", "c", "d", "e", "bb", "B", "10", "9", "é", ""),
+  neighbors,
+);
 const find = key.map((it) => call("find", it));
 const range = fc.tuple(key, key).map((bounds) => call("range", ...bounds));
 const findByValue = fc.constantFrom("v0", "v1", "v", "a", "").map((it) => call("findByValue", it));
@@ -83,7 +98,13 @@ defineSpec<typeof Stub>("sparse-index", ({ SparseIndex }, check) => {
 
   check.model(
     "find",
-    { claim: "find returns every row with the key", rule: 2, points: 25, once: [manyQueries] },
+    {
+      claim: "find returns every row with the key",
+      rule: 2,
+      points: 25,
+      cases: sizeCases({ SparseIndex }),
+      once: [manyQueries],
+    },
     queries(find),
     likeScan,
   );
@@ -97,7 +118,13 @@ defineSpec<typeof Stub>("sparse-index", ({ SparseIndex }, check) => {
 
   check.model(
     "find-by-value",
-    { claim: "findByValue returns every row with the value", rule: 5, points: 10, runs: 40 },
+    {
+      claim: "findByValue returns every row with the value",
+      rule: 5,
+      points: 10,
+      runs: 40,
+      cases: scanCases({ SparseIndex }),
+    },
     queries(findByValue),
     likeScan,
   );

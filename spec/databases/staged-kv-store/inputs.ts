@@ -25,7 +25,7 @@ export const expiryInTransactions = scripts<Setup>({
   reads: { ...READS, ttl: [1, key] },
   gapsMs: [0, 0, 0, 1, 1, 2, 5],
   maxSteps: 40,
-  maxSize: 12_000,
+  maxSize: 300,
 });
 
 /** The first levels know no time. */
@@ -64,7 +64,16 @@ const deepNesting = [
 export const nested = queries.with({
   writes: NESTING,
   maxSteps: 40,
-  stories: [{ setup: {}, steps: deepNesting }],
+  stories: [
+    { setup: {}, steps: deepNesting },
+    // A key is written twice before a rollback, the second time perhaps in an inner transaction.
+    ...[[call("set", "a", "y")], [call("begin"), call("set", "a", "y"), call("commit")]].map(
+      (again) => ({
+        setup: {},
+        steps: [call("begin"), call("set", "a", "x"), ...again, call("rollback"), call("get", "a")],
+      }),
+    ),
+  ],
 });
 
 const untransacted = expiryInTransactions.with({
@@ -87,6 +96,23 @@ export const oddClocks = fc.constantFrom(
   { setup: {}, steps: [call("setFor", "a", "x", 1), call("ttl", "a")] },
 );
 
+/** Each two writes of one value, which may differ in nothing but the TTL. */
+const REWRITES: [string, ...unknown[]][] = [
+  ["set", "a", "x"],
+  ["setFor", "a", "x", 5],
+  ["setFor", "a", "x", 9],
+  ["delete", "a"],
+];
+const rewrites = (between: (first: Step, second: Step) => Step[]): Script<Setup, Step>[] =>
+  REWRITES.flatMap((first) =>
+    REWRITES.map((second) =>
+      timed(
+        ...between(callAt(0, ...first), callAt(2, ...second)),
+        ...Array.from({ length: 14 }, (_, atMs) => callAt(20, "getAt", "a", atMs)),
+      ),
+    ),
+  );
+
 export const past = expiryInTransactions.with({
   writes: { begin: [2], commit: [3], rollback: [1] },
   reads: { ...PAST, scan: [0], size: [0], count: [0] },
@@ -103,6 +129,11 @@ export const past = expiryInTransactions.with({
       ...[0, 1, 150, 299].map((atMs) => callAt(9e14, "getAt", "a", atMs)),
       callAt(9e14, "scanAt", "", 299),
     ),
+    ...["commit", "rollback"].flatMap((end) =>
+      [3, 8].flatMap((atMs) =>
+        rewrites((first, second) => [first, callAt(1, "begin"), second, callAt(atMs, end)]),
+      ),
+    ),
   ],
 });
 
@@ -117,5 +148,11 @@ export const snapshots = untransacted.with({
         callAt(9e14, "get", "a"),
       ]),
     ),
+    ...rewrites((first, second) => [
+      first,
+      callAt(1, "snapshot"),
+      second,
+      ...[3, 4].flatMap((atMs) => [callAt(atMs, "restore", "#1"), callAt(atMs, "ttl", "a")]),
+    ]),
   ],
 });

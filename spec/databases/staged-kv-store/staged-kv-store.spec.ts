@@ -2,6 +2,7 @@
 import { call, defineSpec, notIntegersIn, system, withSteps } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/databases/staged-kv-store/stub.ts";
+import { depthCases, expiryCases, historyCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveStore } from "./model.ts";
 import { openStore } from "./open-store.ts";
@@ -55,6 +56,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       rule: [6, 7, 8],
       points: 22,
       runs: 40,
+      cases: depthCases({ StagedStore }),
     },
     inputs.nested,
     likeNaive,
@@ -67,6 +69,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       rule: [10, 11],
       points: 13,
       runs: 40,
+      cases: expiryCases({ StagedStore }),
     },
     inputs.expiry,
     likeNaive,
@@ -79,6 +82,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       rule: [11, 12],
       points: 11,
       runs: 40,
+      swarmRuns: 100,
     },
     inputs.expiryInTransactions,
     likeNaive,
@@ -127,6 +131,7 @@ defineSpec<typeof Stub>("staged-kv-store", ({ StagedStore }, check) => {
       rule: [18, 19],
       points: 10,
       runs: 40,
+      cases: historyCases({ StagedStore }),
     },
     inputs.snapshots,
     likeNaive,

@@ -1,8 +1,19 @@
 /** Properties of `time-series-store`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, defineSpec, holds, notIntegersIn, system, withSteps, type Step } from "kata/harness";
+import {
+  awkward,
+  call,
+  defineSpec,
+  holds,
+  inSwarm,
+  notIntegersIn,
+  type Step,
+  system,
+  withSteps,
+} from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/databases/time-series-store/stub.ts";
+import { sizeCases, dropCases } from "./cases.ts";
 import { MemoryDisk, NaiveSeries } from "./model.ts";
 
 interface Setup {
@@ -28,7 +39,7 @@ const always = (step: Step) => fc.constant<Move>(() => step);
 
 const append = appendAfter([1, 2, 3]);
 const late = appendAfter([0, -1, -4]);
-const drop = fc.nat(8).map(
+const drop = inSwarm(fc.nat(8), fc.integer({ min: -9, max: 8 })).map(
   (back): Move =>
     (latest) =>
       call("dropBefore", latest + 1 - back),
@@ -42,7 +53,9 @@ const readAll = call("range", 0, 1e13 + 1);
  */
 const scriptsOf = (...moves: fc.Arbitrary<Move>[]) =>
   fc.record({
-    setup: fc.record({ blockPoints: fc.constantFrom(2, 1, 3, 5) }),
+    setup: fc.record({
+      blockPoints: inSwarm<number>(fc.constantFrom(2, 1, 3, 5), fc.integer({ min: 1, max: 9 })),
+    }),
     steps: fc
       .array(fc.oneof(...moves), { minLength: 1, maxLength: 40, size: "max" })
       .map((drawn) => {
@@ -109,14 +122,32 @@ defineSpec<typeof Stub>("time-series-store", ({ TimeSeries }, check) => {
       rule: 3,
       points: 10,
       runs: 30,
+      cases: sizeCases({ TimeSeries }),
       once: [
         story(4, extremes, readAll),
         story(10_000, extremes, readAll),
         story(600, ramp(900), readAll),
+        // Summaries hold large numbers too.
+        ...[1e10, -1e10].map((far) =>
+          story(
+            2,
+            [0, 1, 2].map((i) => [1e13 - 2 + i, far - Math.sign(far) * (i + 1)]),
+            call("totals", 0, 1e13),
+            call("totals", 1e13 - 1, 1e13 + 1),
+            call("dropBefore", 1e13 - 1),
+            readAll,
+          ),
+        ),
       ],
     },
     scriptsOf(
-      appendAfter(jumps, fc.constantFrom(0, ...jumps, ...jumps.map((it) => -it))),
+      appendAfter(
+        jumps,
+        inSwarm(
+          fc.constantFrom(0, ...jumps, ...jumps.map((it) => -it)),
+          awkward.count(-1e10, 1e10),
+        ),
+      ),
       always(readAll),
     ),
     likeNaive,
@@ -137,7 +168,12 @@ defineSpec<typeof Stub>("time-series-store", ({ TimeSeries }, check) => {
 
   check.model(
     "matches-model",
-    { claim: "dropBefore deletes whole old blocks, and nothing else", rule: [1, 5], points: 15 },
+    {
+      claim: "dropBefore deletes whole old blocks, and nothing else",
+      rule: [1, 5],
+      points: 15,
+      cases: dropCases({ TimeSeries }),
+    },
     scriptsOf(
       append,
       append,

@@ -1,9 +1,10 @@
 /** Properties of `wide-column-store`. Rule numbers refer to its README.md. */
-import { arg, call, defineSpec, scripts, system, withSteps } from "kata/harness";
+import { arg, awkward, call, defineSpec, scripts, system, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/databases/wide-column-store/stub.ts";
+import { tombstoneCases, sizeCases } from "./cases.ts";
 import { distinct, MemoryDisk, NaiveTable } from "./model.ts";
 
-const partition = arg.oneOf(["p", "p", "p", "q"], [""]);
+const partition = arg.wide(arg.oneOf(["p", "p", "p", "q"], [""]), awkward.key());
 const key = arg.key(["a", "b", "c"]);
 const columns = arg.oneOf<Stub.Columns>(
   [{ x: "1" }, { x: "2" }, { y: "1" }, { x: "10", y: "" }],
@@ -42,6 +43,33 @@ const longAndWide = {
     call("slice", "p", "", 1_000),
   ],
 };
+/** Texts that JSON escapes, or that compare in another way as numbers or in a dictionary. */
+const TEXTS = ["a", "B", "A", "9", "10", "", "é", "f", 'x"\n\\', "null"];
+const ties = TEXTS.map((first) => ({
+  setup: {},
+  steps: TEXTS.flatMap((second, at) => [
+    ...[first, second].map((x) => call("put", "p", "a", { x }, at)),
+    call("slice", "p", "", 9),
+  ]),
+}));
+const searches = TEXTS.map((name) => ({
+  setup: {},
+  steps: [
+    ...TEXTS.map((value, i) => call("put", name, `k${i}`, { [name]: value }, 1)),
+    ...TEXTS.map((value) => call("search", name, value)),
+  ],
+}));
+/** A tombstone arrives after a purge that would have forgotten it. */
+const lateTombstones = [2, 3, 9].map((before) => ({
+  setup: {},
+  steps: [
+    call("purge", 9),
+    call("deleteRow", "p", "a", 2),
+    call("purge", before),
+    call("put", "p", "a", { x: "1" }, 1),
+    call("slice", "p", "", 9),
+  ],
+}));
 const odd = ["__proto__", "constructor"];
 
 defineSpec<typeof Stub>("wide-column-store", ({ WideTable }, check) => {
@@ -93,7 +121,7 @@ defineSpec<typeof Stub>("wide-column-store", ({ WideTable }, check) => {
       points: 20,
       runs: 40,
     },
-    oneRow.only("put", "slice"),
+    oneRow.only("put", "slice").with({ stories: ties }),
     likeNaive,
   );
 
@@ -106,7 +134,13 @@ defineSpec<typeof Stub>("wide-column-store", ({ WideTable }, check) => {
 
   check.model(
     "purge",
-    { claim: "purge forgets old tombstones, and nothing else", rule: 4, points: 15, runs: 50 },
+    {
+      claim: "purge forgets old tombstones, and nothing else",
+      rule: 4,
+      points: 15,
+      runs: 50,
+      cases: tombstoneCases({ WideTable }),
+    },
     oneRow.only("put", "deleteRow", "purge", "slice").with({
       writes: { purge: [3, time] },
       reads: { rowsOnDisk: [1] },
@@ -133,6 +167,7 @@ defineSpec<typeof Stub>("wide-column-store", ({ WideTable }, check) => {
             call("slice", "p", "", 9),
           ],
         },
+        ...lateTombstones,
       ],
     }),
     likeNaive,
@@ -141,7 +176,7 @@ defineSpec<typeof Stub>("wide-column-store", ({ WideTable }, check) => {
   check.model(
     "search",
     { claim: "search finds a value in every partition", rule: 5, points: 5, runs: 30 },
-    mixed.only("put", "search").with({ writes: { put: plainPut } }),
+    mixed.only("put", "search").with({ writes: { put: plainPut }, stories: searches }),
     likeNaive,
   );
 
@@ -152,6 +187,8 @@ defineSpec<typeof Stub>("wide-column-store", ({ WideTable }, check) => {
       rule: [1, 3, 6],
       points: 22,
       runs: 40,
+      cases: sizeCases({ WideTable }),
+      swarmRuns: 80,
     },
     mixed,
     likeNaive,

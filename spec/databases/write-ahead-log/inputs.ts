@@ -29,7 +29,7 @@ function scriptsOf(key: Domain<string>, value: Domain<string>): Scripts<object> 
 /** A log must frame any text, so line breaks, quotes and zeros are no trivia here. */
 export const mixed = scriptsOf(
   arg.key(KEYS, ["B", "", "é", "😀", "10", "9", "\n"]),
-  arg.value(VALUES, ["", "é€", '"]]\n', "\0\0\0", "null", "\\"]),
+  arg.value(VALUES, ["", "é€", '"]]\n', "\0\0\0", "null", "\\", "\ufffd", "\r\n"]),
 );
 export const plain = scriptsOf(arg.key(KEYS, []), arg.value(VALUES, [])).withoutSweep();
 

@@ -12,6 +12,7 @@ import {
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/databases/write-ahead-log/stub.ts";
+import { sizeCases, tornCases, damageCases } from "./cases.ts";
 import { commitOf, longSet, mixed, oddTexts, plain, sessions, t1 } from "./inputs.ts";
 import { refused, refusesCalls } from "./refusals.ts";
 import { durable, Model, scripted } from "./stores.ts";
@@ -29,6 +30,7 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
       rule: [1, 4, 9],
       points: 15,
       runs: 30,
+      swarmRuns: 60,
     },
     mixed,
     scripted(subject).against(() => new Model()),
@@ -88,6 +90,7 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
       rule: [3, 4],
       points: 25,
       runs: 8,
+      cases: tornCases({ WalStore }),
       once: [fc.constant(commitOf({ a: "1", b: "2" }))],
     },
     sessions(5),
@@ -117,7 +120,12 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
   // 32-bit checksum with probability 2^-32.
   check.vector(
     "holes",
-    { claim: "damaged bytes in an unsynced commit are noticed", rule: 6, points: 10 },
+    {
+      claim: "damaged bytes in an unsynced commit are noticed",
+      rule: 6,
+      points: 10,
+      cases: damageCases({ WalStore }),
+    },
     [
       { firstCommitBytes: 1, valueBytes: [3, 1] },
       { firstCommitBytes: 0, valueBytes: [1_200] },
@@ -159,7 +167,12 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
 
   check.vector(
     "large-commits",
-    { claim: "long texts and many writes survive", rule: 9, points: 3 },
+    {
+      claim: "long texts and many writes survive",
+      rule: 9,
+      points: 3,
+      cases: sizeCases({ WalStore }),
+    },
     [
       { writes: 2, keyBytes: 65_536, valueBytes: 65_536 },
       { writes: 1_000, keyBytes: 4, valueBytes: 256 },

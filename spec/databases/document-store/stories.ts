@@ -1,0 +1,35 @@
+/** Scripts of `document-store` that take a value through the whole life of an index entry. */
+import { awkward, call, type Script, type Step } from "kata/harness";
+import type { Json, Scalar } from "../../../katas/databases/document-store/stub.ts";
+
+const LOOKALIKES: Scalar[][] = [
+  [true, "true", 1],
+  ["a", "A", "a "],
+  [1.5, 1, 2 ** 32 + 1],
+  ["null", "[object Object]", "a,b"],
+  awkward.longKeys(4_201),
+];
+const PATHS = ["tag", "part.length", "part.id", Array.from("abcdefghijkl").join(".")];
+
+const at = (path: string, value: Json): Json =>
+  path.split(".").reduceRight<Json>((inner, name) => ({ [name]: inner }), value);
+
+/** Arrays repeat a value, and the parent of the path has an index of its own. */
+export const lives: Script<{ readonly indexes: readonly string[] }, Step>[] = PATHS.flatMap(
+  (path) =>
+    LOOKALIKES.map((values) => {
+      const finds = values.map((value) => call("find", { [path]: value }));
+      const put = (id: string, value: Json): Step => call("put", id, at(path, value));
+      const writes = [
+        put("a", [values[0]!, ...values]),
+        put("b", [null, {}, "a", "b"]),
+        call("createIndex", path),
+        put("c", values[1]!),
+        put("a", values[1]!),
+        put("c", [values[0]!, ...values]),
+        call("delete", "a"),
+        call("delete", "c"),
+      ];
+      return { setup: { indexes: ["part"] }, steps: writes.flatMap((write) => [write, ...finds]) };
+    }),
+);
