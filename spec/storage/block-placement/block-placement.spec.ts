@@ -2,7 +2,8 @@
 import { defineSpec, equal, fail, holds } from "kata/harness";
 import { SeededRandom, type Random } from "kata/kit";
 import type * as Stub from "../../../katas/storage/block-placement/stub.ts";
-import { clusters, manyBlocks, oneRack, type Cluster } from "./inputs.ts";
+import { sizeCases } from "./cases.ts";
+import { clusters, manyBlocks, oneRack, rivals, surpluses, type Cluster } from "./inputs.ts";
 
 const countRacks = (nodes: string[]): number => new Set(nodes.map((node) => node[0])).size;
 const list = (nodes: string[]): string => `[${nodes.join(", ")}]`;
@@ -84,6 +85,7 @@ defineSpec<typeof Stub>("block-placement", ({ planRepairs }, check) => {
       rule: [1, 2, 4],
       points: 25,
       runs: 300,
+      cases: sizeCases({ planRepairs }),
       once: [...oneRack, manyBlocks],
     },
     clusters(0, 6),
@@ -97,7 +99,7 @@ defineSpec<typeof Stub>("block-placement", ({ planRepairs }, check) => {
       rule: 3,
       points: 25,
       runs: 400,
-      once: oneRack,
+      once: [...oneRack, ...surpluses],
     },
     clusters(1, 5),
     hasTwoRacks,
@@ -122,7 +124,13 @@ defineSpec<typeof Stub>("block-placement", ({ planRepairs }, check) => {
 
   check.property(
     "urgent-first",
-    { claim: "blocks with fewer live replicas are copied first", rule: 5, points: 15, runs: 300 },
+    {
+      claim: "blocks with fewer live replicas are copied first",
+      rule: 5,
+      points: 15,
+      runs: 300,
+      once: rivals,
+    },
     clusters(1, 3),
     (cluster) => {
       const held = liveHolders(cluster);

@@ -38,6 +38,33 @@ export const oneRack = [3, 4].map((count) =>
   }),
 );
 
+const rack = (letter: string, length: number): string[] =>
+  Array.from({ length }, (_, i) => `${letter}${i + 1}`);
+
+/** Too many replicas in two racks, in every proportion. */
+export const surpluses = [1, 2, 3, 6].flatMap((inA) =>
+  [1, 2, 3, 6].flatMap((inB) =>
+    (["lowest", "highest"] as const).map((random) => {
+      const live = [...rack("a", inA), ...rack("b", inB)];
+      return fc.constant<Cluster>({ live, blocks: [["x", live]], random });
+    }),
+  ),
+);
+
+/** Both blocks need a second rack, and the more urgent one is listed first or last. */
+export const rivals = [2, 3, 4, 9].flatMap((count) =>
+  [0, 1].map((more) =>
+    fc.constant<Cluster>({
+      live: [...rack("a", count + 1), "b1"],
+      blocks: [
+        ["x", rack("a", count + more)],
+        ["y", rack("a", count + 1 - more)],
+      ],
+      random: 1,
+    }),
+  ),
+);
+
 export const manyBlocks = fc.constant<Cluster>({
   live: NODES,
   blocks: Array.from({ length: 300 }, (_, i) => [`x${i}`, [NODES[i % NODES.length]!]]),

@@ -19,6 +19,10 @@ function remoteOf(onUpload?: (chunk: string) => void): Stub.Remote {
   };
 }
 
+function randomFile(random: SeededRandom): string {
+  return Array.from({ length: 20_000 }, () => random.below(36).toString(36)).join("");
+}
+
 export const bench = defineBench<typeof Stub>("content-chunking", {
   counts: [
     {
@@ -30,13 +34,24 @@ export const bench = defineBench<typeof Stub>("content-chunking", {
         const random = new SeededRandom(1);
         const remote = remoteOf((chunk) => counter.add("bytes", chunk.length));
         const store = new ChunkStore(remote, chunking);
-        let data = Array.from({ length: 20_000 }, () => random.below(36).toString(36)).join("");
+        let data = randomFile(random);
         store.put("file", data);
         for (let i = 0; i < 20; i += 1) {
           const at = random.below(data.length);
           data = `${data.slice(0, at)}!${data.slice(at)}`;
           store.put("file", data);
         }
+      },
+    },
+    {
+      id: "read-downloads",
+      rule: 3,
+      what: "downloads to read a 20 KB file once",
+      maxRatio: 1.25,
+      run: ({ ChunkStore }, counter) => {
+        const store = new ChunkStore(counter.watch(remoteOf(), ["download"]), chunking);
+        store.put("file", randomFile(new SeededRandom(1)));
+        store.get("file");
       },
     },
   ],

@@ -1,13 +1,26 @@
 /** Grades content-chunking on short texts, whose boundaries a reader can see. */
 import fc from "fast-check";
-import { arg, defineSpec, equal, scripts, stringify, system, withSteps } from "kata/harness";
+import {
+  arg,
+  defineSpec,
+  equal,
+  inSwarm,
+  scripts,
+  stringify,
+  system,
+  withSteps,
+} from "kata/harness";
 import type * as Stub from "../../../katas/storage/content-chunking/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { chunkingOf, NaiveStore, naiveSplit, type Setup } from "./model.ts";
 
 const texts = fc
   .tuple(
     fc.string({ unit: fc.constantFrom("a", "-", "b"), maxLength: 30, size: "max" }),
-    fc.constantFrom("-", "a-", "--", "-a-"),
+    inSwarm<string>(
+      fc.constantFrom("-", "a-", "--", "-a-"),
+      fc.string({ unit: fc.constantFrom("a", "-"), minLength: 1, maxLength: 6 }),
+    ),
     fc.nat(3),
     fc.nat(6),
   )
@@ -17,12 +30,15 @@ const texts = fc
   });
 
 const name = arg.key();
-const content = arg.oneOf(["a-b-", "a-c-", "a-a-", "c-", "b-a-b-d", "xxxxxxxxx"], [""]);
+const content = arg.oneOf(
+  ["a-b-", "a-c-", "a-a-", "c-", "b-a-b-d", "xxxxxxxxx"],
+  ["", "A-a-", "a,b:c| d", "é\0ÿ-"],
+);
 const mixed = scripts<Setup>({
   setup: { boundary: ["-"], minSize: [2, 3], maxSize: [4] },
   writes: { put: [4, name, content], uploadsOfPut: [3, name, content], delete: [3, name] },
   reads: { get: [3, name], remoteChunks: 2 },
-  maxSize: 2_000,
+  maxSize: 300,
   historySteps: 500,
 });
 
@@ -73,6 +89,15 @@ defineSpec<typeof Stub>("content-chunking", ({ split, ChunkStore }, check) => {
       rule: [1, 2],
       points: 35,
       runs: 300,
+      once: [49, 100, 300].map((size) => {
+        const boundary = "-".padEnd(size, "a");
+        return fc.constant({
+          data: `b${boundary}${boundary}b`,
+          boundary,
+          minSize: size,
+          maxSize: 3 * size,
+        });
+      }),
     },
     texts,
     ({ data, ...setup }) =>
@@ -86,6 +111,8 @@ defineSpec<typeof Stub>("content-chunking", ({ split, ChunkStore }, check) => {
       rule: [3, 4, 5],
       points: 30,
       runs: 60,
+      swarmRuns: 60,
+      cases: sizeCases({ ChunkStore }),
     },
     mixed,
     likeNaive,
@@ -109,6 +136,7 @@ defineSpec<typeof Stub>("content-chunking", ({ split, ChunkStore }, check) => {
     [
       { repeats: "ab-", times: 130_000, boundary: "-", minSize: 2, maxSize: 4, chunks: 130_000 },
       { repeats: "a", times: 140_001, boundary: "-", minSize: 60_000, maxSize: 70_000, chunks: 3 },
+      { repeats: "a", times: 70_000, boundary: "-", minSize: 69_000, maxSize: 2 ** 32, chunks: 1 },
     ],
     ({ repeats, times, chunks, ...setup }) =>
       equal(split(repeats.repeat(times), chunkingOf(setup)).length, chunks, "the number of chunks"),

@@ -1,6 +1,7 @@
 /** Grades file-sync. A failure shows what each side held, path by path. */
 import { defineSpec, equal, fail, holds } from "kata/harness";
 import type * as Stub from "../../../katas/storage/file-sync/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { hardCases, histories, large, peaceful } from "./inputs.ts";
 import { hashAt, naiveResult, pathsOf, type Files, type Trees } from "./model.ts";
 
@@ -75,6 +76,7 @@ defineSpec<typeof Stub>("file-sync", ({ sync }, check) => {
       rule: [3, 4, 5],
       points: 30,
       runs: 300,
+      cases: sizeCases({ sync }),
       once: [...hardCases, large],
     },
     crowded,

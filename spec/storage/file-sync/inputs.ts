@@ -1,6 +1,6 @@
 /** A base and two sides that were edited apart, on so few names that they collide. */
 import fc from "fast-check";
-import { stringify, verbatim } from "kata/harness";
+import { inSwarm, stringify, verbatim } from "kata/harness";
 import { hashAt, pathsOf, type Files, type Trees } from "./model.ts";
 
 function formatFiles(files: Files): string {
@@ -24,7 +24,10 @@ export function histories(names: readonly string[], maxDepth: number): fc.Arbitr
   const path = fc
     .array(fc.constantFrom(...names), { minLength: 1, maxLength: maxDepth })
     .map((parts) => parts.join("/"));
-  const hash = fc.constantFrom("A", "B", "C", "D", "E", "F");
+  const hash = inSwarm<string>(
+    fc.constantFrom("A", "B", "C", "D", "E", "F"),
+    fc.constantFrom("A", "a", "AA", "0"),
+  );
   const kind = fc.constantFrom("create", "edit", "delete", "rename", "copy");
   const edits = fc.array(fc.record({ kind, path, hash, pick: fc.nat(5) }), { maxLength: 5 });
   const drawn = fc.tuple(fc.array(fc.tuple(path, hash), { maxLength: 5 }), edits, edits);
@@ -78,6 +81,14 @@ export const hardCases = [
   fixed("", "d/a.txt=A d/a.txt~1=B", "d/a.txt=C d/a.txt~1=D"),
   fixed("a=A b=B", "a=B b=A", "a=A b=B"),
   fixed("", `a=A ${numbered(11, (n) => `a~${n}=B`)}`, "a=C"),
+  // A conflict name is taken even by the very content that needs it.
+  ...["", "a~1=B"].flatMap((base) => [
+    fixed(base, "a=A a~1=B", "a=B a~1=B"),
+    fixed(base, "a=A", "a=B a~1=B"),
+    fixed(base, "a=B a~1=B", "a/b=A a~1=B"),
+  ]),
+  fixed("", "a=A a~2=B a~01=B A~1=B", "a=C"),
+  fixed("", `${"d/".repeat(110)}a=A`, `${"d/".repeat(110)}a/b=B`),
 ];
 
 export const large = fixed(

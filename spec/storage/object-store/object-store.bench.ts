@@ -11,11 +11,12 @@ function uploaded({ ObjectStore }: typeof Stub, nodes: MemoryNodes): Stub.Object
   return store;
 }
 
-function readRanges(subject: typeof Stub): MemoryNodes {
+function readRanges(subject: typeof Stub, strideBytes = 990, lengthBytes = 50): MemoryNodes {
   const nodes = new MemoryNodes();
   const store = uploaded(subject, nodes);
   [nodes.bytesMoved, nodes.calls] = [0, 0];
-  for (let i = 0; i < 100; i += 1) store.get("video", i * 990, i * 990 + 50);
+  for (let i = 0; i < 100; i += 1)
+    store.get("video", i * strideBytes, i * strideBytes + lengthBytes);
   return nodes;
 }
 
@@ -45,6 +46,26 @@ export const bench = defineBench<typeof Stub>("object-store", {
       what: "calls to the data nodes for those ranges",
       maxRatio: 3,
       run: (subject, counter) => counter.add("calls", readRanges(subject).calls),
+    },
+    {
+      id: "whole-parts",
+      rule: 7,
+      what: "calls to the data nodes to read each of those parts as a range",
+      maxRatio: 1.25,
+      run: (subject, counter) => counter.add("calls", readRanges(subject, 1_000, 1_000).calls),
+    },
+    {
+      id: "edit-bytes",
+      rule: 7,
+      what: "bytes moved to put that object again with 50 bytes changed",
+      maxRatio: 1.25,
+      run: (subject, counter) => {
+        const nodes = new MemoryNodes();
+        const store = uploaded(subject, nodes);
+        nodes.bytesMoved = 0;
+        store.put("video", "y".repeat(50).padStart(100_000, "x"));
+        counter.add("bytes", nodes.bytesMoved);
+      },
     },
   ],
 });

@@ -10,6 +10,7 @@ import {
   withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/storage/object-store/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { MemoryNodes } from "./data-nodes.ts";
 import { NaiveStore } from "./model.ts";
 
@@ -31,10 +32,27 @@ const mixed = scripts<object>({
   reads: { get: [3, key, offset, offset], storedBytes: 2 },
   faults: { failingPut: [1, key, ["xy"]], failingUploadPart: [2, upload, part, ["xy"]] },
   maxSteps: 40,
-  maxSize: 2_000,
+  maxSize: 300,
   historySteps: 500,
 });
 const uploading = ["put", "delete", "startUpload", "uploadPart", "completeUpload", "abortUpload"];
+
+/** Every range of an object with empty or equal parts, or with bytes above 127. */
+const everyRange = [
+  ["a", "", "b"],
+  ["", "", "ab", ""],
+  [""],
+  ["a", "a", "a"],
+  ["é", "ÿa", "b"],
+].map((bodies) => ({
+  setup: {},
+  steps: [
+    call("startUpload", "U", "a"),
+    ...bodies.map((it, i) => call("uploadPart", "U", i + 1, it)),
+    call("completeUpload", "U", bodies.length),
+    ...[0, 1, 2, 3].flatMap((start) => [0, 1, 2, 3, 9].map((end) => call("get", "a", start, end))),
+  ],
+}));
 
 defineSpec<typeof Stub>("object-store", ({ ObjectStore }, check) => {
   const store = system(
@@ -94,13 +112,18 @@ defineSpec<typeof Stub>("object-store", ({ ObjectStore }, check) => {
       rule: [2, 3, 4],
       points: 25,
     },
-    mixed.only(...uploading, "get"),
+    mixed.only(...uploading, "get").with({ stories: everyRange }),
     likeNaive,
   );
 
   check.model(
     "no-garbage",
-    { claim: "the data nodes hold just the objects and the open uploads", rule: 5, points: 20 },
+    {
+      claim: "the data nodes hold just the objects and the open uploads",
+      rule: 5,
+      points: 20,
+      cases: sizeCases({ ObjectStore }),
+    },
     mixed.only(...uploading, "storedBytes"),
     likeNaive,
   );
@@ -112,6 +135,7 @@ defineSpec<typeof Stub>("object-store", ({ ObjectStore }, check) => {
       rule: [1, 4, 5, 6],
       points: 22,
       runs: 60,
+      swarmRuns: 80,
     },
     mixed,
     likeNaive,
@@ -135,6 +159,7 @@ defineSpec<typeof Stub>("object-store", ({ ObjectStore }, check) => {
         const what = `get("a", ${start}, ${start + 30}) of the parts "1,", "2,", …, sent last to first`;
         equal(made.get("a", start, start + 30), whole.slice(start, start + 30), what);
       }
+      equal(made.get("a")?.length, whole.length, 'the length of get("a")');
     },
   );
 

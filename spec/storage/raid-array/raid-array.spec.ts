@@ -10,6 +10,7 @@ import {
   withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/storage/raid-array/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { FlatArray, ROWS, type Setup } from "./model.ts";
 
 const upTo = (length: number): number[] => Array.from({ length }, (_, i) => i);
@@ -28,6 +29,22 @@ function scriptsFor(disks: number) {
     reads: { read: [5, block], onDisks: [3, row] },
     maxSize: 400,
     historySteps: 400,
+    // Each two slots die one after the other, with reads and writes in between.
+    stories: upTo(disks).flatMap((first) =>
+      upTo(disks).flatMap((second) =>
+        [call("write", 0, 7), call("writeRow", 0, values[0])].map((write) => ({
+          setup: { disks, start: "used" as const },
+          steps: [
+            call("fail", first),
+            call("rebuild"),
+            write,
+            call("fail", second),
+            call("write", 1, 9),
+            call("rebuild"),
+          ].flatMap((step) => [step, call("read", 0), call("read", 1)]),
+        })),
+      ),
+    ),
   });
 }
 
@@ -83,6 +100,7 @@ defineSpec<typeof Stub>("raid-array", ({ RaidArray, ArrayFailedError }, check) =
       rule: [1, 2],
       points: 25,
       runs: 40,
+      cases: sizeCases({ RaidArray }),
     },
     five.only("write", "writeRow", "read", "onDisks"),
     likeFlat,
@@ -112,7 +130,8 @@ defineSpec<typeof Stub>("raid-array", ({ RaidArray, ArrayFailedError }, check) =
     [
       { disks: 4, rows: 1 },
       { disks: 16, rows: 40 },
-      { disks: 3, rows: 700 },
+      { disks: 3, rows: 12_001 },
+      { disks: 7, rows: 49 },
     ],
     ({ disks, rows }) => {
       const array = new RaidArray(

@@ -19,12 +19,13 @@ export function planRepairs(
     return best;
   };
   const hasTwoRacks = new Set(racks.values()).size > 1;
-  const byUrgency: Action[][] = [[], [], [], []];
+  const byUrgency: Action[][] = [];
+  const drops: Action[] = [];
 
   for (const [block, known] of blocks) {
     const live = known.filter((node) => racks.has(node));
     if (live.length === 0) continue;
-    const copies = byUrgency[Math.min(live.length, 3) - 1]!;
+    const copies = (byUrgency[live.length] ??= []);
     for (;;) {
       const used = new Set(live.map((node) => racks.get(node)));
       const needsRack = hasTwoRacks && used.size === 1;
@@ -37,7 +38,7 @@ export function planRepairs(
     }
     const elsewhere = live.find((node) => racks.get(node) !== racks.get(live[0]!));
     const keepersFirst = [...new Set([live[0]!, elsewhere ?? live[0]!, ...live])];
-    for (const node of keepersFirst.slice(3)) byUrgency[3]!.push({ type: "drop", block, node });
+    for (const node of keepersFirst.slice(3)) drops.push({ type: "drop", block, node });
   }
-  return byUrgency.flat();
+  return [...byUrgency.flat(), ...drops];
 }
