@@ -15,6 +15,7 @@ import {
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/partitioning/consistent-hashing/stub.ts";
+import { sizeCases, precisionCases } from "./cases.ts";
 import {
   DEGREES,
   EXAMPLES,
@@ -112,6 +113,7 @@ defineSpec<typeof Stub>("consistent-hashing", ({ HashRing }, check) => {
       rule: [2, 3, 4],
       points: 10,
       runs: 80,
+      cases: sizeCases({ HashRing }),
     },
     seams,
     byTheRules,
@@ -124,6 +126,7 @@ defineSpec<typeof Stub>("consistent-hashing", ({ HashRing }, check) => {
       rule: 5,
       points: 10,
       runs: 60,
+      cases: precisionCases({ HashRing }),
     },
     shares,
     byTheRules,

@@ -57,7 +57,10 @@ const MANY_NODES: Script<Setup, Step> = {
 };
 
 export const mixed = scripts<Setup>({
-  setup: { space: arg.integer(1, FULL, SPACES), vnodes: [2, 1, 3, 8] },
+  setup: {
+    space: arg.integer(1, FULL, SPACES),
+    vnodes: arg.wide([2, 1, 3, 8], fc.integer({ min: 1, max: 13 })),
+  },
   ...callsOn(arg.key(NAMES, FAR_NAMES)),
   maxSteps: 24,
   historySteps: 400,

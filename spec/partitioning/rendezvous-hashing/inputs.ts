@@ -1,6 +1,15 @@
 /** Hashes, nodes, keys and scripts. The score is left free, so there is no model. */
 import fc from "fast-check";
-import { arg, call, type Domain, plainKeys, type ScriptOptions, scripts } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  type Domain,
+  inSwarm,
+  plainKeys,
+  type ScriptOptions,
+  scripts,
+} from "kata/harness";
 import { hash32 } from "kata/kit";
 
 export type Member = readonly [node: string, weight: number];
@@ -29,6 +38,7 @@ export interface Setup {
 /** Their order is the same in every locale. */
 const NAMES = ["a", "b", "c", "d", "n1", "n10"];
 const WEIGHTS = [2, 1, 1.5, 0.75, 3, 10, 1 / 16, 1_024];
+const anyWeight = awkward.count(4, 49 * 1_024).map((n) => n / 49);
 
 // Rankings differ from key to key, so shrinking needs several plain keys to choose from.
 export const askedKeys = fc.oneof(
@@ -36,7 +46,7 @@ export const askedKeys = fc.oneof(
   fc.nat(30).map((i) => `k${i}`),
   plainKeys(),
 );
-export const weights = fc.constantFrom(...WEIGHTS);
+export const weights = inSwarm(fc.constantFrom(...WEIGHTS), anyWeight);
 export const members: fc.Arbitrary<Member[]> = fc.uniqueArray(
   fc.tuple(fc.constantFrom(...NAMES), weights),
   { selector: ([node]) => node, minLength: 2, maxLength: 6 },
@@ -47,7 +57,7 @@ function callsOn(
   key: Domain,
 ): Required<Pick<ScriptOptions<Setup>, "writes" | "reads">> {
   return {
-    writes: { set: [6, node, arg.optional(WEIGHTS)], remove: [2, node] },
+    writes: { set: [6, node, arg.optional(arg.wide(WEIGHTS, anyWeight))], remove: [2, node] },
     reads: {
       pick: [2, key],
       rank: [3, key, arg.optional(arg.integer(0, Infinity, [2, 1, 3]))],

@@ -6,12 +6,12 @@ import {
   defineSpec,
   equal,
   notIntegersIn,
-  type Step,
   stringify,
   system,
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/partitioning/rendezvous-hashing/stub.ts";
+import { nearTieCases, weightCases, longKeyCases } from "./cases.ts";
 import { countAgreements, countPicks } from "./count-picks.ts";
 import {
   askedKeys,
@@ -29,6 +29,7 @@ import {
   weights,
   type Member,
 } from "./inputs.ts";
+import { againstFresh } from "./referee.ts";
 
 defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
   const build = (hash: (text: string) => number, list: Iterable<Member>): Stub.Rendezvous => {
@@ -48,27 +49,7 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
     },
     { ignores: ["set"] },
   );
-  const likeFresh = servers.refereedBy(({ hash }) => {
-    const own = new Map<string, number>();
-    return ({ method, args }: Step, answer: unknown) => {
-      const [text, number] = args as [string, number?];
-      if (method === "set") return void own.set(text, number ?? 1);
-      if (method === "remove") return equal(answer, own.delete(text), "");
-      const names = [...own.keys()].sort();
-      if (method === "nodes") return equal(answer, names, "");
-      const all = build(
-        HASHES[hash],
-        names.map((name): Member => [name, own.get(name)!]),
-      ).rank(text);
-      const fresh = "the full ranking of a fresh instance with these nodes";
-      equal(all.toSorted(), names, `${fresh}, sorted`);
-      for (const weight of hash === "constant" ? new Set(own.values()) : []) {
-        const isTied = (name: string): boolean => own.get(name) === weight;
-        equal(all.filter(isTied), names.filter(isTied), `weight ${weight} in ${fresh}`);
-      }
-      equal(answer, method === "pick" ? all[0] : all.slice(0, number), `against ${fresh}`);
-    };
-  });
+  const likeFresh = servers.refereedBy((setup) => againstFresh(build, setup));
 
   check.referee(
     "ranking-laws",
@@ -77,6 +58,7 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
       rule: [1, 2, 3, 7],
       points: 20,
       runs: 30,
+      cases: nearTieCases({ Rendezvous }),
     },
     mixed,
     likeFresh,
@@ -115,6 +97,7 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
       rule: 5,
       points: 12,
       runs: 80,
+      cases: weightCases({ Rendezvous }),
     },
     fc.record({
       hash: hashes,
@@ -268,7 +251,12 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
   // Binomial, 8.2 standard deviations: 20 sides, each below 1e-15.
   check.vector(
     "even-spread",
-    { claim: "nodes of equal weight get about the same number of keys", rule: 6, points: 15 },
+    {
+      claim: "nodes of equal weight get about the same number of keys",
+      rule: 6,
+      points: 15,
+      cases: longKeyCases({ Rendezvous }),
+    },
     [{ seed: 1 }],
     ({ seed }) => {
       const counts = spread(60_000, seed, Array<number>(10).fill(1));

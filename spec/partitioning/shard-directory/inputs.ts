@@ -1,6 +1,6 @@
 /** Scripts of `shard-directory`, in the steps of operator.ts. */
 import fc from "fast-check";
-import { arg, call, type Script, scripts, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, scripts, type Step } from "kata/harness";
 import type { ShardDirectoryOptions as Setup } from "../../../katas/partitioning/shard-directory/stub.ts";
 
 const key = arg.key(["a", "b", "c", "d", "e", "f"]);
@@ -30,6 +30,7 @@ export const mixed = scripts<Setup>({
     version: 1,
   },
   maxSteps: 40,
+  maxSize: 300,
 });
 
 /** A story on two shards, followed by a split and by a look at both halves. */
@@ -43,12 +44,19 @@ const scrambled = Array.from({ length: 310 }, (_, i) => call("insert", `k${(i * 
 export const splits = mixed.only("insert", "remove", "chunks").with({
   stories: [
     { setup: { shards: ["s1"], maxChunkKeys: 280 }, steps: [...scrambled, call("chunks")] },
+    {
+      setup: TWO_SHARDS,
+      steps: [...awkward.longKeys(4_201).map((it) => call("insert", it)), call("chunks")],
+    },
   ],
 });
 
-export const liveMoves = mixed
-  .only("insert", "begin", "commit", "abort", "writeTargets")
-  .with({ stories: [thenSplit(call("begin", "a", "s2"))] });
+export const liveMoves = mixed.only("insert", "begin", "commit", "abort", "writeTargets").with({
+  stories: [
+    thenSplit(call("begin", "a", "s2")),
+    ...["s1", "s2"].map((it) => thenSplit(call("begin", "a", "s2"), call("drainShard", it))),
+  ],
+});
 
 export const routes = mixed
   .only("insert", "move", "locate", "currentRoutes")
@@ -87,6 +95,22 @@ export function loaded(loads: readonly Load[]): Script<Setup, Step> {
   ];
   return { setup: { shards: ["old", ...loads.map((_, n) => `s${n}`)], maxChunkKeys: 2 }, steps };
 }
+
+/** Chunks are leaving an active shard for another, and then any of the three is drained. */
+export const leaving = [3, 4, 6].flatMap((keys) =>
+  ["a", "ab"].flatMap((moving) =>
+    shard.map((drained) =>
+      fc.constant<Script<Setup, Step>>({
+        setup: { shards: ["s1", "s2", "s3"], maxChunkKeys: 2 },
+        steps: [
+          ...Array.from("abcdef".slice(0, keys), (it) => call("insert", it)),
+          ...Array.from(moving, (it) => call("begin", it, "s3")),
+          call("drainShard", drained),
+        ],
+      }),
+    ),
+  ),
+);
 
 const load = fc.record({
   resting: fc.nat(5),

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { call, defineSpec, notIntegersIn, perform, stringify, system } from "kata/harness";
 import type { Script, Step } from "kata/harness";
 import type * as Stub from "../../../katas/partitioning/shard-directory/stub.ts";
+import { splitCases, planCases, oldRouteCases } from "./cases.ts";
 import { judgePlan } from "./balance.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveDirectory } from "./model.ts";
@@ -31,7 +32,13 @@ defineSpec<typeof Stub>("shard-directory", ({ ShardDirectory }, check) => {
 
   check.model(
     "coverage",
-    { claim: "a full chunk splits at its middle key", rule: [1, 2], points: 15, runs: 30 },
+    {
+      claim: "a full chunk splits at its middle key",
+      rule: [1, 2],
+      points: 15,
+      runs: 30,
+      cases: splitCases({ ShardDirectory }),
+    },
     inputs.splits,
     likeNaive,
   );
@@ -45,7 +52,13 @@ defineSpec<typeof Stub>("shard-directory", ({ ShardDirectory }, check) => {
 
   check.model(
     "stale-routes",
-    { claim: "a route is stale if its key has changed owner", rule: [5, 6], points: 20, runs: 40 },
+    {
+      claim: "a route is stale if its key has changed owner",
+      rule: [5, 6],
+      points: 20,
+      runs: 40,
+      cases: oldRouteCases({ ShardDirectory }),
+    },
     inputs.routes,
     likeNaive,
   );
@@ -69,7 +82,8 @@ defineSpec<typeof Stub>("shard-directory", ({ ShardDirectory }, check) => {
       rule: [7, 8, 9],
       points: 22,
       runs: 200,
-      once: knownLoads,
+      cases: planCases({ ShardDirectory }),
+      once: [...knownLoads, ...inputs.leaving],
     },
     fc.oneof(inputs.clusters, inputs.histories),
     (script) => judgePlan(...played(script)),

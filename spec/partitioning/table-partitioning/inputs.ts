@@ -136,6 +136,35 @@ export const afterDetach = story(
   ...inserts({ x: 1 }, { x: 2 }),
 );
 
+const SIMILAR_NAMES = ["11", "1", "A", "a", "ba", "ab"];
+const similar = (more: object): Stub.Scheme =>
+  level(
+    "list",
+    SIMILAR_NAMES.map((name, i) => ({ name, values: [i], ...more })),
+  );
+/** A name is the start or the end of a sibling's, and comes again on the next level. */
+export const similarPaths = SIMILAR_NAMES.map((name) =>
+  story(
+    similar({ sub: { ...similar({}), column: "y" } }),
+    call("detach", `1/${name}`),
+    call("partitions"),
+    call("detach", name),
+    call("partitions"),
+  ),
+);
+
+const FAR = [-1.7e18, -0.5, 0.1, 0.3, 2 ** 32, 2 ** 32 + 1, 1.7e18];
+export const farNumbers = [
+  ranges([-Infinity, -0.5], [0.1, 0.3], [0.3, 2 ** 32 + 1], [2 ** 32 + 1, Infinity]),
+  fiveWays,
+].map((scheme) =>
+  story(
+    scheme,
+    ...inserts(...FAR.map((it) => ({ x: it }))),
+    ...FAR.flatMap((it) => ["<", "=", ">="].map((op) => call("select", [x(op, it)]))),
+  ),
+);
+
 /** What random queries seldom hit: a range's start, a gap between integers, two types, "". */
 const RARE = [
   [x("<=", 2)],

@@ -1,8 +1,10 @@
 /** Properties of `table-partitioning`. Rule numbers refer to its README.md. */
 import { call, construct, defineSpec, equal, system, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/partitioning/table-partitioning/stub.ts";
+import { longListCases } from "./cases.ts";
 import {
   afterDetach,
+  farNumbers,
   level,
   manyRanges,
   nulls,
@@ -10,6 +12,7 @@ import {
   ranges,
   rareQueries,
   scriptsOf,
+  similarPaths,
 } from "./inputs.ts";
 import { hash, isUnder, NaiveTable } from "./model.ts";
 import { isSafe, isTight, pruning } from "./witnesses.ts";
@@ -84,7 +87,7 @@ defineSpec<typeof Stub>("table-partitioning", ({ PartitionedTable }, check) => {
       rule: [1, 5, 6],
       points: 16,
       runs: 40,
-      once: [manyRanges],
+      once: [manyRanges, ...farNumbers],
     },
     scriptsOf("insert", "insert", "select"),
     likeNaive,
@@ -110,6 +113,7 @@ defineSpec<typeof Stub>("table-partitioning", ({ PartitionedTable }, check) => {
       rule: [1, 8],
       points: 20,
       runs: 70,
+      cases: longListCases({ PartitionedTable }),
       once: rareQueries,
     },
     queries,
@@ -123,7 +127,7 @@ defineSpec<typeof Stub>("table-partitioning", ({ PartitionedTable }, check) => {
       rule: 9,
       points: 10,
       runs: 40,
-      once: [afterDetach],
+      once: [afterDetach, ...similarPaths],
     },
     scriptsOf("insert", "insert", "insert", "detach", "partitions", "select"),
     likeNaive,
