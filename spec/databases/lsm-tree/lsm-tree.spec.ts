@@ -150,7 +150,7 @@ defineSpec<typeof Stub>("lsm-tree", ({ LsmTree }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a tree", rule: 13, ...polish },
+    { claim: "only calls change a tree", rule: 13, ...polish, swarmRuns: 8 },
     mixed.with({ reads: { runCount: 4 }, maxSteps: 30 }),
     system({ LsmTree }, (it, setup: Setup) => {
       const runs = new Runs();
