@@ -1,12 +1,23 @@
 /** Properties of `anomaly-checker`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { defineSpec, equal, holds, stringify } from "kata/harness";
+import { defineSpec, equal, holds, inSwarm, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/anomaly-checker/stub.ts";
 import { histories, parse, ring, serial } from "./inputs.ts";
 import { kindsBetween, nameOf, worst } from "./model.ts";
 
 const [orderly, wild] = [histories({ orderly: true }), histories({ orderly: false })];
-const mixed = fc.oneof(orderly, wild);
+/** Names that run together with each other and with versions. */
+const lookalikes = [1, 10, 2 ** 32].flatMap((stride) =>
+  [true, false].map((isOrderly) =>
+    histories({
+      orderly: isOrderly,
+      stride,
+      keys: ["k", "k1", "K", "1k"],
+      ids: ["1", "11", "12", "2", "a", "A", "111"],
+    }),
+  ),
+);
+const mixed = inSwarm(fc.oneof(orderly, wild), fc.oneof(...lookalikes));
 const always = (...cases: string[][]): fc.Arbitrary<string[]>[] =>
   cases.map((it) => fc.constant(it));
 
@@ -77,10 +88,13 @@ defineSpec<typeof Stub>("anomaly-checker", ({ dependencies, findAnomaly }, check
       rule: [1, 2],
       points: 25,
       runs: 100,
+      swarmRuns: 100,
       once: always(
         ["A: w(x,9)", "B: w(x,10)", "C: r(x,0)"],
         ["A: w(x,1) abort", "B: w(x,2)", "C: r(x,0) r(x,1)"],
         ["A: w(x1,1) w(x,11)", "B: r(x1,1) r(1x,0)", "C: w(1x,1) w(x,1000000000000000)"],
+        ["A: w(k,10) w(1k,1)", "B: r(k1,0) w(k,11)", "C: r(1k,1) w(k1,1)"],
+        ["1: w(x,1)", "12: r(x,1)", "11: w(y,1)", "2: r(y,1)"],
       ),
     },
     mixed,

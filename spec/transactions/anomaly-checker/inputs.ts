@@ -26,12 +26,15 @@ interface Shape {
   readonly orderly: boolean;
   readonly keys?: readonly string[];
   readonly ids?: readonly string[];
+  /** Every version is a multiple of this. */
+  readonly stride?: number;
 }
 
 export function histories({
   orderly,
   keys = ["x", "y", "z"],
   ids = ["A", "B", "C", "D", "E"],
+  stride = 1,
 }: Shape): fc.Arbitrary<string[]> {
   const key = fc.constantFrom(...keys);
   const plan = fc.record({
@@ -45,7 +48,12 @@ export function histories({
   });
   return fc.array(plan, { minLength: 2, maxLength: ids.length }).map((plans) => {
     const written = plans.flatMap(({ writes, aborts }, by) =>
-      writes.map((it) => ({ key: it.key, by, aborts, version: 1 + 4 * by + 25 * it.delay })),
+      writes.map((it) => ({
+        key: it.key,
+        by,
+        aborts,
+        version: stride * (1 + 4 * by + 25 * it.delay),
+      })),
     );
     const lines: string[] = [];
     plans.forEach(({ reads, aborts, listedFirst }, i) => {

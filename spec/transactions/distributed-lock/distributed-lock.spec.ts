@@ -11,6 +11,7 @@ import {
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/distributed-lock/stub.ts";
+import { fenceCases } from "./cases.ts";
 import { NaiveService, NaiveStore } from "./model.ts";
 import { open, type Exports, type Setup } from "./player.ts";
 
@@ -27,7 +28,33 @@ const leases = scripts<Setup>({
   gapsMs: [0, 0, 1, 2, 9, 10],
   maxSize: 2_000,
 });
-const restarts = leases.with({ writes: { restart: [4] }, gapsMs: [0, 0, 1, 5] });
+/** A renewal that gains a single millisecond counts too. */
+const earlyRenewals = [30_000, 1e12].flatMap((ttlMs) =>
+  [callAt(1, "renew", "a", 1), callAt(1, "acquire", "a", "ana")].map((renewal) => ({
+    setup: { ttlMs },
+    steps: [
+      callAt(0, "acquire", "a", "ana"),
+      renewal,
+      callAt(2, "restart"),
+      callAt(ttlMs, "acquire", "a", "ben"),
+      callAt(ttlMs + 1, "acquire", "a", "ben"),
+    ],
+  })),
+);
+/** One lock changes hands 1,100 times. */
+const manyTurns = {
+  setup,
+  steps: [
+    ...Array.from({ length: 1_100 }, (_, i) => callAt(10 * i, "acquire", "a", "ana")),
+    callAt(11_000, "restart"),
+    callAt(11_000, "acquire", "a", "ben"),
+  ],
+};
+const restarts = leases.with({
+  writes: { restart: [4] },
+  gapsMs: [0, 0, 1, 5],
+  stories: [...earlyRenewals, manyTurns],
+});
 const fences = leases
   .with({ writes: { write: [3, name, token, arg.value()], read: [3, name, token] }, gapsMs: [0] })
   .only("write", "read")
@@ -94,6 +121,7 @@ defineSpec<typeof Stub>("distributed-lock", ({ LockService, FencedStore }, check
       rule: 5,
       points: 20,
       runs: 40,
+      cases: fenceCases({ FencedStore }),
     },
     fences,
     likeNaive,

@@ -4,6 +4,7 @@ import { badOptions, call, defineSpec } from "kata/harness";
 import { picks, play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";
+import { errorCases, replayCases, reuseCases } from "./cases.ts";
 import { drive } from "./driver.ts";
 import { NAMED_ERROR, RACES, REPLAYS, scenarios, TAKEOVERS } from "./inputs.ts";
 import type { Scenario } from "./scenario.ts";
@@ -21,6 +22,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       rule: [1, 2, 7],
       points: 20,
       runs: 30,
+      cases: replayCases(subject),
       once: REPLAYS,
     },
     scenarios({
@@ -39,6 +41,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       rule: [3, 4, 7],
       points: 12,
       runs: 50,
+      cases: reuseCases(subject),
     },
     scenarios({
       gapsMs: [20, 101, 1_100],
@@ -95,6 +98,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       rule: [1, 2, 5],
       points: 10,
       runs: 50,
+      cases: errorCases(subject),
     },
     scenarios(
       {

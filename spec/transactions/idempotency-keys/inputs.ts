@@ -1,5 +1,6 @@
 /** Scenarios for `idempotency-keys`: random ones, and those that chance would rarely bring. */
 import fc from "fast-check";
+import { awkward, inSwarm } from "kata/harness";
 import type { Request, Scenario } from "./scenario.ts";
 
 interface Mix {
@@ -11,7 +12,7 @@ interface Mix {
   readonly fingerprints?: readonly string[];
 }
 
-/** Claims last 100 ms, and outcomes 1,000 ms. */
+/** Claims last 100 ms, and outcomes 1,000 ms, except in swarm runs. */
 export function scenarios(
   mix: Mix,
   more: Partial<Record<keyof Scenario, fc.Arbitrary<unknown>>> = {},
@@ -32,12 +33,30 @@ export function scenarios(
       ...(rest.work === "throws at once" && { takesMs: 0 }),
     }));
   });
-  return fc.record({
+  const round = fc.record({
     ttlMs: fc.constant(1_000),
     lockMs: fc.constant(100),
     requests,
     ...more,
   }) as fc.Arbitrary<Scenario>;
+  return inSwarm(
+    round,
+    fc
+      .tuple(round, awkward.count(1, 1e7), fc.constantFrom(1_000, 100, 20), awkward.similarKeys())
+      .map(([drawn, scale, ttlMs, names]) => varied({ ...drawn, ttlMs }, scale, names)),
+  );
+}
+
+/** The same scenario in slow motion, and with other fingerprints. */
+function varied(scenario: Scenario, scale: number, fingerprints: readonly string[]): Scenario {
+  const distinct = [...new Set(scenario.requests.map((it) => it.fingerprint))];
+  const requests = scenario.requests.map((it) => ({
+    ...it,
+    atMs: scale * it.atMs,
+    takesMs: scale * it.takesMs,
+    fingerprint: fingerprints[distinct.indexOf(it.fingerprint)]!,
+  }));
+  return { ...scenario, ttlMs: scale * scenario.ttlMs, lockMs: scale * scenario.lockMs, requests };
 }
 
 const usual = {
@@ -86,6 +105,14 @@ export const TAKEOVERS = [
     [[], [{ atMs: 100, takesMs: 90 }], at(100)].map((rival) =>
       story([{ takesMs: 150, work }, ...rival, ...at(160, 300)]),
     ),
+  ),
+  // Only another request tells an old claim from a free key.
+  ...(["succeeds", "fails", "fails retryably"] as const).map((work) =>
+    story([
+      { takesMs: 150, work },
+      { atMs: 120, fingerprint: "pay $9" },
+      { atMs: 160, fingerprint: "pay $9" },
+    ]),
   ),
 ];
 

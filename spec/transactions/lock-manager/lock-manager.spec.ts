@@ -1,6 +1,7 @@
 /** Properties of `lock-manager`. Rule numbers refer to its README.md. */
-import { arg, call, defineSpec, scripts, system, type Step } from "kata/harness";
+import { arg, awkward, call, defineSpec, scripts, system, type Step } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/lock-manager/stub.ts";
+import { deadlockCases, queueCases } from "./cases.ts";
 import { NaiveManager } from "./model.ts";
 import { open, type Exports } from "./player.ts";
 
@@ -47,7 +48,7 @@ const upgrades = mixed.with({
 });
 
 const deadlocks = mixed.with({
-  writes: { request: [20, [1, 2, 3, 10], ["a", "b", "c"], mode] },
+  writes: { request: [20, arg.wide([1, 2, 3, 10], awkward.count(0, 12)), ["a", "b", "c"], mode] },
   stories: [
     "1Xa 2Xb 2Xa 1Xb",
     "9Xa 10Xb 9Xb 10Xa",
@@ -60,6 +61,9 @@ const deadlocks = mixed.with({
       " ",
     ),
     [...range(320).map((i) => `1Xk${i}`), "2Xa 2Sk0 1Sa 3Sk0 4Sk319 1"].join(" "),
+    // Either of two victims frees a bystander.
+    ...[2, 3].map((victim) => `2Sa 3Sa ${victim}Xc 4Xc 1Xb 2Sb 3Sb 1Xa`),
+    "12Xa 1Xa 2Xb 11Xb",
   ].map(story),
 });
 
@@ -74,6 +78,7 @@ defineSpec<typeof Stub>("lock-manager", ({ LockManager }, check) => {
       rule: [1, 2, 4, 5],
       points: 25,
       runs: 40,
+      cases: queueCases({ LockManager }),
     },
     queues,
     likeNaive,
@@ -93,6 +98,7 @@ defineSpec<typeof Stub>("lock-manager", ({ LockManager }, check) => {
       rule: [5, 6],
       points: 30,
       runs: 40,
+      cases: deadlockCases({ LockManager }),
     },
     deadlocks,
     likeNaive,

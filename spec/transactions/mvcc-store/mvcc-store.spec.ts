@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { call, defineSpec, equal, system, throws, within, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/mvcc-store/stub.ts";
+import { sizeCases, vacuumCases } from "./cases.ts";
 import { Clients } from "./clients.ts";
 import {
   doctors,
@@ -74,7 +75,13 @@ defineSpec<typeof Stub>("mvcc-store", ({ MvccStore }, check) => {
 
   check.model(
     "vacuum-invisible",
-    { claim: "a vacuum changes no answer", rule: 7, points: 15, runs: 50 },
+    {
+      claim: "a vacuum changes no answer",
+      rule: 7,
+      points: 15,
+      runs: 50,
+      cases: vacuumCases({ MvccStore }),
+    },
     mixed.with({ writes: { vacuum: [8] }, stories: unseenWrites(call("vacuum")) }),
     likeNaive,
   );
@@ -101,7 +108,13 @@ defineSpec<typeof Stub>("mvcc-store", ({ MvccStore }, check) => {
 
   check.model(
     "many-snapshots",
-    { claim: "hundreds of snapshots each keep their version", rule: [1, 6], points: 4, runs: 1 },
+    {
+      claim: "hundreds of snapshots each keep their version",
+      rule: [1, 6],
+      points: 4,
+      runs: 1,
+      cases: sizeCases({ MvccStore }),
+    },
     fc.constant(manySnapshots),
     likeNaive,
   );

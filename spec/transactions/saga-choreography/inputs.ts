@@ -68,3 +68,30 @@ const many = Array.from({ length: 300 }, (_, i) => start(`s${i}`));
 export const backlog = scenario(chain(2, 500), { limits: { events: 200_000 } })
   .partition("n1", { forMs: 400 })
   .requests(0, "n0", many, { everyMs: 1 });
+
+/** Nothing may be forgotten or given up, even after two minutes. */
+export const lateRepeats: Story[] = [start, cancel].map((first) =>
+  scenario(chain(2, 130_000), { limits: { events: 200_000 } })
+    .request(10, "n0", first("a"))
+    .request(129_000, "n0", start("a")),
+);
+export const longOutage: Story = scenario(chain(2, 130_000), { limits: { events: 200_000 } })
+  .partition("n1", { forMs: 129_000 })
+  .request(10, "n0", start("a"));
+
+/** Similar names must come back from storage as they went in. */
+export const lookalikes: Story = chain(3, 600)
+  .partition("n2", { forMs: 500 })
+  .requests(10, "n0", ["order", "Order", "order:7", "order/7", "1", "01"].map(start))
+  .crash("all", { at: 100, forMs: 50 });
+
+/** The first of 1,100 finished sagas is started again. */
+export const longHistory: Story = {
+  ...scenario(chain(2, 2_500), { settle: 100, limits: { events: 200_000, pending: 20_000 } }),
+  ops: Array.from({ length: 1_101 }, (_, i) => ({
+    at: 2 * i,
+    client: i % 100,
+    node: 0,
+    req: start(`s${i % 1_100}`),
+  })),
+};

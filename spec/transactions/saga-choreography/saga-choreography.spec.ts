@@ -2,7 +2,18 @@
 import { afterPause, defineSpec, quietAfter, scenario, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/saga-choreography/stub.ts";
 import { formats } from "./formats.ts";
-import { backlog, crashStories, optionsOf, overtaken, sagas, stories } from "./inputs.ts";
+import {
+  backlog,
+  crashStories,
+  lateRepeats,
+  longHistory,
+  longOutage,
+  lookalikes,
+  optionsOf,
+  overtaken,
+  sagas,
+  stories,
+} from "./inputs.ts";
 import * as rules from "./invariants.ts";
 
 defineSpec<typeof Stub>("saga-choreography", (subject, check) => {
@@ -19,7 +30,8 @@ defineSpec<typeof Stub>("saga-choreography", (subject, check) => {
       rule: [1, 2],
       points: 25,
       runs: 30,
-      stories: [...stories, backlog],
+      swarmRuns: 0,
+      stories: [...stories, backlog, ...lateRepeats, longHistory],
       everyCrashIn: brief,
     },
     sagas,
@@ -33,7 +45,7 @@ defineSpec<typeof Stub>("saga-choreography", (subject, check) => {
       rule: 3,
       points: 30,
       runs: 40,
-      stories,
+      stories: [...stories, ...lateRepeats],
       everyCrashIn: brief,
     },
     sagas,
@@ -62,7 +74,7 @@ defineSpec<typeof Stub>("saga-choreography", (subject, check) => {
       rule: [5, 7],
       points: 20,
       runs: 30,
-      stories: [...stories, backlog],
+      stories: [...stories, backlog, longOutage, lookalikes],
       everyCrashIn: crashStories,
     },
     sagas,
@@ -76,6 +88,7 @@ defineSpec<typeof Stub>("saga-choreography", (subject, check) => {
       rule: 6,
       points: 10,
       runs: 20,
+      swarmRuns: 0,
       stories: [scenario(overtaken, { settle: 9_000 })],
     },
     sagas.map((story) => ({ ...story, settle: 8_000 })),

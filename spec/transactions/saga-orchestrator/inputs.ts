@@ -1,5 +1,6 @@
 /** Scenarios for `saga-orchestrator`. */
 import fc from "fast-check";
+import { awkward, inSwarm } from "kata/harness";
 import type { Attempt, Fault, Scenario } from "./scenario.ts";
 
 const NAMES = ["reserve", "charge", "ship", "notify"];
@@ -22,8 +23,8 @@ export function scenarios(
     undoFailures: fc.constantFrom(...undoFailures),
   });
   return fc.record({
-    maxAttempts: fc.constantFrom(1, 2, 3),
-    backoffMs: fc.constantFrom(100, 1),
+    maxAttempts: inSwarm(fc.constantFrom(1, 2, 3), fc.integer({ min: 1, max: 9 })),
+    backoffMs: inSwarm(fc.constantFrom(100, 1), awkward.timeMs(1, 60_000)),
     steps: fc
       .array(step, { minLength: 1, maxLength: 4, size: "max" })
       .map((list) => list.map((one, i) => ({ name: NAMES[i]!, ...one }))),
@@ -79,4 +80,9 @@ export const falsyInput = chain(2, ["is refused"], {
 export const joinsAfterError = chain(2, ["succeeds"], {
   caller: "calls everything twice",
   faults: [{ atCall: 4, kind: "append rejects", isAfterEffect: false }],
+});
+
+/** Step 10 sorts before step 2, and recovery must not. */
+export const longChain: Scenario = chain(13, ["is refused"], {
+  faults: [{ atCall: 26, kind: "crash", isAfterEffect: true }],
 });

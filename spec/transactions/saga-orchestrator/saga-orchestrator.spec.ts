@@ -4,6 +4,7 @@ import { badOptions, defineSpec, holds } from "kata/harness";
 import { picks, play } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/saga-orchestrator/stub.ts";
+import { errorCases, joinCases, recoveryCases } from "./cases.ts";
 import { drive } from "./driver.ts";
 import {
   ANY,
@@ -12,6 +13,7 @@ import {
   faults,
   joinsAfterError,
   lateRefusal,
+  longChain,
   longOutage,
   manySagas,
   scenarios,
@@ -57,6 +59,7 @@ defineSpec<typeof Stub>("saga-orchestrator", (subject, check) => {
       rule: [2, 3, 4, 5],
       points: 20,
       runs: 40,
+      cases: errorCases(subject),
       once: [fc.constant(longOutage)],
     },
     scenarios([...ANY, "times out"], [0, 1, 4, 8]),
@@ -70,7 +73,7 @@ defineSpec<typeof Stub>("saga-orchestrator", (subject, check) => {
       rule: [6, 7],
       points: 26,
       runs: 30,
-      once: [...everyCrash, fc.constant(falsyInput)],
+      once: [...everyCrash, fc.constant(falsyInput), fc.constant(longChain)],
     },
     scenarios(ANY, [0, 1], { faults: faults(["crash"], 14) }),
     judge,
@@ -83,6 +86,7 @@ defineSpec<typeof Stub>("saga-orchestrator", (subject, check) => {
       rule: 7,
       points: 5,
       runs: 25,
+      cases: recoveryCases(subject),
     },
     scenarios(ANY, [0], {
       sagas: several,
@@ -99,6 +103,7 @@ defineSpec<typeof Stub>("saga-orchestrator", (subject, check) => {
       rule: [8, 10],
       points: 10,
       runs: 25,
+      cases: joinCases(subject),
       once: [fc.constant(manySagas)],
     },
     scenarios(ANY, [0], {

@@ -1,6 +1,13 @@
 /** One transaction on a network with bounded delays, where crashes are final. */
 import fc from "fast-check";
-import { enumerateCrashes, FOREVER, scenario, type Fault, type Scenario } from "kata/harness";
+import {
+  enumerateCrashes,
+  FOREVER,
+  inSwarm,
+  scenario,
+  type Fault,
+  type Scenario,
+} from "kata/harness";
 import type { Options } from "../../../katas/transactions/three-phase-commit/stub.ts";
 
 type Setup = { maxDelayMs: number; votesNo: string[] };
@@ -25,7 +32,7 @@ export const withoutCrashes = fc
   .record({
     nodes: fc.constantFrom(2, 3, 4, 5, 6),
     seed: fc.nat(),
-    maxDelayMs: fc.constantFrom(10, 50, 200),
+    maxDelayMs: inSwarm(fc.constantFrom(10, 50, 200), fc.integer({ min: 10, max: 200 })),
     speed: fc.constantFrom("fast", "mixed", "mixed", "slowest"),
     refusing: fc.nat(20),
   })
@@ -86,3 +93,17 @@ export const manyCrashes = everyCrash(transaction(4, [], 10, 10), 2);
 export const slowest = [2, 3, 6].map((nodes) => transaction(nodes, [], 200, 200));
 
 export const example = transaction(3).crashOn("n0", "send", { nth: 2 });
+
+/** On the slowest network, n0, n1 and so on each crash after their n-th send, counted from 0. */
+const cascade = (nodes: number, nths: number[]): Story =>
+  nths.reduce(
+    (story, nth, node) => story.crashOn(node, "send", { nth }),
+    transaction(nodes, [], 50, 50),
+  );
+
+/** The first leader dies within its second broadcast, and several successors die too. */
+export const cascades: Story[] = [5, 6, 7, 8].flatMap((first) =>
+  [2, 3, 4].flatMap((successors) =>
+    [1, 2, 3].map((nth) => cascade(6, [first, ...Array<number>(successors).fill(nth)])),
+  ),
+);

@@ -23,7 +23,7 @@ export const mixed = scripts<Setup>({
     kill: [1, client],
   },
   reads: { read: [4, client, key], history: [1, client], committed: [2] },
-  maxSize: 12_000,
+  maxSize: 300,
   historySteps: 600,
   stories: [
     { setup: { initial }, steps: [call("write", "A", "a!", "2"), call("commit", "A")] },

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { call, defineSpec, equal, system, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/transaction-states/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { directly, throughClients } from "./clients.ts";
 import { everyTransition, mixed, type Setup } from "./inputs.ts";
 import { naiveManager } from "./model.ts";
@@ -45,7 +46,13 @@ defineSpec<typeof Stub>("transaction-states", ({ TransactionManager }, check) =>
 
   check.model(
     "locks",
-    { claim: "a written key is locked until commit or rollback", rule: 5, points: 15, runs: 40 },
+    {
+      claim: "a written key is locked until commit or rollback",
+      rule: 5,
+      points: 15,
+      runs: 40,
+      cases: sizeCases({ TransactionManager }),
+    },
     mixed.only("write", "finish", "fail", "commit", "rollback", "history"),
     likeNaive,
   );

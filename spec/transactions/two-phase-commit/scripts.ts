@@ -1,6 +1,6 @@
 /** Random scripts of messages, waits and crashes for a single node. */
 import fc from "fast-check";
-import { plainKeys, type Script } from "kata/harness";
+import { inSwarm, plainKeys, type Script } from "kata/harness";
 import type { NodeId } from "kata/kit";
 import type { Outcome } from "../../../katas/transactions/two-phase-commit/stub.ts";
 import type { CrashEffect, Does, Setup, Step } from "./play-steps.ts";
@@ -53,9 +53,12 @@ function scripts(
   return fc
     .record({
       nodes: fc.constantFrom(...nodes),
-      timing: fc.constantFrom(
-        { voteTimeoutMs: 300, retryMs: 100 },
-        { voteTimeoutMs: 500, retryMs: 70 },
+      timing: inSwarm(
+        fc.constantFrom({ voteTimeoutMs: 300, retryMs: 100 }, { voteTimeoutMs: 500, retryMs: 70 }),
+        fc.record({
+          voteTimeoutMs: fc.integer({ min: 200, max: 1_001 }),
+          retryMs: fc.integer({ min: 49, max: 400 }),
+        }),
       ),
       txs: fc.uniqueArray(names, { minLength: 2, maxLength: 2 }),
       cannot: refuses ? fc.constantFrom(0, 1, 2) : fc.constant(0),

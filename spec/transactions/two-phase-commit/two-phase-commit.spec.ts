@@ -1,7 +1,8 @@
 /** Grades two-phase-commit, both as a cluster under faults and one node at a time. */
-import { defineSpec, withFormats } from "kata/harness";
+import { defineSpec, withFormats, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/two-phase-commit/stub.ts";
 import { formats } from "./formats.ts";
+import { coordinatorHistories, participantHistories } from "./histories.ts";
 import * as inputs from "./inputs.ts";
 import {
   allVotersDecide,
@@ -34,6 +35,7 @@ defineSpec<typeof Stub>("two-phase-commit", (subject, check) => {
       rule: [7, 10, 11],
       points: 22,
       runs: 200,
+      swarmRuns: 10,
       everyCrashIn: stories.bothOutcomes,
       stories: stories.disagreements,
     },
@@ -48,6 +50,7 @@ defineSpec<typeof Stub>("two-phase-commit", (subject, check) => {
       rule: [1, 4, 5, 6],
       points: 15,
       runs: 300,
+      swarmRuns: 30,
     },
     coordinatorScripts({ dies: false }),
     node,
@@ -61,8 +64,12 @@ defineSpec<typeof Stub>("two-phase-commit", (subject, check) => {
       rule: [2, 3, 6, 11],
       points: 15,
       runs: 300,
+      swarmRuns: 30,
     },
-    participantScripts(["commit", "abort"], { refuses: false }),
+    withSweep(
+      participantScripts(["commit", "abort"], { refuses: false }),
+      () => participantHistories,
+    ),
     node,
   );
 
@@ -74,8 +81,9 @@ defineSpec<typeof Stub>("two-phase-commit", (subject, check) => {
       rule: [4, 5, 6, 7, 11],
       points: 15,
       runs: 400,
+      swarmRuns: 30,
     },
-    coordinatorScripts({ dies: true }),
+    withSweep(coordinatorScripts({ dies: true }), () => coordinatorHistories),
     node,
   );
 
@@ -86,6 +94,7 @@ defineSpec<typeof Stub>("two-phase-commit", (subject, check) => {
       rule: [3, 5],
       points: 10,
       runs: 200,
+      swarmRuns: 30,
     },
     participantScripts(["abort"], { refuses: true }),
     node,
@@ -115,6 +124,7 @@ defineSpec<typeof Stub>("two-phase-commit", (subject, check) => {
       rule: [1, 2, 4, 9],
       points: 10,
       runs: 100,
+      swarmRuns: 10,
       everyCrashIn: stories.bothOutcomes,
       stories: stories.inDoubt,
     },

@@ -1,0 +1,43 @@
+/** Worked cases of `transaction-states`, for what its generators cannot reach. */
+import { awkward, equal, throws, upTo, type WorkedCases } from "kata/harness";
+import type * as Stub from "../../../katas/transactions/transaction-states/stub.ts";
+
+export function sizeCases({
+  TransactionManager,
+}: Pick<typeof Stub, "TransactionManager">): WorkedCases {
+  return {
+    "12,000 transactions each lock a key, and the odd ones commit and are killed": () => {
+      const db = new TransactionManager();
+      for (const i of upTo(12_000)) {
+        db.write(db.begin(), `k${i}`, "1");
+        if (i % 2 === 0)
+          for (const action of ["finish", "commit", "kill"] as const) db[action](i + 1);
+      }
+      throws(() => db.write(4, "k1", "2"), "ConflictError", "a write of 4 to the key of 2");
+      equal(db.committed().length, 6_000, "the length of committed()");
+      equal(
+        db.history(1),
+        ["active", "partially-committed", "committed", "terminated"],
+        "history(1)",
+      );
+    },
+    "one transaction writes 12,000 keys and rolls back, and the next commits them": () => {
+      const db = new TransactionManager();
+      for (const [stop, end] of [
+        ["fail", "rollback"],
+        ["finish", "commit"],
+      ] as const) {
+        const tx = db.begin();
+        for (const i of upTo(12_000)) db.write(tx, `k${i}`, "1");
+        db[stop](tx);
+        db[end](tx);
+        equal(db.committed().length, end === "commit" ? 12_000 : 0, `the keys after the ${end}`);
+      }
+    },
+    "three transactions write keys of 5,000 characters that differ only in the middle": () => {
+      const db = new TransactionManager();
+      for (const key of awkward.longKeys(5_000)) db.write(db.begin(), key, "1");
+      equal(db.read(1, awkward.longKeys(5_000)[1]!), undefined, "what 1 reads at the key of 2");
+    },
+  };
+}
