@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { call, construct, defineSpec, notIntegersIn, system, within } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/geo/nearest-drivers/stub.ts";
+import { moveCases, staleCases } from "./cases.ts";
 import { metersBetween, type Place, toleranceAt } from "./globe.ts";
 import * as inputs from "./inputs.ts";
 import { referee } from "./referee.ts";
@@ -81,7 +82,13 @@ defineSpec<typeof Stub>("nearest-drivers", ({ DriverIndex, haversine }, check) =
 
   check.referee(
     "one-position-each",
-    { claim: "only a driver's last position counts, until removal", rule: 6, points: 10, runs: 20 },
+    {
+      claim: "only a driver's last position counts, until removal",
+      rule: 6,
+      points: 10,
+      runs: 20,
+      cases: moveCases({ DriverIndex }),
+    },
     inputs.mixed,
     likeScan,
   );
@@ -93,6 +100,7 @@ defineSpec<typeof Stub>("nearest-drivers", ({ DriverIndex, haversine }, check) =
       rule: 7,
       points: 15,
       runs: 30,
+      cases: staleCases({ DriverIndex }),
     },
     inputs.stale,
     likeScan,

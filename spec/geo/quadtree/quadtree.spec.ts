@@ -1,6 +1,7 @@
 /** Properties of `quadtree`. Rule numbers refer to its README.md. */
 import { call, construct, defineSpec, equal, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/geo/quadtree/stub.ts";
+import { crowdCases, moveCases } from "./cases.ts";
 import { crowds, edges, mixed, moves, SQUARE } from "./inputs.ts";
 import { Scan } from "./model.ts";
 
@@ -24,14 +25,26 @@ defineSpec<typeof Stub>("quadtree", ({ QuadTree }, check) => {
 
   check.model(
     "moves-leave-no-trace",
-    { claim: "a move leaves nothing behind, unless it is refused", rule: 1, points: 20, runs: 20 },
+    {
+      claim: "a move leaves nothing behind, unless it is refused",
+      rule: 1,
+      points: 20,
+      runs: 20,
+      cases: moveCases({ QuadTree }),
+    },
     moves,
     likeScan,
   );
 
   check.model(
     "crowds",
-    { claim: "points at one position, or a bit apart, are kept", rule: 5, points: 15, runs: 20 },
+    {
+      claim: "points at one position, or a bit apart, are kept",
+      rule: 5,
+      points: 15,
+      runs: 20,
+      cases: crowdCases({ QuadTree }),
+    },
     crowds,
     likeScan,
   );

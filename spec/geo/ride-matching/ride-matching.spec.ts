@@ -1,12 +1,30 @@
 /** Judges `ride-matching` by the rules in katas/geo/ride-matching/README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal } from "kata/harness";
+import { call, defineSpec, equal, inSwarm } from "kata/harness";
 import type * as Stub from "../../../katas/geo/ride-matching/stub.ts";
+import { idCases } from "./cases.ts";
 import { bestOf, pairsOf, squareTable, type Table } from "./model.ts";
 
-const tables = fc.array(fc.array(fc.option(fc.nat(12), { freq: 4 }), { maxLength: 5 }), {
+const ragged = fc.array(fc.array(fc.option(fc.nat(12), { freq: 4 }), { maxLength: 5 }), {
   maxLength: 6,
 });
+/** Full tables with few ties, in which one more rider displaces a chain of others. */
+const crowded = fc.array(
+  fc.array(fc.oneof(fc.nat(30), fc.nat(3_600)), { minLength: 4, maxLength: 4 }),
+  { minLength: 4, maxLength: 5 },
+);
+const tables = inSwarm<Table>(ragged, crowded);
+
+/** The last rider can reach every driver, but the cheapest way moves all others on by one. */
+const chains = [4, 5].flatMap((size) => {
+  const table = squareTable(size, (r, d) => {
+    if (d === (r + size - 1) % size) return 10;
+    if (r === size - 1) return d === r ? 100 : 500;
+    return d === r ? 1 : null;
+  });
+  return [table, table.toReversed()].flatMap((rows) => [rows, rows.map((row) => row.toReversed())]);
+});
+
 const LARGE = {
   // By the rearrangement inequality, the best total is 1 × 40 + 2 × 39 + … + 40 × 1.
   "40 by 40, where rider r waits (r + 1) × (d + 1) s for driver d": {
@@ -47,14 +65,21 @@ defineSpec<typeof Stub>("ride-matching", ({ matchRides }, check) => {
 
   check.property(
     "valid-pairs",
-    { claim: "every pair is a candidate, and nobody is in two", rule: 1, points: 15 },
+    { claim: "every pair is a candidate, and nobody is in two", rule: 1, points: 15, swarmRuns: 0 },
     tables,
     (table) => void outcomeOf(table),
   );
 
   check.property(
     "most-rides",
-    { claim: "as many riders as possible get a ride", rule: 2, points: 25, runs: 200 },
+    {
+      claim: "as many riders as possible get a ride",
+      rule: 2,
+      points: 25,
+      runs: 200,
+      cases: idCases({ matchRides }),
+      swarmRuns: 0,
+    },
     tables,
     (table) => equal(outcomeOf(table).rides, bestOf(table).rides, "the number of rides"),
   );
@@ -66,6 +91,8 @@ defineSpec<typeof Stub>("ride-matching", ({ matchRides }, check) => {
       rule: [2, 3],
       points: 35,
       runs: 500,
+      swarmRuns: 60,
+      once: chains.map((table) => fc.constant(table)),
     },
     tables,
     (table) => equal(outcomeOf(table), bestOf(table), "the outcome"),

@@ -1,6 +1,7 @@
 /** Judges `route-eta` by the rules in katas/geo/route-eta/README.md. */
-import { arg, call, defineSpec, equal, scripts, system, withSteps } from "kata/harness";
+import { arg, awkward, call, defineSpec, equal, scripts, system, withSteps } from "kata/harness";
 import type * as Stub from "../../../katas/geo/route-eta/stub.ts";
+import { trafficCases } from "./cases.ts";
 import { referee } from "./referee.ts";
 
 const node = arg.key(["a", "b", "c", "d", "e"]);
@@ -13,7 +14,14 @@ const sources = arg.oneOf(
   [[], ["", "B"]],
 );
 const mixed = scripts<object>({
-  writes: { setRoad: [9, node, node, arg.oneOf([1, 10, 2, 3, 25, 8, Infinity], [2 ** 32])] },
+  writes: {
+    setRoad: [
+      9,
+      node,
+      node,
+      arg.wide(arg.oneOf([1, 10, 2, 3, 25, 8, Infinity], [2 ** 32]), awkward.timeMs(1, 2 ** 32)),
+    ],
+  },
   reads: { route: [3, node, node], nearestByTime: [3, node, sources, arg.oneOf([2, 1, 5], [1e6])] },
   maxSteps: 60,
   maxSize: 300,
@@ -40,6 +48,7 @@ defineSpec<typeof Stub>("route-eta", ({ RoadGraph }, check) => {
       rule: [1, 2],
       points: 40,
       runs: 100,
+      cases: trafficCases({ RoadGraph }),
     },
     mixed.only("setRoad", "route"),
     judged,
@@ -59,7 +68,7 @@ defineSpec<typeof Stub>("route-eta", ({ RoadGraph }, check) => {
   check.vector(
     "long-route",
     { claim: "a route may have thousands of roads", rule: [2, 3], points: 5 },
-    [{ roads: 20_000, travelMs: 2 }],
+    [{ roads: 20_000, travelMs: 2 ** 32 - 1 }],
     ({ roads, travelMs }) => {
       const highway = new RoadGraph();
       const exits = Array.from({ length: roads }, (_, i) => `${i + 1}`);
@@ -71,9 +80,9 @@ defineSpec<typeof Stub>("route-eta", ({ RoadGraph }, check) => {
       equal(route?.durationMs, roads * travelMs, "the duration from end to end");
       equal(route?.nodes.length, roads + 1, "the number of nodes");
       equal(
-        highway.nearestByTime("0", exits.slice(0, 300), 300).length,
-        300,
-        "the number of 300 sources found",
+        highway.nearestByTime("0", exits.slice(0, 1_100), 1_100).length,
+        1_100,
+        "the number of 1,100 sources found",
       );
     },
   );

@@ -1,6 +1,7 @@
 /** Judges `surge-pricing` by the rules in katas/geo/surge-pricing/README.md. */
 import {
   arg,
+  awkward,
   call,
   callAt,
   construct,
@@ -11,6 +12,7 @@ import {
   withChart,
 } from "kata/harness";
 import type * as Stub from "../../../katas/geo/surge-pricing/stub.ts";
+import { targetCases } from "./cases.ts";
 import { NaiveEngine } from "./model.ts";
 
 type Setup = Omit<Stub.SurgeOptions, "clock">;
@@ -21,8 +23,8 @@ const person = arg.key();
 const cell = arg.oneOf(["soho", "soho", "soho", "kew"], [""]);
 const mixed = scripts<Setup>({
   setup: {
-    maxTenths: arg.oneOf([30, 17], [10]),
-    stepTenths: [4, 1, 20],
+    maxTenths: arg.wide(arg.oneOf([30, 17], [10]), awkward.count(10, 1_000)),
+    stepTenths: arg.wide([4, 1, 20], awkward.count(1, 1_000)),
     quoteTtlMs: arg.integer(1, 1e12, [100, 10]),
   },
   writes: {
@@ -34,6 +36,7 @@ const mixed = scripts<Setup>({
   reads: { multiplierTenths: [3, cell] },
   gapsMs: [0, 0, 0, 1, 9, 10],
   maxSteps: 50,
+  maxSize: 300,
   // 600 riders and 400 drivers in one cell make a price of 1.5×.
   stories: [
     {
@@ -81,6 +84,7 @@ defineSpec<typeof Stub>("surge-pricing", ({ SurgeEngine }, check) => {
       claim: "as drivers follow the price, it climbs in steps, levels off and comes back down",
       rule: [3, 4, 5],
       points: 35,
+      cases: targetCases({ SurgeEngine }),
     },
     [{ crowd: 24 }, { crowd: 100 }].map((row) => ({ ...row, ...PLAIN })),
     ({ crowd }) =>
