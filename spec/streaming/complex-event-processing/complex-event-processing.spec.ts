@@ -1,6 +1,7 @@
 /** Judges `complex-event-processing` by the rules in katas/streaming/complex-event-processing/README.md. */
 import { callAt, construct, defineSpec, equal, system, verbatim } from "kata/harness";
 import type * as Stub from "../../../katas/streaming/complex-event-processing/stub.ts";
+import { runCases } from "./cases.ts";
 import { COMPARING, FORBIDDING, mixed, PLAIN, type Setup, stepsOf } from "./inputs.ts";
 import { NaiveMatcher } from "./model.ts";
 
@@ -34,6 +35,7 @@ defineSpec<typeof Stub>("complex-event-processing", ({ Matcher }, check) => {
       rule: [2, 3],
       points: 20,
       runs: 60,
+      cases: runCases({ Matcher }),
     },
     mixed.with({
       setup: { ...unhurried, pattern: [...PLAIN, ...COMPARING] },
@@ -55,7 +57,7 @@ defineSpec<typeof Stub>("complex-event-processing", ({ Matcher }, check) => {
   check.vector(
     "many-runs",
     { claim: "one event completes any number of waiting runs", rule: [2, 3], points: 5 },
-    [{ pattern: "A, then B", runs: 300 }],
+    [{ pattern: "A, then B", runs: 1_100 }],
     ({ pattern, runs }) => {
       const made = new Matcher({ steps: stepsOf(pattern), withinMs: runs });
       for (let time = 0; time < runs; time += 1) made.push({ key: "a", time, type: "A", value: 1 });

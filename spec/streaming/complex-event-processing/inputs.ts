@@ -63,5 +63,5 @@ export const mixed = scripts<Setup>({
   gapsMs: [0, 1, 1, 2, 3],
   maxSteps: 40,
   historySteps: 400,
-  maxSize: 5_000,
+  maxSize: 300,
 });

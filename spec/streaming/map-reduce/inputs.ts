@@ -15,7 +15,7 @@ export const mixed = scripts<Setup>({
   gapsMs: [0, 0, 1, 5, 10],
   maxSteps: 60,
   historySteps: 400,
-  maxSize: 2_000,
+  maxSize: 300,
 });
 
 /** Steps such as "assign a, finish a", 10 ms apart, and then `reducers()`. */
@@ -74,3 +74,14 @@ export const pauses = [3, 25, 50 * 24].map((hours): Script<Setup, Step> => {
     ],
   };
 });
+
+/** A map's output is lost after a reduce has begun, and its other attempt then wins. */
+export const lateWinners: Script<Setup, Step>[] = [
+  ["a", "b"],
+  ["b", "a"],
+].map(([first, second]) =>
+  story(
+    { splits: 1, parts: 2, backupAfterMs: 10 },
+    `assign a, assign b, finish ${first}, assign c, lose ${first}, finish ${second}, assign d`,
+  ),
+);

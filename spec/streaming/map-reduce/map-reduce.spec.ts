@@ -2,7 +2,8 @@
 import { badOptions, defineSpec, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/streaming/map-reduce/stub.ts";
-import { losses, mixed, pauses, races, wideJob, youngBackup } from "./inputs.ts";
+import { backupCases, jobCases, lossCases } from "./cases.ts";
+import { lateWinners, losses, mixed, pauses, races, wideJob, youngBackup } from "./inputs.ts";
 import { jobReferee, type Setup } from "./referee.ts";
 
 defineSpec<typeof Stub>("map-reduce", ({ Master }, check) => {
@@ -21,6 +22,7 @@ defineSpec<typeof Stub>("map-reduce", ({ Master }, check) => {
       rule: [1, 2, 3, 6],
       points: 25,
       runs: 30,
+      cases: jobCases({ Master }),
     },
     mixed
       .only("assign", "finish", "fail", "reducers")
@@ -35,6 +37,7 @@ defineSpec<typeof Stub>("map-reduce", ({ Master }, check) => {
       rule: [3, 5, 6],
       points: 25,
       runs: 50,
+      cases: lossCases({ Master }),
     },
     mixed.with({ setup: withoutBackups, gapsMs: [], stories: losses }),
     judged,
@@ -47,6 +50,7 @@ defineSpec<typeof Stub>("map-reduce", ({ Master }, check) => {
       rule: [2, 4],
       points: 20,
       runs: 50,
+      cases: backupCases({ Master }),
     },
     mixed
       .only("assign", "finish", "fail", "reducers")
@@ -62,7 +66,10 @@ defineSpec<typeof Stub>("map-reduce", ({ Master }, check) => {
       points: 10,
       runs: 50,
     },
-    mixed.with({ setup: { backupAfterMs: [10, 1] }, stories: [...races, youngBackup] }),
+    mixed.with({
+      setup: { backupAfterMs: [10, 1] },
+      stories: [...races, youngBackup, ...lateWinners],
+    }),
     judged,
   );
 

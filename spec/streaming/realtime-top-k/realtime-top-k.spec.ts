@@ -12,6 +12,7 @@ import {
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/streaming/realtime-top-k/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { exactCounts, type Setup } from "./referee.ts";
 
 const item = arg.key("abcdefg".split(""));
@@ -27,8 +28,20 @@ const mixed = scripts<Setup>({
   gapsMs: [0, 0, 0, 0, 0, 1, 4, 10],
   maxSteps: 40,
   historySteps: 400,
-  maxSize: 5_000,
+  maxSize: 300,
 });
+
+/** An item leaves the window at the very start of a bucket, whatever its length. */
+const boundaries = [49, 103, 2 ** 32 + 1].flatMap((bucketMs) =>
+  [1, 2, 60].map((buckets) => ({
+    setup: { bucketMs, buckets, capacity: 20 },
+    steps: [
+      callAt(0, "add", "a"),
+      callAt(buckets * bucketMs - 1, "top", 1),
+      callAt(buckets * bucketMs, "top", 1),
+    ],
+  })),
+);
 
 /** A few hot items and a long tail, over four buckets. */
 const skewed = {
@@ -53,8 +66,9 @@ defineSpec<typeof Stub>("realtime-top-k", ({ Trending }, check) => {
       rule: [1, 3, 5],
       points: 20,
       runs: 30,
+      cases: sizeCases({ Trending }),
     },
-    mixed.with({ setup: { capacity: [20] } }),
+    mixed.with({ setup: { capacity: [20] }, stories: boundaries }),
     judged,
   );
 

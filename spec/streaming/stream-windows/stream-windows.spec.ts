@@ -1,6 +1,7 @@
 /** Judges `stream-windows` by the rules in katas/streaming/stream-windows/README.md. */
 import {
   arg,
+  awkward,
   call,
   callAt,
   construct,
@@ -11,6 +12,7 @@ import {
   withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/streaming/stream-windows/stub.ts";
+import { backlogCases } from "./cases.ts";
 import { NaiveWindower, startsAround } from "./model.ts";
 
 const DAY_MS = 86_400_000;
@@ -19,8 +21,8 @@ const key = arg.key(["a", "b"]);
 /** The time of a step is its arrival. Event times and watermarks trail it. */
 const mixed = scripts<Stub.WindowerOptions>({
   setup: {
-    sizeMs: arg.oneOf([10, 4, 1], [DAY_MS, 2 ** 32 + 1]),
-    slideMs: arg.optional([5, 3, 1]),
+    sizeMs: arg.wide(arg.oneOf([10, 4, 1], [DAY_MS, 2 ** 32 + 1]), awkward.count(1, 50)),
+    slideMs: arg.optional(arg.wide([5, 3, 1], awkward.count(1, 12))),
     latenessMs: arg.optional(arg.integer(0, 2 ** 42, [5, 1, 20])),
   },
   where: ({ sizeMs, slideMs = sizeMs }) => slideMs <= sizeMs && sizeMs <= 100 * slideMs,
@@ -31,6 +33,7 @@ const mixed = scripts<Stub.WindowerOptions>({
   reads: { dropped: 1 },
   gapsMs: [0, 1, 5, 10, 4],
   historySteps: 600,
+  maxSize: 300,
 });
 /** 300 keys in one window, and one key in 300 windows, which all fire at once. */
 const backlogs = [(i: number) => [`k${i}`, 0], (i: number) => ["a", 10 * i]].map((eventOf) => ({
@@ -40,6 +43,18 @@ const backlogs = [(i: number) => [`k${i}`, 0], (i: number) => ["a", 10 * i]].map
     callAt(3_000, "advance", 3_000),
   ],
 }));
+/** Events and watermarks at and just before the edges of windows, with up to 100 windows for each event. */
+const boundaries = [49, 103, 2 ** 32 + 1].flatMap((slideMs) =>
+  [1, 2, ...(slideMs === 49 ? [100] : [])].map((windows) => ({
+    setup: { sizeMs: windows * slideMs, slideMs, latenessMs: slideMs },
+    steps: [0, slideMs - 1, slideMs, 2 * slideMs, 200 * slideMs].flatMap((time) => [
+      callAt(time, "add", "a", time),
+      callAt(time, "advance", time),
+      callAt(time, "add", "a", 0),
+    ]),
+  })),
+);
+
 const tumbling = mixed.with({ setup: { sizeMs: [10], slideMs: [10] } });
 
 /** Sorts the keys within each window, and leaves the order of windows as it is. */
@@ -74,6 +89,7 @@ defineSpec<typeof Stub>("stream-windows", ({ Windower }, check) => {
       rule: [1, 2, 3],
       points: 20,
       runs: 40,
+      cases: backlogCases({ Windower }),
     },
     tumbling.only("add", "advance").with({
       setup: { latenessMs: [0] },
@@ -103,7 +119,7 @@ defineSpec<typeof Stub>("stream-windows", ({ Windower }, check) => {
       points: 15,
       runs: 40,
     },
-    mixed.with({ setup: { sizeMs: [10], slideMs: [5, 3] } }),
+    mixed.with({ setup: { sizeMs: [10], slideMs: [5, 3] }, stories: boundaries }),
     likeNaive,
   );
 
@@ -153,10 +169,15 @@ defineSpec<typeof Stub>("stream-windows", ({ Windower }, check) => {
     },
     mixed.with({
       hostileKeys: true,
-      stories: [-1, -10, -11].map((time) => ({
-        setup: { sizeMs: 10 },
-        steps: [callAt(0, "add", "a", time), callAt(0, "advance", -10), callAt(0, "advance", 10)],
-      })),
+      stories: [0, 9].flatMap((latenessMs) =>
+        [-1, -10, -11].map((time) => ({
+          setup: { sizeMs: 10, latenessMs },
+          steps: [
+            callAt(0, "add", "a", time),
+            ...[-10, 0, 1, 10].map((mark) => callAt(0, "advance", mark)),
+          ],
+        })),
+      ),
     }),
     likeNaive,
   );
