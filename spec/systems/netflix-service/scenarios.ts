@@ -22,6 +22,7 @@ function publishing(title: string, version: number, segments: number): Step {
 const publishV1 = publishing("dune", 1, 3);
 const publishV2 = publishing("dune", 2, 3);
 const publishV3 = publishing("dune", 3, 2);
+const publishOther = publishing("dune1", 1, 2);
 const watch: Step = ({ users, via }) => users.watch("dune", { via });
 const emptyCache: Step = ({ world }) => world.emptyCache();
 
@@ -45,28 +46,42 @@ const ONE_SERVER = {
   faults: false,
   maxSteps: 6,
   pausesMs: [0, 100, 1_500, 1_500, 5_000],
-  ending: (stage: Stage) => watchWhenDue(stage, ["dune", "dune1"], 0),
+  ending: (stage: Stage) => watchWhenDue(stage, ["dune", "dune1", "Dune"], 0),
 } as const;
 
-export const firstReleases: Family<"publishV1" | "publishOther" | "watch" | "emptyCache"> = {
+export const firstReleases: Family<
+  "publishV1" | "publishOther" | "publishCapital" | "watch" | "emptyCache"
+> = {
   ...ONE_SERVER,
   // A title that starts like another: their keys must not run together.
-  steps: { publishV1, publishOther: publishing("dune1", 1, 2), watch, emptyCache },
+  steps: { publishV1, publishOther, publishCapital: publishing("Dune", 1, 2), watch, emptyCache },
   stories: [
     ["watch", 100, "publishV1", 100, "watch", 1_500, "watch", 1_000, "watch"],
     ["publishV1", 1_500, "watch"],
     ["publishV1", "publishOther", 5_000, "emptyCache"],
+    ["publishV1", 5_000, "publishCapital"],
   ],
 };
 
-export const newCuts: Family<"publishV1" | "publishV2" | "publishV3" | "watch"> = {
+export const newCuts: Family<
+  "publishV1" | "publishV2" | "publishV3" | "publishV11" | "publishOther" | "watch"
+> = {
   ...ONE_SERVER,
-  steps: { publishV1, publishV2, publishV3, watch },
+  steps: {
+    publishV1,
+    publishV2,
+    publishV3,
+    publishV11: publishing("dune", 11, 2),
+    publishOther,
+    watch,
+  },
   stories: [
     ["publishV1", 8_000, "watch", 100, "publishV2", 2_000, "watch"],
     ["publishV1", 8_000, "watch", 100, "publishV3"],
     ["publishV2", 1_500, "publishV1"],
     ["publishV1", 8_000, "publishV2", 8_000, "publishV1"],
+    // As text, 11 sorts before 2, and "dune" with 11 reads like "dune1" with 1.
+    ["publishV2", 5_000, "publishV11", 5_000, "publishOther"],
   ],
 };
 
@@ -92,12 +107,24 @@ function reporting(direction: 1 | -1, watching = ANN): Step {
   };
 }
 
+/** The viewer is at 0 s, skips ahead and goes back. The middle report arrives last. */
+const startOver: Step = ({ world, via }) => {
+  const sequence = 11 + world.requestsTo("progress").length;
+  for (const offset of [0, 2, 1])
+    world.request(
+      "progress",
+      { ...ANN, seconds: offset === 1 ? 60 : 0, sequence: sequence + offset },
+      { via },
+    );
+};
+
 export const reportedPositions: Family<
-  "report" | "lateReport" | "reportOther" | "resume" | "crash" | "emptyCache"
+  "report" | "lateReport" | "reportOther" | "startOver" | "resume" | "crash" | "emptyCache"
 > = {
   steps: {
     report: reporting(1),
     lateReport: reporting(-1),
+    startOver,
     reportOther: reporting(1, { user: "ann", title: "alien" }),
     resume: ({ world, via }) => void world.request("resume", ANN, { via }),
     crash: ({ world, via }) => world.crash(via),
@@ -112,6 +139,7 @@ export const reportedPositions: Family<
     // A viewer who never stops must be saved too.
     ["report", 3_000, "report", 3_000, "report", 3_000, "report", 1_500, "emptyCache", "resume@2"],
     ["report", 100, "emptyCache", "crash", 1_000, "report"],
+    ["startOver"],
   ],
   settleMs: SAVED_MS + ANSWERED_MS,
   endingMs: 2_000,

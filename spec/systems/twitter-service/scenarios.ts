@@ -40,7 +40,13 @@ const ANN_FOLLOWS_BOB = {
 const ONE_SERVER = { ...ANN_FOLLOWS_BOB, instances: 1, faults: false } as const;
 
 export const threeFriends: Family<
-  "annPosts" | "bobPosts" | "catPosts" | "annReads" | "annFollowsCat" | "annFollowsBoth"
+  | "annPosts"
+  | "bobPosts"
+  | "catPosts"
+  | "annReads"
+  | "annFollowsCat"
+  | "annFollowsBoth"
+  | "bobPostsTwins"
 > = {
   ...ONE_SERVER,
   steps: {
@@ -49,6 +55,12 @@ export const threeFriends: Family<
     catPosts,
     annReads,
     annFollowsCat,
+    bobPostsTwins({ users }) {
+      // Their IDs differ only in case.
+      const number = users.posts.length;
+      users.send({ requestId: `t${number}`, author: "bob", text: "" }, {});
+      users.send({ requestId: `T${number}`, author: "bob", text: ' a:b|"é" ' }, {});
+    },
     annFollowsBoth: ({ users }) => users.follow("ann", ["bob", "cat"]),
   },
   maxSteps: 8,
@@ -57,6 +69,7 @@ export const threeFriends: Family<
     ["annReads", 100, "bobPosts", 3_100, "annReads"],
     ["annReads", 100, "annFollowsCat", 100, "catPosts", 100, "bobPosts", 3_100, "annReads"],
     ["bobPosts", 100, "annFollowsBoth", 100, "bobPosts"],
+    ["bobPostsTwins"],
   ],
 };
 
@@ -101,12 +114,22 @@ export const racingReads: Family<
   ],
 };
 
-export const suddenFame: Family<"bobPosts" | "crowdFollowsBob" | "annReads"> = {
+export const suddenFame: Family<
+  "bobPosts" | "crowdFollowsBob" | "bobPosts12" | "danFollows100" | "annReads"
+> = {
   ...ANN_FOLLOWS_BOB,
   faults: false,
   steps: {
     bobPosts,
     annReads,
+    bobPosts12: thread("bob", 12),
+    danFollows100({ world, users }) {
+      // Bob comes last, together with somebody whom Dan follows already.
+      const others = Array.from({ length: 99 }, (_, at) => `a${at}`);
+      [others.slice(0, 50), others.slice(50), ["a0", "bob"]].forEach((targets, at) =>
+        world.after(100 * at, () => users.follow("dan", targets)),
+      );
+    },
     crowdFollowsBob({ users }) {
       for (let fan = 1; fan <= CROWD; fan += 1) users.follow(`fan${fan}`, ["bob"]);
       // The last in the order of keys.
@@ -116,9 +139,10 @@ export const suddenFame: Family<"bobPosts" | "crowdFollowsBob" | "annReads"> = {
   maxSteps: 3,
   stories: [
     ["bobPosts", 1_500, "crowdFollowsBob", 500, "annReads", "bobPosts@2", 3_100, "annReads"],
+    ["bobPosts12", 1_500, "crowdFollowsBob", 500, "danFollows100", 1_500, "bobPosts"],
   ],
   ending({ users }) {
     // Cat does not follow Bob.
-    for (const user of ["ann", "fan1", "fan99", `fan${CROWD}`, "cat"]) users.read(user);
+    for (const user of ["ann", "fan1", "fan99", `fan${CROWD}`, "cat", "dan"]) users.read(user);
   },
 };

@@ -12,6 +12,7 @@ const CENTER = { x: 4_995, y: 4_995 };
 const SUBURB = { x: 7_900, y: 5_000 };
 /** One for each driver, so that every trip can be matched in time. */
 const MAX_TRIPS = 2;
+const MAX_CROWD = 120;
 const TRIP_MS = 5_000;
 /** Long enough for an ignored offer to reach the other driver. */
 const BOTH_ASKED_MS = 10_500;
@@ -29,8 +30,10 @@ function requestFrom(pickup: Point): (step: Step) => void {
 }
 
 /** Such a trip stays the only one. Two could keep each other from the one driver who would take them. */
-function requestIgnored({ users, via }: Step): void {
-  if (users.trips.size === 0) users.request(CENTER, { isUnpopular: true, via });
+function ignoredFrom(pickup: Point): (step: Step) => void {
+  return ({ users, via }) => {
+    if (users.trips.size === 0) users.request(pickup, { isUnpopular: true, via });
+  };
 }
 
 function requestAgain({ world, via }: Step): void {
@@ -69,7 +72,9 @@ const MATCHED_AT_THE_END = {
   },
 };
 
-export const movingDrivers: Family<"search" | "d1Crosses" | "d2Leaves" | "d3GoesOffline"> = {
+export const movingDrivers: Family<
+  "search" | "d1Crosses" | "d2Leaves" | "d3GoesOffline" | "crowdPasses"
+> = {
   instances: 1,
   faults: false,
   opening({ users }) {
@@ -83,12 +88,24 @@ export const movingDrivers: Family<"search" | "d1Crosses" | "d2Leaves" | "d3Goes
     search,
     d1Crosses: moves(0, { x: 5_005, y: 5_005 }),
     d2Leaves: moves(1, { x: 5_710, y: 5_710 }),
+    crowdPasses({ world, users }) {
+      // A crowd is costly, so it comes only at the start, and each driver reports only once.
+      const known = users.drivers.length;
+      if (world.requestsTo("locate").length > known || world.requestsTo("nearby").length > 0)
+        return;
+      for (let at = known; at < MAX_CROWD; at += 1)
+        users.addDriver({ x: 4_500 + at, y: 4_500 }, 15 * at);
+      world.after(2_000, () => {
+        for (const driver of users.drivers.slice(known)) driver.isOnline = false;
+      });
+    },
     d3GoesOffline: ({ users }) => void (users.drivers[2]!.isOnline = false),
   },
   pausesMs: [0, 700, 1_500, 6_500],
   stories: [
     [1_000, "search", "d1Crosses", 1_500, "search"],
     ["d2Leaves", "d3GoesOffline", 6_000, "search"],
+    ["crowdPasses", 2_900, "search"],
   ],
   settleMs: 1_500,
   ending: (stage) => search({ ...stage, via: 0 }),
@@ -96,14 +113,18 @@ export const movingDrivers: Family<"search" | "d1Crosses" | "d2Leaves" | "d3Goes
 
 type Booking = "request" | "d1Accepts" | "d2Accepts" | "finish";
 
-export const trips: Family<Booking | "requestFar" | "requestIgnored" | "requestAgain"> = {
+export const trips: Family<
+  Booking | "requestFar" | "requestIgnored" | "requestIgnoredFar" | "requestAgain"
+> = {
   ...MATCHED_AT_THE_END,
   instances: 1,
   faults: false,
   steps: {
     request,
     requestFar: requestFrom(SUBURB),
-    requestIgnored,
+    requestIgnored: ignoredFrom(CENTER),
+    // Both drivers are just within 3,000 m, on a diagonal.
+    requestIgnoredFar: ignoredFrom({ x: 2_910, y: 2_910 }),
     requestAgain,
     d1Accepts,
     d2Accepts,
@@ -117,6 +138,7 @@ export const trips: Family<Booking | "requestFar" | "requestIgnored" | "requestA
     ["request", "request", BOTH_ASKED_MS, "d1Accepts"],
     ["request", 3_500, "d1Accepts", 100, "finish", 6_500, "request"],
     ["request", BOTH_ASKED_MS, "d1Accepts", 100, "finish", "requestAgain", 100, "d2Accepts"],
+    ["requestIgnoredFar"],
   ],
 };
 

@@ -21,6 +21,7 @@ defineSpec<typeof Stub>("uber-service", (_, check) => {
       rule: 1,
       points: 10,
       runs: 10,
+      swarmRuns: 0,
     },
     movingDrivers,
   );

@@ -1,3 +1,4 @@
+import { awkward } from "kata/harness";
 import type { Scenarios, Scene } from "kata/harness/system";
 import type { Service } from "../../../katas/systems/url-shortener-service/stub.ts";
 import type { Visitors } from "./visitors.ts";
@@ -44,7 +45,7 @@ export const linkLives: Family<"shorten" | "alias" | "resolve" | "remove" | "emp
 };
 
 export const rivals: Family<
-  "shorten" | "alias" | "aliasLikeACode" | "aliasOfFirst" | "sameHash" | "remove"
+  "shorten" | "alias" | "aliasLikeACode" | "aliasOfFirst" | "sameHash" | "remove" | "longIds"
 > = {
   ...ONE_SERVER,
   steps: {
@@ -54,6 +55,10 @@ export const rivals: Family<
     // What a counter would hand out first.
     aliasLikeACode: ({ users }) => ["0", "1"].forEach((it) => users.create({ alias: it })),
     aliasOfFirst: ({ users }) => users.create({ alias: users.codeOf(0) }),
+    longIds: ({ users }) => {
+      for (const requestId of awkward.longKeys(70))
+        users.send({ requestId, url: "https://a.test/long", alias: "long" });
+    },
     sameHash: ({ users }) => {
       for (const requestId of COLLIDING_IDS)
         users.send({ requestId, url: `https://a.test/${requestId}` });
@@ -65,6 +70,7 @@ export const rivals: Family<
     ["aliasLikeACode", 100, "shorten", "shorten"],
     ["shorten", 100, "aliasOfFirst"],
     ["sameHash"],
+    ["longIds"],
   ],
 };
 
@@ -91,13 +97,28 @@ export const racingReads: Family<"alias" | "resolve" | "remove" | "emptyCache"> 
   ],
 };
 
-export const clickedLink: Family<"resolve" | "crash" | "emptyCache"> = {
+export const clickedLink: Family<
+  "resolve" | "crash" | "remove" | "aliasInCapitals" | "emptyCache"
+> = {
   opening: ({ users }) => users.create({ alias: "sale", tracked: true }),
-  steps: { resolve, emptyCache, crash: ({ world, via }) => world.crash(via) },
+  steps: {
+    resolve,
+    emptyCache,
+    remove,
+    aliasInCapitals: ({ users, via }) => users.create({ alias: "SALE", tracked: true }, via),
+    crash: ({ world, via }) => world.crash(via),
+  },
   stories: [
     ["resolve", "resolve@2", 1_500, "resolve", 100, "emptyCache"],
     ["resolve", 3_100, "crash", 1_000, "resolve"],
+    ["aliasInCapitals", "resolve", 100, "remove", 3_100, "resolve"],
+    // With a late answer, the last click falls inside the saving of the first.
+    ["resolve", 1_200, "resolve"],
+    ["resolve", 130_000, "resolve"],
   ],
   settleMs: 6_500,
-  ending: ({ world }) => void world.request("clicks", { code: "sale" }),
+  ending({ world, users }) {
+    for (const code of new Set(users.creates.map((_, index) => users.codeOf(index))))
+      world.request("clicks", { code });
+  },
 };

@@ -13,7 +13,12 @@ function step(action: (users: Chatters, via: number) => void): Step {
 
 const anaSends = step((users, via) => users.write("lunch", "ana", { via }));
 const benSends = step((users, via) => users.write("lunch", "ben", { via }));
-const cySends = step((users, via) => users.write("work", "cy", { via }));
+const cySends = step((users, via) => users.write("Lunch", "cy", { via }));
+const anaSendsEmpty = step((users, via) => {
+  // Messages are told apart by their texts, so only one may be empty.
+  if (users.sends.every(({ args }) => args.text !== ""))
+    users.send({ requestId: "empty", chat: "lunch", from: "ana", text: "" }, via);
+});
 const benLeaves = step(({ phones }) => phones[1]?.goOffline());
 const benReturns = step(({ phones }, via) => phones[1]?.goOnline(via));
 const newPhone = step((users, via) => users.addPhone("ben", via, { isNew: true }));
@@ -28,9 +33,10 @@ function twoPeople({ users }: Stage): void {
   users.whenChatsExist(() => ["ana", "ben"].forEach((user, via) => users.addPhone(user, via)));
 }
 
+/** The names of the two chats differ only in case. */
 function threePeople(stage: Stage): void {
   twoPeople(stage);
-  stage.users.createChat({ chat: "work", members: ["ben", "cy"] });
+  stage.users.createChat({ chat: "Lunch", members: ["ben", "cy"] });
   stage.users.whenChatsExist(() => stage.users.addPhone("cy", 0));
 }
 
@@ -55,12 +61,13 @@ const ONE_SERVER = {
   maxSteps: 8,
 } as const;
 
-export const conversation: Family<"anaSends" | "benSends" | "cySends"> = {
+export const conversation: Family<"anaSends" | "benSends" | "cySends" | "anaSendsEmpty"> = {
   ...ONE_SERVER,
-  steps: { anaSends, benSends, cySends },
+  steps: { anaSends, benSends, cySends, anaSendsEmpty },
   stories: [
     ["anaSends", 100, "cySends", 100, "benSends"],
     ["anaSends", "benSends", "anaSends"],
+    ["anaSendsEmpty", 100, "benSends"],
   ],
 };
 
@@ -76,6 +83,10 @@ export const comingAndGoing: Family<
     ["anaSends", 100, "newPhone", 100, "anaSends", 100, "benLeaves", 100, "anaSends"],
     // Position 10 sorts before position 2, unless it is padded.
     ["benLeaves", ...Array.from({ length: 11 }, () => ["anaSends", 100] as const).flat()],
+    // A new phone connects while another catches up from a later cursor.
+    ...[0, 1, 2, 4].map(
+      (gapMs) => ["anaSends", 5_000, "benLeaves", 100, "benReturns", gapMs, "newPhone"] as const,
+    ),
   ],
 };
 
