@@ -1,6 +1,8 @@
 /** Judges `anomaly-alert` by the rules in katas/operations/anomaly-alert/README.md. */
+import fc from "fast-check";
 import {
   arg,
+  awkward,
   call,
   close,
   construct,
@@ -43,14 +45,14 @@ const SHIFTS: Record<string, Story> = {
 
 const mixed = scripts<Stub.DetectorOptions>({
   setup: {
-    window: [2, 3, 1, 4, 5],
-    threshold: [3, 1.5],
-    minSpread: [1, 0.5, 4],
-    raiseAfter: [2, 1, 5],
-    clearAfter: [2, 1, 3],
+    window: arg.wide([2, 3, 1, 4, 5], awkward.count(1, 12)),
+    threshold: arg.wide([3, 1.5], fc.constantFrom(0.3137, 0.9871, 2.7183, 11.0917)),
+    minSpread: arg.wide([1, 0.5, 4], fc.constantFrom(2 ** -10, 0.25, 2, 64)),
+    raiseAfter: arg.wide([2, 1, 5], awkward.count(1, 12)),
+    clearAfter: arg.wide([2, 1, 3], awkward.count(1, 12)),
   },
   writes: { push: [1, arg.oneOf([10, 13, 9, 100, 0, 11, -50, 10.5], [1e12])] },
-  maxSize: 1_000,
+  maxSize: 300,
   stories: [
     {
       setup: { ...OPTIONS, window: 300 },
@@ -60,6 +62,17 @@ const mixed = scripts<Stub.DetectorOptions>({
     {
       setup: { ...OPTIONS, window: 2, raiseAfter: 6 },
       steps: Array.from({ length: 16 }, (_, i) => call("push", 4 ** i)),
+    },
+    {
+      setup: { ...OPTIONS, window: 2, minSpread: 1e-12 },
+      steps: [0, 0, 1e-10, 1e-12].map((value) => call("push", value)),
+    },
+    // The level rises with each new baseline, for 1,200 anomalies in a row, and then rests.
+    {
+      setup: { ...OPTIONS, window: 3, raiseAfter: 300, clearAfter: 300 },
+      steps: Array.from({ length: 1_520 }, (_, i) =>
+        call("push", 50 * Math.min(200, Math.floor((i + 3) / 6))),
+      ),
     },
   ],
 });

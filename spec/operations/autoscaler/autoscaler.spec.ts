@@ -1,6 +1,18 @@
 /** Judges `autoscaler` by the rules in katas/operations/autoscaler/README.md. */
-import { arg, call, callAt, construct, defineSpec, equal, scripts, system } from "kata/harness";
+import fc from "fast-check";
+import {
+  arg,
+  awkward,
+  call,
+  callAt,
+  construct,
+  defineSpec,
+  equal,
+  scripts,
+  system,
+} from "kata/harness";
 import type * as Stub from "../../../katas/operations/autoscaler/stub.ts";
+import { edgeCases } from "./cases.ts";
 import { DEFAULTS, judgeFleet, type Story } from "./fleet.ts";
 import { NaiveAutoscaler } from "./model.ts";
 
@@ -27,32 +39,35 @@ const SURGES: Record<string, Story> = {
 
 const mixed = scripts<Setup>({
   setup: {
-    minReplicas: [1, 3, 8],
-    maxReplicas: [100, 3, 8],
+    minReplicas: arg.wide([1, 3, 8], awkward.count(1, 12)),
+    maxReplicas: arg.wide([100, 3, 8], awkward.count(8, 1e10)),
     target: arg.integer(1, 1e10, [100, 30]),
-    tolerancePercent: [10, 0, 50],
+    tolerancePercent: arg.wide([10, 0, 50], awkward.count(0, 300)),
     stabilizationMs: arg.integer(0, 1e10, [10, 0, 3]),
   },
   where: ({ minReplicas, maxReplicas }) => minReplicas <= maxReplicas,
   writes: {
     recommend: [
       1,
-      arg.oneOf<(number | null)[]>(
-        [
-          [10, 0, 20],
-          [900],
-          [110, 110],
-          [110, 111],
-          [0],
-          [null, null],
-          [150, null, null],
-          [401, null],
-          [5, 5, 0, null],
-          fleet(10, 90),
-          fleet(10, 89),
-          fleet(5, 300),
-        ],
-        [[1e10, 1e10], fleet(300, 1)],
+      arg.wide(
+        arg.oneOf<(number | null)[]>(
+          [
+            [10, 0, 20],
+            [900],
+            [110, 110],
+            [110, 111],
+            [0],
+            [null, null],
+            [150, null, null],
+            [401, null],
+            [5, 5, 0, null],
+            fleet(10, 90),
+            fleet(10, 89),
+            fleet(5, 300),
+          ],
+          [[1e10, 1e10], fleet(300, 1)],
+        ),
+        fc.array(fc.option(fc.nat(260)), { minLength: 1, maxLength: 12 }),
       ),
     ],
   },
@@ -64,6 +79,12 @@ const mixed = scripts<Setup>({
       setup: DEFAULTS,
       steps: Array.from({ length: 300 }, (_, i) => callAt(i, "recommend", [0, 0])),
     },
+    ...[1, 49, 4e9].flatMap((target) =>
+      [2 * target, 2 * target + 1, 2 ** 31, 2 ** 32].map((load) => ({
+        setup: { ...DEFAULTS, target },
+        steps: [callAt(0, "recommend", [load]), callAt(1, "recommend", fleet(9, 0))],
+      })),
+    ),
   ],
 });
 
@@ -80,6 +101,7 @@ defineSpec<typeof Stub>("autoscaler", ({ Autoscaler }, check) => {
       claim: "the fleet rides out dips and noise, and shrinks when the load stays low",
       rule: [2, 5],
       points: 25,
+      cases: edgeCases({ Autoscaler }),
     },
     Object.keys(UNSTEADY),
     (name) => judgeFleet(Autoscaler, UNSTEADY[name]!),
@@ -166,7 +188,14 @@ defineSpec<typeof Stub>("autoscaler", ({ Autoscaler }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change an autoscaler", rule: 8, points: 4, runs: 30, polish: true },
+    {
+      claim: "only calls change an autoscaler",
+      rule: 8,
+      points: 4,
+      runs: 45,
+      swarmRuns: 0,
+      polish: true,
+    },
     mixed.with({ setup: { minReplicas: [1], maxReplicas: [100], stabilizationMs: [10] } }),
     scaler,
   );

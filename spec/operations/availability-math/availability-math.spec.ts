@@ -11,6 +11,7 @@ import {
   stringify,
 } from "kata/harness";
 import type * as Stub from "../../../katas/operations/availability-math/stub.ts";
+import { partCases } from "./cases.ts";
 import { groups, large, type Target, targets, tiny, trees } from "./inputs.ts";
 import { naiveUnavailability } from "./model.ts";
 
@@ -48,6 +49,8 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
       { asked: call("fromRepairs", 0.5, 1.5), expected: 0.75 },
       { asked: call("fromRepairs", 999 * DAY_MS, DAY_MS), expected: 0.001 },
       { asked: call("fromRepairs", DAY_MS, 0), expected: 0 },
+      { asked: call("fromRepairs", 0.3, 0.1), expected: 0.25 },
+      { asked: call("fromRepairs", 7, 42), expected: 6 / 7 },
     ],
     ({ asked, expected }) => roughly(perform(subject, asked), expected, asked.text),
   );
@@ -95,6 +98,9 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
       points: 15,
       runs: 60,
       examples: [0.25, series(pair, pair), deep],
+      once: [series(), parallel(), atLeast(0)]
+        .flatMap((empty) => [series(0.25, empty), parallel(empty, 0.25), atLeast(1, empty, 0.25)])
+        .map((system) => fc.constant(system)),
     },
     trees(large),
     judgeSystem,
@@ -137,6 +143,10 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
       claim: "a rounding error neither adds nor saves a replica",
       rule: 6,
       points: 3,
+      once: [
+        { replica: 0.1, target: 2e-20, replicas: 20 },
+        { replica: 1e-9, target: 0.9985e-18, replicas: 3 },
+      ].map((target) => fc.constant(target)),
       runs: 200,
       polish: true,
     },
@@ -199,6 +209,7 @@ defineSpec<typeof Stub>("availability-math", (subject, check) => {
       claim: "hundreds of parts are handled without trying every combination",
       rule: [5, 10],
       points: 6,
+      cases: partCases({ unavailabilityOf }),
     },
     [
       // Among an odd number of coin tosses, a majority of heads is as likely as one of tails.

@@ -162,7 +162,7 @@ defineSpec<typeof Stub>("canary-rollout", ({ Rollout, planRollout }, check) => {
       points: 11,
     },
     SERVICES,
-    (service) => judgePlan({ Rollout, planRollout }, service, overloads(service)),
+    (service) => judgePlan({ Rollout, planRollout }, service, overloads()),
   );
 
   check.vector(

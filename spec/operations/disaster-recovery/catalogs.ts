@@ -41,6 +41,28 @@ export const catalogs = (maxLogs: number): fc.Arbitrary<Catalog> =>
     logs: files(maxLogs, (i, fromMs, toMs) => ({ id: `log${i}`, fromMs, toMs })),
   });
 
+/** Crossing branches of incremental backups, with IDs that look like numbers. */
+export const forests: fc.Arbitrary<Catalog> = fc
+  .array(fc.tuple(fc.nat(4), fc.integer({ min: 0, max: 5 })), { minLength: 8, maxLength: 14 })
+  .map((rows) => ({
+    backups: rows.map(([distance, luck], atMs) => ({
+      id: String(20 - atMs),
+      atMs,
+      isCorrupt: luck === 5,
+      ...(distance > 0 &&
+        atMs > 0 && { parent: luck === 4 ? "gone" : String(20 - Math.max(0, atMs - distance)) }),
+    })),
+    logs: [],
+  }));
+
+/** The same history on another time scale. */
+export function rescaled({ backups, logs }: Catalog, scale: (ms: number) => number): Catalog {
+  return {
+    backups: backups.map((it) => ({ ...it, atMs: scale(it.atMs) })),
+    logs: logs.map((it) => ({ ...it, fromMs: scale(it.fromMs), toMs: scale(it.toMs) })),
+  };
+}
+
 function lineage(catalog: Catalog, id?: string): Backup[] {
   const backup = catalog.backups.find((it) => it.id === id);
   return backup ? [...lineage(catalog, backup.parent), backup] : [];

@@ -1,10 +1,11 @@
 /** Judges `disaster-recovery` by the rules in katas/operations/disaster-recovery/README.md. */
-import { call, defineSpec, equal, fail, stringify } from "kata/harness";
+import { call, defineSpec, equal, fail, inSwarm, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/operations/disaster-recovery/stub.ts";
 import { longChain } from "./long-chain.ts";
-import { catalogs, naiveObsolete, naivePlan } from "./catalogs.ts";
+import { catalogs, forests, naiveObsolete, naivePlan, rescaled } from "./catalogs.ts";
 
 const TIMES_MS = Array.from({ length: 16 }, (_, i) => i);
+const inMonths = (ms: number): number => (ms - 5) * 3e9;
 
 defineSpec<typeof Stub>("disaster-recovery", ({ obsolete, planRestore }, check) => {
   function plansLikeNaive(catalog: Stub.Catalog): void {
@@ -15,6 +16,12 @@ defineSpec<typeof Stub>("disaster-recovery", ({ obsolete, planRestore }, check) 
         `planRestore(catalog, ${ms})`,
       );
     }
+    for (const ms of [4, 9])
+      equal(
+        planRestore(rescaled(catalog, inMonths), inMonths(ms))?.ids,
+        naivePlan(catalog, ms)?.ids,
+        `the files for ${ms}, if every time t becomes (t - 5) × 3e9`,
+      );
   }
 
   check.property(
@@ -24,20 +31,39 @@ defineSpec<typeof Stub>("disaster-recovery", ({ obsolete, planRestore }, check) 
       rule: [1, 2],
       points: 25,
     },
-    catalogs(0),
+    inSwarm(catalogs(0), forests),
     plansLikeNaive,
   );
 
   check.property(
     "replays-log",
-    { claim: "the log is replayed up to the target or the first gap", rule: 3, points: 25 },
+    {
+      claim: "the log is replayed up to the target or the first gap",
+      rule: 3,
+      points: 25,
+      swarmRuns: 0,
+      cases: {
+        "the only log turns out to be corrupt between two calls": () => {
+          const log = { id: "log", fromMs: 0, toMs: 9, isCorrupt: false };
+          const catalog = { backups: [{ id: "full", atMs: 0 }], logs: [log] };
+          planRestore(catalog, 5);
+          catalog.logs[0] = { ...log, isCorrupt: true };
+          equal(planRestore(catalog, 5)?.ids, ["full"], "the files of the second plan");
+        },
+      },
+    },
     catalogs(7),
     plansLikeNaive,
   );
 
   check.property(
     "deletes-safely",
-    { claim: "no file is deleted that a promised restore needs", rule: 4, points: 20 },
+    {
+      claim: "no file is deleted that a promised restore needs",
+      rule: 4,
+      points: 20,
+      swarmRuns: 0,
+    },
     catalogs(7),
     (catalog) => {
       const plans = TIMES_MS.map((ms) => naivePlan(catalog, ms)?.ids ?? []);
@@ -59,7 +85,7 @@ defineSpec<typeof Stub>("disaster-recovery", ({ obsolete, planRestore }, check) 
   check.property(
     "deletes-the-rest",
     { claim: "exactly the files that retention does not keep are obsolete", rule: 4, points: 15 },
-    catalogs(7),
+    inSwarm(catalogs(7), forests),
     (catalog) => {
       for (const ms of TIMES_MS) {
         equal(
@@ -68,6 +94,11 @@ defineSpec<typeof Stub>("disaster-recovery", ({ obsolete, planRestore }, check) 
           `obsolete(catalog, ${ms})`,
         );
       }
+      equal(
+        obsolete(rescaled(catalog, inMonths), inMonths(7)).toSorted(),
+        naiveObsolete(catalog, 7),
+        "what is obsolete at 7, if every time t becomes (t - 5) × 3e9",
+      );
     },
   );
 

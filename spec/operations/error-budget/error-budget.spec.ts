@@ -1,4 +1,5 @@
 /** Judges `error-budget` by the rules in katas/operations/error-budget/README.md. */
+import fc from "fast-check";
 import {
   arg,
   call,
@@ -12,6 +13,7 @@ import {
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/operations/error-budget/stub.ts";
+import { bucketCases } from "./cases.ts";
 import { INCIDENTS, judgeIncident, MINUTE_MS, WORKBOOK } from "./incidents.ts";
 
 type Setup = Omit<Stub.SloOptions, "clock">;
@@ -21,17 +23,27 @@ const SLOW = { name: "ticket", longMs: 60, shortMs: 20, burnRate: 1.000_123_7 };
 const FAST = { name: "page", longMs: 20, shortMs: 10, burnRate: 3.000_123_7 };
 const SMALL = { target: 0.5, bucketMs: 10, periodMs: 60, alerts: [{ ...FAST, burnRate: 1 }] };
 
+const anyAlert = fc.record(
+  {
+    name: fc.constantFrom("page", "Page", "10", "9", ""),
+    longMs: fc.constantFrom(40, 50, 60),
+    shortMs: fc.constantFrom(10, 20, 30, 40),
+    burnRate: fc.nat(12).map((n) => n / 2 + 0.000_123_7),
+  },
+  { noNullPrototype: true },
+);
+
 const mixed = scripts<Setup>({
   setup: {
-    target: [0.9, 0.999],
+    target: arg.wide([0.9, 0.999], fc.constantFrom(0.25, 0.75, 0.9973)),
     bucketMs: [10, 5, 1],
     periodMs: [60, 100],
-    alerts: [[SLOW, FAST], []],
+    alerts: arg.wide([[SLOW, FAST], []], fc.array(anyAlert, { maxLength: 5 })),
   },
   writes: { record: [6, arg.integer(0, 1e10, [1, 0, 9, 100]), arg.integer(0, 1e10, [1, 0, 5])] },
   reads: { burnRate: [2, [10, 20, 60]], remaining: [1], firing: [2] },
   gapsMs: [0, 1, 9, 10, 50, 60],
-  maxSize: 2_000,
+  maxSize: 300,
   // This tie is exact in floating point.
   stories: [{ setup: SMALL, steps: [callAt(0, "record", 1, 1), callAt(0, "firing")] }],
 });
@@ -62,6 +74,7 @@ defineSpec<typeof Stub>("error-budget", ({ SloTracker }, check) => {
         "at 99.9% over 30 days of even traffic, the last minutes spend what the SRE Workbook says",
       rule: [2, 3],
       points: 20,
+      cases: bucketCases({ SloTracker }),
     },
     [
       { badPer10000: 144, minutes: 60, burnRate: 14.4, spent: 0.02 },

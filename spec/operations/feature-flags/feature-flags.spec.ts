@@ -1,6 +1,6 @@
 /** Judges `feature-flags` by the rules in katas/operations/feature-flags/README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, within } from "kata/harness";
+import { awkward, call, defineSpec, equal, inSwarm, within } from "kata/harness";
 import type * as Stub from "../../../katas/operations/feature-flags/stub.ts";
 
 const USERS = 20_000;
@@ -11,19 +11,26 @@ const flagOf = (percent: number, weights = [1], key = "f"): Stub.Flag => ({
   variants: weights.map((weight, i) => ({ name: `v${i}`, weight })),
 });
 const ruleOf = (percent: number): Stub.Rule => ({ attribute: "plan", values: ["pro"], percent });
-const value = fc.constantFrom("pro", "free", "");
+const value = inSwarm<string>(
+  fc.constantFrom("pro", "free", ""),
+  fc.constantFrom("pro", "Pro", "pro ", "pr", "1", "01"),
+);
+const attribute = inSwarm<string>(
+  fc.constantFrom("plan", "team"),
+  fc.constantFrom("plan", "Plan", "id", "plan.id"),
+);
 const allOrNone = fc.constantFrom(0, 100);
 const targeted = fc.record({
   percent: allOrNone,
   rules: fc.array(
     fc.record({
-      attribute: fc.constantFrom("plan", "team"),
+      attribute,
       values: fc.array(value, { maxLength: 3 }),
       percent: allOrNone,
     }),
     { maxLength: 4 },
   ),
-  attributes: fc.dictionary(fc.constantFrom("plan", "team"), value, { noNullPrototype: true }),
+  attributes: fc.dictionary(attribute, value, { noNullPrototype: true }),
 });
 
 /** With at least 100 expected, a fair hash misses seven standard deviations less than once in 10^9. */
@@ -69,6 +76,7 @@ defineSpec<typeof Stub>("feature-flags", ({ evaluate }, check) => {
     [
       ...[0, 100, 10, 0.5].map((percent) => ({ percent, ids: "#" })),
       { percent: 75, ids: "customer.#@example.com" },
+      { percent: 37.25, ids: "9000000000000000000#" },
     ],
     ({ percent, ids }) => {
       const on = answersTo(flagOf(percent), USERS, ids).filter((answer) => answer !== null);
@@ -115,6 +123,9 @@ defineSpec<typeof Stub>("feature-flags", ({ evaluate }, check) => {
       { keys: ["f", "g"], ids: ["#", "#"], percent: 50, weights: [1] },
       { keys: ["f", "f1"], ids: ["1#", "#"], percent: 50, weights: [1] },
       { keys: ["f", "g"], ids: ["#", "#"], percent: 100, weights: [1, 1] },
+      { keys: ["f", "f-1"], ids: ["1-#", "#"], percent: 50, weights: [1] },
+      { keys: ["f", "F"], ids: ["#", "#"], percent: 50, weights: [1] },
+      { keys: awkward.longKeys(140).slice(1), ids: ["#", "#"], percent: 50, weights: [1] },
     ],
     ({ keys, ids, percent, weights }) => {
       const [first, second] = keys.map((key, i) =>

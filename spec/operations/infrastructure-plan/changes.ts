@@ -12,7 +12,7 @@ const KEYS = ["parent", "link", "zone"];
 const NAMES = ["a", "b", "c", "d", "e"];
 
 /** A number becomes a reference to an earlier resource, which rules out cycles. */
-export function changes(values: (string | number)[]): fc.Arbitrary<Change> {
+export function changes(values: (string | number)[], names = NAMES): fc.Arbitrary<Change> {
   const cell = fc.constantFrom(undefined, ...values);
   const row = fc.record({
     cells: fc.tuple(cell, cell, cell),
@@ -29,7 +29,7 @@ export function changes(values: (string | number)[]): fc.Arbitrary<Change> {
     .map(([rows, immutable, isFlipped]) => {
       const build = (side: string): Resource[] => {
         const present = rows
-          .map((it, i) => ({ ...it, name: NAMES[i]! }))
+          .map((it, i) => ({ ...it, name: names[i]! }))
           .filter(({ missingFrom }) => missingFrom !== side);
         if (side === "desired" && isFlipped) present.reverse();
         return present

@@ -1,9 +1,13 @@
 /** Judges `infrastructure-plan` by the rules in katas/operations/infrastructure-plan/README.md. */
-import { call, defineSpec, equal, holds } from "kata/harness";
+import { call, defineSpec, equal, holds, inSwarm } from "kata/harness";
 import type * as Stub from "../../../katas/operations/infrastructure-plan/stub.ts";
+import { referenceCases } from "./cases.ts";
 import { type Change, changes, movedChain, naiveSteps } from "./changes.ts";
 
-const linked = changes([1, 1, 2, "a"]);
+const linked = inSwarm(
+  changes([1, 1, 2, "a"]),
+  changes([1, 1, 2, 3, "10"], ["10", "9", "1", "a", "A"]),
+);
 const edgesOf = (resources: Stub.Resource[]): string[][] =>
   resources.flatMap(({ name, attrs }) =>
     Object.values(attrs).flatMap((value) => (typeof value === "object" ? [[name, value.ref]] : [])),
@@ -35,6 +39,7 @@ defineSpec<typeof Stub>("infrastructure-plan", ({ plan }, check) => {
       claim: "a new ID changes what refers to it, and nothing else does",
       rule: [2, 3],
       points: 30,
+      cases: referenceCases({ plan }),
       runs: 400,
     },
     linked,

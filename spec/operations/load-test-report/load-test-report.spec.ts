@@ -1,6 +1,6 @@
 /** Judges `load-test-report` by the rules in katas/operations/load-test-report/README.md. */
 import fc from "fast-check";
-import { call, close, defineSpec, equal } from "kata/harness";
+import { awkward, call, close, defineSpec, equal, inSwarm } from "kata/harness";
 import type * as Stub from "../../../katas/operations/load-test-report/stub.ts";
 
 const took = (endMs: number, ok = true): Stub.Sample => ({ dueMs: 0, sentMs: 0, endMs, ok });
@@ -20,8 +20,16 @@ function percentilesOf(values: readonly number[]): Stub.Percentiles {
 
 const samples = fc
   .tuple(
-    fc.constantFrom(0, 1.7e12),
-    fc.array(fc.tuple(fc.nat(50), fc.nat(20), fc.nat(120), fc.nat(4)), { minLength: 1 }),
+    inSwarm<number>(fc.constantFrom(0, 1.7e12), fc.constantFrom(-1e12, -60, 2 ** 31 - 9)),
+    fc.array(
+      fc.tuple(
+        fc.nat(50),
+        inSwarm(fc.nat(20), awkward.timeMs(0, 1e10)),
+        inSwarm(fc.nat(120), awkward.timeMs(0, 1e10)),
+        fc.nat(4),
+      ),
+      { minLength: 1 },
+    ),
   )
   .map(([epochMs, rows]) =>
     rows.map(([atMs, waitMs, workMs, luck]) => {
@@ -32,7 +40,10 @@ const samples = fc
 
 const runs = fc.uniqueArray(
   fc.record({
-    ratePerSecond: fc.constantFrom(50, 100, 200, 1_000),
+    ratePerSecond: inSwarm<number>(
+      fc.constantFrom(50, 100, 200, 1_000),
+      awkward.count(1, 1e6).map((n) => n / 2),
+    ),
     failed: fc.nat(1),
     sentLate: fc.nat(2),
   }),
@@ -118,6 +129,10 @@ defineSpec<typeof Stub>("load-test-report", ({ report, backfill, capacity }, che
       { latenciesMs: [0, 10, 19, 20], intervalMs: 10, all: [0, 10, 10, 19, 20] },
       { latenciesMs: [3, 3], intervalMs: 1, all: [1, 1, 2, 2, 3, 3] },
       { latenciesMs: [], intervalMs: 5, all: [] },
+      // By hand.
+      { latenciesMs: [21.5], intervalMs: 7, all: [7.5, 14.5, 21.5] },
+      { latenciesMs: [98, 97], intervalMs: 49, all: [49, 97, 98] },
+      { latenciesMs: [7e9], intervalMs: 3e9, all: [4e9, 7e9] },
     ],
     ({ latenciesMs, intervalMs, all }) =>
       equal(ascending(backfill([...latenciesMs], intervalMs)), all, "the latencies, sorted"),
@@ -129,6 +144,20 @@ defineSpec<typeof Stub>("load-test-report", ({ report, backfill, capacity }, che
       claim: "capacity ends before the first run in which over 1 of 100 requests fail or are late",
       rule: 6,
       points: 15,
+      cases: {
+        "at each rate from 1,100 down to 1, a request takes as many ms": () => {
+          const ramp = Array.from({ length: 1_100 }, (_, i) => ({
+            ratePerSecond: 1_100 - i,
+            samples: [took(1_100 - i)],
+          }));
+          for (const limitMs of [0, 9.5, 49, 1_099])
+            equal(
+              capacity([...ramp], limitMs),
+              Math.floor(limitMs),
+              `the capacity at ${limitMs} ms`,
+            );
+        },
+      },
     },
     runs,
     (given) => {

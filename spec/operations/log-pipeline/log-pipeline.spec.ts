@@ -1,6 +1,8 @@
 /** Judges `log-pipeline` by the rules in katas/operations/log-pipeline/README.md. */
-import { call, defineSpec, scripts, system } from "kata/harness";
+import fc from "fast-check";
+import { arg, awkward, call, defineSpec, scripts, system } from "kata/harness";
 import type * as Stub from "../../../katas/operations/log-pipeline/stub.ts";
+import { diskCases } from "./cases.ts";
 import { Machine } from "./machine.ts";
 import { idealAgent } from "./model.ts";
 
@@ -8,7 +10,10 @@ interface Setup {
   batchBytes: number;
 }
 
-const text = ["a\n", "b\nc\n", "d", "\n", " long line \n"];
+const text = arg.wide(
+  ["a\n", "b\nc\n", "d", "\n", " long line \n"],
+  fc.string({ unit: fc.constantFrom("a", "\n", "\r\n", "\r", "\t", " ", "\0") }),
+);
 const poll = (outcomes = "accept"): ReturnType<typeof call> => call("poll", outcomes);
 const [write, rotate] = [call("write", "a\n"), call("rotate")];
 const story = (...steps: ReturnType<typeof call>[]) => ({
@@ -17,7 +22,7 @@ const story = (...steps: ReturnType<typeof call>[]) => ({
 });
 
 const mixed = scripts<Setup>({
-  setup: { batchBytes: [8, 2, 1, 100] },
+  setup: { batchBytes: arg.wide([8, 2, 1, 100], awkward.count(1, 20)) },
   writes: {
     write: [8, text],
     poll: [7, ["accept", "refuse", "crash", "accept, crash", "accept, refuse"]],
@@ -27,7 +32,7 @@ const mixed = scripts<Setup>({
     writeOldest: [1, text],
     deleteOldest: [2],
   },
-  maxSize: 1_000,
+  maxSize: 300,
   stories: [
     story(...Array.from({ length: 260 }, () => [write, rotate]).flat(), poll()),
     story(...Array.from({ length: 400 }, () => [write, poll()]).flat()),
@@ -79,7 +84,13 @@ defineSpec<typeof Stub>("log-pipeline", ({ LogShipper }, check) => {
 
   check.model(
     "stale-offsets",
-    { claim: "a truncated file or a reused inode starts at 0", rule: 6, points: 15, runs: 50 },
+    {
+      claim: "a truncated file or a reused inode starts at 0",
+      rule: 6,
+      points: 15,
+      cases: diskCases({ LogShipper }),
+      runs: 50,
+    },
     healthy.with({
       stories: [
         story(write, poll(), call("truncate"), poll(), call("restart"), write),
@@ -104,6 +115,7 @@ defineSpec<typeof Stub>("log-pipeline", ({ LogShipper }, check) => {
       claim: "the batches are those of an agent that never loses its memory",
       rule: [1, 2, 3, 4, 5, 6],
       points: 20,
+      swarmRuns: 60,
       runs: 200,
     },
     mixed,

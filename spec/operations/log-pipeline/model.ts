@@ -14,7 +14,7 @@ export function idealAgent(): (options: ShipperOptions) => { poll(): void } {
       for (const [inode, bytes] of shipped) {
         const lines = disk
           .read(inode, bytes, batchBytes)
-          .match(new RegExp(`.*\n|.{${batchBytes}}`, "g"));
+          .match(new RegExp(`[^\n]*\n|[^\n]{${batchBytes}}`, "g"));
         if (lines === null) continue;
         if (!send(lines.map((line) => line.replace("\n", "")))) return;
         shipped.set(inode, bytes + lines.join("").length);

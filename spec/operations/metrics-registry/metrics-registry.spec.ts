@@ -1,7 +1,18 @@
 /** Judges `metrics-registry` by the rules in katas/operations/metrics-registry/README.md. */
 import fc from "fast-check";
-import { arg, call, close, defineSpec, equal, scripts, system, withSteps } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  close,
+  defineSpec,
+  equal,
+  scripts,
+  system,
+  withSteps,
+} from "kata/harness";
 import type * as Stub from "../../../katas/operations/metrics-registry/stub.ts";
+import { limitCases } from "./cases.ts";
 import { NaiveRegistry } from "./model.ts";
 import { QUANTILES } from "./quantiles.ts";
 
@@ -11,13 +22,32 @@ const labels = arg.oneOf<Stub.Labels>(
   [{}, { a: "1" }, { a: "1", b: "2" }, { b: "2", a: "1" }, { a: "1,b=2" }, { b: "1" }, { a: "" }],
   [{ a: '1",b="2' }, { a: "\\n\\\n\n" }, { a: "é\t" }, { a1: "x", a: "x", z: "x" }],
 );
+const LOOKALIKES: Stub.Labels[] = [
+  { ab: "c" },
+  { a: "b", c: "d" },
+  { a: "d", c: "b" },
+  { a: "bc", b: "" },
+  ...[
+    "bc",
+    "bcd",
+    "BC",
+    "bc ",
+    " ",
+    "0",
+    "x\r\ny",
+    "x\ny",
+    '""',
+    "$&",
+    ...awkward.longKeys(300),
+  ].map((a) => ({ a })),
+];
 const value = arg.oneOf([1, 2, 0.5, 11, 0], [2 ** 40]);
 
 const mixed = scripts<Stub.RegistryOptions>({
-  setup: { metrics: [[WAIT, HITS]], maxSeries: [100, 1, 2] },
+  setup: { metrics: [[WAIT, HITS]], maxSeries: arg.wide([100, 1, 2], awkward.count(1, 12)) },
   writes: { record: [5, arg.each([HITS.name, WAIT.name]), labels, value] },
   reads: { expose: [1] },
-  maxSize: 2_000,
+  maxSize: 300,
   historySteps: 500,
   stories: [
     {
@@ -27,6 +57,16 @@ const mixed = scripts<Stub.RegistryOptions>({
         call("expose"),
       ],
     },
+    ...[
+      { name: "a", help: "A, in ms." },
+      { name: "ab", help: "B", bounds: [1e-7, 49, 5e9] },
+    ].map((metric) => ({
+      setup: { metrics: [HITS, metric, WAIT], maxSeries: 49 },
+      steps: [
+        ...LOOKALIKES.map((each, i) => call("record", metric.name, each, 7 ** i)),
+        call("expose"),
+      ],
+    })),
   ],
 });
 const single = (metric: Stub.Metric, maxSeries: number): typeof mixed =>
@@ -67,6 +107,7 @@ defineSpec<typeof Stub>("metrics-registry", ({ Registry, histogramQuantile }, ch
       claim: "at the limit, new series are refused and old ones go on",
       rule: 3,
       points: 15,
+      cases: limitCases({ Registry }),
       runs: 40,
     },
     single(HITS, 1),
@@ -79,6 +120,7 @@ defineSpec<typeof Stub>("metrics-registry", ({ Registry, histogramQuantile }, ch
       claim: "a scrape equals a recount of all recorded values",
       rule: [1, 2, 3, 4, 5],
       points: 17,
+      swarmRuns: 60,
       runs: 50,
     },
     mixed,

@@ -21,4 +21,14 @@ export const QUANTILES = [
     ],
     result: 6,
   },
+  // By hand: rank 3e9 is a quarter of the way from 2e9 to 6e9.
+  {
+    q: 0.5,
+    bounds: [1, 2],
+    servers: [
+      [1e9, 3e9, 3e9],
+      [1e9, 3e9, 3e9],
+    ],
+    result: 1.25,
+  },
 ];

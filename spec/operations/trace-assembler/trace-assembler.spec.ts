@@ -1,7 +1,8 @@
 /** Judges `trace-assembler` by the rules in katas/operations/trace-assembler/README.md. */
 import fc from "fast-check";
-import { arg, callAt, defineSpec, equal, scripts, system } from "kata/harness";
+import { arg, awkward, callAt, defineSpec, equal, inSwarm, scripts, system } from "kata/harness";
 import type * as Stub from "../../../katas/operations/trace-assembler/stub.ts";
+import { crowdCases, pathCases } from "./cases.ts";
 import { naivePath, NaiveSampler } from "./model.ts";
 
 type Setup = Omit<Stub.SamplerOptions, "clock">;
@@ -33,25 +34,43 @@ function trees(parents: number, minMs: number, maxMs: number): fc.Arbitrary<Row[
       return rows;
     });
 }
+
+/** Swarm runs cross time 0, with IDs that a locale or a number would order differently. */
+function varied(usual: fc.Arbitrary<Row[]>): fc.Arbitrary<Row[]> {
+  const rename = (id: string): string =>
+    ["r", "a", "B", "10", "9", "A", "é", "f", "aa"][IDS.indexOf(id)]!;
+  return inSwarm(
+    usual,
+    usual.map((rows) =>
+      rows.map((it) =>
+        row(rename(it.spanId), it.parentId && rename(it.parentId), it.startMs - 7, it.endMs - 7),
+      ),
+    ),
+  );
+}
+
 const chain = Array.from({ length: 300 }, (_, i) =>
   row(`s${i}`, i === 0 ? null : `s${i - 1}`, 1.7e12 + i, 1.7e12 + 300),
 );
 
 const addOf = (traceIds: string[], spanIds: string[]) =>
   arg.options({
-    traceId: traceIds,
-    spanId: spanIds,
+    traceId: arg.wide(traceIds, awkward.key()),
+    spanId: arg.wide(spanIds, awkward.key()),
     parentId: [null, "p"],
     startMs: [1],
     endMs: [6, 5, 1],
     failed: [false, false, true],
   });
 const mixed = scripts<Setup>({
-  setup: { waitMs: [10, 0, 3], slowMs: [5, 100] },
+  setup: {
+    waitMs: arg.wide([10, 0, 3], awkward.timeMs(0, 1e10)),
+    slowMs: arg.wide([5, 100], awkward.count(0, 9)),
+  },
   writes: { add: [4, addOf(["t", "u", "7"], ["a", "b", "1"])] },
   reads: { flush: [2] },
   gapsMs: [0, 1, 9, 10, 3],
-  maxSize: 2_000,
+  maxSize: 300,
   stories: ["traceId", "spanId"].map((id) => ({
     setup: { waitMs: 1, slowMs: 5 },
     steps: [
@@ -81,6 +100,8 @@ defineSpec<typeof Stub>("trace-assembler", ({ TailSampler, criticalPath }, check
       claim: "after its wait, a slow or failed trace comes out once and whole",
       rule: [1, 2, 3],
       points: 35,
+      swarmRuns: 60,
+      cases: crowdCases({ TailSampler }),
     },
     mixed,
     likeNaive,
@@ -92,9 +113,10 @@ defineSpec<typeof Stub>("trace-assembler", ({ TailSampler, criticalPath }, check
       claim: "the path goes back through the children that the parent waited for",
       rule: 6,
       points: 27,
+      cases: pathCases({ criticalPath }),
       runs: 200,
     },
-    trees(1, 2, 12),
+    varied(trees(1, 2, 12)),
     judgePath,
   );
 
@@ -107,7 +129,7 @@ defineSpec<typeof Stub>("trace-assembler", ({ TailSampler, criticalPath }, check
       runs: 300,
       once: [fc.constant(chain)],
     },
-    trees(4, 0, 14),
+    varied(trees(4, 0, 14)),
     judgePath,
   );
 
@@ -142,8 +164,27 @@ defineSpec<typeof Stub>("trace-assembler", ({ TailSampler, criticalPath }, check
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a sampler", rule: 8, points: 4, runs: 35, polish: true },
-    mixed.withoutSweep(),
+    {
+      claim: "only calls change a sampler",
+      rule: 8,
+      points: 4,
+      runs: 35,
+      swarmRuns: 0,
+      polish: true,
+    },
+    mixed.with({
+      stories: [
+        {
+          setup: { waitMs: 1, slowMs: 5 },
+          steps: [
+            callAt(0, "add", spanOf(ROOT)),
+            callAt(1, "flush"),
+            callAt(1, "add", spanOf(row("b", "a", 2, 12))),
+            callAt(2, "flush"),
+          ],
+        },
+      ],
+    }),
     sampler,
   );
 });

@@ -1,0 +1,48 @@
+/** Worked cases of `trace-assembler`, for inputs that are too large or too rare to draw. */
+import { equal, upTo, type WorkedCases } from "kata/harness";
+import type * as Stub from "../../../katas/operations/trace-assembler/stub.ts";
+
+export function pathCases({ criticalPath }: Pick<typeof Stub, "criticalPath">): WorkedCases {
+  return {
+    "the root makes 12,000 calls in a row, without a gap": () => {
+      const root = {
+        traceId: "t",
+        spanId: "r",
+        parentId: null,
+        startMs: 0,
+        endMs: 12_000,
+        failed: false,
+      };
+      const calls = Array.from({ length: 12_000 }, (_, i) => ({
+        ...root,
+        spanId: `s${i}`,
+        parentId: "r",
+        startMs: i,
+        endMs: i + 1,
+      }));
+      // A shorter trace comes first, so that a quadratic design is left to the budgets.
+      for (const i of upTo(129)) if (i === 0) criticalPath([root, ...calls.slice(0, 3_000)]);
+      equal(criticalPath([root, ...calls])?.length, 12_000, "the number of segments");
+    },
+  };
+}
+
+export function crowdCases({ TailSampler }: Pick<typeof Stub, "TailSampler">): WorkedCases {
+  return {
+    "12,000 failed spans are due at once, in one trace or in one each": () => {
+      for (const traces of [1, 12_000]) {
+        const sampler = new TailSampler({ clock: { now: () => 0 }, waitMs: 0, slowMs: 5 });
+        for (const i of upTo(12_000))
+          sampler.add({
+            traceId: `t${i % traces}`,
+            spanId: `s${i}`,
+            parentId: null,
+            startMs: 0,
+            endMs: 1,
+            failed: true,
+          });
+        equal(sampler.flush().flat().length, 12_000, `the spans flushed from ${traces} traces`);
+      }
+    },
+  };
+}
