@@ -1,6 +1,8 @@
 /** Judges `container-scheduler` by the rules in katas/architecture/container-scheduler/README.md. */
-import { arg, call, type Call, defineSpec, equal, scripts, system } from "kata/harness";
+import fc from "fast-check";
+import { arg, awkward, type Call, call, defineSpec, equal, scripts, system } from "kata/harness";
 import type * as Stub from "../../../katas/architecture/container-scheduler/stub.ts";
+import { crowdCases, queueCases } from "./cases.ts";
 import { NaiveCluster } from "./model.ts";
 
 interface Setup {
@@ -8,6 +10,9 @@ interface Setup {
 }
 
 const size = (cpuMilli: number, memMiB = cpuMilli): Stub.Resources => ({ cpuMilli, memMiB });
+const anySize = fc
+  .tuple(awkward.count(1, 9), awkward.count(1, 9))
+  .map((amounts) => size(...amounts));
 const pod = arg.key();
 const node = arg.oneOf(["x", "y", "w"], [""]);
 const mixed = scripts<Setup>({
@@ -23,17 +28,20 @@ const mixed = scripts<Setup>({
     submit: [
       7,
       pod,
-      arg.oneOf([size(1), size(3, 1), size(1, 3), size(2), size(5)], [size(2 ** 40)]),
-      arg.optional(arg.oneOf(["db", "web"], [""])),
+      arg.wide(
+        arg.oneOf([size(1), size(3, 1), size(1, 3), size(2), size(5)], [size(2 ** 40)]),
+        anySize,
+      ),
+      arg.optional(arg.wide(arg.oneOf(["db", "web"], [""]), awkward.key())),
     ],
     schedule: [5],
     finish: [3, pod],
-    addNode: [2, node, [size(4), size(7, 3), size(6)]],
+    addNode: [2, node, arg.wide([size(4), size(7, 3), size(6)], anySize)],
     removeNode: [2, node],
   },
   reads: {},
   historySteps: 600,
-  maxSize: 5_000,
+  maxSize: 300,
 });
 const schedule = call("schedule");
 const onOneNode = (...steps: Call[]) => ({
@@ -59,6 +67,7 @@ defineSpec<typeof Stub>("container-scheduler", ({ Cluster }, check) => {
       claim: "a pod is placed exactly if there is room and no pod of its group",
       rule: [1, 2],
       points: 25,
+      cases: queueCases({ Cluster }),
     },
     mixed.only("submit", "schedule").with({
       setup: { nodes: [{ x: size(4) }] },
@@ -71,13 +80,24 @@ defineSpec<typeof Stub>("container-scheduler", ({ Cluster }, check) => {
 
   check.vector(
     "packs",
-    { claim: "the node that ends up fullest wins", rule: 3, points: 15 },
+    {
+      claim: "the node that ends up fullest wins",
+      rule: 3,
+      points: 15,
+      cases: crowdCases({ Cluster }),
+    },
     [
       // From Kubernetes' most_allocated_test.go, which scores them 62 to 50 and 95 to 75.
       { request: size(3000, 5000), fuller: size(4000, 10_000), emptier: size(6000, 10_000) },
       { request: size(5000, 9000), fuller: size(5000, 10_000), emptier: size(10_000, 9000) },
       // Memory decides: 25 + 100 against 50 + 25.
       { request: size(1), fuller: size(4, 1), emptier: size(2, 4) },
+      // Dividing first loses a point of these exact shares.
+      ...[29, 57, 58].map((percent) => ({
+        request: size(percent),
+        fuller: size(100),
+        emptier: size(101),
+      })),
     ],
     ({ request, fuller, emptier }) => {
       const made = new Cluster();
@@ -113,6 +133,18 @@ defineSpec<typeof Stub>("container-scheduler", ({ Cluster }, check) => {
         onOneNode(
           call("addNode", "y", size(300)),
           ...Array.from({ length: 300 }, (_, i) => call("submit", `p${i}`, size(1))),
+        ),
+        // A later pod overtakes b, so it is also requeued before b.
+        ...[undefined, "db"].map((group) =>
+          onOneNode(
+            call("submit", "a", size(1, 3)),
+            call("submit", "b", size(1, 3), group),
+            call("submit", "c", size(1), group),
+            schedule,
+            call("finish", "a"),
+            schedule,
+            ...replaceNode,
+          ),
         ),
       ],
     }),

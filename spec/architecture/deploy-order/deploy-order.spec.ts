@@ -1,9 +1,12 @@
 /** Judges `deploy-order` by the rules in katas/architecture/deploy-order/README.md. */
-import { call, defineSpec, equal, holds, stringify } from "kata/harness";
+import fc from "fast-check";
+import { call, defineSpec, equal, holds, inSwarm, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/architecture/deploy-order/stub.ts";
+import { wideCases } from "./cases.ts";
 import { chain, graphs, naiveAffected, naiveWaves } from "./graphs.ts";
 
 const IDS = ["a", "b", "c", "d", "e", "A", "10"];
+const LOOKALIKES = ["a", "a-a", "a-a-a", "A", "1", "11", "111"];
 
 defineSpec<typeof Stub>("deploy-order", ({ affected, CycleError, deployWaves }, check) => {
   function outcomeOf(services: Stub.Service[]): { waves?: string[][]; cycle?: string[] } {
@@ -36,7 +39,7 @@ defineSpec<typeof Stub>("deploy-order", ({ affected, CycleError, deployWaves }, 
   check.property(
     "earliest-wave",
     { claim: "each service deploys right after its last dependency", rule: 1, points: 35 },
-    graphs(IDS, false),
+    inSwarm(graphs(IDS, false), graphs(LOOKALIKES, false)),
     judge,
   );
 
@@ -48,14 +51,26 @@ defineSpec<typeof Stub>("deploy-order", ({ affected, CycleError, deployWaves }, 
       points: 25,
       runs: 400,
     },
-    graphs(IDS, true),
+    inSwarm(graphs(IDS, true), graphs(LOOKALIKES, true)),
     judge,
   );
 
   check.property(
     "impact",
-    { claim: "a change affects all that depends on it, and nothing else", rule: 3, points: 20 },
-    graphs(IDS, true),
+    {
+      claim: "a change affects all that depends on it, and nothing else",
+      rule: 3,
+      points: 20,
+      once: ["", "-"].map((dash) =>
+        fc.constant([
+          { id: "a", dependsOn: [] },
+          { id: `a${dash}b`, dependsOn: [] },
+          { id: `b${dash}c`, dependsOn: ["a"] },
+          { id: "c", dependsOn: [`a${dash}b`] },
+        ]),
+      ),
+    },
+    inSwarm(graphs(IDS, true), graphs(LOOKALIKES, true)),
     (services) => {
       const ids = services.map(({ id }) => id);
       for (const changed of [[], ...ids.map((id) => [id]), ...ids.map((id) => [id, ids[0]!])]) {
@@ -70,7 +85,12 @@ defineSpec<typeof Stub>("deploy-order", ({ affected, CycleError, deployWaves }, 
 
   check.vector(
     "long-chain",
-    { claim: "a long chain does not overflow the stack", rule: 4, points: 10 },
+    {
+      claim: "a long chain does not overflow the stack",
+      rule: 4,
+      points: 10,
+      cases: wideCases({ affected, deployWaves }),
+    },
     [{ length: 20_000 }],
     ({ length }) => {
       const services = chain(length);

@@ -1,15 +1,29 @@
 /** Judges `reconcile-loop` by the rules in katas/architecture/reconcile-loop/README.md. */
-import { arg, badOptions, call, defineSpec, drainMicrotasks, equal, within } from "kata/harness";
+import {
+  arg,
+  awkward,
+  badOptions,
+  call,
+  defineSpec,
+  drainMicrotasks,
+  equal,
+  within,
+} from "kata/harness";
 import { asyncSystem, event, timelines } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/architecture/reconcile-loop/stub.ts";
+import { retryCases } from "./cases.ts";
 import { NaiveController } from "./model.ts";
 
 type Setup = Pick<Stub.ControllerOptions, "workers" | "baseMs" | "maxMs">;
 
 const setup = { workers: 1, baseMs: 10, maxMs: 35 };
 const mixed = timelines<Setup>({
-  setup: { workers: [1, 2, 3], baseMs: [10, 1, 35], maxMs: [35, 1_000] },
+  setup: {
+    workers: arg.wide([1, 2, 3], awkward.count(1, 9)),
+    baseMs: arg.wide([10, 1, 35], awkward.count(1, 35)),
+    maxMs: arg.wide([35, 1_000], awkward.count(35, 1e10)),
+  },
   writes: { enqueue: [6, arg.key()] },
   reads: {},
   ports: { reconcile: { throws: true } },
@@ -42,6 +56,7 @@ defineSpec<typeof Stub>("reconcile-loop", ({ Controller }, check) => {
       claim: "a key never runs twice at once, and runs never outnumber workers",
       rule: [1, 3],
       points: 20,
+      swarmRuns: 0,
       runs: 40,
     },
     mixed.withoutSweep(),
@@ -90,6 +105,7 @@ defineSpec<typeof Stub>("reconcile-loop", ({ Controller }, check) => {
       claim: "retries slow down until a success, and an event skips the wait",
       rule: [4, 5],
       points: 25,
+      cases: retryCases({ Controller }),
       runs: 20,
     },
     mixed.with({
@@ -97,6 +113,7 @@ defineSpec<typeof Stub>("reconcile-loop", ({ Controller }, check) => {
       stories: [
         [enqueue, fails, event.wait(10), succeeds, enqueue, fails, event.wait(10)],
         [enqueue, fails, enqueue, succeeds, event.wait(10)],
+        [enqueue, fails, event.wait(10), enqueue, succeeds, fails, event.wait(10)],
         [enqueue, enqueue, fails, fails, event.wait(19), event.wait(1)],
         [
           enqueue,
@@ -113,6 +130,7 @@ defineSpec<typeof Stub>("reconcile-loop", ({ Controller }, check) => {
       claim: "every event is followed by a run, in order, and none is wasted",
       rule: [1, 2, 3, 4, 5],
       points: 32,
+      swarmRuns: 25,
     },
     mixed,
     likeNaive,

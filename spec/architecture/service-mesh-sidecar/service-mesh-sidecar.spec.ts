@@ -1,5 +1,6 @@
 /** Judges `service-mesh-sidecar` by the rules in katas/architecture/service-mesh-sidecar/README.md. */
-import { arg, badOptions, call, defineSpec, equal } from "kata/harness";
+import fc from "fast-check";
+import { arg, awkward, badOptions, call, defineSpec, equal } from "kata/harness";
 import { asyncSystem, event, timelines } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/architecture/service-mesh-sidecar/stub.ts";
@@ -11,14 +12,20 @@ const policy = { maxTries: 1, ejectAfter: 1, ejectMs: 10, maxEjectedPercent: 100
 const mixed = timelines<Setup>({
   setup: {
     endpoints: [["a", "b"], ["a"], ["a", "b", "c"]],
-    maxTries: [2, 1, 3],
-    ejectAfter: [1, 2],
-    ejectMs: [10, 1],
-    maxEjectedPercent: [100, 50, 0],
+    maxTries: arg.wide([2, 1, 3], awkward.count(1, 9)),
+    ejectAfter: arg.wide([1, 2], awkward.count(1, 6)),
+    ejectMs: arg.wide([10, 1], awkward.timeMs(1, 1e10)),
+    maxEjectedPercent: arg.wide([100, 50, 0], awkward.count(0, 100)),
   },
   writes: {
     call: [6, arg.newId()],
-    setEndpoints: [1, arg.oneOf([["c", "b", "a"], ["a"], ["b", "d"], []], [["c", "", "c"]])],
+    setEndpoints: [
+      1,
+      arg.wide(
+        arg.oneOf([["c", "b", "a"], ["a"], ["b", "d"], []], [["c", "", "c"]]),
+        fc.array(awkward.key(), { maxLength: 6 }),
+      ),
+    ],
   },
   reads: {},
   ports: { send: { results: [200, 500, 404, 502], throws: true } },
@@ -56,6 +63,19 @@ defineSpec<typeof Stub>("service-mesh-sidecar", ({ Sidecar }, check) => {
       claim: "calls take turns, and a failure is retried on another endpoint",
       rule: [1, 2, 3],
       points: 20,
+      cases: {
+        "with 150 endpoints and as many tries, all answer 599 until the last answers 499":
+          async () => {
+            const made = new Sidecar({
+              ...policy,
+              maxTries: 150,
+              clock: new VirtualClock(),
+              send: async (name) => (name === "e149" ? 499 : 599),
+            });
+            made.setEndpoints(Array.from({ length: 150 }, (_, i) => `e${i}`));
+            equal(await made.call(""), 499, "the answer");
+          },
+      },
       runs: 20,
     },
     mixed.only("call").with({ setup: { maxEjectedPercent: [0] } }),
@@ -101,6 +121,18 @@ defineSpec<typeof Stub>("service-mesh-sidecar", ({ Sidecar }, check) => {
           setup: { ...setup, ejectAfter: 2 },
           steps: [...failure, ...success, ...failure, ...failure, event.wait(10), ...failure],
         },
+        ...[3, 5, 17].map((ejectAfter) => ({
+          setup: { ...setup, ejectAfter },
+          steps: Array.from({ length: ejectAfter }, () => failure).flat(),
+        })),
+        {
+          setup: { ...setup, ejectMs: 2e8 },
+          steps: Array.from({ length: 35 }, (_, n) => [
+            ...failure,
+            event.wait((n + 1) * 2e8 - 1),
+            event.wait(1),
+          ]).flat(),
+        },
       ],
     }),
     likeNaive,
@@ -116,6 +148,10 @@ defineSpec<typeof Stub>("service-mesh-sidecar", ({ Sidecar }, check) => {
       { endpoints: 2, maxEjectedPercent: 10, expected: 0 },
       // Exactly at the cap.
       { endpoints: 300, maxEjectedPercent: 10, expected: 30 },
+      // Floating point misses these shares.
+      { endpoints: 25, maxEjectedPercent: 28, expected: 7 },
+      { endpoints: 50, maxEjectedPercent: 58, expected: 29 },
+      { endpoints: 50, maxEjectedPercent: 14, expected: 7 },
     ],
     async ({ endpoints, maxEjectedPercent, expected }) => {
       const made = new Sidecar({
@@ -150,6 +186,10 @@ defineSpec<typeof Stub>("service-mesh-sidecar", ({ Sidecar }, check) => {
           setup: { ...setup, maxEjectedPercent: 50 },
           steps: [...failure, call("setEndpoints", ["a", "b"]), ...failure, event.wait(10)],
         },
+        {
+          setup: { ...setup, endpoints: ["a", "b"] },
+          steps: [call("setEndpoints", ["b", "b"]), request],
+        },
       ],
     }),
     likeNaive,
@@ -161,6 +201,7 @@ defineSpec<typeof Stub>("service-mesh-sidecar", ({ Sidecar }, check) => {
       claim: "tries, answers and ejections equal those of a naive sidecar",
       rule: [1, 2, 3, 4, 5, 6],
       points: 22,
+      swarmRuns: 25,
       runs: 40,
     },
     mixed,

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import {
   arg,
+  awkward,
   call,
   callAt,
   construct,
@@ -13,6 +14,7 @@ import {
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/architecture/warm-pool/stub.ts";
+import { burstCases } from "./cases.ts";
 import { NaivePool } from "./model.ts";
 
 type Setup = Omit<Stub.PoolOptions, "clock"> & { createdAtMs?: number };
@@ -20,15 +22,16 @@ type Setup = Omit<Stub.PoolOptions, "clock"> & { createdAtMs?: number };
 const setup = { coldStartMs: 500, keepAliveMs: 15_000, minInstances: 0, maxInstances: 10 };
 const mixed = scripts<Setup>({
   setup: {
-    coldStartMs: [5, 0],
-    keepAliveMs: arg.oneOf([10, 1, 20], [2 ** 32]),
-    minInstances: [0, 1, 2],
-    maxInstances: arg.oneOf([2, 5], [0, 1_000]),
+    coldStartMs: arg.wide([5, 0], awkward.count(0, 1e10)),
+    keepAliveMs: arg.wide(arg.oneOf([10, 1, 20], [2 ** 32]), awkward.count(1, 1e10)),
+    minInstances: arg.wide([0, 1, 2], awkward.count(0, 6)),
+    maxInstances: arg.wide(arg.oneOf([2, 5], [0, 1_000]), awkward.count(2, 20)),
   },
   where: ({ minInstances, maxInstances }) => minInstances <= maxInstances,
-  writes: { invoke: [5, arg.oneOf([5, 1, 30], [2 ** 32])] },
+  writes: { invoke: [5, arg.wide(arg.oneOf([5, 1, 30], [2 ** 32]), awkward.timeMs(1, 1e10))] },
   reads: { stats: [2] },
   gapsMs: [0, 0, 5, 1, 10, 4, 40],
+  maxSize: 300,
 });
 
 defineSpec<typeof Stub>("warm-pool", ({ WarmPool }, check) => {
@@ -97,7 +100,13 @@ defineSpec<typeof Stub>("warm-pool", ({ WarmPool }, check) => {
 
   check.model(
     "late-creation",
-    { claim: "the bill starts when the pool is created", rule: [4, 5], points: 2, runs: 1 },
+    {
+      claim: "the bill starts when the pool is created",
+      rule: [4, 5],
+      points: 2,
+      cases: burstCases({ WarmPool }),
+      runs: 1,
+    },
     fc.constant({
       setup: { ...setup, minInstances: 1, createdAtMs: 1_000 },
       steps: [callAt(1_500, "stats")],
