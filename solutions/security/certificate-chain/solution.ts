@@ -34,5 +34,5 @@ export function validateChain(request: ChainRequest): ChainResult {
 }
 
 function matches(name: string, host: string): boolean {
-  return name === host || name === ["*", ...host.split(".").slice(1)].join(".");
+  return name === host || name === host.replace(/^[^.]+\./, "*.");
 }

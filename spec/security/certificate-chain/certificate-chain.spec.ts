@@ -2,7 +2,9 @@
 import fc from "fast-check";
 import { defineSpec, equal, holds, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/security/certificate-chain/stub.ts";
+import { keyCases } from "./cases.ts";
 import { allPaths, type Ca, type Case, layers, requestOf } from "./graphs.ts";
+import { NAMES } from "./names.ts";
 
 const chain = (a: Partial<Ca> = {}, b: Partial<Ca> = {}, root: Partial<Ca> = {}): Case => ({
   leafBy: "A",
@@ -85,21 +87,6 @@ const graphs: fc.Arbitrary<Case> = fc
     return { leafBy: "A", intermediates: [...intermediates, ...(sendsRoots ? roots : [])], roots };
   });
 
-const NAMES: [names: string[], host: string, matches: boolean][] = [
-  [["shop.example"], "shop.example", true],
-  [["mail.example", "Shop.example"], "shop.EXAMPLE", true],
-  [[], "shop.example", false],
-  [["shop.example"], "api.shop.example", false],
-  [["shop.example"], "shop.example.eve.example", false],
-  [["shop.example"], "shop-example", false],
-  [["*.shop.example"], "api.shop.example", true],
-  [["*.Shop.example"], "API.shop.example", true],
-  [["*.shop.example"], "shop.example", false],
-  [["*.shop.example"], "myshop.example", false],
-  [["*.shop.example"], "a.b.shop.example", false],
-  [["api.*.example"], "api.shop.example", false],
-];
-
 defineSpec<typeof Stub>("certificate-chain", ({ validateChain }, check) => {
   const judge = (input: Case) => {
     const good = allPaths(input);
@@ -122,7 +109,7 @@ defineSpec<typeof Stub>("certificate-chain", ({ validateChain }, check) => {
     [
       direct,
       chain(),
-      ...atEachPlace([{ forged: true }, { otherKey: true }, { by: "X" }]),
+      ...atEachPlace([{ forged: true }, { otherKey: true }, { by: "X" }, { by: "r" }]),
       { ...direct, roots: [] },
       { ...direct, intermediates: direct.roots },
       { ...direct, intermediates: direct.roots, roots: [] },
@@ -181,6 +168,9 @@ defineSpec<typeof Stub>("certificate-chain", ({ validateChain }, check) => {
       { notAfter: 100 },
       { notBefore: 100 },
       { notBefore: 101 },
+      { notBefore: 2 ** 32, notAfter: 2 ** 33 },
+      { notAfter: 2 ** 32 },
+      { notAfter: 0 },
     ]),
     judge,
   );
@@ -188,13 +178,18 @@ defineSpec<typeof Stub>("certificate-chain", ({ validateChain }, check) => {
   check.vector(
     "path-length",
     { claim: "pathLen limits the certificates between a signer and the leaf", rule: 5, points: 10 },
-    atEachPlace([0, 1, 2].map((pathLen) => ({ pathLen }))),
+    atEachPlace([0, 1, 2, 3, 2 ** 32].map((pathLen) => ({ pathLen }))),
     judge,
   );
 
   check.vector(
     "other-paths",
-    { claim: "a dead end or a loop does not hide a good path", rule: 6, points: 15 },
+    {
+      claim: "a dead end or a loop does not hide a good path",
+      rule: 6,
+      points: 15,
+      cases: keyCases({ validateChain }),
+    },
     FORKS,
     judge,
   );
@@ -205,6 +200,7 @@ defineSpec<typeof Stub>("certificate-chain", ({ validateChain }, check) => {
       claim: "a good path is found exactly if there is one",
       rule: [3, 4, 5, 6],
       points: 15,
+      swarmRuns: 60,
       runs: 800,
     },
     graphs,

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { defineSpec, equal } from "kata/harness";
 import type * as Stub from "../../../katas/security/jwt-verifier/stub.ts";
+import { keyIdCases, keyRingCases } from "./cases.ts";
 import { type Case, encode, good, KEYS, optionsAt, tokenOf } from "./tokens.ts";
 
 const ISSUERS = ["login", "other", "log", "login2", "Login", "", undefined, ["login"]];
@@ -93,6 +94,7 @@ defineSpec<typeof Stub>("jwt-verifier", ({ verifyJwt }, check) => {
       claim: "a key is used only under its own name and algorithm",
       rule: 2,
       points: 20,
+      cases: keyIdCases({ verifyJwt }),
       runs: 200,
     },
     headers,
@@ -101,7 +103,12 @@ defineSpec<typeof Stub>("jwt-verifier", ({ verifyJwt }, check) => {
 
   check.vector(
     "signature",
-    { claim: "one of the candidates must have signed this very payload", rule: 3, points: 15 },
+    {
+      claim: "one of the candidates must have signed this very payload",
+      rule: 3,
+      points: 15,
+      cases: keyRingCases({ verifyJwt }),
+    },
     [good.header, { alg: "RS256" }].flatMap((header) => [
       ...["k1", "k2", "k3", "stranger", "nobody"].map((signedWith) => ({
         ...good,
@@ -135,14 +142,16 @@ defineSpec<typeof Stub>("jwt-verifier", ({ verifyJwt }, check) => {
   check.vector(
     "issuer",
     { claim: "the issuer must match exactly", rule: 4, points: 10 },
-    ISSUERS.map((iss) => withClaims({ iss })),
+    [...ISSUERS, "login/", " login"].map((iss) => withClaims({ iss })),
     judge,
   );
 
   check.vector(
     "audience",
     { claim: "the token must name us as an audience", rule: 5, points: 10 },
-    [...OURS, ...NOT_OURS].map((aud) => withClaims({ aud })),
+    [...OURS, ...NOT_OURS, "mail invoices", ["old-invoices"], [["invoices"]]].map((aud) =>
+      withClaims({ aud }),
+    ),
     judge,
   );
 
@@ -159,6 +168,13 @@ defineSpec<typeof Stub>("jwt-verifier", ({ verifyJwt }, check) => {
       ),
       ...[undefined, null, "1000", 0, 900.5].map((exp) => withClaims({ exp })),
       ...[null, "800", 0, 900.5].map((nbf) => withClaims({ nbf })),
+      ...[0, 0.25, 49, 86_400].flatMap((skewSec) =>
+        [-0.25, 0, 0.25].flatMap((offSec) =>
+          [{ exp: 900.5 - skewSec + offSec }, { exp: 901, nbf: 900.5 + skewSec + offSec }].map(
+            (claims) => ({ ...withClaims(claims), nowMs: 900_500, skewSec }),
+          ),
+        ),
+      ),
     ],
     judge,
   );

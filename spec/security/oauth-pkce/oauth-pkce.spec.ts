@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { arg, callAt, defineSpec, equal, scripts, system } from "kata/harness";
 import type * as Stub from "../../../katas/security/oauth-pkce/stub.ts";
+import { challengeCases, clientCases, replayCases } from "./cases.ts";
 import { APP, AUTHORIZE, byUser, optionsOf, PROOF, REQUEST, type Setup, TOKEN } from "./flows.ts";
 import { NaiveServer } from "./model.ts";
 
@@ -47,6 +48,7 @@ defineSpec<typeof Stub>("oauth-pkce", ({ AuthorizationServer }, check) => {
       claim: "only a registered URI gets a redirect, with the state",
       rule: 1,
       points: 15,
+      cases: clientCases({ AuthorizationServer }),
       runs: 10,
     },
     requests(Object.keys(AUTHORIZE).filter((how) => !OF_CHALLENGE.includes(how))),
@@ -65,7 +67,12 @@ defineSpec<typeof Stub>("oauth-pkce", ({ AuthorizationServer }, check) => {
 
   check.model(
     "proof",
-    { claim: "a code is redeemed only with its own client, URI and verifier", rule: 3, points: 20 },
+    {
+      claim: "a code is redeemed only with its own client, URI and verifier",
+      rule: 3,
+      points: 20,
+      cases: challengeCases({ AuthorizationServer }),
+    },
     stories([
       ...Object.keys(TOKEN).map((how) => [authorize(), token(how)]),
       ...LENGTHS.map((how) => [authorize(how), token(how)]),
@@ -82,7 +89,12 @@ defineSpec<typeof Stub>("oauth-pkce", ({ AuthorizationServer }, check) => {
 
   check.model(
     "replay",
-    { claim: "a spent code that comes again revokes its token", rule: 5, points: 15 },
+    {
+      claim: "a spent code that comes again revokes its token",
+      rule: 5,
+      points: 15,
+      cases: replayCases({ AuthorizationServer }),
+    },
     stories(
       [0, 15].flatMap((atMs) =>
         Object.keys(TOKEN).map((how) => [authorize(), token(), token(how, atMs), introspect(atMs)]),
@@ -103,7 +115,12 @@ defineSpec<typeof Stub>("oauth-pkce", ({ AuthorizationServer }, check) => {
 
   check.model(
     "matches-model",
-    { claim: "flows that overlap do not affect each other", rule: [3, 4, 5, 6], points: 5 },
+    {
+      claim: "flows that overlap do not affect each other",
+      rule: [3, 4, 5, 6],
+      points: 5,
+      swarmRuns: 60,
+    },
     mixed,
     likeNaive,
   );

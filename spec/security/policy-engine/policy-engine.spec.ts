@@ -1,6 +1,6 @@
 /** Judges `policy-engine` by the rules in katas/security/policy-engine/README.md. */
 import fc from "fast-check";
-import { defineSpec, equal } from "kata/harness";
+import { defineSpec, equal, inSwarm } from "kata/harness";
 import type * as Stub from "../../../katas/security/policy-engine/stub.ts";
 import { truthOf } from "./model.ts";
 
@@ -9,8 +9,11 @@ interface Case {
   request: Stub.Attributes;
 }
 
-const attribute = fc.constantFrom("a", "b");
-const value = fc.constantFrom<Stub.Value>(1, 0, 2, 10, -1, "1", "", "x", "X", true, false);
+const attribute = inSwarm<string>(fc.constantFrom("a", "b"), fc.constantFrom("a", "A", "a.b", ""));
+const value = inSwarm(
+  fc.constantFrom<Stub.Value>(1, 0, 2, 10, -1, "1", "", "x", "X", true, false),
+  fc.constantFrom<Stub.Value>(0.25, 0.5, 2 ** 32, 2 ** 32 + 1, "a", "a "),
+);
 const op = fc.constantFrom("eq", "lt");
 const requests = fc.dictionary(attribute, value, { noNullPrototype: true, maxKeys: 4 });
 const comparisons = (name: fc.Arbitrary<string>): fc.Arbitrary<Stub.Condition> =>
@@ -35,6 +38,13 @@ function nested(depth: number): fc.Arbitrary<Stub.Condition> {
     fc.record({ op: fc.constantFrom("and", "or"), of: fc.array(part, { maxLength: 3 }) }),
   );
 }
+
+/** One leaf decides: the last of 1,100, or one that is 20 deep. */
+const extremes = LEAVES.flatMap((leaf): Stub.Condition[] => [
+  { op: "and", of: [...Array<Stub.Condition>(1_099).fill(isTrue("yes")), leaf] },
+  { op: "or", of: [...Array<Stub.Condition>(1_099).fill(isTrue("no")), leaf] },
+  Array.from({ length: 19 }).reduce<Stub.Condition>((of) => ({ op: "not", of }), leaf),
+]);
 
 const ruleOf = fc.record({
   effect: fc.constantFrom("allow", "deny"),
@@ -64,6 +74,12 @@ const PATHS = [
   "a/b/c",
   "a/*/c",
   "a//c",
+  "**",
+  "*.b",
+  "a?",
+  "a/ ",
+  "a/..",
+  ...["b", "*"].map((last) => "a/".repeat(70) + last),
 ];
 const globs: Case[] = PATHS.flatMap((pattern) =>
   [...PATHS, 1, undefined].map((path): Case => ({
@@ -98,7 +114,7 @@ defineSpec<typeof Stub>("policy-engine", ({ decide }, check) => {
       claim: "a request needs an allow rule and no deny rule",
       rule: 1,
       points: 25,
-      once: [policies(300, 300)],
+      once: [policies(1_100, 1_100)],
     },
     policies(0, 4),
     ({ rules, request }) => {
@@ -147,7 +163,13 @@ defineSpec<typeof Stub>("policy-engine", ({ decide }, check) => {
 
   check.property(
     "matches-model",
-    { claim: "and, or and not keep unknown apart from false", rule: 4, points: 24, runs: 400 },
+    {
+      claim: "and, or and not keep unknown apart from false",
+      rule: 4,
+      points: 24,
+      once: extremes.map((when) => fc.constant({ when, request: FACTS })),
+      runs: 400,
+    },
     fc.record({ when: nested(3), request: fc.constant(FACTS) }),
     judge,
   );

@@ -1,7 +1,8 @@
 /** Judges `secret-lease` by the rules in katas/security/secret-lease/README.md. */
-import { arg, call, defineSpec, equal, scripts, system } from "kata/harness";
+import { arg, awkward, call, defineSpec, equal, scripts, system } from "kata/harness";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/security/secret-lease/stub.ts";
+import { crowdCases } from "./cases.ts";
 import { NaiveVault } from "./model.ts";
 
 interface Setup {
@@ -80,16 +81,16 @@ const lease = ["s1", "s1", "s2", "s3"];
 
 const mixed = scripts<Setup>({
   setup: {
-    rootTtlMs: [100, 8],
-    ttlMs: [5, 10],
-    maxTtlMs: [10, 20],
-    retryMs: [3, 1],
+    rootTtlMs: arg.wide([100, 8], awkward.count(1, 2 ** 40)),
+    ttlMs: arg.wide([5, 10], awkward.count(1, 10)),
+    maxTtlMs: arg.wide([10, 20], awkward.count(10, 2 ** 40)),
+    retryMs: arg.wide([3, 1], awkward.count(1, 100)),
     failures: [0],
   },
   writes: {
     issue: [6, token],
-    login: [4, [200, 4, 12], arg.optional(token)],
-    renew: [4, lease, [6, 1, 50]],
+    login: [4, arg.wide([200, 4, 12], awkward.count(1, 2 ** 40)), arg.optional(token)],
+    renew: [4, lease, arg.wide([6, 1, 50], awkward.count(1, 2 ** 40))],
     revoke: [2, lease],
     revokeToken: [2, token],
     issueWhileDown: [1, token],
@@ -125,6 +126,11 @@ const large = [
       call("revokeToken", "t0"),
     ],
   },
+  { setup: { ...SETUP, failures: 1_100 }, steps: [call("issue", "t0"), call("wait", 4_000)] },
+  {
+    setup: { ...SETUP, failures: 1, retryMs: LONG_MS },
+    steps: [call("issue", "t0"), call("wait", 2 * LONG_MS)],
+  },
 ];
 
 defineSpec<typeof Stub>("secret-lease", ({ SecretVault }, check) => {
@@ -152,7 +158,12 @@ defineSpec<typeof Stub>("secret-lease", ({ SecretVault }, check) => {
 
   check.model(
     "cascade",
-    { claim: "nothing outlives a token above it", rule: [1, 4, 5], points: 25 },
+    {
+      claim: "nothing outlives a token above it",
+      rule: [1, 4, 5],
+      points: 25,
+      cases: crowdCases({ SecretVault }),
+    },
     mixed.only("issue", "login", "revokeToken", "wait").with({ stories: trees }),
     likeNaive,
   );

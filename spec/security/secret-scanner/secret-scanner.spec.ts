@@ -1,6 +1,6 @@
 /** Judges `secret-scanner` by the rules in katas/security/secret-scanner/README.md. */
 import fc from "fast-check";
-import { defineSpec, equal } from "kata/harness";
+import { awkward, defineSpec, equal, inSwarm } from "kata/harness";
 import type * as Stub from "../../../katas/security/secret-scanner/stub.ts";
 import { scan } from "./model.ts";
 
@@ -26,6 +26,16 @@ const WORDS = [
   "toy_",
   "x",
 ];
+const anyRule = fc.record(
+  {
+    id: awkward.key(),
+    prefix: fc.constantFrom("toy_", "t", "TOY_", "_", "toy_x", ""),
+    min: fc.integer({ min: 1, max: 6 }),
+    max: fc.integer({ min: 6, max: 9 }),
+    minEntropy: fc.constantFrom(0, 0.7, 1.7),
+  },
+  { noNullPrototype: true },
+);
 const word = fc.constantFrom(...WORDS);
 const oneWord = (text: string, rules = [TOY], allow: string[] = []): Case => ({
   rules,
@@ -90,7 +100,15 @@ defineSpec<typeof Stub>("secret-scanner", ({ SecretScanner }, check) => {
 
   check.property(
     "entropy",
-    { claim: "a body is reported only if it has enough entropy", rule: 2, points: 15, runs: 200 },
+    {
+      claim: "a body is reported only if it has enough entropy",
+      rule: 2,
+      points: 15,
+      once: [-2e-6, 2e-6].map((off) =>
+        fc.constant(oneWord("toy_abcde", [{ ...TOY, max: 5, minEntropy: Math.log2(5) + off }])),
+      ),
+      runs: 200,
+    },
     fc
       .tuple(body, fc.constantFrom(0.7, 1.2, 1.7, 2.1))
       .map(([text, minEntropy]) => oneWord(`toy_${text}`, [{ ...TOY, max: 12, minEntropy }])),
@@ -107,7 +125,11 @@ defineSpec<typeof Stub>("secret-scanner", ({ SecretScanner }, check) => {
       once: [fc.constant(oneWord(many.join(" "), [TOY], many))],
     },
     fc
-      .tuple(word, fc.shuffledSubarray([TOY, ...OTHERS]), fc.uniqueArray(word, { maxLength: 3 }))
+      .tuple(
+        word,
+        inSwarm(fc.shuffledSubarray([TOY, ...OTHERS]), fc.array(anyRule, { maxLength: 6 })),
+        fc.uniqueArray(word, { maxLength: 3 }),
+      )
       .map((drawn) => oneWord(...drawn)),
     sameRules,
   );
@@ -133,7 +155,12 @@ defineSpec<typeof Stub>("secret-scanner", ({ SecretScanner }, check) => {
       runs: 300,
       once: large.map((input) => fc.constant(input)),
     },
-    streams,
+    inSwarm(
+      streams,
+      fc
+        .tuple(streams, fc.array(anyRule, { maxLength: 4 }), fc.uniqueArray(word, { maxLength: 3 }))
+        .map(([{ chunks }, rules, allow]) => ({ rules, allow, chunks })),
+    ),
     (input) => {
       const scanner = open(input);
       const all = scan(input, input.chunks.join(""));

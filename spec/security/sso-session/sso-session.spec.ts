@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { arg, callAt, defineSpec, equal, scripts, system } from "kata/harness";
 import type * as Stub from "../../../katas/security/sso-session/stub.ts";
+import { idleCases, memoryCases, skewCases } from "./cases.ts";
 import {
   assertionFor,
   byBrowser,
@@ -79,7 +80,12 @@ defineSpec<typeof Stub>("sso-session", ({ ServiceProvider }, check) => {
 
   check.model(
     "recent",
-    { claim: "an assertion holds within its window, widened by the skew", rule: 3, points: 10 },
+    {
+      claim: "an assertion holds within its window, widened by the skew",
+      rule: 3,
+      points: 10,
+      cases: skewCases({ ServiceProvider }),
+    },
     stories(...tries("begins in 2 ms", "begins in 3 ms", "ended 1 ms ago", "ended 2 ms ago")),
     likeNaive,
   );
@@ -99,7 +105,12 @@ defineSpec<typeof Stub>("sso-session", ({ ServiceProvider }, check) => {
 
   check.model(
     "session-ends",
-    { claim: "a session ends when it is idle or old, and stays ended", rule: 5, points: 15 },
+    {
+      claim: "a session ends when it is idle or old, and stays ended",
+      rule: 5,
+      points: 15,
+      cases: idleCases({ ServiceProvider }),
+    },
     stories(
       ...[[9], [10, 11], [9, 18, 24, 25], [5, 15]].map((times) => [
         ...signedIn,
@@ -139,6 +150,7 @@ defineSpec<typeof Stub>("sso-session", ({ ServiceProvider }, check) => {
       claim: "logins that overlap are each judged by the first check that fails",
       rule: [1, 2, 3, 4, 5, 6],
       points: 5,
+      swarmRuns: 60,
     },
     mixed,
     likeNaive,
@@ -150,6 +162,7 @@ defineSpec<typeof Stub>("sso-session", ({ ServiceProvider }, check) => {
       claim: "any number of requests, sessions and logouts are remembered",
       rule: [2, 5, 6],
       points: 3,
+      cases: memoryCases({ ServiceProvider }),
     },
     [{ logins: 2_000 }],
     ({ logins }) => {

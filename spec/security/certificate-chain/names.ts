@@ -1,0 +1,20 @@
+/** Names of a leaf, and whether they cover a host. */
+export const NAMES: [names: string[], host: string, matches: boolean][] = [
+  [["shop.example"], "shop.example", true],
+  [["mail.example", "Shop.example"], "shop.EXAMPLE", true],
+  [[], "shop.example", false],
+  [["shop.example"], "api.shop.example", false],
+  [["shop.example"], "shop.example.eve.example", false],
+  [["shop.example"], "shop-example", false],
+  [["*.shop.example"], "api.shop.example", true],
+  [["*.Shop.example"], "API.shop.example", true],
+  [["*.shop.example"], "shop.example", false],
+  [["*.shop.example"], "myshop.example", false],
+  [["*.shop.example"], "a.b.shop.example", false],
+  [["api.*.example"], "api.shop.example", false],
+  [["*.shop.example"], "my_app-2.shop.example", true],
+  [["a*.shop.example"], "api.shop.example", false],
+  [["*.shop.example"], "api.shop.example.eve", false],
+  [["*.shop.example", "shop.example"], "shop.example", true],
+  [["*"], "shop", false],
+];
