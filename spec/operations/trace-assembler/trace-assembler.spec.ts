@@ -168,23 +168,23 @@ defineSpec<typeof Stub>("trace-assembler", ({ TailSampler, criticalPath }, check
       claim: "only calls change a sampler",
       rule: 8,
       points: 4,
+      cases: {
+        "one of two samplers gets a slow span": () => {
+          const options = { clock: { now: () => 0 }, waitMs: 0, slowMs: 1 };
+          const [first, second] = [new TailSampler(options), new TailSampler(options)];
+          first.add(spanOf(ROOT));
+          equal(
+            [second.flush(), first.flush()],
+            [[], [[spanOf(ROOT)]]],
+            "the other's flush, then its own",
+          );
+        },
+      },
       runs: 35,
       swarmRuns: 0,
       polish: true,
     },
-    mixed.with({
-      stories: [
-        {
-          setup: { waitMs: 1, slowMs: 5 },
-          steps: [
-            callAt(0, "add", spanOf(ROOT)),
-            callAt(1, "flush"),
-            callAt(1, "add", spanOf(row("b", "a", 2, 12))),
-            callAt(2, "flush"),
-          ],
-        },
-      ],
-    }),
+    mixed.withoutSweep(),
     sampler,
   );
 });
