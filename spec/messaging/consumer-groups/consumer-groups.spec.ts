@@ -14,6 +14,7 @@ import {
 import { play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/consumer-groups/stub.ts";
+import { crowdCases } from "./cases.ts";
 import { churn, commits, expiries, mixed, steppingBack } from "./inputs.ts";
 import { Referee, type Setup } from "./referee.ts";
 
@@ -56,6 +57,7 @@ defineSpec<typeof Stub>("consumer-groups", ({ GroupCoordinator }, check) => {
       rule: [1, 2, 6],
       points: 25,
       runs: 30,
+      cases: crowdCases({ GroupCoordinator }),
     },
     mixed,
     judge(),

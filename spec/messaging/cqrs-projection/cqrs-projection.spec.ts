@@ -10,6 +10,7 @@ import {
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/messaging/cqrs-projection/stub.ts";
+import { feedCases, batchCases, versionCases } from "./cases.ts";
 import { openService, type Setup, viewIsReplay } from "./driver.ts";
 import { NaiveRunner } from "./model.ts";
 
@@ -22,7 +23,7 @@ const mixed = scripts<Setup>({
   writes: { write: [8, key, data], tick: [6], openWrite: [2, key], commit: [2], rollBack: [1] },
   reads: { query: [3, key], position: [2] },
   historySteps: 300,
-  maxSize: 1_500,
+  maxSize: 300,
 });
 
 /** For the referee, which judges the view that each of these ticks leaves. */
@@ -43,6 +44,7 @@ defineSpec<typeof Stub>("cqrs-projection", ({ ProjectionRunner }, check) => {
       rule: [1, 2, 3],
       points: 20,
       runs: 40,
+      cases: batchCases({ ProjectionRunner }),
       once: [longScripts(mixed)],
     },
     mixed,
@@ -51,7 +53,13 @@ defineSpec<typeof Stub>("cqrs-projection", ({ ProjectionRunner }, check) => {
 
   check.referee(
     "no-overtaking",
-    { claim: "a write that commits late is not skipped", rule: 3, points: 20, runs: 60 },
+    {
+      claim: "a write that commits late is not skipped",
+      rule: 3,
+      points: 20,
+      runs: 60,
+      cases: feedCases({ ProjectionRunner }),
+    },
     judged.with({
       writes: {
         openWrite: [4, ["a", "b"]],
@@ -77,6 +85,7 @@ defineSpec<typeof Stub>("cqrs-projection", ({ ProjectionRunner }, check) => {
       claim: "the old view answers until the new one has reached its position, and no longer",
       rule: 5,
       points: 20,
+      cases: versionCases({ ProjectionRunner }),
     },
     mixed.with({ writes: { deploy: [2], restart: [2], catchUp: [2] }, maxSteps: 40 }),
     likeNaive,

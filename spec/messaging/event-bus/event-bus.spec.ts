@@ -2,6 +2,7 @@
 import { defineSpec, equal, notIntegersIn, throws } from "kata/harness";
 import { asyncSystem, play, type Referee } from "kata/harness/async";
 import type * as Stub from "../../../katas/messaging/event-bus/stub.ts";
+import { crowdCases, departureCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveBus } from "./model.ts";
 import { openBus } from "./system.ts";
@@ -51,6 +52,7 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
       rule: [2, 3, 4, 5],
       points: 22,
       runs: 15,
+      cases: crowdCases({ EventBus }),
     },
     inputs.failures,
     likeNaive,
@@ -94,7 +96,12 @@ defineSpec<typeof Stub>("event-bus", ({ EventBus }, check) => {
 
   check.vector(
     "reentrancy",
-    { claim: "a handler may publish, or unsubscribe itself", rule: [1, 7], points: 4 },
+    {
+      claim: "a handler may publish, or unsubscribe itself",
+      rule: [1, 7],
+      points: 4,
+      cases: departureCases({ EventBus }),
+    },
     inputs.REENTRANT,
     likeNaive.play,
   );

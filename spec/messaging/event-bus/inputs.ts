@@ -1,5 +1,5 @@
 /** Timelines for `event-bus`: one with everything, and one for each rule with its stories. */
-import { arg, call, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 import type { HandlerOptions } from "../../../katas/messaging/event-bus/stub.ts";
 
@@ -13,7 +13,7 @@ export type Reaction =
   "returns" | "throws" | "publishes" | "unsubscribes and throws" | "rejects with undefined";
 
 const [id, key] = [arg.newId(), arg.key(["a", "b", "c"])];
-const name = ["mail", "stock", "audit"];
+const name = arg.wide(["mail", "stock", "audit"], awkward.key());
 const changes = arg.options({
   types: arg.optional([["*"], ["login", "order", "order", "*"], ["Order", "login"]]),
   concurrency: arg.optional([1, 3]),
@@ -22,9 +22,12 @@ const changes = arg.options({
 export const mixed = timelines<Setup>({
   setup: {
     concurrency: arg.integer(1, 1_000, [1, 2, 3]),
-    retries: arg.oneOf([1, 0, 3], [20]),
-    backoffMs: arg.oneOf([10, 3], [1e9]),
-    timeoutMs: arg.oneOf([7, undefined], [1e9]),
+    retries: arg.wide(arg.oneOf([1, 0, 3], [20]), awkward.count(0, 6)),
+    backoffMs: arg.wide(arg.oneOf([10, 3], [1e9]), awkward.timeMs(1, 1e9)),
+    timeoutMs: arg.wide<number | undefined>(
+      arg.oneOf([7, undefined], [1e9]),
+      awkward.timeMs(1, 1e9),
+    ),
   },
   writes: {
     publish: [6, id, key],
@@ -56,6 +59,17 @@ export const neighbours = basic.with({
   setup: { retries: [0] },
   writes: { on: [4, name, changes], publish: [8, id, key, ["order", "login"]] },
   waitsMs: [1],
+  // Only the very type matches, and "*" is special only in a handler's list.
+  stories: [
+    story(
+      {},
+      call("on", "audit", { types: ["*"] }),
+      call("on", "Mail", { types: ["order.*", "login"] }),
+      ...["Order", "orders", "ord", "order.paid", "*", "login"].map((type, i) =>
+        call("publish", `E${i}`, "a", type),
+      ),
+    ),
+  ],
 });
 
 export const failures = basic.with({

@@ -1,6 +1,16 @@
 /** Judges `event-sourcing` by the rules in katas/messaging/event-sourcing/README.md. */
-import { arg, call, defineSpec, equal, notIntegersIn, scripts, system } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  defineSpec,
+  equal,
+  notIntegersIn,
+  scripts,
+  system,
+} from "kata/harness";
 import type * as Stub from "../../../katas/messaging/event-sourcing/stub.ts";
+import { listCases, snapshotCases, conflictCases } from "./cases.ts";
 import { openBank, type Setup } from "./bank.ts";
 import { NaiveConflict, NaiveRepository, NaiveStore } from "./model.ts";
 
@@ -14,14 +24,17 @@ const appends = scripts<object>({
 }).withoutSweep();
 
 const commands = scripts<Setup>({
-  setup: { every: arg.integer(1, Infinity, [2, 1, 3, 5]), maxAttempts: [2, 1, 3] },
+  setup: {
+    every: arg.integer(1, Infinity, [2, 1, 3, 5]),
+    maxAttempts: arg.wide([2, 1, 3], awkward.count(1, 1_000)),
+  },
   writes: { execute: [6, stream, amounts], otherWriterAppends: [1, stream, amounts] },
   reads: { load: [3, stream], read: [1, stream, version] },
   historySteps: 400,
   maxSize: 300,
 });
 const executeInRace = [4, stream, amounts, [[-5], [1], [1, -5], [1, 1, 1]]] as const;
-const deploy = [3, [2, 1]] as const;
+const deploy = [3, arg.wide([2, 1], awkward.count(0, 12))] as const;
 
 defineSpec<typeof Stub>("event-sourcing", ({ EventStore, Repository, ConcurrencyError }, check) => {
   const throws = ["ConcurrencyError", "OverdraftError"];
@@ -41,6 +54,7 @@ defineSpec<typeof Stub>("event-sourcing", ({ EventStore, Repository, Concurrency
       rule: [1, 2],
       points: 15,
       runs: 60,
+      cases: listCases({ EventStore }),
     },
     appends,
     store.against(naive),
@@ -65,6 +79,7 @@ defineSpec<typeof Stub>("event-sourcing", ({ EventStore, Repository, Concurrency
       rule: 5,
       points: 20,
       runs: 30,
+      cases: conflictCases({ EventStore, Repository }),
     },
     commands.with({ writes: { executeInRace } }),
     bank.against(naive),
@@ -77,6 +92,7 @@ defineSpec<typeof Stub>("event-sourcing", ({ EventStore, Repository, Concurrency
       rule: 6,
       points: 15,
       runs: 30,
+      cases: snapshotCases({ EventStore, Repository }),
     },
     commands.with({ setup: { showsSaves: [true] }, writes: { deploy, executeInRace } }),
     bank.against(naive),
@@ -103,7 +119,7 @@ defineSpec<typeof Stub>("event-sourcing", ({ EventStore, Repository, Concurrency
   check.vector(
     "long-streams",
     { claim: "a stream takes a large append, and replays it", rule: [1, 3], points: 5 },
-    [{ deposits: 130_000 }],
+    [{ deposits: 200_000 }],
     ({ deposits }) => {
       const play = bank.subject(exports, { every: 100, maxAttempts: 1 });
       play(call("otherWriterAppends", "a", Array<number>(deposits).fill(1)));

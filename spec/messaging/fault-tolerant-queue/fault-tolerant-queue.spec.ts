@@ -1,6 +1,7 @@
 /** Grades fault-tolerant-queue by what its clients see. */
 import { defineSpec, withFormats } from "kata/harness";
 import type * as Stub from "../../../katas/messaging/fault-tolerant-queue/stub.ts";
+import { receiptCases, patienceCases } from "./cases.ts";
 import { deliversAll, likeOneQueue } from "./checks.ts";
 import { formats } from "./formats.ts";
 import {
@@ -25,6 +26,7 @@ defineSpec<typeof Stub>("fault-tolerant-queue", (subject, check) => {
       rule: [1, 2, 3, 4],
       points: 40,
       runs: 150,
+      cases: receiptCases(subject),
       stories: [...leaseEnds, longLife],
     },
     calmRuns,
@@ -38,6 +40,7 @@ defineSpec<typeof Stub>("fault-tolerant-queue", (subject, check) => {
       rule: [5, 6],
       points: 30,
       runs: 200,
+      cases: patienceCases(subject),
       stories: lostAppends,
     },
     faultyRuns,

@@ -1,5 +1,14 @@
 /** Scripts for `message-queue`. Their pauses add up to deadlines exactly, or miss them by 1 ms. */
-import { arg, call, callAt, type Script, scripts, type Step, verbatim } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  callAt,
+  type Script,
+  scripts,
+  type Step,
+  verbatim,
+} from "kata/harness";
 
 interface Limits {
   readonly visibilityMs?: number | undefined;
@@ -15,15 +24,21 @@ const [first, last] = [nth(0), nth(-1)];
 const receipt = arg.oneOf([last, last, nth(-2), nth(-3), first], ["", "1"]);
 const delayMs = arg.optional(arg.integer(0, 900_000, [5, 10, 1]));
 const rareDelayMs = arg.optional(arg.integer(0, 900_000, [5, 0, 0, 10]));
-const group = arg.optional(["g", "h"]);
+const group = arg.optional(arg.wide(["g", "h"], awkward.key()));
 const max = arg.optional(arg.integer(1, 10, [2, 3, 10]));
 const id = arg.newId();
 
 export const mixed = scripts<Setup>({
   setup: {
     visibilityMs: arg.oneOf([10, 10, 5], [1, undefined, 2 ** 32]),
-    maxReceives: arg.oneOf([2, 1, 3, undefined], [Infinity]),
-    maxSize: arg.oneOf([undefined, 4, 2, undefined], [1, Infinity]),
+    maxReceives: arg.wide<number | undefined>(
+      arg.oneOf([2, 1, 3, undefined], [Infinity]),
+      awkward.count(1, 12),
+    ),
+    maxSize: arg.wide<number | undefined>(
+      arg.oneOf([undefined, 4, 2, undefined], [1, Infinity]),
+      awkward.count(1, 12),
+    ),
     dlq: arg.optional([{ maxSize: 1 }, { maxSize: 2, maxReceives: 1 }]),
   },
   writes: {
@@ -36,7 +51,7 @@ export const mixed = scripts<Setup>({
   reads: { counts: [2], "dlq.receive": [1, [10]] },
   gapsMs: [0, 0, 0, 0, 0, 1, 4, 5, 10],
   maxSteps: 40,
-  maxSize: 12_000,
+  maxSize: 300,
   historySteps: 800,
 });
 
@@ -111,6 +126,9 @@ export const deadlines = basic.with({
     story({}, A, receive, 5, call("extend", last, 10), 15, ack),
     // The later message gets the earlier deadline.
     story({}, A, B, receive, call("extend", last, 1), 1, receive),
+    ...[11, 86_400_001, 2 ** 40].map((ms) =>
+      story({}, A, receive, call("extend", last, ms), ms - 1, counts, ms, counts),
+    ),
   ],
 });
 
@@ -161,6 +179,29 @@ export const deadLetters = mixed.with({
       2 ** 41 + 2 ** 32,
       receive,
       ...times(27, receiveDead),
+    ),
+    // Every call moves dead letters, even with a receipt that is spent, expired or unknown.
+    ...[last, first, "unknown"]
+      .flatMap((it) => [call("ack", it), call("nack", it), call("extend", it, 5)])
+      .map((step) => story(once, A, B, receive, ack, 10, step, receiveDead)),
+    // Nacked and expired messages line up for a full dead-letter queue.
+    ...[
+      [nack],
+      [nack, call("nack", nth(-2))],
+      [nack, 1, call("nack", first)],
+      [call("extend", last, 1), 2, call("nack", first)],
+    ].map((steps) =>
+      story(
+        { ...once, dlq: { maxSize: 1 } },
+        call("dlq.send", "X"),
+        A,
+        B,
+        C,
+        receive,
+        ...steps,
+        10,
+        ...[1, 2, 3, 4].flatMap(() => [receiveDead, call("dlq.ack", last), counts]),
+      ),
     ),
   ],
 });

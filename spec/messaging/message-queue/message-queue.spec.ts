@@ -2,6 +2,7 @@
 import { badOptions, call, defineSpec, notIntegersIn, system, withSteps } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/message-queue/stub.ts";
+import { crowdCases, receiptCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { naive } from "./model.ts";
 import { openQueues } from "./system.ts";
@@ -45,6 +46,7 @@ defineSpec<typeof Stub>("message-queue", ({ MessageQueue, QueueFullError }, chec
       rule: [3, 4, 5],
       points: 10,
       runs: 20,
+      cases: receiptCases({ MessageQueue }),
     },
     inputs.rivals,
     likeNaive,
@@ -81,6 +83,7 @@ defineSpec<typeof Stub>("message-queue", ({ MessageQueue, QueueFullError }, chec
       rule: [7, 8, 9],
       points: 12,
       runs: 40,
+      cases: crowdCases({ MessageQueue }),
     },
     inputs.deadLetters,
     likeNaive,

@@ -1,6 +1,7 @@
 /** Judges `message-router` by the rules in katas/messaging/message-router/README.md. */
 import { defineSpec, equal, system } from "kata/harness";
 import type * as Stub from "../../../katas/messaging/message-router/stub.ts";
+import { conditionCases, deadLetterCases } from "./cases.ts";
 import { crowded, mixed, oddNames, type Setup, singleConditions } from "./inputs.ts";
 import { NaiveRouter } from "./model.ts";
 
@@ -18,6 +19,7 @@ defineSpec<typeof Stub>("message-router", ({ MessageRouter }, check) => {
       rule: [1, 2],
       points: 25,
       runs: 20,
+      cases: conditionCases({ MessageRouter }),
     },
     singleConditions,
     likeNaive,
@@ -30,6 +32,7 @@ defineSpec<typeof Stub>("message-router", ({ MessageRouter }, check) => {
       rule: [3, 5],
       points: 30,
       runs: 50,
+      cases: deadLetterCases({ MessageRouter }),
     },
     mixed,
     likeNaive,

@@ -1,6 +1,6 @@
 /** What the business, the relays, the consumers and the faults do, and when. */
 import fc from "fast-check";
-import { withSweep } from "kata/harness";
+import { awkward, inSwarm, withSweep } from "kata/harness";
 import { picks } from "kata/harness/async";
 
 /** `enqueue` lists the keys of one transaction's messages, and `tick` names a relay. */
@@ -41,7 +41,11 @@ function scenarios(gapsMs: number[], relays = ["A"], publishMs = [5]): fc.Arbitr
       return [...(enqueue.length > 0 ? [transaction] : []), tick(atMs, by, takesMs)];
     });
   });
-  return fc.record({ batch: oneOf(10, 3, 1), leaseMs: fc.constant(100), steps });
+  return fc.record({
+    batch: inSwarm(oneOf<number>(10, 3, 1), awkward.count(1, 12)),
+    leaseMs: inSwarm(fc.constant<number>(100), fc.integer({ min: 90, max: 130 })),
+    steps,
+  });
 }
 
 const backlog = Array.from({ length: 270 }, (_, i) => (i % 4 === 0 ? `k${i}-` : "a"));
@@ -74,6 +78,13 @@ export const rivals = withSweep(
     // The last millisecond of a lease and the first after it, a month later.
     ...[99, 100].map((ms) =>
       story(tick(0), tick(1, "B"), put(3e9, "a"), tick(3e9, "B", 500), tick(3e9 + ms)),
+    ),
+    // A's first tick fails and may leave its claim behind. The lease of its second counts anew.
+    ...[1, 2, 3].flatMap((atCall) =>
+      [false, true].map((isAfterEffect): Scenario => ({
+        ...story(put(0, "a"), tick(0), put(80, "b"), tick(80, "A", 40), tick(110, "B")),
+        faults: [{ atCall, kind: "rejects", isAfterEffect }],
+      })),
     ),
   ],
 );
@@ -108,7 +119,7 @@ function mail(
   maxLength: number,
 ): fc.Arbitrary<Mail> {
   const delivery = fc.record({
-    consumer: oneOf("mail", "mail", "ship"),
+    consumer: inSwarm<string>(oneOf("mail", "mail", "ship"), oneOf("mail", "Mail", "mail2", "ma")),
     id: oneOf(...ids),
     copies: oneOf(1, 1, 2),
     trouble: oneOf(undefined, undefined, ...troubles),

@@ -3,6 +3,7 @@ import { badOptions, defineSpec } from "kata/harness";
 import { play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/outbox-relay/stub.ts";
+import { backlogCases, inboxCases } from "./cases.ts";
 import { driveInboxes } from "./inbox-driver.ts";
 import * as inputs from "./inputs.ts";
 import { driveRelays } from "./relay-driver.ts";
@@ -25,7 +26,13 @@ defineSpec<typeof Stub>("outbox-relay", (subject, check) => {
 
   check.property(
     "key-order",
-    { claim: "a failed publish holds back only its key", rule: [2, 3, 4], points: 16, runs: 30 },
+    {
+      claim: "a failed publish holds back only its key",
+      rule: [2, 3, 4],
+      points: 16,
+      runs: 30,
+      cases: backlogCases(subject),
+    },
     inputs.faulty("rejects", [60]),
     judge,
   );
@@ -75,6 +82,7 @@ defineSpec<typeof Stub>("outbox-relay", (subject, check) => {
       rule: [7, 8],
       points: 8,
       runs: 30,
+      cases: inboxCases(subject),
     },
     inputs.plentiful,
     judge,

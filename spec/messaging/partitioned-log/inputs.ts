@@ -1,10 +1,10 @@
 /** Scripts of calls for `partitioned-log`. */
-import { arg, callAt, scripts, type Step } from "kata/harness";
+import { arg, awkward, callAt, scripts, type Step } from "kata/harness";
 import type { LogOptions } from "../../../katas/messaging/partitioned-log/stub.ts";
 
 export type Setup = Omit<LogOptions, "clock">;
 
-const name = arg.oneOf(["web", "app"], [""]);
+const name = arg.wide(arg.oneOf(["web", "app"], [""]), awkward.key());
 const offset = arg.integer(0, Infinity, [0, 1, 2, 3, 5]);
 const sequence = arg.integer(0, Infinity, [0, 1, 2]);
 const max = arg.integer(1, 10_000, [100, 1, 2, 3]);
@@ -30,6 +30,7 @@ export const mixed = scripts<Setup>({
     committed: [2, name, [0]],
   },
   gapsMs: [0, 0, 1, 49, 50, 100],
+  maxSize: 300,
 });
 
 const partition = [0, 1];

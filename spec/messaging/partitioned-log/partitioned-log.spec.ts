@@ -14,6 +14,7 @@ import {
 } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/partitioned-log/stub.ts";
+import { sizeCases, producerCases } from "./cases.ts";
 import { commits, mixed, oddNames, producers, several, type Setup } from "./inputs.ts";
 import { NaiveLog } from "./model.ts";
 
@@ -21,6 +22,7 @@ const widest = { partitions: 1_024, segmentSize: 1e6, retentionMs: 1e12 };
 const KEY_FAMILIES: Record<string, (i: number) => string> = {
   "user-0, user-1, …": (i) => `user-${i}`,
   "0@example.com, 16@example.com, …": (i) => `${16 * i}@example.com`,
+  "300 characters that differ only in the middle": (i) => `${"x".repeat(150)}${i}`.padEnd(300, "x"),
 };
 
 /** Adds the two steps that the statement's examples explain. */
@@ -115,6 +117,7 @@ defineSpec<typeof Stub>("partitioned-log", (subject, check) => {
       rule: 5,
       points: 20,
       runs: 20,
+      cases: producerCases(subject),
     },
     producers,
     likeNaive,
@@ -127,6 +130,7 @@ defineSpec<typeof Stub>("partitioned-log", (subject, check) => {
       rule: 6,
       points: 16,
       runs: 50,
+      cases: sizeCases(subject),
     },
     mixed.only("append", "expire", "read", "range"),
     likeNaive,

@@ -34,7 +34,7 @@ export const mixed = scripts<BrokerOptions>({
   },
   reads: { publish: publishing(1), dropped: [1, client] },
   maxSteps: 40,
-  maxSize: 12_000,
+  maxSize: 300,
   historySteps: 600,
   stories: [
     // One of two matching subscriptions is enough, whichever came first.
@@ -124,6 +124,17 @@ export const absences = mixed.only("publish", "disconnect", "connect", "dropped"
     ),
     // Before z's turn, y publishes, and reconnects x, which has messages queued.
     story(...missedTwo, join("y"), join("z"), on("y", publish()), on("y", comesBack), publish()),
+    // An offline client with a queue is changed, and comes back durable or not.
+    ...[
+      call("unsubscribe", "x", "a"),
+      call("subscribe", "x", "a", { where: "never" }),
+      call("disconnect", "x"),
+      call("forget", "x"),
+    ].flatMap((change) =>
+      [comesBack, call("connect", "x")].map((back) =>
+        story(...missedTwo, change, publish(), back, comesBack, publish(), dropped),
+      ),
+    ),
   ],
 });
 

@@ -1,6 +1,7 @@
 /** Judges `pub-sub` by the rules in katas/messaging/pub-sub/README.md. */
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/messaging/pub-sub/stub.ts";
+import { crowdCases, backlogCases, chainCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveBroker } from "./model.ts";
 import { openBroker } from "./system.ts";
@@ -15,6 +16,7 @@ defineSpec<typeof Stub>("pub-sub", ({ Broker }, check) => {
       rule: [1, 2, 3, 6],
       points: 30,
       runs: 20,
+      cases: crowdCases({ Broker }),
     },
     inputs.matching,
     likeNaive,
@@ -39,6 +41,7 @@ defineSpec<typeof Stub>("pub-sub", ({ Broker }, check) => {
       rule: [5, 6, 7],
       points: 17,
       runs: 40,
+      cases: backlogCases({ Broker }),
     },
     inputs.absences,
     likeNaive,
@@ -51,6 +54,7 @@ defineSpec<typeof Stub>("pub-sub", ({ Broker }, check) => {
       rule: [6, 7, 8],
       points: 13,
       runs: 50,
+      cases: chainCases({ Broker }),
     },
     inputs.reentrant,
     likeNaive,

@@ -71,6 +71,12 @@ export const outages = alone.with({
     story([a, b, c, answer(500), wait(100), answer(200), answer(200)], { retryMs: [100] }),
     story([a, wait(10), answer(500), wait(5_000)], { retryMs: [300, 1_000] }),
     story([a, wait(2 ** 36)], { subscribers: ["broken"], retryMs: Array<number>(40).fill(1e9) }),
+    // The delays need not grow.
+    story([a, ...[1, 7, 1, 1, 1, 2, 48, 1].map((ms) => wait(ms))], {
+      subscribers: ["broken"],
+      retryMs: [9, 2, 2, 49],
+    }),
+    story([a, b, answer(500), wait(1_000), wait(1_000)], { parallel: 2, retryMs: [700, 3] }),
   ],
 });
 
@@ -79,6 +85,12 @@ export const signed = mixed.with({
   stories: [
     story([c, wait(1_700_000_000_999), a, publish("B", ""), wait(2_000)]),
     story([a, b, move, wait(2_000)]),
+    story([wait(2 ** 32 * 1_000 + 999), a, wait(2_000)]),
+    story(
+      ["$$ $&", " a.b\n", "{id}", "😀", "x".repeat(5_000)].map((body, i) =>
+        publish(`E.${i}`, body),
+      ),
+    ),
   ],
 });
 

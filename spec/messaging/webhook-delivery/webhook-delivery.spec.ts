@@ -4,6 +4,7 @@ import { badOptions, defineSpec } from "kata/harness";
 import { asyncSystem } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/webhook-delivery/stub.ts";
+import { backlogCases, changeCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveWebhooks } from "./model.ts";
 import { leavesNoTimer, openSender, verifiesRequests } from "./system.ts";
@@ -14,7 +15,13 @@ defineSpec<typeof Stub>("webhook-delivery", ({ Webhooks }, check) => {
 
   check.timeline(
     "own-lane",
-    { claim: "each subscriber has its own queue and slots", rule: [1, 2], points: 22, runs: 5 },
+    {
+      claim: "each subscriber has its own queue and slots",
+      rule: [1, 2],
+      points: 22,
+      runs: 5,
+      cases: backlogCases({ Webhooks }),
+    },
     inputs.lanes,
     likeNaive,
   );
@@ -42,7 +49,13 @@ defineSpec<typeof Stub>("webhook-delivery", ({ Webhooks }, check) => {
 
   check.timeline(
     "resubscribe",
-    { claim: "a new URL applies to older events too", rule: 6, points: 8, runs: 6 },
+    {
+      claim: "a new URL applies to older events too",
+      rule: 6,
+      points: 8,
+      runs: 6,
+      cases: changeCases({ Webhooks }),
+    },
     inputs.moves,
     likeNaive,
   );
