@@ -95,7 +95,10 @@ export class ServiceRegistry {
       const service = this.#service(name);
       service.watchers.add(watcher);
       watcher(snapshotOf(service));
-      return () => void service.watchers.delete(watcher);
+      return () => {
+        if (!service.watchers.delete(watcher)) return;
+        if (service.version === 0 && service.watchers.size === 0) this.#services.delete(name);
+      };
     });
   }
 

@@ -3,6 +3,7 @@ import { badOptions, defineSpec, equal, fail } from "kata/harness";
 import { asyncSystem, leavesNothing, type Referee } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/bulkhead/stub.ts";
+import { abortCases, crowdCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveBulkhead } from "./model.ts";
 import { openBulkhead } from "./system.ts";
@@ -46,6 +47,7 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
       rule: 1,
       points: 13,
       runs: 10,
+      cases: crowdCases({ Bulkhead }),
     },
     inputs.bursts,
     likeNaive,
@@ -92,7 +94,13 @@ defineSpec<typeof Stub>("bulkhead", ({ Bulkhead, BulkheadFullError, QueueTimeout
 
   check.timeline(
     "abort",
-    { claim: "an abort ends a wait, but not a running task", rule: 6, points: 12, runs: 12 },
+    {
+      claim: "an abort ends a wait, but not a running task",
+      rule: 6,
+      points: 12,
+      runs: 12,
+      cases: abortCases({ Bulkhead }),
+    },
     inputs.aborts,
     likeNaive,
   );

@@ -1,5 +1,5 @@
 /** Timelines for `bulkhead`. Races come only where the rules fix their outcome. */
-import { arg, call, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 import type { BulkheadOptions } from "../../../katas/resilience/bulkhead/stub.ts";
 
@@ -14,7 +14,7 @@ export const mixed = timelines<Setup>({
   setup: {
     maxConcurrent: arg.integer(1, 1e6, [1, 2, 3]),
     maxQueued: arg.integer(0, 1e6, [2, 0, 1, 4]),
-    maxWaitMs: arg.oneOf([10, 5, 0, Infinity], [1e9]),
+    maxWaitMs: arg.wide(arg.oneOf([10, 5, 0, Infinity], [1e9]), awkward.timeMs(0, 1e9)),
   },
   writes: { run: [7, id, arg.optional(signals)], runTaskThat: [2, TASK_KINDS, id] },
   ports: { task: { results: arg.optional(arg.value([undefined])) } },
@@ -98,6 +98,18 @@ export const timeouts = basic.with({
   stories: [
     // Calls wait for days, in a bulkhead that has been busy for longer.
     story({ maxWaitMs: 1e9 }, [run("A"), wait(2 ** 32), run("B"), wait(1e9 - 1), wait(1)]),
+    story({}, [run("A"), run("B"), wait(2 ** 40)]),
+    ...[2, 49, 60_001].map((maxWaitMs) =>
+      story({ maxWaitMs }, [
+        run("A"),
+        run("B"),
+        wait(1),
+        run("C"),
+        wait(maxWaitMs - 2),
+        wait(1),
+        wait(1),
+      ]),
+    ),
   ],
 });
 
@@ -114,5 +126,11 @@ export const aborts = basic.with({
   stories: [
     // One signal for a running call and two waiters, with an unrelated call between them.
     story({}, [run("A", "s"), run("B", "s"), run("C", "t"), run("D", "s"), event.abort("s")]),
+    // A task that started at once, or after a wait, ends either way after an abort.
+    ...[[run("A", "s")], [run("A"), run("B", "s"), resolve("task")]].flatMap((start) =>
+      [resolve("task"), event.reject("task")].map((end) =>
+        story({}, [...start, run("C"), event.abort("s"), end]),
+      ),
+    ),
   ],
 });

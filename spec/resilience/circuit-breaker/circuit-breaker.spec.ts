@@ -2,6 +2,7 @@
 import { construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/circuit-breaker/stub.ts";
+import { windowCases } from "./cases.ts";
 import { openBreaker } from "./driver.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveBreaker } from "./model.ts";
@@ -41,6 +42,7 @@ defineSpec<typeof Stub>("circuit-breaker", ({ CircuitBreaker }, check) => {
       rule: [2, 3],
       points: 14,
       runs: 20,
+      cases: windowCases({ CircuitBreaker }),
     },
     inputs.windows,
     likeNaive,

@@ -1,6 +1,6 @@
 /** Scripts of calls for `circuit-breaker`. */
 import fc from "fast-check";
-import { arg, call, callAt, type Script, scripts, type Step } from "kata/harness";
+import { arg, awkward, call, callAt, type Script, scripts, type Step } from "kata/harness";
 import type { Outcome, Setup } from "./driver.ts";
 
 type Story = Script<Setup, Step>;
@@ -8,11 +8,14 @@ const outcome = arg.each(["failure", "success", "ignore"]);
 
 export const mixed = scripts<Setup>({
   setup: {
-    windowSize: [2, 1, 3, 4],
+    windowSize: arg.wide([2, 1, 3, 4], awkward.count(4, 40)),
     minimumCalls: [2, 1, 3, 4],
-    failureThreshold: [0.5, 1, 0.25, 0.75],
-    openMs: arg.oneOf([10], [1, 2 ** 32 + 5]),
-    halfOpenCalls: [2, 1, 3],
+    failureThreshold: arg.wide(
+      [0.5, 1, 0.25, 0.75],
+      awkward.count(1, 16).map((n) => n / 16),
+    ),
+    openMs: arg.wide(arg.oneOf([10], [1, 2 ** 32 + 5]), awkward.timeMs(1, 2 ** 33)),
+    halfOpenCalls: arg.wide([2, 1, 3], awkward.count(1, 12)),
   },
   where: ({ minimumCalls, windowSize }) => minimumCalls <= windowSize,
   writes: {
@@ -81,7 +84,7 @@ export const boundaries = fc.constantFrom(10, 1, 2 ** 32 + 5).map((openMs) => {
 /** A probe ends, even twice, and then one caller too many asks for the other slots. */
 export const probes = mixed.with({
   setup: { windowSize: [1], minimumCalls: [1] },
-  stories: [2, 300].flatMap((halfOpenCalls) =>
+  stories: [2, 300, 7].flatMap((halfOpenCalls) =>
     outcome.usual.map((end) =>
       story(
         { halfOpenCalls },

@@ -3,6 +3,7 @@ import { badOptions, defineSpec, equal } from "kata/harness";
 import { asyncSystem, leavesNothing } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/fallback-chain/stub.ts";
+import { errorCases } from "./cases.ts";
 import { AGES, lateError, lateValue, mixed, stoppers } from "./inputs.ts";
 import { naiveChain } from "./model.ts";
 import { openChain } from "./stages.ts";
@@ -55,7 +56,13 @@ defineSpec<typeof Stub>("fallback-chain", (subject, check) => {
 
   check.timeline(
     "stop-errors",
-    { claim: "an error that a stage does not handle ends the run", rule: 6, points: 10, runs: 50 },
+    {
+      claim: "an error that a stage does not handle ends the run",
+      rule: 6,
+      points: 10,
+      runs: 50,
+      cases: errorCases(subject),
+    },
     mixed.with({ setup: { stages: stoppers, lastGoodMaxAgeMs: [100] } }),
     likeNaive,
   );

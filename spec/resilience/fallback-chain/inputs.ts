@@ -1,5 +1,6 @@
 /** Timelines for `fallback-chain`. */
-import { arg, call, type Script, type Step } from "kata/harness";
+import fc from "fast-check";
+import { arg, awkward, call, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 
 export interface StageSetup {
@@ -26,11 +27,19 @@ const [run, succeed, fail] = [call("run"), event.resolve("call"), event.reject("
 const single = { stages: [plain], totalMs: 100, lastGoodMaxAgeMs: 100 };
 const repeat = (count: number, ...steps: Step[]): Step[] => Array<Step[]>(count).fill(steps).flat();
 
+const anyStage: fc.Arbitrary<StageSetup> = fc.record(
+  { timeoutMs: awkward.timeMs(1, 1e9), isPicky: fc.boolean() },
+  { noNullPrototype: true },
+);
+
 export const mixed = timelines<Setup>({
   setup: {
-    stages: arg.oneOf<Setup["stages"]>(
-      [[picky, plain], [plain], [plain, picky, plain], [picky, { ...plain, atOnce: "default" }]],
-      [[{ timeoutMs: 1 }, { timeoutMs: 1e9 }]],
+    stages: arg.wide<Setup["stages"]>(
+      arg.oneOf<Setup["stages"]>(
+        [[picky, plain], [plain], [plain, picky, plain], [picky, { ...plain, atOnce: "default" }]],
+        [[{ timeoutMs: 1 }, { timeoutMs: 1e9 }]],
+      ),
+      fc.array(anyStage, { minLength: 1, maxLength: 5 }),
     ),
     totalMs: arg.integer(1, 1e9, [100, 25, 20]),
     lastGoodMaxAgeMs: arg.optional(arg.integer(1, 1e9, [20, 100])),
@@ -77,4 +86,21 @@ export const AGES: Script<Setup, Step>[] = [
   // A value that arrives while a run is under way counts for it.
   { setup: single, steps: [run, run, event.resolve("call", 1), fail] },
   { setup: { ...single, stages: [plain, plain] }, steps: [run, fail, succeed, run, fail, fail] },
+  // A second win renews the age, whether its value is the same or not. A refused value does not.
+  ...["same", "other", undefined, "unusable", "garbled"].map((value) => ({
+    setup: { ...single, stages: [picky] },
+    steps: [
+      run,
+      event.resolve("call", 0, "same"),
+      event.wait(60),
+      run,
+      event.resolve("call", 0, value),
+      ...repeat(3, event.wait(40), run, fail),
+    ],
+  })),
+  // The older of two runs wins last.
+  {
+    setup: single,
+    steps: [run, run, event.resolve("call", 1), event.wait(5), succeed, event.wait(100), run, fail],
+  },
 ];

@@ -3,6 +3,7 @@ import { badOptions, call, defineSpec, equal, notIntegersIn, system } from "kata
 import { asyncSystem, type Referee } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/hedged-requests/stub.ts";
+import { errorCases, burstCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveBudget, naiveHedge } from "./model.ts";
 import { openHedge } from "./system.ts";
@@ -65,7 +66,13 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
 
   check.timeline(
     "fatal-errors",
-    { claim: "a fatal error ends the call at once", rule: 6, points: 7, runs: 20 },
+    {
+      claim: "a fatal error ends the call at once",
+      rule: 6,
+      points: 7,
+      runs: 20,
+      cases: errorCases({ hedge }),
+    },
     inputs.fatalities,
     likeNaive,
   );
@@ -102,6 +109,7 @@ defineSpec<typeof Stub>("hedged-requests", ({ hedge, RatioBudget }, check) => {
       rule: 8,
       points: 8,
       runs: 30,
+      cases: burstCases({ RatioBudget }),
     },
     inputs.requests,
     budget.against({ RatioBudget: NaiveBudget }),

@@ -60,6 +60,20 @@ export const failures = mixed.with({
 
 export const budgeted = mixed.with({
   writes: { hedge: [2, id, [...PLAIN, ...THROWING], GRANTS] },
+  // Each pattern of three answers from the budget, with delays and failures in turn.
+  stories: [0, 1, 2, 3, 4, 5, 6, 7].map((bits) => ({
+    setup: { delayMs: 10 },
+    steps: [
+      call(
+        "hedge",
+        "A",
+        many.slice(0, 5),
+        [1, 2, 4].map((bit) => (bits & bit) > 0),
+      ),
+      ...[11, 12, 23].flatMap((ms) => [wait(ms), fails]),
+      wait(10),
+    ],
+  })),
 });
 
 export const fatalities = mixed.with({

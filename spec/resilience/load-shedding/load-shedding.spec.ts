@@ -1,6 +1,16 @@
 /** Judges `load-shedding` by the rules in katas/resilience/load-shedding/README.md. */
-import { arg, badOptions, defineSpec, equal, scripts, system, withSteps } from "kata/harness";
+import {
+  arg,
+  awkward,
+  badOptions,
+  defineSpec,
+  equal,
+  scripts,
+  system,
+  withSteps,
+} from "kata/harness";
 import type * as Stub from "../../../katas/resilience/load-shedding/stub.ts";
+import { roundCases, crowdCases } from "./cases.ts";
 import { NaiveShedder } from "./model.ts";
 import { playStory, STORIES } from "./stories.ts";
 
@@ -9,10 +19,10 @@ type Setup = Omit<Stub.ShedderOptions, "clock">;
 const PLAIN: Setup = { initialLimit: 20, maxLimit: 1_000, sampleSize: 10, targetMs: 10 };
 const mixed = scripts<Setup>({
   setup: {
-    initialLimit: arg.oneOf([2, 1, 4, 5, 11], [1_000]),
-    maxLimit: [1_000, 4],
-    sampleSize: [1, 2, 3],
-    targetMs: [10, 1],
+    initialLimit: arg.wide(arg.oneOf([2, 1, 4, 5, 11], [1_000]), awkward.count(1, 1_000)),
+    maxLimit: arg.wide([1_000, 4], awkward.count(1, 2 ** 40)),
+    sampleSize: arg.wide([1, 2, 3], awkward.count(1, 12)),
+    targetMs: arg.wide([10, 1], awkward.timeMs(1, 2 ** 33)),
   },
   where: ({ initialLimit, maxLimit }) => initialLimit <= maxLimit,
   writes: {
@@ -24,6 +34,7 @@ const mixed = scripts<Setup>({
   reads: { limit: 2, inFlight: 1 },
   gapsMs: [0, 0, 0, 1, 10],
   maxSteps: 50,
+  maxSize: 300,
 });
 
 defineSpec<typeof Stub>("load-shedding", ({ LoadShedder }, check) => {
@@ -52,7 +63,13 @@ defineSpec<typeof Stub>("load-shedding", ({ LoadShedder }, check) => {
 
   check.model(
     "sheds-by-priority",
-    { claim: "less important work is refused first", rule: 1, points: 20, runs: 40 },
+    {
+      claim: "less important work is refused first",
+      rule: 1,
+      points: 20,
+      runs: 40,
+      cases: crowdCases({ LoadShedder }),
+    },
     mixed.only("tryAdmit"),
     likeNaive,
   );
@@ -74,6 +91,7 @@ defineSpec<typeof Stub>("load-shedding", ({ LoadShedder }, check) => {
       claim: "the limit falls only if more than a tenth of the samples are slow",
       rule: [3, 4],
       points: 10,
+      cases: roundCases({ LoadShedder }),
     },
     [
       { fast: 9, slow: 1, falls: false },

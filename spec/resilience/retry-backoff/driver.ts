@@ -77,7 +77,9 @@ export async function record(
         happenings.push({ atMs: scheduler.now(), run, is: "end", number, attempt });
         [drawn, draws] = [attempt.random, 0];
         if (attempt.ends === "succeeds") return `the value of attempt ${number}`;
-        const error = new Error(`the error of attempt ${number}`);
+        // No kind of error is special.
+        const error = new (number % 3 === 0 ? TypeError : Error)(`the error of attempt ${number}`);
+        if (number % 3 === 2) error.name = "AbortError";
         failures.set(error, attempt);
         throw error;
       };

@@ -1,6 +1,6 @@
 /** Generates scripted runs. Each property turns on only the features that it judges. */
 import fc from "fast-check";
-import { arg, scripts } from "kata/harness";
+import { arg, awkward, inSwarm, scripts } from "kata/harness";
 import type { RetryBudgetOptions } from "../../../katas/resilience/retry-backoff/stub.ts";
 import type { Attempt, Run, Scenario } from "./driver.ts";
 
@@ -32,12 +32,12 @@ export function scenarios(features: Features): fc.Arbitrary<Scenario> {
     options: fc.record({
       maxAttempts: fc.integer({ min: 1, max: 7 }),
       baseMs: hasDeadline ? fc.constantFrom(2, 1, 4) : fc.constantFrom(10, 1, 3),
-      capMs: fc.constantFrom(1_000, 10, 25),
+      capMs: inSwarm(fc.constantFrom(1_000, 10, 25), awkward.timeMs(10, 1e9)),
     }),
     ...(hasBudget && {
       budget: fc.record({
         maxTokens: fc.integer({ min: 1, max: 10 }),
-        creditMilli: fc.constantFrom(1_000, 500, 100),
+        creditMilli: inSwarm(fc.constantFrom(1_000, 500, 100), awkward.count(1, 1_000)),
       }),
     }),
     runs: fc.array(run, { minLength: 1, maxLength: runs }),
@@ -92,3 +92,19 @@ export const lateRuns: Run[] = [10, 1e15].map((endMs) => ({
   deadlineAtMs: endMs,
   attempts: [fails],
 }));
+
+/** In swarm runs, the budget also meets deadlines and hints. */
+export const budgeted: fc.Arbitrary<Scenario> = inSwarm(
+  scenarios({
+    ends: ["fails", "fails", "succeeds", "fails for good"],
+    runs: 5,
+    hasBudget: true,
+  }),
+  scenarios({
+    ends: ["fails", "throws", "succeeds", "fails for good"],
+    runs: 5,
+    hasBudget: true,
+    hasDeadline: true,
+    hints: HINTS,
+  }),
+);

@@ -14,8 +14,10 @@ import {
 import { play } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/retry-backoff/stub.ts";
+import { drawCases } from "./cases.ts";
 import { record, type Scenario } from "./driver.ts";
 import {
+  budgeted,
   endless,
   everyOption,
   HINTS,
@@ -73,6 +75,7 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
       rule: 4,
       points: 10,
       runs: 50,
+      cases: drawCases(subject),
     },
     scenarios({ ends: ["fails"], hints: HINTS }),
     followsRules,
@@ -122,13 +125,14 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
       rule: [6, 7],
       points: 15,
       runs: 60,
+      swarmRuns: 50,
       once: [
         fc.constant(storm),
         // A failure that ends a run at its deadline is reported too.
         fc.constant({ ...outage(limits, { deadlineAtMs: 1 }), budget: storm.budget! }),
       ],
     },
-    scenarios({ ends: ["fails", "fails", "succeeds", "fails for good"], runs: 5, hasBudget: true }),
+    budgeted,
     followsRules,
   );
 

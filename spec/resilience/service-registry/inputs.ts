@@ -18,9 +18,17 @@ const VARIANTS: Partial<Instance>[] = [
   { metadata: { zone: "1" } },
   { metadata: { zone: "1", tier: "2" } },
   { metadata: { tier: "2", zone: "1" } },
+  { metadata: { zone1: "" } },
+  { metadata: { zone: "2", tier: "1" } },
+  ...["X", "x ", "x:80"].map((address) => ({ address })),
 ];
 const ttlMs = arg.integer(1, 2 ** 40, [10, 20, 1]);
-const more = arg.optional(arg.oneOf([{ service: "t" }, { address: "y" }], [{ address: "" }]));
+const more = arg.optional(
+  arg.oneOf(
+    [{ service: "t" }, { address: "y" }],
+    [{ address: "" }, ...["S", "ss", "s "].map((service) => ({ service }))],
+  ),
+);
 const story = (...steps: Step[]): Script<Setup, Step> => ({ setup: {}, steps });
 
 export const mixed = scripts<Setup>({
@@ -34,7 +42,7 @@ export const mixed = scripts<Setup>({
   },
   reads: { resolve: [3, ["s", "t", "s"]] },
   historySteps: 400,
-  maxSize: 10_500,
+  maxSize: 300,
 });
 
 export const oneInstance = mixed.with({
@@ -47,7 +55,7 @@ export const oneInstance = mixed.with({
 
 export const weeksLong = story(
   call("register", "a", 2 ** 32),
-  ...[2 ** 32 - 1, 2 ** 32 - 1, 2 ** 32].flatMap((ms) => [
+  ...[1, 2 ** 32 - 1, 2 ** 32 - 1, 2 ** 32].flatMap((ms) => [
     call("advance", ms),
     call("heartbeat", "a"),
   ]),

@@ -1,6 +1,7 @@
 /** Judges `service-registry` by the rules in its README.md. */
 import { call, defineSpec, equal, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/resilience/service-registry/stub.ts";
+import { expiryCases, watchCases } from "./cases.ts";
 import {
   A,
   churn,
@@ -51,14 +52,26 @@ defineSpec<typeof Stub>("service-registry", ({ ServiceRegistry, DiscoveryClient 
 
   check.model(
     "late-timers",
-    { claim: "calls do not depend on timers being punctual", rule: 5, points: 8, runs: 40 },
+    {
+      claim: "calls do not depend on timers being punctual",
+      rule: 5,
+      points: 8,
+      runs: 40,
+      cases: expiryCases({ ServiceRegistry }),
+    },
     late,
     likeNaive,
   );
 
   check.model(
     "watch-is-complete",
-    { claim: "a watcher gets every version at its instant", rule: [4, 6], points: 15, runs: 30 },
+    {
+      claim: "a watcher gets every version at its instant",
+      rule: [4, 6],
+      points: 15,
+      runs: 30,
+      cases: watchCases({ ServiceRegistry }),
+    },
     mixed.with({ writes: { watch: [5, ["w1", "w2"], ["s"]] }, stories: [together] }),
     likeNaive,
   );

@@ -89,7 +89,11 @@ export class ServiceRegistry {
     const watcher = { listener, mailbox: [service.snapshot], isRunning: false };
     service.watchers.add(watcher);
     deliver(service);
-    return () => void service.watchers.delete(watcher);
+    return () => {
+      if (!service.watchers.delete(watcher)) return;
+      if (service.snapshot.version === 0 && service.watchers.size === 0)
+        this.#services.delete(name);
+    };
   }
 
   #live(leaseId: string): Lease | undefined {
