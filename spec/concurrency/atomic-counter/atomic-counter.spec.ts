@@ -11,6 +11,7 @@ import {
 } from "kata/harness";
 import { asyncSystem, play, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/concurrency/atomic-counter/stub.ts";
+import { raceCases, errorCases, overlapCases } from "./cases.ts";
 import { oneAfterAnother, openServers, SERVERS, type Setup } from "./race.ts";
 import { type Around, storeOn } from "./stores.ts";
 
@@ -54,6 +55,7 @@ defineSpec<typeof Stub>("atomic-counter", ({ AtomicCounter, ContentionError }, c
       rule: 2,
       points: 26,
       runs: 55,
+      cases: overlapCases({ AtomicCounter }),
     },
     takes,
     servers.refereedBy(oneAfterAnother),
@@ -61,7 +63,12 @@ defineSpec<typeof Stub>("atomic-counter", ({ AtomicCounter, ContentionError }, c
 
   check.vector(
     "bounded-retries",
-    { claim: "a call tries again until it has lost maxAttempts races", rule: 3, points: 16 },
+    {
+      claim: "a call tries again until it has lost maxAttempts races",
+      rule: 3,
+      points: 16,
+      cases: raceCases({ AtomicCounter, ContentionError }),
+    },
     methods.flatMap((method) =>
       [1, 3, 300].flatMap((maxAttempts) =>
         [maxAttempts - 1, maxAttempts].map((lostRaces) => ({ method, maxAttempts, lostRaces })),
@@ -98,6 +105,7 @@ defineSpec<typeof Stub>("atomic-counter", ({ AtomicCounter, ContentionError }, c
       claim: "an error of the store is passed on, and the write is not repeated",
       rule: 4,
       points: 14,
+      cases: errorCases({ AtomicCounter }),
     },
     methods.flatMap((method) =>
       ["get", "compareAndSet"].flatMap((failing) =>

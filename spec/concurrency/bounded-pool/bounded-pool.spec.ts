@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { defineSpec, drainMicrotasks, equal, fail, notIntegersIn } from "kata/harness";
 import { picks, play } from "kata/harness/async";
 import type * as Stub from "../../../katas/concurrency/bounded-pool/stub.ts";
+import { valueCases, growthCases, errorCases, closingCases } from "./cases.ts";
 import { type Job, playJob } from "./job.ts";
 import { inOrder, leavesNothing, pullsLazily, staysFull, stops } from "./laws.ts";
 
@@ -31,7 +32,7 @@ defineSpec<typeof Stub>("bounded-pool", ({ mapLimit }, check) => {
       claim: "at most limit tasks run, and no slot is idle while items are left",
       rule: 1,
       points: 24,
-      once: [large(300, 310, "resolves")],
+      once: [large(1_000, 1_010, "resolves")],
     },
     succeeding,
     async (job) => await playJob(mapLimit, job, staysFull),
@@ -43,6 +44,7 @@ defineSpec<typeof Stub>("bounded-pool", ({ mapLimit }, check) => {
       claim: "each item is mapped once, and the results are in the order of the items",
       rule: 2,
       points: 18,
+      cases: valueCases({ mapLimit }),
       once: [large(2, 12_000, "returns")],
     },
     succeeding,
@@ -51,7 +53,13 @@ defineSpec<typeof Stub>("bounded-pool", ({ mapLimit }, check) => {
 
   check.property(
     "pulls-lazily",
-    { claim: "an item is pulled only when its task can start", rule: 3, points: 14, runs: 40 },
+    {
+      claim: "an item is pulled only when its task can start",
+      rule: 3,
+      points: 14,
+      runs: 40,
+      cases: growthCases({ mapLimit }),
+    },
     jobs(good, "generator"),
     async (job) => await playJob(mapLimit, job, pullsLazily),
   );
@@ -63,6 +71,7 @@ defineSpec<typeof Stub>("bounded-pool", ({ mapLimit }, check) => {
       rule: 4,
       points: 19,
       runs: 150,
+      cases: errorCases({ mapLimit }),
       once: [large(300, 300, "rejects")],
     },
     failing,
@@ -71,7 +80,12 @@ defineSpec<typeof Stub>("bounded-pool", ({ mapLimit }, check) => {
 
   check.property(
     "leaves-nothing",
-    { claim: "when the call settles, no task runs and the source is closed", rule: 5, points: 14 },
+    {
+      claim: "when the call settles, no task runs and the source is closed",
+      rule: 5,
+      points: 14,
+      cases: closingCases({ mapLimit }),
+    },
     failing,
     async (job) => await playJob(mapLimit, job, leavesNothing),
   );

@@ -50,6 +50,7 @@ export const mixed = scripts<Setup>({
     retryMs: arg.integer(0, 1e10, [4, 0, 1]),
     maxAttempts: arg.integer(1, 10, [2, 1, 3]),
   },
+  maxSize: 300,
   writes: {
     add: [4, id, runAtMs, arg.optional(arg.integer(1, 1e10, [10, 7]))],
     poll: [8],
@@ -113,6 +114,21 @@ export const leases = mixed.with({
         callAt(11, "complete", PREVIOUS),
       ],
     },
+    // One of two leases is renewed, early or late, and each is used around its deadline.
+    ...[10, 1e10].flatMap((leaseMs) =>
+      [2, leaseMs - 1].flatMap((renewedMs) =>
+        [FIRST, LATEST].flatMap((renewed) =>
+          [0, 1, renewedMs - 1, renewedMs].map((lateMs) => ({
+            setup: { ...setup, leaseMs },
+            steps: [
+              ...twoStarted,
+              callAt(renewedMs, "heartbeat", renewed),
+              ...[LATEST, FIRST].map((it) => callAt(leaseMs + lateMs, "complete", it)),
+            ],
+          })),
+        ),
+      ),
+    ),
   ],
 });
 
@@ -121,16 +137,16 @@ export const retries = mixed.only("add", "poll", "fail").with({
   writes: { add: [2, id, runAtMs] },
   stories: [
     { setup, steps: [...started, ...polls(13, 14, 100)] },
-    {
-      setup: { ...setup, maxAttempts: 10 },
+    ...[4, 1e10].map((retryMs) => ({
+      setup: { ...setup, retryMs, maxAttempts: 10 },
       steps: [
         ...started,
         ...times(10, (i) => {
-          const dueMs = 4 * (2 ** (i + 1) - 1);
-          return [callAt(4 * (2 ** i - 1), "fail", LATEST), ...polls(dueMs - 1, dueMs)];
+          const dueMs = retryMs * (2 ** (i + 1) - 1);
+          return [callAt(retryMs * (2 ** i - 1), "fail", LATEST), ...polls(dueMs - 1, dueMs)];
         }),
       ],
-    },
+    })),
   ],
 });
 

@@ -2,6 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/concurrency/job-scheduler/stub.ts";
+import { expiryCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveScheduler } from "./model.ts";
 
@@ -30,6 +31,7 @@ defineSpec<typeof Stub>("job-scheduler", ({ JobScheduler }, check) => {
       rule: 3,
       points: 20,
       runs: 40,
+      cases: expiryCases({ JobScheduler }),
     },
     inputs.leases,
     likeNaive,

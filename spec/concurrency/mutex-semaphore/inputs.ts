@@ -1,5 +1,5 @@
 /** Timelines for `mutex-semaphore`: one with everything, and one for each rule with its stories. */
-import { arg, call, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 
 export interface Setup {
@@ -11,16 +11,22 @@ export interface Patience {
 }
 
 const signals = ["s", "t", "u"];
-const [id, pick, weight] = [arg.newId(), [0, 1, 2], arg.optional([2, 1, 3])];
+const [id, pick, weight] = [
+  arg.newId(),
+  [0, 1, 2],
+  arg.optional(arg.wide([2, 1, 3], awkward.count(1, 9))),
+];
 const patience = arg.options<Patience>({
-  timeoutMs: arg.optional(arg.oneOf([10, 7, 0], [1, 2 ** 32])),
+  timeoutMs: arg.optional(
+    arg.wide(arg.oneOf([10, 7, 0], [1, 2 ** 32]), awkward.timeMs(0, 2 ** 32)),
+  ),
   signal: arg.optional(signals),
 });
 const surroundings = { waitsMs: [10, 7, 3, 1, 6], signals, maxSteps: 25 };
 
 export const mixed = timelines<Setup>({
   ...surroundings,
-  setup: { permits: arg.oneOf([2, 1, 4, 3], [2 ** 32 + 1]) },
+  setup: { permits: arg.wide(arg.oneOf([2, 1, 4, 3], [2 ** 32 + 1]), awkward.count(1, 20)) },
   writes: {
     acquire: [7, id, weight, patience],
     release: [5, pick],
@@ -103,6 +109,25 @@ export const impatient = mixed.with({
     ),
     story(1, abort("s"), acquire("A", 1, { signal: "s", timeoutMs: 0 })),
     story(1, acquire("A"), acquire("B", 1, { timeoutMs: 2 ** 32 }), wait(2 ** 32 - 1), wait(1)),
+    // A heavy waiter gives up at any place in the queue, and several light ones fit.
+    ...[4, 7, 2 ** 32 + 1].flatMap((permits) =>
+      [wait(10), abort("s")].flatMap((end) =>
+        [0, 1, 2, 4].map((place) => {
+          const queue = [acquire("C"), acquire("D", 2), acquire("E", permits - 1), acquire("F")];
+          const heavy = acquire("B", permits, { timeoutMs: 10, signal: "s" });
+          return story(
+            permits,
+            acquire("A"),
+            ...queue.toSpliced(place, 0, heavy),
+            end,
+            acquire("G"),
+            release,
+            release,
+            release,
+          );
+        }),
+      ),
+    ),
   ],
 });
 

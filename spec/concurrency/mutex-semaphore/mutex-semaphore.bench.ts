@@ -1,4 +1,4 @@
-/** Budgets of `mutex-semaphore`. Only what a call does before it returns is timed. */
+/** Budgets of `mutex-semaphore`. */
 import { defineBench } from "kata/harness";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/concurrency/mutex-semaphore/stub.ts";
@@ -13,7 +13,7 @@ export const bench = defineBench<typeof Stub>("mutex-semaphore", {
       rule: 12,
       what: "timeouts and grants at both ends of a queue of 1,000",
       maxRatio: 30,
-      setup: (subject) => bothEnds(subject, 1_000),
+      setup: async (subject) => await bothEnds(subject, 1_000),
     },
   ],
   growth: [
@@ -48,24 +48,25 @@ export const bench = defineBench<typeof Stub>("mutex-semaphore", {
   ],
 });
 
-function bothEnds({ Semaphore }: typeof Stub, waiters: number): () => void {
+async function bothEnds({ Semaphore }: typeof Stub, waiters: number): Promise<() => Promise<void>> {
   const scheduler = new VirtualScheduler();
   const semaphore = new Semaphore(PERMITS, { scheduler });
   // From here on, a request for all permits can only time out.
   semaphore.tryAcquire();
-  const giveUpAfter = (timeoutMs: number): void =>
-    void semaphore.acquire(PERMITS, { timeoutMs }).catch(ignore);
+  const giveUpAfter = (timeoutMs: number): Promise<unknown> =>
+    semaphore.acquire(PERMITS, { timeoutMs }).catch(ignore);
   // Once the queue is full, each round times out its head, which lets 9 small requests in.
   const round = (): void => {
-    giveUpAfter(waiters / 10);
+    void giveUpAfter(waiters / 10);
     for (let i = 0; i < 9; i += 1) void semaphore.acquire();
     scheduler.advanceSync(1);
   };
   for (let i = 0; i < waiters / 10; i += 1) round();
-  return () => {
+  return async () => {
     for (let i = 0; i < 5; i += 1) {
-      giveUpAfter(1);
+      const timedOut = giveUpAfter(1);
       round();
+      await timedOut;
     }
   };
 }

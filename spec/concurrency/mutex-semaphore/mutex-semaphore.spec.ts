@@ -11,6 +11,7 @@ import {
 import { asyncSystem, play, type Referee } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/concurrency/mutex-semaphore/stub.ts";
+import { crowdCases, reasonCases, grantCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveMutex, NaiveSemaphore } from "./model.ts";
 import { openMutex, openSemaphore } from "./system.ts";
@@ -73,6 +74,7 @@ defineSpec<typeof Stub>("mutex-semaphore", ({ Mutex, Semaphore, TimeoutError }, 
       rule: [2, 3],
       points: 17,
       runs: 10,
+      cases: crowdCases({ Semaphore }),
     },
     inputs.queues,
     likeNaive,
@@ -92,6 +94,7 @@ defineSpec<typeof Stub>("mutex-semaphore", ({ Mutex, Semaphore, TimeoutError }, 
       rule: [4, 5, 6, 7],
       points: 21,
       runs: 25,
+      cases: reasonCases({ Semaphore }),
     },
     inputs.impatient,
     semaphore.against(naive, noLeaks),
@@ -111,6 +114,7 @@ defineSpec<typeof Stub>("mutex-semaphore", ({ Mutex, Semaphore, TimeoutError }, 
       rule: 9,
       points: 10,
       runs: 12,
+      cases: grantCases({ Mutex }),
     },
     inputs.runs,
     mutex.against(naive),

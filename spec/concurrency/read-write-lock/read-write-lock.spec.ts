@@ -2,6 +2,7 @@
 import { arg, call, defineSpec, equal, type Script, type Step } from "kata/harness";
 import { asyncSystem, type AsyncSystem, event, play, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/concurrency/read-write-lock/stub.ts";
+import { crowdCases, streakCases } from "./cases.ts";
 import { openClients } from "./clients.ts";
 import {
   type Clients,
@@ -62,7 +63,13 @@ defineSpec<typeof Stub>("read-write-lock", ({ ReadWriteLock, UpgradeConflictErro
 
   check.timeline(
     "no-starvation",
-    { claim: "nobody overtakes an earlier request", rule: 2, points: 18, runs: 25 },
+    {
+      claim: "nobody overtakes an earlier request",
+      rule: 2,
+      points: 18,
+      runs: 25,
+      cases: streakCases({ ReadWriteLock }),
+    },
     basic.with({ stories: handovers }),
     lock.refereedBy(obeys(noOvertaking)),
   );
@@ -74,6 +81,7 @@ defineSpec<typeof Stub>("read-write-lock", ({ ReadWriteLock, UpgradeConflictErro
       rule: [1, 2],
       points: 14,
       runs: 25,
+      cases: crowdCases({ ReadWriteLock }),
     },
     basic.with({ stories: [...handovers, crowd] }),
     lock.refereedBy(obeys(progress)),

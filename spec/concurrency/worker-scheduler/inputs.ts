@@ -1,6 +1,6 @@
 /** Tasks and machines for `worker-scheduler`, valid and invalid. */
 import fc from "fast-check";
-import { notIntegersIn, plainKeys } from "kata/harness";
+import { inSwarm, notIntegersIn, plainKeys } from "kata/harness";
 import type { Burst, Machine, Task } from "../../../katas/concurrency/worker-scheduler/stub.ts";
 
 export interface Input {
@@ -36,9 +36,9 @@ export function taskLists(
 }
 export const machines: fc.Arbitrary<Machine> = fc
   .record({
-    cores: range(1, 4),
-    quantum: fc.oneof(range(1, 5), fc.constant(Infinity)),
-    switchMs: fc.oneof(fc.constant(undefined), range(0, 2)),
+    cores: inSwarm(range(1, 4), range(1, 7)),
+    quantum: fc.oneof(inSwarm(range(1, 5), range(1, 11)), fc.constant(Infinity)),
+    switchMs: fc.oneof(fc.constant(undefined), inSwarm(range(0, 2), range(0, 13))),
   })
   .map(({ switchMs, ...rest }) => (switchMs === undefined ? rest : { ...rest, switchMs }));
 export const inputs: fc.Arbitrary<Input> = fc.record({ tasks: taskLists(), machine: machines });
@@ -78,10 +78,10 @@ export const EDGE_CASES: Input[] = [
   { tasks: [task({})], machine: machine({ cores: 1_024 }) },
 ];
 
-/** More than 256 tasks, on a few cores and on more than 256. */
-export const largeInputs: fc.Arbitrary<Input>[] = [16, 260].map((cores) =>
+/** More than 256 tasks, on a few cores and on the most. */
+export const largeInputs: fc.Arbitrary<Input>[] = [16, 1_024].map((cores) =>
   fc.constant({
-    tasks: Array.from({ length: 300 }, (_, i) =>
+    tasks: Array.from({ length: Math.max(300, cores + 40) }, (_, i) =>
       task({ id: `T${i}`, bursts: [{ cpu: 1 + (i % 3) }, { io: 1 }] }),
     ),
     machine: machine({ cores, quantum: 2 }),

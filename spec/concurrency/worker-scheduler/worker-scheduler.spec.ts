@@ -121,7 +121,9 @@ defineSpec<typeof Stub>("worker-scheduler", (subject, check) => {
   check.vector(
     "laws",
     { claim: "amdahl and gustafson follow their formulas", rule: 8, points: 8 },
-    [0.95, 0.37, 0, 1].flatMap((p) => [8, 1, 7, 1e9].map((n) => ({ p, n }))),
+    [0.95, 0.37, 0, 1, 0.5, 1 / 3, 1e-6, 0.9999].flatMap((p) =>
+      [8, 1, 7, 1e9, 1_025, 2 ** 32 + 1].map((n) => ({ p, n })),
+    ),
     ({ p, n }) => {
       // Take a 100 ms job: Amdahl divides its parallel part by n, Gustafson multiplies it.
       close(subject.amdahl(p, n), 100 / (100 - 100 * p + (100 * p) / n), `amdahl(${p}, ${n})`);
@@ -209,7 +211,7 @@ defineSpec<typeof Stub>("worker-scheduler", (subject, check) => {
       points: 4,
       runs: 30,
     },
-    fc.constantFrom(2 ** 31 - 5, 2 ** 32 - 5).chain((startMs) =>
+    fc.constantFrom(2 ** 31 - 5, 2 ** 32 - 5, 1.7e12, 2 ** 52).chain((startMs) =>
       fc.record({
         startMs: fc.constant(startMs),
         tasks: taskLists(undefined, range(startMs, startMs + 8)),
