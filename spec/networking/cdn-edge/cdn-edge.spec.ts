@@ -2,6 +2,7 @@
 import { arg, call, defineSpec, equal } from "kata/harness";
 import { asyncSystem, event, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/networking/cdn-edge/stub.ts";
+import { variantCases } from "./cases.ts";
 import { LIFETIMES, NaiveEdge } from "./model.ts";
 
 type Setup = Omit<Stub.EdgeResponse, "body">;
@@ -127,7 +128,12 @@ defineSpec<typeof Stub>("cdn-edge", ({ CdnEdge }, check) => {
 
   check.vector(
     "newest-match",
-    { claim: "of two responses that match, the newer one is served", rule: 4, points: 5 },
+    {
+      claim: "of two responses that match, the newer one is served",
+      rule: 4,
+      points: 5,
+      cases: variantCases({ CdnEdge }),
+    },
     [{ readers: ["en", "fr", "en"], varyOfEachFetch: [[LANGUAGE], []] }],
     async ({ readers, varyOfEachFetch }) => {
       let fetches = 0;

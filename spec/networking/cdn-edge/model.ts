@@ -22,6 +22,12 @@ export const LIFETIMES = new Map<string, [anonymous: number, authorized: number]
   ["no-transform, max-age=31536000", [31_536_000, 0]],
   ["public", [0, 0]],
   ["", [0, 0]],
+  ["proxy-revalidate, max-age=10", [10, 0]],
+  ["immutable, max-age=2592000", [2_592_000, 0]],
+  ["s-maxage=10, max-age=99", [10, 10]],
+  ["public, no-store, max-age=10", [0, 0]],
+  ["stale-while-revalidate=60, max-age=10", [10, 0]],
+  ["x-private, x-public, x-max-age=99, max-age=10", [10, 0]],
 ]);
 
 interface Fetch {

@@ -1,6 +1,7 @@
 /** Judges `dhcp-lease-pool` by the rules in katas/networking/dhcp-lease-pool/README.md. */
 import { arg, badOptions, callAt, defineSpec, scripts, system } from "kata/harness";
 import type * as Stub from "../../../katas/networking/dhcp-lease-pool/stub.ts";
+import { reuseCases } from "./cases.ts";
 import { NaivePool } from "./model.ts";
 
 type Setup = Omit<Stub.PoolOptions, "clock">;
@@ -10,6 +11,7 @@ const mixed = scripts<Setup>({
   setup: { size: arg.integer(1, 2 ** 32, [2, 1, 3]), leaseMs: arg.integer(1, 1e12, [10, 3]) },
   writes: { acquire: [5, client], renew: [3, client, [0, 1, 2]], release: [3, client, [0, 1, 2]] },
   gapsMs: [0, 0, 1, 9, 10, 2],
+  maxSize: 300,
 });
 /** 300 clients fill a pool and renew, and 300 others take it over. */
 const turnover = {
@@ -43,6 +45,7 @@ defineSpec<typeof Stub>("dhcp-lease-pool", ({ LeasePool }, check) => {
       claim: "an address is saved for its last client as long as possible",
       rule: [2, 3],
       points: 25,
+      cases: reuseCases({ LeasePool }),
     },
     mixed.only("acquire").with({ stories: [turnover] }),
     likeNaive,

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { badOptions, defineSpec, equal } from "kata/harness";
 import type * as Stub from "../../../katas/networking/dns-resolver/stub.ts";
+import { cachedAliasCases } from "./cases.ts";
 import { Client } from "./client.ts";
 import { chainOf, HOSTED, HOSTS, RFC_1034, scenarios } from "./inputs.ts";
 import { judgeCase, LIMIT_CASES, MIXED_SERVERS } from "./limits.ts";
@@ -21,6 +22,10 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
       examples: [
         RFC_1034,
         { records: ["www.a.com A 60 192.0.2.1"], questions: ["www.a.com CNAME", "www.a.com A"] },
+        {
+          records: ["k=aB", "k=Ab", "k=Ab.", "9", "10"].map((data) => `www.a.com TXT 60 ${data}`),
+          questions: ["www.a.com TXT", "www.a.com TXT"],
+        },
       ],
     },
     scenarios,
@@ -89,6 +94,7 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
       { authority: ["a.com SOA 900 ns1.x. host.x. 7 3600 600 86400 0"], lifeMs: 0 },
       { authority: ["b.org SOA 900 ns1.x. host.x. 7 3600 600 86400 300"], lifeMs: 0 },
       { authority: [], lifeMs: 0 },
+      { authority: ["a.com SOA 3000001 ns1.x. host.x. 7 3600 600 86400 3000000"], lifeMs: 3e9 },
     ],
     async ({ authority, lifeMs }) => {
       const world = new World({ records: ["www.a.com A 60 192.0.2.1"] });
@@ -169,6 +175,7 @@ defineSpec<typeof Stub>("dns-resolver", ({ Resolver }, check) => {
       claim: "loops and long chains fail within the limits, and what fits them succeeds",
       rule: [2, 5, 7],
       points: 8,
+      cases: cachedAliasCases({ Resolver }),
     },
     LIMIT_CASES,
     (row) => judgeCase(Resolver, row),

@@ -73,6 +73,13 @@ export const LIMIT_CASES: readonly LimitCase[] = [
     servers: { "a.com": ["x.b.org", "y.b.org"], "b.org": ["x.a.com", "y.a.com"] },
     rcode: "SERVFAIL",
   },
+  {
+    what: "40 aliases allowed",
+    records: chainOf(40),
+    maxQueries: 999,
+    maxAliases: 40,
+    rcode: "NOERROR",
+  },
 ];
 
 /** The server of a.com is at 10.0.2.1. A server of com has glue only for names in com. */

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { type Call, call, defineSpec, system } from "kata/harness";
 import type * as Stub from "../../../katas/networking/ip-routing-table/stub.ts";
+import { sizeCases, spellingCases } from "./cases.ts";
 import {
   BAD_ADDRESSES,
   BAD_LENGTHS,
@@ -49,7 +50,13 @@ defineSpec<typeof Stub>("ip-routing-table", ({ RoutingTable }, check) => {
 
   check.model(
     "spellings",
-    { claim: "neither spelling nor host bits matter", rule: [4, 6], points: 15, runs: 30 },
+    {
+      claim: "neither spelling nor host bits matter",
+      rule: [4, 6],
+      points: 15,
+      cases: spellingCases({ RoutingTable }),
+      runs: 30,
+    },
     spellings,
     likeNaive,
   );
@@ -67,6 +74,7 @@ defineSpec<typeof Stub>("ip-routing-table", ({ RoutingTable }, check) => {
       claim: "each length keeps exactly that many bits",
       rule: [1, 5],
       points: 10,
+      cases: sizeCases({ RoutingTable }),
       runs: 30,
       once: fullTables,
     },

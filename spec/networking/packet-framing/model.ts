@@ -7,6 +7,7 @@ export type Overrides = Partial<
     | "firstWord"
     | "ipLength"
     | "id"
+    | "flags"
     | "protocol"
     | "ipChecksum"
     | "udpLength"
@@ -33,11 +34,12 @@ export function frameOf(
     firstWord = 0x4500,
     ipLength = 28 + payload.length,
     id = 0,
+    flags = 0x4000,
     protocol = 17,
     udpLength = 8 + payload.length,
   } = overrides;
   const addresses = hex([...srcIp, ...dstIp]);
-  const ip = words(firstWord, ipLength, id, 0x4000) + hex([ttl, protocol]);
+  const ip = words(firstWord, ipLength, id, flags) + hex([ttl, protocol]);
   const udp = words(srcPort, dstPort, udpLength);
   const {
     ipChecksum = complement(ip + addresses) % 0xffff,

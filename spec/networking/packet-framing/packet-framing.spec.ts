@@ -34,6 +34,15 @@ const once = [0, 1_472].map((length) =>
   datagramsWith(fc.constant(Array.from({ length }, (_, i) => i % 251))),
 );
 
+/** IP checksums at and beside 0, before or after a hop. RFC 1624 corrects a shortcut that fails there. */
+const wrapping = [0x50, 0x51].flatMap((high) =>
+  [0x93, 0x94, 0x95].map((low) => fc.constant(sample({ srcIp: [192, 0, high, low] }))),
+);
+
+/** Fills the padding with sevens, and adds four more, where a network card may leave its CRC. */
+const padded = (datagram: Stub.Datagram): number[] =>
+  [...frameOf(datagram, linkOf(1)), 0, 0, 0, 0].fill(7, 42 + datagram.payload.length);
+
 /** Both checksums as Scapy 2.7.0 writes them. The second UDP sum gives 0, and the third carries twice. */
 const KNOWN = [
   { payload: [104, 105], ip: "4e93", udp: "9777" },
@@ -56,6 +65,14 @@ const ALTERED: (Overrides & { cutTo?: number; refusedBy?: Stub.Layer })[] = [
   { ipLength: 27, udpLength: 7, udpChecksum: 0, refusedBy: "transport" },
   { udpLength: 9, udpChecksum: 0, refusedBy: "transport" },
   { udpLength: 11, udpChecksum: 0, refusedBy: "transport" },
+  { flags: 0 },
+  { udpChecksum: 0xffff, refusedBy: "transport" },
+  { ipChecksum: 0xffff, refusedBy: "network" },
+  { etherType: 0x8100, refusedBy: "link" },
+  { firstWord: 0x6500, refusedBy: "network" },
+  { ipLength: 0, refusedBy: "network" },
+  { ipLength: 286, refusedBy: "network" },
+  { udpLength: 266, udpChecksum: 0, refusedBy: "transport" },
 ];
 const PARTS = {
   "Ethernet header": [0, 14],
@@ -78,9 +95,14 @@ function sameFrame(actual: Stub.Bytes | null, expected: Stub.Bytes | null, sourc
 defineSpec<typeof Stub>("packet-framing", ({ encapsulate, decapsulate, forward }, check) => {
   check.property(
     "matches-model",
-    { claim: "every byte of a frame is in its place", rule: [1, 2, 3, 4], points: 20, once },
+    {
+      claim: "every byte of a frame is in its place",
+      rule: [1, 2, 3, 4],
+      points: 20,
+      once: [...once, ...wrapping],
+    },
     datagrams,
-    (datagram) =>
+    (datagram: Stub.Datagram) =>
       sameFrame(
         encapsulate(sample(datagram), linkOf(1)),
         frameOf(datagram, linkOf(1)),
@@ -109,12 +131,12 @@ defineSpec<typeof Stub>("packet-framing", ({ encapsulate, decapsulate, forward }
       claim: "a frame gives back its datagram, whatever is in the padding",
       rule: 5,
       points: 20,
-      once,
+      once: [...once, ...wrapping],
     },
     datagrams,
-    (datagram) =>
+    (datagram: Stub.Datagram) =>
       equal(
-        decapsulate(frameOf(datagram, linkOf(1)).fill(7, 42 + datagram.payload.length)),
+        decapsulate(padded(datagram)),
         sample(datagram),
         "the datagram, from a frame padded with sevens",
       ),
@@ -126,13 +148,18 @@ defineSpec<typeof Stub>("packet-framing", ({ encapsulate, decapsulate, forward }
       claim: "a router readdresses the frame and counts down the TTL",
       rule: 6,
       points: 20,
-      once: [...once, ...[0, 1, 2].map((ttl) => fc.constant(sample({ ttl })))],
+      once: [...once, ...[0, 1, 2].map((ttl) => fc.constant(sample({ ttl }))), ...wrapping],
     },
     datagrams,
     (datagram: Stub.Datagram) => {
       const expected =
         datagram.ttl > 1 ? frameOf({ ...datagram, ttl: datagram.ttl - 1 }, linkOf(3)) : null;
       sameFrame(forward(frameOf(datagram, linkOf(1)), linkOf(3)), expected, "forward");
+      sameFrame(
+        forward(padded(datagram), linkOf(3)),
+        expected,
+        "forward of a frame padded with sevens",
+      );
     },
   );
 

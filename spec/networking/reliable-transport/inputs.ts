@@ -57,12 +57,26 @@ export const stories = [
   transfer("abcd", 2).delay("n1", "n0", { byMs: 50 }).cut("n0", "n1", { at: 20, forMs: 200 }),
   transfer("ab", 1).drop("n0", "n1").drop("n0", "n1", { nth: 2 }),
   transfer("a", 2, 40_000).partition("n1", { forMs: 39_000 }).request(30_000, "n0", write("b")),
+  // Limits that doubling does not land on, up to more than a minute.
+  ...(
+    [
+      [49, 343],
+      [13, 13],
+      [7_001, 70_001],
+    ] as const
+  ).map(([initialTimeoutMs, maxTimeoutMs]) =>
+    scenario(transfer("abc", 2, 6 * maxTimeoutMs).partition("n1", { forMs: 3 * maxTimeoutMs }), {
+      setup: { window: 2, initialTimeoutMs, maxTimeoutMs },
+    }),
+  ),
 ];
 
 const many = Array.from({ length: 300 }, (_, i) => `t${i}`);
 
 /** 300 segments wait behind a gap, or for the window. */
-export const backlogs = [400, 4].map((window) => {
-  const story = transfer(many, window).drop("n0", "n1");
+export const backlogs = [400, 4, 100].map((window) => {
+  const link = transfer(many, window);
+  // One ack frees the whole window, and the first segment turns up again after all others.
+  const story = window < 400 ? link.delay("n0", "n1", { byMs: 800 }) : link.drop("n0", "n1");
   return scenario(story, { setup: { window, initialTimeoutMs: 400, maxTimeoutMs: 500 } });
 });

@@ -120,6 +120,7 @@ export const nearMisses = ["/a", "/a/"].map((it) =>
 );
 
 const many = Array.from({ length: 300 }, (_, i) => [{ host: `h${i}` }, { path: `/p${i}` }]).flat();
+const forty = Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`q${i}`, ""]));
 /** Ties that chance rarely draws, in both orders; a fallback; a repeated header; many rules. */
 export const rankings = [
   [
@@ -133,4 +134,32 @@ export const rankings = [
   .concat(story([{ host: "a.shop.io", path: "/b" }, { host: "*.io" }], {}))
   .concat(story([{ headers: { a: "2" } }], { headers: ["1", "2", "3"].map((it) => ["A", it]) }))
   .concat(story(many, { host: "h0" }, { host: "h299" }, { target: "/p0" }, { target: "/p299" }))
+  .concat(
+    // No number of lesser conditions outweighs a greater one.
+    [
+      [{ query: forty }, { headers: { q0: "" } }],
+      [{ headers: forty }, { method: "PUT" }],
+    ].map((rules) =>
+      story(rules, {
+        method: "PUT",
+        target: `/?${Object.keys(forty).join("&")}`,
+        headers: Object.entries(forty),
+      }),
+    ),
+    ["2001:db8::1", "::ffff:192.0.2.1", "198.51.100.7"].map((clientIp) =>
+      story([{}], { clientIp, headers: [["X-Forwarded-For", "198.51.100.7"]] }),
+    ),
+    story(
+      [{}],
+      { target: "//a/b" },
+      { target: "/a/..;/b" },
+      {
+        headers: [
+          ["Connection", "Upgrade"],
+          ["Upgrade", "websocket"],
+          ["TE", "trailers"],
+        ],
+      },
+    ),
+  )
   .map((it) => fc.constant(it));

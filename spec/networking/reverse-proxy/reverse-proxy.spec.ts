@@ -81,6 +81,13 @@ defineSpec<typeof Stub>("reverse-proxy", ({ ReverseProxy }, check) => {
       { query: "a=1&a=2", name: "a", value: "1", matches: true },
       { query: "a=1&%61=2", name: "a", value: "2", matches: false },
       { query: "A=1", name: "a", value: "1", matches: false },
+      { query: "a%20b=5%", name: "a b", value: "5%", matches: true },
+      { query: "5%=a%20b", name: "5%", value: "a b", matches: true },
+      { query: "a=%2541", name: "a", value: "%41", matches: true },
+      { query: "b=2;a=1", name: "a", value: "1", matches: false },
+      { query: "?a=1", name: "a", value: "1", matches: false },
+      { query: "a=&a=1", name: "a", value: "1", matches: false },
+      { query: `${"b&".repeat(1_100)}a=1`, name: "a", value: "1", matches: true },
     ],
     ({ query, name, value, matches }) =>
       equal(routeOne({ query: { [name]: value } }, `/?${query}`) !== undefined, matches, "a match"),

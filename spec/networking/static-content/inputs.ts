@@ -49,6 +49,10 @@ export const VERSIONS = conditions(
   ["<etag>", DATE],
   ["W/<etag>", '"old"', "*", '"old", <etag>', SECOND_BEFORE, SECOND_AFTER],
 );
+export const NEAR_VERSIONS: Header<boolean>[] = conditions(
+  [],
+  ["", "<etag>, <etag>", DATE.toLowerCase()],
+);
 
 const ignored = (...texts: string[]): Header<undefined>[] =>
   texts.map((text) => header(text, undefined));

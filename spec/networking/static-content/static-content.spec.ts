@@ -2,12 +2,14 @@
 import fc from "fast-check";
 import { construct, defineSpec, equal, holds, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/networking/static-content/stub.ts";
+import { fileCases } from "./cases.ts";
 import {
   between,
   DATES,
   type Exchange,
   exchanges,
   fileSizes,
+  NEAR_VERSIONS,
   NodeBuffer,
   ODD_HEADERS,
   onward,
@@ -67,6 +69,10 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
         file: { maxAgeSeconds: 31_536_000, immutable: true },
         expected: "public, max-age=31536000, immutable",
       },
+      ...[0, 49, 2 ** 32 + 1].map((maxAgeSeconds) => ({
+        file: { maxAgeSeconds, immutable: true },
+        expected: `public, max-age=${maxAgeSeconds}, immutable`,
+      })),
     ],
     ({ file, expected }) => {
       for (const headers of [{}, { "if-none-match": "*" }, { range: "bytes=0-0" }]) {
@@ -134,7 +140,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
       rule: 5,
       points: 10,
     },
-    VERSIONS.flatMap((version) => [
+    [...VERSIONS, ...NEAR_VERSIONS].flatMap((version) => [
       { ...PLAIN, "if-range": version },
       ...[onward(5), onward(50)].map((range) => ({ ...PLAIN, "if-range": version, range })),
     ]),
@@ -187,6 +193,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
       claim: "one server answers request after request, each from the right file",
       rule: [1, 6, 8],
       points: 5,
+      cases: fileCases({ StaticServer }),
     },
     [{ files: 2 }, { files: 400 }],
     ({ files }) => {

@@ -62,10 +62,12 @@ export class CdnEdge {
     const sentAt = clock.now();
     const { body, cacheControl, vary, ageMs } = await fetch(path, sent);
     const age = (): number => ageMs + clock.now() - sentAt;
-    const seconds = /s-maxage=(\d+)/.exec(cacheControl) ?? /max-age=(\d+)/.exec(cacheControl);
+    const seconds =
+      /(?:^| )s-maxage=(\d+)/.exec(cacheControl) ?? /(?:^| )max-age=(\d+)/.exec(cacheControl);
     const isShared =
-      !/private|no-store|no-cache/.test(cacheControl) &&
-      (!("authorization" in sent) || /public|s-maxage|must-revalidate/.test(cacheControl));
+      !/(^| )(private|no-store|no-cache)(,|$)/.test(cacheControl) &&
+      (!("authorization" in sent) ||
+        /(^| )(public|s-maxage|must-revalidate)([,=]|$)/.test(cacheControl));
     return {
       suits: (headers = sent) =>
         isShared &&
