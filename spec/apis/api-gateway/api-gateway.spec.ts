@@ -2,6 +2,7 @@
 import { defineSpec, equal, notIntegersIn, stringify, type ThrowCase, within } from "kata/harness";
 import { asyncSystem, type Referee } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/api-gateway/stub.ts";
+import { quotaCases } from "./cases.ts";
 import { CONSUMERS, failures, identities, mixed, oddNames, paths, quotas } from "./inputs.ts";
 import type { Route, Setup } from "./inputs.ts";
 import { naiveGateway } from "./model.ts";
@@ -59,6 +60,7 @@ defineSpec<typeof Stub>("api-gateway", ({ createGateway }, check) => {
       claim: "each caller has a quota per route and aligned window",
       rule: 3,
       points: 20,
+      cases: quotaCases({ createGateway }),
       runs: 30,
     },
     quotas,

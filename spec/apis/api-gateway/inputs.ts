@@ -1,5 +1,5 @@
 /** Timelines of `api-gateway`. A step is `handle(clientIp, path, headers, method)`. */
-import { arg, call, type Choices, type Domain } from "kata/harness";
+import { arg, awkward, call, type Choices, type Domain } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 import type { Consumer, RouteConfig } from "../../../katas/apis/api-gateway/stub.ts";
 
@@ -24,7 +24,7 @@ const ONCE_A_DAY = { requests: 1, windowMs: 86_400_000 };
 const LIMITS = [{ requests: 1, windowMs: 10 }, { requests: 2, windowMs: 7 }, ONCE_A_DAY];
 const scope = arg.optional(["read", "write"]);
 const stripPrefix = arg.optional([true, false]);
-const timeoutMs = [10, 1, 30];
+const timeoutMs = arg.wide([10, 1, 30], awkward.timeMs(1, 100_000));
 
 function route(prefix: string[], limit: Choices<Route["limit"]>): Domain<Route> {
   const drawn = arg.options({ prefix, scope, limit, stripPrefix, timeoutMs }) as Domain<Route>;
@@ -42,7 +42,14 @@ const FORGED = [{}, KEY].flatMap((key) => [
   { ...key, "x-consumer-id": "admin" },
   { "X-Consumer-ID": "root", ...key, "x-consumer-id": "" },
 ]);
-const MORE = { ...KEY, Accept: "Text/Plain", "x-empty": "" };
+const MORE = {
+  ...KEY,
+  Accept: "Text/Plain",
+  "x-empty": "",
+  "X-Consumer-Region": "eu",
+  "x-api-key-id": "7",
+  Authorization: "a",
+};
 
 export const mixed = timelines<Setup>({
   // A longer prefix comes after a shorter one that also matches, and before another.

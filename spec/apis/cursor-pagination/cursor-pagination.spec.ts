@@ -13,7 +13,8 @@ import {
   throws,
 } from "kata/harness";
 import type * as Stub from "../../../katas/apis/cursor-pagination/stub.ts";
-import { EXACT_KEYS, FEW_KEYS, IDS, mixed, numbered, ODD_IDS, walks } from "./inputs.ts";
+import { reuseCases } from "./cases.ts";
+import { EXACT_KEYS, FEW_KEYS, IDS, mixed, numbered, ODD_IDS, oddWalks, walks } from "./inputs.ts";
 import type { Setup, Walk } from "./inputs.ts";
 import { client, NaiveIndex, type Order, plain, sorted } from "./model.ts";
 
@@ -69,7 +70,13 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex }, check) => {
 
   check.property(
     "exact-positions",
-    { claim: "a cursor loses nothing of any sort key", rule: [2, 5], points: 10, runs: 50 },
+    {
+      claim: "a cursor loses nothing of any sort key",
+      rule: [2, 5],
+      points: 10,
+      once: oddWalks,
+      runs: 50,
+    },
     walks(IDS, EXACT_KEYS),
     walkOneIndex,
   );
@@ -80,6 +87,7 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex }, check) => {
       claim: "a client still sees every row if the rows it has read are removed or move behind it",
       rule: 5,
       points: 20,
+      cases: reuseCases({ PagedIndex }),
       runs: 50,
     },
     fc.tuple(walks(IDS, FEW_KEYS), fc.constantFrom("removed", "moved behind")),

@@ -54,3 +54,15 @@ export function walks(ids: readonly string[], sortKeys: readonly number[]): fc.A
 export function numbered(length: number): Row[] {
   return Array.from({ length }, (_, i) => ({ id: `r${i}`, sortKey: i % 7 }));
 }
+
+/** Pages that end on both zeros, which sort as equal, and on the longest numbers and IDs. */
+export const oddWalks: fc.Arbitrary<Walk>[] = [1, 7, 49].flatMap((size) =>
+  (["asc", "desc"] as const).map((order) => {
+    const sortKeys = [0, -0, -0.000_001_234_567_890_123_456_7, 1];
+    const rows = Array.from({ length: 4 * size + 4 }, (_, i) => ({
+      id: `${i}`.padStart(i === 2 ? 256 : 1, "x"),
+      sortKey: sortKeys[i % 4]!,
+    }));
+    return fc.constant({ rows, limit: size, order });
+  }),
+);

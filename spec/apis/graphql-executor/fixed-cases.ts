@@ -19,6 +19,8 @@ const USERS: Types = {
 const query = (...selections: Selection[]): Case =>
   printable({ types: USERS, operation: { kind: "query", selections }, root: "given" });
 const id = field("id");
+const buried = (leaf: Selection, depth: number): Selection =>
+  depth === 0 ? leaf : field("friend", [buried(leaf, depth - 1)]);
 
 export const EXAMPLES: readonly Case[] = [
   query(field("getUser", [id, field("name"), field("city")])),
@@ -76,6 +78,11 @@ export const INVALID: readonly Case[] = [
     rootType: undefined,
     operation: { kind: "mutation", selections: [field("count")] },
   },
+  query(
+    ...[id, field("name", undefined, { alias: "id" })].map((leaf) =>
+      field("getUser", [buried(leaf, 40)]),
+    ),
+  ),
 ];
 
 /** Empty lists, and names that every JavaScript object inherits. */

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { defineSpec, equal } from "kata/harness";
 import type * as Stub from "../../../katas/apis/graphql-executor/stub.ts";
+import { listCases, valueCases } from "./cases.ts";
 import type { Case } from "./case.ts";
 import {
   EXAMPLES,
@@ -68,6 +69,7 @@ defineSpec<typeof Stub>("graphql-executor", ({ execute }, check) => {
       claim: "failures are reported once, at their origin, and none escapes or arrives late",
       rule: [5, 7, 8, 11],
       points: 14,
+      cases: listCases({ execute }),
       runs: 90,
       examples: [ROOTLESS],
       once: [...mixedFailures("query"), ...notLists],
@@ -87,6 +89,7 @@ defineSpec<typeof Stub>("graphql-executor", ({ execute }, check) => {
       claim: "selections with one key resolve once, and keys keep document order",
       rule: [1, 4, 5],
       points: 14,
+      cases: valueCases({ execute }),
       runs: 60,
       examples: EXAMPLES,
       once: [...rareMerges, ...twoSchemas],

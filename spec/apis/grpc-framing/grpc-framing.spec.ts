@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { call, construct, defineSpec, equal } from "kata/harness";
 import type * as Stub from "../../../katas/apis/grpc-framing/stub.ts";
+import { keptCases } from "./cases.ts";
 
 const hex = (bytes: Iterable<number>): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
@@ -71,6 +72,12 @@ const TIMEOUTS: [string, number, string | null][] = [
   ["100000S", 0, "100000S"],
   ["99999999M", 1, "99999998M"],
   ["99999999H", 2 ** 32, "99998805H"],
+  ["1666667M", 20_500, "99999999S"],
+  ["1666667M", 20_000, "1666666M"],
+  ["1666667H", 1_230_000, "99999999M"],
+  ["00000010S", 0, "10000m"],
+  ["1000000n", 0, "1m"],
+  ["49000u", 0, "49m"],
 ];
 
 defineSpec<typeof Stub>("grpc-framing", (subject, check) => {
@@ -130,7 +137,12 @@ defineSpec<typeof Stub>("grpc-framing", (subject, check) => {
 
   check.vector(
     "large-messages",
-    { claim: "all four bytes of the length count", rule: [1, 2], points: 10 },
+    {
+      claim: "all four bytes of the length count",
+      rule: [1, 2],
+      points: 10,
+      cases: keptCases({ FrameDecoder }),
+    },
     [256, 70_000, 2 ** 24 + 1].map((length) => ({ length })),
     ({ length }) => {
       const wire = encodeFrame({ compressed: false, payload: new Uint8Array(length).fill(7) });

@@ -31,6 +31,7 @@ export const mixed = timelines<Setup>({
     [poll, event.sameTick, publish],
     // What is left of an answered poll must not end the next one.
     [poll, event.wait(9), publish, event.sameTick, poll, event.wait(1), event.wait(9)],
+    [call("poll", "a", "latest", 2 ** 32), event.wait(2 ** 32 - 1), event.wait(1)],
   ].map((steps) => ({ setup: { retain: 2, maxBatch: 2 }, steps })),
 });
 

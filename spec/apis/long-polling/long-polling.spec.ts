@@ -2,6 +2,7 @@
 import { call, construct, defineSpec, equal, notIntegersIn, within, withSteps } from "kata/harness";
 import { asyncSystem, play, type Referee } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/long-polling/stub.ts";
+import { crowdCases } from "./cases.ts";
 import { flood, gaps, held, mixed, type Setup, traffic } from "./inputs.ts";
 import { NaiveHub } from "./model.ts";
 
@@ -103,7 +104,13 @@ defineSpec<typeof Stub>("long-polling", ({ LongPollHub }, check) => {
 
   check.timeline(
     "wake-all-fifo",
-    { claim: "a publish answers all held polls, oldest first", rule: 3, points: 10, runs: 14 },
+    {
+      claim: "a publish answers all held polls, oldest first",
+      rule: 3,
+      points: 10,
+      cases: crowdCases({ LongPollHub }),
+      runs: 14,
+    },
     held.only("poll", "publish"),
     polled.against(naive, wakesInOrder),
   );

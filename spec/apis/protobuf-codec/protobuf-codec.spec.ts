@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { defineSpec, equal, fail, isErrorNamed, throws } from "kata/harness";
 import type * as Stub from "../../../katas/apis/protobuf-codec/stub.ts";
+import { listCases } from "./cases.ts";
 import { bigints, hugeInputs, inputs, largeInputs, layouts, one } from "./inputs.ts";
 import { nestedInputs, suspectInputs, TRUNCATED } from "./malformed.ts";
 import { type Bytes, merge, project, view, viewDecoded } from "./model.ts";
@@ -123,6 +124,7 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
       claim: "lists decode the same whether packed, unpacked or interleaved",
       rule: 7,
       points: 10,
+      cases: listCases({ encode, decode }),
       runs: 50,
     },
     fc.record({ input: inputs, layout: layouts }),

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { defineSpec, equal } from "kata/harness";
 import { play } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/response-aggregator/stub.ts";
+import { errorCases } from "./cases.ts";
 import { judge } from "./judge.ts";
 import { screens, type Service } from "./screens.ts";
 
@@ -45,13 +46,30 @@ defineSpec<typeof Stub>("response-aggregator", (subject, check) => {
 
   check.property(
     "starts-early",
-    { claim: "a part starts as soon as its needs have values", rule: [1, 4], points: 22 },
+    {
+      claim: "a part starts as soon as its needs have values",
+      rule: [1, 4],
+      points: 22,
+      once: [
+        pinned(950, [
+          service("a", {}),
+          service("10", {}),
+          service("9", { needs: ["a", "10", "a"] }),
+        ]),
+      ],
+    },
     screens(calm),
     async (screen) => await judge(subject, screen),
   );
   check.property(
     "falls-back",
-    { claim: "a failed or slow optional part falls back", rule: [2, 3], points: 20, runs: 60 },
+    {
+      claim: "a failed or slow optional part falls back",
+      rule: [2, 3],
+      points: 20,
+      cases: errorCases(subject),
+      runs: 60,
+    },
     screens({ ...rough, outcomes: [...rough.outcomes, "throws"], fallbacks: ["none", null, 0] }),
     async (screen) => await judge(subject, screen),
   );

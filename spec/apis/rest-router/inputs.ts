@@ -67,6 +67,14 @@ export const STORIES = [
       call("match", "GET", "/a"),
     ),
   ),
+  // Text that routers have trimmed, cut off, decoded twice or read as a regular expression.
+  ...["%20", "%EF%BF%BD", "a%20b", "a;b", "a.json", "(a)", "$&", "%5C", "%2e%2e"].map((segment) =>
+    story(
+      ...["/p/:id", "/w/*rest", `/s/${segment}`].map((pattern) => add(["GET", pattern])),
+      ...["p", "w", "s"].map((first) => call("match", "GET", `/${first}/${segment}`)),
+      call("match", "GET", "/s/a"),
+    ),
+  ),
 ];
 
 /** Hundreds of sibling routes, a pattern of 16 segments, and a wildcard that captures 300. */

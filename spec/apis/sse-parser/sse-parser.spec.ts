@@ -126,9 +126,14 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
         "wherever a stream breaks off, finished blocks have been delivered and no other ID shows",
       rule: [6, 7, 8],
       points: 15,
+      examples: ["0", " a:b ", "é"].map((lastEventId) => ({
+        lastEventId,
+        stream: "retry: 0500\ndata\n\nid: 007\nretry: 4294967297\n\nid\n\n",
+        sizes: [5],
+      })),
     },
     fc.record({
-      lastEventId: fc.constantFrom("", "earlier"),
+      lastEventId: fc.constantFrom<string>("", "earlier"),
       stream: fc.oneof(streams(["\n"]), anyStreams),
       sizes: chunkSizes,
     }),

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { call, construct, defineSpec, equal, notIntegersIn } from "kata/harness";
 import { sha1 } from "kata/kit";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
+import { fragmentCases } from "./cases.ts";
 import {
   EVERY_FAULT,
   EVERY_SEQUENCE,
@@ -197,6 +198,7 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
       claim: "an illegal frame fails promptly with 1002, and nothing follows",
       rule: [3, 4, 9],
       points: 18,
+      cases: fragmentCases({ MessageReader }),
       runs: 40,
       examples: EVERY_FAULT,
     },

@@ -1,0 +1,30 @@
+import { equal, type WorkedCases } from "kata/harness";
+import type * as Stub from "../../../katas/apis/protobuf-codec/stub.ts";
+
+export function listCases({ encode, decode }: Pick<typeof Stub, "encode" | "decode">): WorkedCases {
+  return {
+    "a list holds one byte array of 4 MiB and a byte": () => {
+      const type = { fields: [{ name: "a", number: 1, type: "bytes", repeated: true }] } as const;
+      const bytes = new Uint8Array(2 ** 22 + 6);
+      bytes.set([10, 0x81, 0x80, 0x80, 2]);
+      equal(
+        (decode(type, bytes)["a"] as Uint8Array[])[0]?.length,
+        2 ** 22 + 1,
+        "the decoded length",
+      );
+    },
+    "an empty packed record lies between two elements": () => {
+      const type = { fields: [{ name: "a", number: 1, type: "int32", repeated: true }] } as const;
+      equal(
+        decode(type, Uint8Array.of(8, 1, 10, 0, 8, 2))["a"],
+        [1, 2],
+        "the list in 08 01 0a 00 08 02",
+      );
+    },
+    "a list holds the same message object twice": () => {
+      const item = {};
+      const type = { fields: [{ name: "a", number: 1, type: { fields: [] }, repeated: true }] };
+      equal([...encode(type, { a: [item, item] })], [10, 0, 10, 0], "the bytes");
+    },
+  };
+}

@@ -1,0 +1,29 @@
+import { awkward, equal, upTo, type WorkedCases } from "kata/harness";
+import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
+
+export function fragmentCases({ MessageReader }: Pick<typeof Stub, "MessageReader">): WorkedCases {
+  return {
+    "a message starts with an empty fragment, and a new message follows": () => {
+      for (const first of [1, 2])
+        for (const second of [0x01, 0x02, 0x81, 0x82]) {
+          const reader = new MessageReader({ role: "client", maxMessageBytes: 9 });
+          equal(
+            reader.push(Uint8Array.of(first, 0, second, 0)),
+            [{ type: "fail", code: 1002 }],
+            `the events for the bytes ${first}, 0, ${second}, 0`,
+          );
+        }
+    },
+    'under a limit of 4 GiB, "A" is followed by 12,000 empty fragments': () => {
+      const reader = new MessageReader({ role: "client", maxMessageBytes: 2 ** 32 });
+      equal(reader.push(Uint8Array.of(1, 1, 65)), [], "the events for the first frame");
+      for (const i of upTo(awkward.PAST_CAPS.batch))
+        equal(reader.push(Uint8Array.of(0, 0)).length, 0, `events for fragment ${i + 1}`);
+      equal(
+        reader.push(Uint8Array.of(0x80, 0)),
+        [{ type: "text", text: "A" }],
+        "the events for the final frame",
+      );
+    },
+  };
+}
