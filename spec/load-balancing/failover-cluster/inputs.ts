@@ -35,4 +35,28 @@ export const stories = [
   // n2 has to remember an epoch that it only heard of.
   begin(3).crash("n0", { at: 350 }).crash("n1", { at: 900 }).crash("n2", { at: 900, forMs: 10 }),
   begin(2).crash("n1", { at: 250, forMs: 500 }).crash("n0", { at: 700 }),
+  // n0 gets far ahead by rebooting alone. n1 steps down for that epoch, and must remember it.
+  Array.from({ length: 55 }, (_, i) => 350 * (i + 1))
+    .reduce(
+      (story, at) => story.crash("n0", { at, forMs: 10 }),
+      begin(2, 21_000).cut("all", "all", { forMs: 19_800 }),
+    )
+    .crash("n0", { at: 20_000 })
+    .crash("n1", { at: 20_010, forMs: 10 }),
+  // A heartbeat from the active node's earlier epoch arrives after its last one.
+  begin(2)
+    .delay("n1", "n0", { nth: 1, byMs: 670 })
+    .crash("n1", { at: 410, forMs: 10 })
+    .crash("n1", { at: 730 }),
+  // n2 hears two rivals, reboots, and then hears only the lower one.
+  begin(3)
+    .cut("n0", "n1", { forMs: 600 })
+    .cut("n1", "n0", { forMs: 600 })
+    .crash("n1", { at: 550 })
+    .crash("n2", { at: 650, forMs: 10 }),
+  // The link flaps, and the roles swap each time.
+  Array.from({ length: 20 }, (_, i) => 700 * (i + 1)).reduce(
+    (story, at) => story.cut("all", "all", { at, forMs: 450 }),
+    begin(2, 15_000),
+  ),
 ];

@@ -2,6 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system, withSteps } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/load-balancing/health-checked-pool/stub.ts";
+import { crowdCases } from "./cases.ts";
 import { clockReadings } from "../pools/clock-readings.ts";
 import { allOf } from "../pools/referee.ts";
 import {
@@ -76,6 +77,7 @@ defineSpec<typeof Stub>("health-checked-pool", ({ HealthCheckedPool }, check) =>
       claim: "n consecutive picks of new work reach all n eligible backends",
       rule: 3,
       points: 12,
+      cases: crowdCases({ HealthCheckedPool }),
       runs: 50,
     },
     rotating,

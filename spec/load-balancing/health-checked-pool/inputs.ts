@@ -1,5 +1,5 @@
 /** Scripts of calls for `health-checked-pool`. */
-import { arg, callAt, scripts, type Script, type Step } from "kata/harness";
+import { arg, awkward, callAt, type Script, scripts, type Step } from "kata/harness";
 import { backendId, numberedIds, UNUSUAL_IDS } from "../pools/backend-ids.ts";
 
 export interface Setup {
@@ -44,10 +44,18 @@ export const mixed = scripts<Setup>({
 });
 
 export const checks = mixed.only("report", "drain", "remove", "add", "state").with({
-  setup: { backends: [["a"]], rise: arg.optional([1, 3, 4]), fall: arg.optional([1, 2, 4]) },
+  setup: {
+    backends: [["a"]],
+    rise: arg.optional(arg.wide([1, 3, 4], awkward.count(1, 12))),
+    fall: arg.optional(arg.wide([1, 2, 4], awkward.count(1, 12))),
+  },
   writes: { report: [20, ["a", "a", "a", "b"], flag], drain: [4, ["a", "a", "b"], flag] },
   reads: { state: [3, id] },
   maxSteps: 80,
+  stories: [5, 49].map((count) => ({
+    setup: { backends: ["a"], rise: count + 1, fall: count },
+    steps: Array.from({ length: 2 * count + 1 }, (_, i) => callAt(0, "report", "a", i >= count)),
+  })),
 });
 
 /** Alice is bound to "a", which then drains: she gets "a" exactly as long as her binding lasts. */
@@ -60,7 +68,7 @@ function aliceOnA(options: Omit<Setup, "backends">, steps: Step[]): Story {
 export const sticking = mixed.with({
   stories: [0, 110].flatMap((atMs) =>
     [[], [callAt(0, "add", "b")]].flatMap((others) =>
-      [[], [callAt(atMs, "pick", "alice")]].map((during) =>
+      [[], [callAt(atMs, "pick", "alice")], [callAt(atMs, "pick", "bob")]].map((during) =>
         aliceOnA({ sessionIdleMs: 100 }, [
           ...others,
           callAt(atMs / 2, "pick", "alice"),
@@ -80,7 +88,8 @@ export const expiring = mixed.only("pick", "drain").with({
     const { sessionIdleMs: ms = 600_000 } = options;
     const alice = [ms - 1, 2 * ms - 2, 3 * ms - 2].map((atMs) => callAt(atMs, "pick", "alice"));
     const bob = [1, 2, 3, 4, 5].map((halves) => callAt((halves * ms) / 2, "pick", "bob"));
-    return [alice, [...alice, ...bob].toSorted((a, b) => a.atMs - b.atMs)].map((steps) =>
+    const soonAgain = [1, ms].map((atMs) => callAt(atMs, "pick", "alice"));
+    return [alice, [...alice, ...bob].toSorted((a, b) => a.atMs - b.atMs), soonAgain].map((steps) =>
       aliceOnA(options, [callAt(0, "add", "b"), ...steps]),
     );
   }),

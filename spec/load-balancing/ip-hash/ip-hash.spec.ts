@@ -14,6 +14,7 @@ import {
 } from "kata/harness";
 import { hash32, type Hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/load-balancing/ip-hash/stub.ts";
+import { balanceCases } from "./cases.ts";
 import { backendId, numberedIds } from "../pools/backend-ids.ts";
 import { judgePicks, unlessAmong } from "../pools/picks.ts";
 import {
@@ -109,6 +110,10 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
       claim: "the usual spellings of an address go to the same backend",
       rule: 2,
       points: 12,
+      examples: ["0:0:0:0:0:ffff", "0000:0000:0000:0000:0000:ffff", "::FFFF", "0::ffff"].flatMap(
+        (start) =>
+          ["192.168.100.200", "192.0.2.1"].map((one) => ({ one, other: `${start}:${one}` })),
+      ),
       runs: 40,
     },
     usualSpellings,
@@ -165,6 +170,7 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
       claim: "each live backend gets within 15% of its fair share of clients",
       rule: 6,
       points: 15,
+      cases: balanceCases({ IpHash }),
       limitMs: 10_000,
     },
     [[], ["backend-3"], ["backend-1", "backend-6", "backend-8"]],

@@ -26,6 +26,7 @@ const heavyBucket: Story = {
   setup: { backends: ["a"] },
   steps: [
     callAt(0, "record", "a", 2 ** 40),
+    callAt(0, "record", "a", 7),
     callAt(1_000, "record", "a", 1),
     callAt(14_000, "load", "a"),
   ],
@@ -60,16 +61,21 @@ export const silences = mixed.only("record", "pick", "load").with({
 });
 
 /** Bytes are read in the last millisecond of their window and in the next, with or without a read before. */
-const boundaries = [{}, { bucketMs: 7, buckets: 3 }, { bucketMs: 1, buckets: 1 }].flatMap(
-  (options) =>
-    [0, 999, 1_700_000_000_600, 2 ** 45].flatMap((atMs) => {
-      const { bucketMs = 1_000, buckets = 14 } = options;
-      const endMs = (Math.floor(atMs / bucketMs) + buckets) * bucketMs;
-      return [[endMs - 1, endMs], [endMs]].map((reads): Story => ({
-        setup: { backends: ["a"], ...options },
-        steps: [callAt(atMs, "record", "a", 5), ...reads.map((ms) => callAt(ms, "load", "a"))],
-      }));
-    }),
+const boundaries = [
+  {},
+  { bucketMs: 7, buckets: 3 },
+  { bucketMs: 1, buckets: 1 },
+  { bucketMs: 49, buckets: 1 },
+  { bucketMs: 103, buckets: 2 },
+].flatMap((options) =>
+  [0, 999, 1_700_000_000_600, 2 ** 45].flatMap((atMs) => {
+    const { bucketMs = 1_000, buckets = 14 } = options;
+    const endMs = (Math.floor(atMs / bucketMs) + buckets) * bucketMs;
+    return [[endMs - 1, endMs], [endMs]].map((reads): Story => ({
+      setup: { backends: ["a"], ...options },
+      steps: [callAt(atMs, "record", "a", 5), ...reads.map((ms) => callAt(ms, "load", "a"))],
+    }));
+  }),
 );
 
 export const ageing = mixed

@@ -11,6 +11,7 @@ import {
   withSteps,
 } from "kata/harness";
 import type * as Stub from "../../../katas/load-balancing/least-connections/stub.ts";
+import { longLifeCases } from "./cases.ts";
 import { crowded, members, mixed, rejoining, type Setup } from "./inputs.ts";
 import { NaivePool } from "./model.ts";
 
@@ -89,6 +90,7 @@ defineSpec<typeof Stub>("least-connections", ({ LeastConnections }, check) => {
       claim: "an idle pool rotates through its backends in the order they joined",
       rule: [2, 3],
       points: 15,
+      cases: longLifeCases({ LeastConnections }),
       runs: 30,
     },
     members,

@@ -1,5 +1,5 @@
 /** Scripts of calls for `least-response-time`. */
-import { arg, callAt, scripts } from "kata/harness";
+import { arg, awkward, callAt, scripts } from "kata/harness";
 import { backendId } from "../pools/backend-ids.ts";
 
 export interface Setup {
@@ -19,10 +19,15 @@ const backends = ["a", "b"];
 export const mixed = scripts<Setup>({
   setup: {
     backends: [backends, [], ["b", "a", "c"], ["a"]],
-    alpha: arg.optional([0.5, 0.3, 1, 0.125]),
+    alpha: arg.optional(
+      arg.wide(
+        [0.5, 0.3, 1, 0.125],
+        awkward.count(1, 100).map((n) => n / 100),
+      ),
+    ),
     // Multiples of 1/4 keep scores exact.
-    initialMs: arg.optional([10, 0.25, 100]),
-    failurePenaltyMs: arg.optional([0, 50, 12.5]),
+    initialMs: arg.optional(arg.wide([10, 0.25, 100], awkward.timeMs(1, 1e6))),
+    failurePenaltyMs: arg.optional(arg.wide([0, 50, 12.5], awkward.timeMs(0, 1e6))),
   },
   writes: { add: [2, id], start: [8, attempt], finish: [8, attempt, ok], remove: [1, id] },
   reads: { latency: [3, id] },

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { call, construct, defineSpec, equal, system, withSteps, type Call } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/load-balancing/least-response-time/stub.ts";
+import { tieCases } from "./cases.ts";
 import { backendLists } from "../pools/backend-ids.ts";
 import { clockReadings } from "../pools/clock-readings.ts";
 import { mixed, oneBackend, rejoining, tying, type Setup } from "./inputs.ts";
@@ -88,6 +89,7 @@ defineSpec<typeof Stub>("least-response-time", ({ LeastResponseTime }, check) =>
       claim: "of equal scores, the backend that was chosen longest ago wins",
       rule: [3, 4],
       points: 8,
+      cases: tieCases({ LeastResponseTime }),
       runs: 60,
     },
     tying,

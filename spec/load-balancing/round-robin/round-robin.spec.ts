@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { call, construct, defineSpec, equal, stringify, system } from "kata/harness";
 import type * as Stub from "../../../katas/load-balancing/round-robin/stub.ts";
+import { sizeCases } from "./cases.ts";
 import { backendLists, numberedIds } from "../pools/backend-ids.ts";
 import { withPicks } from "../pools/picks.ts";
 import { allOf } from "../pools/referee.ts";
@@ -55,6 +56,7 @@ defineSpec<typeof Stub>("round-robin", ({ RoundRobin }, check) => {
       claim: "any two backends keep alternating while others join and leave",
       rule: [1, 3, 5],
       points: 20,
+      cases: sizeCases({ RoundRobin }),
       runs: 50,
     },
     changing,

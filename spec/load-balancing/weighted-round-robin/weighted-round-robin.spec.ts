@@ -1,6 +1,7 @@
 /** Judges `weighted-round-robin` by the rules in katas/load-balancing/weighted-round-robin/README.md. */
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/load-balancing/weighted-round-robin/stub.ts";
+import { longRunCases } from "./cases.ts";
 import { withPicks } from "../pools/picks.ts";
 import { mixed, mostlyIdle, oddInput, pools, type Entry, type Setup } from "./inputs.ts";
 import { byTheRules, Tally, twinOf } from "./model.ts";
@@ -36,6 +37,7 @@ defineSpec<typeof Stub>("weighted-round-robin", ({ WeightedRoundRobin }, check) 
       claim: "every cycle picks each backend as many times as its weight",
       rule: [1, 4],
       points: 20,
+      cases: longRunCases({ WeightedRoundRobin }),
       runs: 50,
     },
     pools,
