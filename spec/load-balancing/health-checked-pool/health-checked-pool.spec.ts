@@ -153,7 +153,7 @@ defineSpec<typeof Stub>("health-checked-pool", ({ HealthCheckedPool }, check) =>
       claim: "a pool is not affected by other pools, or by changes to its options and results",
       rule: [7, 8],
       points: 2,
-      runs: 15,
+      runs: 35,
       polish: true,
     },
     mixed,
