@@ -62,7 +62,7 @@ defineSpec<typeof Stub>("deploy-order", ({ affected, CycleError, deployWaves }, 
       rule: 3,
       points: 20,
       once: ["", "-"].map((dash) =>
-        fc.constant([
+        fc.constant<Stub.Service[]>([
           { id: "a", dependsOn: [] },
           { id: `a${dash}b`, dependsOn: [] },
           { id: `b${dash}c`, dependsOn: ["a"] },

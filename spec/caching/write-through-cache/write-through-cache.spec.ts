@@ -9,9 +9,7 @@ import { capacity, inTurn, key, value } from "../store-backed/in-turn.ts";
 import { NaiveCache } from "../store-backed/naive-cache.ts";
 import { racing } from "../store-backed/race.ts";
 import { races } from "../store-backed/races.ts";
-import { neverOlder } from "../store-backed/read-referees.ts";
 import { SETS } from "../store-backed/stories.ts";
-import { noStaleFill } from "../store-backed/write-referees.ts";
 import { storeFirst } from "./referees.ts";
 
 class NaiveWriteThrough extends NaiveCache {

@@ -6,7 +6,7 @@ import { post } from "./inputs.ts";
 
 const POSTS = Array.from({ length: 900 }, (_, i) => post(`p${i + 1}`));
 
-export function backlogCases(createNode: typeof Stub.createNode): WorkedCases {
+export function backlogCases(createNode: Parameters<typeof simulate>[1]): WorkedCases {
   return {
     "n0 makes 900 posts and n1 answers them; the first and the last are late at n2": () => {
       const story = scenario<Stub.Request>(3, { healAt: 4_000, limits: { events: 100_000 } })

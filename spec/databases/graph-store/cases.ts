@@ -1,5 +1,5 @@
 /** Worked cases of `graph-store`, for what random inputs do not reach. */
-import { equal, upTo, within, type WorkedCases } from "kata/harness";
+import { equal, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/databases/graph-store/stub.ts";
 import { type Edge, MemoryTable } from "./model.ts";
 

@@ -98,7 +98,7 @@ defineSpec<typeof Stub>("hash-index", ({ HashIndexStore }, check) => {
       rule: 8,
       points: 10,
       runs: 10,
-      once: emptied.map((script) => fc.constant(script)),
+      once: emptied.map((script) => fc.constant<CallScript<Setup>>(script)),
     },
     churn,
     {

@@ -31,7 +31,12 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
       claim: "a text yields its words, normalized and in lowercase",
       rule: 1,
       points: 10,
-      once: [fc.constant({ text: "A".repeat(4_201), tokens: ["a".repeat(4_201)] })],
+      once: [
+        fc.constant<{ text: string; tokens: string[] }>({
+          text: "A".repeat(4_201),
+          tokens: ["a".repeat(4_201)],
+        }),
+      ],
     },
     tokenized,
     ({ text, tokens }) => equal(tokenize(text), tokens, `tokenize(${stringify(text)})`),

@@ -10,7 +10,10 @@ export function mergingCases(build: Build): WorkedCases {
   return {
     ...mergeCases({
       create: () => build({ epsilon: 0.07, delta: 0.2 }),
-      merge: (one, other) => void one.merge(other),
+      merge: (one, other) => {
+        one.merge(other);
+        return undefined;
+      },
       judge(sketch, keys, when) {
         equal(sketch.total, keys.length, `total${when}`);
         // The next read begins with the key that this one ends with, in case its estimate is remembered.

@@ -9,7 +9,10 @@ export function mergingCases(build: Build): WorkedCases {
   return {
     ...mergeCases({
       create: () => build(5),
-      merge: (one, other) => void one.merge(other),
+      merge: (one, other) => {
+        one.merge(other);
+        return undefined;
+      },
       judge: (sketch, keys, when) =>
         close(sketch.count(), build(5, keys).count(), `count()${when}`),
     }),

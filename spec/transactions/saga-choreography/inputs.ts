@@ -86,12 +86,13 @@ export const lookalikes: Story = chain(3, 600)
   .crash("all", { at: 100, forMs: 50 });
 
 /** The first of 1,100 finished sagas is started again. */
-export const longHistory: Story = {
-  ...scenario(chain(2, 2_500), { settle: 100, limits: { events: 200_000, pending: 20_000 } }),
+export const longHistory: Story = scenario(chain(2, 2_500), {
+  settle: 100,
+  limits: { events: 200_000, pending: 20_000 },
   ops: Array.from({ length: 1_101 }, (_, i) => ({
     at: 2 * i,
     client: i % 100,
     node: 0,
     req: start(`s${i % 1_100}`),
   })),
-};
+});
