@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { loadKata } from "../content/catalog/catalog.ts";
 import { PACKAGE_ROOT } from "../content/catalog/paths.ts";
+import { parsePage, withEntry } from "../content/mistakes/mistakes-page.ts";
 import { readMistakes } from "../content/mistakes/read-mistakes.ts";
 import { ideaMistakes } from "./idea-mistakes.ts";
 
@@ -11,4 +12,14 @@ test("a mistake that only polish or a budget catches is left out", async () => {
     .slice(0, killers.length)
     .map((mistake, at) => ({ ...mistake, killedBy: killers[at] ?? [] }));
   expect(await ideaMistakes(kata, mistakes, new AbortController().signal)).toEqual([mistakes[2]]);
+});
+
+test("so is a mistake whose entry says that it needs a rare input", async () => {
+  const kata = loadKata({ root: PACKAGE_ROOT, packs: [] }, "lru-cache");
+  const known = { ...readMistakes(kata)[0]!, killedBy: ["matches-model"] };
+  const [rare] = parsePage(withEntry("", { ...known, isRare: true }));
+  expect(rare).toMatchObject({ bug: known.bug, isRare: true });
+  expect(await ideaMistakes(kata, [{ ...known, ...rare }], new AbortController().signal)).toEqual(
+    [],
+  );
 });

@@ -46,3 +46,13 @@ test("nothing else is run after a reference that fails", async () => {
   expect([code, matrix, budgets]).toEqual([1, {}, {}]);
   expect(findings).toMatchObject([{ check: "reference-passes" }]);
 });
+
+test("a quick check notices a bench that cannot load", async () => {
+  const place = await PackFolder.create("acme");
+  const bench = `spec/${EXAMPLE}/high-water-mark.bench.ts`;
+  place.write(bench, `${place.read(bench)}\nthrow new Error("no data");\n`);
+  const { stdout } = await place.asCollection(["verify", "--quick", "--json"]);
+  expect(JSON.parse(stdout).results[0].findings).toMatchObject([
+    { check: "bench-loads", message: expect.stringContaining("no data") },
+  ]);
+});

@@ -11,15 +11,18 @@ const PASSES = ["acme/high-water-mark", "url-shortener-service"];
 describe("reading what 116d2fa stored", () => {
   const home = new ReleasedHome("116d2fa");
 
-  test("the list and the status have every pass and round, and no score is outdated", async () => {
+  test("the list and the status have every pass and round, and mark the older specs", async () => {
     const passes = PASSES.map((slug) => ({
       slug,
       state: "passed",
       best: 100,
-      isByOlderSpec: false,
+      isByOlderSpec: true,
     }));
     expect(await home.ask("list")).toMatchObject({ katas: including(...passes) });
-    expect(await home.ask("status")).toMatchObject({ designRounds: [0, 100], outdated: [] });
+    expect(await home.ask("status")).toMatchObject({
+      designRounds: [0, 100],
+      outdated: expect.arrayContaining([...PASSES]),
+    });
   });
 
   test("the history has a system kata's hint and levels, and a round whose folder is gone", async () => {
@@ -118,7 +121,7 @@ describe("reading what 116d2fa stored", () => {
   });
 
   // Alone in a group, even an outdated grade has a place.
-  test("the shared grades tie with the same grades by today's specs", async () => {
+  test("the shared grades are not ranked against the same grades by today's specs", async () => {
     const { katas } = await home.ask<{ katas: { slug: string; specHash: string }[] }>("list");
     const share = home.json<Share>("group/ada.kata.json");
     const grades = share.grades.map((grade) => ({

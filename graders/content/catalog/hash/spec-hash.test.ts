@@ -18,7 +18,8 @@ test("every score of the last release still counts, unless the changelog has nam
   const specs = Object.entries(hashesOf116d2fa().specs);
   expect(specs).toHaveLength(201);
   const outdated = specs.filter(
-    ([slug, { released }]) => !current.includes(released) && !named.includes(slug),
+    ([slug, { released }]) =>
+      !current.includes(released) && !named.includes(slug) && !named.includes("every kata"),
   );
   expect(
     outdated.map(([slug]) => slug),
