@@ -22,7 +22,7 @@ import { caseRows } from "./worked-cases.ts";
 
 const DEFAULT_RUNS = 100;
 /** Lower than the default because each run plays its script five times. */
-const RUDE_RUNS = 30;
+const RUDE_RUNS = { runs: 30, swarmRuns: 4 };
 const DEFAULT_LIMIT_MS = 4_000;
 /** For a simulation, and for a property with a sweep. */
 const LONG_LIMIT_MS = 8_000;
@@ -154,7 +154,7 @@ export class Check {
     scripts: fc.Arbitrary<Script<Setup, Step>>,
     caller: RudeCaller<Exports, Setup, Step>,
   ): void {
-    this.property(id, { runs: RUDE_RUNS, ...meta }, withNeighbour(scripts), async (script) => {
+    this.property(id, { ...RUDE_RUNS, ...meta }, withNeighbour(scripts), async (script) => {
       await judgeRudeCaller(script, caller);
     });
   }

@@ -15,8 +15,8 @@ export function scheduleRuns(
   if (runs < declared.runs) return { judge, runs, cases: [] };
   const swarmRuns = swarms ? (judge.swarmRuns ?? 0) : 0;
   if (seed !== undefined && !repeatsSweeps && runs === declared.runs) {
-    // The swarm has taken over half of the spot check's time, and finds more in it.
-    return { judge, runs: isSpotCheck && swarmRuns > 0 ? Math.ceil(runs / 2) : runs, cases: [] };
+    // The swarm and the cases find more than another seed does, so they get most of its time.
+    return { judge, runs: isSpotCheck && swarms ? Math.ceil(runs / 4) : runs, cases: [] };
   }
   const sweepRuns = judge.sweep?.().length ?? 0;
   const swarm = {

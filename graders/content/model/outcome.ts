@@ -151,7 +151,7 @@ export interface PlannedSubject {
   readonly seed?: number;
   /** Runs sweeps despite `seed`, to see whether a whole grade with that seed would fail. */
   readonly repeatsSweeps?: boolean;
-  /** The second pass of a grade, with a fresh `seed`. A property that has a swarm makes half of its runs. */
+  /** The second pass of a grade, with a fresh `seed`. With `swarms`, it makes a quarter of the runs. */
   readonly isSpotCheck?: boolean;
   /** Reports what the spec passes to the subject. */
   readonly isSurveyed?: boolean;

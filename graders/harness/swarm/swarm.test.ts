@@ -62,7 +62,7 @@ test.each([
   [{}, false, 100],
   [{}, true, 133],
   [{ seed: 2 }, true, 100],
-  [{ seed: 2, isSpotCheck: true }, true, 50],
+  [{ seed: 2, isSpotCheck: true }, true, 25],
   [{ seed: 2, isSpotCheck: true }, false, 100],
 ])("a subject %j, with swarms %s, gets %i runs", (subject, hasSwarms, runs) => {
   const check = new Check();
