@@ -34,7 +34,7 @@ function merged(selections: number, copies: number): Stub.Operation {
   return { kind: "query", selections: level(4) };
 }
 
-function validate({ execute }: Subject, selections: number): () => unknown {
+async function validate({ execute }: Subject, selections: number): Promise<() => Promise<unknown>> {
   const operation = merged(selections, 5);
   return () => execute(schema, operation);
 }

@@ -27,15 +27,16 @@ export const bench = defineBench<typeof Stub>("long-polling", {
       what: "a poll and a cancel, by number of held polls",
       sizes: [100, 1_000, 10_000],
       maxExcess: 0.5,
-      setup: ({ LongPollHub }, size) => {
+      setup: async ({ LongPollHub }, size) => {
         const hub = new LongPollHub({ scheduler, retain: 10, maxBatch: 10 });
         for (let i = 0; i < size; i += 1) void hub.poll(`client-${i}`, 0, 10);
         let visitors = 0;
-        return () => {
+        return async () => {
           for (let i = 0; i < 50; i += 1) {
             const client = `visitor-${(visitors += 1)}`;
-            void hub.poll(client, 0, 10);
+            const held = hub.poll(client, 0, 10);
             hub.cancel(client);
+            await held;
           }
         };
       },

@@ -1,5 +1,6 @@
 import { equal, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/apis/protobuf-codec/stub.ts";
+import { one } from "./inputs.ts";
 
 export function listCases({ encode, decode }: Pick<typeof Stub, "encode" | "decode">): WorkedCases {
   return {
@@ -25,6 +26,21 @@ export function listCases({ encode, decode }: Pick<typeof Stub, "encode" | "deco
       const item = {};
       const type = { fields: [{ name: "a", number: 1, type: { fields: [] }, repeated: true }] };
       equal([...encode(type, { a: [item, item] })], [10, 0, 10, 0], "the bytes");
+    },
+  };
+}
+
+export function mergeCases({ decode }: Pick<typeof Stub, "decode">): WorkedCases {
+  return {
+    "the bytes of { a: { a: { x: 1 } } } are followed by those of { a: { a: { y: 2 } } }": () => {
+      const fields: Stub.Field[] = [
+        { name: "x", number: 1, type: "int32" },
+        { name: "y", number: 2, type: "int32" },
+      ];
+      const bytes = Uint8Array.of(10, 4, 10, 2, 8, 1, 10, 4, 10, 2, 16, 2);
+      const outer = decode(one(one({ fields })), bytes)["a"] as Stub.Message | undefined;
+      const inner = outer?.["a"] as Stub.Message | undefined;
+      equal([inner?.["x"], inner?.["y"]], [1, 2], "the decoded x and y");
     },
   };
 }

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { defineSpec, equal, fail, isErrorNamed, throws } from "kata/harness";
 import type * as Stub from "../../../katas/apis/protobuf-codec/stub.ts";
-import { listCases } from "./cases.ts";
+import { listCases, mergeCases } from "./cases.ts";
 import { bigints, hugeInputs, inputs, largeInputs, layouts, one } from "./inputs.ts";
 import { nestedInputs, suspectInputs, TRUNCATED } from "./malformed.ts";
 import { type Bytes, merge, project, view, viewDecoded } from "./model.ts";
@@ -109,7 +109,13 @@ defineSpec<typeof Stub>("protobuf-codec", ({ encode, decode }, check) => {
 
   check.property(
     "merge-semantics",
-    { claim: "two concatenated messages decode to their merge", rule: 7, points: 13, runs: 90 },
+    {
+      claim: "two concatenated messages decode to their merge",
+      rule: 7,
+      points: 13,
+      runs: 90,
+      cases: mergeCases({ decode }),
+    },
     fc.record({ input: inputs, layout: layouts, zeros: fc.boolean() }),
     ({ input: { type, message, other }, layout, zeros }) => {
       const bytes = [...write(type, message), ...write(type, other, { ...layout, zeros })];

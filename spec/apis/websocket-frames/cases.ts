@@ -1,6 +1,23 @@
 import { awkward, equal, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
 
+export function lengthCases({ MessageReader }: Pick<typeof Stub, "MessageReader">): WorkedCases {
+  return {
+    "under a limit of 100,000 bytes, a header declares 65,536 plus one higher bit": () => {
+      for (let bit = 17n; bit < 63n; bit += 1n) {
+        const header = Uint8Array.of(0x82, 127, ...new Uint8Array(8));
+        new DataView(header.buffer).setBigUint64(2, 2n ** bit + 65_536n);
+        const reader = new MessageReader({ role: "client", maxMessageBytes: 100_000 });
+        equal(
+          reader.push(header),
+          [{ type: "fail", code: 1009 }],
+          `the events for 2^${bit} + 65,536`,
+        );
+      }
+    },
+  };
+}
+
 export function fragmentCases({ MessageReader }: Pick<typeof Stub, "MessageReader">): WorkedCases {
   return {
     "a message starts with an empty fragment, and a new message follows": () => {

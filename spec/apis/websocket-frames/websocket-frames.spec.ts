@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { call, construct, defineSpec, equal, notIntegersIn } from "kata/harness";
 import { sha1 } from "kata/kit";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
-import { fragmentCases } from "./cases.ts";
+import { fragmentCases, lengthCases } from "./cases.ts";
 import {
   EVERY_FAULT,
   EVERY_SEQUENCE,
@@ -230,6 +230,7 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
       rule: 6,
       points: 10,
       runs: 50,
+      cases: lengthCases({ MessageReader }),
     },
     fc.record({
       connection: connections,

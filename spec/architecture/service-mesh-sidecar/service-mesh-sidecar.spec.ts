@@ -75,6 +75,23 @@ defineSpec<typeof Stub>("service-mesh-sidecar", ({ Sidecar }, check) => {
             made.setEndpoints(Array.from({ length: 150 }, (_, i) => `e${i}`));
             equal(await made.call(""), 499, "the answer");
           },
+        "the first of two endpoints answers each status from 400 to 511, and the second 200":
+          async () => {
+            for (let status = 400; status <= 511; status += 1) {
+              const made = new Sidecar({
+                ...policy,
+                maxTries: 2,
+                clock: new VirtualClock(),
+                send: async (name) => (name === "a" ? status : 200),
+              });
+              made.setEndpoints(["a", "b"]);
+              equal(
+                await made.call(""),
+                status < 500 ? status : 200,
+                `the answer after a ${status}`,
+              );
+            }
+          },
       },
       runs: 20,
     },

@@ -34,6 +34,31 @@ export function crowdCases({ Recommender }: Pick<typeof Stub, "Recommender">): W
       for (const item of ["i299", "x"]) films.like("bob", item);
       equal(films.recommend("ann", 9), ["x"], "the items for ann");
       equal(films.recommend("bob", 999).length, 299, "the number of items for bob");
+      films.unlike("bob", "i299");
+      films.like("bob", "i0");
+      equal(
+        films.recommend("ann", 9),
+        ["x"],
+        "the items for ann, once bob likes the first instead",
+      );
+    },
+    "ann likes a and b; each has 60 closer neighbors than x, but only x is similar to both": () => {
+      const films = new Recommender({ minCommon: 1 });
+      for (const own of ["a", "b"]) {
+        for (const i of upTo(60)) films.like(`fan of ${own}`, `${own}${i}`);
+        for (const item of [own, "x"]) films.like(`fan of ${own}`, item);
+        films.like("ann", own);
+      }
+      equal(films.recommend("ann", 1), ["x"], "the best item for ann");
+    },
+    "ann and bob like a, and bob swaps his other item between her requests": () => {
+      const films = new Recommender({ minCommon: 1 });
+      for (const user of ["ann", "bob"]) films.like(user, "a");
+      for (const item of ["x", "y", "x"]) {
+        films.like("bob", item);
+        equal(films.recommend("ann", 9), [item], "the items for ann");
+        films.unlike("bob", item);
+      }
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Grades byzantine-agreement on the decisions of the honest processes, whatever the algorithm. */
 import { defineSpec, fail, inSwarm, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/consensus/byzantine-agreement/stub.ts";
-import { plots, roundsFor, type Plot, type Size } from "./plots.ts";
+import { plots, roundsFor, turnarounds, twoQuorums, type Plot, type Size } from "./plots.ts";
 
 const ANY_SIZE: Size[] = [
   [1, 0],
@@ -94,6 +94,7 @@ defineSpec<typeof Stub>("byzantine-agreement", ({ createProcess }, check) => {
       points: 25,
       runs: 2_000,
       swarmRuns: 0,
+      once: turnarounds,
     },
     plots([[7, 2]]),
     (plot) => play(plot),
@@ -101,7 +102,13 @@ defineSpec<typeof Stub>("byzantine-agreement", ({ createProcess }, check) => {
 
   check.property(
     "any-size",
-    { claim: "they also agree when n is not 3f + 1, or f is 0", rule: 5, points: 15, runs: 2_000 },
+    {
+      claim: "they also agree when n is not 3f + 1, or f is 0",
+      rule: 5,
+      points: 15,
+      runs: 2_000,
+      once: [twoQuorums],
+    },
     inSwarm(plots(ANY_SIZE), plots(ROOMY_SIZES)),
     (plot) => play(plot),
   );

@@ -81,6 +81,33 @@ class Plots extends fc.Arbitrary<Plot> {
   }
 }
 
+const bitsOf = (text: string): Bit[] => Array.from(text, (digit) => (digit === "1" ? 1 : 0));
+
+/**
+ * p0 and p1 make some processes sure of a bit, and then turn the others against it. A row has the
+ * five honest inputs, and then what those processes are told in each round.
+ */
+export const turnarounds: fc.Arbitrary<Plot>[] = [
+  "11110 00011 10000 00011 00001 11100 11110 11100 00011 01111",
+  "10000 11000 11100 11100 11100 11110 10000 00001 01111 00000",
+  "11000 11110 10000 00011 10000 00111 11111 00111 01111 00001",
+].map((row) => {
+  const [inputs = [], ...rounds] = row.split(" ").map(bitsOf);
+  const lies = rounds.flatMap((told, i) =>
+    [0, 1].map((from): Lie => ({ round: i + 1, from, says: [null, null, ...told] })),
+  );
+  return fc.constant<Plot>(printable({ f: 2, inputs: ["traitor", "traitor", ...inputs], lies }));
+});
+
+/** Two groups of 2f + 1 share only the traitor, which backs 0 before p1 and 1 before the rest. */
+export const twoQuorums: fc.Arbitrary<Plot> = fc.constant<Plot>(
+  printable({
+    f: 1,
+    inputs: ["traitor", 0, 0, 1, 1],
+    lies: [4, 5].map((round): Lie => ({ round, from: 0, says: [null, 0, 1, 1, 1] })),
+  }),
+);
+
 export function plots(sizes: readonly Size[], isUnanimous = false): fc.Arbitrary<Plot> {
   return new Plots((seed) => draw(sizes[seed % sizes.length]!, seed, isUnanimous));
 }

@@ -54,6 +54,13 @@ export const failOvers = [
       .crash("n2", { at: 1_010 })
       .crash("n1", { at: 1_100 + 25 * i }),
   ),
+  // The higher nodes crash during the first election of n0, after a cold start or a restart.
+  ...[15, 45, 75].flatMap((afterMs) => [
+    story(3, { base: 10 }).crash("n2").crash("n1", { at: afterMs }),
+    story(2, { base: 10 })
+      .crash("n0", { at: 200, forMs: 115 })
+      .crash("n1", { at: 315 + afterMs }),
+  ]),
 ];
 
 /** The leader dies after half of its announcement, or returns just as the others time out. */
@@ -97,6 +104,12 @@ export const questions = [
   story(3, { base: 20 }).requests(1_000, "n0", [ask, ask, ask, ask], { everyMs: 50 }),
   // After a minute of uptime.
   story(3, { healAt: 60_000 }).request(60_000, "n0", ask),
+  // While one heartbeat takes all of `maxDelay`, after others that took no time.
+  ...[11, 12, 13].map((nth) =>
+    story(2, { base: 0, healAt: 1_300 })
+      .delay("n1", "n0", { nth, byMs: 40 })
+      .requests(1_109, "n0", [ask, ask, ask, ask], { everyMs: 10 }),
+  ),
 ];
 
 /** Long enough to count messages for 10 s after settling. */

@@ -3,7 +3,7 @@ import { arg, call, defineSpec, holds, scripts, system, withSteps } from "kata/h
 import type * as Stub from "../../../katas/databases/document-store/stub.ts";
 import { sizeCases } from "./cases.ts";
 import { MemoryDisk, NaiveStore } from "./model.ts";
-import { lives } from "./stories.ts";
+import { lives, wideFilters } from "./stories.ts";
 
 interface Setup {
   readonly indexes: readonly string[];
@@ -59,7 +59,7 @@ const mixed = scripts<Setup>({
   reads: { find: [8, filter], get: [1, id] },
   maxSize: 300,
   historySteps: 400,
-  stories: lives,
+  stories: [...lives, ...wideFilters],
 });
 const scans = mixed.only("put", "find").with({ setup: { indexes: [[]] } });
 
@@ -161,7 +161,7 @@ defineSpec<typeof Stub>("document-store", ({ DocumentStore }, check) => {
   check.referee(
     "reads",
     { claim: "a call reads no more documents than it needs", rule: 6, points: 20, runs: 50 },
-    mixed.with({ stories: lives }),
+    mixed.with({ stories: [...lives, ...wideFilters] }),
     system({ DocumentStore }, (it, setup: Setup) => {
       const disk = new MemoryDisk();
       return metered(driven(new it.DocumentStore(disk), setup), disk);

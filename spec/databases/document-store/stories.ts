@@ -1,4 +1,4 @@
-/** Scripts of `document-store` that take a value through the whole life of an index entry. */
+/** Scripts of `document-store` for filters with many paths, and for the whole life of an index entry. */
 import { awkward, call, type Script, type Step } from "kata/harness";
 import type { Json, Scalar } from "../../../katas/databases/document-store/stub.ts";
 
@@ -13,6 +13,23 @@ const PATHS = ["tag", "part.length", "part.id", Array.from("abcdefghijkl").join(
 
 const at = (path: string, value: Json): Json =>
   path.split(".").reduceRight<Json>((inner, name) => ({ [name]: inner }), value);
+
+const FIELDS = Array.from("abcdef");
+const onesBut = (odd: string): Record<string, number> =>
+  Object.fromEntries(FIELDS.map((name) => [name, name === odd ? 2 : 1]));
+
+/** Each of six paths is the most selective in turn, and `id` is a path like any other. */
+export const wideFilters: Script<{ readonly indexes: readonly string[] }, Step>[] = [
+  FIELDS,
+  ["id"],
+  [],
+].map((indexes) => ({
+  setup: { indexes },
+  steps: [
+    ...FIELDS.map((name) => call("put", name, onesBut(name))),
+    ...FIELDS.flatMap((name) => [call("find", onesBut(name)), call("find", { id: name, a: 1 })]),
+  ],
+}));
 
 /** Arrays repeat a value, and the parent of the path has an index of its own. */
 export const lives: Script<{ readonly indexes: readonly string[] }, Step>[] = PATHS.flatMap(

@@ -37,5 +37,11 @@ export function scanCases({ SparseIndex }: Pick<typeof Stub, "SparseIndex">): Wo
         'the length of findByValue("v")',
       );
     },
+    "the values of a page are empty, or only look alike": () => {
+      const rows = ["", " ", "0", "v", "V", "v "].map((value) => ({ key: "a", value }));
+      const index = new SparseIndex({ pageCount: 1, read: () => structuredClone(rows) });
+      for (const row of rows)
+        equal(index.findByValue(row.value), [row], `findByValue("${row.value}")`);
+    },
   };
 }

@@ -59,4 +59,14 @@ export const stories = [
     (story, at) => story.cut("all", "all", { at, forMs: 450 }),
     begin(2, 15_000),
   ),
+  // n1 steps down for an epoch far above its own, and reboots before a second heartbeat.
+  ...[1_540, 1_590].map((at) =>
+    [350, 700, 1_050]
+      .reduce(
+        (story, rebootAt) => story.crash("n0", { at: rebootAt, forMs: 10 }),
+        begin(2).cut("all", "all", { forMs: 1_500 }),
+      )
+      .crash("n0", { at })
+      .crash("n1", { at, forMs: 10 }),
+  ),
 ];

@@ -110,10 +110,6 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
       claim: "the usual spellings of an address go to the same backend",
       rule: 2,
       points: 12,
-      examples: ["0:0:0:0:0:ffff", "0000:0000:0000:0000:0000:ffff", "::FFFF", "0::ffff"].flatMap(
-        (start) =>
-          ["192.168.100.200", "192.0.2.1"].map((one) => ({ one, other: `${start}:${one}` })),
-      ),
       runs: 40,
     },
     usualSpellings,
@@ -238,7 +234,13 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
       rule: 3,
       points: 4,
       runs: 40,
-      examples: EVERY_GAP,
+      examples: [
+        ...EVERY_GAP,
+        ...["0:0:0:0:0:ffff", "0000:0000:0000:0000:0000:ffff", "::FFFF", "0::ffff"].flatMap(
+          (start) =>
+            ["192.168.100.200", "192.0.2.1"].map((one) => ({ one, other: `${start}:${one}` })),
+        ),
+      ],
       polish: true,
     },
     spellings,

@@ -58,6 +58,16 @@ export const mixed = scripts<Setup>({
   ],
 });
 
+/** In the story, a backend without weight leaves in the middle of a cycle. */
+export const withNoOps = mixed.with({
+  stories: [
+    {
+      setup: { backends: entries({ a: 1, b: 1, c: 0 }) },
+      steps: [call("pick"), call("remove", "c"), call("picks", 3)],
+    },
+  ],
+});
+
 /** Most backends have no weight, and join and leave in the middle of a cycle. */
 export const mostlyIdle = mixed.with({ writes: { set: [4, id, [0, 0, 2]] } });
 

@@ -3,7 +3,7 @@ import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness
 import type * as Stub from "../../../katas/load-balancing/weighted-round-robin/stub.ts";
 import { longRunCases } from "./cases.ts";
 import { withPicks } from "../pools/picks.ts";
-import { mixed, mostlyIdle, oddInput, pools, type Entry, type Setup } from "./inputs.ts";
+import { mixed, mostlyIdle, oddInput, pools, withNoOps, type Entry, type Setup } from "./inputs.ts";
 import { byTheRules, Tally, twinOf } from "./model.ts";
 
 defineSpec<typeof Stub>("weighted-round-robin", ({ WeightedRoundRobin }, check) => {
@@ -89,7 +89,7 @@ defineSpec<typeof Stub>("weighted-round-robin", ({ WeightedRoundRobin }, check) 
       points: 7,
       runs: 50,
     },
-    mixed.withoutSweep(),
+    withNoOps,
     pool.against(twin),
   );
 

@@ -1,7 +1,7 @@
 /** Worked cases for `cqrs-projection`: sizes and values that its generators do not reach. */
-import { equal, type WorkedCases } from "kata/harness";
+import { equal, within, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/messaging/cqrs-projection/stub.ts";
-import { FakeStore, history } from "./fakes.ts";
+import { FakeFeed, FakeStore, history } from "./fakes.ts";
 
 /** One event for the key "a" at each position. */
 function feedOf(positions: readonly number[]): Stub.Feed {
@@ -52,6 +52,21 @@ export function batchCases({
         "two ticks, and the count",
       );
     },
+  };
+}
+
+export function cleanUpCases({
+  ProjectionRunner,
+}: Pick<typeof Stub, "ProjectionRunner">): WorkedCases {
+  return {
+    "version 1 has 20 rows; versions 3 and 7 abandon their rebuilds halfway, and 12 finishes":
+      () => {
+        const options = { feed: new FakeFeed(), store: new FakeStore(), batch: 10 };
+        for (let i = 0; i < 20; i += 1) options.feed.write(`key${i}`, "add");
+        for (const version of [1, 1, 3, 7, 12, 12])
+          new ProjectionRunner({ ...options, projection: history(version) }).tick();
+        within(options.store.rowCount, 1, 25, "rows in the store");
+      },
   };
 }
 

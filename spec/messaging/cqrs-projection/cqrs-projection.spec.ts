@@ -10,7 +10,7 @@ import {
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/messaging/cqrs-projection/stub.ts";
-import { feedCases, batchCases, versionCases } from "./cases.ts";
+import { feedCases, batchCases, cleanUpCases, versionCases } from "./cases.ts";
 import { openService, type Setup, viewIsReplay } from "./driver.ts";
 import { NaiveRunner } from "./model.ts";
 
@@ -93,7 +93,12 @@ defineSpec<typeof Stub>("cqrs-projection", ({ ProjectionRunner }, check) => {
 
   check.vector(
     "cleans-up",
-    { claim: "no rows remain of a view that was replaced or abandoned", rule: 6, points: 8 },
+    {
+      claim: "no rows remain of a view that was replaced or abandoned",
+      rule: 6,
+      points: 8,
+      cases: cleanUpCases({ ProjectionRunner }),
+    },
     [
       ...[0, 1, 7].map((abandonedRebuilds) => ({ abandonedRebuilds, crashAfterCommit: 0 })),
       ...[1, 2, 3, 4].map((crashAfterCommit) => ({ abandonedRebuilds: 0, crashAfterCommit })),

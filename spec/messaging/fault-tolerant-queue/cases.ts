@@ -69,6 +69,27 @@ export function receiptCases({ createNode }: Pick<typeof Stub, "createNode">): W
       ask(enqueue("m0"), awkward.PAST_CAPS.ms);
       equal(ask(DEQUEUE).empty, true, "whether the queue is empty");
     },
+    "m11, m1 and m are each delivered 12 times, and acked with every older receipt first": () => {
+      const ask = open(createNode);
+      const older: Answer[] = [];
+      for (const id of ["m11", "m1", "m"]) {
+        ask(enqueue(id));
+        for (const _ of upTo(11)) older.push(ask(DEQUEUE, 1_000));
+        const newest = ask(DEQUEUE, 1_000);
+        for (const lease of older)
+          equal(ask(ack(lease)).ok, false, `an old receipt of ${lease.id}, while ${id} is leased`);
+        equal(ask(ack(newest)).ok, true, `the ack with the newest receipt of ${id}`);
+        older.push(newest);
+      }
+    },
+    "an ID is enqueued again with another body: before, during and after a lease": () => {
+      const ask = open(createNode);
+      ask(enqueue("a"));
+      for (const afterMs of [0, 500, 1_500]) {
+        ask({ type: "enqueue", id: "a", body: "other" }, afterMs);
+        equal(ask(DEQUEUE, 1_000).body, "a", "the body of the next delivery");
+      }
+    },
   };
 }
 

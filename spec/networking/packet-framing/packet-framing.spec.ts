@@ -169,6 +169,13 @@ defineSpec<typeof Stub>("packet-framing", ({ encapsulate, decapsulate, forward }
       claim: "each layer checks its own fields, and a router stops at IP",
       rule: [5, 6],
       points: 25,
+      cases: {
+        "an IP checksum of 0 arrives as 0xffff, with which the header still gives 0": () => {
+          const datagram = sample({ srcIp: [192, 0, 0x50, 0x94] });
+          const frame = frameOf(datagram, linkOf(1), { ipChecksum: 0xffff });
+          equal(decapsulate(frame), datagram, "the result of decapsulate");
+        },
+      },
     },
     ALTERED,
     ({ cutTo, refusedBy, ...overrides }) => {

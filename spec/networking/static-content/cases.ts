@@ -1,6 +1,13 @@
 import { awkward, equal, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/networking/static-content/stub.ts";
 
+const DATES = [
+  [0, "Thu, 01 Jan 1970 00:00:00 GMT"],
+  [999, "Thu, 01 Jan 1970 00:00:00 GMT"],
+  [1_700_000_000_500, "Tue, 14 Nov 2023 22:13:20 GMT"],
+  [4_102_444_800_000, "Fri, 01 Jan 2100 00:00:00 GMT"],
+] as const;
+
 export function fileCases({ StaticServer }: Pick<typeof Stub, "StaticServer">): WorkedCases {
   return {
     "an open range of a file of 1,100,000 bytes, and its tag after 1,100 others": () => {
@@ -22,11 +29,10 @@ export function fileCases({ StaticServer }: Pick<typeof Stub, "StaticServer">): 
     },
     "text files of one byte that is not UTF-8, dated from 1970 to 2100": () => {
       for (const contentType of ["text/plain", "Text/HTML; charset=ISO-8859-1"]) {
-        const tags = [0, 999, 1_700_000_000_500, 4_102_444_800_000].map((modifiedAtMs, i) => {
+        const tags = DATES.map(([modifiedAtMs, date], i) => {
           const server = new StaticServer({
             "/a": { body: Uint8Array.of(232 + i), contentType, modifiedAtMs },
           });
-          const date = new Date(modifiedAtMs).toUTCString();
           const { headers } = server.handle({ method: "GET", path: "/a", headers: {} });
           equal(
             [headers["content-type"], headers["last-modified"]],

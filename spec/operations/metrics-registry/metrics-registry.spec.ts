@@ -67,6 +67,11 @@ const mixed = scripts<Stub.RegistryOptions>({
         call("expose"),
       ],
     })),
+    // The nearest values on both sides of a bound.
+    ...[0.5 + 2 ** -53, 0.5 - 2 ** -54].map((each) => ({
+      setup: { metrics: [WAIT], maxSeries: 1 },
+      steps: [call("record", WAIT.name, {}, each), call("expose")],
+    })),
   ],
 });
 const single = (metric: Stub.Metric, maxSeries: number): typeof mixed =>

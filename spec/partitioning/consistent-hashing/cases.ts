@@ -13,6 +13,19 @@ export function sizeCases({ HashRing }: Pick<typeof Stub, "HashRing">): WorkedCa
       ring.add("z", 1);
       equal(ring.owners("k", 6)[5], "z", "the last of the key's 6 owners");
     },
+    'on 8 points with a default of 1 virtual node, "a" has 1,023 at 0 and its last at 3, and "z" sits at 5':
+      () => {
+        const points = new Map([
+          ["k2", 2],
+          ["a#1023", 3],
+          ["z", 5],
+        ]);
+        const ring = new HashRing({ hash: (text) => points.get(text) ?? 0, space: 8, vnodes: 1 });
+        ring.add("a", 1_024);
+        ring.add("z");
+        equal(ring.owner("k2"), "a", "the owner of a key at 2");
+        equal(ring.owners("k0", 2), ["a", "z"], "the owners of a key at 0");
+      },
   };
 }
 

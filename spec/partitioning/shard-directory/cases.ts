@@ -26,6 +26,14 @@ export function planCases({ ShardDirectory }: Pick<typeof Stub, "ShardDirectory"
       directory.drainShard("s1");
       equal(directory.plan().length, 1_100, "planned moves");
     },
+    "a shard's 4 chunks lose all their keys, and then it is drained": () => {
+      const directory = new ShardDirectory({ shards: ["s1", "s2"], maxChunkKeys: 2 });
+      for (const key of "abcde") directory.insert(key);
+      for (const key of "abcde") directory.remove(key);
+      equal(directory.plan().length, 2, "planned moves before the drain");
+      directory.drainShard("s1");
+      equal(directory.plan().length, 4, "planned moves");
+    },
   };
 }
 

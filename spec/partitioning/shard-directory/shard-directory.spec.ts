@@ -69,7 +69,8 @@ defineSpec<typeof Stub>("shard-directory", ({ ShardDirectory }, check) => {
       claim: "any mix matches a naive directory",
       rule: [1, 2, 3, 4, 5, 6, 7],
       points: 15,
-      runs: 50,
+      runs: 30,
+      swarmRuns: 80,
     },
     inputs.mixed,
     likeNaive,
@@ -81,7 +82,8 @@ defineSpec<typeof Stub>("shard-directory", ({ ShardDirectory }, check) => {
       claim: "after these steps, the plan drains and evens out the shards in the fewest moves",
       rule: [7, 8, 9],
       points: 22,
-      runs: 200,
+      runs: 120,
+      swarmRuns: 66,
       cases: planCases({ ShardDirectory }),
       once: [...knownLoads, ...inputs.leaving],
     },
@@ -144,7 +146,14 @@ defineSpec<typeof Stub>("shard-directory", ({ ShardDirectory }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a directory", rule: 11, points: 2, runs: 15, polish: true },
+    {
+      claim: "only calls change a directory",
+      rule: 11,
+      points: 2,
+      runs: 8,
+      swarmRuns: 2,
+      polish: true,
+    },
     inputs.mixed,
     directory,
   );

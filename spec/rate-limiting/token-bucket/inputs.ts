@@ -98,9 +98,9 @@ export const wide = fc.oneof(
   comebacks(wideSetups, emptying),
 );
 
-/** Any rate will do: a key comes back at least 1 ms early, which no rounding error makes up for. */
+/** A key comes back at least 1 ms early. At these rates, no rounding error makes up for that. */
 export const earlyComebacks = comebacks(
-  setupOf(fc.oneof(range(1, 10), range(1, 200)), range(1, 9), [10, 3, 7, 49, 100, 1e9]),
+  setupOf(fc.oneof(range(1, 10), range(1, 200)), range(1, 9), [10, 3, 7, 49, 100, 60_000]),
   emptying,
 );
 

@@ -13,7 +13,14 @@ import {
   repliesInTime,
   takesTwoRoundTrips,
 } from "./replies.ts";
-import { justBack, oneWitness, overwrite, partitionStory, valueReturns } from "./stories.ts";
+import {
+  echoingNeighbor,
+  justBack,
+  oneWitness,
+  overwrite,
+  partitionStory,
+  valueReturns,
+} from "./stories.ts";
 
 type Judge = (run: Run, scenario: StoreScenario) => void;
 
@@ -53,7 +60,7 @@ defineSpec<typeof Stub>("cap-store", (subject, check) => {
       points: 15,
       runs: 60,
       swarmRuns: 0,
-      stories: [inputs.crowdedPc],
+      stories: [inputs.crowdedPc, echoingNeighbor],
     },
     inputs.splitPc,
     judgedBy(onlyMajoritySucceeds),

@@ -53,6 +53,12 @@ export const splitDuringPut = (cutMs: number): Story =>
     .partition(["n0", "n1"], { at: cutMs, forMs: 1_000 })
     .request(700, "n4", get());
 
+/** n0 can reach only n1, whose first answers all come twice. */
+export const echoingNeighbor = [0, 1, 2, 3].reduce<Story>(
+  (told, nth) => told.duplicate("n1", "n0", { nth, afterMs: 1 }),
+  story("PC/EC", 5).partition(["n0", "n1"], { forMs: 1_000 }).request(10, "n0", put("1")),
+);
+
 /** n0 and n1 have missed a put. When n0 is asked, n1 answers first. */
 export const staleNeighbor = story("PC/EC", 5)
   .partition(["n0", "n1"], { forMs: 600 })

@@ -47,5 +47,21 @@ export function longEditCases(SharedText: typeof Stub.SharedText): WorkedCases {
       equal(ann!.length, 1_102, "the length of Ann's text");
       for (const other of others) equal(other, ann, "another text, given Ann's");
     },
+    'Ann and Ben each type on the same side of her "x"; Cy receives both edits before the "x"':
+      () => {
+        for (const index of [0, 1]) {
+          const [ann, ben, cy] = [
+            new SharedText("Ann"),
+            new SharedText("Ben"),
+            new SharedText("Cy"),
+          ];
+          const first = asJson(ann.insert(0, "x"));
+          ben.receive(asJson(first));
+          const [ofAnn, ofBen] = [asJson(ann.insert(index, "a")), asJson(ben.insert(index, "b"))];
+          for (const message of [ofAnn, ofBen, first]) cy.receive(asJson(message));
+          ann.receive(ofBen);
+          equal(cy.toString(), ann.toString(), "Cy's text, given Ann's");
+        }
+      },
   };
 }

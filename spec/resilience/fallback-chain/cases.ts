@@ -3,6 +3,41 @@ import { drainMicrotasks, equal, type WorkedCases } from "kata/harness";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/fallback-chain/stub.ts";
 
+export function lastGoodCases({ FallbackChain }: Pick<typeof Stub, "FallbackChain">): WorkedCases {
+  return {
+    "the only stage wins once and then fails; handles stops a run by refusing, and later by throwing":
+      async () => {
+        const scheduler = new VirtualScheduler(drainMicrotasks);
+        let step = "";
+        const stage = {
+          name: "only",
+          timeoutMs: 10,
+          call: () => (step === "wins" ? Promise.resolve(1) : Promise.reject(new Error("down"))),
+          handles(): boolean {
+            if (step === "throws") throw new Error("from handles");
+            return step !== "refuses";
+          },
+        };
+        const chain = new FallbackChain<unknown>({
+          scheduler,
+          stages: [stage],
+          totalMs: 100,
+          lastGoodMaxAgeMs: 100,
+        });
+        const sources: string[] = [];
+        for (step of ["wins", "refuses", "fails", "throws", "fails"]) {
+          const [run] = await Promise.allSettled([chain.run(), scheduler.advance(0)]);
+          sources.push(run.status === "fulfilled" ? run.value.source : run.status);
+        }
+        equal(
+          sources,
+          ["only", "rejected", "last-good", "rejected", "last-good"],
+          "the source of each run",
+        );
+      },
+  };
+}
+
 export function errorCases({
   FallbackChain,
   ChainExhaustedError,

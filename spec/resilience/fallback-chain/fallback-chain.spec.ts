@@ -3,7 +3,7 @@ import { badOptions, defineSpec, equal } from "kata/harness";
 import { asyncSystem, leavesNothing } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/fallback-chain/stub.ts";
-import { errorCases } from "./cases.ts";
+import { errorCases, lastGoodCases } from "./cases.ts";
 import { AGES, lateError, lateValue, mixed, stoppers } from "./inputs.ts";
 import { naiveChain } from "./model.ts";
 import { openChain } from "./stages.ts";
@@ -74,6 +74,7 @@ defineSpec<typeof Stub>("fallback-chain", (subject, check) => {
       rule: 7,
       points: 15,
       runs: 20,
+      cases: lastGoodCases(subject),
     },
     mixed.with({ setup: { lastGoodMaxAgeMs: [20, 30] }, stories: AGES }),
     likeNaive,

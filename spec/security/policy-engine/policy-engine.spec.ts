@@ -46,6 +46,17 @@ const extremes = LEAVES.flatMap((leaf): Stub.Condition[] => [
   Array.from({ length: 19 }).reduce<Stub.Condition>((of) => ({ op: "not", of }), leaf),
 ]);
 
+/** One group object occurs twice, which is not a cycle. */
+const repeats = LEAVES.map((leaf): Stub.Condition => {
+  const group: Stub.Condition = { op: "or", of: [leaf] };
+  return { op: "and", of: [group, { op: "or", of: [group] }] };
+});
+
+/** Two numbers that are only a rounding error apart. */
+const nearMisses = (["eq", "lt"] as const).map((name) =>
+  fc.constant<Case>({ when: { op: name, attribute: "a", value: 0.1 + 0.2 }, request: { a: 0.3 } }),
+);
+
 const ruleOf = fc.record({
   effect: fc.constantFrom("allow", "deny"),
   when: fc.constantFrom(...LEAVES.slice(0, 2)),
@@ -80,6 +91,8 @@ const PATHS = [
   "a/ ",
   "a/..",
   ...["b", "*"].map((last) => "a/".repeat(70) + last),
+  "a\\b",
+  "a\nb",
 ];
 const globs: Case[] = PATHS.flatMap((pattern) =>
   [...PATHS, 1, undefined].map((path): Case => ({
@@ -149,8 +162,14 @@ defineSpec<typeof Stub>("policy-engine", ({ decide }, check) => {
 
   check.property(
     "comparisons",
-    { claim: "a comparison needs two values of one type", rule: 2, points: 20, runs: 800 },
-    fc.record({ when: comparisons(attribute), request: requests }),
+    {
+      claim: "a comparison needs two values of one type",
+      rule: 2,
+      points: 20,
+      runs: 800,
+      once: nearMisses,
+    },
+    fc.record<Case>({ when: comparisons(attribute), request: requests }),
     judge,
   );
 
@@ -167,7 +186,7 @@ defineSpec<typeof Stub>("policy-engine", ({ decide }, check) => {
       claim: "and, or and not keep unknown apart from false",
       rule: 4,
       points: 24,
-      once: extremes.map((when) => fc.constant({ when, request: FACTS })),
+      once: [...extremes, ...repeats].map((when) => fc.constant({ when, request: FACTS })),
       runs: 400,
     },
     fc.record({ when: nested(3), request: fc.constant(FACTS) }),

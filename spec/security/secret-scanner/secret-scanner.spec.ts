@@ -122,7 +122,11 @@ defineSpec<typeof Stub>("secret-scanner", ({ SecretScanner }, check) => {
       rule: 3,
       points: 15,
       runs: 300,
-      once: [fc.constant(oneWord(many.join(" "), [TOY], many))],
+      once: [
+        fc.constant(oneWord(many.join(" "), [TOY], many)),
+        // Entries that only resemble the word.
+        fc.constant(oneWord("toy_aB", [TOY], ["aB", "toy_ab", "TOY_AB", "toy_a", "toy_aBc"])),
+      ],
     },
     fc
       .tuple(

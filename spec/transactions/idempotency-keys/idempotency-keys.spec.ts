@@ -6,7 +6,7 @@ import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";
 import { errorCases, replayCases, reuseCases } from "./cases.ts";
 import { drive } from "./driver.ts";
-import { NAMED_ERROR, RACES, REPLAYS, scenarios, TAKEOVERS } from "./inputs.ts";
+import { LOST_RESULTS, NAMED_ERROR, RACES, REPLAYS, scenarios, TAKEOVERS } from "./inputs.ts";
 import type { Scenario } from "./scenario.ts";
 import { openStore } from "./store.ts";
 
@@ -118,6 +118,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       rule: 9,
       points: 8,
       runs: 60,
+      once: LOST_RESULTS,
     },
     scenarios(
       {

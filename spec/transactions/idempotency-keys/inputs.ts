@@ -117,3 +117,10 @@ export const TAKEOVERS = [
 ];
 
 export const NAMED_ERROR = story([{ work: "fails with a CardError" }, ...at(1)]);
+
+/** The result cannot be stored, and a retry follows. Designs differ in which call stores it. */
+export const LOST_RESULTS = [2, 3].map((call) =>
+  story([{ takesMs: 10 }, { atMs: 20, takesMs: 10, server: "B" }], {
+    storeFault: { call, rejects: "before its effect" },
+  }),
+);
