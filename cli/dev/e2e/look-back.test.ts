@@ -132,7 +132,7 @@ describe("after an upgrade", () => {
     folder.attempt(WRONG);
     const run = await folder.kata(["regrade", "tally"]);
     expect(run.code).toBe(1);
-    expect(run.stdout).toMatch(/✗ tally: rejected, [\d.]+ points \(before solved, 100 points/);
+    expect(run.stdout).toMatch(/✗ tally: not solved, [\d.]+ points \(before solved, 100 points/);
     expect(run.stdout).toContain("Worse: tally. See why: kata grade tally");
     const list = await folder.kata(["list"]);
     expect(list.stdout).toMatch(/tally .*✓ solved 100\*/);

@@ -11,17 +11,17 @@ const PASSES = ["acme/high-water-mark", "url-shortener-service"];
 describe("reading what 116d2fa stored", () => {
   const home = new ReleasedHome("116d2fa");
 
-  test("the list and the status have every pass and round, and mark the older specs", async () => {
+  test("the list and the status have every pass and round, and only the built-in kata's is outdated", async () => {
     const passes = PASSES.map((slug) => ({
       slug,
       state: "passed",
       best: 100,
-      isByOlderSpec: true,
+      isByOlderSpec: slug === "url-shortener-service",
     }));
     expect(await home.ask("list")).toMatchObject({ katas: including(...passes) });
     expect(await home.ask("status")).toMatchObject({
       designRounds: [0, 100],
-      outdated: expect.arrayContaining([...PASSES]),
+      outdated: ["url-shortener-service"],
     });
   });
 
@@ -40,7 +40,7 @@ describe("reading what 116d2fa stored", () => {
       },
     ]);
     const grades = katas.flatMap((it) => it.attempts).flatMap((it) => it.grades);
-    expect(grades).toMatchObject(grades.map(() => ({ isByOlderSpec: false })));
+    expect(grades.map((it) => it.isByOlderSpec)).toEqual([false, false, true, true, true, true]);
     const round = { kata: "url-shortener", format: "design", level: "mid" };
     expect(mocks).toMatchObject([
       { ...round, firstPoints: 0, points: 0 },
@@ -121,7 +121,7 @@ describe("reading what 116d2fa stored", () => {
   });
 
   // Alone in a group, even an outdated grade has a place.
-  test("the shared grades are not ranked against the same grades by today's specs", async () => {
+  test("a shared grade ties with today's only where the spec has not changed", async () => {
     const { katas } = await home.ask<{ katas: { slug: string; specHash: string }[] }>("list");
     const share = home.json<Share>("group/ada.kata.json");
     const grades = share.grades.map((grade) => ({
@@ -130,7 +130,16 @@ describe("reading what 116d2fa stored", () => {
     }));
     writeFileSync(join(home.dir, "bob.kata.json"), JSON.stringify({ ...share, as: "bob", grades }));
     expect(await home.ask("group", "compare", "../group", "../bob.kata.json")).toMatchObject({
-      katas: PASSES.map((kata) => ({ kata, standings: [{ place: 1 }, { place: 1 }] })),
+      katas: [
+        { kata: PASSES[0], standings: [{ place: 1 }, { place: 1 }] },
+        {
+          kata: PASSES[1],
+          standings: [
+            { member: "bob", place: 1 },
+            expect.not.objectContaining({ place: expect.anything() }),
+          ],
+        },
+      ],
     });
   });
 });

@@ -10,6 +10,7 @@ import { MARKS } from "../terminal/marks.ts";
 import type { Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { budgetAdvice, unmeasuredNote } from "./budget-notes.ts";
+import { upgradeStep } from "./grown-katas.ts";
 import { formatPoints } from "./grade-facts.ts";
 import { levelStep, levelsText } from "./level-text.ts";
 import { detailOf, headline, isAccepted, isSolved } from "./standing.ts";
@@ -97,7 +98,8 @@ function nextStep(report: GradeReport, retryCommand: string): string {
   if (reason === "over-budget") {
     return `${budgetAdvice(report)} Stuck? kata hint ${kata}`;
   }
-  if (verdict === "ungradable") return `Fix it and grade again: kata ${retryCommand} ${kata}`;
+  if (verdict === "ungradable")
+    return upgradeStep(report) ?? `Fix it and grade again: kata ${retryCommand} ${kata}`;
   if (reason === "rejected" && score.properties === 0) return `Read the rules: kata show ${kata}`;
   if (reason === "rejected") return `Stuck? kata hint ${kata}`;
   return "";
