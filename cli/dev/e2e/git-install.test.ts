@@ -34,6 +34,7 @@ test.runIf(process.platform !== "win32" && existsSync(join(PACKAGE_ROOT, ".git")
     const origin = new GitRepository();
     origin.copy(...files);
     origin.copyKata("caching/lru-cache");
+    origin.copy("spec/caching/in-memory");
     origin.commit();
 
     const cwd = folderWith({});

@@ -131,6 +131,7 @@ beforeAll(async () => {
   for (const path of [
     paths.kataDir,
     paths.specDir,
+    join(paths.specDir, "../in-memory"),
     dirname(paths.reference),
     join(paths.kataDir, "../README.md"),
   ])
