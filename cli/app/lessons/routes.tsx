@@ -9,7 +9,7 @@ export function Routes(): ReactElement {
   return (
     <Switch>
       <Route path="/lessons" component={LessonsPage} />
-      <Route path="/lessons/guides/:name">{({ name }) => <GuidePage name={name} />}</Route>
+      <Route path="/lessons/guides/*">{(params) => <GuidePage name={params["*"]} />}</Route>
       <Route path="/lessons/:name/:section?">
         {({ name, section }) => <LessonPage key={name} name={name} section={section} />}
       </Route>

@@ -33,7 +33,7 @@ test.each([
   ["dist/main.js", true],
   ["dist/stray.js", true],
   ["cli/main.test.ts", false],
-  ["docs/scores.md", false],
+  ["docs/practice/grading.md", false],
 ])("a change of %s causes a build: %s", async (file, expected) => {
   write(file);
   expect([await builds(), await builds()]).toEqual([expected, false]);

@@ -4,7 +4,7 @@ import { format } from "prettier";
 import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
 import { capacityTable } from "../../../graders/worksheet/render/capacity-table.ts";
 
-const PAGE = "capacities.md";
+const PAGE = "reference/capacities.md";
 const TABLE = /(?<=<!-- capacities:begin.*-->)[^]*(?=<!-- capacities:end)/;
 
 /** The page's name in docs/, and its text with the engine's own table. */

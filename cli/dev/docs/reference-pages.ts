@@ -3,13 +3,14 @@ import { format } from "prettier";
 import type { ApiEntry, ApiModule } from "./read-api.ts";
 
 const NOTICE = "<!-- Generated from the doc comments by `npm run build && npm run docs`. -->";
-const INDEX = "harness-reference.md";
+const FOLDER = "reference/harness";
+const INDEX = "README.md";
 
 /** The index and one page for each module, by their paths under `docs/`. */
 export async function referencePages(modules: readonly ApiModule[]): Promise<Map<string, string>> {
   const sorted = modules.toSorted((a, b) => (a.specifier < b.specifier ? -1 : 1));
-  const pages = new Map([[INDEX, indexPage(sorted)]]);
-  for (const module of sorted) pages.set(pathOf(module), modulePage(module));
+  const pages = new Map([[`${FOLDER}/${INDEX}`, indexPage(sorted)]]);
+  for (const module of sorted) pages.set(`${FOLDER}/${fileNameOf(module)}`, modulePage(module));
   for (const [path, page] of pages) {
     pages.set(path, await format(page, { parser: "markdown", printWidth: 100 }));
   }
@@ -19,9 +20,9 @@ export async function referencePages(modules: readonly ApiModule[]): Promise<Map
 function indexPage(modules: readonly ApiModule[]): string {
   const sections = modules.flatMap((module) => {
     const line = (entry: ApiEntry): string =>
-      `- [\`${entry.name}\`](${pathOf(module)}#${anchorOf(entry)}): ${summaryOf(entry)}`;
+      `- [\`${entry.name}\`](${fileNameOf(module)}#${anchorOf(entry)}): ${summaryOf(entry)}`;
     return [
-      `## [\`${module.specifier}\`](${pathOf(module)})`,
+      `## [\`${module.specifier}\`](${fileNameOf(module)})`,
       proseOf(module.comment),
       ...byFolder(module).flatMap(([folder, entries]) => [
         `### ${folder}`,
@@ -33,7 +34,7 @@ function indexPage(modules: readonly ApiModule[]): string {
     "# Harness and kit reference",
     NOTICE,
     "Everything that a spec or a bench can import, by module and source folder. " +
-      "[Writing a kata](writing-a-kata.md) shows how the parts fit together.",
+      "[Writing a kata](../../authoring/writing-a-kata.md) shows how the parts fit together.",
     ...sections,
   ].join("\n\n");
 }
@@ -48,7 +49,7 @@ function modulePage(module: ApiModule): string {
     `# \`${module.specifier}\``,
     NOTICE,
     proseOf(module.comment),
-    `The [index](../${INDEX}) lists every export. A type that cannot be imported is shown with the first export that mentions it.`,
+    `The [index](${INDEX}) lists every export. A type that cannot be imported is shown with the first export that mentions it.`,
     ...byFolder(module).flatMap(([folder, entries]) => [
       `## ${folder}`,
       ...entries.flatMap(section),
@@ -56,8 +57,8 @@ function modulePage(module: ApiModule): string {
   ].join("\n\n");
 }
 
-function pathOf({ specifier }: ApiModule): string {
-  return `reference/${specifier.split("/").slice(1).join("-")}.md`;
+function fileNameOf({ specifier }: ApiModule): string {
+  return `${specifier.split("/").slice(1).join("-")}.md`;
 }
 
 /** Within a folder, values come before types. */

@@ -26,7 +26,7 @@ test("says that it wrote an example, and what to do next", async () => {
   expect(written(made)).toHaveLength(11);
   expect(made.stdout).toContain("an example, not your kata yet: a quota per key.");
   expect(made.stdout).toContain(`kata author verify ${SLUG} --quick`);
-  expect(made.stdout).toMatch(/For this kind of kata: +\S.*\/docs\/call-scripts\.md/);
+  expect(made.stdout).toMatch(/For this kind of kata: +\S.*\/docs\/authoring\/specs\/objects\.md/);
 });
 
 test("verify finds the placeholders that are left in a kata and in its chapter", async () => {

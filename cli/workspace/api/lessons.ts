@@ -39,7 +39,11 @@ export interface Passage {
 }
 
 /** The pages of the manual that lessons link to. */
-export const GUIDES: readonly string[] = ["capacities", "design-rounds", "serving"];
+export const GUIDES: readonly string[] = [
+  "reference/capacities",
+  "design/interview",
+  "practice/serving",
+];
 
 export interface Guide {
   readonly title: string;

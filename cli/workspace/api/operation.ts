@@ -12,7 +12,7 @@ export type Operation<Input, Output, Update = never> = (
 
 /** Why an operation failed, in words for the user. */
 export interface Refusal {
-  /** One of docs/errors.md, `internal` or `offline`. */
+  /** One of docs/reference/errors.md, `internal` or `offline`. */
   readonly code: string;
   readonly message: string;
   readonly hint: string;

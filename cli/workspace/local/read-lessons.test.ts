@@ -51,6 +51,6 @@ test("a path is not a lesson", async () => {
 });
 
 test("only the guides that lessons link to can be read", () => {
-  expect(readGuide("capacities")?.title).toBe("Capacities");
+  expect(readGuide("reference/capacities")?.title).toBe("Capacities");
   expect(readGuide("../README")).toBeNull();
 });

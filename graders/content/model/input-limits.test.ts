@@ -49,8 +49,8 @@ const ROWS: Record<Limit, string> = {
   pipe: "a pipe: wait for its end",
 };
 
-test("docs/limits.md lists exactly the limits in the code", () => {
-  const page = readFileSync(join(PACKAGE_ROOT, "docs/limits.md"), "utf8");
+test("docs/reference/limits.md lists exactly the limits in the code", () => {
+  const page = readFileSync(join(PACKAGE_ROOT, "docs/reference/limits.md"), "utf8");
   const documented = [...page.matchAll(/^\| (.+?) +\| (\d.*?) +\|/gm)].map((row) => row.slice(1));
   const rowsOf = (limits: Record<string, number>, format: (limit: number) => string) =>
     Object.entries(limits).map(([name, limit]) => [ROWS[name as Limit], format(limit)]);

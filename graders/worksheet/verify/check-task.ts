@@ -257,6 +257,6 @@ function problem(place: Place, message: string): Problem {
     check: "task",
     place: ["design", ...place],
     message,
-    fix: `See ${docsPage("writing-a-worksheet.md")}`,
+    fix: `See ${docsPage("authoring/writing-a-worksheet.md")}`,
   };
 }

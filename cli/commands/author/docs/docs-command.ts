@@ -49,10 +49,12 @@ export async function run(
   }
   pages.set(join(root, "README.md"), replaceIfMarked("katas", catalogTable(entries)));
   if (pack === undefined) {
-    pages.set(join(root, "docs/katas.md"), (page) =>
-      replacePart(page, "katas", catalogTable(entries, "../katas")),
+    pages.set(join(root, "docs/reference/catalog.md"), (page) =>
+      replacePart(page, "katas", catalogTable(entries, "../../katas")),
     );
-    pages.set(join(root, "docs/errors.md"), (page) => replacePart(page, "errors", errorTable()));
+    pages.set(join(root, "docs/reference/errors.md"), (page) =>
+      replacePart(page, "errors", errorTable()),
+    );
   }
   const only = slug === undefined ? undefined : (await findKata(ctx, slug)).paths;
   const stale: string[] = [];

@@ -66,7 +66,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
         ? [`Measure your designs:         ${command} author docs ${slug}`]
         : []),
       ...(pack === undefined ? [`Try it as a candidate would:  kata start ${slug}`] : []),
-      `The guide:                    ${pathFrom(ctx.cwd, docsPage("writing-a-kata.md"))}`,
+      `The guide:                    ${pathFrom(ctx.cwd, docsPage("authoring/writing-a-kata.md"))}`,
       ...(guide === undefined
         ? []
         : [`For this kind of kata:        ${pathFrom(ctx.cwd, docsPage(guide))}`]),

@@ -18,7 +18,7 @@ const OBJECT: Scaffold = {
   folder: "kata",
   example: "a quota per key",
   hasClass: true,
-  guide: "call-scripts.md",
+  guide: "authoring/specs/objects.md",
 };
 const FUNCTIONS: Scaffold = {
   folder: "kata/functions",
@@ -33,19 +33,19 @@ const BY_KIND: Readonly<Record<string, Scaffold>> = {
     folder: "kata/async",
     example: "single-flight loading",
     hasClass: true,
-    guide: "promise-katas.md",
+    guide: "authoring/specs/promises.md",
   },
   simulation: {
     folder: "kata/simulation",
     example: "a replicated set",
     hasClass: false,
-    guide: "cluster-katas.md",
+    guide: "authoring/specs/clusters.md",
   },
   system: {
     folder: "kata/system",
     example: "a service that counts likes",
     hasClass: false,
-    guide: "system-katas.md",
+    guide: "authoring/specs/systems.md",
   },
 };
 
