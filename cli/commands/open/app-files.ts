@@ -1,12 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { isFromOwnOrigin } from "../../../graders/practice/serve/http/own-origin.ts";
 import { respond } from "../../../graders/practice/serve/http/respond.ts";
+import { builtNames, readBuiltFile } from "./built-files.ts";
 
-const BUILT_APP = join(PACKAGE_ROOT, "dist/app");
 const TYPES = new Map([
   ["html", "text/html"],
   ["css", "text/css"],
@@ -23,12 +20,13 @@ export function sendAppFile(request: IncomingMessage, response: ServerResponse):
   if (request.method !== "GET" && request.method !== "HEAD")
     return refuse(405, "Only GET is allowed.");
   const [path = ""] = (request.url ?? "").split("?");
-  const [name = "", extension = ""] =
-    /^\/\w[\w.-]*\.(\w+)$/.exec(path === "/" ? "/index.html" : path) ?? [];
-  const [file, type] = [join(BUILT_APP, name), TYPES.get(extension)];
-  if (type === undefined || !existsSync(file)) return refuse(404, "There is no such file.");
+  const [, name = "", extension = ""] =
+    /^\/(\w[\w.-]*\.(\w+))$/.exec(path === "/" ? "/index.html" : path) ?? [];
+  const type = TYPES.get(extension);
+  if (type === undefined || !builtNames("app").includes(name))
+    return refuse(404, "There is no such file.");
   const nonce = randomUUID();
-  const content = readFileSync(file);
+  const content = readBuiltFile("app", name);
   respond(
     response,
     200,

@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../graders/index.ts";
 import { CONTENTS_FILE, type SiteContents } from "../../workspace/api/site-contents.ts";
+import { builtFiles } from "./built-files.ts";
 import { mountOf, siteBundles, type SiteLibrary } from "./site-bundles.ts";
 
 const SERVICE_WORKER = "service-worker.js";
@@ -40,13 +41,6 @@ export async function siteFiles(library: SiteLibrary): Promise<Map<string, Buffe
       // Otherwise GitHub Pages would run a branch through Jekyll.
       .set(".nojekyll", Buffer.of())
   );
-}
-
-function builtFiles(folder: string): [name: string, content: Buffer][] {
-  const dir = join(PACKAGE_ROOT, "dist", folder);
-  return readdirSync(dir)
-    .toSorted()
-    .map((name) => [name, readFileSync(join(dir, name))]);
 }
 
 function hashOf(contents: Iterable<Buffer>): string {

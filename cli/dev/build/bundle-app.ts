@@ -3,6 +3,7 @@ import { build } from "rolldown";
 import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
 import { bundleTypesWorker } from "./bundle-types-worker.ts";
 import { writeNotices } from "./bundled-packages.ts";
+import { compressFile } from "./compress-file.ts";
 
 /* Build step: bundles the app and the page of the static site, which share their chunks, and the style of the reports that the CLI writes. */
 const OUT = "dist/app";
@@ -18,6 +19,7 @@ const missing = output
 if (missing.length > 0) throw new Error(`the app would need ${missing.join(", ")}`);
 
 const worker = await bundleTypesWorker(OUT);
+for (const file of ["types-worker.js", "declarations.json"]) compressFile(`${OUT}/${file}`);
 writeNotices(OUT, [...output, ...worker.output]);
 writeFileSync(`${OUT}/app.css`, joinStyles(BOARD_LIBRARY_STYLE, "cli/ui", "cli/app"));
 writeFileSync(`${OUT}/reports.css`, joinStyles("cli/ui"));

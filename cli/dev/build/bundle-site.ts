@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { build, type InputOptions, type OutputOptions, type RolldownOutput } from "rolldown";
 import { FRAME_SCRIPT } from "../../site/sandbox/frame-page.ts";
 import { packageFolder, writeNotices } from "./bundled-packages.ts";
+import { compressFile } from "./compress-file.ts";
 import { NODE_ONLY, standIns } from "./site-stand-ins.ts";
 
 /*
@@ -35,6 +36,7 @@ const sandbox = await bundle(
   // fast-check says that it has none, but the worker imports it to make it capture the timers.
   { treeshake: { moduleSideEffects: () => true } },
 );
+compressFile(`${OUT}/sandbox.js`);
 await bundle("cli/site/service-worker.ts", { entryFileNames: "service-worker.js", format: "iife" });
 writeNotices(OUT, [...engine.output, ...sandbox.output]);
 const page = readFileSync("cli/site/page/index.html", "utf8");
