@@ -3,7 +3,7 @@ import { EXIT, packageVersion, type ExitCode } from "../graders/index.ts";
 import { resolvePacks } from "../graders/practice/packs/resolve-packs.ts";
 import type { CommandEntry } from "./commands/command-entry.ts";
 import { COMMANDS } from "./commands/table.ts";
-import { collect, type CommandOption } from "./commands/usage.ts";
+import { type CommandOption, GLOBAL_OPTIONS } from "./commands/usage.ts";
 import type { CliContext } from "./context.ts";
 import { usePlain } from "./ui/terminal/marks.ts";
 import { withPackHints } from "./ui/terminal/pack-hints.ts";
@@ -32,12 +32,10 @@ export async function runProgram(ctx: CliContext, argv: readonly string[]): Prom
 }
 
 function createProgram(ctx: CliContext): Command {
-  return new Command("kata")
+  const program = new Command("kata")
     .usage("<command> [options]")
     .description("Grades your answers to system-design exercises, on your own machine.")
     .version(packageVersion(), "-V, --version", "print the version")
-    .option("--pack <folder>", "also use the katas of this pack", collect)
-    .option("--plain", "output for screen readers (or set KATA_PLAIN)")
     .on("option:plain", usePlain)
     .helpOption("-h, --help", "print this help")
     .helpCommand(true)
@@ -67,6 +65,8 @@ function createProgram(ctx: CliContext): Command {
     })
     .showHelpAfterError("See the commands: kata --help")
     .addHelpText("after", "\nA slug is the short name of a kata, as kata list shows it.");
+  for (const option of GLOBAL_OPTIONS) program.addOption(createOption(option));
+  return program;
 }
 
 function addCommand(

@@ -66,7 +66,8 @@ const MAY_IMPORT = {
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/local/*": `${FLOWS} zod marked`,
   "cli/mcp/*": `${FLOWS} @modelcontextprotocol/server zod`,
-  "cli/dev/docs/*": "graders/* node:* prettier rolldown/utils",
+  "cli/dev/docs/*":
+    "cli/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
     "cli/* graders/* node:* fast-check rolldown rolldown/utils mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
   "cli/ui/*": `${UI} ${MODEL} ${engine("grading/judge")} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,

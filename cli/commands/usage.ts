@@ -26,6 +26,12 @@ export interface CommandOption {
   readonly implies?: Readonly<Record<string, unknown>>;
 }
 
+/** The options that every command takes. */
+export const GLOBAL_OPTIONS: readonly CommandOption[] = [
+  { flags: "--pack <folder>", help: "also use the katas of this pack", parse: collect },
+  { flags: "--plain", help: "output for screen readers (or set KATA_PLAIN)" },
+];
+
 export const JSON_OPTION = { flags: "--json", help: "print JSON" } as const;
 
 /** One object, because a command and its subcommands can share an option but not declare it twice. */

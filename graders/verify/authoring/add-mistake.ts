@@ -26,7 +26,7 @@ export async function addMistake(
   const refuse = (why: string, next: string): KataError =>
     new KataError("mistake-refused", { id, why, next });
   if (kata.pack?.format === 1) {
-    const next = `Put the file into wrong/, or upgrade the pack to format 2: see ${docsPage("authoring/packs.md")}`;
+    const next = `Put the file into wrong/, or upgrade the pack to format 2: see ${docsPage("upgrading.md")}`;
     throw refuse("a pack of format 1 has no MISTAKES.md", next);
   }
   const taken = readMistakes(kata).find((mistake) => mistake.id === id);

@@ -41,7 +41,7 @@ export async function verifySystem(
   });
   const system = checkDefinition(file, text);
   if (Array.isArray(system)) {
-    const fix = `The fields are explained in ${docsPage("authoring/writing-a-worksheet.md")}`;
+    const fix = `The fields are explained in ${docsPage("reference/worksheet-format.md")}`;
     const findings = system.map((problem) => ({ check: "schema", file, ...problem, fix }));
     return { system: slug, estimates: 0, wrongWorksheets: 0, salad: 0, findings };
   }
