@@ -30,6 +30,7 @@ export {
   chapterFamilies,
   chapterPage,
   docsPage,
+  SHARED_RULES,
   filesUnder,
   isBuiltIn,
   kataPaths,
@@ -42,7 +43,12 @@ export { LEVEL_ORDER, findKata, readIndex, type KataOnDisk } from "./content/cat
 export { isOversized } from "./content/catalog/attempt-size.ts";
 export { refuseOversized } from "./content/catalog/refuse-oversized.ts";
 export { render } from "./content/catalog/render-template.ts";
-export { taskOf, rulesOf, fullStatement } from "./content/catalog/statement-text.ts";
+export {
+  taskOf,
+  rulesOf,
+  fullStatement,
+  withoutPageLinks,
+} from "./content/catalog/statement-text.ts";
 export { declarationsOf, parseStatement } from "./content/catalog/statement.ts";
 export { suggest } from "./content/catalog/suggest.ts";
 export { appendLine } from "./content/files/append-line.ts";

@@ -17,8 +17,8 @@ export function appPages(
       [`${slug}/round`, ADDRESS.newRound(slug)] as const,
     ]),
     ...lessonNames(ctx.root).map((lesson) => [lesson, ADDRESS.lesson(lesson)] as const),
-    ...(["today", "plan", "lessons", "katas", "designs", "cards", "progress"] as const).map(
-      (section) => [section, ADDRESS[section]] as const,
-    ),
+    ...(
+      ["today", "plan", "lessons", "katas", "designs", "cards", "progress", "manual"] as const
+    ).map((section) => [section, ADDRESS[section]] as const),
   ];
 }

@@ -25,6 +25,8 @@ const PATHS = {
   cards: "M3 8h14v12H3zM7 8V4h14v12h-4",
   progress: "M4 4v16h16M8 15l4-5 3 3 5-7",
   storage: "M12 3v11M8 10l4 4 4-4M4 15v5h16v-5",
+  manual:
+    "M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M9.5 9.5a2.5 2.5 0 0 1 5 0c0 2-2.5 2-2.5 4M12 16.5v.5",
   check: "M5 12l5 5 9-10",
   undo: "M8 5L3 10l5 5M3 10h12a5 5 0 0 1 0 10h-3",
   redo: "M16 5l5 5-5 5M21 10H9a5 5 0 0 0 0 10h3",

@@ -1,29 +1,29 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
-import { ADDRESS } from "../../workspace/api/addresses.ts";
-import type { WholeLesson } from "../../workspace/api/lessons.ts";
 import { useWindowEvent } from "../controls/use-window-event.ts";
 
 /** The same width as in lessons.css. */
 const BESIDE_THE_TEXT = "(min-width: 64rem)";
 
-/** A lesson's table of contents, which marks the section that is being read. */
-export function Contents({
-  lesson: { name, sections },
-}: {
-  readonly lesson: WholeLesson;
-}): ReactElement {
+interface Props {
+  readonly label: string;
+  readonly sections: readonly { readonly id: string; readonly title: string }[];
+  readonly addressOf: (id: string) => string;
+}
+
+/** A table of contents, which marks the section that is being read. */
+export function Contents({ label, sections, addressOf }: Props): ReactElement {
   const [current, setCurrent] = useState<string>();
   useWindowEvent("scroll", () => setCurrent(sections.findLast(({ id }) => isReached(id))?.id));
   return (
-    <nav aria-label="In this lesson">
+    <nav aria-label={label}>
       <details open={matchMedia(BESIDE_THE_TEXT).matches}>
-        <summary>In this lesson</summary>
+        <summary>{label}</summary>
         {sections.map(({ id, title }) => (
           <Link
             key={id}
             replace
-            href={ADDRESS.lessonSection(name, id)}
+            href={addressOf(id)}
             aria-current={id === current ? "location" : undefined}
             // The address may name this section already.
             onClick={() => goToSection(id)}

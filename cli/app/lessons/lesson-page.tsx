@@ -36,7 +36,11 @@ export function LessonPage({ name, section }: Props): ReactElement {
         </p>
         <h1>{lesson.title}</h1>
       </header>
-      <Contents lesson={lesson} />
+      <Contents
+        label="In this lesson"
+        sections={lesson.sections}
+        addressOf={(id) => ADDRESS.lessonSection(name, id)}
+      />
       <article className="reading">
         <Markdown document={lesson.introduction} />
         {lesson.sections.filter(isTopic).map(renderSection)}

@@ -1,7 +1,6 @@
 import type { ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { NotFound } from "../controls/not-found.tsx";
-import { GuidePage } from "./guide-page.tsx";
 import { LessonPage } from "./lesson-page.tsx";
 import { LessonsPage } from "./lessons-page.tsx";
 
@@ -9,7 +8,6 @@ export function Routes(): ReactElement {
   return (
     <Switch>
       <Route path="/lessons" component={LessonsPage} />
-      <Route path="/lessons/guides/*">{(params) => <GuidePage name={params["*"]} />}</Route>
       <Route path="/lessons/:name/:section?">
         {({ name, section }) => <LessonPage key={name} name={name} section={section} />}
       </Route>

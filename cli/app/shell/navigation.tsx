@@ -12,6 +12,7 @@ const SECTIONS = [
   { name: "cards", label: "Cards", pages: /^\/cards/ },
   { name: "progress", label: "Progress", pages: /^\/progress/ },
   { name: "storage", label: "Storage", pages: /^\/storage/ },
+  { name: "manual", label: "Manual", pages: /^\/manual/ },
 ] as const;
 
 export function Navigation(): ReactElement {

@@ -12,6 +12,7 @@ const SECTIONS = [
   section(/^\/cards\b/, () => import("../cards/routes.tsx")),
   section(/^\/progress\b/, () => import("../progress/routes.tsx")),
   section(/^\/storage\b/, () => import("../storage/routes.tsx")),
+  section(/^\/manual\b/, () => import("../manual/routes.tsx")),
 ];
 
 export function Pages(): ReactElement {

@@ -19,21 +19,20 @@ import {
   withSlashes,
 } from "../../../graders/index.ts";
 import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
-import { GUIDES } from "../../workspace/api/lessons.ts";
 import { type Bundle, COMPUTED, MOUNTS } from "../../workspace/api/site-contents.ts";
 import { describeSystem } from "../../workspace/local/describe-system.ts";
+import { manualFiles } from "../../workspace/local/manual-files.ts";
 
-/** What the engine reads of this package, besides its katas: files, and the matching files of folders. */
+/** What the engine reads of this package, besides its katas and the manual: files, and the matching files of folders. */
 const PACKAGE_FILES = [
   "package.json",
   "katas/RULES.md",
   "dist/diagrams.json",
   "graders/compat/judge-1c3bc04.br",
-  ...GUIDES.map((name) => `docs/${name}.md`),
 ];
 const PACKAGE_FOLDERS: Readonly<Record<string, RegExp>> = {
   "dist/worksheets": /\.json\.gz$/,
-  "docs/pictures": /\.svg$/,
+  "docs/pictures": /\.(svg|png)$/,
   "templates/attempt": /./,
   "templates/plan": /./,
   // Of a system's own folder, only the answer.
@@ -46,7 +45,10 @@ const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
   [/^\/packs\/([^/]+)/, "pack-$1"],
   [/\/cards\.yaml$/, "cards"],
   [/\/katas\/[^/]+\/README\.md$/, "lessons"],
-  [/\/docs\/|\/diagrams\.json$/, "pictures"],
+  [/\/docs\/pictures\/([\w-]+)\.png$/, "screenshot-$1"],
+  [/\/docs\/pictures\/|\/diagrams\.json$/, "pictures"],
+  [/\/docs\/(\w+)\//, "manual-$1"],
+  [/\/docs\/|^\/\w+\/\w+\.md$/, "manual"],
   [/\/(?:systems|dist\/worksheets|frozen)\/([a-z\d-]+)(?:\.json|\/answer\.md)/, "system-$1"],
   [/\/templates\/worksheets\/|\/systems\.json$/, "worksheets"],
   [/\/judge-/, "pack-hashes"],
@@ -84,6 +86,7 @@ export async function siteBundles(library: SiteLibrary): Promise<Map<string, Bun
 
 function copiedFiles({ root, packs }: SiteLibrary): [string, Buffer][] {
   const own = [
+    ...manualFiles().values(),
     ...PACKAGE_FILES.map((file) => join(PACKAGE_ROOT, file)),
     ...Object.entries(PACKAGE_FOLDERS).flatMap(([folder, wanted]) => {
       const dir = join(PACKAGE_ROOT, folder);

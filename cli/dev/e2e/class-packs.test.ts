@@ -76,6 +76,7 @@ describe("a pack for students", () => {
       ".gitattributes",
       "LICENSE",
       "README.md",
+      "katas/RULES.md",
       "katas/README.md",
       "katas/examples.test.ts",
       "katas/kata.json",

@@ -30,6 +30,7 @@ test.each(SCAFFOLDS)(
 
     const files = [...made.stdout.matchAll(/^Wrote (.+)$/gm)].map(([, file = ""]) => file);
     expect(files).not.toEqual([]);
+    expect(place.read("katas/novel/fresh/../../RULES.md")).toContain("**S1.");
     for (const filepath of files.map((file) => resolve(place.workspace, file))) {
       const text = readFileSync(filepath, "utf8");
       const style = await resolveConfig(filepath, { config: PRETTIER_CONFIG });

@@ -101,6 +101,10 @@ test.runIf(HAS_CHROMIUM)(
     await friend.getByText("This link is damaged").waitFor();
     await friend.close();
 
+    await section(page, "Manual");
+    await page.getByRole("link", { name: "Commands", exact: true }).click();
+    await page.getByRole("heading", { name: "kata author verify" }).waitFor();
+
     await section(page, "Storage");
     const downloaded = await downloadZip(page);
     expect(await seriousFaults(page)).toEqual([]);

@@ -4,6 +4,7 @@ import { likeness, shapesIgnoring } from "../../../graders/class/similar/likenes
 import {
   render,
   pathFrom,
+  SHARED_RULES,
   shellWord,
   describeFileError,
   type ReferenceCosts,
@@ -101,6 +102,8 @@ function filesForStudents(pack: Pack, katas: readonly Kata[]): Map<string, strin
   const files = new Map<string, string | Buffer>([
     ["package.json", packageForStudents(pack)],
     ["README.md", render("class/students-README.md.hbs", { namespace, author })],
+    // Statements link to the shared rules.
+    [join("katas", "RULES.md"), readFileSync(SHARED_RULES)],
     // Git must not change line endings, because the proof covers these exact bytes.
     [".gitattributes", "* -text\n"],
   ]);

@@ -12,10 +12,12 @@ export interface AppLink {
   readonly address: string;
 }
 
-export interface Picture {
+/** A drawing, or a screenshot. */
+export type Picture = PictureFrame & ({ readonly svg: string } | { readonly pngBase64: string });
+
+interface PictureFrame {
   /** An image's target as the text gives it, or the code of a Mermaid diagram. */
   readonly source: string;
-  readonly svg: string;
   readonly width: number;
   readonly height: number;
 }

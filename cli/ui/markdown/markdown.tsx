@@ -62,16 +62,18 @@ function render(
 }
 
 /** An SVG that is shown as an image runs no script and fetches nothing. */
-function renderPicture({ svg, width, height }: Picture, description: string): ReactElement {
+function renderPicture(picture: Picture, description: string): ReactElement {
+  const { width, height } = picture;
+  const image =
+    "svg" in picture
+      ? {
+          src: `data:image/svg+xml,${encodeURIComponent(picture.svg)}`,
+          style: { minWidth: Math.round(width * MIN_SCALE) },
+        }
+      : { src: `data:image/png;base64,${picture.pngBase64}`, className: "screenshot" };
   return (
     <span className="picture scrolls" tabIndex={0}>
-      <img
-        alt={description}
-        src={`data:image/svg+xml,${encodeURIComponent(svg)}`}
-        width={width}
-        height={height}
-        style={{ minWidth: Math.round(width * MIN_SCALE) }}
-      />
+      <img alt={description} {...image} width={width} height={height} />
     </span>
   );
 }

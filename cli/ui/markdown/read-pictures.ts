@@ -17,7 +17,13 @@ export function readPictures(markdown: string): Picture[] {
 
 function readImage(source: string): Picture[] {
   const file = join(PACKAGE_ROOT, "docs/pictures", basename(source));
-  if (!file.endsWith(".svg") || !existsSync(file)) return [];
+  if (!/\.(svg|png)$/.test(file) || !existsSync(file)) return [];
+  if (file.endsWith(".png")) {
+    const png = readFileSync(file);
+    // A PNG's header has the size at these fixed offsets.
+    const size = { width: png.readUInt32BE(16), height: png.readUInt32BE(20) };
+    return [{ source, pngBase64: png.toString("base64"), ...size }];
+  }
   const svg = readFileSync(file, "utf8");
   const [, width, height] = /width="([\d.]+)" height="([\d.]+)"/.exec(svg) ?? [];
   return [{ source, svg, width: Number(width), height: Number(height) }];

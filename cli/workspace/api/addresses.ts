@@ -7,7 +7,6 @@ export const ADDRESS = {
   lesson: (name: string): string => `/lessons/${name}`,
   /** `section` is the anchor of a heading, or a word of it. */
   lessonSection: (name: string, section: string): string => `/lessons/${name}/${section}`,
-  guide: (name: string): string => `/lessons/guides/${name}`,
   katas: "/katas",
   kata: (slug: string): string => `/katas/${slug}`,
   designs: "/designs",
@@ -22,6 +21,10 @@ export const ADDRESS = {
   chapterCards: (chapter: string): string => `/cards/${chapter}`,
   cardsAhead: (date: string, chapter?: string): string =>
     `/cards${chapter === undefined ? "" : `/${chapter}`}/ahead/${date}`,
+  manual: "/manual",
+  /** A page's name may have slashes, so a colon comes before the anchor of a heading. */
+  manualPage: (name: string, section?: string): string =>
+    `/manual/${name}${section === undefined ? "" : `:${section}`}`,
   storage: "/storage",
   progress: "/progress",
   history: "/progress/katas",

@@ -38,25 +38,11 @@ export interface Passage {
   readonly text: string;
 }
 
-/** The pages of the manual that lessons link to. */
-export const GUIDES: readonly string[] = [
-  "reference/capacities",
-  "design/interview",
-  "practice/serving",
-];
-
-export interface Guide {
-  readonly title: string;
-  readonly document: MarkdownDocument;
-}
-
 export interface LessonsApi {
   /** In the plan's order. */
   readonly list: Operation<void, readonly LessonSummary[]>;
   /** Null if there is no such lesson. */
   readonly read: Operation<{ readonly name: string }, WholeLesson | null>;
-  /** Null if it is not one of `GUIDES`. */
-  readonly guide: Operation<{ readonly name: string }, Guide | null>;
   /** All that a search looks through. */
   readonly passages: Operation<void, readonly Passage[]>;
 }

@@ -3,6 +3,7 @@ import type { DesignsApi } from "./designs.ts";
 import type { FilesApi } from "./files.ts";
 import type { KatasApi } from "./katas.ts";
 import type { LessonsApi } from "./lessons.ts";
+import type { ManualApi } from "./manual.ts";
 import type { PlanApi } from "./plan.ts";
 import type { ProgressApi } from "./progress.ts";
 import type { RoundsApi } from "./rounds.ts";
@@ -15,6 +16,7 @@ export interface Operations {
   readonly files: FilesApi;
   readonly katas: KatasApi;
   readonly lessons: LessonsApi;
+  readonly manual: ManualApi;
   readonly plan: PlanApi;
   readonly progress: ProgressApi;
   readonly rounds: RoundsApi;

@@ -9,9 +9,6 @@ export function localLessons(ctx: LocalContext): LessonsApi {
     read: checked(z.object({ name: z.string() }), async ({ name }) =>
       (await import("./read-lessons.ts")).readWholeLesson(ctx, name),
     ),
-    guide: checked(z.object({ name: z.string() }), async ({ name }) =>
-      (await import("./read-lessons.ts")).readGuide(name),
-    ),
     passages: async () => (await import("./read-lessons.ts")).readPassages(ctx),
   };
 }

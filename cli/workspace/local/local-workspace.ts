@@ -7,6 +7,7 @@ import { localDesigns } from "./designs.ts";
 import { localFiles } from "./files.ts";
 import { localKatas } from "./katas.ts";
 import { localLessons } from "./lessons.ts";
+import { localManual } from "./manual.ts";
 import { localPlan } from "./plan.ts";
 import { localProgress } from "./progress.ts";
 import { localRounds } from "./rounds.ts";
@@ -30,6 +31,7 @@ export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace 
     files: localFiles(ctx, changes),
     katas: localKatas(ctx),
     lessons: localLessons(ctx),
+    manual: localManual(),
     plan: localPlan(ctx),
     progress: localProgress(ctx),
     rounds: localRounds(ctx, changes),

@@ -1,17 +1,16 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
-import { docsPage } from "../../../graders/index.ts";
 import { allTokens } from "../../ui/markdown/all-tokens.ts";
 import type { AppLink, MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
 import { readPictures } from "../../ui/markdown/read-pictures.ts";
 import { ADDRESS } from "../api/addresses.ts";
 import { pageOfCommand } from "../api/command-page.ts";
-import { GUIDES } from "../api/lessons.ts";
+import { manualFiles } from "./manual-files.ts";
 
 const LESSON_OR_STATEMENT = /^.*\/katas\/([a-z\d-]+)\/(?:([a-z\d-]+)\/)?README\.md$/;
 
 /**
- * What `<Markdown>` needs to show a text with its pictures, and with links to lessons and katas.
+ * What `<Markdown>` needs to show a text with its pictures, and with links to lessons, katas and the manual.
  * @param file where the text comes from, since its links start there
  * @param pack the name of the pack that holds the file, if one does
  */
@@ -41,8 +40,8 @@ function addressOf(href: string, file: string, pack?: string): string | undefine
   const [path = "", section] = href.split("#");
   // The "./" keeps a pack from naming another drive or a network share.
   const target = path === "" ? file : resolve(dirname(file), `./${path}`);
-  const guide = GUIDES.find((name) => docsPage(`${name}.md`) === target);
-  if (guide !== undefined) return ADDRESS.guide(guide);
+  const [page] = [...manualFiles()].find(([, pageFile]) => pageFile === target) ?? [];
+  if (page !== undefined) return ADDRESS.manualPage(page, section);
   const [, chapter, slug] = LESSON_OR_STATEMENT.exec(target.replaceAll(sep, "/")) ?? [];
   if (chapter === undefined || !existsSync(target)) return undefined;
   if (slug !== undefined) return ADDRESS.kata(pack === undefined ? slug : `${pack}/${slug}`);

@@ -3,7 +3,7 @@ import { PACKAGE_ROOT, readIndex } from "../../../graders/index.ts";
 import { ownReadings } from "../../../graders/practice/plan/lesson-order.ts";
 import { Candidate } from "../../dev/e2e/candidate.ts";
 import { ADDRESS } from "../api/addresses.ts";
-import { listLessons, readGuide, readPassages, readWholeLesson } from "./read-lessons.ts";
+import { listLessons, readPassages, readWholeLesson } from "./read-lessons.ts";
 
 const ctx = { root: PACKAGE_ROOT, cwd: new Candidate().dir };
 
@@ -48,9 +48,4 @@ test("every link between lessons and katas has a page, and every picture is draw
 
 test("a path is not a lesson", async () => {
   expect(await readWholeLesson(ctx, "caching/lru-cache")).toBeNull();
-});
-
-test("only the guides that lessons link to can be read", () => {
-  expect(readGuide("reference/capacities")?.title).toBe("Capacities");
-  expect(readGuide("../README")).toBeNull();
 });

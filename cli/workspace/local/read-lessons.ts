@@ -1,5 +1,4 @@
-import { readFileSync } from "node:fs";
-import { chapterPage, docsPage, readIndex } from "../../../graders/index.ts";
+import { chapterPage, readIndex } from "../../../graders/index.ts";
 import { lessonsInPlanOrder, ownReadings } from "../../../graders/practice/plan/lesson-order.ts";
 import {
   type Lesson,
@@ -11,15 +10,9 @@ import { isCoreKata } from "../../../graders/practice/plan/most-asked.ts";
 import { headingId } from "../../ui/markdown/heading-id.ts";
 import { plainText } from "../../ui/markdown/plain-text.ts";
 import { ADDRESS } from "../api/addresses.ts";
-import {
-  GUIDES,
-  type Guide,
-  type LessonSummary,
-  type Passage,
-  type WholeLesson,
-} from "../api/lessons.ts";
+import type { LessonSummary, Passage, WholeLesson } from "../api/lessons.ts";
 import type { LocalContext } from "./local-context.ts";
-import { prepareLesson, prepareMarkdown } from "./prepare-markdown.ts";
+import { prepareLesson } from "./prepare-markdown.ts";
 
 type Place = Pick<LocalContext, "root" | "cwd">;
 
@@ -56,13 +49,6 @@ export async function readWholeLesson(ctx: Place, name: string): Promise<WholeLe
       .map(({ slug, title, minutes }) => ({ slug, title, minutes })),
     next: next && summarize(next),
   };
-}
-
-export function readGuide(name: string): Guide | null {
-  if (!GUIDES.includes(name)) return null;
-  const file = docsPage(`${name}.md`);
-  const [heading = "", ...lines] = readFileSync(file, "utf8").split(/\r?\n/);
-  return { title: heading.replace("# ", ""), document: prepareMarkdown(lines.join("\n"), file) };
 }
 
 export function readPassages(ctx: Place): Passage[] {

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { findKatas } from "./catalog.ts";
 import { kataPaths, PACKAGE_ROOT } from "./paths.ts";
-import { taskOf } from "./statement-text.ts";
+import { fullStatement, taskOf, withoutPageLinks } from "./statement-text.ts";
 import { parseStatement } from "./statement.ts";
 
 const TASK = "# A\n\n## Contract\n\n1. One.\n\n";
@@ -18,6 +18,13 @@ test.each(["\n", "\r\n"])("the task ends with what to read first, but no other s
 
 test("a statement need not name anything to read first", () => {
   expect(taskOf(`${TASK}## Sources\n\n- D.\n`)).toBe(TASK);
+});
+
+test("a copy of a statement keeps its code and its links to the web, but no link to a file", () => {
+  const kept = "`hooks[0](x)` [b](https://example.org/b.md)";
+  expect(withoutPageLinks(`[a](../../x/a/README.md#contract) ${kept}`)).toBe(`a ${kept}`);
+  for (const { slug, statement } of katas)
+    expect(withoutPageLinks(fullStatement(statement, slug)), slug).not.toMatch(/\]\(\.\.?\//);
 });
 
 test("the sources of each of our katas start with what to read first", () => {

@@ -23,6 +23,11 @@ export function markedStatement(markdown: string, slug: string): string {
     .join("");
 }
 
+/** For a copy of a statement in another folder, where links to neighboring pages would lead nowhere. */
+export function withoutPageLinks(statement: string): string {
+  return statement.replaceAll(/\[([^[\]]+)\]\([\w./-]+\.md(?:#[\w-]*)?\)/g, "$1");
+}
+
 /** Everything that is needed to solve the task, and what to read first. */
 export function taskOf(statement: string): string {
   const task = sectionsOf(statement)

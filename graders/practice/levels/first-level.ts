@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { stubAtLevel } from "../../content/catalog/levels/stub-parts.ts";
 import type { KataOnDisk } from "../../content/catalog/read-index.ts";
+import { withoutPageLinks } from "../../content/catalog/statement-text.ts";
 import type { KataLevel } from "../../content/model/kata-manifest.ts";
 import { nameOf } from "../../content/model/slug.ts";
 import { attemptText } from "../workspace/attempt.ts";
@@ -16,7 +17,7 @@ export function firstLevelFiles(
   const stub = stubAtLevel(readFileSync(kata.paths.stub, "utf8"), levels, 1);
   return new Map([
     [`${nameOf(kata.slug)}.ts`, attemptText(kata, stub)],
-    ["README.md", statementUpTo(kata, levels, 1)],
+    ["README.md", withoutPageLinks(statementUpTo(kata, levels, 1))],
     [EXAMPLE_TESTS, levelExamples(kata, levels, 1)],
   ]);
 }

@@ -5,6 +5,7 @@ import { exampleTestsFor } from "../../content/catalog/example-tests.ts";
 import { onlyExamples } from "../../content/catalog/levels/example-parts.ts";
 import { stubParts } from "../../content/catalog/levels/stub-parts.ts";
 import type { KataOnDisk } from "../../content/catalog/read-index.ts";
+import { withoutPageLinks } from "../../content/catalog/statement-text.ts";
 import { canonicalPath } from "../../content/files/canonical-path.ts";
 import { cannotWrite } from "../../content/files/describe-file-error.ts";
 import { createFile, isMissingOrEmpty, replaceFile } from "../../content/files/replace-file.ts";
@@ -53,7 +54,7 @@ export function writeLevel(
     for (const [name, text] of Object.entries(files)) {
       if (text !== "") createFile(join(dir, name), text);
     }
-    addToStatement(join(dir, "README.md"), levelPart(kata, levels, level));
+    addToStatement(join(dir, "README.md"), withoutPageLinks(levelPart(kata, levels, level)));
   } catch (error) {
     throw cannotWrite(dir, error);
   }

@@ -4,7 +4,7 @@ import { isOversized } from "../../content/catalog/attempt-size.ts";
 import { exampleTestsFor } from "../../content/catalog/example-tests.ts";
 import type { KataOnDisk } from "../../content/catalog/read-index.ts";
 import { render } from "../../content/catalog/render-template.ts";
-import { fullStatement } from "../../content/catalog/statement-text.ts";
+import { fullStatement, withoutPageLinks } from "../../content/catalog/statement-text.ts";
 import { cannotWrite } from "../../content/files/describe-file-error.ts";
 import { makeFolder } from "../../content/files/make-folder.ts";
 import { pathFrom } from "../../content/files/path-from.ts";
@@ -82,7 +82,7 @@ function attemptFiles({ kata }: AttemptRequest): ReadonlyMap<string, string> {
   const name = `${nameOf(kata.slug)}.ts`;
   const files = new Map([
     [name, attemptText(kata)],
-    ["README.md", statement],
+    ["README.md", withoutPageLinks(statement)],
   ]);
   if (existsSync(kata.paths.examples))
     files.set(EXAMPLE_TESTS, exampleTestsFor(kata.paths, `./${name}`));

@@ -1,5 +1,5 @@
-import { existsSync, rmSync } from "node:fs";
-import { dirname, sep } from "node:path";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { dirname, join, sep } from "node:path";
 import {
   pathFrom,
   cannotWrite,
@@ -9,6 +9,7 @@ import {
   type ExitCode,
   createFile,
   docsPage,
+  SHARED_RULES,
   slugIn,
 } from "../../../../graders/index.ts";
 import type { CliContext } from "../../../context.ts";
@@ -37,6 +38,10 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
   }
   const slug = slugIn(pack?.namespace, kata.slug);
   const files = new Map(kataFiles(root, kata, pack));
+  // The statement links to the shared rules, so a pack needs its own copy.
+  const rules = join(root, "katas", "RULES.md");
+  if (pack !== undefined && !existsSync(rules))
+    files.set(rules, readFileSync(SHARED_RULES, "utf8"));
   const newPaths = [...files.keys()].filter((file) => !existsSync(file)).map(topmostMissing);
   for (const [file, text] of files) {
     try {

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import {
   fullStatement,
+  withoutPageLinks,
   writeState,
   KataError,
   type Planted,
@@ -56,7 +57,10 @@ export async function beginRepair(
   const files = new Map([
     [name, planted.source],
     ["stub.ts", readFileSync(kata.paths.stub, "utf8")],
-    ["README.md", fullStatement(readFileSync(kata.paths.statement, "utf8"), slug)],
+    [
+      "README.md",
+      withoutPageLinks(fullStatement(readFileSync(kata.paths.statement, "utf8"), slug)),
+    ],
   ]);
   if (!blind && existsSync(kata.paths.examples))
     files.set(EXAMPLE_TESTS, exampleTestsFor(kata.paths, `./${name}`));
