@@ -7,7 +7,7 @@ import { playScript, type StepJudge } from "./play-script.ts";
 import type { PropertyMeta, RandomMeta } from "./property-meta.ts";
 import { judgeThrow, refusalRows, type Refusals, type ThrowCase } from "./refusals.ts";
 import { rejectionRows, type Rejections } from "./rejections.ts";
-import type { Guard, Judge, Runner, RandomProperty } from "./runner.ts";
+import type { Guard, Judge, Runner, RandomProperty, SubjectContext } from "./runner.ts";
 import type { Player, Script } from "./script.ts";
 import { playCrowd } from "./scripts/play-crowd.ts";
 import { Scripts } from "./scripts/scripts.ts";
@@ -35,12 +35,12 @@ export class Check {
   readonly runners: Runner[] = [];
   /** @internal */
   traceExample: (() => TracedExample) | undefined;
-  /** @internal A copy of the subject's module, with variables of its own. */
-  readonly copySubject: () => object | Promise<object>;
+  /** @internal */
+  readonly context: SubjectContext;
 
   /** @internal */
-  constructor(copySubject: Check["copySubject"] = () => ({})) {
-    this.copySubject = copySubject;
+  constructor(context: SubjectContext = {}) {
+    this.context = context;
   }
 
   /**

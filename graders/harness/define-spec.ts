@@ -12,7 +12,7 @@ import { usedMs } from "./host.ts";
 import { watchIntrinsics } from "./intrinsics.ts";
 import { notePrinted } from "./printed.ts";
 import { runProperty } from "./run-property.ts";
-import type { Runner } from "./runner.ts";
+import type { CopySubject, Runner, SubjectContext } from "./runner.ts";
 import { captureConsole, emit, isChannelOpen, openChannel } from "./sink.ts";
 import { Surveyor } from "./surveyor.ts";
 import { tryMutants } from "./try-mutants.ts";
@@ -76,7 +76,7 @@ export function defineSpec<Stub extends object>(
         const check = collect(
           define,
           plan.announces === "calls" ? announceCalls(seen, name) : seen,
-          copierOf(loaded, file),
+          { copy: copierOf(loaded, file), isStrict: plan.swarms, isSpotCheck: subject.isSpotCheck },
         );
         runners = new Map(check.runners.map((runner) => [runner.declared.id, runner]));
         emit({ t: "loaded", subject: name });
@@ -136,7 +136,8 @@ function defineMutation<Stub extends object>(
     await tryMutants(mutation, plan, async (mutant) => {
       const copy = mutant === undefined ? "" : `?mutant=${mutant}`;
       const loaded = await loadSubject<Stub>(name, file, plan.exports, copy);
-      return collect(define, loaded, copierOf(loaded, file)).runners;
+      return collect(define, loaded, { copy: copierOf(loaded, file), isStrict: plan.swarms })
+        .runners;
     });
   });
 }
@@ -147,7 +148,7 @@ function announce<Stub extends object>(
   plan: SpecPlan,
 ): DeclaredProperty[] {
   try {
-    const { runners } = collect(define, noSubjectYet<Stub>());
+    const { runners } = collect(define, noSubjectYet<Stub>(), { isStrict: plan.swarms });
     const properties = runners.map((runner) => runner.declared);
     emit({ t: "declared", slug, properties, importMs: usedMs() - harnessReadyMs });
     // Polish runs last, so that an attempt that hangs on a bad argument has been judged on the rest.
@@ -163,16 +164,16 @@ function announce<Stub extends object>(
 function collect<Stub extends object>(
   define: (subject: Stub, check: Check) => void,
   subject: Stub,
-  copySubject?: Check["copySubject"],
+  context: SubjectContext,
 ): Check {
-  const check = new Check(copySubject);
+  const check = new Check(context);
   define(subject, check);
   return check;
 }
 
 /** The grader's bundle copies itself. Under plain vitest, the file is imported again, which is slow. */
-function copierOf(loaded: object, file: string): Check["copySubject"] {
-  const own = (loaded as Record<string, Check["copySubject"] | undefined>)[COPY_EXPORT];
+function copierOf(loaded: object, file: string): CopySubject {
+  const own = (loaded as Record<string, CopySubject | undefined>)[COPY_EXPORT];
   return own ?? (() => withoutGuard(() => importSubject(file, `?copy=${(copies += 1)}`)));
 }
 

@@ -3,6 +3,18 @@ import type { ActReport, DeclaredAct } from "../content/model/act-report.ts";
 import type { DeclaredProperty } from "../content/model/outcome.ts";
 import type { Explained } from "./sim/explain-failure.ts";
 
+/** Makes a copy of the subject's module, with variables of its own. */
+export type CopySubject = () => object | Promise<object>;
+
+/** What the checks of a system need to know about the run. */
+export interface SubjectContext {
+  readonly copy?: CopySubject;
+  /** Whether the kata has `judgeVersion` 2. */
+  readonly isStrict?: boolean | undefined;
+  /** Whether this is the second pass of a grade. */
+  readonly isSpotCheck?: boolean | undefined;
+}
+
 /** How one property is judged, once there is a subject. */
 export interface Runner {
   readonly declared: DeclaredProperty;

@@ -4,6 +4,8 @@
  */
 export type { Clock, Hash32, Random, Scheduler } from "./ports.ts";
 export type { Blob, Blobs, Bus, Cache, Change, Db, Infra, Queue, Range, Socket } from "./infra.ts";
+export type { Log, LogBatch, LogRecord } from "./log.ts";
+export type { Provider, Transfer, TransferRequest } from "./provider.ts";
 export { hash32 } from "./hash32.ts";
 export { Heap } from "./heap.ts";
 export { sha1 } from "./sha1.ts";

@@ -1,4 +1,6 @@
+import type { Log } from "./log.ts";
 import type { Random, Scheduler } from "./ports.ts";
+import type { Provider } from "./provider.ts";
 import type { Json } from "./sim/node.ts";
 
 /**
@@ -11,6 +13,8 @@ export interface Infra {
   readonly queue: Queue;
   readonly bus: Bus;
   readonly blobs: Blobs;
+  readonly log: Log;
+  readonly provider: Provider;
   /** Milliseconds since 1970, the same on every instance. A crash cancels its timers. */
   readonly scheduler: Scheduler;
   readonly random: Random;

@@ -7,6 +7,7 @@ import { Fact } from "../report/fact.tsx";
 import { actCharts, eventsOf } from "./act-charts.ts";
 import {
   backlogText,
+  causesOf,
   culpritsOf,
   holdsAtText,
   measureText,
@@ -28,6 +29,7 @@ export function ActDetails({ id, act, failure: found }: Props): ReactNode {
   const failure = found && withCodePoints(found);
   const { story, measures, wrongAnswers, slowRequest } = act;
   const { of, flows } = culpritsOf(act);
+  const causes = causesOf(act);
   return (
     <>
       <p>{story}</p>
@@ -50,8 +52,11 @@ export function ActDetails({ id, act, failure: found }: Props): ReactNode {
           </Fact>
         )}
         <Fact name="queue">{backlogText(act)}</Fact>
-        {flows.length > 0 && (
+        {causes.length + flows.length > 0 && (
           <Fact name="caused by">
+            {causes.map((text, at) => (
+              <div key={at}>{text}</div>
+            ))}
             {flows.map(({ share, text }, at) => (
               <div key={at}>
                 {percentText(share)} of {of}: <code>{text}</code>

@@ -23,7 +23,7 @@ export function culpritsOf(act: ActReport): Culprits {
   const worst = worstMeasure(measures);
   const unit = worst !== undefined && shareOfLimit(worst) > 1 ? worst.unit : "";
   const [of, key] =
-    unit === "$"
+    unit === "$" || unit === "times"
       ? (["the cost", "ofCost"] as const)
       : unit === "bytes"
         ? (["the bytes", "ofBytes"] as const)
@@ -37,6 +37,11 @@ export function culpritsOf(act: ActReport): Culprits {
     of,
     flows: largest.map((flow) => ({ share: flow[key], text: flowText(flow, of === hottest) })),
   };
+}
+
+/** How the exceeded limits came about, where the load on a node does not explain them. */
+export function causesOf({ measures }: ActReport): string[] {
+  return measures.flatMap(({ causes = [] }) => causes);
 }
 
 /** Whether the load on a node may explain anything. */

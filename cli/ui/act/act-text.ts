@@ -10,6 +10,7 @@ import type { Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 import {
   backlogText,
+  causesOf,
   culpritsOf,
   holdsAtText,
   measureText,
@@ -45,7 +46,7 @@ export function actLines(
     ...field("Wrong", wrongRows(act, failure)),
     ...field("Load", loadRows(act, style)),
     ...field("Queue", [backlogText(act)]),
-    ...field("Caused by", shares, "  "),
+    ...field("Caused by", [...causesOf(act).map((it) => withoutControls(it)), ...shares], "  "),
     ...field("At p99", slowRows(act), "  "),
     ...field(
       "Holds at",

@@ -13,6 +13,8 @@ export const PART_NAMES: Readonly<Record<Flow["part"], string>> = {
   queue: "Queue",
   bus: "Bus",
   blobs: "Blobs",
+  log: "Log",
+  provider: "Provider",
 };
 
 export interface Box {

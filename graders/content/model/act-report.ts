@@ -1,7 +1,16 @@
 import { z } from "zod";
 
 /** The parts of a system's infrastructure. */
-export const PARTS = ["db", "replica", "cache", "queue", "bus", "blobs"] as const;
+export const PARTS = [
+  "db",
+  "replica",
+  "cache",
+  "queue",
+  "bus",
+  "blobs",
+  "log",
+  "provider",
+] as const;
 export type Part = (typeof PARTS)[number];
 
 /** One limit of an act. */
@@ -22,6 +31,8 @@ const Measure = ActLimit.extend({
   value: z.number().nullable(),
   /** Where it was highest: a method or a node. */
   where: z.string().optional(),
+  /** For a measure over its limit: lines that show how it came about. */
+  causes: z.array(z.string()).optional(),
 });
 export type Measure = z.infer<typeof Measure>;
 
@@ -85,7 +96,7 @@ export const ActReport = z.strictObject({
   hottest: z.string(),
   flows: z.array(Flow),
   slowRequest: SlowRequest.optional(),
-  /** One point for each quarter of a second. A latency is null if those requests failed. */
+  /** Evenly spaced, usually by a quarter of a second. A latency is null if those requests failed. */
   series: z.array(
     z.strictObject({
       atMs: z.number(),

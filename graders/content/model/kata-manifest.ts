@@ -86,7 +86,7 @@ export const KataManifest = z.strictObject({
   status: z.enum(["draft", "stable"]),
   /** Part of the spec hash. Raise it when the engine judges this kata differently. Defaults to 1. */
   specVersion: z.int().min(1).optional(),
-  /** Part of the spec hash. Version 2 adds swarm runs, and the checks of what a spec reaches. Defaults to 1. */
+  /** Part of the spec hash. Version 2 adds swarm runs, checks of reach, and a system's hardships. Defaults to 1. */
   judgeVersion: z.literal([1, 2]).optional(),
   /** A level unlocks when the properties of all earlier levels hold. */
   levels: z.array(KataLevel).min(2).max(9).optional(),

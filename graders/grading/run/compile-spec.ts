@@ -4,7 +4,10 @@ import { importedFamilies } from "../../content/catalog/families.ts";
 import { canonicalPath, pathBelow, withSlashes } from "../../content/files/canonical-path.ts";
 import type { KataPaths } from "../../content/model/kata.ts";
 import type { CompiledModule, SpecCode } from "../../content/model/spec-job.ts";
+import { exposeVariables } from "./expose-variables.ts";
 import { toJavaScript } from "./to-javascript.ts";
+
+const SYSTEM_IMPORT = /\bfrom\s*["']kata\/harness\/system["']/;
 
 /** Source text by module ID. */
 export type Sources = ReadonlyMap<string, string>;
@@ -29,9 +32,20 @@ export function compileSpec(
   };
   const subjects = Object.fromEntries(subjectFiles.map((file) => [file, idOf(file)]));
   for (const id of Object.values(subjects)) add(id, [dirname(id)]);
+  const subjectModules = Object.entries(modules);
   const spec = idOf(paths.spec);
   add(spec, [dirname(spec), ...importedFamilies(paths).map(idOf), ...Object.values(subjects)]);
+  for (const [id, module] of isSystemSpec(sources.get(spec)) ? subjectModules : []) {
+    if ("error" in module) continue;
+    const exposed = exposeVariables(sources.get(id)!);
+    sources.set(id, exposed);
+    modules[id] = { ...module, code: toJavaScript(id, exposed).code };
+  }
   return { code: { spec, subjects, modules }, sources };
+}
+
+export function isSystemSpec(source: string | undefined): boolean {
+  return SYSTEM_IMPORT.test(source ?? "");
 }
 
 function compileModule(

@@ -1,8 +1,6 @@
 import type { SourceMapPayload } from "node:module";
 import type { SpecCode } from "../../content/model/spec-job.ts";
-import type { Sources } from "./compile-spec.ts";
-
-const SYSTEM_IMPORT = /\bfrom\s*["']kata\/harness\/system["']/;
+import { isSystemSpec, type Sources } from "./compile-spec.ts";
 
 /** For the spec of a system, replaces each subject with a bundle that can copy itself. */
 export async function withCopiers(
@@ -10,8 +8,8 @@ export async function withCopiers(
   sources: Sources,
 ): Promise<{ code: SpecCode; maps: ReadonlyMap<string, SourceMapPayload> }> {
   const maps = new Map<string, SourceMapPayload>();
-  if (!SYSTEM_IMPORT.test(sources.get(code.spec) ?? "")) return { code, maps };
-  // On demand: no other kata needs the bundler before its budgets.
+  if (!isSystemSpec(sources.get(code.spec))) return { code, maps };
+  // Imported lazily: only system katas need the bundler this early.
   const { bundleCopier } = await import("./bundle-copier.ts");
   const modules = { ...code.modules };
   const subjects = { ...code.subjects };

@@ -6,10 +6,13 @@ import { SimulatedBlobs } from "./infra/simulated-blobs.ts";
 import { SimulatedBus } from "./infra/simulated-bus.ts";
 import { SimulatedCache } from "./infra/simulated-cache.ts";
 import { SimulatedDb } from "./infra/simulated-db.ts";
+import { SimulatedLog } from "./infra/simulated-log.ts";
+import { SimulatedProvider } from "./infra/simulated-provider.ts";
 import { SimulatedQueue } from "./infra/simulated-queue.ts";
 import { SimulatedScheduler } from "./infra/simulated-scheduler.ts";
 import { withChecks } from "./infra/with-checks.ts";
 import { Instance } from "./instance.ts";
+import { collectVariables, type Variable } from "./memory/boot-variables.ts";
 import { Network, type Node } from "./network.ts";
 import { Runtime, type RunSettings } from "./runtime.ts";
 
@@ -38,6 +41,8 @@ export class Datacenter {
   readonly queue: SimulatedQueue;
   readonly bus: SimulatedBus;
   readonly blobs: SimulatedBlobs;
+  readonly log: SimulatedLog;
+  readonly provider: SimulatedProvider;
   /** When an instance crashed, or a part of the infrastructure failed or came back empty. */
   readonly faultTimesMs: number[] = [];
   /** The instances that have booted and not crashed, by slot. */
@@ -57,6 +62,8 @@ export class Datacenter {
     this.queue = new SimulatedQueue(wiring, () => this.live, original?.queue);
     this.bus = new SimulatedBus(wiring);
     this.blobs = new SimulatedBlobs(wiring, original?.blobs);
+    this.log = new SimulatedLog(wiring, () => this.live, original?.log);
+    this.provider = new SimulatedProvider(wiring, () => this.live, original?.provider);
     this.#scheduler = new SimulatedScheduler(wiring);
     this.#deployment = deployment;
     this.#boots = original === undefined ? 0 : original.#boots;
@@ -64,22 +71,33 @@ export class Datacenter {
   }
 
   get nodes(): Node[] {
-    const { db, cache, queue, bus, blobs } = this;
-    return [...db.shards, ...db.replicas, ...cache.nodes, queue.node, bus.node, blobs.node];
+    const { db, cache, queue, bus, blobs, log, provider } = this;
+    return [
+      ...db.shards,
+      ...db.replicas,
+      ...cache.nodes,
+      queue.node,
+      bus.node,
+      blobs.node,
+      ...log.nodes,
+      provider.node,
+    ];
   }
 
   #boot(slot: number, delayMs: number): void {
     const { loop } = this.runtime;
     loop.after(delayMs, () => {
-      const module = this.#deployment.load();
-      if (module instanceof Promise) loop.waitFor(module.then((it) => this.#start(slot, it)));
-      else this.#start(slot, module);
+      const variables: Variable[] = [];
+      const module = collectVariables(variables, this.#deployment.load);
+      if (module instanceof Promise)
+        loop.waitFor(module.then((it) => this.#start(slot, it, variables)));
+      else this.#start(slot, module, variables);
       if (delayMs > 0)
         this.runtime.record(() => ({ lane: `i${slot + 1}`, kind: "boot", text: "boots" }));
     });
   }
 
-  #start(slot: number, { createService }: ServiceModule): void {
+  #start(slot: number, { createService }: ServiceModule, variables: Variable[]): void {
     const { runtime } = this;
     const instance = new Instance(runtime, slot, this.#boots++);
     this.live = [...this.live, instance].sort((a, b) => a.slot - b.slot);
@@ -95,6 +113,8 @@ export class Datacenter {
       queue: this.queue.clientOf(instance),
       bus: this.bus.clientOf(instance),
       blobs: this.blobs.clientOf(instance),
+      log: this.log.clientOf(instance),
+      provider: this.provider.clientOf(instance),
       scheduler: this.#scheduler.clientOf(instance),
       random: { next: () => random.next() },
       instance: instance.id,
@@ -102,7 +122,9 @@ export class Datacenter {
     const infra = withChecks(unchecked, (error) => runtime.failOn(error, runtime.cause));
     instance.enter(BOOT, () => {
       const given = { ...infra, ...this.#deployment.extend?.(infra) };
-      instance.service = createService(given as never) as Instance["service"];
+      const service = collectVariables(variables, () => createService(given as never));
+      instance.variables = variables;
+      instance.service = service as Instance["service"];
     });
     runtime.loop.after(0, () => this.queue.dispatch());
   }

@@ -2,24 +2,62 @@ import { TimerQueue, type Timer } from "../../kit/timer-queue.ts";
 import { afterMicrotasks } from "../host.ts";
 
 const SETTLED = Promise.resolve();
+/** A shorter delay may be the timeout of a call that is under way, so a jump of the clock keeps it. */
+const LONG_DELAY_MS = 2_000;
+
+interface Alarm {
+  readonly dueMs: number;
+  timer: Timer;
+}
 
 /**
  * Virtual time for code that uses promises. After an event that wakes such code, every microtask runs
  * before the next event, so the number of `await`s in a design changes nothing.
  */
 export class EventLoop {
-  nowMs: number;
+  /** The time that `skip` has jumped over. */
+  skippedMs = 0;
+  /** The time without those jumps. Events are scheduled by it. */
+  elapsedMs: number;
+  readonly #alarms = new Set<Alarm>();
   readonly #timers = new TimerQueue();
   #isAwake = true;
   #isPaused = false;
   #awaited: Promise<unknown>[] = [];
 
   constructor(nowMs: number) {
-    this.nowMs = nowMs;
+    this.elapsedMs = nowMs;
+  }
+
+  get nowMs(): number {
+    return this.elapsedMs + this.skippedMs;
   }
 
   after(delayMs: number, event: () => void): Timer {
-    return this.#timers.add(this.nowMs + delayMs, event);
+    return this.#timers.add(this.elapsedMs + delayMs, event);
+  }
+
+  /** Like `after`, but skipped time counts toward a long delay. @returns the function that cancels it */
+  afterOnClock(delayMs: number, event: () => void): () => void {
+    const timer = this.after(delayMs, () => {
+      this.#alarms.delete(alarm);
+      event();
+    });
+    const alarm = { dueMs: this.nowMs + delayMs, timer };
+    if (delayMs > LONG_DELAY_MS) this.#alarms.add(alarm);
+    return () => {
+      this.#alarms.delete(alarm);
+      this.cancel(alarm.timer);
+    };
+  }
+
+  /** Jumps ahead without playing the time between. What came due on the clock runs now, in order. */
+  skip(ms: number): void {
+    this.skippedMs += ms;
+    for (const alarm of [...this.#alarms].sort((a, b) => a.dueMs - b.dueMs)) {
+      this.cancel(alarm.timer);
+      alarm.timer = this.after(Math.max(0, alarm.dueMs - this.nowMs), alarm.timer.callback);
+    }
   }
 
   cancel(timer: Timer): void {
@@ -76,7 +114,7 @@ export class EventLoop {
       const next = this.#timers.first;
       if (next === undefined || next.dueMs > untilMs) return;
       this.#timers.delete(next);
-      this.nowMs = next.dueMs;
+      this.elapsedMs = next.dueMs;
       next.callback();
     }
   }

@@ -3,6 +3,7 @@ export { zipf } from "../arbitraries/zipf.ts";
 export type { Act, Dial, OwnLimit } from "./acts/act.ts";
 export { contentOf, createBlob } from "./blob.ts";
 export type { Connection, ConnectionOptions } from "./connection.ts";
+export type { BookedTransfer } from "./infra/provider-books.ts";
 export type { Model } from "./model.ts";
 export { percentile } from "./percentile.ts";
 export type { Request, RequestOptions, RequestTo } from "./request.ts";

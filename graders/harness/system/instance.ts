@@ -1,5 +1,6 @@
 import { hash32 } from "../../kit/hash32.ts";
 import { describeCause, type Cause } from "./cause.ts";
+import type { Variable } from "./memory/boot-variables.ts";
 import type { Runtime } from "./runtime.ts";
 
 type Method = (...args: unknown[]) => unknown;
@@ -19,6 +20,10 @@ export class Instance {
   readonly onCrash = new Set<() => void>();
   /** The jobs that it is running. */
   jobs = 0;
+  /** What it keeps in memory. */
+  variables: readonly Variable[] = [];
+  timers = 0;
+  subscriptions = 0;
   readonly #runtime: Runtime;
 
   constructor(runtime: Runtime, slot: number, boot: number) {
@@ -53,6 +58,19 @@ export class Instance {
     }
   }
 
+  /** Hands work from the infrastructure to a method. The work is not done if it rejects or crashes. */
+  handle(method: string, input: unknown, onEnd: (isDone: boolean) => unknown): void {
+    const cause: Cause = { origin: method, input, isOpen: true };
+    const end = (isDone: boolean): void => {
+      cause.isOpen = false;
+      this.onCrash.delete(fail);
+      onEnd(isDone);
+    };
+    const fail = (): void => end(false);
+    this.onCrash.add(fail);
+    this.invoke(cause, [input], () => end(true), fail);
+  }
+
   /** Calls the method that the cause names. Neither callback runs after a crash. */
   invoke(
     cause: Cause,
@@ -61,6 +79,7 @@ export class Instance {
     onError: (error: unknown) => void,
   ): void {
     this.#runtime.settings.announce?.(`${this.name}: ${describeCause(cause)}`);
+    this.#runtime.onHandle?.(this.name, cause.origin);
     this.enter(cause, async () => {
       let result: unknown;
       try {

@@ -42,6 +42,7 @@ export class LoadBalancer {
       cause: { origin: method, input: args, isOpen: true },
       index: this.requests.length,
       mayFail: sending.mayFail ?? false,
+      hasSocket: sending.attach !== undefined,
       problem: undefined,
     };
     if (this.#onDrained !== undefined) return request;

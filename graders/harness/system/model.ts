@@ -3,13 +3,18 @@ import type { Part } from "../../content/model/act-report.ts";
 /** The size of a simulated system. A kata may change any of it, and must then say so. */
 export interface Model {
   readonly instances: number;
+  /** The requests, jobs and bus messages that one instance can handle in a second. */
+  readonly instanceEventsPerSecond: number;
   /** Each has one replica of the same capacity. */
   readonly shards: number;
   readonly shardUnitsPerSecond: number;
   readonly replicaLagMs: number;
+  readonly logPartitions: number;
+  /** Multiplies the capacity of every part except the table. The second size of an act sets it. */
+  readonly size: number;
   /** Jobs that one instance runs at a time. */
   readonly workers: number;
-  /** The share of messages that the queue delivers twice. */
+  /** The share of the queue's messages, and of the log's batches, that are delivered twice. */
   readonly duplicateShare: number;
   /** How often a client sends a request before it gives up. */
   readonly tries: number;
@@ -19,9 +24,12 @@ export interface Model {
 
 export const DEFAULT_MODEL: Model = {
   instances: 4,
+  instanceEventsPerSecond: 1_000,
   shards: 16,
   shardUnitsPerSecond: 100,
   replicaLagMs: 200,
+  logPartitions: 8,
+  size: 1,
   workers: 4,
   duplicateShare: 0,
   tries: 3,
@@ -39,4 +47,6 @@ export const PRICES: Readonly<Record<Part, number>> = {
   queue: 0.4,
   bus: 0.02,
   blobs: 0.4,
+  log: 0.05,
+  provider: 0.4,
 };

@@ -53,7 +53,7 @@ export interface Call {
   readonly key: string;
   readonly writes: boolean;
   readonly cause: Cause;
-  readonly fault: FaultKind | undefined;
+  fault: FaultKind | undefined;
   readonly sentMs: number;
   units: number;
   bytes: number;
@@ -169,6 +169,7 @@ export class Network {
   #trace(instance: Instance, { detail }: Operation<unknown>, call: Call, outcome: string): void {
     this.#runtime.record(() => {
       const { node, name, key, writes, fault } = call;
+      const { skippedMs } = this.#runtime.loop;
       const what = [name.split(".")[1], key, detail?.()].filter(Boolean).join(" ");
       return {
         from: instance.name,
@@ -176,7 +177,7 @@ export class Network {
         // A shortened trace keeps every write, and only durable ones deserve that.
         kind: writes && node.part !== "cache" && node.part !== "bus" ? "write" : "message",
         text: `${fault === undefined ? "" : `${FAULT_LABELS[fault]}: `}${what}${outcome}`,
-        sentAt: Math.round(call.sentMs),
+        sentAt: Math.round(call.sentMs < skippedMs ? call.sentMs : call.sentMs - skippedMs),
         ...(fault !== undefined && { fault: true }),
       };
     }, call.cause);

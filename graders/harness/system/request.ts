@@ -16,7 +16,10 @@ export interface Request<Method extends string = string, Args = unknown, Result 
 }
 
 /** The names of the methods that clients call. */
-export type MethodOf<Service> = Exclude<keyof Service & string, "onMessage">;
+export type MethodOf<Service> = Exclude<
+  keyof Service & string,
+  "onMessage" | "onRecords" | "onWebhook"
+>;
 /** The one argument of a method. */
 export type ArgsOf<Service, Method extends keyof Service> = Service[Method] extends (
   args: infer Args,
@@ -52,6 +55,7 @@ export type LoggedRequest = { -readonly [Key in keyof Request]: Request[Key] } &
   readonly cause: Cause;
   readonly index: number;
   readonly mayFail: boolean;
+  readonly hasSocket: boolean;
   /** Why its last failed try failed. */
   problem: string | undefined;
 };

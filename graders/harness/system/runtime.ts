@@ -6,6 +6,8 @@ import { EventLoop } from "./event-loop.ts";
 import type { Fault } from "./fault.ts";
 import type { Model } from "./model.ts";
 
+/** January 2027. As on a real clock, a time always has 13 digits. */
+const EPOCH_MS = 1_800_000_000_000;
 const BUGS = [TypeError, RangeError, ReferenceError, SyntaxError];
 
 type TraceRow = Trace["rows"][number];
@@ -14,6 +16,9 @@ type TraceRow = Trace["rows"][number];
 export interface TracedRow {
   readonly row: TraceRow;
   readonly cause: Cause | undefined;
+  /** The world's time. The row's own time leaves out jumps of the clock, so that it stays readable. */
+  readonly atMs: number;
+  readonly isRoutine: boolean;
 }
 
 /** How one run differs from another. */
@@ -42,6 +47,10 @@ export class Runtime {
   cause: Cause = BOOT;
   /** The bug or flood that ended the run. */
   error: Error | undefined;
+  /** True while a long history is played, whose rows would bury the rest of a trace. */
+  isRoutine = false;
+  /** Is told of each request, job and bus message that an instance handles. */
+  onHandle: ((instance: string, origin: string) => void) | undefined;
 
   constructor(settings: RunSettings, nowMs: number) {
     this.loop = new EventLoop(nowMs);
@@ -55,13 +64,24 @@ export class Runtime {
     return this.settings.live !== undefined;
   }
 
+  /** What `scheduler.now()` shows. */
+  get clockMs(): number {
+    return (this.settings.live?.epochMs ?? EPOCH_MS) + Math.floor(this.loop.nowMs);
+  }
+
   hopMs(): number {
     return this.settings.hopMs(this.random);
   }
 
   /** Adds a row to the trace. It takes a function, because most runs have no trace. */
   record(row: () => Omit<TraceRow, "at">, cause?: Cause): void {
-    this.trace?.push({ row: { at: Math.round(this.loop.nowMs), ...row() }, cause });
+    const { loop, isRoutine } = this;
+    this.trace?.push({
+      row: { at: Math.round(loop.elapsedMs), ...row() },
+      cause,
+      atMs: Math.round(loop.nowMs),
+      isRoutine,
+    });
   }
 
   /** Ends the run because the service threw where nothing can catch it. */

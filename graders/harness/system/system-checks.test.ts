@@ -1,45 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { judge, META, type Adders, type Counter } from "../../fixtures/counter-system.ts";
 import type { Infra } from "../../kit/index.ts";
-import { Check } from "../check.ts";
-import { runProperty } from "../run-property.ts";
-import { systemChecks, type SystemChecks, type Users, type World } from "./index.ts";
-
-interface Counter {
-  add(request: { id: number }): Promise<void>;
-  total(request: object): Promise<number>;
-  onMessage?(body: string): Promise<void>;
-}
-
-/** After 5 s, the total must be the number of adds. */
-class Adders implements Users {
-  readonly #world: World<Counter>;
-
-  constructor(world: World<Counter>) {
-    this.#world = world;
-  }
-
-  *wrongAnswers() {
-    const adds = this.#world.requestsTo("add");
-    for (const about of this.#world.requestsTo("total")) {
-      if (adds.length === 0 || about.result === adds.length) continue;
-      yield { rule: 1, about, expected: `${adds.length}`, actual: `${about.result}` };
-    }
-  }
-}
-
-const META = { rule: 1, points: 100 };
-
-function judge(
-  createService: (infra: Infra) => Partial<Counter>,
-  declare: (checks: SystemChecks<Counter, Adders>) => void,
-  seed = 1,
-) {
-  const check = new Check(() => ({ createService }));
-  const data = { forMs: 10, load: () => {} };
-  declare(systemChecks(check, { users: (world: World<Counter>) => new Adders(world), data }));
-  const plan = { slug: "counter", subjects: [], exports: [], seed };
-  return runProperty({ name: "attempt" }, check.runners[0]!, plan);
-}
+import type { SystemChecks } from "./index.ts";
 
 describe("scenarios", () => {
   const adding = ({ scenarios }: SystemChecks<Counter, Adders>) =>
@@ -187,9 +149,9 @@ describe("acts", () => {
 
   test("a seed decides every figure", async () => {
     const [one, again, other] = [
-      await judge(oneRow, reading(90), 1),
-      await judge(oneRow, reading(90), 1),
-      await judge(oneRow, reading(90), 2),
+      await judge(oneRow, reading(90), { seed: 1 }),
+      await judge(oneRow, reading(90), { seed: 1 }),
+      await judge(oneRow, reading(90), { seed: 2 }),
     ];
     expect(again.act).toEqual(one.act);
     expect(other.act).not.toEqual(one.act);

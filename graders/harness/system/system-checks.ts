@@ -38,13 +38,16 @@ export function systemChecks<Service, People extends Users>(
   check: Check,
   definition: System<Service, People>,
 ): SystemChecks<Service, People> {
-  const system = { ...definition, load: check.copySubject as Deployment["load"] };
+  const { copy, isStrict = false, isSpotCheck = false } = check.context;
+  const system = { ...definition, isStrict, load: copy as Deployment["load"] };
   const acts = new ActJudge(system);
   return {
     scenarios(id, meta, scenarios) {
       const stage = { system, scenarios, rules: [meta.rule].flat() };
       const { runs = scenarios.faults === false ? CALM_RUNS : RUNS_WITH_FAULTS } = meta;
       const judge = async (scenario: Scenario): Promise<void> => {
+        // A story does not depend on the seed, so the first pass of the grade has settled it.
+        if (isSpotCheck && scenarios.stories?.some((story) => story === scenario.steps)) return;
         const found = await findFailure(stage, scenario);
         if (found !== undefined) throw found.error;
       };
@@ -63,7 +66,7 @@ export function systemChecks<Service, People extends Users>(
     act(id, meta, act) {
       check.declare(id, { limitMs: LIMIT_MS, ...meta }, 1, {
         kind: "act",
-        declared: { story: act.story, limits: limitsOf(act) },
+        declared: { story: act.story, limits: limitsOf(act, isStrict) },
         definition: { system: definition, act },
         run: (trial) => acts.judge(act, trial),
       });

@@ -18,6 +18,11 @@ export interface WrongAnswer {
 export interface Users {
   /** Called when the run has ended. Scenarios and acts are judged by the same code. */
   wrongAnswers(): Iterable<WrongAnswer>;
+  /**
+   * Sends a late copy of an earlier request. Without this method, the copy goes straight to the
+   * world, which is enough for users who judge by `world.requestsTo` alone.
+   */
+  replay?(request: Request): void;
 }
 
 /** What the code of a step or an act works with. */
@@ -50,6 +55,8 @@ export interface System<Service, People extends Users> {
 /** A system with the code that is judged. */
 export interface Deployed<Service, People extends Users> extends System<Service, People> {
   readonly load: Deployment["load"];
+  /** Whether scenarios meet hardships, and instances have a capacity: from `judgeVersion` 2 on. */
+  readonly isStrict?: boolean;
 }
 
 /** What a failure says of a wrong answer. */

@@ -1,6 +1,7 @@
 import { SeededRandom } from "../../kit/seeded-random.ts";
 import { Connection, type ConnectionOptions } from "./connection.ts";
 import { Datacenter, type Deployment } from "./datacenter.ts";
+import type { BookedTransfer } from "./infra/provider-books.ts";
 import { LoadBalancer } from "./load-balancer.ts";
 import type { ArgsOf, MethodOf, RequestOptions, RequestTo, ResultOf } from "./request.ts";
 import type { RunSettings } from "./runtime.ts";
@@ -26,6 +27,16 @@ export class World<Service> {
   /** Virtual time, with fractions. An act's goes on from the loading of its data. */
   get nowMs(): number {
     return this.datacenter.runtime.loop.nowMs;
+  }
+
+  /** What `scheduler.now()` shows the service: whole milliseconds since 1970. */
+  get clockMs(): number {
+    return this.datacenter.runtime.clockMs;
+  }
+
+  /** The payment provider's books: every charge and refund, with the outcome that it has or will have. */
+  get provider(): { readonly transfers: readonly BookedTransfer[] } {
+    return this.datacenter.provider;
   }
 
   /** When an instance crashed, or the cache or the bus failed or came back. */
@@ -78,10 +89,11 @@ export class World<Service> {
   arrivals(perSecond: number, [fromMs, toMs]: readonly [number, number], action: () => void): void {
     const gapMs = 1_000 / perSecond;
     const count = Math.round((toMs - fromMs) / gapMs);
-    const firstMs = this.nowMs + fromMs;
+    const { loop } = this.datacenter.runtime;
+    const firstMs = loop.elapsedMs + fromMs;
     const schedule = (index: number): void => {
       if (index >= count) return;
-      this.after(firstMs + (index + this.random.next()) * gapMs - this.nowMs, () => {
+      this.after(firstMs + (index + this.random.next()) * gapMs - loop.elapsedMs, () => {
         action();
         schedule(index + 1);
       });
@@ -125,6 +137,40 @@ export class World<Service> {
     this.announce(`the table answers ${extraMs} ms slower`);
     add(extraMs);
     this.after(forMs, () => add(-extraMs));
+  }
+
+  /** For this long, the payment provider refuses every call. */
+  stopProvider(forMs: number): void {
+    const { node } = this.datacenter.provider;
+    const set = (isDown: boolean, text: string): void => {
+      this.#fail("provider", text);
+      node.isDown = isDown;
+    };
+    set(true, "the provider goes down");
+    this.after(forMs, () => set(false, "the provider is back"));
+  }
+
+  /** For a while, every answer of the payment provider takes this much longer. */
+  slowProvider(extraMs: number, forMs: number): void {
+    const { node } = this.datacenter.provider;
+    this.announce(`the provider answers ${extraMs} ms slower`);
+    node.latencyMs += extraMs;
+    this.after(forMs, () => (node.latencyMs -= extraMs));
+  }
+
+  /** Each partition of the log delivers up to this many of its last records again. By default, all. */
+  rewindLog(records = Infinity): void {
+    this.#fail("log", "the log's consumers are rewound");
+    this.datacenter.log.rewind(records);
+  }
+
+  /**
+   * In a scenario, jumps ahead without playing the time between. Cached values expire, and the
+   * service's timers and messages that came due run once. What the spec has scheduled keeps its delay.
+   */
+  skipTime(ms: number, text: string): void {
+    this.datacenter.runtime.loop.skip(ms);
+    this.#fail("client", text);
   }
 
   /** Marks an event in an act's charts and in a scenario's trace: "a celebrity posts". */

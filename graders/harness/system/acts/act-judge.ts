@@ -4,12 +4,14 @@ import { handlerWatcher } from "../../../kit/sim/handler-watch.ts";
 import type { ActOutcome, ActTrial } from "../../runner.ts";
 import { Violation } from "../../violation.ts";
 import { describeWrongAnswer, type Deployed, type Scene, type Users } from "../system.ts";
-import type { Act, Dial } from "./act.ts";
-import { measureAct, type Measured } from "./measure-act.ts";
-import { loadData, playAct } from "./play-act.ts";
+import { COST_GROWTH_LIMIT, type Act, type Dial } from "./act.ts";
+import { measureAct, rounded, type Measured } from "./measure-act.ts";
+import { loadData, playAct, type Performance } from "./play-act.ts";
 import { reportAct } from "./report-act.ts";
 
 const BISECTIONS = 4;
+/** Dollars per million requests. A ratio to less than this would be noise. */
+const NEGLIGIBLE_COST = 0.02;
 
 /** Judges the acts of one service. They share its loaded data. */
 export class ActJudge<Service, People extends Users> {
@@ -28,10 +30,13 @@ export class ActJudge<Service, People extends Users> {
     const loaded = await (this.#loaded ??= loadData(system, system.data, announce));
     const { dial } = act;
     const amount = dial?.amount ?? 1;
-    const played = await playAct(system, act, { loaded, seed: trial.seed, amount, announce });
+    const performance = { loaded, seed: trial.seed, amount, announce };
+    const played = await playAct(system, act, performance);
     const measured = measureAct(act, played);
-    const report = reportAct(act.story, played, measured);
     const error = violationOf(measured);
+    if (error === undefined && act.secondSize !== undefined)
+      return await this.#judgeLarger(act, { ...performance, size: act.secondSize }, measured);
+    const report = reportAct(act.story, played, measured);
     // Only the first failure is shown in full, and each bisection costs a run.
     if (dial === undefined || takesLoad(measured) || !trial.explains || this.#hasExplained) {
       return { report, error };
@@ -41,6 +46,23 @@ export class ActJudge<Service, People extends Users> {
       report: { ...report, holdsAt: await this.#turnDown(act, dial, loaded, trial) },
       error,
     };
+  }
+
+  /** More machines do not help a design with a fixed number of buckets, or one that tells every instance. */
+  async #judgeLarger(
+    act: Act<Service, People>,
+    performance: Performance<Service, People>,
+    small: Measured,
+  ): Promise<ActOutcome> {
+    const played = await playAct(this.#system, act, performance);
+    const large = measureAct(act, played);
+    const value = rounded(large.cost / Math.max(small.cost, NEGLIGIBLE_COST));
+    const measured = {
+      ...large,
+      perRequest: [...large.perRequest, { ...COST_GROWTH_LIMIT, value }],
+    };
+    const story = `${act.story} The first size holds, so these figures are of the larger size.`;
+    return { report: reportAct(story, played, measured), error: violationOf(measured) };
   }
 
   /** Load does not shrink, but it can be turned down. */

@@ -8,6 +8,8 @@ const DEFAULT_P99_MS = 500;
 export interface OwnLimit<Service, People> extends ActLimit {
   /** Infinity if it never happened. */
   readonly measure: (scene: Scene<Service, People>) => number;
+  /** A few lines that follow one bad case, step by step. They are shown if the limit is exceeded. */
+  readonly explain?: (scene: Scene<Service, People>) => readonly string[];
 }
 
 /** The one quantity that makes an act hard. A failed act is run again with less of it. */
@@ -31,13 +33,20 @@ export interface Act<Service, People> {
   readonly settleMs?: number;
   readonly model?: Partial<Model>;
   readonly dial?: Dial<Service, People>;
-  /** Schedules the traffic and the events. `amount` is where the dial stands. */
+  /**
+   * If the act holds, it is played again at this many times the size: the traffic, the instances, the
+   * shards and every other capacity. A request may then cost at most twice as much.
+   */
+  readonly secondSize?: number;
+  /** Schedules the traffic and the events. `amount` is where the dial stands, times the size. */
   readonly play: (scene: Scene<Service, People> & { readonly amount: number }) => void;
   /** For each method. Default 500. */
   readonly maxP99Ms?: number;
   /** What instances receive from the infrastructure, boots and warm-up included. */
   readonly maxBytesPerRequest?: number;
   readonly maxDollarsPerMillion?: number;
+  /** The entries that one variable of an instance, its timers or its subscriptions may gain in the second half. */
+  readonly maxMemoryGrowth?: number;
   readonly limits?: readonly OwnLimit<Service, People>[];
 }
 
@@ -46,6 +55,18 @@ export function latencyLimit({ maxP99Ms = DEFAULT_P99_MS }: { maxP99Ms?: number 
 }
 
 export const LOAD_LIMIT: ActLimit = { label: "hottest node", unit: "%", limit: 100 };
+
+export const INSTANCE_LIMIT: ActLimit = { label: "busiest instance", unit: "%", limit: 100 };
+
+export function memoryLimit(limit: number): ActLimit {
+  return { label: "memory growth", unit: "entries", limit };
+}
+
+export const COST_GROWTH_LIMIT: ActLimit = {
+  label: "cost of a request at the larger size",
+  unit: "times",
+  limit: 2,
+};
 
 export function bytesLimit(limit: number): ActLimit {
   return { label: "read per request", unit: "bytes", limit };
@@ -56,13 +77,19 @@ export function costLimit(limit: number): ActLimit {
 }
 
 /** Every limit of an act. */
-export function limitsOf<Service, People>(act: Act<Service, People>): ActLimit[] {
-  const { maxBytesPerRequest, maxDollarsPerMillion, limits = [] } = act;
+export function limitsOf<Service, People>(
+  act: Act<Service, People>,
+  isStrict: boolean,
+): ActLimit[] {
+  const { maxBytesPerRequest, maxDollarsPerMillion, maxMemoryGrowth, limits = [] } = act;
   return [
     latencyLimit(act),
     LOAD_LIMIT,
+    ...(isStrict ? [INSTANCE_LIMIT] : []),
     ...limits.map(({ label, unit, limit }) => ({ label, unit, limit })),
     ...(maxBytesPerRequest === undefined ? [] : [bytesLimit(maxBytesPerRequest)]),
     ...(maxDollarsPerMillion === undefined ? [] : [costLimit(maxDollarsPerMillion)]),
+    ...(maxMemoryGrowth === undefined ? [] : [memoryLimit(maxMemoryGrowth)]),
+    ...(act.secondSize === undefined ? [] : [COST_GROWTH_LIMIT]),
   ];
 }

@@ -5,6 +5,7 @@ import { percentile } from "../percentile.ts";
 import type { LoggedRequest } from "../request.ts";
 import type { Users, WrongAnswer } from "../system.ts";
 import { bytesLimit, costLimit, latencyLimit, LOAD_LIMIT, type Act } from "./act.ts";
+import { busiestInstance, worstLeak } from "./measure-instances.ts";
 import type { PlayedAct } from "./play-act.ts";
 
 /** What an act is judged by. */
@@ -59,11 +60,17 @@ export function measureAct<Service, People extends Users>(
     underLoad: [
       { ...measureOf(latencyLimit(act), p99Ms), where: slowest },
       { ...measureOf(LOAD_LIMIT, 100 * load), where: hottest.name },
-      ...limits.map((limit) => measureOf(limit, limit.measure({ world, users }))),
+      ...(played.isStrict ? [busiestInstance(played)] : []),
+      ...limits.map((limit) => {
+        const value = limit.measure({ world, users });
+        const causes = value > limit.limit ? limit.explain?.({ world, users }) : undefined;
+        return { ...measureOf(limit, value), ...(causes && { causes: [...causes] }) };
+      }),
     ],
     perRequest: [
       ...(maxBytes === undefined ? [] : [measureOf(bytesLimit(maxBytes), bytes / sent.length)]),
       ...(maxDollars === undefined ? [] : [measureOf(costLimit(maxDollars), cost)]),
+      ...(act.maxMemoryGrowth === undefined ? [] : [worstLeak(played.memory, act.maxMemoryGrowth)]),
     ],
     wrongAnswers: [...users.wrongAnswers()],
   };

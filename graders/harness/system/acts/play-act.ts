@@ -1,14 +1,18 @@
 import type { SeededRandom } from "../../../kit/seeded-random.ts";
 import { Violation } from "../../violation.ts";
 import { describeCause } from "../cause.ts";
-import { DEFAULT_MODEL } from "../model.ts";
+import { MemoryGrowth } from "../memory/memory-growth.ts";
+import { DEFAULT_MODEL, type Model } from "../model.ts";
 import type { Data, Deployed, Scene, Users } from "../system.ts";
 import { World } from "../world.ts";
 import type { Act } from "./act.ts";
 
 const DEFAULT_WARM_UP_MS = 1_000;
 /** The resolution of a report's charts. */
-export const SAMPLE_MS = 250;
+const SAMPLE_MS = 250;
+/** An act that takes longer gets a fixed number of samples instead. */
+const LONG_ACT_MS = 40_000;
+const SAMPLES_OF_LONG_ACT = 40;
 
 /** A finished run of an act. Its times are the world's. */
 export interface PlayedAct<Service, People> extends Scene<Service, People> {
@@ -16,8 +20,13 @@ export interface PlayedAct<Service, People> extends Scene<Service, People> {
   /** The measured part. */
   readonly fromMs: number;
   readonly toMs: number;
+  readonly sampleMs: number;
   /** The queue's backlog at the end of each sample. */
   readonly backlogs: readonly number[];
+  /** What was handled in the measured part, by instance and origin. */
+  readonly handled: ReadonlyMap<string, ReadonlyMap<string, number>>;
+  readonly memory: MemoryGrowth;
+  readonly isStrict: boolean;
 }
 
 /** How one act is played. */
@@ -25,6 +34,8 @@ export interface Performance<Service, People> {
   readonly loaded: Scene<Service, People>;
   readonly seed: number;
   readonly amount: number;
+  /** Default 1. */
+  readonly size?: number;
   readonly announce?: ((text: string) => void) | undefined;
 }
 
@@ -61,21 +72,45 @@ export async function loadData<Service, People extends Users>(
 export async function playAct<Service, People extends Users>(
   system: Deployed<Service, People>,
   act: Act<Service, People>,
-  { loaded, seed, amount, announce }: Performance<Service, People>,
+  { loaded, seed, amount, size = 1, announce }: Performance<Service, People>,
 ): Promise<PlayedAct<Service, People>> {
   const { warmUpMs = DEFAULT_WARM_UP_MS, endMs, settleMs = 0 } = act;
-  const model = { ...DEFAULT_MODEL, ...system.model, ...act.model };
+  const model = atSize({ ...DEFAULT_MODEL, ...system.model, ...act.model }, size);
   const world = new World<Service>(system, { model, seed, hopMs, announce }, loaded.world);
   const users = system.users(world, loaded.users);
   const startMs = world.nowMs;
-  world.datacenter.network.limitedFromMs = startMs + warmUpMs;
+  const [fromMs, toMs] = [startMs + warmUpMs, startMs + endMs];
+  const { datacenter } = world;
+  datacenter.network.limitedFromMs = fromMs;
+  const handled = new Map<string, Map<string, number>>();
+  datacenter.runtime.onHandle = (instance, origin) => {
+    if (world.nowMs < fromMs || world.nowMs >= toMs) return;
+    const counts = handled.get(instance) ?? new Map<string, number>();
+    handled.set(instance, counts.set(origin, (counts.get(origin) ?? 0) + 1));
+  };
+  const sampleMs = endMs > LONG_ACT_MS ? Math.floor(endMs / SAMPLES_OF_LONG_ACT) : SAMPLE_MS;
   const backlogs: number[] = [];
-  for (let atMs = SAMPLE_MS; atMs <= endMs; atMs += SAMPLE_MS) {
-    world.after(atMs, () => backlogs.push(world.datacenter.queue.backlog));
+  const memory = new MemoryGrowth();
+  for (let atMs = sampleMs; atMs <= endMs; atMs += sampleMs) {
+    world.after(atMs, () => {
+      backlogs.push(datacenter.queue.backlog);
+      if (act.maxMemoryGrowth !== undefined)
+        memory.sample(datacenter.live, atMs <= endMs / 2 ? "first" : "second");
+    });
   }
-  world.after(0, () => act.play({ world, users, amount }));
+  world.after(0, () => act.play({ world, users, amount: amount * size }));
   await world.run(endMs + settleMs);
-  return { world, users, startMs, fromMs: startMs + warmUpMs, toMs: startMs + endMs, backlogs };
+  const { isStrict = false } = system;
+  return { world, users, startMs, fromMs, toMs, sampleMs, backlogs, handled, memory, isStrict };
+}
+
+function atSize(model: Model, size: number): Model {
+  return {
+    ...model,
+    size: model.size * size,
+    instances: model.instances * size,
+    shards: model.shards * size,
+  };
 }
 
 /** 0.6 ms on average, with a long tail. */

@@ -5,7 +5,7 @@ import { percentile } from "../percentile.ts";
 import type { LoggedRequest } from "../request.ts";
 import { actFlows } from "./act-flows.ts";
 import { latencyOf, rounded, type Measured } from "./measure-act.ts";
-import { SAMPLE_MS, type PlayedAct } from "./play-act.ts";
+import type { PlayedAct } from "./play-act.ts";
 
 const MAX_SPANS = 6;
 const MAX_EVENTS = 20;
@@ -82,12 +82,12 @@ function followRequest(request: LoggedRequest, calls: readonly Call[]): SlowRequ
 }
 
 function seriesOf<Service, People>(
-  { world, startMs, backlogs }: PlayedAct<Service, People>,
+  { world, startMs, sampleMs, backlogs }: PlayedAct<Service, People>,
   { hottest }: Measured,
 ): ActReport["series"] {
   const samples = backlogs.map((backlog) => ({ backlog, units: 0, latencies: [] as number[] }));
   const sampleAt = (ms: number): (typeof samples)[number] | undefined =>
-    samples[Math.floor((ms - startMs) / SAMPLE_MS)];
+    samples[Math.floor((ms - startMs) / sampleMs)];
   for (const request of world.balancer.requests) {
     if (request.isAnswered || !request.mayFail) {
       sampleAt(request.startMs)?.latencies.push(latencyOf(request));
@@ -98,11 +98,11 @@ function seriesOf<Service, People>(
     if (sample !== undefined) sample.units += units;
   }
   return samples.map(({ backlog, units, latencies }, index) => ({
-    atMs: index * SAMPLE_MS,
+    atMs: index * sampleMs,
     requests: latencies.length,
     p50Ms: rounded(percentile(latencies, 0.5)),
     p99Ms: rounded(percentile(latencies, 0.99)),
-    load: rounded((1_000 * units) / SAMPLE_MS / hottest.unitsPerSecond) ?? 0,
+    load: rounded((1_000 * units) / sampleMs / hottest.unitsPerSecond) ?? 0,
     backlog,
   }));
 }

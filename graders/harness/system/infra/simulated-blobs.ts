@@ -8,11 +8,17 @@ const LATENCY_MS = 100;
 
 /** An object store: durable, slow, and good for few calls. */
 export class SimulatedBlobs {
-  readonly node = new Node("blobs", "blobs", CALLS_PER_SECOND, LATENCY_MS);
+  readonly node: Node;
   readonly #blobs: Map<string, Blob>;
   readonly #wiring: Wiring;
 
   constructor(wiring: Wiring, original?: SimulatedBlobs) {
+    this.node = new Node(
+      "blobs",
+      "blobs",
+      CALLS_PER_SECOND * wiring.runtime.model.size,
+      LATENCY_MS,
+    );
     this.#wiring = wiring;
     this.#blobs = new Map(original && original.#blobs);
   }

@@ -14,12 +14,13 @@ interface Subscription {
 
 /** Publish and subscribe. In an outage, as when Redis drops its subscribers, nobody is told. */
 export class SimulatedBus {
-  readonly node = new Node("bus", "bus", DELIVERIES_PER_SECOND);
+  readonly node: Node;
   losesUntilMs = 0;
   readonly #channels = new Map<string, Set<Subscription>>();
   readonly #wiring: Wiring;
 
   constructor(wiring: Wiring) {
+    this.node = new Node("bus", "bus", DELIVERIES_PER_SECOND * wiring.runtime.model.size);
     this.#wiring = wiring;
   }
 
@@ -48,7 +49,10 @@ export class SimulatedBus {
             const subscription = { instance, listener };
             const all = this.#channels.get(channel) ?? new Set();
             this.#channels.set(channel, all.add(subscription));
-            return () => void all.delete(subscription);
+            instance.subscriptions += 1;
+            return () => {
+              if (all.delete(subscription)) instance.subscriptions -= 1;
+            };
           },
         });
       },
@@ -71,7 +75,9 @@ export class SimulatedBus {
           const text = `${isLost ? "LOST: " : ""}${call.key} ${formatValue(body)}`;
           return { from: "bus", lane: instance.name, kind: isLost ? "lost" : "message", text };
         });
-        if (!isLost) instance.enter(SUBSCRIBER, () => listener(body));
+        if (isLost) return;
+        runtime.onHandle?.(instance.name, SUBSCRIBER.origin);
+        instance.enter(SUBSCRIBER, () => listener(body));
       });
     }
   }

@@ -10,13 +10,13 @@ const KEYS_PER_SECOND = 10_000;
 
 /** A cache on two nodes. It evicts nothing. */
 export class SimulatedCache {
-  readonly nodes: readonly Node[] = [1, 2].map(
-    (number) => new Node(`cache ${number}`, "cache", KEYS_PER_SECOND),
-  );
+  readonly nodes: readonly Node[];
   readonly entries: Map<string, { readonly value: string; readonly untilMs: number }>;
   readonly #wiring: Wiring;
 
   constructor(wiring: Wiring, original?: SimulatedCache) {
+    const keysPerSecond = KEYS_PER_SECOND * wiring.runtime.model.size;
+    this.nodes = [1, 2].map((number) => new Node(`cache ${number}`, "cache", keysPerSecond));
     this.#wiring = wiring;
     this.entries = new Map(original?.entries);
   }

@@ -1,5 +1,5 @@
 import type { Queue } from "../../../kit/infra.ts";
-import { formatValue, type Cause } from "../cause.ts";
+import { formatValue } from "../cause.ts";
 import type { Instance } from "../instance.ts";
 import { UNIT_BYTES } from "../model.ts";
 import { Node } from "../network.ts";
@@ -17,7 +17,7 @@ interface Message {
 
 /** Hands each message to the least busy instance, until one has handled it. */
 export class SimulatedQueue {
-  readonly node = new Node("queue", "queue", MESSAGES_PER_SECOND);
+  readonly node: Node;
   /** Delayed, waiting or running. */
   readonly #unfinished = new Set<Message>();
   /** The messages that have come due. The first `#started` have been handed out. */
@@ -28,6 +28,7 @@ export class SimulatedQueue {
   #turn = 0;
 
   constructor(wiring: Wiring, instances: () => readonly Instance[], original?: SimulatedQueue) {
+    this.node = new Node("queue", "queue", MESSAGES_PER_SECOND * wiring.runtime.model.size);
     this.#wiring = wiring;
     this.#instances = instances;
     for (const { body, dueMs } of original === undefined ? [] : original.#unfinished) {
@@ -90,7 +91,7 @@ export class SimulatedQueue {
     const { loop } = this.#wiring.runtime;
     const message = { body, dueMs: loop.nowMs + delayMs };
     this.#unfinished.add(message);
-    loop.after(delayMs, () => {
+    loop.afterOnClock(delayMs, () => {
       this.#due.push(message);
       this.dispatch();
     });
@@ -99,24 +100,16 @@ export class SimulatedQueue {
   #run(instance: Instance, message: Message): void {
     const { runtime } = this.#wiring;
     const { body } = message;
-    const cause: Cause = { origin: "onMessage", input: body, isOpen: true };
-    const finish = (): void => {
-      cause.isOpen = false;
-      instance.jobs -= 1;
-      instance.onCrash.delete(giveBack);
-      this.#unfinished.delete(message);
-      if (this.backlog > 0) runtime.loop.after(0, () => this.dispatch());
-    };
-    const giveBack = (): void => {
-      finish();
-      this.#offer(body, REDELIVERY_MS);
-    };
     instance.jobs += 1;
-    instance.onCrash.add(giveBack);
     runtime.record(() => {
       const text = `onMessage(${formatValue(body)})`;
       return { from: "queue", lane: instance.name, kind: "message", text };
     });
-    instance.invoke(cause, [body], finish, giveBack);
+    instance.handle("onMessage", body, (isDone) => {
+      instance.jobs -= 1;
+      this.#unfinished.delete(message);
+      if (this.backlog > 0) runtime.loop.after(0, () => this.dispatch());
+      if (!isDone) this.#offer(body, REDELIVERY_MS);
+    });
   }
 }

@@ -3,8 +3,6 @@ import { TIMER } from "../cause.ts";
 import type { Instance } from "../instance.ts";
 import type { Wiring } from "./wiring.ts";
 
-/** January 2027. As on a real clock, a time always has 13 digits. */
-const EPOCH_MS = 1_800_000_000_000;
 const TIMERS_PER_CALL = 2;
 
 /** The clock and the timers of all instances. */
@@ -19,10 +17,9 @@ export class SimulatedScheduler {
   clientOf(instance: Instance): Scheduler {
     const { runtime } = this.#wiring;
     const { loop } = runtime;
-    const epochMs = runtime.settings.live?.epochMs ?? EPOCH_MS;
     const maxTimers = TIMERS_PER_CALL * runtime.model.maxCalls;
     return {
-      now: () => epochMs + Math.floor(loop.nowMs),
+      now: () => runtime.clockMs,
       after: (delayMs, callback) => {
         const { cause } = runtime;
         this.#started += 1;
@@ -31,11 +28,19 @@ export class SimulatedScheduler {
           const actual = `more, the last of them for ${delayMs} ms, from ${cause.origin}`;
           runtime.failOnFlood("the number of timers", expected, actual);
         }
+        let isPending = true;
+        const end = (): void => {
+          if (isPending) instance.timers -= 1;
+          isPending = false;
+          cancel();
+        };
+        instance.timers += 1;
         // As with setTimeout, a timer takes at least 1 ms.
-        const timer = loop.after(Math.max(1, delayMs), () => {
+        const cancel = loop.afterOnClock(Math.max(1, delayMs), () => {
+          end();
           instance.enter(cause.isOpen ? cause : TIMER, callback);
         });
-        return () => loop.cancel(timer);
+        return end;
       },
     };
   }

@@ -1,4 +1,5 @@
 import type { Infra } from "../../../kit/infra.ts";
+import type { TransferRequest } from "../../../kit/provider.ts";
 import { contentOf } from "../blob.ts";
 import { formatValue } from "../cause.ts";
 
@@ -6,6 +7,8 @@ const MAX_VALUE_LENGTH = 16_384;
 const MAX_RANGE_ROWS = 200;
 const MAX_CHANGES = 100;
 const MAX_CACHE_KEYS = 1_000;
+/** In one batch, and in one read. */
+export const MAX_LOG_RECORDS = 500;
 const KEY = /^[ -~]{0,256}$/;
 
 /**
@@ -13,7 +16,7 @@ const KEY = /^[ -~]{0,256}$/;
  * a service may catch it by accident. Simulated and real back ends thus accept the same calls.
  */
 export function withChecks(infra: Infra, onMisuse: (error: Error) => void): Infra {
-  const { db, cache, queue, bus, blobs, scheduler } = infra;
+  const { db, cache, queue, bus, blobs, log, provider, scheduler } = infra;
   const refuse = (call: string, rule: string): never => {
     const error = new RangeError(`${call}: ${rule}`);
     onMisuse(error);
@@ -43,6 +46,21 @@ export function withChecks(infra: Infra, onMisuse: (error: Error) => void): Infr
     const range =
       max < Infinity ? `${min} to ${max}` : min > -Infinity ? `at least ${min}` : "a number";
     refuse(call, `${name} must be ${range}, not ${String(value)}`);
+  };
+  const checkInteger = (
+    call: string,
+    name: string,
+    value: number,
+    min: number,
+    max?: number,
+  ): void => {
+    checkNumber(call, name, value, min, max);
+    if (!Number.isSafeInteger(value)) refuse(call, `${name} must be an integer, not ${value}`);
+  };
+  const checkTransfer = (call: string, request: TransferRequest): void => {
+    checkKey(call, request.reference);
+    checkKey(call, request.idempotencyKey);
+    checkInteger(call, "cents", request.cents, 1);
   };
   return {
     ...infra,
@@ -120,6 +138,35 @@ export function withChecks(infra: Infra, onMisuse: (error: Error) => void): Infr
       get(name) {
         checkKey("blobs.get", name);
         return blobs.get(name);
+      },
+    },
+    log: {
+      partitions: log.partitions,
+      append(key, body) {
+        checkKey("log.append", key);
+        checkValue("log.append", body);
+        return log.append(key, body);
+      },
+      read(partition, range) {
+        checkInteger("log.read", "the partition", partition, 0, log.partitions - 1);
+        checkInteger("log.read", "from", range.from, 0);
+        checkInteger("log.read", "limit", range.limit, 1, MAX_LOG_RECORDS);
+        return log.read(partition, range);
+      },
+    },
+    provider: {
+      charge(request) {
+        checkTransfer("provider.charge", request);
+        checkKey("provider.charge", request.card);
+        return provider.charge(request);
+      },
+      refund(request) {
+        checkTransfer("provider.refund", request);
+        return provider.refund(request);
+      },
+      transfers(reference) {
+        checkKey("provider.transfers", reference);
+        return provider.transfers(reference);
       },
     },
     scheduler: {

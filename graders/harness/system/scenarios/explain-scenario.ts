@@ -3,6 +3,8 @@ import type { Explained } from "../../sim/explain-failure.ts";
 import { FAULT_TEXTS } from "../fault.ts";
 import type { Users } from "../system.ts";
 import { findFailure, type Found } from "./find-failure.ts";
+import { describeHardship, type Hardship } from "./hardship.ts";
+import { milderThan } from "./list-hardships.ts";
 import { playScenario, type Stage } from "./play-scenario.ts";
 import type { Scenario } from "./scenario.ts";
 import { tellingRows } from "./telling-rows.ts";
@@ -15,8 +17,14 @@ export async function explainScenario<Service, People extends Users>(
 ): Promise<Explained | undefined> {
   const first = await findFailure(stage, failed);
   if (first === undefined) return undefined;
-  const { scenario, fault, error } = await shrink(stage, first, isLate);
-  const input = { ...scenario, ...(fault && { fault: { kind: fault.kind, index: fault.index } }) };
+  const shrunk = await shrink(stage, first, isLate);
+  const { scenario, fault, error } = shrunk;
+  const hardship = shrunk.hardship && (await mildest(stage, shrunk, shrunk.hardship));
+  const input = {
+    ...scenario,
+    ...(fault && { fault: { kind: fault.kind, index: fault.index } }),
+    ...(hardship && { hardship }),
+  };
   const played = await playScenario(stage, input, true);
   const { rows, hidden } = tellingRows(played);
   const { model } = played.world.datacenter.runtime;
@@ -25,7 +33,10 @@ export async function explainScenario<Service, People extends Users>(
   const story: Trace = {
     setting: instances.length === 1 ? "1 instance" : "2 instances",
     steps: formatSteps(scenario),
-    faults: fault === undefined ? [] : [`one ${fault.target} ${FAULT_TEXTS[fault.kind]}`],
+    faults: [
+      ...(fault === undefined ? [] : [`one ${fault.target} ${FAULT_TEXTS[fault.kind]}`]),
+      ...(hardship === undefined ? [] : describeHardship(hardship)),
+    ],
     lanes: [...new Set(["client", ...instances, ...used])],
     rows,
     hidden,
@@ -44,6 +55,18 @@ async function shrink<Service, People extends Users>(
     if (simpler !== undefined) return await shrink(stage, simpler, isLate);
   }
   return found;
+}
+
+async function mildest<Service, People extends Users>(
+  stage: Stage<Service, People>,
+  found: Found,
+  needed: Hardship,
+): Promise<Hardship> {
+  for (const hardship of milderThan(needed)) {
+    const { failure } = await playScenario(stage, { ...found.scenario, hardship });
+    if (failure?.kind === found.kind) return await mildest(stage, found, hardship);
+  }
+  return needed;
 }
 
 function* simplerThan({ steps, jitter }: Scenario): Generator<Scenario> {

@@ -1,26 +1,36 @@
 import { READ_FAULTS, REPLY_FAULTS, WRITE_FAULTS, type Fault, type FaultKind } from "../fault.ts";
 import type { Users } from "../system.ts";
+import type { Hardship } from "./hardship.ts";
+import { listHardships } from "./list-hardships.ts";
 import { playScenario, type Played, type Stage } from "./play-scenario.ts";
 import type { Scenario } from "./scenario.ts";
 
 const DEFAULT_MAX_FAULTS = 150;
+/** The calls whose message, record or webhook can be delivered twice. */
+const DELIVERING_CALLS = new Set([
+  "queue.send",
+  "log.append",
+  "provider.charge",
+  "provider.refund",
+]);
 
 /** A fault, and the kind of call or reply that it hits: `db.write`, `create`. */
 interface AimedFault extends Fault {
   readonly target: string;
 }
 
-/** A run that fails, with the fault that it needs, if any. */
+/** A run that fails, with the fault or hardship that it needs, if any. */
 export interface Found {
   readonly scenario: Scenario;
   readonly fault: AimedFault | undefined;
+  readonly hardship?: Hardship;
   readonly error: unknown;
   readonly kind: string;
 }
 
 /**
- * Runs a scenario as it is, then once for each fault at each call that it made, until a run fails.
- * With `like`, it looks only for that kind of failure, and tries only that kind of fault.
+ * Runs a scenario as it is, then once for each fault at each call that it made, and then with each
+ * hardship, until a run fails. With `like`, it looks only for that kind of failure and cause.
  */
 export async function findFailure<Service, People extends Users>(
   stage: Stage<Service, People>,
@@ -40,7 +50,17 @@ export async function findFailure<Service, People extends Users>(
     const found = judge(await playScenario(stage, { ...scenario, fault }), fault);
     if (found !== undefined) return found;
   }
+  if (stage.system.isStrict !== true) return undefined;
+  for (const hardship of listHardships(scenario, calm, stage.scenarios.history)) {
+    if (like !== undefined && !areAlike(hardship, like.hardship)) continue;
+    const found = judge(await playScenario(stage, { ...scenario, hardship }));
+    if (found !== undefined) return { ...found, hardship };
+  }
   return undefined;
+}
+
+function areAlike(a: Hardship, b: Hardship | undefined): boolean {
+  return b !== undefined && a.history === b.history && a.waits === b.waits;
 }
 
 /**
@@ -60,7 +80,7 @@ function faultsIn<Service>({ world, endingAtMs }: Played<Service>): AimedFault[]
     if (sentMs >= endingAtMs) break;
     const kinds = writes ? WRITE_FAULTS : READ_FAULTS;
     const same = `${cause.origin} ${JSON.stringify(cause.input)} ${name} ${key}`;
-    add(same, name, index, name === "queue.send" ? [...kinds, "duplicate"] : kinds);
+    add(same, name, index, DELIVERING_CALLS.has(name) ? [...kinds, "duplicate"] : kinds);
   }
   for (const { method, args, index, startMs } of world.balancer.requests) {
     if (startMs < endingAtMs) add(`${method} ${JSON.stringify(args)}`, method, index, REPLY_FAULTS);

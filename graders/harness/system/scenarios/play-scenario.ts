@@ -7,10 +7,11 @@ import { DEFAULT_MODEL, type Model } from "../model.ts";
 import { describeWrongAnswer, type Deployed, type Users } from "../system.ts";
 import { World } from "../world.ts";
 import type { Scenario, Scenarios } from "./scenario.ts";
+import { scheduleSteps, type Schedule } from "./schedule-steps.ts";
 
-const OPENING_MS = 1_000;
 const JITTER_MS = [1, 1, 5, 30];
-const SMALL: Partial<Model> = { shards: 1, replicaLagMs: 500, tries: 6, maxCalls: 20_000 };
+const SMALL: Partial<Model> = { shards: 1, replicaLagMs: 500, logPartitions: 2, tries: 6 };
+const MAX_CALLS = 20_000;
 
 /** A family of scenarios on one service, and the rules that they check. */
 export interface Stage<Service, People extends Users> {
@@ -20,10 +21,8 @@ export interface Stage<Service, People extends Users> {
 }
 
 /** A finished run of a scenario. */
-export interface Played<Service> {
+export interface Played<Service> extends Schedule {
   readonly world: World<Service>;
-  /** When the ending began. */
-  readonly endingAtMs: number;
   readonly failure: PlayFailure | undefined;
 }
 
@@ -37,16 +36,18 @@ interface PlayFailure {
   readonly about?: unknown;
 }
 
-/** Runs a scenario once, with its fault if it has one. */
+/** Runs a scenario once, with its fault or hardship if it has one. */
 export async function playScenario<Service, People extends Users>(
   { system, scenarios, rules }: Stage<Service, People>,
-  { steps, jitter, fault }: Scenario,
+  scenario: Scenario,
   isTraced = false,
 ): Promise<Played<Service>> {
   forgetPrinted();
-  const { instances = 2, opening, settleMs, ending, endingMs = 0 } = scenarios;
+  const { jitter, fault, hardship } = scenario;
+  const { instances = 2, endingMs = 0 } = scenarios;
+  const maxCalls = hardship === undefined ? MAX_CALLS : DEFAULT_MODEL.maxCalls;
   const world = new World<Service>(system, {
-    model: { ...DEFAULT_MODEL, ...system.model, ...SMALL, instances },
+    model: { ...DEFAULT_MODEL, ...system.model, ...SMALL, instances, maxCalls },
     seed: jitter,
     hopMs: jitter === 0 ? () => 1 : jitteredHopMs,
     fault,
@@ -54,23 +55,13 @@ export async function playScenario<Service, People extends Users>(
     announce: handlerWatcher(),
   });
   const scene = { world, users: system.users(world, undefined) };
-  world.after(0, () => opening?.(scene));
-  let atMs = opening === undefined ? 0 : OPENING_MS;
-  for (const step of steps) {
-    if (typeof step === "number") atMs += step;
-    else {
-      const [name = "", instance = "1"] = step.split("@");
-      world.after(atMs, () => scenarios.steps[name]?.({ ...scene, via: Number(instance) - 1 }));
-    }
-  }
-  const endingAtMs = atMs + settleMs;
-  world.after(endingAtMs, () => ending?.(scene));
+  const schedule = scheduleSteps(scene, scenarios, scenario);
   try {
-    await world.run(endingAtMs + endingMs);
+    await world.run(schedule.endingAtMs + endingMs);
   } catch (error) {
-    return { world, endingAtMs, failure: { error, kind: "error", atMs: Infinity } };
+    return { world, ...schedule, failure: { error, kind: "error", atMs: Infinity } };
   }
-  return { world, endingAtMs, failure: unanswered(world) ?? brokenRule(scene.users, rules) };
+  return { world, ...schedule, failure: unanswered(world) ?? brokenRule(scene.users, rules) };
 }
 
 function jitteredHopMs(random: SeededRandom): number {

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import type { Fault } from "../fault.ts";
 import type { Scene } from "../system.ts";
+import type { Hardship } from "./hardship.ts";
 
 const DEFAULT_MAX_STEPS = 5;
 const DEFAULT_PAUSES_MS = [0, 10, 100, 100, 1_500];
@@ -12,7 +13,7 @@ export type Story<Name extends string = string> = readonly (Name | `${Name}@2` |
 export interface Scenarios<Service, People, Name extends string> {
   /** Default 2. */
   readonly instances?: 1 | 2;
-  /** Whether each scenario is run again with a fault at every call and reply. Default true. */
+  /** Whether each scenario is run again with each fault and each hardship. Default true. */
   readonly faults?: boolean;
   /** The most faults that are tried in one scenario, default 150. Repeats of a call are the first to go. */
   readonly maxFaults?: number;
@@ -28,6 +29,15 @@ export interface Scenarios<Service, People, Name extends string> {
   readonly pausesMs?: readonly number[];
   /** Scenarios that are always played, for what chance would miss. */
   readonly stories?: readonly Story<NoInfer<Name>>[];
+  /** The long history that is put before the last step of each story. */
+  readonly history?: {
+    /** Each is repeated in a run of its own. By default, the story's steps that store something. */
+    readonly steps?: readonly NoInfer<Name>[];
+    /** Default 260. */
+    readonly length?: number;
+    /** Default 40. */
+    readonly gapMs?: number;
+  };
   /** The time between the last step and the ending. Faults fall before the ending. */
   readonly settleMs: number;
   /** Asks whatever shows the final state. */
@@ -43,6 +53,8 @@ export interface Scenario {
   readonly jitter: number;
   /** Only in a shrunk failure. Without it, every fault is tried. */
   readonly fault?: Fault | undefined;
+  /** Only in a shrunk failure, in place of a fault. */
+  readonly hardship?: Hardship | undefined;
 }
 
 /** Random scenarios. They do not shrink here: a smaller one needs its fault found again. */

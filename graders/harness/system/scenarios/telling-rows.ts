@@ -15,7 +15,7 @@ export function tellingRows<Service>({
 }: Played<Service>): Pick<Trace, "rows" | "hidden"> {
   const { requests } = world.balancer;
   const untilMs = Math.round(failure?.atMs ?? Infinity);
-  const all = (world.datacenter.runtime.trace ?? []).filter(({ row }) => row.at <= untilMs);
+  const all = (world.datacenter.runtime.trace ?? []).filter(({ atMs }) => atMs <= untilMs);
   const failing = requests.find((request) => request === failure?.about)?.cause;
   const routine = routineCauses(requests);
   for (const { row, cause } of all)
@@ -26,6 +26,7 @@ export function tellingRows<Service>({
   const polled = new Set<string>();
   const rows = all.flatMap((traced) => {
     const { row, cause } = traced;
+    if (traced.isRoutine && !essential.has(traced)) return [];
     if (cause !== undefined && routine.has(cause)) return [];
     const isPoll = row.kind === "message" && cause?.origin === "timer" && row.fault !== true;
     const what = `${row.from} ${row.lane} ${row.text}`;

@@ -1,0 +1,44 @@
+import type { Measure } from "../../../content/model/act-report.ts";
+import type { MemoryGrowth } from "../memory/memory-growth.ts";
+import { INSTANCE_LIMIT, memoryLimit } from "./act.ts";
+import type { PlayedAct } from "./play-act.ts";
+
+const MAX_CAUSES = 3;
+
+const count = (value: number): string => Math.round(value).toLocaleString("en");
+
+/** The mean load of the instance that handled most, and what it handled. */
+export function busiestInstance<Service, People>(played: PlayedAct<Service, People>): Measure {
+  const seconds = (played.toMs - played.fromMs) / 1_000;
+  const { instanceEventsPerSecond } = played.world.datacenter.runtime.model;
+  const [where = "i1", byOrigin = new Map<string, number>()] =
+    [...played.handled].sort((a, b) => totalOf(b[1]) - totalOf(a[1]))[0] ?? [];
+  const value = Math.round((100 * totalOf(byOrigin)) / seconds / instanceEventsPerSecond);
+  const causes = [...byOrigin]
+    .sort((a, b) => b[1] - a[1])
+    .slice(0, MAX_CAUSES)
+    .map(([origin, events]) => {
+      const what = origin === "subscriber" ? "bus messages" : `calls of ${origin}`;
+      return `${where} handled ${count(events / seconds)} ${what} a second`;
+    });
+  return { ...INSTANCE_LIMIT, value, where, ...(value > INSTANCE_LIMIT.limit && { causes }) };
+}
+
+/** How many entries the worst leak gained in the second half of the act. */
+export function worstLeak({ leaks }: MemoryGrowth, limit: number): Measure {
+  const [worst] = leaks;
+  if (worst === undefined) return { ...memoryLimit(limit), value: 0 };
+  const causes = leaks
+    .filter(({ instance, first, second }) => instance === worst.instance && second - first > limit)
+    .slice(0, MAX_CAUSES)
+    .map(
+      ({ instance, place, first, second }) =>
+        `${place} of ${instance} grew from ${count(first)} entries halfway to ${count(second)} at the end`,
+    );
+  const value = worst.second - worst.first;
+  return { ...memoryLimit(limit), value, where: worst.place, ...(value > limit && { causes }) };
+}
+
+function totalOf(counts: ReadonlyMap<string, number>): number {
+  return [...counts.values()].reduce((sum, events) => sum + events, 0);
+}

@@ -1,0 +1,21 @@
+import { VARIABLE_HOOK } from "../../../content/model/variable-hook.ts";
+
+/** A variable or private field that a service made while it booted. All that it keeps hangs on these. */
+export interface Variable {
+  readonly name: string;
+  readonly read: () => unknown;
+}
+
+const globals = globalThis as Record<string, unknown>;
+globals[VARIABLE_HOOK] = undefined;
+
+/** Adds the variables that `boot` declares. Only code that the grader has compiled reports any. */
+export function collectVariables<Result>(variables: Variable[], boot: () => Result): Result {
+  globals[VARIABLE_HOOK] = (name: string, read: Variable["read"]) =>
+    void variables.push({ name, read });
+  try {
+    return boot();
+  } finally {
+    globals[VARIABLE_HOOK] = undefined;
+  }
+}

@@ -1,0 +1,52 @@
+import type { Instance } from "../instance.ts";
+
+/** Text and bytes count as one entry for each of these. */
+const ENTRY_BYTES = 256;
+/** An object with more properties is a dictionary, whose properties are entries. */
+const MAX_RECORD_FIELDS = 16;
+
+/** How many entries an instance keeps, by where it keeps them. Unlike bytes, every engine agrees on these. */
+export function keptEntries(instance: Instance): Map<string, number> {
+  const seen = new Set<unknown>();
+  const kept = new Map([
+    ["pending timers", instance.timers],
+    ["subscriptions", instance.subscriptions],
+  ]);
+  const add = (place: string, value: unknown): void =>
+    void kept.set(place, (kept.get(place) ?? 0) + countEntries(value, seen));
+  for (const { name, read } of instance.variables) add(`the variable ${name}`, read());
+  for (const [name, value] of fieldsOf(instance.service ?? {})) add(`the field ${name}`, value);
+  return kept;
+}
+
+function countEntries(root: unknown, seen: Set<unknown>): number {
+  let entries = 0;
+  for (const waiting = [root]; waiting.length > 0;) {
+    const value = waiting.pop();
+    if (typeof value === "string") entries += Math.floor(value.length / ENTRY_BYTES);
+    if (typeof value !== "object" || value === null || seen.has(value)) continue;
+    seen.add(value);
+    if (ArrayBuffer.isView(value)) {
+      entries += Math.floor(value.byteLength / ENTRY_BYTES);
+      continue;
+    }
+    const isCollection = value instanceof Map || value instanceof Set || Array.isArray(value);
+    const members = isCollection ? membersOf(value) : fieldsOf(value).map(([, member]) => member);
+    if (isCollection || members.length > MAX_RECORD_FIELDS) entries += members.length;
+    for (const member of members) waiting.push(member);
+  }
+  return entries;
+}
+
+function membersOf(collection: Map<unknown, unknown> | Set<unknown> | unknown[]): unknown[] {
+  // A sparse array may be very long.
+  return Array.isArray(collection) ? Object.values(collection) : [...collection.values()];
+}
+
+/** Getters are not run, so that measuring changes nothing. */
+function fieldsOf(object: object): [string, unknown][] {
+  return Object.keys(object).map((key) => [
+    key,
+    Object.getOwnPropertyDescriptor(object, key)?.value,
+  ]);
+}

@@ -1,0 +1,70 @@
+import type { LoggedRequest } from "../request.ts";
+import type { Hardship } from "./hardship.ts";
+import type { Played } from "./play-scenario.ts";
+import type { Scenario, Scenarios } from "./scenario.ts";
+
+/** A client that polls sends hundreds of requests, and the first few of a method stand for all. */
+const REPLAYS_PER_METHOD = 3;
+const MAX_SINGLE_REPLAYS = 24;
+
+/** The hardships to try on a scenario, given its run without any. The simplest come first. */
+export function listHardships<Service>(
+  { steps, jitter }: Scenario,
+  calm: Played<Service>,
+  history: Scenarios<unknown, unknown, string>["history"],
+): Hardship[] {
+  const writes = durableWrites(calm);
+  const sentBefore = (before: number): number[] => {
+    const atMs = calm.steps.get(before)?.atMs ?? calm.endingAtMs;
+    return firstOfEachMethod(writes.filter(({ endMs }) => endMs < atMs)).map(({ index }) => index);
+  };
+  // Nothing can come between two steps that start together.
+  const gaps = [...calm.steps.keys()].filter((at) => typeof steps[at - 1] !== "string");
+  const places = [...gaps.filter((at) => calm.steps.get(at)!.atMs > 0), steps.length];
+  const single = places.flatMap((before) =>
+    sentBefore(before).map((index) => ({ before, replays: [index] })),
+  );
+  const writingSteps = [...calm.steps.values()]
+    .filter(({ requests }) => requests.some((request) => writes.includes(request)))
+    .map(({ name }) => name);
+  // A long history costs as much as all other faults together, so only the stories get one.
+  const repeated = jitter === 0 ? new Set(history?.steps ?? writingSteps) : [];
+  const last = places.at(-2) ?? steps.length;
+  return [
+    ...places.map((before) => ({ before, losesCache: true })),
+    ...single.slice(-MAX_SINGLE_REPLAYS),
+    ...places.map((before) => ({ before, waits: true })),
+    { before: steps.length, waits: true, losesCache: true, replays: sentBefore(steps.length) },
+    ...[...repeated].map((name) => {
+      return { before: last, history: name, losesCache: true, replays: sentBefore(last) };
+    }),
+  ];
+}
+
+/** The same hardship with one part less. */
+export function* milderThan(hardship: Hardship): Generator<Hardship> {
+  const { losesCache, replays = [] } = hardship;
+  if (losesCache === true) yield { ...hardship, losesCache: false };
+  for (const at of replays.keys()) yield { ...hardship, replays: replays.toSpliced(at, 1) };
+}
+
+/** The requests during which the service wrote to a part that outlives a crash. */
+function durableWrites<Service>({ world }: Played<Service>): LoggedRequest[] {
+  const causes = new Set(
+    world.datacenter.network.calls
+      .filter(({ writes, node }) => writes && node.part !== "cache" && node.part !== "bus")
+      .map(({ cause }) => cause),
+  );
+  return world.balancer.requests.filter(({ cause, hasSocket }) => causes.has(cause) && !hasSocket);
+}
+
+function firstOfEachMethod(requests: readonly LoggedRequest[]): LoggedRequest[] {
+  const argsByMethod = new Map<string, Set<string>>();
+  return requests.filter(({ method, args }) => {
+    const seen = argsByMethod.get(method) ?? new Set();
+    const text = JSON.stringify(args);
+    if (seen.has(text) || seen.size === REPLAYS_PER_METHOD) return false;
+    argsByMethod.set(method, seen.add(text));
+    return true;
+  });
+}

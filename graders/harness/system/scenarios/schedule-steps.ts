@@ -1,0 +1,96 @@
+import type { LoggedRequest } from "../request.ts";
+import type { Scene, Users } from "../system.ts";
+import { HISTORY_LENGTH, LONG_WAIT_DAYS, type Hardship } from "./hardship.ts";
+import type { Scenario, Scenarios } from "./scenario.ts";
+
+const OPENING_MS = 1_000;
+const HISTORY_GAP_MS = 40;
+const REPLAY_GAP_MS = 100;
+/** After a jump of the clock, leases and heartbeats get this long to be renewed. */
+const RECOVERY_MS = 3_000;
+const DAY_MS = 24 * 60 * 60 * 1_000;
+
+/** When the parts of a scenario happen. */
+export interface Schedule {
+  /** By their index in the scenario. Each step adds itself when it runs. */
+  readonly steps: ReadonlyMap<number, PlayedStep>;
+  readonly endingAtMs: number;
+}
+
+interface PlayedStep {
+  readonly name: string;
+  readonly atMs: number;
+  readonly requests: readonly LoggedRequest[];
+}
+
+/** Schedules the opening, the steps, the hardship and the ending of a scenario. */
+export function scheduleSteps<Service, People extends Users>(
+  scene: Scene<Service, People>,
+  family: Scenarios<Service, People, string>,
+  { steps, hardship }: Scenario,
+): Schedule {
+  const { world } = scene;
+  const { opening, settleMs, ending } = family;
+  const played = new Map<number, PlayedStep>();
+  world.after(0, () => opening?.(scene));
+  let atMs = opening === undefined ? 0 : OPENING_MS;
+  for (const [index, step] of steps.entries()) {
+    if (hardship?.before === index) atMs = scheduleHardship(scene, family, hardship, atMs);
+    if (typeof step === "number") {
+      atMs += step;
+      continue;
+    }
+    const [name = "", instance = "1"] = step.split("@");
+    world.after(atMs, () => {
+      const { requests } = world.balancer;
+      const sent = requests.length;
+      family.steps[name]?.({ ...scene, via: Number(instance) - 1 });
+      played.set(index, { name, atMs: world.nowMs, requests: requests.slice(sent) });
+    });
+  }
+  if (hardship?.before === steps.length)
+    atMs = scheduleHardship(scene, family, hardship, atMs + settleMs);
+  world.after(atMs + settleMs, () => ending?.(scene));
+  return { steps: played, endingAtMs: atMs + settleMs };
+}
+
+/** @returns the time at which the hardship is over */
+function scheduleHardship<Service, People extends Users>(
+  scene: Scene<Service, People>,
+  family: Scenarios<Service, People, string>,
+  { history, waits, losesCache, replays = [] }: Hardship,
+  fromMs: number,
+): number {
+  const { world, users } = scene;
+  const { length = HISTORY_LENGTH, gapMs = HISTORY_GAP_MS } = family.history ?? {};
+  let atMs = fromMs;
+  const then = (action: () => void, pauseMs = 0): void => {
+    world.after(atMs, action);
+    atMs += pauseMs;
+  };
+  if (history !== undefined) {
+    const { runtime } = world.datacenter;
+    then(() => world.announce(`${history}, ${length} times (not shown)`));
+    then(() => (runtime.isRoutine = true));
+    for (let turn = 0; turn < length; turn += 1)
+      then(() => family.steps[history]?.({ ...scene, via: turn % runtime.model.instances }), gapMs);
+    then(() => (runtime.isRoutine = false));
+  }
+  if (waits === true) {
+    // Nothing may be waiting for a deadline when the clock jumps.
+    atMs += family.settleMs;
+    then(() => world.skipTime(LONG_WAIT_DAYS * DAY_MS, `${LONG_WAIT_DAYS} days pass`), RECOVERY_MS);
+  }
+  if (losesCache === true) then(() => world.emptyCache());
+  for (const index of replays) {
+    then(() => {
+      // `kata debug` may play a recorded scenario on changed code, which causes fewer requests.
+      const request = world.balancer.requests[index];
+      if (request === undefined) return;
+      world.announce(`a late copy of an earlier ${request.method}`);
+      if (users.replay === undefined) world.balancer.send(request.method, request.args, {});
+      else users.replay(request);
+    }, REPLAY_GAP_MS);
+  }
+  return atMs;
+}
