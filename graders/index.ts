@@ -16,6 +16,7 @@ export {
   referenceHash,
   specHash,
 } from "./content/catalog/hash/spec-hash.ts";
+export { readRound } from "./content/catalog/read-round.ts";
 export { readLevels } from "./content/catalog/levels/read-levels.ts";
 export { checkPackFiles } from "./content/catalog/packs/check-pack-files.ts";
 export { checkPack } from "./content/catalog/packs/check-pack.ts";

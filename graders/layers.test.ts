@@ -22,6 +22,7 @@ const STUB = "type:katas/OWN/stub.ts";
  */
 const MAY_IMPORT = {
   "katas/OWN/stub.ts": "type:kata/kit",
+  "katas/OWN/naive.ts": `${STUB} kata/kit`,
   "katas/OWN/examples.test.ts":
     "katas/OWN/stub.ts kata/kit kata/harness kata/harness/system vitest",
   "solutions/OWN/*": `${STUB} kata/kit`,

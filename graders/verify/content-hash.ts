@@ -13,7 +13,7 @@ import { isLegacy } from "./remarks.ts";
 
 /**
  * Hashes the parts of a kata that a proof depends on: code, edits and their killers, rule numbers,
- * kind, levels and waivers. Prose, the engine, Node and the machine are excluded.
+ * kind, levels, round and waivers. Prose, the engine, Node and the machine are excluded.
  */
 export function contentHash(kata: Kata): string {
   const { root, paths, manifest } = kata;
@@ -33,6 +33,7 @@ export function contentHash(kata: Kata): string {
       properties,
       examples,
     ]),
+    round: manifest.round && [manifest.round.acts, manifest.round.keeps],
     ...(!isLegacy(kata) && { isStrict: true }),
     judgeVersion: manifest.judgeVersion,
     waivers: manifest.waivers.map(({ check, about }) => [releasedCheckId(check), about]),

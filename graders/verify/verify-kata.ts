@@ -31,6 +31,7 @@ import { points } from "./checks/points.ts";
 import { polish } from "./checks/polish.ts";
 import { requiredMistakes } from "./checks/required-mistakes.ts";
 import { rulesCovered } from "./checks/rules-covered.ts";
+import { scalingRound } from "./checks/scaling-round.ts";
 import { sizesReached } from "./checks/sizes-reached.ts";
 import { specDuration } from "./checks/spec-duration.ts";
 import { specIsQuick } from "./checks/spec-is-quick.ts";
@@ -215,7 +216,13 @@ async function checkByRunning(trial: Trial, base: string | undefined): Promise<R
     exampleFindings.length > 0 ? [] : await levels.find(trial, ran.evidence?.declared ?? []);
   return {
     ...ran,
-    found: [...ran.found, ...exampleFindings, ...levelFindings, ...(await benchLoads.find(trial))],
+    found: [
+      ...ran.found,
+      ...exampleFindings,
+      ...levelFindings,
+      ...(await scalingRound.find(trial, ran.evidence?.declared ?? [])),
+      ...(await benchLoads.find(trial)),
+    ],
   };
 }
 

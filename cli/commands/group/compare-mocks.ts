@@ -62,7 +62,9 @@ export function mocksText(
     .join("");
 }
 
-function titleOf({ format, kata, seed }: SharedMock): string {
+function titleOf({ format, kata, seed, isScaling }: SharedMock): string {
+  // Its points mean something else than those of a system that is built level by level.
+  if (isScaling === true) return `scaling round: ${kata}`;
   return `${format} round: ${kata}${seed === undefined ? "" : `, seed ${seed}`}`;
 }
 

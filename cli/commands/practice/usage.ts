@@ -125,7 +125,7 @@ export const REPAIR = {
 
 export const MOCK = {
   name: "mock",
-  summary: "hold a timed round: coding, repair or design",
+  summary: "timed round: coding, levels, repair, design, system",
   options: [
     {
       flags: "--format <format>",
@@ -134,7 +134,7 @@ export const MOCK = {
     },
     {
       flags: "--minutes <n>",
-      help: "45, 60 or 90, or 35 for design (default: 45; 90 for levels and system)",
+      help: "45, 60 or 90, or 35 for design (default: 45; 90 for levels). With 90, you build a system from scratch",
     },
     { flags: "--task <slug>", help: "this kata or system, as agreed in a group" },
     seedOption(
@@ -150,6 +150,7 @@ export const MOCK = {
   examples: [
     "kata mock",
     "kata mock --format levels --minutes 90",
+    "kata mock --format system --task twitter-service",
     "kata mock --done",
     "kata mock --format design --task twitter --level staff",
     "kata mock --format design --task uber --minutes 35 --plan",

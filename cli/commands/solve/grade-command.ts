@@ -10,6 +10,7 @@ import { gradeInLevels } from "../../../graders/practice/levels/grade-in-levels.
 import { openLevel } from "../../../graders/practice/levels/open-level.ts";
 import { appendReport } from "../../../graders/practice/record/history-file.ts";
 import { refuseInRepair } from "../../../graders/practice/repair/repair-folder.ts";
+import { refuseInRound } from "../../../graders/practice/scaling/scaling-folder.ts";
 import { locateAttempt } from "../../../graders/practice/workspace/locate-attempt.ts";
 import type { CliContext } from "../../context.ts";
 import { requireProof } from "../../flows/packs/require-proof.ts";
@@ -33,6 +34,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof GRADE>): Promise<
   const { only, runs, replay, budget = true, pins = true, json } = args;
   const { slug, file, workspace } = await locateAttempt(ctx, args.slug, args.file);
   refuseInRepair({ slug, file, workspace }, "grade");
+  refuseInRound({ slug, file, workspace }, "grade");
   const kata = loadKata(ctx, slug);
   await requireProof(ctx, kata, { isTrial: args.file !== undefined });
   const openBefore = openLevel(ctx, kata, file)?.level;

@@ -72,6 +72,9 @@ test("a whole system is a format, and a kata that is none is refused", async () 
   expect((await kata("mock", "--format", "system", "--task", "lru-cache")).stderr).toContain(
     "not a whole system",
   );
-  const round = JSON.parse((await kata("mock", "--format", "system", "--json")).stdout);
+  const round = JSON.parse(
+    (await kata("mock", "--format", "system", "--minutes", "90", "--json")).stdout,
+  );
   expect(round).toMatchObject({ task: "url-shortener-service", plannedMinutes: 90 });
+  expect(round).not.toHaveProperty("isScaling");
 });

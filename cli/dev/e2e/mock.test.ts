@@ -114,7 +114,8 @@ test("a typed answer survives a crash at the next question, and is not asked for
     above: () => undefined,
     close: () => undefined,
   });
-  const answer = (...typed: string[]) => askFollowUps(ctx, "lru-cache", user.dir, typing(...typed));
+  const answer = (...typed: string[]) =>
+    askFollowUps(ctx, ["Why?", "How?", "When?"], user.dir, typing(...typed));
   await expect(answer("one")).rejects.toThrow("killed");
   expect((await answer("two", "q")).map((it) => it.answer)).toEqual(["one", "two", ""]);
 });

@@ -9,6 +9,7 @@ import { gradeInLevels } from "../../../graders/practice/levels/grade-in-levels.
 import { appendReport } from "../../../graders/practice/record/history-file.ts";
 import { readRecords } from "../../../graders/practice/record/records.ts";
 import { refuseInRepair } from "../../../graders/practice/repair/repair-folder.ts";
+import { refuseInRound } from "../../../graders/practice/scaling/scaling-folder.ts";
 import { locateAttempt } from "../../../graders/practice/workspace/locate-attempt.ts";
 import type { CliContext } from "../../context.ts";
 import { isPlain } from "../../ui/terminal/marks.ts";
@@ -58,6 +59,7 @@ async function watchOne(
 ): Promise<WatchExit> {
   const { slug, file, workspace } = await locateAttempt(ctx, wanted, undefined, "watch");
   refuseInRepair({ slug, file, workspace }, "watch");
+  refuseInRound({ slug, file, workspace }, "watch");
   const kata = loadKata(ctx, slug);
   await requireProof(ctx, kata);
   const attempt = readRecords(ctx).of(slug).attempts.at(-1);

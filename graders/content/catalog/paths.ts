@@ -44,6 +44,7 @@ export function kataPaths(
     statement: join(kataDir, "README.md"),
     stub: join(kataDir, "stub.ts"),
     examples: join(kataDir, "examples.test.ts"),
+    naive: join(kataDir, "naive.ts"),
     solutionDir,
     reference: join(solutionDir, "solution.ts"),
     notes: join(solutionDir, "NOTES.md"),

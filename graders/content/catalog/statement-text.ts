@@ -51,6 +51,20 @@ export function rulesOf(statement: string): string {
   return `${title}\n\n${sections.filter((section) => !OVERVIEW.test(section)).join("")}`;
 }
 
+/** What a scaling round needs of a system's statement: the interface, the rules and these acts. */
+export function roundSectionsOf(statement: string, acts: readonly string[]): string {
+  const ifPlayed = (entry: string, act: string): string => (acts.includes(act) ? entry : "");
+  const sections = sectionsOf(statement);
+  return [
+    ...sections
+      .filter((section) => /^## Acts\s/.test(section))
+      .map((section) =>
+        section.replaceAll(/^- \*\*([\w-]+)\.\*\*.*\r?\n(?: .*\r?\n)*/gm, ifPlayed),
+      ),
+    ...sections.filter((section) => /^## (Interface|Contract|Shared rules)\s/.test(section)),
+  ].join("");
+}
+
 function sectionsOf(markdown: string): string[] {
   return markdown.split(/^(?=## )/m);
 }

@@ -64,6 +64,17 @@ export const KataLevel = z.strictObject({
 });
 export type KataLevel = z.infer<typeof KataLevel>;
 
+/** A system's 45-minute round, in which the candidate makes the service in `naive.ts` scale. */
+export const KataRound = z.strictObject({
+  /** What the interviewer asks for, in Markdown. */
+  task: z.string().min(1),
+  /** The acts that the naive service fails. Each earns an equal share of the points. */
+  acts: z.array(z.string()).min(1).max(3),
+  /** The properties that the naive service holds, and that a fix must not break. */
+  keeps: z.array(z.string()).min(1),
+});
+export type KataRound = z.infer<typeof KataRound>;
+
 /** The schema of `kata.json`. Points, rules and hints live where they are used. */
 export const KataManifest = z.strictObject({
   $schema: z.string().optional(),
@@ -90,6 +101,8 @@ export const KataManifest = z.strictObject({
   judgeVersion: z.literal([1, 2]).optional(),
   /** A level unlocks when the properties of all earlier levels hold. */
   levels: z.array(KataLevel).min(2).max(9).optional(),
+  /** Only for a system. */
+  round: KataRound.optional(),
   /** Names of the example tests that code with the right idea may still fail. */
   polishExamples: z.array(z.string()).optional(),
   /** The kata predates claims and stock mistakes, so the newer checks only produce remarks. */

@@ -9,6 +9,8 @@ export interface KataPaths {
   readonly statement: string;
   readonly stub: string;
   readonly examples: string;
+  /** The service that a scaling round starts from. Only a system with a `round` has this file. */
+  readonly naive: string;
   readonly solutionDir: string;
   readonly reference: string;
   readonly notes: string;

@@ -17,6 +17,11 @@ export const ROUND_ERRORS = {
     title: "This file is {what}, so kata {command} does not run it.",
     hint: "Use: kata practice repair {slug}{next}",
   },
+  "in-round": {
+    exit: EXIT.usage,
+    title: "This file belongs to a mock round, so kata {command} does not run it.",
+    hint: "To run the round's load on it: kata mock",
+  },
   "no-mock": {
     exit: EXIT.usage,
     title: "No mock round is under way.",

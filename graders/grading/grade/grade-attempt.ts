@@ -38,14 +38,14 @@ import {
 } from "./read-run.ts";
 import { renewToken } from "./renew-token.ts";
 import { encodeReplayToken, type ReplayToken } from "./replay-token.ts";
-import { type Requirements, withRequirements } from "./requirements.ts";
+import { type Requirements, type Scope, withRequirements } from "./requirements.ts";
 import { runPastPolish } from "./run-past-polish.ts";
 import { tailorAdvice, tailorTypeProblems } from "./tailor-advice.ts";
 
 /** The default seed of a grade, so that all candidates get the same inputs. */
 export const COMMON_SEED = 20_260_101;
 
-export interface GradeRequest {
+export interface GradeRequest extends Scope {
   readonly kata: Kata;
   readonly file: string;
   readonly kind?: SubjectKind;
@@ -58,8 +58,6 @@ export interface GradeRequest {
   readonly pins?: boolean;
   readonly replay?: string;
   readonly budget: boolean;
-  /** Judges only the levels up to this one. Budgets belong to the last. */
-  readonly level?: number | undefined;
   /** For grades that run side by side: less CPU time in all, but a little longer for each. */
   readonly savesCpu?: boolean;
   readonly signal?: AbortSignal;
@@ -80,11 +78,11 @@ export type GradeProgress =
  * @throws KataError when there is nothing to grade, our content is broken, or it was aborted.
  */
 export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> {
-  const { kata, level, warm = new WarmSpec() } = request;
+  const { kata, warm = new WarmSpec() } = request;
   // The worker boots while the attempt is read and checked.
   warm.prepareWorker();
   try {
-    return await withRequirements(kata, level, (it) => gradeAgainst({ ...request, warm }, it));
+    return await withRequirements(kata, request, (it) => gradeAgainst({ ...request, warm }, it));
   } finally {
     if (request.warm === undefined) await warm.close();
     else warm.prepareWorker();

@@ -8,27 +8,33 @@ import type { Kata } from "../../content/model/kata.ts";
 export interface Requirements {
   /** The path of the stub that it must match. */
   readonly stub: string;
-  /** The properties of the open levels; undefined when all are open. */
+  /** The properties to judge; undefined for all of them. */
   readonly properties: readonly string[] | undefined;
 }
 
-/**
- * Runs `work` with the requirements of the levels up to `level`, or of the whole kata without one.
- */
+/** The part of a kata that a grade judges. By default, that is the whole kata. */
+export interface Scope {
+  /** Only the levels up to this one. Budgets belong to the last. */
+  readonly level?: number | undefined;
+  /** Instead of a level: only these properties. Such a grade never solves the kata. */
+  readonly properties?: readonly string[];
+}
+
+/** Runs `work` with the requirements of that part of the kata. */
 export async function withRequirements<T>(
   { manifest: { levels = [] }, paths }: Kata,
-  level: number | undefined,
+  { level, properties }: Scope,
   work: (requirements: Requirements) => Promise<T>,
 ): Promise<T> {
   if (level === undefined || level >= levels.length)
-    return await work({ stub: paths.stub, properties: undefined });
+    return await work({ stub: paths.stub, properties });
   const dir = makeScratchFolder("level");
   try {
     const stub = join(dir, "stub.ts");
     writeFileSync(stub, stubAtLevel(readFileSync(paths.stub, "utf8"), levels, level));
     return await work({
       stub,
-      properties: levels.slice(0, level).flatMap(({ properties }) => properties),
+      properties: levels.slice(0, level).flatMap((it) => it.properties),
     });
   } finally {
     removeScratchFolder(dir);

@@ -11,6 +11,7 @@ export const SharedMock = z.object({
   kata: z.string().regex(/^[a-z0-9/-]{1,90}$/),
   format: z.enum(FORMATS),
   seed: z.int().optional(),
+  isScaling: z.boolean().optional(),
   plannedMinutes: count,
   minutes: count,
   points: z.number().min(0).max(100),

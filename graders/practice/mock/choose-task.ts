@@ -10,6 +10,7 @@ export interface Task extends Pick<
   "slug" | "chapter" | "difficulty" | "minutes" | "prerequisites"
 > {
   readonly hasLevels: boolean;
+  readonly hasScalingRound?: boolean;
   /** How far into the plan it comes, from 0 to 1. */
   readonly lateness: number;
 }
@@ -23,6 +24,8 @@ export interface Candidate {
 }
 
 export const SYSTEMS_CHAPTER = "systems";
+/** A system round of this length goes level by level. A shorter one scales the naive service. */
+export const WHOLE_SYSTEM_MINUTES = 90;
 /** The end of a round is reserved for follow-up questions. */
 const FOLLOW_UP_MINUTES = 5;
 const MIN_DIFFICULTY = 2;
@@ -41,7 +44,7 @@ function difficultyFor(katas: readonly Task[], { records }: Candidate): number {
 /**
  * Picks a kata that is new or due, that the candidate is prepared for, and about as long as the round. A
  * repair reveals a solution, so it needs a kata that was solved or given up. Never picks one that
- * is in progress.
+ * is in progress, except for a scaling round, which has files of its own.
  * @throws KataError `no-task`
  */
 export function chooseKata(
@@ -51,7 +54,10 @@ export function chooseKata(
   candidate: Candidate,
 ): string {
   const { records, due } = candidate;
-  const isOffered = ({ slug, chapter, hasLevels }: Task): boolean => {
+  const isScaling =
+    format === "system" && minutes < WHOLE_SYSTEM_MINUTES && katas.some((it) => it.hasScalingRound);
+  const isOffered = ({ slug, chapter, hasLevels, hasScalingRound = false }: Task): boolean => {
+    if (isScaling) return hasScalingRound;
     const { state, isBegun, isUnlocked } = records.of(slug);
     if ((chapter === SYSTEMS_CHAPTER) !== (format === "system")) return false;
     if (format === "repair") return isUnlocked && !isBegun;
@@ -70,9 +76,10 @@ export function chooseKata(
     prerequisites,
     lateness,
   }: Task): number => {
-    const { repairs } = records.of(slug);
+    const { repairs, mocks } = records.of(slug);
     const distance = Math.abs(difficulty - wanted);
     if (format === "repair") return 10 * repairs.length + distance;
+    if (isScaling) return 10 * mocks.length + distance;
     // A whole system is longer than any round, and is done as far as its levels go.
     const spareMinutes = format === "system" ? 0 : minutes - FOLLOW_UP_MINUTES - needed;
     // Running out of time is worse than finishing early.

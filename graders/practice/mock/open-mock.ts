@@ -12,6 +12,8 @@ const OpenMock = z.object({
   task: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)?$/),
   plannedMinutes: z.int().positive(),
   level: z.enum(LEVELS).optional(),
+  /** A system round that starts from the naive service. Without this, it goes level by level. */
+  isScaling: z.boolean().optional(),
   startedAt: z.string().refine(instantOf),
   /** Holds the round's report and interview. Relative to the workspace. */
   folder: z.string().regex(/^mocks\/[\w-]+$/),

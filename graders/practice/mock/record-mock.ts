@@ -7,10 +7,12 @@ import { type OpenMock, readMock } from "./open-mock.ts";
 
 export interface RoundResult extends Pick<
   MockEnd,
-  "points" | "minutes" | "hints" | "seed" | "level" | "firstPoints" | "isDrawn"
+  "points" | "minutes" | "hints" | "seed" | "level" | "firstPoints" | "isDrawn" | "isScaling"
 > {
   /** One sentence each. */
   readonly facts: readonly string[];
+  /** Asked instead of the follow-ups in the statement. */
+  readonly questions?: readonly string[];
 }
 
 /**
@@ -24,7 +26,7 @@ export function recordMock(
   save: () => void = () => {},
 ): Dated<MockEnd> | undefined {
   const workspace = findWorkspace(ctx.cwd);
-  const { facts: _, ...score } = result;
+  const { facts: _facts, questions: _questions, ...score } = result;
   const end = { kata: task, at: ctx.now().toISOString(), format, plannedMinutes, ...score };
   const isFirst = closeRound(ctx, {
     stateFile: mockStateFile(workspace),

@@ -6,8 +6,15 @@ import { findWorkspace } from "../workspace/workspace.ts";
 import { mockStateFile } from "./mock-state-file.ts";
 import type { OpenMock } from "./open-mock.ts";
 
-/** Starts a round's clock, and chooses a new folder for it. */
-export function startMock(ctx: Context, round: Omit<OpenMock, "startedAt" | "folder">): OpenMock {
+/**
+ * Starts a round's clock, and chooses a new folder for it.
+ * @param save writes the files that must exist before the round is open
+ */
+export function startMock(
+  ctx: Context,
+  round: Omit<OpenMock, "startedAt" | "folder">,
+  save: (mock: OpenMock) => void = () => {},
+): OpenMock {
   const workspace = findWorkspace(ctx.cwd);
   const startedAt = ctx.now().toISOString();
   const name = `mocks/${startedAt.slice(0, 16).replace(/[-:]/g, "").replace("T", "-")}-${round.format}`;
@@ -15,6 +22,7 @@ export function startMock(ctx: Context, round: Omit<OpenMock, "startedAt" | "fol
   for (let number = 2; existsSync(join(workspace, folder)); number += 1)
     folder = `${name}-${number}`;
   const mock = { ...round, startedAt, folder };
+  save(mock);
   writeState(mockStateFile(workspace), mock);
   return mock;
 }

@@ -41,9 +41,11 @@ export async function suggestTask(
   const index = (await readIndex({ root: ctx.root })).filter(({ status }) => status !== "draft");
   const katas = index.map((entry): Task => {
     const [week = 1, day = 1] = entry.plan.split(".").map(Number);
+    const paths = kataPaths(ctx.root, entry.chapter, entry.slug);
     return {
       ...entry,
-      hasLevels: readLevels(kataPaths(ctx.root, entry.chapter, entry.slug)).length > 0,
+      hasLevels: readLevels(paths).length > 0,
+      hasScalingRound: existsSync(paths.naive),
       lateness: (7 * (week - 1) + day) / PLAN_DAYS || 0,
     };
   });

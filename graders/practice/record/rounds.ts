@@ -30,6 +30,8 @@ export interface MockEnd {
   readonly firstPoints?: number;
   /** Design only: whether any request was traced. Older lines do not say. */
   readonly isDrawn?: boolean;
+  /** Systems only: the round started from the naive service, not from the stub. */
+  readonly isScaling?: boolean;
   /** Holds its report. Relative to the workspace. */
   readonly folder?: string;
 }

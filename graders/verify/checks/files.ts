@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { chapterPage } from "../../content/catalog/paths.ts";
 import { isSystemFile } from "../../content/files/system-files.ts";
 import type { Finding } from "../../content/model/finding.ts";
@@ -8,7 +8,7 @@ import type { FileCheck } from "../evidence.ts";
 /** Every required file exists, and there are no stray ones. */
 export const files: FileCheck = {
   id: "files",
-  find({ paths, chapter, manifest: { kind } }, root) {
+  find({ paths, chapter, manifest: { kind, round } }, root) {
     const findings: Finding[] = [];
     const add = (file: string, message: string, fix: string): void => {
       findings.push({ check: "files", file, line: 1, message, fix });
@@ -16,13 +16,23 @@ export const files: FileCheck = {
     const { manifest, statement, stub, reference, notes, spec, bench } = paths;
     // A system's acts are part of its spec.
     const benches = kind === "system" ? [] : [bench];
-    for (const file of [manifest, stub, statement, spec, reference, ...benches, notes]) {
+    const naive = round === undefined ? [] : [paths.naive];
+    for (const file of [manifest, stub, statement, spec, reference, ...benches, ...naive, notes]) {
       if (!existsSync(file)) add(file, "is missing", "Write it.");
     }
     const page = chapterPage(root, chapter);
     if (!existsSync(page)) add(page, "the chapter has no page", "Write it.");
     const expected: [string, readonly string[]][] = [
-      [paths.kataDir, ["README.md", "examples.test.ts", "kata.json", "stub.ts"]],
+      [
+        paths.kataDir,
+        [
+          "README.md",
+          "examples.test.ts",
+          "kata.json",
+          "stub.ts",
+          ...naive.map((file) => basename(file)),
+        ],
+      ],
       [
         paths.solutionDir,
         ["MISTAKES.md", "NOTES.md", "alt", "cards.yaml", "solution.ts", "verdicts.json", "wrong"],

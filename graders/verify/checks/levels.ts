@@ -108,7 +108,7 @@ async function checkEachLevel(
     const problems: Problem[] = [];
     for (const [at, { name }] of subjects.entries()) {
       const types = await job(() =>
-        withRequirements(kata, at + 1, ({ stub }) => typecheck(stub, stub, signal)),
+        withRequirements(kata, { level: at + 1 }, ({ stub }) => typecheck(stub, stub, signal)),
       );
       const failed = [
         ...(runs.subjects.get(name)?.records ?? [])

@@ -1,18 +1,23 @@
-import { KataError, findKata, readLevels } from "../../../../graders/index.ts";
+import { KataError, findKata, readLevels, readRound } from "../../../../graders/index.ts";
 import { startMock } from "../../../../graders/practice/mock/start-mock.ts";
 import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
 import { designLevel } from "../../../../graders/practice/mock/choose-system.ts";
 import { readRecords } from "../../../../graders/practice/record/records.ts";
 import { LEVELS } from "../../../../graders/worksheet/interview/session-event.ts";
-import { SYSTEMS_CHAPTER } from "../../../../graders/practice/mock/choose-task.ts";
+import {
+  SYSTEMS_CHAPTER,
+  WHOLE_SYSTEM_MINUTES,
+} from "../../../../graders/practice/mock/choose-task.ts";
 import { suggestTask } from "../../../../graders/practice/mock/suggest-task.ts";
 import { FORMATS, type Format } from "../../../../graders/practice/record/rounds.ts";
+import { beginScaling } from "../../../../graders/practice/scaling/play-scaling.ts";
 import { startAttempt } from "../../../../graders/practice/workspace/start-attempt.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
 import { openSession } from "../../../flows/interview/open-session.ts";
 import { requireProof } from "../../../flows/packs/require-proof.ts";
 import { requireOneOf } from "../../../flows/require-one-of.ts";
+import { withProgress } from "../../../flows/with-progress.ts";
 import { backupLine } from "../../../ui/start-text.ts";
 import { wrap } from "../../../ui/terminal/wrap.ts";
 import type { ArgsOf } from "../../args-of.ts";
@@ -26,12 +31,22 @@ const DEFAULT_MINUTES: Readonly<Record<Format, number>> = {
   levels: 90,
   repair: 45,
   design: 45,
-  system: 90,
+  system: 45,
 };
 
 /** Chooses a task, writes its files and starts the clock. @throws KataError `bad-option`, `no-task`, `solution-locked` */
 export async function beginMock(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<OpenMock> {
   const { why, ...round } = await chooseRound(ctx, args);
+  if (round.format === "system") {
+    const kata = await findKata(ctx, round.task);
+    if (round.plannedMinutes < WHOLE_SYSTEM_MINUTES && readRound(kata.paths) !== undefined) {
+      await requireProof(ctx, kata);
+      return await withProgress(ctx, "Putting the service under load…", (signal) =>
+        beginScaling(ctx, kata, round.plannedMinutes, signal),
+      );
+    }
+    if (args.minutes === undefined) round.plannedMinutes = WHOLE_SYSTEM_MINUTES;
+  }
   const { format, task, plannedMinutes } = round;
   const workspace = findWorkspace(ctx.cwd);
   // This only checks the options, so that a typo leaves no round open.

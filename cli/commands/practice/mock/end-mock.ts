@@ -5,10 +5,10 @@ import { recordMock } from "../../../../graders/practice/mock/record-mock.ts";
 import { readRecords } from "../../../../graders/practice/record/records.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
+import { mockReport } from "../../../flows/mock/mock-report.ts";
 import { readLines } from "../../../ui/terminal/line-source.ts";
 import { renderMarkdown } from "../../../ui/terminal/markdown.ts";
-import { askFollowUps } from "./follow-ups.ts";
-import { mockReport } from "./mock-report.ts";
+import { askFollowUps, statementQuestions } from "./follow-ups.ts";
 import { resultOf } from "./round-result.ts";
 
 /** Grades the work, asks the follow-ups, and writes and records the report. */
@@ -16,14 +16,15 @@ export async function endMock(ctx: CliContext, mock: OpenMock, json: boolean): P
   const { format, task } = mock;
   const workspace = findWorkspace(ctx.cwd);
   const result = await resultOf(ctx, mock);
+  // A design interview has already asked its follow-ups and written its report.
+  const questions =
+    format === "design" ? [] : (result.questions ?? (await statementQuestions(ctx, task)));
   const lines =
     ctx.isTty && process.stdin.isTTY && !json
       ? readLines(process.stdin, process.stdout)
       : undefined;
   const folder = join(workspace, mock.folder);
-  // A design interview has already asked its follow-ups and written its report.
-  const asking = format === "design" ? Promise.resolve([]) : askFollowUps(ctx, task, folder, lines);
-  const followUps = await asking.finally(() => lines?.close());
+  const followUps = await askFollowUps(ctx, questions, folder, lines).finally(() => lines?.close());
   const report = mockReport(mock, result, followUps, readRecords(ctx).of(task).isUnlocked);
   const file = join(folder, "report.md");
   const end = recordMock(ctx, mock, result, () => {

@@ -35,6 +35,7 @@ import type { MOCK } from "../usage.ts";
 import { beginMock, chooseRound } from "./begin-mock.ts";
 import { endMock } from "./end-mock.ts";
 import { importRound } from "./import-round.ts";
+import { showScaling } from "./scaling-round.ts";
 
 /** Starts a round or continues the open one. Running out of time never ends a round. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<ExitCode> {
@@ -61,9 +62,15 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
       next: "Run it in one, print its schedule with --plan, or fill in a sheet: kata worksheet",
     });
   }
-  if (open !== undefined)
+  // In a scaling round, a plain `kata mock` is how the candidate runs the load again.
+  const isRerun = open?.isScaling === true && (args.format ?? args.task) === undefined;
+  if (open !== undefined && !isRerun)
     ctx.stderr.write("This round is still under way. To start another: kata mock --drop\n");
   const mock = open ?? (await beginMock(ctx, args));
+  if (mock.isScaling === true) {
+    await showScaling(ctx, mock, { isRerun, json });
+    return EXIT.ok;
+  }
   ctx.stdout.write(
     json
       ? `${JSON.stringify({ schemaVersion: 1, state: "open", ...mock }, null, 2)}\n`

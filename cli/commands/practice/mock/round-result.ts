@@ -11,15 +11,18 @@ import { locateAttempt } from "../../../../graders/practice/workspace/locate-att
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
 import { designResult } from "../../../flows/interview/design-result.ts";
+import { scalingResult } from "../../../flows/mock/scaling-result.ts";
 import { GradeProgressLine } from "../../../ui/grade/grade-progress.ts";
 import { levelMinutesText } from "../../../ui/grade/level-minutes.ts";
 import { untilInterrupted } from "../../../ui/terminal/interrupt.ts";
 import { checkRepair, endRepair } from "../repair/end-repair.ts";
 import { scoreText } from "../repair/repair-text.ts";
+import { runLoad } from "./scaling-round.ts";
 
-export function resultOf(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
-  if (mock.format === "design") return designResult(ctx, mock);
-  return mock.format === "repair" ? repairResult(ctx, mock) : codingResult(ctx, mock);
+export async function resultOf(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
+  if (mock.isScaling === true) return scalingResult(mock, await runLoad(ctx, mock));
+  if (mock.format === "design") return await designResult(ctx, mock);
+  return await (mock.format === "repair" ? repairResult(ctx, mock) : codingResult(ctx, mock));
 }
 
 /**

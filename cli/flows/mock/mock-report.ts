@@ -1,11 +1,11 @@
-import { plural } from "../../../../graders/index.ts";
-import type { OpenMock } from "../../../../graders/practice/mock/open-mock.ts";
-import type { FollowUp } from "./follow-ups.ts";
-import type { RoundResult } from "../../../../graders/practice/mock/record-mock.ts";
+import { plural } from "../../../graders/index.ts";
+import type { OpenMock } from "../../../graders/practice/mock/open-mock.ts";
+import type { FollowUp } from "../../../graders/practice/mock/follow-up-answers.ts";
+import type { RoundResult } from "../../../graders/practice/mock/record-mock.ts";
 
 /** The report of a round as Markdown. @param isUnlocked whether answers to the follow-ups may be shown */
 export function mockReport(
-  { format, task, plannedMinutes }: OpenMock,
+  { format, task, plannedMinutes, isScaling }: OpenMock,
   { points, minutes, hints, facts }: RoundResult,
   followUps: readonly FollowUp[],
   isUnlocked: boolean,
@@ -14,6 +14,10 @@ export function mockReport(
   const answers = isUnlocked
     ? `Our answers: \`kata review ${task} --solution\`. To memorize them: \`kata practice cards ${task}\`.`
     : `Our answers open when you solve it, or when you give up with \`kata review ${task} --solution --give-up\`.`;
+  const next =
+    isScaling === true
+      ? `This round does not solve the kata. To build the whole system yourself: \`kata start ${task}\`.`
+      : answers;
   const asked = followUps.map(
     ({ question, answer }) => `- ${question}${answer === "" ? "" : ` You: ${answer}`}`,
   );
@@ -21,6 +25,6 @@ export function mockReport(
     `# Mock ${format} round: ${task}`,
     `**${points} of 100 points** in ${minutes} of ${plannedMinutes} minutes${over}, with ${hints} ${plural(hints, "hint")}.`,
     ...(facts.length === 0 ? [] : [facts.map((fact) => `- ${fact}`).join("\n")]),
-    ...(followUps.length === 0 ? [] : ["## Follow-ups", asked.join("\n"), answers]),
+    ...(followUps.length === 0 ? [] : ["## Follow-ups", asked.join("\n"), next]),
   ].join("\n\n")}\n`;
 }

@@ -1,0 +1,47 @@
+import { readFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { expect, test } from "vitest";
+import { loadKata } from "../../../graders/index.ts";
+import { readRecords } from "../../../graders/practice/record/records.ts";
+import { Candidate } from "./candidate.ts";
+
+const SLUG = "url-shortener-service";
+const ATTEMPT = `attempts/${SLUG}/${SLUG}.ts`;
+
+test("a fix earns the points and its own questions, and leaves the kata and its attempt alone", async () => {
+  const user = new Candidate();
+  await user.kata("start", SLUG);
+  user.write(ATTEMPT, "// mine");
+  const begun = await user.json("mock", "--format", "system", "--task", SLUG);
+  expect(begun).toMatchObject({ plannedMinutes: 45, isScaling: true, points: 0, fixed: [] });
+  const file = relative(user.dir, String(begun["file"]));
+  expect(await user.kata("mock", "--format", "system")).toMatch(/✗ hottest node[^]*Edit: +mocks/);
+
+  const solution = readFileSync(loadKata(user.context(), SLUG).paths.reference, "utf8");
+  user.write(file, solution.replace(/"[^"]+stub\.ts"/, '"./stub.ts"'));
+  expect(await user.kata("grade", SLUG, "--file", file)).toContain("belongs to a mock round");
+  user.minute = 50;
+  expect(await user.kata("mock")).toContain("passes 3 of 3 acts");
+
+  user.write(file, "export const unfinished = ;");
+  user.minute = 55;
+  const report = (await user.kata("mock", "--done")).replaceAll(/\s+/g, " ");
+  expect(report).toContain("100 of 100 points in 50 of 45 minutes");
+  expect(report).toContain("When time was up, you had 0 points");
+  expect(report).toMatch(/was shard \d+, at [\d,]{3,}% of its capacity. Now it is .*?, at \d\d?%/);
+  expect(readFileSync(join(user.dir, ATTEMPT), "utf8")).toBe("// mine");
+  expect(readRecords(user.context()).of(SLUG)).toMatchObject({
+    isUnlocked: false,
+    levelsPassed: 0,
+    mocks: [{ format: "system", isScaling: true, points: 100 }],
+  });
+}, 120_000);
+
+test("a 45-minute system round from an earlier version goes on level by level", async () => {
+  const user = new Candidate();
+  await user.kata("start", SLUG);
+  const round = { format: "system", task: SLUG, plannedMinutes: 45, folder: "mocks/earlier" };
+  user.write(".kata/mock.json", JSON.stringify({ ...round, startedAt: user.at(12, 0) }));
+  expect(await user.kata("mock")).toContain(`kata watch ${SLUG}`);
+  expect(await user.kata("mock", "--done")).toContain("Levels passed: none");
+});

@@ -1,0 +1,35 @@
+import type { OpenMock } from "../../../graders/practice/mock/open-mock.ts";
+import type { RoundResult } from "../../../graders/practice/mock/record-mock.ts";
+import type { ScalingRuns } from "../../../graders/practice/scaling/scaling-runs.ts";
+import { headroomText } from "../../ui/act/act-facts.ts";
+import { actChanges, standingText } from "../../ui/scaling/scaling-facts.ts";
+import { scalingQuestions } from "../../ui/scaling/scaling-questions.ts";
+
+/** The best run counts. The clock stops at the first run that passes everything, or else at the last. */
+export function scalingResult(
+  { plannedMinutes }: Pick<OpenMock, "plannedMinutes">,
+  runs: ScalingRuns,
+): RoundResult {
+  const { scores } = runs;
+  const pointsBy = (minute: number): number =>
+    Math.max(0, ...scores.filter((it) => it.minutes <= minute).map((it) => it.points));
+  const { minutes = 0 } = scores.find(({ points }) => points === 100) ?? scores.at(-1) ?? {};
+  const changes = actChanges(runs, "best");
+  const facts = [
+    standingText(runs, "best"),
+    ...changes.map(
+      ({ id, holds, before, after }) =>
+        `**${id}** ${holds ? "passes" : "fails"}. Before: ${headroomText(before)}. Now: ${headroomText(after)}.`,
+    ),
+    runs.latest.id !== runs.best.id && "Your last run did worse, so an earlier run counts.",
+    minutes > plannedMinutes && `When time was up, you had ${pointsBy(plannedMinutes)} points.`,
+  ];
+  return {
+    points: pointsBy(Infinity),
+    minutes,
+    hints: 0,
+    isScaling: true,
+    facts: facts.filter((it) => it !== false),
+    questions: scalingQuestions(changes),
+  };
+}
