@@ -5,6 +5,7 @@ import type { NewLink, Service } from "../../../katas/systems/url-shortener-serv
 const LOCAL_TTL_MS = 1_500;
 const SHARED_TTL_MS = 300_000;
 const LEASE_TTL_MS = 5_000;
+const RETRY_MS = 200;
 const SAVE_CLICKS_MS = 1_000;
 
 /** A removed link keeps its row, so that its code is never given out again. */
@@ -35,7 +36,7 @@ export function createService(infra: Infra): Service {
       if (link.alias !== undefined) return (await claim(link.alias, link)) ? link.alias : null;
       // A retry computes the same codes in the same order, and so finds the row that it wrote.
       for (let attempt = 0; ; attempt += 1) {
-        const code = hash32(link.requestId, attempt).toString(36);
+        const code = codeFor(link.requestId, attempt);
         if (await claim(code, link)) return code;
       }
     },
@@ -62,6 +63,13 @@ export function createService(infra: Infra): Service {
 
     onMessage: (code) => cache.delete(`link:${code}`),
   };
+}
+
+/** One 32-bit hash has room for only 4 billion links. Eight characters have room for 2.8 trillion. */
+function codeFor(requestId: string, attempt: number): string {
+  const half = (seed: number): string =>
+    hash32(requestId, seed).toString(36).padStart(4, "0").slice(-4);
+  return half(2 * attempt) + half(2 * attempt + 1);
 }
 
 async function readLink({ db }: Infra, code: string): Promise<Link | undefined> {
@@ -109,23 +117,28 @@ function withLocalCache(
 
 /** Each instance saves its own running total, so a save that is repeated counts nothing twice. */
 function clickCounter({ db, scheduler, instance }: Infra): (code: string) => void {
-  const totals = new Map<string, number>();
-  const unsaved = new Set<string>();
+  const unsaved = new Map<string, number>();
+  const sleep = (ms: number): Promise<void> => new Promise((wake) => scheduler.after(ms, wake));
+  const untilDone = <T>(call: () => Promise<T>): Promise<T> =>
+    call().catch(() => sleep(RETRY_MS).then(() => untilDone(call)));
 
-  async function save(code: string): Promise<void> {
+  /** Runs for as long as clicks keep coming. An idle link then takes no memory. */
+  async function keepSaving(code: string): Promise<void> {
+    const partition = `clicks:${code}`;
+    let total = Number((await untilDone(() => db.get(partition, instance))) ?? 0);
+    while (unsaved.get(code) !== 0) {
+      total += unsaved.get(code)!;
+      unsaved.set(code, 0);
+      const row = { key: instance, value: String(total) };
+      await untilDone(() => db.write(partition, [row]));
+      await sleep(SAVE_CLICKS_MS);
+    }
     unsaved.delete(code);
-    const value = String(totals.get(code));
-    await db.write(`clicks:${code}`, [{ key: instance, value }]).catch(() => unsaved.add(code));
   }
 
-  async function saveAll(): Promise<void> {
-    await Promise.all([...unsaved].map(save));
-    scheduler.after(SAVE_CLICKS_MS, () => void saveAll());
-  }
-
-  void saveAll();
   return (code) => {
-    totals.set(code, (totals.get(code) ?? 0) + 1);
-    unsaved.add(code);
+    const count = unsaved.get(code);
+    unsaved.set(code, (count ?? 0) + 1);
+    if (count === undefined) void keepSaving(code);
   };
 }

@@ -1,8 +1,11 @@
 import { zipf, type Act, type Data, type Scene } from "kata/harness/system";
 import type { Service } from "../../../katas/systems/url-shortener-service/stub.ts";
+import { roomOf } from "./code-room.ts";
 import type { Visitors } from "./visitors.ts";
 
 const LINKS = 3_000;
+/** What the worksheet arrives at. */
+const LINKS_IN_THE_END = 12e9;
 /** The most popular links are tracked, and the next ones are those that get removed. */
 const TRACKED = 5;
 const REMOVABLE = 50;
@@ -114,5 +117,56 @@ export const restarts: Act<Service, Visitors> = {
     traffic(stage, 7_000, 150, 30);
     for (const slot of [0, 1, 2, 3])
       stage.world.after(3_500 + 800 * slot, () => stage.world.crash(slot));
+  },
+};
+
+export const roomForLinks: Act<Service, Visitors> = {
+  story:
+    "From the codes of the first 3,000 links, the grader estimates whether 12 billion links fit.",
+  endMs: 2_000,
+  play: ({ world, users }) => world.arrivals(5, [0, 2_000], () => users.create()),
+  limits: [
+    {
+      label: "codes used up",
+      unit: "%",
+      limit: 100,
+      measure: ({ users }) => (100 * LINKS_IN_THE_END) / roomOf(users.codes).codes,
+      explain({ users }) {
+        const { codes, reason } = roomOf(users.codes);
+        return [reason, `that is room for about ${codes.toLocaleString("en")} links`];
+      },
+    },
+  ],
+};
+
+export const moreMachines: Act<Service, Visitors> = {
+  story:
+    "70 new links, 10 removals and 20 visits to unpopular links a second. Then the same at 16 times the size.",
+  endMs: 2_500,
+  secondSize: 16,
+  dial: { what: "requests a second", amount: 100 },
+  play({ world, users, amount }) {
+    let unpopular = LINKS;
+    const next = (): { code: string } => ({ code: users.codeOf(--unpopular) });
+    world.arrivals(0.7 * amount, [0, 2_500], () => users.create());
+    world.arrivals(0.1 * amount, [0, 2_500], () => world.request("remove", next()));
+    world.arrivals(0.2 * amount, [0, 2_500], () => world.request("resolve", next()));
+  },
+};
+
+export const longUptime: Act<Service, Visitors> = {
+  story:
+    "One instance runs for 100 s. Ten times a second, a tracked link is created, visited, counted and removed, and somebody tries a code that does not exist.",
+  endMs: 100_000,
+  model: { instances: 1 },
+  maxMemoryGrowth: 200,
+  play({ world, users }) {
+    world.arrivals(10, [0, 100_000], () => {
+      const index = users.creates.length;
+      users.create({ tracked: true });
+      world.request("resolve", { code: `unknownCode${index}` });
+      for (const [turn, method] of (["resolve", "clicks", "remove"] as const).entries())
+        world.after(500 * (turn + 1), () => world.request(method, { code: users.codeOf(index) }));
+    });
   },
 };

@@ -112,10 +112,11 @@ export const clickedLink: Family<
     ["resolve", "resolve@2", 1_500, "resolve", 100, "emptyCache"],
     ["resolve", 3_100, "crash", 1_000, "resolve"],
     ["aliasInCapitals", "resolve", 100, "remove", 3_100, "resolve"],
-    // With a late answer, the last click falls inside the saving of the first.
-    ["resolve", 1_200, "resolve"],
+    // With a late answer, a later click falls inside the saving of the first.
+    ["resolve", 200, "resolve", 1_000, "resolve"],
     ["resolve", 130_000, "resolve"],
   ],
+  history: { steps: ["resolve"] },
   settleMs: 6_500,
   ending({ world, users }) {
     for (const code of new Set(users.creates.map((_, index) => users.codeOf(index))))

@@ -1,7 +1,18 @@
 import { defineSpec } from "kata/harness";
 import { systemChecks } from "kata/harness/system";
 import type * as Stub from "../../../katas/systems/url-shortener-service/stub.ts";
-import { bulkImport, cacheDies, links, restarts, steady, tenTimesReads, viral } from "./acts.ts";
+import {
+  bulkImport,
+  cacheDies,
+  links,
+  longUptime,
+  moreMachines,
+  restarts,
+  roomForLinks,
+  steady,
+  tenTimesReads,
+  viral,
+} from "./acts.ts";
 import { clickedLink, linkLives, racingReads, retriedCreates, rivals } from "./scenarios.ts";
 import { Visitors } from "./visitors.ts";
 
@@ -13,12 +24,16 @@ defineSpec<typeof Stub>("url-shortener-service", (_, check) => {
 
   scenarios(
     "shortens",
-    { claim: "a link resolves from its creation to its removal", rule: [1, 3, 4], points: 10 },
+    { claim: "a link resolves from its creation to its removal", rule: [1, 3, 4], points: 8 },
     linkLives,
   );
   scenarios(
     "one-owner",
-    { claim: "no code is given to two requests", rule: [1, 2, 3], points: 10 },
+    {
+      claim: "a free alias is granted, and no code goes to two requests",
+      rule: [1, 2, 3],
+      points: 8,
+    },
     rivals,
   );
 
@@ -27,7 +42,7 @@ defineSpec<typeof Stub>("url-shortener-service", (_, check) => {
     {
       claim: "a retry gets the first answer, whatever failed",
       rule: [1, 2, 3, 4, 5, 6],
-      points: 12,
+      points: 10,
     },
     retriedCreates,
   );
@@ -36,7 +51,7 @@ defineSpec<typeof Stub>("url-shortener-service", (_, check) => {
     {
       claim: "every instance sees a new link at once, and a removal in time",
       rule: [3, 4, 6],
-      points: 12,
+      points: 10,
     },
     racingReads,
   );
@@ -53,28 +68,43 @@ defineSpec<typeof Stub>("url-shortener-service", (_, check) => {
   act("steady", { claim: "an instance reads only what it needs", rule: 8, points: 5 }, steady);
   act(
     "ten-times-reads",
-    { claim: "popular links do not overload their shards", rule: 8, points: 10 },
+    { claim: "popular links do not overload their shards", rule: 8, points: 9 },
     tenTimesReads,
   );
   act(
     "import",
-    { claim: "new links and removals spread over the shards", rule: 8, points: 8 },
+    { claim: "new links and removals spread over the shards", rule: 8, points: 7 },
     bulkImport,
+  );
+  act(
+    "room-for-links",
+    { claim: "the codes have room for 12 billion links", rule: 8, points: 4 },
+    roomForLinks,
+  );
+  act(
+    "more-machines",
+    { claim: "16 times the machines serve 16 times the traffic", rule: 8, points: 4 },
+    moreMachines,
   );
 
   act(
     "viral",
-    { claim: "a crowd of misses does not stampede the table", rule: 9, points: 9 },
+    { claim: "a crowd of misses does not stampede the table", rule: 9, points: 8 },
     viral,
   );
   act(
     "cache-dies",
-    { claim: "the table survives without the cache", rule: 9, points: 9 },
+    { claim: "the table survives without the cache", rule: 9, points: 8 },
     cacheDies,
   );
   act(
     "restarts",
     { claim: "a restart loses no link and few clicks", rule: 9, points: 5 },
     restarts,
+  );
+  act(
+    "long-uptime",
+    { claim: "an instance forgets the links that nobody visits any more", rule: 9, points: 4 },
+    longUptime,
   );
 });

@@ -30,6 +30,15 @@ export class Visitors implements Users {
     this.creates.push(this.#world.request("create", link, { via }));
   }
 
+  replay({ method, args }: RequestTo<Service>): void {
+    if (method === "create") this.send(args);
+    else this.#world.request(method, args);
+  }
+
+  get codes(): string[] {
+    return this.creates.flatMap(({ result }) => result ?? []);
+  }
+
   /** The code of the n-th link, or the alias that it asked for until that is known. */
   codeOf(index: number): string {
     const create = this.creates[index];
@@ -41,11 +50,12 @@ export class Visitors implements Users {
     yield* this.#wrongCodes(owners);
     const removes = byCode(this.#world.requestsTo("remove"));
     const resolves = this.#world.requestsTo("resolve").filter(({ isAnswered }) => isAnswered);
+    // A create that was never answered may still have stored its link.
+    const hasUnanswered = this.creates.some(({ isAnswered }) => !isAnswered);
     for (const resolve of resolves) {
       const { code } = resolve.args;
       const wrong = wrongUrl(resolve, owners.get(code), removes.get(code) ?? []);
-      // A create that was never answered may still have stored its link.
-      const isUnknown = !owners.has(code) && this.creates.some(({ isAnswered }) => !isAnswered);
+      const isUnknown = !owners.has(code) && hasUnanswered;
       if (wrong !== undefined && !isUnknown) yield wrong;
     }
     yield* this.#wrongCounts(owners);
@@ -69,7 +79,7 @@ export class Visitors implements Users {
         };
       } else if (code === null && args.alias !== undefined) {
         if (this.#hasRival(about)) continue;
-        const expected = `"${args.alias}", which no other request has`;
+        const expected = `"${args.alias}", which is free: no other request was given it`;
         yield { rule: about.tries > 1 ? 5 : 2, about, expected, actual };
       } else if (
         args.alias === undefined ? !GENERATED_CODE.test(code ?? "") : code !== args.alias

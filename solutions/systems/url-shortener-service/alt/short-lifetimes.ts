@@ -65,20 +65,30 @@ export function createService({ db, cache, scheduler, instance }: Infra): Servic
     count.total += 1;
     if (count.isSaving) return;
     count.isSaving = true;
+    let earlier: number | undefined;
     while (count.saved < count.total) {
       await new Promise<void>((resume) => scheduler.after(SAVE_CLICKS_MS, resume));
+      const read = (): Promise<string | undefined> => db.get(`clicks:${code}`, instance);
+      earlier ??= await read().then(
+        (row) => Number(row ?? 0),
+        () => undefined,
+      );
+      if (earlier === undefined) continue;
       const { total } = count;
-      const saving = db.write(`clicks:${code}`, [{ key: instance, value: String(total) }]);
+      const saving = db.write(`clicks:${code}`, [
+        { key: instance, value: String(earlier + total) },
+      ]);
       if (await saving.catch(() => false)) count.saved = total;
     }
-    count.isSaving = false;
+    clicks.delete(code);
   }
 
   return {
     async create(link) {
       if (link.alias !== undefined) return (await claim(link.alias, link)) ? link.alias : null;
       for (let attempt = 0; ; attempt += 1) {
-        const code = hash32(link.requestId, attempt).toString(36);
+        const parts = [0, 1].map((seed) => hash32(`${attempt} ${link.requestId}`, seed) % 36 ** 5);
+        const code = parts.map((part) => part.toString(36).padStart(5, "0")).join("");
         if (await claim(code, link)) return code;
       }
     },
