@@ -52,7 +52,7 @@ const MAY_IMPORT = {
   "graders/grading/batch/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade")}`,
   "graders/verify/*": `${BELOW_RUN} ${engine("grading/run", "grading/grade", "content/mistakes")} @stryker-mutator/*`,
   "graders/worksheet/*": `${CATALOG} diff handlebars zod yaml jsonc-parser fastest-levenshtein type:graphql graphql/language/parser.js`,
-  "graders/practice/serve/*": `${CATALOG} ${engine("kit", "harness")} rolldown postgres ioredis ws`,
+  "graders/practice/serve/*": `${CATALOG} ${engine("kit", "harness")} rolldown rolldown/utils postgres ioredis ws`,
   "graders/practice/*": `${BELOW_USERS} ${engine("worksheet")} type:graders/verify/* zod ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} graders/practice/workspace/workspace.ts zod yaml yauzl csv-parse/sync`,
   "graders/index.ts": engine("content", "compat", "grading", "verify"),

@@ -47,7 +47,8 @@ describe.skipIf(urls === undefined)("kata serve on real servers", () => {
     const source = `export const createService = () => ({ clicks: async () => [process.pid, process.ppid] });`;
     writeFileSync(join(cwd, "pids.ts"), source);
     const { cli, address, call } = await serve([SLUG, "--file", "pids.ts", ...on(2)], cwd);
-    const pidsOf = (instance: number) => call("clicks", {}, instance) as Promise<number[]>;
+    const pidsOf = (instance: number) =>
+      call("clicks", { code: "a" }, instance) as Promise<number[]>;
     const pids = new Set([...(await pidsOf(1)), ...(await pidsOf(2))]);
     expect(pids.size).toBe(3);
     await fetch(`${address}/kata/kill/1`, { method: "POST" });

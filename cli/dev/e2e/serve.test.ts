@@ -54,6 +54,12 @@ test("the printed request works, its link redirects, and bad requests are refuse
     noMethod: await statusOf(`${address}/api/onMessage`, {}),
     get: await statusOf(api, { method: "GET" }),
     noObject: await statusOf(api, { body: "[" }),
+    noField: await statusOf(api, { body: "{}" }),
+    wrongType: await statusOf(api, { body: '{"code":5}' }),
+    noKey: await statusOf(api, { body: '{"code":"é"}' }),
+    longValue: await statusOf(`${address}/api/create`, {
+      body: JSON.stringify({ requestId: "r3", url: "x".repeat(20_000) }),
+    }),
     large: await statusOf(api, { body: JSON.stringify({ code: "x".repeat(70_000) }) }),
     otherOrigin: await statusOf(api, { headers: { origin: "https://example.com" } }),
     otherHost: await statusOf(api, { headers: { host: "example.com" } }),
@@ -64,6 +70,10 @@ test("the printed request works, its link redirects, and bad requests are refuse
     noMethod: 404,
     get: 405,
     noObject: 400,
+    noField: 400,
+    wrongType: 400,
+    noKey: 400,
+    longValue: 400,
     large: 413,
     otherOrigin: 403,
     otherHost: 403,
@@ -80,6 +90,10 @@ test("a socket from another origin is refused, and one with a large message is c
   await once(socket, "open");
   socket.send(JSON.stringify({ user: "x".repeat(70_000), cursors: {} }));
   expect((await once(socket, "close"))[0]).toBe(1_009);
+  const mistaken = new WebSocket(url);
+  await once(mistaken, "open");
+  mistaken.send('{"user":"ada"}');
+  expect((await once(mistaken, "close")).join(" ")).toBe("1008 cursors is missing");
 });
 
 test("instances share no module variable, and a bug is shown with its line", async () => {
@@ -90,18 +104,39 @@ export const createService = () => ({
 });`);
   const { cli, call } = await serve(args, cwd);
   const counts = [];
-  for (const instance of [1, 1, 2]) counts.push(await call("clicks", {}, instance));
+  for (const instance of [1, 1, 2]) counts.push(await call("clicks", { code: "a" }, instance));
   expect(counts).toEqual([1, 2, 1]);
-  expect(await call("resolve", {})).toEqual({ error: expect.stringContaining("such") });
+  expect(await call("resolve", { code: "a" })).toEqual({ error: expect.stringContaining("such") });
   expect(await cli.read(/TypeError[^]*mine\.ts:4/)).toBeDefined();
 });
 
-test("a service in an endless loop is stopped too", async () => {
+test("an endless loop fails its request and shows its line, and the data stays", async () => {
+  const { cwd, args } = attempt(`export const createService = ({ db }: any) => ({
+  clicks: () => db.add("é😀".length + "", "", 1),
+  async resolve({ code }: any): Promise<unknown> {
+    while (code === "plain");
+    while (code === "waits") await null;
+    while (code === "catches") try { for (;;); } catch {}
+    await null;
+    return this.resolve({ code });
+  },
+});`);
+  const { cli, call } = await serve(args, cwd);
+  for (const [at, code] of ["plain", "waits", "catches", "recurses"].entries()) {
+    expect(await call("resolve", { code })).toEqual({
+      error: expect.stringContaining("endless loop"),
+    });
+    expect(await call("clicks", { code })).toBe(at + 1);
+  }
+  expect(await cli.read(/endless loop\n.*\n/)).toContain("mine.ts:4");
+});
+
+test("a service that blocks its process is stopped too", async () => {
   const { cwd, args } = attempt(
-    `export const createService = () => ({ async clicks() { console.log("pid", process.pid, "."); for (;;); } });`,
+    `export const createService = () => ({ async clicks() { console.log("pid", process.pid, "."); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0); } });`,
   );
   const { cli, call } = await serve(args, cwd);
-  call("clicks", {}).catch(() => {});
+  call("clicks", { code: "a" }).catch(() => {});
   const pid = Number(/\d+/.exec(await cli.read(/pid \d+ \./))![0]);
   await cli.stop();
   await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow("ESRCH"), 10_000);

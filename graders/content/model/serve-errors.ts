@@ -10,7 +10,7 @@ export const SERVE_ERRORS = {
   "server-unreachable": {
     exit: EXIT.usage,
     title: "{server} at {address} cannot be used: {why}.",
-    hint: "Check the URL, or start one: {start}. Without --postgres and --redis, kata needs neither.",
+    hint: "{next}",
   },
   "port-unusable": {
     exit: EXIT.usage,

@@ -3,9 +3,15 @@ import { pathToFileURL } from "node:url";
 import { stripVTControlCharacters } from "node:util";
 import { rolldown, type Plugin } from "rolldown";
 import { kataModules } from "../../content/catalog/paths.ts";
+import { insertLoopGuards } from "./insert-loop-guards.ts";
 import { ServeError, type ServePlan } from "./plan.ts";
 
 const HARNESS = "\0harness";
+const LOOP_GUARDS: Plugin = {
+  name: "kata:loop-guards",
+  transform: (code, id) =>
+    /\.[cm]?[jt]s$/.test(id) ? { code: insertLoopGuards(code, id), map: null } : null,
+};
 
 /** The URLs of the modules that the instances load. */
 export interface Bundles {
@@ -21,7 +27,7 @@ export interface Bundles {
 export async function bundleCode({ file, spec, dir }: ServePlan): Promise<Bundles> {
   try {
     return {
-      service: await bundleFile(file, join(dir, "service.mjs")),
+      service: await bundleFile(file, join(dir, "service.mjs"), LOOP_GUARDS),
       spec: await bundleFile(spec, join(dir, "spec.mjs")),
     };
   } catch (error) {
@@ -30,12 +36,12 @@ export async function bundleCode({ file, spec, dir }: ServePlan): Promise<Bundle
   }
 }
 
-async function bundleFile(input: string, file: string): Promise<string> {
+async function bundleFile(input: string, file: string, ...plugins: Plugin[]): Promise<string> {
   const build = await rolldown({
     input,
     tsconfig: false,
     logLevel: "silent",
-    plugins: [ourModules()],
+    plugins: [ourModules(), ...plugins],
   });
   try {
     await build.write({ file, format: "esm", codeSplitting: false, sourcemap: "inline" });

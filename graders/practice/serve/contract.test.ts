@@ -36,6 +36,7 @@ function serve(servers: ServerUrls | undefined): Promise<BackEnd> {
     spec: join(PACKAGE_ROOT, "spec/systems/url-shortener-service/url-shortener-service.spec.ts"),
     methods: ["call", "listen", "enqueue", "timers"],
     socketMethods: ["listen"],
+    shapes: {},
     port: 0,
     instances: 2,
     urls: servers,
@@ -165,6 +166,36 @@ describe.skipIf(urls === undefined)("the simulator answers as PostgreSQL and Red
       seen.push(JSON.stringify(answers));
     });
     for (const outcome of outcomes) expect(seen.join()).toContain(outcome);
+  });
+
+  test("sums beyond 2^53, and arguments of an unexpected type", async () => {
+    const answers = await onBoth(async (it, space) => [
+      await it.call("db.add", `${space}sum`, "n", Number.MAX_SAFE_INTEGER),
+      await it.call("db.add", `${space}sum`, "n", 1),
+      await it.call("db.add", `${space}sum`, "n", -1),
+      await it.call(
+        "db.write",
+        space,
+        ["-1", "a"].map((name) => ({ key: name, value: "3" })),
+      ),
+      await it.call("db.write", space, [{ key: "a", value: "4", expect: 3 }]),
+      await it.call("db.range", space, { limit: 1, after: null }),
+      await it.call("db.range", space, { limit: 1, after: null, reverse: true }),
+      await it.call("db.range", space, { limit: 1, reverse: 1 }),
+      await it.call("cache.set", space, "3", { ttlMs: 1e6 }),
+      await it.call("cache.set", space, "4", { ttlMs: 1e6, expect: 3 }),
+    ]);
+    const rows = ["-1", "a", "-1"].map((name) => [{ key: name, value: "3" }]);
+    expect(answers?.map(({ value = "rejected" }) => value)).toEqual([
+      2 ** 53 - 1,
+      "rejected",
+      2 ** 53 - 2,
+      true,
+      false,
+      ...rows,
+      true,
+      false,
+    ]);
   });
 
   test("of rivals for one row or key, exactly one wins, and no addition is lost", () =>

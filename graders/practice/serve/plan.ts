@@ -1,5 +1,6 @@
 import type { ErrorCode } from "../../content/model/error-table.ts";
 import type { KataManifest } from "../../content/model/kata-manifest.ts";
+import type { Shape } from "./http/bad-input.ts";
 
 /** The URLs of real servers. They may hold passwords, so they travel only over the private channel. */
 export interface ServerUrls {
@@ -20,6 +21,8 @@ export interface ServePlan {
   /** The methods that clients may call, and those of them that take a socket. */
   readonly methods: readonly string[];
   readonly socketMethods: readonly string[];
+  /** The type of each method's argument. */
+  readonly shapes: Readonly<Record<string, Shape>>;
   /** 0 for a free one. */
   readonly port: number;
   readonly instances: number;
@@ -62,7 +65,7 @@ export type ServeEvent =
 
 /** An error that ends the serving process, and that the command turns into a KataError. */
 export class ServeError extends Error {
-  readonly event: ServeEvent;
+  readonly event: Extract<ServeEvent, { kind: "failed" }>;
 
   constructor(code: ErrorCode, params: Readonly<Record<string, string>>) {
     super(code);

@@ -5,14 +5,17 @@ import { EmbeddedFleet } from "./embedded-fleet.ts";
 import { describeError, type Fleet } from "./fleet.ts";
 import { listen } from "./http/listen.ts";
 import { loadAct, type ChosenAct } from "./load-spec.ts";
+import { installLoopGuard } from "./loop-guard.ts";
 import { ServeError, type ServeEvent, type ServePlan } from "./plan.ts";
+import { withoutRepeats } from "./without-repeats.ts";
 
 /* Entry point of the serving process: the HTTP server, and the instances or their processes. */
 
 const tell = (event: ServeEvent): Promise<unknown> =>
   new Promise((done) => process.send?.(event, done));
-const note = (text: string): void => void tell({ kind: "note", text });
+const note = withoutRepeats((text) => void tell({ kind: "note", text }));
 
+installLoopGuard();
 process.on("unhandledRejection", (error) => isBug(error) && note(describeError(error)));
 const [plan] = (await once(process, "message")) as [ServePlan];
 const stopped = Promise.race([once(process, "message"), once(process, "disconnect")]);

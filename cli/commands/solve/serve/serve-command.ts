@@ -1,19 +1,12 @@
 import { readFileSync } from "node:fs";
-import {
-  EXIT,
-  KataError,
-  loadKata,
-  stubParts,
-  type ExitCode,
-  type Kata,
-} from "../../../../graders/index.ts";
+import { EXIT, KataError, loadKata, type ExitCode, type Kata } from "../../../../graders/index.ts";
 import type {
   CheckResult,
   ServeEvent,
-  ServePlan,
   ServerUrls,
 } from "../../../../graders/practice/serve/plan.ts";
 import { runServer } from "../../../../graders/practice/serve/run-server.ts";
+import { serviceMethods } from "../../../../graders/practice/serve/service-methods.ts";
 import { addMilestone } from "../../../../graders/practice/record/milestones.ts";
 import { findWorkspace } from "../../../../graders/practice/workspace/workspace.ts";
 import type { CliContext } from "../../../context.ts";
@@ -22,13 +15,9 @@ import { untilInterrupted } from "../../../ui/terminal/interrupt.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { SERVE } from "../usage.ts";
 import { checkText, servingText } from "./serve-text.ts";
+import { correctionOf } from "./server-url.ts";
 
 const DEFAULT_INSTANCES = 4;
-const PROTOCOLS = { postgres: ["postgres:", "postgresql:"], redis: ["redis:", "rediss:"] };
-const EXAMPLES = {
-  postgres: "postgres://user@localhost:5432/database",
-  redis: "redis://localhost:6379",
-};
 
 /** Serves a system until Ctrl-C, or checks it under real traffic. Nothing is scored. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof SERVE>): Promise<ExitCode> {
@@ -38,7 +27,8 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SERVE>): Promise<
   const { slug, file } = await openAttempt(ctx, args, "serve");
   const kata = requireSystem(loadKata(ctx, slug));
   const { title, serve: settings } = kata.manifest;
-  const what = { slug, title, file, spec: kata.paths.spec, settings, ...methodsOf(kata) };
+  const methods = serviceMethods(readFileSync(kata.paths.stub, "utf8"));
+  const what = { slug, title, file, spec: kata.paths.spec, settings, ...methods };
   const plan = { ...what, port, instances, urls, resets: reset, checks: check };
   const print = (data: object, text: string): void =>
     void ctx.stdout.write(
@@ -79,22 +69,8 @@ function urlsOf({ postgres, redis, reset }: ArgsOf<typeof SERVE>): ServerUrls | 
   if (redis === undefined) return refuse("--postgres", "being alone", "add --redis");
   const urls = { postgres, redis };
   for (const kind of ["postgres", "redis"] as const) {
-    if (PROTOCOLS[kind].includes(URL.parse(urls[kind])?.protocol ?? "")) continue;
-    refuse(`--${kind}`, "that URL", `write it like ${EXAMPLES[kind]}`);
+    const correction = correctionOf(kind, urls[kind]);
+    if (correction !== undefined) refuse(`--${kind}`, "that URL", correction);
   }
   return urls;
-}
-
-function methodsOf({ paths }: Kata): Pick<ServePlan, "methods" | "socketMethods"> {
-  const stub = readFileSync(paths.stub, "utf8");
-  const members = stubParts(stub, [])
-    .filter(({ owner, name }) => owner === "Service" && name !== "Service.onMessage")
-    .map(({ name, from, to }) => ({
-      name: name.slice("Service.".length),
-      text: stub.slice(from, to),
-    }));
-  return {
-    methods: members.map(({ name }) => name),
-    socketMethods: members.filter(({ text }) => /:\s*Socket\b/.test(text)).map(({ name }) => name),
-  };
 }

@@ -3,13 +3,13 @@ import type { TransferRequest } from "../../../kit/provider.ts";
 import { contentOf } from "../blob.ts";
 import { formatValue } from "../cause.ts";
 
-const MAX_VALUE_LENGTH = 16_384;
+export const MAX_VALUE_LENGTH = 16_384;
 const MAX_RANGE_ROWS = 200;
 const MAX_CHANGES = 100;
 const MAX_CACHE_KEYS = 1_000;
 /** In one batch, and in one read. */
 export const MAX_LOG_RECORDS = 500;
-const KEY = /^[ -~]{0,256}$/;
+export const KEY: RegExp = /^[ -~]{0,256}$/;
 
 /**
  * The same infrastructure, but a wrong argument throws a RangeError. `onMisuse` gets it first, because
@@ -74,7 +74,7 @@ export function withChecks(infra: Infra, onMisuse: (error: Error) => void): Infr
         checkKey("db.range", partition);
         checkKey("db.range", range.after ?? "");
         checkNumber("db.range", "limit", range.limit, 1, MAX_RANGE_ROWS);
-        return db.range(partition, range);
+        return db.range(partition, { ...range, after: range.after ?? undefined });
       },
       write(partition, changes) {
         checkKey("db.write", partition);

@@ -22,7 +22,7 @@ export interface Listening {
 export async function listen(plan: Site["plan"], fleet: Fleet, port: number): Promise<Listening> {
   const site = { plan, fleet, router: new Router(fleet), meter: new RequestMeter() };
   const server = createServer((request, response) => void answer(site, request, response));
-  const dropSockets = serveSockets(server, plan.socketMethods, site.router, site.meter);
+  const dropSockets = serveSockets(server, plan, site.router, site.meter);
   try {
     await once(server.listen({ port, host: "127.0.0.1", backlog: 4_096 }), "listening");
   } catch (error) {

@@ -1,7 +1,9 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
+import { setTimeout as sleep } from "node:timers/promises";
 import { formatLimit, MAX_BYTES } from "../../../content/model/input-limits.ts";
 import type { Fleet } from "../fleet.ts";
 import type { ServePlan } from "../plan.ts";
+import { isCausedByInput, mismatches } from "./bad-input.ts";
 import { isFromOwnOrigin } from "./own-origin.ts";
 import { sendPageFile } from "./page-files.ts";
 import type { RequestMeter } from "./request-meter.ts";
@@ -9,12 +11,14 @@ import { HttpError, respond, respondWithJson } from "./respond.ts";
 import { INSTANCE_HEADER, parseArguments, type Router } from "./router.ts";
 
 const TIMEOUT_MS = 10_000;
+/** The other figures are most useful just when the queue's server does not answer. */
+const QUEUE_LENGTH_MS = 500;
 
 /** What the server answers with. */
 export interface Site {
   readonly plan: Pick<
     ServePlan,
-    "slug" | "title" | "settings" | "methods" | "socketMethods" | "urls"
+    "slug" | "title" | "settings" | "methods" | "socketMethods" | "shapes" | "urls"
   >;
   readonly fleet: Fleet;
   readonly router: Router;
@@ -57,12 +61,14 @@ async function callMethod(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const { methods, socketMethods } = site.plan;
+  const { methods, socketMethods, shapes } = site.plan;
   if (!methods.includes(method)) throw new HttpError(404, `the methods are ${methods.join(", ")}`);
   if (socketMethods.includes(method)) throw new HttpError(426, `${method} takes a WebSocket`);
   requirePost(request);
   const args = parseArguments(await readBody(request));
   if (args === undefined) throw new HttpError(400, "the body must be a JSON object");
+  const [mismatch] = mismatches(args, shapes[method]);
+  if (mismatch !== undefined) throw new HttpError(400, mismatch);
   const { result, headers } = await call(site, method, args, request, response);
   respondWithJson(response, 200, result, headers);
 }
@@ -109,7 +115,7 @@ async function call(
     return { result, headers: { [INSTANCE_HEADER]: instance.slot + 1 } };
   } catch (error) {
     if (instance !== undefined) response.setHeader(INSTANCE_HEADER, instance.slot + 1);
-    throw error;
+    throw isCausedByInput(error, args) ? new HttpError(400, error.message) : error;
   } finally {
     clearTimeout(timer);
     meter.add(startMs, hasFailed);
@@ -133,7 +139,10 @@ async function control(
     const instances = Array.from({ length: fleet.size }, (_, slot) => ({
       isUp: up.includes(slot),
     }));
-    const queueLength = await fleet.queueLength().catch(() => null);
+    const queueLength = await Promise.race([
+      fleet.queueLength().catch(() => null),
+      sleep(QUEUE_LENGTH_MS, null),
+    ]);
     return { ...meter.figures, cacheHits, cacheMisses, queueLength, instances };
   }
   const [, number] = /^\/kata\/kill\/(\d+)$/.exec(path) ?? [];

@@ -2,6 +2,8 @@ import type { IncomingMessage, Server } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer, type WebSocket } from "ws";
 import { MAX_BYTES } from "../../../content/model/input-limits.ts";
+import type { ServePlan } from "../plan.ts";
+import { mismatches } from "./bad-input.ts";
 import { isFromOwnOrigin } from "./own-origin.ts";
 import type { RequestMeter } from "./request-meter.ts";
 import { parseArguments, type Router } from "./router.ts";
@@ -9,6 +11,8 @@ import { parseArguments, type Router } from "./router.ts";
 const HELLO_MS = 10_000;
 /** A client that has this much unread is dropped, and catches up when it connects again. */
 const MAX_UNSENT_BYTES = 16 * 1_024 * 1_024;
+/** The reason for a close has at most 123 bytes, and a character here takes up to 3. */
+const MAX_REASON_LENGTH = 41;
 const CLOSE = { policy: 1_008, failed: 1_011, restart: 1_012 } as const;
 
 /**
@@ -18,13 +22,13 @@ const CLOSE = { policy: 1_008, failed: 1_011, restart: 1_012 } as const;
  */
 export function serveSockets(
   server: Server,
-  methods: readonly string[],
+  { socketMethods, shapes }: Pick<ServePlan, "socketMethods" | "shapes">,
   router: Router,
   meter: RequestMeter,
 ): () => void {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MAX_BYTES.servedRequest });
   server.on("upgrade", (request: IncomingMessage, stream: Duplex, head: Buffer) => {
-    const method = methods.find((name) => request.url === `/api/${name}`);
+    const method = socketMethods.find((name) => request.url === `/api/${name}`);
     stream.on("error", () => {});
     if (!isFromOwnOrigin(request)) stream.end("HTTP/1.1 403 Forbidden\r\n\r\n");
     else if (method === undefined) stream.end("HTTP/1.1 404 Not Found\r\n\r\n");
@@ -40,7 +44,10 @@ export function serveSockets(
     client.once("message", (data: Buffer) => {
       clearTimeout(silence);
       const args = parseArguments(data.toString());
+      const [mismatch] = mismatches(args, shapes[method]);
       if (args === undefined) client.close(CLOSE.policy, "the first message must be a JSON object");
+      else if (mismatch !== undefined)
+        client.close(CLOSE.policy, mismatch.slice(-MAX_REASON_LENGTH));
       else void connect(client, method, args, request);
     });
   }

@@ -1,18 +1,14 @@
 import { Redis } from "ioredis";
 import postgres, { type Sql } from "postgres";
-import { ServeError, type ServerUrls } from "../plan.ts";
+import type { ServerUrls } from "../plan.ts";
+import { reach } from "./server-failure.ts";
 
 const CONNECT_SECONDS = 5;
+const QUERY_SECONDS = 5;
+const REDIS_CALL_MS = 2_000;
+const RECONNECT_MS = 200;
 /** For each instance. PostgreSQL allows 100 by default. */
 const POSTGRES_CONNECTIONS = 4;
-
-const SERVERS = {
-  postgres: {
-    server: "PostgreSQL",
-    start: "docker run --rm -p 127.0.0.1:5432:5432 -e POSTGRES_HOST_AUTH_METHOD=trust postgres",
-  },
-  redis: { server: "Redis", start: "docker run --rm -p 127.0.0.1:6379:6379 redis" },
-} as const;
 
 /** One process's connections, and the service whose data they reach. */
 export interface Connections {
@@ -22,36 +18,18 @@ export interface Connections {
   readonly space: string;
 }
 
-/** @throws ServeError `server-unreachable` */
-export async function connect(urls: ServerUrls, space: string): Promise<Connections> {
-  const sql = await reach("postgres", urls, async (url) => {
-    const options = { max: POSTGRES_CONNECTIONS, connect_timeout: CONNECT_SECONDS, onnotice() {} };
-    const client = postgres(url, { ...options, connection: { application_name: "kata" } });
-    await client`select 1`;
-    return client;
-  });
-  const redis = await reach("redis", urls, async (url) => {
-    const options = { lazyConnect: true, connectTimeout: 1_000 * CONNECT_SECONDS };
-    // A call to a server that is down must reject, as it does in the simulator, and not wait.
-    const client = new Redis(url, { ...options, maxRetriesPerRequest: 0 });
-    let cause: unknown;
-    client.on("error", (error) => (cause ??= error));
-    try {
-      await client.connect();
-      await client.ping();
-    } catch (error) {
-      client.disconnect();
-      throw cause ?? error;
-    }
-    return client;
-  });
+/**
+ * A call to a server that is down or frozen rejects, as it does in the simulator.
+ * @throws ServeError `server-unreachable`
+ */
+export async function connect(
+  urls: ServerUrls,
+  space: string,
+  querySeconds = QUERY_SECONDS,
+): Promise<Connections> {
+  const sql = await reach("postgres", urls, (url) => connectToPostgres(url, querySeconds));
+  const redis = await reach("redis", urls, connectToRedis);
   return { sql, redis, space };
-}
-
-/** Why a call failed. The client of Redis names one of its own options when its server is down. */
-export function failureOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  return error.name === "MaxRetriesPerRequestError" ? "Redis does not answer" : error.message;
 }
 
 /** The name of one of a service's keys or channels in Redis. */
@@ -59,48 +37,43 @@ export function redisName({ space }: Connections, name: string): string {
   return `kata:${space}:${name}`;
 }
 
-/**
- * Runs work on a server, and names what goes wrong without the URL's password.
- * @throws ServeError `server-unreachable`
- */
-export async function reach<T>(
-  kind: keyof ServerUrls,
-  urls: ServerUrls,
-  work: (url: string) => Promise<T>,
-): Promise<T> {
-  const url = urls[kind];
-  let timer: NodeJS.Timeout | undefined;
-  const silence = new Promise<never>((_, reject) => {
-    timer = setTimeout(reject, 2_000 * CONNECT_SECONDS, new Error("it does not answer"));
-  });
-  try {
-    return await Promise.race([work(url), silence]);
-  } catch (error) {
-    const { host, password, searchParams } = new URL(url);
-    const secrets = [password, safelyDecoded(password), searchParams.get("password") ?? ""];
-    const why = secrets
-      .filter((secret) => secret !== "")
-      .reduce((text, secret) => text.replaceAll(secret, "…"), whyOf(error));
-    throw new ServeError("server-unreachable", {
-      ...SERVERS[kind],
-      address: host || "its socket",
-      why,
+async function connectToPostgres(url: string, querySeconds: number): Promise<Sql> {
+  const open = (settings: object): Sql =>
+    postgres(url, {
+      max: POSTGRES_CONNECTIONS,
+      connect_timeout: CONNECT_SECONDS,
+      query_timeout: querySeconds,
+      cancel_timeout: 1,
+      backoff: () => RECONNECT_MS / 1_000,
+      onnotice() {},
+      connection: { application_name: "kata", ...settings },
     });
-  } finally {
-    clearTimeout(timer);
-  }
+  const sql = open({});
+  // A commit must be on disk before it is confirmed, and a read behind a lock must see the latest commit.
+  const [defaults] = await sql<{ fit: boolean }[]>`
+    select current_setting('synchronous_commit') <> 'off'
+      and current_setting('default_transaction_isolation') = 'read committed' as fit`;
+  if (defaults?.fit === true) return sql;
+  // Only when necessary, because connection poolers may refuse these settings.
+  await sql.end();
+  return open({ synchronous_commit: "on", default_transaction_isolation: "read committed" });
 }
 
-function whyOf(error: unknown): string {
-  const { code, message } = error as NodeJS.ErrnoException;
-  if (code === "ECONNREFUSED") return "nothing listens there";
-  return (message || code || "it does not answer").replace(/\.$/, "");
-}
-
-function safelyDecoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+async function connectToRedis(url: string): Promise<Redis> {
+  const redis = new Redis(url, {
+    lazyConnect: true,
+    connectTimeout: 1_000 * CONNECT_SECONDS,
+    commandTimeout: REDIS_CALL_MS,
+    retryStrategy: () => RECONNECT_MS,
+    // A call is never held back for the next connection, which may reach a restarted server.
+    maxRetriesPerRequest: 0,
+    enableOfflineQueue: false,
+  });
+  let cause: unknown;
+  redis.on("error", (error) => (cause ??= error));
+  await redis.connect().catch((error) => (cause ??= error));
+  // If the URL's database does not exist, the client only emits an error, and goes on with database 0.
+  if (cause === undefined) return redis;
+  redis.disconnect();
+  throw cause;
 }

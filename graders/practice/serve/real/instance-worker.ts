@@ -1,16 +1,19 @@
 import { once } from "node:events";
 import type { ServiceModule } from "../../../harness/system/datacenter.ts";
+import { DEFAULT_MODEL } from "../../../harness/system/model.ts";
 import { isBug } from "../../../harness/system/runtime.ts";
 import type { Socket } from "../../../kit/infra.ts";
 import { countingParts, noCounts } from "../counters.ts";
 import { extrasOf } from "../extras.ts";
 import { describeError } from "../fleet.ts";
+import { installLoopGuard } from "../loop-guard.ts";
 import { ServeError } from "../plan.ts";
 import { toWire } from "../wire.ts";
-import { connect, failureOf } from "./connect.ts";
+import { connect } from "./connect.ts";
 import type { FromInstance, InstancePlan, ToInstance } from "./instance-messages.ts";
+import { workOnTasks } from "./leased-work.ts";
+import { takeJobs } from "./postgres-queue.ts";
 import { realInfra } from "./real-infra.ts";
-import { workOnQueue } from "./redis-queue.ts";
 
 /* Entry point of one instance's process. The serving process sends it calls, and ends it with SIGKILL. */
 
@@ -19,9 +22,11 @@ type Service = Readonly<Record<string, ((...args: unknown[]) => unknown) | undef
 const COUNT_MS = 200;
 
 const tell = (message: FromInstance): void => void process.send?.(message, () => {});
+const note = (text: string): void => tell({ kind: "note", text });
 const reported = new WeakSet<Error>();
 const closers = new Map<number, () => void>();
 
+installLoopGuard();
 // oxlint-disable-next-line no-restricted-properties -- a service's timers would keep it alive
 process.on("disconnect", () => process.exit());
 process.on("unhandledRejection", reportBug);
@@ -33,12 +38,12 @@ try {
   const why = describeError(error);
   const { event } =
     error instanceof ServeError ? error : new ServeError("service-does-not-start", { why });
-  tell(event as FromInstance);
+  tell(event);
 }
 
 async function boot({ bundles, extrasAct, urls, space, isLoading }: InstancePlan): Promise<void> {
   const connections = await connect(urls, space);
-  const infra = realInfra(connections, reportBug);
+  const infra = realInfra(connections, reportBug, note);
   const counters = noCounts();
   // The spec brings the whole harness, which would double the time of a boot.
   const loader = extrasAct === undefined ? undefined : await import("../load-spec.ts");
@@ -50,12 +55,12 @@ async function boot({ bundles, extrasAct, urls, space, isLoading }: InstancePlan
     ...extras,
   } as never) as Service;
   process.on("message", (message: ToInstance) => receive(service, message));
-  if (service["onMessage"] !== undefined) {
-    void workOnQueue(
-      connections,
-      async (body) => void (await invoke(service, "onMessage", [body])),
-    );
-  }
+  const onMessage = (body: string): Promise<unknown> => invoke(service, "onMessage", [body]);
+  void workOnTasks(
+    (count) => takeJobs(connections, "onMessage", count, onMessage),
+    DEFAULT_MODEL.workers,
+    note,
+  );
   setInterval(() => {
     tell({ kind: "counted", counters });
     Object.assign(counters, noCounts());
@@ -72,7 +77,8 @@ function receive(service: Service, message: ToInstance): void {
   const { method, args, hasSocket } = message;
   invoke(service, method, hasSocket ? [args, socketOf(id)] : [args]).then(
     (result) => tell({ kind: "result", id, result: toWire(result) }),
-    (error) => tell({ kind: "error", id, message: failureOf(error) }),
+    (error) =>
+      tell({ kind: "error", id, message: error instanceof Error ? error.message : String(error) }),
   );
 }
 
@@ -97,5 +103,5 @@ function socketOf(id: number): Socket<unknown> {
 function reportBug(error: unknown): void {
   if (!isBug(error) || reported.has(error)) return;
   reported.add(error);
-  tell({ kind: "note", text: describeError(error) });
+  note(describeError(error));
 }

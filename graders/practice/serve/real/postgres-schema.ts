@@ -2,11 +2,15 @@ import type { Connections } from "./connect.ts";
 
 /**
  * All that kata creates in a database. Both functions lock the partition, as a shard serves one write at
- * a time. Keys sort by their bytes, as in the simulator.
+ * a time. As in the simulator, keys sort by their bytes, and sums are JavaScript numbers. Running this
+ * on the schema of an earlier version upgrades it.
  */
 const SCHEMA = `
   select pg_advisory_xact_lock(hashtextextended('kata schema', 0));
-  create schema if not exists kata;
+  -- "if not exists" would need the right to create a schema even when the schema exists.
+  do $$ begin
+    if to_regnamespace('kata') is null then create schema kata; end if;
+  end $$;
   create table if not exists kata.service_rows (
     space text, partition text, key text collate "C", value text not null,
     primary key (space, partition, key)
@@ -15,6 +19,11 @@ const SCHEMA = `
     space text, name text, content bytea not null,
     primary key (space, name)
   );
+  create table if not exists kata.service_jobs (
+    space text not null, id uuid primary key, handler text not null,
+    due_ms float8 not null, body text not null
+  );
+  create index if not exists service_jobs_due on kata.service_jobs (space, handler, due_ms);
 
   create or replace function kata.write(s text, p text, changes jsonb) returns boolean
   language plpgsql as $$
@@ -41,18 +50,23 @@ const SCHEMA = `
   language sql as $$
     select pg_advisory_xact_lock(hashtextextended('kata ' || s || ' ' || p, 0));
     insert into kata.service_rows as old values (s, p, k, amount::text)
-    on conflict (space, partition, key) do update set value = (old.value::bigint + amount)::text
-    where old.value ~ '^-?[0-9]{1,16}$'
+    on conflict (space, partition, key) do update set value = (old.value::float8 + amount)::bigint::text
+    where case when old.value ~ '^-?[0-9]{1,16}$'
+      then abs(old.value::float8 + amount) <= ${Number.MAX_SAFE_INTEGER} end
     returning value;
   $$;
 `;
+const TABLES = ["rows", "blobs", "jobs"];
 
 export async function createSchema({ sql }: Connections): Promise<void> {
   await sql.begin((transaction) => transaction.unsafe(SCHEMA));
 }
 
-/** Removes this service's rows and blobs, and nobody else's. */
+/** Removes this service's data, and nobody else's. */
 export async function deleteRows({ sql, space }: Connections): Promise<void> {
-  await sql`delete from kata.service_rows where space = ${space}`;
-  await sql`delete from kata.service_blobs where space = ${space}`;
+  await sql.begin((transaction) =>
+    TABLES.map(
+      (table) => transaction`delete from ${sql(`kata.service_${table}`)} where space = ${space}`,
+    ),
+  );
 }

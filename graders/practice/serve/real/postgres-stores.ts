@@ -15,7 +15,8 @@ export function postgresDb({ sql, space }: Connections): Db {
         where space = ${space} and partition = ${partition} and key = ${key}`;
       return row && fromStored(row.value);
     },
-    async range(partition, { limit, after, reverse = false }) {
+    async range(partition, { limit, after, ...options }) {
+      const reverse = options.reverse === true;
       const behind =
         after === undefined ? sql`` : reverse ? sql`and key < ${after}` : sql`and key > ${after}`;
       const rows = await sql<{ key: string; value: string }[]>`
@@ -25,6 +26,8 @@ export function postgresDb({ sql, space }: Connections): Db {
       return rows.map(({ key, value }) => ({ key, value: fromStored(value) }));
     },
     async write(partition, changes) {
+      // A row holds only text, but PostgreSQL would take 3 for "3".
+      if (changes.some(({ expect }) => typeof (expect ?? "") !== "string")) return false;
       const json = JSON.stringify(
         changes.map(({ key, value, expect }) => ({
           key,

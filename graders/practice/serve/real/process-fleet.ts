@@ -5,16 +5,21 @@ import { noCounts, type Counters } from "../counters.ts";
 import { hasExtras } from "../extras.ts";
 import type { Fleet, LiveInstance, Note } from "../fleet.ts";
 import type { ChosenAct } from "../load-spec.ts";
-import type { ServePlan, ServerUrls } from "../plan.ts";
-import { connect, failureOf, reach, type Connections } from "./connect.ts";
+import type { ServeError, ServePlan, ServerUrls } from "../plan.ts";
+import { adoptRedisQueue } from "./adopt-redis-queue.ts";
+import { connect, type Connections } from "./connect.ts";
 import type { InstancePlan } from "./instance-messages.ts";
 import { InstanceProcess } from "./instance-process.ts";
+import { queueLength } from "./postgres-queue.ts";
 import { createSchema, deleteRows } from "./postgres-schema.ts";
 import { deleteKeys } from "./redis-cache.ts";
-import { queueLength } from "./redis-queue.ts";
+import { failureOf, reach } from "./server-failure.ts";
+import { checkPostgres, checkRedis } from "./server-requirements.ts";
 
 /** After a boot that failed, such as while a server is down. */
 const RETRY_MS = 1_000;
+/** Removing all data of a system takes longer than any call of an instance. */
+const QUERY_SECONDS = 60;
 
 type Plan = Pick<ServePlan, "slug" | "instances" | "resets" | "checks">;
 
@@ -27,6 +32,7 @@ export class ProcessFleet implements Fleet {
   readonly #isTemporary: boolean;
   readonly #processes: InstanceProcess[] = [];
   #plan: InstancePlan;
+  #hasStarted = false;
   #isClosed = false;
 
   /**
@@ -41,9 +47,11 @@ export class ProcessFleet implements Fleet {
     note: Note,
   ): Promise<ProcessFleet> {
     const { slug, resets, checks } = plan;
-    const own = await connect(urls, slug);
-    await reach("postgres", urls, () => createSchema(own));
-    if (resets) await deleteData(own);
+    const own = await connect(urls, slug, QUERY_SECONDS);
+    await reach("redis", urls, () => checkRedis(own));
+    await reach("postgres", urls, () => checkPostgres(own).then(() => createSchema(own)));
+    if (resets) await deleteData(own, urls);
+    if (!checks) await adoptRedisQueue(own, urls);
     const space = checks ? `check-${randomBytes(6).toString("hex")}@${slug}` : slug;
     const connections = { ...own, space };
     const extrasAct = hasExtras(chosen) ? chosen?.id : undefined;
@@ -55,6 +63,7 @@ export class ProcessFleet implements Fleet {
       await fleet.close();
       throw error;
     }
+    fleet.#hasStarted = true;
     return fleet;
   }
 
@@ -82,7 +91,7 @@ export class ProcessFleet implements Fleet {
 
   emptyCache(): Promise<void> {
     return deleteKeys(this.#connections, "cache:").catch((error) => {
-      throw new Error(failureOf(error));
+      throw new Error(failureOf("redis", error));
     });
   }
 
@@ -96,7 +105,10 @@ export class ProcessFleet implements Fleet {
     this.#isClosed = true;
     await this.#killAll();
     // A server that is down must not keep the command from ending.
-    if (this.#isTemporary) await deleteData(this.#connections).catch(() => {});
+    if (this.#isTemporary)
+      await deleteData(this.#connections, this.#plan.urls).catch(() =>
+        this.#note("The data of this check could not be removed."),
+      );
     this.#connections.redis.disconnect();
     await this.#connections.sql.end({ timeout: 1 });
   }
@@ -108,7 +120,10 @@ export class ProcessFleet implements Fleet {
     this.#processes[slot] = instance;
     instance.ready.then(
       () => (hasBooted = true),
-      () => instance.kill(),
+      ({ event }: ServeError) => {
+        if (this.#hasStarted) this.#note(bootFailure(event));
+        instance.kill();
+      },
     );
     instance.onDeath.add(() =>
       hasBooted ? this.#boot(slot) : void sleep(RETRY_MS).then(() => this.#boot(slot)),
@@ -120,6 +135,11 @@ export class ProcessFleet implements Fleet {
   }
 }
 
-async function deleteData(connections: Connections): Promise<void> {
-  await Promise.all([deleteRows(connections), deleteKeys(connections)]);
+function bootFailure({ params: { server, why } }: ServeError["event"]): string {
+  return `An instance could not boot, and will try again. ${server ?? "The cause"}: ${why}`;
+}
+
+async function deleteData(connections: Connections, urls: ServerUrls): Promise<void> {
+  await reach("postgres", urls, () => deleteRows(connections));
+  await reach("redis", urls, () => deleteKeys(connections));
 }

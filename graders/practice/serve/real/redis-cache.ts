@@ -9,17 +9,35 @@ const SET_IF_EQUAL = `
 /** Redis refuses an expiry that overflows its clock. */
 const MAX_TTL_MS = 2 ** 50;
 
+/**
+ * After a crash, Redis loads its last snapshot, with values that were changed or deleted since. So every
+ * key holds the server's run ID, which is new at each start, and a restarted cache looks empty.
+ */
 export function redisCache(connections: Connections): Cache {
   const { redis } = connections;
-  const nameOf = (key: string): string => redisName(connections, `cache:${key}`);
+  let runId: Promise<string> | undefined;
+  redis.on("close", () => (runId = undefined));
+  const prefix = async (): Promise<string> => {
+    runId ??= redis.info("server").then(
+      (info) => /run_id:(\w{1,12})/.exec(info)?.[1] ?? "",
+      (error) => {
+        runId = undefined;
+        throw error;
+      },
+    );
+    return redisName(connections, `cache:${await runId}:`);
+  };
   return {
     async get(keys) {
-      const values = keys.length === 0 ? [] : await redis.mget(keys.map(nameOf));
+      if (keys.length === 0) return [];
+      const [wanted, start] = [[...keys], await prefix()];
+      const values = await redis.mget(wanted.map((key) => start + key));
       return values.map((value) => (value === null ? undefined : fromStored(value)));
     },
     async set(key, value, { ttlMs, expect }) {
+      if (typeof (expect ?? "") !== "string") return false;
       const [name, stored, ms] = [
-        nameOf(key),
+        (await prefix()) + key,
         toStored(value),
         Math.min(MAX_TTL_MS, Math.ceil(ttlMs)),
       ];
@@ -28,7 +46,7 @@ export function redisCache(connections: Connections): Cache {
       return (await redis.eval(SET_IF_EQUAL, 1, name, stored, ms, toStored(expect))) === 1;
     },
     async delete(key) {
-      await redis.del(nameOf(key));
+      await redis.del((await prefix()) + key);
     },
   };
 }

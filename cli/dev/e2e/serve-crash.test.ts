@@ -1,0 +1,120 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { Redis } from "ioredis";
+import postgres from "postgres";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { findServers } from "../../../graders/fixtures/real-servers.ts";
+import { startOwnServer, type OwnServer } from "./own-servers.ts";
+import { serveProbe, type Probe } from "./served-probe.ts";
+
+const PATIENCE_MS = 30_000;
+let servers: { postgres: OwnServer; redis: OwnServer };
+let probe: Probe;
+
+async function startProbe() {
+  probe = await serveProbe({ postgres: servers.postgres.url, redis: servers.redis.url });
+}
+
+/** Sends work before, during and after a crash. All work that was acknowledged must get done. */
+async function expectNoLoss(name: string, crash: () => Promise<void>) {
+  const acknowledged: string[] = [];
+  const traffic = new AbortController();
+  onTestFinished(() => traffic.abort());
+  const clients = [1, 2, 3].map(async (client) => {
+    for (let count = 0; !traffic.signal.aborted; count += 1) {
+      const id = `${name}-${client}-${count}`;
+      if (await sendWork(id).catch(() => false)) acknowledged.push(id);
+      await sleep(20);
+    }
+  });
+  const waitForCount = (count: number) =>
+    vi.waitUntil(() => acknowledged.length >= count, PATIENCE_MS);
+  await waitForCount(20);
+  await crash();
+  await waitForCount(acknowledged.length + 10);
+  traffic.abort();
+  await Promise.all(clients);
+  for (const id of acknowledged) await vi.waitFor(() => expectDone(id), PATIENCE_MS);
+}
+
+/** The job is delayed, so that a crash always finds some jobs waiting. */
+async function sendWork(id: string) {
+  return (
+    (await probe.ask("enqueue", { id, text: id, delayMs: 300, failures: 0, hangs: 0 })) === null
+  );
+}
+
+async function expectDone(id: string) {
+  expect((await probe.infra("db.get", id, "done")).value).toContain(id);
+}
+
+describe.skipIf(findServers() === undefined)("kata serve keeps what it acknowledged", () => {
+  beforeAll(async () => {
+    servers = { postgres: await startOwnServer("postgres"), redis: await startOwnServer("redis") };
+    // With these settings, a crash loses the latest commits unless kata asks for durable commits.
+    const sql = postgres(servers.postgres.url);
+    await sql`alter system set synchronous_commit = off`;
+    await sql`alter system set wal_writer_delay = '10s'`;
+    await sql`select pg_reload_conf()`;
+    await sql.end();
+  });
+  afterAll(() => Promise.all(Object.values(servers).map((server) => server.remove())));
+
+  test("when Redis is killed, whose snapshot brings no deleted value back", async () => {
+    await startProbe();
+    await probe.ask("subscribe", { channel: "news" });
+    expect(await probe.infra("cache.set", "lock", "old", { ttlMs: 1e6 })).toEqual({ value: true });
+    const redis = new Redis(servers.redis.url);
+    await redis.save();
+    await redis.quit();
+    await probe.infra("cache.delete", "lock");
+    await expectNoLoss("redis", async () => {
+      servers.redis.signal("SIGKILL");
+      await servers.redis.start();
+    });
+    const read = async () => (await probe.infra("cache.get", ["lock"])).value;
+    expect(await vi.waitUntil(read, PATIENCE_MS)).toEqual([null]);
+    await vi.waitFor(async () => {
+      await probe.infra("bus.publish", "news", "back");
+      expect(await probe.ask("heard")).toContain("back");
+    }, PATIENCE_MS);
+  });
+
+  test("when PostgreSQL is killed, which the terminal reports", async () => {
+    await startProbe();
+    await expectNoLoss("postgres", async () => {
+      servers.postgres.signal("SIGKILL");
+      await probe.cli.read(/Background work is waiting, because PostgreSQL does not answer/);
+      await servers.postgres.start();
+    });
+  });
+
+  test("when the command is killed with all its processes", async () => {
+    await startProbe();
+    const group = (await probe.ask("processGroup")) as number;
+    expect(group).toBeGreaterThan(1);
+    await expectNoLoss("command", async () => {
+      process.kill(-group, "SIGKILL");
+      await probe.cli.signal("SIGKILL");
+      await startProbe();
+    });
+  });
+
+  test("when both servers freeze: calls fail, and the figures still answer", async () => {
+    await startProbe();
+    await expectNoLoss("frozen", async () => {
+      for (const server of Object.values(servers)) server.signal("SIGSTOP");
+      const answers = await Promise.all([
+        fetch(`${probe.address}/kata/figures`).then((response) => response.json()),
+        probe.infra("cache.get", ["a"]),
+        probe.infra("db.get", "a", "a"),
+      ]);
+      for (const server of Object.values(servers)) server.signal("SIGCONT");
+      expect(answers).toMatchObject([
+        { queueLength: null },
+        { rejected: true },
+        { rejected: true },
+      ]);
+      await probe.cli.read(/Redis does not answer/);
+    });
+  });
+});
