@@ -83,7 +83,9 @@ describe.skipIf(findServers() === undefined)("kata serve keeps what it acknowled
     await startProbe();
     await expectNoLoss("postgres", async () => {
       servers.postgres.signal("SIGKILL");
-      await probe.cli.read(/Background work is waiting, because PostgreSQL does not answer/);
+      expect(await probe.cli.read(/Background work is waiting.*\n/)).toContain(
+        "PostgreSQL does not answer",
+      );
       await servers.postgres.start();
     });
   });

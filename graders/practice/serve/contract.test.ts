@@ -1,17 +1,14 @@
-import { join } from "node:path";
 import fc from "fast-check";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { describe, expect, test, vi } from "vitest";
+import {
+  PATIENCE,
+  serveBothBackEnds,
+  type Answer,
+  type BackEnd,
+} from "../../fixtures/both-back-ends.ts";
 import { findServers } from "../../fixtures/real-servers.ts";
 import { contentOf } from "../../harness/system/blob.ts";
-import { HttpClient } from "./check/http-client.ts";
-import type { ServeEvent, ServerUrls } from "./plan.ts";
-import { runServer } from "./run-server.ts";
 
-type BackEnd = ReturnType<typeof backEndAt>;
-interface Answer {
-  value?: unknown;
-}
 interface SocketStep {
   opens?: string;
   instance?: number;
@@ -20,82 +17,7 @@ interface SocketStep {
   closes?: number;
 }
 
-const PATIENCE = { timeout: 20_000, interval: 10 };
 const urls = findServers();
-const stopping = new AbortController();
-const running: Promise<void>[] = [];
-let embedded: BackEnd;
-let real: BackEnd;
-let spaces = 0;
-
-function serve(servers: ServerUrls | undefined): Promise<BackEnd> {
-  const plan = {
-    slug: "probe",
-    title: "Probe",
-    file: join(PACKAGE_ROOT, "graders/fixtures/probe-service.ts"),
-    spec: join(PACKAGE_ROOT, "spec/systems/url-shortener-service/url-shortener-service.spec.ts"),
-    methods: ["call", "listen", "enqueue", "timers"],
-    socketMethods: ["listen"],
-    shapes: {},
-    port: 0,
-    instances: 2,
-    urls: servers,
-    resets: servers !== undefined,
-    checks: false,
-    settings: undefined,
-  };
-  return new Promise((resolve, reject) => {
-    const onEvent = (event: ServeEvent) =>
-      event.kind === "listening" && resolve(backEndAt(event.port));
-    running.push(runServer(plan, stopping.signal, onEvent).catch(reject));
-  });
-}
-
-/** Its calls go to both instances in turn. */
-function backEndAt(port: number) {
-  const client = new HttpClient(port);
-  let turn = 0;
-  const ask = (method: string, args: object) => client.call(1 + (turn++ % 2), method, args);
-  const call = (name: string, ...args: unknown[]) => ask("call", { name, args }) as Promise<Answer>;
-  const control = (path: string, method = "GET") =>
-    fetch(`http://127.0.0.1:${port}/kata/${path}`, { method }).then(
-      (it) => it.json() as Promise<{ instances: { isUp: boolean }[] }>,
-    );
-  return {
-    ask,
-    call,
-    control,
-    /** Waits until a row exists. */
-    row: (partition: string, key: string) =>
-      vi.waitUntil(async () => (await call("db.get", partition, key)).value as string, PATIENCE),
-    async listen(instance: number, args: { channel: string; id: string }) {
-      const socket = { heard: [] as unknown[], isOpen: true, close() {}, ...args };
-      const closed = new Promise<void>((resolve) => (socket.close = resolve));
-      const send = (message: unknown) => socket.heard.push(message);
-      await client.connect(
-        instance,
-        "listen",
-        args,
-        { send, closed },
-        () => (socket.isOpen = false),
-      );
-      return socket;
-    },
-    async killAll() {
-      for (const instance of [1, 2]) await control(`kill/${instance}`, "POST");
-      const areUp = async () => (await control("figures")).instances.every(({ isUp }) => isUp);
-      await vi.waitUntil(areUp, PATIENCE);
-    },
-  };
-}
-
-/** Plays the same thing on both back ends, on keys that are new, and returns the answers that they share. */
-async function onBoth<T>(play: (backEnd: BackEnd, space: string) => Promise<T>) {
-  const space = `s${spaces++}:`;
-  const [simulated, actual] = await Promise.all([embedded, real].map((it) => play(it, space)));
-  expect(actual).toEqual(simulated);
-  return actual;
-}
 
 const check = <T>(
   arbitrary: fc.Arbitrary<T>,
@@ -138,13 +60,7 @@ const CALLS = {
 };
 
 describe.skipIf(urls === undefined)("the simulator answers as PostgreSQL and Redis do", () => {
-  beforeAll(async () => {
-    [embedded, real] = await Promise.all([serve(undefined), serve(urls)]);
-  });
-  afterAll(async () => {
-    stopping.abort();
-    await Promise.all(running);
-  });
+  const onBoth = serveBothBackEnds("probe");
 
   test.for([
     ["table", 40, ["true", "false", "rejected", '"key"']],

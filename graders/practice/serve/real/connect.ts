@@ -69,7 +69,7 @@ async function connectToRedis(url: string): Promise<Redis> {
     maxRetriesPerRequest: 0,
     enableOfflineQueue: false,
   });
-  let cause: unknown;
+  let cause: Error | undefined;
   redis.on("error", (error) => (cause ??= error));
   await redis.connect().catch((error) => (cause ??= error));
   // If the URL's database does not exist, the client only emits an error, and goes on with database 0.
