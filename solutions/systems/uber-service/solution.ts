@@ -1,4 +1,4 @@
-import type { Infra } from "kata/kit";
+import type { Change, Infra } from "kata/kit";
 import type {
   Booking,
   Point,
@@ -56,7 +56,9 @@ export function createService(infra: Infra): Service {
 
     /** The driver comes first, because that claim can be taken back: a trip's claim ends its search. */
     async accept({ driver, trip }) {
-      if (!(await claim(infra, `driver:${driver}`, trip))) return false;
+      // The mark outlives the claim, so a late copy of this request cannot claim the driver again.
+      const mark = { key: trip, value: "", expect: null };
+      if (!(await claim(infra, `driver:${driver}`, trip, mark))) return false;
       if (!(await claim(infra, `trip:${trip}`, driver))) {
         await release({ driver, trip });
         return false;
@@ -75,8 +77,13 @@ export function createService(infra: Infra): Service {
 }
 
 /** Whether the row now names this owner. It may have done so since an earlier try. */
-async function claim(infra: Infra, name: string, owner: string): Promise<boolean> {
-  if (await infra.db.write(name, [{ key: "", value: owner, expect: null }])) return true;
+async function claim(
+  infra: Infra,
+  name: string,
+  owner: string,
+  ...more: Change[]
+): Promise<boolean> {
+  if (await infra.db.write(name, [{ key: "", value: owner, expect: null }, ...more])) return true;
   return (await ownerOf(infra, name)) === owner;
 }
 

@@ -2,6 +2,7 @@ import { percentile, type Act, type OwnLimit, type Scene, type World } from "kat
 import type { Point, Service } from "../../../katas/systems/uber-service/stub.ts";
 import { MATCHED_MS, type City } from "./city.ts";
 import { REPORT_EVERY_MS } from "./driver-app.ts";
+import { waitMsOf, type Trip } from "./trip.ts";
 
 const DRIVERS = 600;
 const CITY_METERS = 10_000;
@@ -83,16 +84,34 @@ function isSwamped(world: World<Service>, fromMs: number): boolean {
   return percentile(latenciesMs, 0.98) > BAD_DAY_P99_MS;
 }
 
+/** If the wait never ends, the other limits fail only because of that. */
+function followMatched(valueOf: (trip: Trip) => number): (stage: Stage) => string[] {
+  return ({ users }) => (users.waitMs() === Infinity ? [] : users.followWorst(valueOf));
+}
+
 function matching(waitMs: number, pickupMeters: number, asked: number): OwnLimit<Service, City>[] {
   return [
-    { label: "wait", unit: "ms", limit: waitMs, measure: ({ users }) => users.waitMs() },
+    {
+      label: "wait",
+      unit: "ms",
+      limit: waitMs,
+      measure: ({ users }) => users.waitMs(),
+      explain: ({ users }) => users.followWorst(waitMsOf),
+    },
     {
       label: "pickup",
       unit: "m",
       limit: pickupMeters,
       measure: ({ users }) => users.pickupMeters(),
+      explain: followMatched(({ match }) => match?.meters ?? 0),
     },
-    { label: "asked", unit: "drivers", limit: asked, measure: ({ users }) => users.askedPerTrip() },
+    {
+      label: "asked",
+      unit: "drivers",
+      limit: asked,
+      measure: ({ users }) => users.askedPerTrip(),
+      explain: followMatched((trip) => trip.asked.size),
+    },
   ];
 }
 
@@ -157,5 +176,36 @@ export const restarts: Act<Service, City> = {
     traffic(stage, {});
     for (const slot of [0, 1, 2, 3]) world.after(3_000 + 800 * slot, () => world.crash(slot));
     world.after(4_000, () => world.emptyCache());
+  },
+};
+
+export const moreMachines: Act<Service, City> = {
+  story:
+    "On 8 shards, 75 drivers cover an eighth of the city, and riders ask for 10 trips a second. Then the same at 8 times the size.",
+  ...TIMES,
+  model: { shards: 8 },
+  secondSize: 8,
+  maxP99Ms: BAD_DAY_P99_MS,
+  play: (stage) =>
+    traffic(stage, { searches: stage.amount, trips: 10 * stage.amount, share: stage.amount / 8 }),
+};
+
+export const longUptime: Act<Service, City> = {
+  story:
+    "One instance, which runs 32 jobs at a time, serves 16 shards for 140 s. Each second, 6 new drivers come, drive one trip and leave, and 6 others report once and leave.",
+  endMs: 140_000,
+  model: { instances: 1, shards: 16, workers: 32 },
+  maxP99Ms: BAD_DAY_P99_MS,
+  maxMemoryGrowth: 200,
+  play({ world, users }) {
+    users.takeOffers(500);
+    world.arrivals(6, [0, 140_000], () => {
+      // Every driver is within reach of every rider, and the passers-by are not.
+      const place = around(world, { x: 3_000, y: 3_000 }, 2_000);
+      users.addDriver(place, 0).leavesAfterTrip = true;
+      world.after(3_000, () => users.request(place, {}));
+      const driver = `passer${users.drivers.length}`;
+      world.request("locate", { driver, ...between(world, 9_000, CITY_METERS) });
+    });
   },
 };

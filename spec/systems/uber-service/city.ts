@@ -1,22 +1,19 @@
-import { percentile, type Users, type World, type WrongAnswer } from "kata/harness/system";
+import {
+  percentile,
+  type RequestTo,
+  type Users,
+  type World,
+  type WrongAnswer,
+} from "kata/harness/system";
 import type { Point, Service } from "../../../katas/systems/uber-service/stub.ts";
 import { metersBetween } from "./distance.ts";
 import { DriverApp } from "./driver-app.ts";
+import { followTrip, waitMsOf, type Encounter, type Trip } from "./trip.ts";
 import { wrongBookings } from "./wrong-bookings.ts";
 import { wrongSearches } from "./wrong-searches.ts";
 
 export const MATCHED_MS = 30_000;
 const REACTION_MS = 300;
-
-interface Trip {
-  readonly pickup: Point;
-  readonly requestedMs: number;
-  /** Whether the first driver who sees it will never take it. */
-  readonly isUnpopular: boolean;
-  /** The drivers who saw it, in that order. */
-  readonly asked: Set<DriverApp>;
-  match?: { readonly atMs: number; readonly meters: number };
-}
 
 /** The drivers and riders. Drivers only collect their offers until `takeOffers`. */
 export class City implements Users {
@@ -35,17 +32,22 @@ export class City implements Users {
     return this.#willingSinceMs < Infinity;
   }
 
+  get waitingTrips(): Trip[] {
+    return [...this.trips.values()].filter(({ match }) => match === undefined);
+  }
+
   addDriver(
     place: Point,
     firstReportMs: number,
     { move = (from: Point): Point => from, id = `d${this.drivers.length + 1}` } = {},
-  ): void {
+  ): DriverApp {
     const driver: DriverApp = new DriverApp(this.#world, id, place, {
       onOffer: (trip) => this.#consider(driver, trip),
       onBooked: (trip) => this.#book(driver, trip),
     });
     this.drivers.push(driver);
     this.#world.after(firstReportMs, () => driver.drive(move));
+    return driver;
   }
 
   request(
@@ -53,8 +55,22 @@ export class City implements Users {
     { isUnpopular = false, via }: { isUnpopular?: boolean; via?: number },
   ): void {
     const trip = `t${this.trips.size + 1}`;
-    this.trips.set(trip, { pickup, requestedMs: this.#world.nowMs, isUnpopular, asked: new Set() });
+    this.trips.set(trip, {
+      id: trip,
+      pickup,
+      requestedMs: this.#world.nowMs,
+      isUnpopular,
+      asked: new Set(),
+      offers: [],
+    });
     this.#world.request("request", { trip, ...pickup }, { via });
+  }
+
+  /** Reports are not repeated: a late copy would be the same as a new report. */
+  replay({ method, args }: RequestTo<Service>): void {
+    if (method === "accept")
+      this.drivers.find(({ id }) => id === args.driver)?.acceptAgain(args.trip);
+    else if (method !== "locate") this.#world.request(method, args);
   }
 
   /** From now on, free drivers accept what they see, and every trip takes this long. */
@@ -67,14 +83,20 @@ export class City implements Users {
   /** Ends the run as soon as every trip has a driver. */
   close(): void {
     this.#isClosing = true;
-    if ([...this.trips.values()].every(({ match }) => match !== undefined)) this.#world.finish();
+    if (this.waitingTrips.length === 0) this.#world.finish();
   }
 
   waitMs(): number {
-    const waits = [...this.trips.values()].map(
-      (it) => (it.match?.atMs ?? Infinity) - it.requestedMs,
+    return percentile([...this.trips.values()].map(waitMsOf), 0.95);
+  }
+
+  /** The story of the trip with the highest value. */
+  followWorst(valueOf: (trip: Trip) => number): string[] {
+    const all = [...this.trips.values()];
+    return followTrip(
+      all.reduce((a, b) => (valueOf(b) > valueOf(a) ? b : a)),
+      all,
     );
-    return percentile(waits, 0.95);
   }
 
   pickupMeters(): number {
@@ -102,7 +124,9 @@ export class City implements Users {
     const trip = this.trips.get(id);
     if (trip === undefined) return;
     const [first] = trip.asked.add(driver);
-    if (!this.isTakingOffers || (trip.isUnpopular && first === driver)) return;
+    const isIgnored = !this.isTakingOffers || (trip.isUnpopular && first === driver);
+    trip.offers.push({ ...this.#encounter(driver, trip), isIgnored });
+    if (isIgnored) return;
     this.#world.after(REACTION_MS, () => {
       if (driver.isFree) driver.accept(id);
     });
@@ -111,9 +135,13 @@ export class City implements Users {
   #book(driver: DriverApp, id: string): void {
     const trip = this.trips.get(id);
     if (trip === undefined) return;
-    trip.match ??= { atMs: this.#world.nowMs, meters: metersBetween(driver.place, trip.pickup) };
+    trip.match ??= this.#encounter(driver, trip);
     this.#finishLater(driver);
     if (this.#isClosing) this.close();
+  }
+
+  #encounter({ id, place }: DriverApp, { pickup }: Trip): Encounter {
+    return { driver: id, atMs: this.#world.nowMs, meters: metersBetween(place, pickup) };
   }
 
   #finishLater(driver: DriverApp): void {

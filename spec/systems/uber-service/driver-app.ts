@@ -16,6 +16,7 @@ export class DriverApp {
   readonly seen = new Set<string>();
   place: Point;
   isOnline = true;
+  leavesAfterTrip = false;
   readonly #world: World<Service>;
   readonly #habits: Habits;
   readonly #accepting = new Set<string>();
@@ -39,6 +40,7 @@ export class DriverApp {
 
   /** Reports from now on, and moves before each report. */
   drive(move: (place: Point) => Point): void {
+    if (this.leavesAfterTrip && this.#won.size > 0) return;
     this.#world.after(REPORT_EVERY_MS, () => this.drive(move));
     if (!this.isOnline || this.#trip !== undefined) return;
     this.place = move(this.place);
@@ -67,6 +69,12 @@ export class DriverApp {
         { via, onAnswer, onFailure: send },
       );
     send();
+  }
+
+  /** A late copy of an `accept` that was refused may now succeed, and then the driver hears of it. */
+  acceptAgain(trip: string): void {
+    if (this.#won.has(trip)) this.#world.request("accept", { driver: this.id, trip });
+    else this.accept(trip);
   }
 
   /** Ends the trip, if there is one. */

@@ -60,6 +60,7 @@ export const interruptedBookings: Scenarios<Service, City, "oneAccepts" | "twoRa
     stories: [["oneAccepts"], ["twoRace"], ["twoInTurn"]],
     maxSteps: 2,
     maxFaults: 500,
+    history: { steps: [] },
     settleMs: BOOKED_MS,
     endingMs: MATCHED_MS + 3_000,
     /** Each driver must take a new trip, which shows one who is stuck. A story that has stalled only ends its own. */

@@ -11,7 +11,7 @@ type Family<Name extends string> = Scenarios<Service, City, Name>;
 const CENTER = { x: 4_995, y: 4_995 };
 const SUBURB = { x: 7_900, y: 5_000 };
 /** One for each driver, so that every trip can be matched in time. */
-const MAX_TRIPS = 2;
+const MAX_WAITING_TRIPS = 2;
 const MAX_CROWD = 120;
 const TRIP_MS = 5_000;
 /** Long enough for an ignored offer to reach the other driver. */
@@ -24,7 +24,8 @@ function twoDrivers({ users }: Stage): void {
 
 function requestFrom(pickup: Point): (step: Step) => void {
   return ({ users, via }) => {
-    const hasRoom = users.trips.size < MAX_TRIPS && users.trips.get("t1")?.isUnpopular !== true;
+    const hasRoom =
+      users.waitingTrips.length < MAX_WAITING_TRIPS && users.trips.get("t1")?.isUnpopular !== true;
     if (hasRoom) users.request(pickup, { via });
   };
 }
@@ -173,6 +174,50 @@ export const waitingTrips: Family<"request" | "requestFar" | "crash" | "emptyCac
   steps: { request, requestFar: requestFrom(SUBURB), crash, emptyCache },
   maxSteps: 3,
   maxFaults: 70,
+  history: { steps: [] },
   pausesMs: [0, 100, 2_500],
   stories: [["requestFar", 700, "crash", "crash@2", "emptyCache"]],
+};
+
+/** The driver accepts one offer that they have seen, of a trip that still waits. */
+function d1AcceptsOne({ users, via }: Step): void {
+  const driver = users.drivers[0]!;
+  const trip = users.waitingTrips.find(({ id }) => driver.seen.has(id));
+  if (trip !== undefined) driver.accept(trip.id, via);
+}
+
+function d2AcceptsFirst({ users, via }: Step): void {
+  const driver = users.drivers[1]!;
+  if (driver.seen.has("t1")) driver.accept("t1", via);
+}
+
+function d1Works(step: Step): void {
+  finish(step);
+  step.world.after(100, () => d1AcceptsOne(step));
+  step.world.after(200, () => request(step));
+}
+
+/** Only hardships are tried here. They put a lost cache or a late copy between two bookings of one driver. */
+export const busyDriver: Family<
+  "request" | "d1AcceptsOne" | "d1Works" | "d2AcceptsFirst" | "finish"
+> = {
+  ...MATCHED_AT_THE_END,
+  steps: { request, d1AcceptsOne, d1Works, d2AcceptsFirst, finish },
+  maxSteps: 2,
+  maxFaults: 0,
+  history: { steps: ["d1Works"], length: 120, gapMs: 3_000 },
+  stories: [
+    [
+      ...(["request", BOTH_ASKED_MS, "d1AcceptsOne", 100, "finish@2", 100] as const),
+      ...([
+        "request",
+        "request@2",
+        2 * BOTH_ASKED_MS,
+        "d1AcceptsOne",
+        100,
+        "d1AcceptsOne@2",
+        "d2AcceptsFirst",
+      ] as const),
+    ],
+  ],
 };

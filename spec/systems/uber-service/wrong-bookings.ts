@@ -9,7 +9,8 @@ export function* wrongBookings(world: World<Service>): Iterable<WrongAnswer> {
   const accepts = world.requestsTo("accept");
   const finishes = world.requestsTo("finish");
   for (const about of accepts) {
-    if (!about.isAnswered) continue;
+    // Once its trip is finishing, a copy of the winner's accept may get either answer.
+    if (!about.isAnswered || isLateCopy(about, finishes)) continue;
     const { driver, trip } = about.args;
     const rivals = accepts.filter(({ args }) => (args.driver === driver) !== (args.trip === trip));
     if (about.result === true) {
@@ -37,9 +38,13 @@ function excludes(rival: Accept, accept: Accept, finishes: readonly Finish[]): b
 /** Whether the rival may have had either at some moment of `accept`. Without an answer, it may have won. */
 function excuses(rival: Accept, accept: Accept, finishes: readonly Finish[]): boolean {
   if (rival.startMs > accept.endMs) return false;
-  if (rival.result === false) return rival.endMs >= accept.startMs;
+  if (rival.result === false || isLateCopy(rival, finishes)) return rival.endMs >= accept.startMs;
   if (rival.args.trip === accept.args.trip) return true;
   return !finishesOf(rival, finishes).some(({ endMs }) => endMs < accept.startMs);
+}
+
+function isLateCopy(accept: Accept, finishes: readonly Finish[]): boolean {
+  return finishesOf(accept, finishes).some(({ startMs }) => startMs < accept.endMs);
 }
 
 function finishesOf({ args }: Accept, finishes: readonly Finish[]): Finish[] {

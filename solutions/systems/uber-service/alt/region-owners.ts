@@ -1,5 +1,5 @@
 /** @design Each region is leased to one instance, which keeps its positions in memory and matches in batches. */
-import type { Infra } from "kata/kit";
+import type { Change, Infra } from "kata/kit";
 import type {
   Booking,
   Point,
@@ -14,7 +14,7 @@ const SEARCH_METERS = 3_000;
 const FRESH_MS = 4_500;
 const OFFER_MS = 3_000;
 const REMIND_MS = 1_000;
-const SEARCH_TTL_MS = 60_000;
+const SEARCH_TTL_MS = 30_000;
 /** Well under the second in which a report must show. */
 const TICK_MS = 500;
 const LEASE_MS = 1_500;
@@ -43,8 +43,8 @@ export function createService(infra: Infra): Service {
     await bus.publish(`region:${region}`, JSON.stringify(news));
   }
 
-  async function claim(name: string, owner: string): Promise<boolean> {
-    if (await db.write(name, [{ key: "", value: owner, expect: null }])) return true;
+  async function claim(name: string, owner: string, ...more: Change[]): Promise<boolean> {
+    if (await db.write(name, [{ key: "", value: owner, expect: null }, ...more])) return true;
     return (await db.get(name, "")) === owner;
   }
 
@@ -77,7 +77,8 @@ export function createService(infra: Infra): Service {
     },
 
     async accept({ driver, trip }) {
-      if (!(await claim(`driver:${driver}`, trip))) return false;
+      const onlyOnce = { key: `claimed for ${trip}`, value: "", expect: null };
+      if (!(await claim(`driver:${driver}`, trip, onlyOnce))) return false;
       const hasWon = await claim(`trip:${trip}`, driver);
       if (hasWon) await cache.set(`offer:${driver}`, BUSY, { ttlMs: FRESH_MS });
       else await release({ driver, trip });

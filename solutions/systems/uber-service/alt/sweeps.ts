@@ -1,5 +1,5 @@
 /** @design Waiting trips are rows that reports sweep, and each position has a cache key of its own. */
-import type { Infra } from "kata/kit";
+import type { Change, Infra } from "kata/kit";
 import type {
   Booking,
   Point,
@@ -30,8 +30,8 @@ type Roster = [driver: string, untilMs: number][];
 export function createService(infra: Infra): Service {
   const { db, cache } = infra;
 
-  async function claim(name: string, owner: string): Promise<boolean> {
-    if (await db.write(name, [{ key: "owner", value: owner, expect: null }])) return true;
+  async function claim(name: string, owner: string, ...more: Change[]): Promise<boolean> {
+    if (await db.write(name, [{ key: "owner", value: owner, expect: null }, ...more])) return true;
     return (await db.get(name, "owner")) === owner;
   }
 
@@ -52,13 +52,15 @@ export function createService(infra: Infra): Service {
     nearby: (point) => driversAround(infra, point, NEARBY_METERS),
 
     async request(request) {
+      if ((await db.get(`trip:${request.trip}`, "owner")) !== undefined) return;
       const list = `waiting:${squareOf(request, DISTRICT_METERS)}`;
       await db.write(`trip:${request.trip}`, [{ key: "list", value: list }]);
       await db.write(list, [{ key: request.trip, value: JSON.stringify(request) }]);
     },
 
     async accept({ driver, trip }) {
-      if (!(await claim(`driver:${driver}`, trip))) return false;
+      const onlyOnce = { key: `claimed for ${trip}`, value: "", expect: null };
+      if (!(await claim(`driver:${driver}`, trip, onlyOnce))) return false;
       const hasWon = await claim(`trip:${trip}`, driver);
       if (hasWon) await cache.set(`offer:${driver}`, BUSY, { ttlMs: FRESH_MS });
       else await release({ driver, trip });
