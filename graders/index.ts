@@ -119,6 +119,9 @@ export { debugPlan } from "./grading/grade/debug-plan.ts";
 export { gradeAttempt, type GradeProgress } from "./grading/grade/grade-attempt.ts";
 export { traceExample } from "./grading/grade/trace-example.ts";
 export { tryExamples, type ExampleRun } from "./grading/grade/try-examples.ts";
+export type { RequestUsage } from "./content/model/request-usage.ts";
+export type { Fleet, FullLoad, ScaleDeclaration, ScaleReport } from "./content/model/scale.ts";
+export { extrapolate } from "./grading/scale/extrapolate.ts";
 export { meanCost } from "./grading/grade/add-costs.ts";
 export { ideaHolds, polishLeft } from "./grading/judge/idea.ts";
 export { BUDGET_POINTS, PROPERTY_POINTS, worthOf } from "./grading/judge/score.ts";
@@ -156,6 +159,7 @@ export {
   declaredActs,
   figuresHash,
   measureDesigns,
+  playReference,
   type MeasuredDesign,
 } from "./verify/measure-designs.ts";
 export { measureReference } from "./verify/measure-reference.ts";

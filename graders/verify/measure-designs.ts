@@ -45,6 +45,18 @@ export async function measureDesigns(
   });
 }
 
+/** Plays these acts on the reference alone. */
+export async function playReference(
+  kata: Kata,
+  ids: readonly string[],
+): Promise<ReadonlyMap<string, ActReport | undefined>> {
+  await requireAllowedApis(kata);
+  const { name, file } = kata.reference;
+  const planned = { name, file, only: ids, briefly: true };
+  const { subjects } = await runSubjects(kata, [planned], COMMON_SEED);
+  return new Map(subjects.get(name)?.records.map(({ id, act }) => [id, act]));
+}
+
 /** Changes with those figures: a simulator that changes a cost also needs a new spec hash. */
 export function figuresHash(kata: Kata): string {
   const parts = `${contentHash(kata)} ${specHash(kata)}`;

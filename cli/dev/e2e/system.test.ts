@@ -83,7 +83,10 @@ test("a solved system has a cost, which review and a group compare", async () =>
   const text = await user.kata("grade", SLUG);
   const [, cost] = /Your design costs (\$[\d.]+) on average\. Ours cost \1 to /.exec(text) ?? [];
   expect(cost).toBeDefined();
-  expect(text).toMatch(/✓ viral +\d+% \(p99 latency\) +\$[^]*Solved, 100\/100/);
+  expect(text).toMatch(/✓ viral +\d+% \(busiest instance\) +\$[^]*Solved, 100\/100/);
+  // The attempt is the reference, so its bill must be the one that kata.json has for ours.
+  expect(text).toMatch(/Monthly bill +(\$[\d,]+) +\1\n[^]*What gives way first[^]*Not measured/);
+  expect(text).toContain(`kata grade ${SLUG} --html report.html`);
   expect(await user.kata("review", SLUG)).toMatch(
     new RegExp(`yours +\\d+ +\\${cost}\nreference +\\d+ +\\${cost}`),
   );

@@ -8,6 +8,7 @@ import {
 import type { BudgetedRule } from "../../../graders/practice/levels/budgeted-rules.ts";
 import type { CliContext } from "../../context.ts";
 import { actsTable } from "../act/acts-table.ts";
+import { scaleBlock } from "../act/scale-text.ts";
 import { truncate } from "../terminal/fit.ts";
 import { cutMiddle, rowsOf } from "../terminal/rows.ts";
 import { createStyle, type Style } from "../terminal/style.ts";
@@ -106,15 +107,17 @@ function bodyOf(
     ...whole.map((property) => wholeFailure(report, property, layout, style, width)),
     hasTable ? propertyTable(report, style, width) : "",
     accepted || isFull ? actsTable(report, style, width) : "",
+    scaleBlock(report, style, width),
     budgetBlock(report, layout.budgets, style, width),
     // A failure shows the output of its own input.
     blocking.length === 0 ? outputBlock(report, layout.outputLines, style) : "",
     accepted && !isFull ? polishBlock(report, polish, layout.cases, style, width) : "",
   ]);
   const rest = lines([
-    otherFailures(others, layout.others, style, width),
+    otherFailures(whole[0], others, layout.others, style, width),
     accepted || isFull ? "" : polishLine(polish, style, width),
     accepted ? laterBudgetsBlock(report, budgetedRules, style, width) : "",
+    drawingPointer(report),
   ]);
   const problems = Math.max(report.denials.length, report.typeProblems.length);
   return { main, rest, isBrief: others.length > 0 || problems > layout.problems };
@@ -133,6 +136,11 @@ function wholeFailure(
     ...(hasCases ? ["  All missed cases", ...caseLines(property, layout.cases, width)] : []),
     ...replayLines(report, property),
   ]);
+}
+
+function drawingPointer(report: GradeReport): string {
+  if (report.properties.every(({ act }) => act === undefined)) return "";
+  return `See your design drawn in the app (kata open), or on a page:\n  ${attemptCommand(report, "grade")} --html report.html`;
 }
 
 function outputBlock({ output }: GradeReport, maxLines: number, style: Style): string {

@@ -6,6 +6,7 @@ import { wrap } from "../terminal/wrap.ts";
 import { unwrittenMethod } from "./failure-facts.ts";
 import { frameIn } from "./attempt-pointers.ts";
 import { formatPoints } from "./grade-facts.ts";
+import { mayShareReason } from "./same-reason.ts";
 
 /** The columns that a property's line needs besides its ID and mark: points and the longest outcome. */
 const RESULT_WIDTH = 28;
@@ -36,13 +37,30 @@ export function propertyTable(
 
 /** The failures that are not shown whole: a line each with the claim that fails, or only their IDs. */
 export function otherFailures(
+  shown: PropertyResult | undefined,
+  failed: readonly PropertyResult[],
+  layout: "lines" | "ids",
+  style: Style,
+  width: number,
+): string {
+  const title = style.bold("Also failing");
+  const related = failed.filter((it) => shown !== undefined && mayShareReason(shown, it));
+  const rest = failed.filter((it) => !related.includes(it));
+  const lists = [
+    failureList(`${title}, perhaps for the same reason`, related, layout, style, width),
+    failureList(title, rest, layout, style, width),
+  ];
+  return lists.filter((list) => list !== "").join("\n");
+}
+
+function failureList(
+  title: string,
   failed: readonly PropertyResult[],
   layout: "lines" | "ids",
   style: Style,
   width: number,
 ): string {
   if (failed.length === 0) return "";
-  const title = `${style.bold("Also failing")}, perhaps for the same reason`;
   if (layout === "ids")
     return wrap(`${title}: ${failed.map(({ id }) => id).join(", ")}`, width, "", "  ");
   const idWidth = Math.max(...failed.map(({ id }) => textWidth(id)));

@@ -8,11 +8,13 @@ import { ActResults } from "./act-results.tsx";
 import { BudgetResults } from "./budget-results.tsx";
 import { clip } from "./clip.ts";
 import { CodeProblems } from "./code-problems.tsx";
+import { DrawnDesign } from "./drawn-design.tsx";
 import { duration } from "./growth-chart.ts";
 import { OutcomePill } from "./outcome-pill.tsx";
 import { PropertyCard } from "./property-card.tsx";
 import type { ReportProps } from "./report-props.ts";
 import { ReportTable } from "./report-table.tsx";
+import { ScaleResults } from "./scale-results.tsx";
 
 const MAX_OUTPUT_LENGTH = 20_000;
 
@@ -46,6 +48,8 @@ export function GradeDetails(props: ReportProps): ReactNode {
           {others.map(card)}
         </section>
       )}
+      <DrawnDesign report={report} />
+      <ScaleResults report={report} />
       <ActResults {...props} />
       <BudgetResults report={report} />
       {polish.length > 0 && (

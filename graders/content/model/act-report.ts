@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { RequestUsage } from "./request-usage.ts";
 
 /** The parts of a system's infrastructure. */
 export const PARTS = [
@@ -114,6 +115,8 @@ export const ActReport = z.strictObject({
   holdsAt: z
     .strictObject({ what: z.string(), amount: z.number(), of: z.number(), least: z.number() })
     .optional(),
+  /** Missing from the reports of earlier versions. */
+  usage: z.array(RequestUsage).optional(),
   /** The cheapest and the most expensive of our designs in this act. */
   ourCosts: z.tuple([z.number(), z.number()]).optional(),
 });

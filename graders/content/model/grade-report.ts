@@ -3,6 +3,7 @@ import { ActReport } from "./act-report.ts";
 import { ForbiddenUse } from "./forbidden-use.ts";
 import { GrowthPoint } from "./bench.ts";
 import { Failure, PROPERTY_OUTCOMES } from "./outcome.ts";
+import { ScaleReport } from "./scale.ts";
 
 export const VERDICTS = ["passed", "failed", "inconclusive", "ungradable"] as const;
 export type Verdict = (typeof VERDICTS)[number];
@@ -155,6 +156,8 @@ export const GradeReport = z.strictObject({
       ours: z.tuple([z.number(), z.number()]).optional(),
     })
     .optional(),
+  /** Of a system that is solved, if its kata names a worksheet. */
+  scale: ScaleReport.optional(),
   /** Present if the attempt is done level by level. */
   levels: z
     .strictObject({

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { Fleet, FullLoad, ScaleDeclaration } from "./scale.ts";
 import { MAX_SLUG_LENGTH, SLUG_PATTERN } from "./slug.ts";
 
 const LEVELS = ["beginner", "intermediate", "advanced"] as const;
@@ -143,6 +144,10 @@ export const KataManifest = z.strictObject({
       designs: z.record(z.string(), z.record(z.string(), z.number())),
     })
     .optional(),
+  /** The worksheet whose load a solved system is extrapolated to. */
+  scale: ScaleDeclaration.optional(),
+  /** That load, and what the reference needs for it, written by `kata author docs`. */
+  scaleFigures: z.strictObject({ hash: z.string(), load: FullLoad, ours: Fleet }).optional(),
   /** The content hash at the last full proof, written by `kata author verify`. */
   proven: z.string().optional(),
 });

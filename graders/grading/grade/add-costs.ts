@@ -1,8 +1,10 @@
 import type { GradeReport, PropertyResult } from "../../content/model/grade-report.ts";
 import type { KataManifest } from "../../content/model/kata-manifest.ts";
+import { addScale } from "../scale/add-scale.ts";
 
 /** For a system, puts the cost of our designs beside each act, and adds the mean cost if every act holds. */
-export function addCosts(report: GradeReport, { kind, actCosts }: KataManifest): GradeReport {
+export function addCosts(report: GradeReport, manifest: KataManifest): GradeReport {
+  const { kind, actCosts } = manifest;
   if (kind !== "system") return report;
   const acts = report.properties.filter(({ isAct }) => isAct === true);
   const ours = Object.values(actCosts?.designs ?? {});
@@ -20,7 +22,7 @@ export function addCosts(report: GradeReport, { kind, actCosts }: KataManifest):
   if (!report.solved || acts.length === 0) return marked;
   const dollars = meanCost(acts.map(({ act }) => act?.cost ?? 0));
   const range = rangeOf(ours.map((costs) => meanCost(Object.values(costs))));
-  return { ...marked, cost: { dollars, ...(range && { ours: range }) } };
+  return { ...addScale(marked, manifest), cost: { dollars, ...(range && { ours: range }) } };
 }
 
 /** What a design is ranked by: every act counts the same. */

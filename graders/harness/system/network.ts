@@ -5,6 +5,7 @@ import type { Instance } from "./instance.ts";
 import { keyPrefix } from "./key-prefix.ts";
 import { UNIT_BYTES } from "./model.ts";
 import type { Runtime } from "./runtime.ts";
+import type { Footprint } from "./usage/footprint.ts";
 
 /** A node refuses a call that would wait longer. */
 const MAX_WAIT_MS = 1_000;
@@ -47,7 +48,7 @@ export interface Operation<Result> {
 }
 
 /** A call, as it is logged. Every figure of a report comes from this log. */
-export interface Call {
+export interface Call extends Footprint {
   readonly node: Node;
   readonly name: string;
   readonly key: string;

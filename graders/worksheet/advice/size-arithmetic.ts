@@ -1,11 +1,7 @@
 import type { Calculation } from "../design/calculate/calculation.ts";
 import type { Load } from "../design/calculate/load.ts";
-import {
-  TARGET_FULLNESS,
-  peakTarget,
-  roundUp,
-  spreadTarget,
-} from "../design/calculate/size-boxes.ts";
+import { TARGET_FULLNESS, roundUp } from "../definition/headroom.ts";
+import { peakTarget, spreadTarget } from "../design/calculate/size-boxes.ts";
 import { bytesIn, percent, useOf } from "../design/calculate/use.ts";
 import { type Box, capacityOf } from "../design/design.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";

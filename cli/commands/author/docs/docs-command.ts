@@ -20,6 +20,7 @@ import { authoredCollection } from "../authored-collection.ts";
 import type { DOCS } from "../usage.ts";
 import { catalogTable, chapterTable, errorTable, replacePart } from "./generated-parts.ts";
 import { refreshStatement } from "./refresh-statement.ts";
+import { refreshScaleFigures } from "./scale-figures.ts";
 import { figurePages } from "./system-parts.ts";
 
 /** Updates the generated parts of the docs. With --check, only lists the outdated files. */
@@ -42,6 +43,10 @@ export async function run(
     pages.set(paths.statement, (page) => refreshStatement(page, inPack));
     if (kata.manifest.kind === "system") {
       for (const [file, refresh] of figurePages(inPack)) pages.set(file, refresh);
+      const refreshCosts = pages.get(paths.manifest);
+      pages.set(paths.manifest, async (page) =>
+        refreshScaleFigures((await refreshCosts?.(page)) ?? page, inPack),
+      );
     }
     const table = chapterTable(entries.filter((entry) => entry.chapter === chapter));
     const chapterPage = join(dirname(paths.kataDir), "README.md");

@@ -3,6 +3,7 @@ import { describeCause } from "../cause.ts";
 import type { Call, Node } from "../network.ts";
 import { percentile } from "../percentile.ts";
 import type { LoggedRequest } from "../request.ts";
+import { measureUsage } from "../usage/measure-usage.ts";
 import { actFlows } from "./act-flows.ts";
 import { latencyOf, rounded, type Measured } from "./measure-act.ts";
 import type { PlayedAct } from "./play-act.ts";
@@ -33,6 +34,7 @@ export function reportAct<Service, People>(
     hottest: hottest.name,
     flows: actFlows(network.calls, hottest, played),
     ...(slow !== undefined && { slowRequest: followRequest(slow, network.calls) }),
+    usage: measureUsage(world.balancer.requests, network.calls, played),
     series: seriesOf(played, measured),
     events: world.events
       .slice(0, MAX_EVENTS)

@@ -3,7 +3,8 @@ import type { Cache } from "../../../kit/infra.ts";
 import { formatValue } from "../cause.ts";
 import type { Instance } from "../instance.ts";
 import { UNIT_BYTES } from "../model.ts";
-import { Node } from "../network.ts";
+import { Node, type Call } from "../network.ts";
+import { CacheMeter } from "../usage/cache-meter.ts";
 import type { Wiring } from "./wiring.ts";
 
 const KEYS_PER_SECOND = 10_000;
@@ -13,6 +14,7 @@ export class SimulatedCache {
   readonly nodes: readonly Node[];
   readonly entries: Map<string, { readonly value: string; readonly untilMs: number }>;
   readonly #wiring: Wiring;
+  readonly #meter = new CacheMeter();
 
   constructor(wiring: Wiring, original?: SimulatedCache) {
     const keysPerSecond = KEYS_PER_SECOND * wiring.runtime.model.size;
@@ -39,9 +41,10 @@ export class SimulatedCache {
             const condition = expect === null ? "if absent " : expect ? "if unchanged " : "";
             return `${condition}= ${formatValue(value)} for ${ttlMs} ms`;
           },
-          effect: () => {
+          effect: (call) => {
             if (expect !== undefined && (this.#valueOf(key) ?? null) !== expect) return false;
             this.entries.set(key, { value, untilMs: runtime.loop.nowMs + ttlMs });
+            this.#charge(call, [key]);
             return true;
           },
         });
@@ -53,7 +56,10 @@ export class SimulatedCache {
           key,
           units: 1,
           sentBytes: 0,
-          effect: () => void this.entries.delete(key),
+          effect: (call) => {
+            this.entries.delete(key);
+            this.#charge(call, [key]);
+          },
         }),
     };
   }
@@ -85,9 +91,17 @@ export class SimulatedCache {
       effect: (call) => {
         const values = keys.map((key) => this.#valueOf(key));
         for (const value of values) call.bytes += value?.length ?? 0;
+        this.#charge(call, keys);
         return values;
       },
     });
+  }
+
+  #charge(call: Call, keys: readonly string[]): void {
+    const { isLive, loop } = this.#wiring.runtime;
+    if (isLive) return;
+    call.keys = keys;
+    for (const key of keys) this.#meter.charge(call, key, this.entries.get(key), loop.nowMs);
   }
 
   #valueOf(key: string): string | undefined {

@@ -4,11 +4,11 @@ import { formatValue } from "../cause.ts";
 import type { Instance } from "../instance.ts";
 import { UNIT_BYTES } from "../model.ts";
 import { Node } from "../network.ts";
+import { WRITE_UNITS, type Footprint } from "../usage/footprint.ts";
 import { Table } from "./table.ts";
 import type { Wiring } from "./wiring.ts";
 import { noIntegerError } from "./with-checks.ts";
 
-const WRITE_UNITS = 2;
 /** What a row of a range costs besides its key and value. */
 const ROW_BYTES = 32;
 
@@ -81,7 +81,7 @@ export class SimulatedDb {
           units: WRITE_UNITS * (Math.max(1, changes.length) + sentBytes / UNIT_BYTES),
           sentBytes,
           detail: () => changes.map(formatChange).join(", "),
-          effect: () => this.#apply(partition, changes),
+          effect: (call) => this.#apply(call, partition, changes),
         });
       },
       add: (partition, key, amount) => {
@@ -92,11 +92,11 @@ export class SimulatedDb {
           units: WRITE_UNITS,
           sentBytes: key.length,
           detail: () => `${key} ${amount < 0 ? "" : "+"}${amount}`.trim(),
-          effect: ({ cause }) => {
+          effect: (call) => {
             const old = table.get(partition, key) ?? "0";
             const sum = /^-?\d{1,16}$/.test(old) ? Number(old) + amount : NaN;
-            if (Number.isSafeInteger(sum)) table.set(partition, key, String(sum), loop.nowMs);
-            else runtime.failOn(noIntegerError(key), cause);
+            if (Number.isSafeInteger(sum)) this.#set(call, partition, key, String(sum));
+            else runtime.failOn(noIntegerError(key), call.cause);
             return sum;
           },
         });
@@ -109,13 +109,20 @@ export class SimulatedDb {
     };
   }
 
-  #apply(partition: string, changes: readonly Change[]): boolean {
+  #apply(call: Footprint, partition: string, changes: readonly Change[]): boolean {
     const holds = ({ key, expect }: Change): boolean =>
       expect === undefined || (this.table.get(partition, key) ?? null) === expect;
     if (!changes.every(holds)) return false;
-    const { nowMs } = this.#wiring.runtime.loop;
-    for (const { key, value } of changes) this.table.set(partition, key, value ?? undefined, nowMs);
+    for (const { key, value } of changes) this.#set(call, partition, key, value ?? undefined);
     return true;
+  }
+
+  #set(call: Footprint, partition: string, key: string, value: string | undefined): void {
+    const bytesOf = (row: string | undefined): number =>
+      row === undefined ? 0 : ROW_BYTES + partition.length + key.length + row.length;
+    const addedBytes = bytesOf(value) - bytesOf(this.table.get(partition, key));
+    call.storedBytes = (call.storedBytes ?? 0) + addedBytes;
+    this.table.set(partition, key, value, this.#wiring.runtime.loop.nowMs);
   }
 
   /** Each seed places the partitions anew. */

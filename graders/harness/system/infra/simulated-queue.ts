@@ -60,6 +60,7 @@ export class SimulatedQueue {
           detail: () => `${formatValue(body)}${delayMs > 0 ? ` in ${delayMs} ms` : ""}`,
           effect: (call) => {
             call.bytes = sentBytes;
+            call.job = body;
             this.#offer(body, delayMs + DELIVERY_MS + runtime.hopMs());
             if (
               runtime.random.next() < runtime.model.duplicateShare ||

@@ -1,13 +1,15 @@
+import {
+  TARGET_FULLNESS,
+  TARGET_USE,
+  roundUp,
+  serversFor,
+  targetUse,
+} from "../../definition/headroom.ts";
 import { type Box, capacityOf } from "../design.ts";
 import { type Load, type Loads, loadsOf } from "./load.ts";
 import type { Plan } from "./plan.ts";
 import { type Size, bytesIn, useOf } from "./use.ts";
 
-/** At peak. It leaves room for the loss of a zone, which is one of two copies, or a third of more. */
-const TARGET_USE = 0.6;
-const TARGET_USE_OF_A_PAIR = 0.48;
-export const TARGET_FULLNESS = 0.8;
-const MIN_MACHINES = 3;
 const ZONES = 3;
 
 /** The loads of the events that a design is sized for. */
@@ -64,7 +66,7 @@ export function sizeBoxes(
 }
 
 export function peakTarget(box: Box): number {
-  return (box.copies ?? capacityOf(box).copies) === 2 ? TARGET_USE_OF_A_PAIR : TARGET_USE;
+  return targetUse(box.copies ?? capacityOf(box).copies);
 }
 
 /** The part of a target that is left for the load that spreads over the shards. */
@@ -76,12 +78,7 @@ function sizeFor(plan: Plan, box: Box, load: Load, target: number): Size {
   const { copies: usualCopies, bytes = Infinity, reads = Infinity } = capacityOf(box);
   if (usualCopies === undefined) {
     const { share } = useOf(box, load, { shards: 1, copies: 1 });
-    // Machines are whole, so a zone may hold more than a third of a few.
-    const withoutZone = target <= TARGET_USE ? 1.5 * Math.ceil(share) : 0;
-    return {
-      shards: 1,
-      copies: box.copies ?? roundUp(Math.max(MIN_MACHINES, share / target, withoutZone)),
-    };
+    return { shards: 1, copies: box.copies ?? serversFor(share, target) };
   }
   // What reaches every shard needs copies. It gets half of the target, and the shards take the rest.
   const part = spreadTarget(load, target);
@@ -101,10 +98,4 @@ function copiesFor(box: Box, load: Load, shards: number, target: number): number
   const writing = useOf(box, { ...load, reads: 0, shardReads: 0, bytes: 0 }, size).share;
   const reading = useOf(box, { ...load, writes: 0, shardWrites: 0 }, size).share;
   return writing < target ? ZONES * Math.ceil(reading / (target - writing) / ZONES) : Infinity;
-}
-
-/** To two digits, as a person would state it. */
-export function roundUp(count: number): number {
-  const step = 10 ** Math.max(0, Math.floor(Math.log10(count)) - 1);
-  return Math.ceil(count / step) * step;
 }

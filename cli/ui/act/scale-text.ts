@@ -1,0 +1,19 @@
+import { withoutControls, type GradeReport } from "../../../graders/index.ts";
+import { formatTable } from "../terminal/format-table.ts";
+import type { Style } from "../terminal/style.ts";
+import { wrap } from "../terminal/wrap.ts";
+import { fleetRows, loadText, SCALE_TITLE, weakPointText } from "./scale-facts.ts";
+
+/** What a solved system would need at the load of its worksheet, beside our design. */
+export function scaleBlock({ scale }: GradeReport, style: Style, width: number): string {
+  if (scale === undefined) return "";
+  const cells = [[SCALE_TITLE, "your design", "ours"], ...fleetRows(scale)];
+  const note = (title: string, text: string): string =>
+    wrap(`${style.bold(title)} ${withoutControls(text)}`, width, "", "  ");
+  return [
+    formatTable(cells, ["left", "right", "right"], width, style),
+    wrap(withoutControls(loadText(scale)), width),
+    note("What gives way first:", weakPointText(scale)),
+    note("Not measured:", scale.notMeasured.join(" ")),
+  ].join("\n");
+}

@@ -1,0 +1,41 @@
+import type { SharedKey } from "../../../content/model/request-usage.ts";
+import { rounded } from "../acts/measure-act.ts";
+import type { Call } from "../network.ts";
+
+/**
+ * A key that fewer requests use may be read once per instance, or be popular only because an act has
+ * little data. Its load need not grow with the traffic.
+ */
+const MIN_SHARE = 0.75;
+/** Fewer requests can share a key by chance. */
+const MIN_REQUESTS = 10;
+const MAX_KEYS = 3;
+
+/** The keys that nearly all of these requests use. Each request is given as its calls. */
+export function sharedKeys(requests: readonly (readonly Call[])[]): SharedKey[] {
+  if (requests.length < MIN_REQUESTS) return [];
+  const uses = new Map<string, { call: Call; key: string; calls: number; users: Set<unknown> }>();
+  for (const request of requests) {
+    for (const call of request) {
+      for (const key of call.keys ?? [call.key]) {
+        if (key === "") continue;
+        const id = `${call.node.part} ${call.writes} ${key}`;
+        const use = uses.get(id) ?? { call, key, calls: 0, users: new Set() };
+        uses.set(id, use);
+        use.calls += 1;
+        use.users.add(request);
+      }
+    }
+  }
+  const isInMemory = ({ node }: Call): number => Number(["cache", "bus"].includes(node.part));
+  return [...uses.values()]
+    .filter(({ users }) => users.size >= MIN_SHARE * requests.length)
+    .sort((a, b) => isInMemory(a.call) - isInMemory(b.call) || b.calls - a.calls)
+    .slice(0, MAX_KEYS)
+    .map(({ call, key, calls }) => ({
+      part: call.node.part,
+      key,
+      verb: call.writes ? "writes" : "reads",
+      perRequest: rounded(calls / requests.length) ?? 0,
+    }));
+}
