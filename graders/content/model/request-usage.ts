@@ -6,6 +6,8 @@ const SharedKey = z.strictObject({
   key: z.string(),
   verb: z.enum(["reads", "writes"]),
   perRequest: z.number(),
+  /** The method also uses other keys with the same prefix, such as the other regions of a map. */
+  hasSiblings: z.boolean(),
 });
 export type SharedKey = z.infer<typeof SharedKey>;
 

@@ -52,11 +52,20 @@ test("sockets and stored data can decide the size instead of requests", () => {
 test("names the key that is furthest over its limit, at the rate of the worksheet's hot key", () => {
   const load = { ...LOAD, methods: [{ ...SAVE, hot: { act: "viral", perSecond: 100_000 } }] };
   const sharedKeys: RequestUsage["sharedKeys"] = [
-    { part: "cache", key: "note", verb: "reads", perRequest: 3 },
-    { part: "db", key: "views", verb: "writes", perRequest: 1 },
+    { part: "cache", key: "note", verb: "reads", perRequest: 3, hasSiblings: true },
+    { part: "db", key: "views", verb: "writes", perRequest: 1, hasSiblings: true },
   ];
   const found = extrapolate(load, (act) => [act === "viral" ? { ...USAGE, sharedKeys } : USAGE]);
   expect(found?.hotKey).toMatchObject({ key: "views", perSecond: 100_000, limitPerSecond: 1_000 });
+});
+
+test("in an ordinary act, a global counter is a hot key, but one region of a small map is not", () => {
+  const sharedKeys: RequestUsage["sharedKeys"] = [
+    { part: "db", key: "region:1", verb: "writes", perRequest: 2, hasSiblings: true },
+    { part: "db", key: "ids", verb: "writes", perRequest: 1, hasSiblings: false },
+  ];
+  const found = extrapolate(LOAD, () => [{ ...USAGE, sharedKeys }]);
+  expect(found?.hotKey).toMatchObject({ key: "ids", perSecond: 20_000 });
 });
 
 test("says which requests are left out, and estimates nothing without measurements", () => {

@@ -36,24 +36,33 @@ export function extrapolate(
 }
 
 function hottestKey({ methods }: FullLoad, usageIn: UsageIn): HotKey | undefined {
-  const keysIn = (act: string, method: string, requestsPerSecond: number): HotKey[] =>
-    (usageIn(act)?.find((it) => it.method === method)?.sharedKeys ?? []).map(
-      ({ perRequest, ...key }) => ({
-        method,
-        act,
-        ...key,
-        perSecond: Math.round(perRequest * requestsPerSecond),
-        limitPerSecond: limitOf(key),
-      }),
-    );
+  const keys = methods.flatMap(({ method, act: usualAct, peakPerSecond, hot }) => {
+    const keysIn = (act: string): SharedKey[] =>
+      usageIn(act)?.find((it) => it.method === method)?.sharedKeys ?? [];
+    const scaled = (
+      { part, key, verb, perRequest }: SharedKey,
+      act: string,
+      rate: number,
+    ): HotKey => ({
+      method,
+      act,
+      part,
+      key,
+      verb,
+      perSecond: Math.round(perRequest * rate),
+      limitPerSecond: limitOf({ part, verb }),
+    });
+    // A larger system has more siblings to share a key's load, unless the worksheet makes that key hot.
+    const global = keysIn(usualAct).filter(({ hasSiblings }) => !hasSiblings);
+    return [
+      ...global.map((key) => scaled(key, usualAct, peakPerSecond)),
+      ...(hot === undefined
+        ? []
+        : keysIn(hot.act).map((key) => scaled(key, hot.act, hot.perSecond))),
+    ];
+  });
   const shareOf = (key: HotKey): number => key.perSecond / key.limitPerSecond;
-  return methods
-    .flatMap(({ method, act, peakPerSecond, hot }) => [
-      ...keysIn(act, method, peakPerSecond),
-      ...(hot === undefined ? [] : keysIn(hot.act, method, hot.perSecond)),
-    ])
-    .filter((key) => shareOf(key) > 0)
-    .sort((a, b) => shareOf(b) - shareOf(a))[0];
+  return keys.filter((key) => shareOf(key) > 0).sort((a, b) => shareOf(b) - shareOf(a))[0];
 }
 
 /** What one key can take in a second. Without a limit of its own, that is all of its shard. */

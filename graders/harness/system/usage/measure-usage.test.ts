@@ -48,7 +48,9 @@ test("a request pays for its jobs and for theirs, even after the traffic has end
 test("a counter is stored once, and is a key that all requests share", async () => {
   const { save } = await usageOf(({ db }) => ({ save: () => db.add("total", "n", 1) }));
   expect(save?.storedBytes).toBe((32 + 5 + 1 + 2) / 20);
-  expect(save?.sharedKeys).toEqual([{ part: "db", key: "total", verb: "writes", perRequest: 1 }]);
+  expect(save?.sharedKeys).toEqual([
+    { part: "db", key: "total", verb: "writes", perRequest: 1, hasSiblings: false },
+  ]);
 });
 
 test("an entry of the cache counts for as long as it stays", async () => {

@@ -1,5 +1,6 @@
 import type { SharedKey } from "../../../content/model/request-usage.ts";
 import { rounded } from "../acts/measure-act.ts";
+import { keyPrefix } from "../key-prefix.ts";
 import type { Call } from "../network.ts";
 
 /**
@@ -28,7 +29,8 @@ export function sharedKeys(requests: readonly (readonly Call[])[]): SharedKey[] 
     }
   }
   const isInMemory = ({ node }: Call): number => Number(["cache", "bus"].includes(node.part));
-  return [...uses.values()]
+  const all = [...uses.values()];
+  return all
     .filter(({ users }) => users.size >= MIN_SHARE * requests.length)
     .sort((a, b) => isInMemory(a.call) - isInMemory(b.call) || b.calls - a.calls)
     .slice(0, MAX_KEYS)
@@ -37,5 +39,6 @@ export function sharedKeys(requests: readonly (readonly Call[])[]): SharedKey[] 
       key,
       verb: call.writes ? "writes" : "reads",
       perRequest: rounded(calls / requests.length) ?? 0,
+      hasSiblings: all.some((it) => it.key !== key && keyPrefix(it.key) === keyPrefix(key)),
     }));
 }
