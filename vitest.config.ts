@@ -32,7 +32,7 @@ const SLOW = [
   "graders/grading/local/plain-vitest.test.ts",
   "graders/grading/run/{contained-process,sandbox,static/honest,warm-spec}.test.ts",
   "graders/harness/sim/planted-bugs.test.ts",
-  "graders/practice/serve/contract.test.ts",
+  "graders/practice/serve/{contract,log-and-provider,check/check-service}.test.ts",
   "graders/worksheet/verify/verify-system.test.ts",
 ];
 

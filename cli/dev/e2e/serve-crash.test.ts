@@ -23,7 +23,7 @@ async function expectNoLoss(name: string, crash: () => Promise<void>) {
     for (let count = 0; !traffic.signal.aborted; count += 1) {
       const id = `${name}-${client}-${count}`;
       if (await sendWork(id).catch(() => false)) acknowledged.push(id);
-      await sleep(20);
+      await sleep(50);
     }
   });
   const waitForCount = (count: number) =>
@@ -36,15 +36,21 @@ async function expectNoLoss(name: string, crash: () => Promise<void>) {
   for (const id of acknowledged) await vi.waitFor(() => expectDone(id), PATIENCE_MS);
 }
 
-/** The job is delayed, so that a crash always finds some jobs waiting. */
+/** A job, a record and a charge. The job is delayed, so that a crash always finds some jobs waiting. */
 async function sendWork(id: string) {
-  return (
-    (await probe.ask("enqueue", { id, text: id, delayMs: 300, failures: 0, hangs: 0 })) === null
-  );
+  const [job, record, transfer] = await Promise.all([
+    probe.ask("enqueue", { id, text: id, delayMs: 300, failures: 0, hangs: 0 }),
+    probe.infra("log.append", id, "record"),
+    probe.infra("provider.charge", { reference: id, idempotencyKey: id, cents: 1, card: "good" }),
+  ]);
+  return job === null && "value" in record && "value" in transfer;
 }
 
 async function expectDone(id: string) {
   expect((await probe.infra("db.get", id, "done")).value).toContain(id);
+  const notes = JSON.stringify(await probe.infra("db.range", `notes ${id}`, { limit: 200 }));
+  expect(notes).toContain("record");
+  expect(notes).toContain("succeeded");
 }
 
 describe.skipIf(findServers() === undefined)("kata serve keeps what it acknowledged", () => {
@@ -88,6 +94,9 @@ describe.skipIf(findServers() === undefined)("kata serve keeps what it acknowled
       );
       await servers.postgres.start();
     });
+    const { value } = await probe.infra("log.read", 0, { from: 0, limit: 500 });
+    const offsets = (value as { offset: number }[]).map(({ offset }) => offset);
+    expect(offsets.at(-1)).toBe(offsets.length - 1);
   });
 
   test("when the command is killed with all its processes", async () => {

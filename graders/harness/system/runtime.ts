@@ -31,6 +31,8 @@ export interface RunSettings {
   readonly isTraced?: boolean;
   /** For a run without an end, as in `kata serve`. It keeps no log, and goes on after a bug. */
   readonly live?: { readonly epochMs: number; readonly onError: (error: Error) => void };
+  /** Replaces the virtual clock, for a run whose service is outside the simulation. */
+  readonly clock?: () => number;
   /** Is told of each request and job before it runs. */
   readonly announce?: ((text: string) => void) | undefined;
 }
@@ -66,6 +68,7 @@ export class Runtime {
 
   /** What `scheduler.now()` shows. */
   get clockMs(): number {
+    if (this.settings.clock !== undefined) return this.settings.clock();
     return (this.settings.live?.epochMs ?? EPOCH_MS) + Math.floor(this.loop.nowMs);
   }
 

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { SUBSCRIBER, type Cause } from "../../harness/system/cause.ts";
 import { Datacenter, type ServiceModule } from "../../harness/system/datacenter.ts";
+import type { BookedTransfer } from "../../harness/system/infra/provider-books.ts";
 import type { Instance } from "../../harness/system/instance.ts";
 import { DEFAULT_MODEL } from "../../harness/system/model.ts";
 import type { Infra, Socket } from "../../kit/infra.ts";
@@ -76,6 +77,10 @@ export class EmbeddedFleet implements Fleet {
 
   queueLength(): Promise<number> {
     return Promise.resolve(this.#datacenter.queue.length);
+  }
+
+  transfers(): Promise<BookedTransfer[]> {
+    return Promise.resolve(this.#datacenter.provider.transfers);
   }
 
   emptyCache(): Promise<void> {

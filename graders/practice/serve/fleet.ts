@@ -1,3 +1,4 @@
+import type { BookedTransfer } from "../../harness/system/infra/provider-books.ts";
 import type { Socket } from "../../kit/infra.ts";
 import type { Counters } from "./counters.ts";
 
@@ -22,6 +23,8 @@ export interface Fleet {
   readonly counters: Readonly<Counters>;
   /** Messages that are delayed, waiting or running. */
   queueLength(): Promise<number>;
+  /** The payment provider's books. */
+  transfers(): Promise<readonly BookedTransfer[]>;
   emptyCache(): Promise<void>;
   /** Ends the loading of a check's data: replaces every instance, and resolves when all are up. */
   finishLoading(): Promise<void>;

@@ -42,8 +42,10 @@ export async function checkService(
   if (failed.length > 0) return resultOf(chosen, loaded, 0, failed);
   await waitForJobs(target.fleet, chosen.system.data.forMs);
   await target.fleet.finishLoading();
+  await copyBooks(target.fleet, loaded);
   note(`Sending the traffic of ${chosen.id}…`);
   const played = await playAct(chosen, amount ?? chosen.act.dial?.amount ?? 1, target, loaded);
+  await copyBooks(target.fleet, played);
   const wrong = [...played.users.wrongAnswers()].map(describeWrongAnswer);
   return resultOf(chosen, played, loaded.world.nowMs, [...wrong, ...unanswered(played)]);
 }
@@ -52,6 +54,7 @@ export async function checkService(
 async function loadData({ system }: ChosenAct, target: Target): Promise<Stage> {
   const world: World<AnyService> = createWorld(target, {
     slotOf: (id) => slotOf(world, id),
+    clock: Date.now,
     post: (event) => world.after(0, event),
     relay(work) {
       work.catch(() => {});
@@ -65,6 +68,14 @@ async function loadData({ system }: ChosenAct, target: Target): Promise<Stage> {
   world.after(0, () => system.data.load(stage));
   await world.run(system.data.forMs);
   return stage;
+}
+
+/** A spec judges by the provider in its world, but the service has called the served provider. */
+async function copyBooks(fleet: Fleet, { world }: Stage): Promise<void> {
+  const { books } = world.datacenter.provider;
+  books.clear();
+  for (const transfer of await fleet.transfers())
+    books.set(transfer.reference, [...(books.get(transfer.reference) ?? []), transfer]);
 }
 
 async function waitForJobs(fleet: Fleet, maxMs: number): Promise<void> {
@@ -84,7 +95,9 @@ async function playAct(
   loaded: Stage,
 ): Promise<Stage> {
   const { fleet } = target;
+  let epochMs = Date.now() - loaded.world.nowMs;
   const bridge: Bridge = {
+    clock: () => Math.floor(epochMs + world.nowMs),
     slotOf(id) {
       const instance = world.datacenter.live.find((it) => it.id === id)!;
       instance.onCrash.add(() => fleet.live.find(({ slot }) => slot === instance.slot)?.kill());
@@ -108,6 +121,8 @@ async function playAct(
   world.after(0, () => act.play({ ...stage, amount }));
   world.after(act.endMs / 2, () => world.crash(0));
   world.after(act.endMs + (act.settleMs ?? 0), () => world.finish());
+  // The simulation's time stood still while the users were set up.
+  epochMs = Date.now() - world.nowMs;
   const time = new RealTime(world.datacenter.runtime.loop);
   await time.ended;
   return stage;
@@ -120,7 +135,8 @@ function createWorld(
 ): World<AnyService> {
   // A real instance takes longer to boot than a simulated one, so clients are more patient.
   const model = { ...DEFAULT_MODEL, instances: fleet.size, tries: 6 };
-  return new World(standIn(client, methods, bridge), { model, seed: 1, hopMs: () => 0 }, original);
+  const settings = { model, seed: 1, hopMs: () => 0, clock: bridge.clock };
+  return new World(standIn(client, methods, bridge), settings, original);
 }
 
 function slotOf({ datacenter }: World<AnyService>, id: string): number {

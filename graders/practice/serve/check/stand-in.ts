@@ -6,6 +6,8 @@ import type { HttpClient } from "./http-client.ts";
 export interface Bridge {
   /** The slot of the simulated instance that has this name. */
   slotOf(instance: string): number;
+  /** The real time of the simulation's current event, in milliseconds since 1970. */
+  clock(): number;
   /** Settles like `work`, but inside the simulation. */
   relay<T>(work: Promise<T>): Promise<T>;
   /** Lets something from outside happen in the simulation. */

@@ -3,15 +3,17 @@ import type { ServiceModule } from "../../../harness/system/datacenter.ts";
 import { DEFAULT_MODEL } from "../../../harness/system/model.ts";
 import { isBug } from "../../../harness/system/runtime.ts";
 import type { Socket } from "../../../kit/infra.ts";
+import type { Log, LogBatch } from "../../../kit/log.ts";
 import { countingParts, noCounts } from "../counters.ts";
 import { extrasOf } from "../extras.ts";
 import { describeError } from "../fleet.ts";
 import { installLoopGuard } from "../loop-guard.ts";
 import { ServeError } from "../plan.ts";
 import { toWire } from "../wire.ts";
-import { connect } from "./connect.ts";
+import { connect, type Connections } from "./connect.ts";
 import type { FromInstance, InstancePlan, ToInstance } from "./instance-messages.ts";
 import { workOnTasks } from "./leased-work.ts";
+import { takeBatches } from "./postgres-log.ts";
 import { takeJobs } from "./postgres-queue.ts";
 import { realInfra } from "./real-infra.ts";
 
@@ -20,6 +22,7 @@ import { realInfra } from "./real-infra.ts";
 type Service = Readonly<Record<string, ((...args: unknown[]) => unknown) | undefined>>;
 
 const COUNT_MS = 200;
+const WEBHOOKS_AT_ONCE = 32;
 
 const tell = (message: FromInstance): void => void process.send?.(message, () => {});
 const note = (text: string): void => tell({ kind: "note", text });
@@ -55,16 +58,36 @@ async function boot({ bundles, extrasAct, urls, space, isLoading }: InstancePlan
     ...extras,
   } as never) as Service;
   process.on("message", (message: ToInstance) => receive(service, message));
+  startDeliveries(service, connections, infra.log);
+  setInterval(() => {
+    tell({ kind: "counted", counters });
+    Object.assign(counters, noCounts());
+  }, COUNT_MS);
+}
+
+/** A service need not listen to the log or to webhooks. A job without `onMessage` is reported as a bug. */
+function startDeliveries(service: Service, connections: Connections, log: Log): void {
   const onMessage = (body: string): Promise<unknown> => invoke(service, "onMessage", [body]);
+  const onRecords = (batch: LogBatch): Promise<unknown> => invoke(service, "onRecords", [batch]);
+  const onWebhook = (body: string): Promise<unknown> =>
+    invoke(service, "onWebhook", [JSON.parse(body)]);
   void workOnTasks(
     (count) => takeJobs(connections, "onMessage", count, onMessage),
     DEFAULT_MODEL.workers,
     note,
   );
-  setInterval(() => {
-    tell({ kind: "counted", counters });
-    Object.assign(counters, noCounts());
-  }, COUNT_MS);
+  if (service["onRecords"] !== undefined)
+    void workOnTasks(
+      (count) => takeBatches(connections, log, count, onRecords),
+      log.partitions,
+      note,
+    );
+  if (service["onWebhook"] !== undefined)
+    void workOnTasks(
+      (count) => takeJobs(connections, "onWebhook", count, onWebhook),
+      WEBHOOKS_AT_ONCE,
+      note,
+    );
 }
 
 function receive(service: Service, message: ToInstance): void {

@@ -5,15 +5,16 @@ import { failureOf } from "./server-failure.ts";
 /** A lease reserves a task for one worker for this long. The worker renews it for as long as it lives. */
 export const LEASE_MS = 1_000;
 const RENEW_MS = 250;
-const REDELIVERY_MS = 500;
+export const REDELIVERY_MS = 500;
 const POLL_MS = 25;
 
 /** Work from PostgreSQL on which this process holds a lease. */
 export interface Task {
   /** Calls the service. */
   run(): Promise<unknown>;
-  /** Lets the lease end this long from now. */
-  holdFor(ms: number): Promise<unknown>;
+  renew(): Promise<unknown>;
+  /** Lets any worker try again after a pause. */
+  giveBack(): Promise<unknown>;
   /** Records that the work is done. */
   finish(): Promise<unknown>;
 }
@@ -49,10 +50,10 @@ export async function workOnTasks(
 }
 
 async function perform(task: Task, report: (error: unknown) => void): Promise<void> {
-  const renewal = setInterval(() => void task.holdFor(LEASE_MS).catch(report), RENEW_MS);
+  const renewal = setInterval(() => void task.renew().catch(report), RENEW_MS);
   await task
     .run()
     .finally(() => clearInterval(renewal))
-    .then(task.finish, () => task.holdFor(REDELIVERY_MS))
+    .then(task.finish, task.giveBack)
     .catch(report);
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Queue } from "../../../kit/infra.ts";
 import type { Connections } from "./connect.ts";
-import { LEASE_MS, type Task } from "./leased-work.ts";
+import { LEASE_MS, REDELIVERY_MS, type Task } from "./leased-work.ts";
 import { fromStored, toStored } from "./storable-text.ts";
 
 /*
@@ -43,9 +43,12 @@ export async function takeJobs(
     )
     update kata.service_jobs set due_ms = ${Date.now() + LEASE_MS}
     where id = any (array(select id from due)) returning id, body`;
+  const postpone = (id: string, ms: number): Promise<unknown> =>
+    sql`update kata.service_jobs set due_ms = ${Date.now() + ms} where id = ${id}`;
   return jobs.map(({ id, body }) => ({
     run: () => handle(fromStored(body)),
-    holdFor: (ms) => sql`update kata.service_jobs set due_ms = ${Date.now() + ms} where id = ${id}`,
+    renew: () => postpone(id, LEASE_MS),
+    giveBack: () => postpone(id, REDELIVERY_MS),
     finish: () => sql`delete from kata.service_jobs where id = ${id}`,
   }));
 }

@@ -1,7 +1,7 @@
 import type { Connections } from "./connect.ts";
 
 /**
- * All that kata creates in a database. Both functions lock the partition, as a shard serves one write at
+ * All that kata creates in a database. The functions lock the partition, as a shard serves one write at
  * a time. As in the simulator, keys sort by their bytes, and sums are JavaScript numbers. Running this
  * on the schema of an earlier version upgrades it.
  */
@@ -24,6 +24,19 @@ const SCHEMA = `
     due_ms float8 not null, body text not null
   );
   create index if not exists service_jobs_due on kata.service_jobs (space, handler, due_ms);
+  create table if not exists kata.service_records (
+    space text, partition int, position bigint, key text not null, body text not null,
+    primary key (space, partition, position)
+  );
+  create table if not exists kata.service_consumers (
+    space text, partition int, committed bigint not null default 0,
+    due_at timestamptz not null default now(), lease uuid, holder_pid int,
+    primary key (space, partition)
+  );
+  create table if not exists kata.service_transfers (
+    space text, reference text, position int, transfer jsonb not null,
+    primary key (space, reference, position)
+  );
 
   create or replace function kata.write(s text, p text, changes jsonb) returns boolean
   language plpgsql as $$
@@ -55,8 +68,23 @@ const SCHEMA = `
       then abs(old.value::float8 + amount) <= ${Number.MAX_SAFE_INTEGER} end
     returning value;
   $$;
+
+  -- A sequence would leave gaps after a crash, and let a later offset commit before an earlier one.
+  create or replace function kata.append(s text, p int, k text, b text) returns bigint
+  language plpgsql as $$
+  declare next_position bigint;
+  begin
+    perform pg_advisory_xact_lock(hashtextextended('kata-log ' || s || ' ' || p, 0));
+    select coalesce(max(position) + 1, 0) into next_position
+    from kata.service_records where space = s and partition = p;
+    insert into kata.service_records values (s, p, next_position, k, b);
+    if next_position = 0 then
+      insert into kata.service_consumers values (s, p) on conflict do nothing;
+    end if;
+    return next_position;
+  end $$;
 `;
-const TABLES = ["rows", "blobs", "jobs"];
+const TABLES = ["rows", "blobs", "jobs", "records", "consumers", "transfers"];
 
 export async function createSchema({ sql }: Connections): Promise<void> {
   await sql.begin((transaction) => transaction.unsafe(SCHEMA));

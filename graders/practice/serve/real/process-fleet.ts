@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { BookedTransfer } from "../../../harness/system/infra/provider-books.ts";
 import type { Bundles } from "../bundle-code.ts";
 import { noCounts, type Counters } from "../counters.ts";
 import { hasExtras } from "../extras.ts";
@@ -10,6 +11,7 @@ import { adoptRedisQueue } from "./adopt-redis-queue.ts";
 import { connect, type Connections } from "./connect.ts";
 import type { InstancePlan } from "./instance-messages.ts";
 import { InstanceProcess } from "./instance-process.ts";
+import { readTransfers } from "./postgres-provider.ts";
 import { queueLength } from "./postgres-queue.ts";
 import { createSchema, deleteRows } from "./postgres-schema.ts";
 import { deleteKeys } from "./redis-cache.ts";
@@ -87,6 +89,10 @@ export class ProcessFleet implements Fleet {
 
   queueLength(): Promise<number> {
     return queueLength(this.#connections);
+  }
+
+  transfers(): Promise<BookedTransfer[]> {
+    return reach("postgres", this.#plan.urls, () => readTransfers(this.#connections));
   }
 
   emptyCache(): Promise<void> {

@@ -4,6 +4,8 @@ import type { Infra } from "../../../kit/infra.ts";
 import { SeededRandom } from "../../../kit/seeded-random.ts";
 import type { Note } from "../fleet.ts";
 import type { Connections } from "./connect.ts";
+import { postgresLog } from "./postgres-log.ts";
+import { postgresProvider } from "./postgres-provider.ts";
 import { postgresQueue } from "./postgres-queue.ts";
 import { postgresBlobs, postgresDb } from "./postgres-stores.ts";
 import { redisBus } from "./redis-bus.ts";
@@ -27,6 +29,8 @@ export function realInfra(
     queue: reportingFailures("postgres", postgresQueue(connections), note),
     bus: reportingFailures("redis", redisBus(connections, run), note),
     blobs: reportingFailures("postgres", postgresBlobs(connections), note),
+    log: postgresLog(connections, note),
+    provider: postgresProvider(connections, note),
     scheduler: {
       now: () => Date.now(),
       after(delayMs, callback) {
