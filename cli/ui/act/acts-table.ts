@@ -1,9 +1,13 @@
 import { withoutControls, type GradeReport } from "../../../graders/index.ts";
+import { ellipsize } from "../terminal/fit.ts";
 import { formatTable } from "../terminal/format-table.ts";
 import { MARKS } from "../terminal/marks.ts";
 import type { Style } from "../terminal/style.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { costRangeText, costText, headroomText } from "./act-facts.ts";
+
+/** With a longer name of a limit, the table would not fit 80 columns, and would become a long list. */
+const MAX_HEADROOM_COLUMNS = 28;
 
 /** Each act that was played: what is left of its nearest limit, and its cost beside that of our designs. */
 export function actsTable({ properties, cost }: GradeReport, style: Style, width: number): string {
@@ -12,7 +16,7 @@ export function actsTable({ properties, cost }: GradeReport, style: Style, width
   const hasOurs = acts.some(({ act }) => act.ourCosts !== undefined);
   const rows = acts.map(({ id, outcome, act }) => [
     `${outcome === "held" ? style.green(MARKS.good) : style.red(MARKS.bad)} ${id}`,
-    withoutControls(headroomText(act)),
+    ellipsize(withoutControls(headroomText(act)), MAX_HEADROOM_COLUMNS),
     costText(act.cost),
     act.ourCosts === undefined ? "" : costRangeText(act.ourCosts),
   ]);
