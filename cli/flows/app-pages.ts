@@ -1,4 +1,5 @@
 import type { LibraryEntry } from "../../graders/index.ts";
+import { SYSTEMS_CHAPTER } from "../../graders/practice/mock/choose-task.ts";
 import { lessonNames } from "../../graders/practice/plan/lesson.ts";
 import { findWorkspace } from "../../graders/practice/workspace/workspace.ts";
 import { findSystems } from "../../graders/worksheet/definition/find-systems.ts";
@@ -12,6 +13,9 @@ export function appPages(
 ): (readonly [name: string, address: string])[] {
   return [
     ...index.map(({ slug }) => [slug, ADDRESS.kata(slug)] as const),
+    ...index
+      .filter(({ chapter }) => chapter === SYSTEMS_CHAPTER)
+      .map(({ slug }) => [`${slug}/round`, ADDRESS.scaling(slug)] as const),
     ...[...findSystems(findWorkspace(ctx.cwd)).keys()].flatMap((slug) => [
       [slug, ADDRESS.design(slug)] as const,
       [`${slug}/round`, ADDRESS.newRound(slug)] as const,

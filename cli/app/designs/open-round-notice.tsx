@@ -6,24 +6,28 @@ import { ErrorNotice } from "../controls/error-notice.tsx";
 import { useAction } from "../data/use-workspace.ts";
 
 export function OpenRoundNotice({
-  open: { id, format, task },
+  open: { id, format, task, isScaling = false },
 }: {
   readonly open: NonNullable<RoundsOverview["open"]>;
 }): ReactElement {
   const drop = useAction(({ rounds }) => rounds.drop({ id }));
+  const hasPage = format === "design" || isScaling;
   return (
     <div className="notice">
       <p>
         Your {format} interview on <strong>{task}</strong> is still under way.
-        {format !== "design" && (
+        {!hasPage && (
           <>
             {" "}
             To finish it, run <code>kata mock --done</code>.
           </>
         )}
       </p>
-      {format === "design" && (
-        <Link className="button primary" href={ADDRESS.round(id)}>
+      {hasPage && (
+        <Link
+          className="button primary"
+          href={isScaling ? ADDRESS.scaling(task) : ADDRESS.round(id)}
+        >
           Continue the interview
         </Link>
       )}

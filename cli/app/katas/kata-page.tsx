@@ -28,6 +28,11 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
         <span className="soft">
           {level} · about {minutes} min
         </span>
+        {kata.hasScalingRound && (
+          <Link className="button" href={ADDRESS.scaling(slug)}>
+            45-minute round
+          </Link>
+        )}
         {files.length > 0 && (
           <ConfirmButton label="Start again" onConfirm={() => start.mutate(true)}>
             You get the empty starting code. Your current code moves to a backup folder, and your

@@ -78,7 +78,7 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
         ))}
       </Tabs.Root>
       {isStarted ? (
-        <EditorPane kata={kata} files={attempt.files} cursor={cursor} onCursor={setCursor}>
+        <EditorPane paths={kata.files} files={attempt.files} cursor={cursor} onCursor={setCursor}>
           <button
             type="button"
             title="Ctrl+Shift+Enter"

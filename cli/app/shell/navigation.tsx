@@ -7,7 +7,7 @@ import { useWorkspace } from "../data/use-workspace.ts";
 const SECTIONS = [
   { name: "today", label: "Today", pages: /^\/(plan|$)/ },
   { name: "lessons", label: "Lessons", pages: /^\/lessons/ },
-  { name: "katas", label: "Code", pages: /^\/katas/ },
+  { name: "katas", label: "Code", pages: /^\/(katas|scaling)/ },
   { name: "designs", label: "Design", pages: /^\/(designs|rounds)/ },
   { name: "cards", label: "Cards", pages: /^\/cards/ },
   { name: "progress", label: "Progress", pages: /^\/progress/ },

@@ -7,7 +7,7 @@ import { NO_ADDRESS } from "./deferred-router.tsx";
 /** Each loads on its first visit. Today is the first page, so it comes with the shell. */
 const SECTIONS = [
   section(/^\/lessons\b/, () => import("../lessons/routes.tsx")),
-  section(/^\/katas\b/, () => import("../katas/routes.tsx")),
+  section(/^\/(katas|scaling)\b/, () => import("../katas/routes.tsx")),
   section(/^\/(designs|rounds)\b/, () => import("../designs/routes.tsx")),
   section(/^\/cards\b/, () => import("../cards/routes.tsx")),
   section(/^\/progress\b/, () => import("../progress/routes.tsx")),

@@ -17,6 +17,8 @@ export function stepAddress({ kind, slug }: Pick<NextStep, "kind" | "slug">): st
       return ADDRESS.design(slug);
     case "round":
       return ADDRESS.newRound(slug);
+    case "scaling":
+      return ADDRESS.scaling(slug);
     case "open-round":
       return ADDRESS.round(slug);
     case "cards":

@@ -9,6 +9,7 @@ export const STEP_LOOKS = {
   sketch: { icon: "designs", action: "Open the board" },
   worksheet: { icon: "designs", action: "Open the board" },
   round: { icon: "designs", action: "Go to the interview" },
+  scaling: { icon: "katas", action: "Go to the interview" },
   "open-round": { icon: "designs", action: "Continue the interview" },
   mock: { icon: "run", action: "Choose a system" },
   cards: { icon: "cards", action: "Answer the cards" },

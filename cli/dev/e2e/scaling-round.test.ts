@@ -2,6 +2,8 @@ import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { loadKata } from "../../../graders/index.ts";
+import type { PlannedItem } from "../../../graders/practice/plan/lay-out-plan.ts";
+import { addMilestone } from "../../../graders/practice/record/milestones.ts";
 import { readRecords } from "../../../graders/practice/record/records.ts";
 import { Candidate } from "./candidate.ts";
 
@@ -44,4 +46,17 @@ test("a 45-minute system round from an earlier version goes on level by level", 
   user.write(".kata/mock.json", JSON.stringify({ ...round, startedAt: user.at(12, 0) }));
   expect(await user.kata("mock")).toContain(`kata watch ${SLUG}`);
   expect(await user.kata("mock", "--done")).toContain("Levels passed: none");
+});
+
+test("a level that was passed or skipped in an earlier plan carries over to the round on its day", async () => {
+  const user = new Candidate();
+  await user.kata("plan", "--start", "today");
+  user.passesLevels("whatsapp-service", 1);
+  addMilestone(user.dir, "skipped level twitter-service 2");
+  const { days } = (await user.json("plan")) as { days: { items: PlannedItem[] }[] };
+  const rounds = days.flatMap(({ items }) => items).filter(({ kind }) => kind === "scaling");
+  const open = rounds
+    .filter(({ status, extra }) => status !== "done" && extra !== true)
+    .map(({ slug }) => slug);
+  expect(open).toEqual(["uber-service", "netflix-service"]);
 });

@@ -79,6 +79,7 @@ async function finish(user: Candidate, { kind, slug, step, command }: PlannedIte
   if (kind === "worksheet" || kind === "sketch") await user.designs(slug);
   if (kind === "lesson") await user.kata(...command.split(" ").slice(1));
   if (kind === "round") user.holdsMock("design", slug);
+  if (kind === "scaling") user.holdsMock("system", slug);
   if (kind === "level") user.passesLevels(slug, step!);
   if (kind === "serve") addMilestone(user.dir, `served ${slug}`);
   if (kind !== "cards") return;

@@ -11,6 +11,7 @@ export function mockReport(
   isUnlocked: boolean,
 ): string {
   const over = minutes > plannedMinutes ? `, ${minutes - plannedMinutes} over` : "";
+  const help = isScaling === true ? "" : `, with ${hints} ${plural(hints, "hint")}`;
   const answers = isUnlocked
     ? `Our answers: \`kata review ${task} --solution\`. To memorize them: \`kata practice cards ${task}\`.`
     : `Our answers open when you solve it, or when you give up with \`kata review ${task} --solution --give-up\`.`;
@@ -23,7 +24,7 @@ export function mockReport(
   );
   return `${[
     `# Mock ${format} round: ${task}`,
-    `**${points} of 100 points** in ${minutes} of ${plannedMinutes} minutes${over}, with ${hints} ${plural(hints, "hint")}.`,
+    `**${points} of 100 points** in ${minutes} of ${plannedMinutes} minutes${over}${help}.`,
     ...(facts.length === 0 ? [] : [facts.map((fact) => `- ${fact}`).join("\n")]),
     ...(followUps.length === 0 ? [] : ["## Follow-ups", asked.join("\n"), next]),
   ].join("\n\n")}\n`;

@@ -41,7 +41,7 @@ export async function servePage(contents: SiteContents): Promise<void> {
   const operations = operationsByName({ ...areas, storage: browserStorage(store) });
   for (const [operation, run] of operations) {
     // A grade takes seconds, and must not keep other tabs from saving. It only adds to the history.
-    const isLong = operation.startsWith("katas.");
+    const isLong = operation.startsWith("katas.") || operation === "scaling.run";
     operations.set(operation, isLong ? withStorage(run) : withLock(withStorage(run)));
   }
   const answerer = new CallAnswerer(operations, sendToPage);

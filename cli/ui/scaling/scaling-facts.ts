@@ -10,10 +10,10 @@ export interface ActChange {
   readonly after: ActReport;
 }
 
-/** Leaves out an act that a bug ended before anything was measured. */
-export function actChanges(runs: ScalingRuns, run: "latest" | "best"): ActChange[] {
+/** For the best run. Leaves out an act that a bug ended before anything was measured. */
+export function actChanges(runs: ScalingRuns): ActChange[] {
   return runs.before.properties.flatMap(({ id, act: before }) => {
-    const { act: after, outcome } = runs[run].properties.find((it) => it.id === id) ?? {};
+    const { act: after, outcome } = runs.best.properties.find((it) => it.id === id) ?? {};
     return before && after ? { id, holds: outcome === "held", before, after } : [];
   });
 }

@@ -21,20 +21,20 @@ function hottestQuestion({ id, before, after }: ActChange): string {
     is < was
       ? "Where did that work go, and what did you give up for it?"
       : "Which calls land on that node, and would more nodes help?";
-  return `In ${id}, the hottest node was ${before.hottest}, at ${percentText(was)} of its capacity. Now it is ${after.hottest}, at ${percentText(is)}. ${question}`;
+  return `In the act "${id}", the hottest node was ${before.hottest}, at ${percentText(was)} of its capacity. Now it is ${after.hottest}, at ${percentText(is)}. ${question}`;
 }
 
 function costQuestion({ id, before, after }: ActChange): string {
   const [flow] = after.flows.toSorted((a, b) => b.ofCost - a.ofCost);
   const ours = after.ourCosts ? ` (our designs: ${costRangeText(after.ourCosts)})` : "";
   const largest = flow
-    ? ` The largest share, ${percentText(flow.ofCost)}, is \`${flow.call}\` in \`${flow.origin}\`.`
+    ? ` The largest share, ${percentText(flow.ofCost)}, is \`${`${flow.call} ${flow.keys}`.trim()}\` in \`${flow.origin}\`.`
     : "";
-  return `In ${id}, a million requests cost ${costText(before.cost)} before, and ${costText(after.cost)} now${ours}.${largest} How would you halve the bill, and what would users notice?`;
+  return `In the act "${id}", a million requests cost ${costText(before.cost)} before, and ${costText(after.cost)} now${ours}.${largest} How would you halve the bill, and what would users notice?`;
 }
 
 function headroomQuestion({ id, holds, after }: ActChange): string {
   if (!holds)
-    return `The service still fails ${id} (${headroomText(after)}). What would you change next, and what figure would you expect then?`;
-  return `In ${id}, ${after.hottest} has ${percentText(1 - hottestLoad(after))} of its capacity left. How much more traffic can your design take, what gives way first, and what would you do then?`;
+    return `The service still fails the act "${id}" (${headroomText(after)}). What would you change next, and what figure would you expect then?`;
+  return `In the act "${id}", your headroom below the nearest limit is ${headroomText(after)}. How much more traffic can your design take, what gives way first, and what would you do then?`;
 }

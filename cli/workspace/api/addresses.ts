@@ -9,6 +9,8 @@ export const ADDRESS = {
   lessonSection: (name: string, section: string): string => `/lessons/${name}/${section}`,
   katas: "/katas",
   kata: (slug: string): string => `/katas/${slug}`,
+  /** The 45-minute round of a whole system. */
+  scaling: (slug: string): string => `/scaling/${slug}`,
   designs: "/designs",
   design: (system: string): string => `/designs/${system}`,
   ourDesign: (system: string): string => `/designs/${system}/answer`,

@@ -51,6 +51,7 @@ export interface OpenKata extends ListedKata {
   readonly stub: string;
   readonly examples: string;
   readonly openLevel: OpenLevel | undefined;
+  readonly hasScalingRound: boolean;
   readonly hints: { readonly open: readonly string[]; readonly total: number };
   /** A pack for students has no solutions. */
   readonly review: "open" | "locked" | "none";

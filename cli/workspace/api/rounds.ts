@@ -23,7 +23,7 @@ export interface StoredRound extends ById {
 
 export interface RoundsOverview {
   /** The round under way, of any format. */
-  readonly open: (ById & Pick<OpenMock, "format" | "task">) | undefined;
+  readonly open: (ById & Pick<OpenMock, "format" | "task" | "isScaling">) | undefined;
   readonly suggestedLevel: Level;
   /** The newest first. */
   readonly past: readonly (ById & {

@@ -7,6 +7,7 @@ import type { ManualApi } from "./manual.ts";
 import type { PlanApi } from "./plan.ts";
 import type { ProgressApi } from "./progress.ts";
 import type { RoundsApi } from "./rounds.ts";
+import type { ScalingApi } from "./scaling.ts";
 import type { StorageApi } from "./storage.ts";
 
 /** Everything that the app can ask for. */
@@ -20,6 +21,7 @@ export interface Operations {
   readonly plan: PlanApi;
   readonly progress: ProgressApi;
   readonly rounds: RoundsApi;
+  readonly scaling: ScalingApi;
   readonly storage?: StorageApi;
 }
 

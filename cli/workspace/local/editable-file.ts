@@ -5,7 +5,10 @@ import { canonicalPath, isInside, KataError, MAX_BYTES } from "../../../graders/
 const NAME = String.raw`[\p{L}\p{N}_][\p{L}\p{M}\p{N}_. -]{0,100}`;
 
 const EDITABLE = [
-  { pattern: new RegExp(`^attempts(/${NAME}){2,6}\\.ts$`, "u"), maxBytes: MAX_BYTES.attempt },
+  {
+    pattern: new RegExp(`^(attempts|mocks/${NAME})(/${NAME}){2,6}\\.ts$`, "u"),
+    maxBytes: MAX_BYTES.attempt,
+  },
   { pattern: new RegExp(`^worksheets/${NAME}\\.md$`, "u"), maxBytes: MAX_BYTES.worksheet },
   { pattern: new RegExp(`^mocks/${NAME}/worksheet\\.md$`, "u"), maxBytes: MAX_BYTES.worksheet },
 ];

@@ -11,6 +11,7 @@ import { localManual } from "./manual.ts";
 import { localPlan } from "./plan.ts";
 import { localProgress } from "./progress.ts";
 import { localRounds } from "./rounds.ts";
+import { localScaling } from "./scaling.ts";
 
 /** The workspace on disk that the terminal's commands use too. */
 export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace {
@@ -35,5 +36,6 @@ export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace 
     plan: localPlan(ctx),
     progress: localProgress(ctx),
     rounds: localRounds(ctx, changes),
+    scaling: localScaling(ctx),
   };
 }

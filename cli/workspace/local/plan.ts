@@ -13,6 +13,7 @@ import { readAgenda } from "../../../graders/practice/status/read-agenda.ts";
 import type { PlanApi } from "../api/plan.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
+import { skipMilestones } from "../../../graders/practice/plan/plan-work.ts";
 
 const StepKey = z.string().regex(/^[a-z]+ [\w/-]{1,200}( \d)?$/);
 
@@ -40,9 +41,10 @@ export function localPlan(ctx: LocalContext): PlanApi {
         savePlan(ctx.cwd, planForInterview(date, today, current));
       },
     ),
-    skip: checked(z.object({ key: StepKey, isSkipped: z.boolean() }), ({ key, isSkipped }) =>
-      setMilestone(ctx.cwd, `skipped ${key}`, isSkipped),
-    ),
+    skip: checked(z.object({ key: StepKey, isSkipped: z.boolean() }), ({ key, isSkipped }) => {
+      for (const milestone of isSkipped ? [`skipped ${key}`] : skipMilestones(key))
+        setMilestone(ctx.cwd, milestone, isSkipped);
+    }),
     readLessons: checked(z.void(), () =>
       [...readMilestones(ctx.cwd)].flatMap((it) => /^read (.+)/.exec(it)?.[1] ?? []),
     ),

@@ -43,7 +43,12 @@ export function roundsOverview(ctx: LocalContext): RoundsOverview {
       : [],
   );
   return {
-    open: open && { id: basename(open.folder), format: open.format, task: open.task },
+    open: open && {
+      id: basename(open.folder),
+      format: open.format,
+      task: open.task,
+      isScaling: open.isScaling,
+    },
     suggestedLevel: designLevel(records),
     past: past.toReversed(),
   };

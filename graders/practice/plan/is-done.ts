@@ -16,6 +16,7 @@ export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
   lesson: "Read it first: the exercises and cards build on it.",
   kata: "A kata is a short coding exercise. It is done once the grader calls it solved.",
   level: "Write the service. It is done once you pass that level.",
+  scaling: "Fix a service that breaks under load. It is done once you finish with some points.",
   serve: "Start your service, and try it in a browser.",
   sketch: "Connect three boxes, watch them overload, and fix that.",
   worksheet: `It is done once your design holds up under load, or earns ${WORKSHEET_POINTS} points.`,
@@ -53,6 +54,15 @@ export function isDone(
       return records.of(slug).isSolved;
     case "level":
       return records.of(slug).isSolved || records.of(slug).levelsPassed >= (step ?? 1);
+    case "scaling": {
+      const { mocks, isSolved, levelsPassed } = records.of(slug);
+      // Earlier plans asked for the kata's first levels on this day, and that work still counts.
+      return (
+        isSolved ||
+        levelsPassed > 0 ||
+        mocks.some((it) => it.format === "system" && !isEmptyRound(it))
+      );
+    }
     case "serve":
       return milestones.has(`served ${slug}`);
     case "sketch":

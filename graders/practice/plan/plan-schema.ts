@@ -30,6 +30,8 @@ const PlanDay = z.strictObject({
   build: z
     .strictObject({ kata: slug, level: z.int().positive(), minutes: z.int().positive() })
     .optional(),
+  /** The whole system of a 45-minute scaling round. */
+  scaling: slug.optional(),
   serve: slug.optional(),
   reading: z.strictObject({ command: line, about: line }).optional(),
   /** The system of a first drawing on the board. */

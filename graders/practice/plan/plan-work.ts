@@ -23,9 +23,18 @@ const SYSTEM_NAMES: Readonly<Record<string, string>> = {
 
 /** One thing to do on a day. */
 export interface PlanItem {
-  /** `mock` is a round in any task, and `round` a design round on one system. */
+  /** `mock` is a round in any task, `round` a design round on one system, and `scaling` the 45-minute round of a system kata. */
   readonly kind:
-    "lesson" | "kata" | "sketch" | "worksheet" | "cards" | "mock" | "round" | "level" | "serve";
+    | "lesson"
+    | "kata"
+    | "sketch"
+    | "worksheet"
+    | "cards"
+    | "mock"
+    | "round"
+    | "scaling"
+    | "level"
+    | "serve";
   readonly slug: string;
   readonly title: string;
   readonly minutes: number;
@@ -52,6 +61,16 @@ type StateOf = (slug: string) => KataRecord["state"];
 /** Tells items apart, and is the same in every plan. */
 export function itemKey({ kind, slug, step }: PlanItem): string {
   return [kind, slug, step].join(" ").trim();
+}
+
+/**
+ * The milestones that say that the item with this key was skipped. A scaling round stands where
+ * earlier plans had level 1 or 2 of its kata, so those skips carry over.
+ */
+export function skipMilestones(key: string): `skipped ${string}`[] {
+  const [kind, slug] = key.split(" ");
+  const earlier = kind === "scaling" ? [`level ${slug} 1`, `level ${slug} 2`] : [];
+  return [key, ...earlier].map((it) => `skipped ${it}` as const);
 }
 
 /** Adds each day's exercises: its lessons before its katas, and the cards last. */
@@ -147,7 +166,7 @@ function commandFor(slug: string, state: KataRecord["state"]): string {
 }
 
 function designItems(
-  { worksheet, mock, round, build, serve }: PlanDay,
+  { worksheet, mock, round, scaling, build, serve }: PlanDay,
   stateOf: StateOf,
 ): PlanItem[] {
   const level = (it: NonNullable<typeof build>): PlanItem => ({
@@ -179,6 +198,13 @@ function designItems(
       `Mock interview: design ${systemName(round)}`,
       ROUND_MINUTES,
       `kata mock --format design --task ${round}`,
+    ),
+    ...item(
+      "scaling",
+      scaling,
+      `Mock interview: make ${systemName(scaling)} scale`,
+      ROUND_MINUTES,
+      `kata mock --format system --task ${scaling}`,
     ),
     ...(build === undefined ? [] : [level(build)]),
     ...item(

@@ -18,7 +18,9 @@ test("the plan has 7 days in each of 5 weeks, with a design round and its system
     [1, 2, 3, 4, 5, 6, 7].map((day) => `${week}.${day}`),
   );
   expect(days.map(({ id }) => id)).toEqual(ids);
-  const withRound = days.filter(({ round, build }) => build?.kata === `${round}-service`);
+  const withRound = days.filter(
+    ({ round, scaling, build }) => (scaling ?? build?.kata) === `${round}-service`,
+  );
   expect(withRound.map(({ id }) => id)).toEqual(["1.7", "2.7", "3.7", "4.7", "5.7"]);
   expect(tracks.map(({ name }) => name)).toEqual(["beginner", "intermediate", "advanced"]);
 });

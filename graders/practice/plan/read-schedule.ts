@@ -12,7 +12,7 @@ import { type Achievements, isDone } from "./is-done.ts";
 import { layOutPlan, type PlannedDate } from "./lay-out-plan.ts";
 import type { PlanDay } from "./plan-schema.ts";
 import { type PlanStanding, planStanding } from "./plan-standing.ts";
-import { findWork, itemKey, type PlanItem } from "./plan-work.ts";
+import { findWork, itemKey, type PlanItem, skipMilestones } from "./plan-work.ts";
 import { daysOf, loadPlan } from "./plan.ts";
 import { ratedCards } from "./rated-cards.ts";
 import type { SavedPlan } from "./saved-plan.ts";
@@ -42,7 +42,8 @@ export async function readSchedule(
   const days = daysOf(loadPlan(chosen), chosen);
   const achieved = await readAchievements(ctx, days, katas);
   const isSkipped = (item: PlanItem): boolean =>
-    achieved.milestones.has(`skipped ${itemKey(item)}`) && !isDone(item, achieved);
+    skipMilestones(itemKey(item)).some((it) => achieved.milestones.has(it)) &&
+    !isDone(item, achieved);
   const work = findWork(days, index, (slug) => records.of(slug).state).map(({ day, items }) => ({
     day,
     items: items.map((item) =>

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { loadKata } from "../../content/catalog/catalog.ts";
 import type { KataOnDisk } from "../../content/catalog/read-index.ts";
@@ -74,10 +74,15 @@ export async function runScaling(
   const workspace = findWorkspace(ctx.cwd);
   const folder = join(workspace, mock.folder);
   const minutes = minutesBetween(mock.startedAt, ctx.now().toISOString()) ?? 0;
+  const file = join(workspace, servicePath(mock));
+  if (!existsSync(file)) {
+    const next = "Restore it, or abandon the round: kata mock --drop";
+    throw new KataError("no-task", { format: "system", why: `${file} is missing`, next });
+  }
   const { acts, keeps } = readRuns(folder).round;
   const report = await measure({
     kata: loadKata(ctx, mock.task),
-    file: join(workspace, servicePath(mock)),
+    file,
     properties: [...keeps, ...acts],
     signal,
   });

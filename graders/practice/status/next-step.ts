@@ -84,8 +84,9 @@ function openSteps(plan: PlanStanding | null): Step[] {
   return plan?.steps.filter(({ state, extra }) => state !== "done" && !extra) ?? [];
 }
 
-function resumeStep({ format, folder = "" }: Partial<OpenMock>): NextStep {
+function resumeStep({ format, folder = "", task = "", isScaling }: Partial<OpenMock>): NextStep {
   const step = { why: "In progress", title: "Finish your mock interview", command: "kata mock" };
+  if (isScaling === true) return { ...step, kind: "scaling", slug: task };
   return format === "design"
     ? { ...step, kind: "open-round", slug: folder.replace(/.*\//, "") }
     : { ...step, kind: "mock", slug: format ?? "" };

@@ -2,7 +2,6 @@ import { Tabs } from "@base-ui/react/tabs";
 import { type ReactElement, type ReactNode, Suspense } from "react";
 import { ErrorBoundary } from "react-error-boundary";
 import type { CodePlace } from "../../../ui/report/code-place.ts";
-import type { OpenKata } from "../../../workspace/api/katas.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { FileEditor } from "./file-editor.tsx";
 import type { OpenFiles } from "./open-files.ts";
@@ -11,7 +10,8 @@ import type { OpenFiles } from "./open-files.ts";
 export type Cursor = Partial<CodePlace>;
 
 interface Props {
-  readonly kata: OpenKata;
+  /** Relative to the workspace. The main file comes first, and its folder holds the others. */
+  readonly paths: readonly string[];
   readonly files: OpenFiles;
   readonly cursor: Cursor;
   readonly onCursor: (cursor: Cursor) => void;
@@ -19,9 +19,9 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function EditorPane({ kata, files, cursor, onCursor, children }: Props): ReactElement {
-  const folder = `attempts/${kata.slug}/`;
-  const names = kata.files.map((path) => path.slice(folder.length));
+export function EditorPane({ paths, files, cursor, onCursor, children }: Props): ReactElement {
+  const folder = paths[0]?.replace(/[^/]+$/, "") ?? "";
+  const names = paths.map((path) => path.slice(folder.length));
   const shown = names.find((name) => name === cursor.file) ?? names[0];
   return (
     <Tabs.Root className="pane" value={shown} onValueChange={(file: string) => onCursor({ file })}>

@@ -1,0 +1,38 @@
+import type { FollowUp } from "../../../graders/practice/mock/follow-up-answers.ts";
+import type { OpenMock } from "../../../graders/practice/mock/open-mock.ts";
+import type { ScalingRuns } from "../../../graders/practice/scaling/scaling-runs.ts";
+import type { MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
+import type { Operation } from "./operation.ts";
+
+interface Slug {
+  readonly slug: string;
+}
+
+export interface OpenScaling extends OpenMock {
+  readonly statement: MarkdownDocument;
+  readonly minutesUsed: number;
+  readonly stub: string;
+  /** The file to edit. */
+  readonly path: string;
+  readonly runs: ScalingRuns;
+  /** The questions about the best run, with the answers so far. */
+  readonly followUps: readonly FollowUp[];
+}
+
+export interface ScalingOverview {
+  readonly task: MarkdownDocument;
+  /** The round under way, if it is on this system. */
+  readonly open: OpenScaling | undefined;
+  readonly lastReport: MarkdownDocument | undefined;
+}
+
+/** The 45-minute round of a system, in the same files as `kata mock --format system`. */
+export interface ScalingApi {
+  readonly read: Operation<Slug, ScalingOverview>;
+  readonly start: Operation<Slug, void>;
+  /** Puts the saved service under load. `read` then has the result. */
+  readonly run: Operation<Slug, void>;
+  readonly answer: Operation<Slug & FollowUp, void>;
+  /** Writes the report of the runs so far, and records the round. */
+  readonly finish: Operation<Slug, void>;
+}
