@@ -20,7 +20,7 @@ test.each([
     "a private field",
     "class Box { #ids = []\n add(id) { this.#ids.push(id) } }\nconst box = new Box();",
     "box.add(id)",
-    "#ids",
+    "box",
   ],
 ])(
   "what an instance keeps in %s is counted, and a request's locals are not",

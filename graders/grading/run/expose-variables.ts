@@ -8,8 +8,8 @@ interface Insertion {
 }
 
 /**
- * Makes a service report its variables and private fields as it declares them, so that the simulator
- * can count what an instance keeps in closures. Every line keeps its number.
+ * Makes a service report its variables as it declares them, and gives each private field a reader, so
+ * that the simulator can count what an instance keeps. Every line keeps its number.
  */
 export function exposeVariables(source: string): string {
   const insertions = insertionsIn(parseSync("service.ts", source).program);
@@ -39,8 +39,9 @@ function afterVariables(statement: Node): Insertion[] {
 function afterPrivateField(node: Node): Insertion[] {
   if (node.type !== "PropertyDefinition" || node.key.type !== "PrivateIdentifier") return [];
   const name = `#${node.key.name}`;
-  const field = `${node.static ? "static " : ""}${name}${VARIABLE_HOOK}`;
-  return [{ at: node.end, text: `;${field} = ${report(name, `this.${name}`)};` }];
+  const reader = `"${VARIABLE_HOOK}${name}"() { return this.${name}; }`;
+  const text = node.static ? `static { ${report(name, `this.${name}`)}; }` : reader;
+  return [{ at: node.end, text: `;${text}` }];
 }
 
 function report(name: string, expression: string): string {

@@ -145,3 +145,33 @@ export const restarts: Act<Service, Members> = {
     for (const slot of [0, 1, 2, 3]) world.after(1_200 + 800 * slot, () => world.crash(slot));
   },
 };
+
+/** Each newcomer follows the one before, posts, and opens their timeline. */
+function newcomers({ world, users }: Stage, perSecond: number, endMs: number): void {
+  let count = 0;
+  world.arrivals(perSecond, [0, endMs], () => {
+    const [earlier, user] = [`new${count}`, `new${++count}`];
+    users.follow(user, [earlier]);
+    world.after(400, () => users.post(user, { length: USUAL_LENGTH, thenReads: true }));
+  });
+}
+
+export const moreMachines: Act<Service, Members> = {
+  story:
+    "On 2 instances, 25 new users a second each follow somebody, post and open their timeline. Then the same at 16 times the size.",
+  endMs: 3_000,
+  model: { instances: 2 },
+  secondSize: 16,
+  dial: { what: "new users a second", amount: 25 },
+  maxP99Ms: 1_000,
+  play: (stage) => newcomers(stage, stage.amount, 3_000),
+};
+
+export const longUptime: Act<Service, Members> = {
+  story:
+    "One instance runs for 100 s. Each second, 8 new users follow somebody, post, open their timeline and leave for good.",
+  endMs: 100_000,
+  model: { instances: 1 },
+  maxMemoryGrowth: 200,
+  play: (stage) => newcomers(stage, 8, 100_000),
+};

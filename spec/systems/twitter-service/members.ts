@@ -42,6 +42,11 @@ export class Members implements Users {
     this.posts.push(this.#world.request("post", post, { via, onAnswer }));
   }
 
+  replay({ method, args }: RequestTo<Service>): void {
+    if (method === "post") this.send(args, {});
+    if (method === "follow") this.follow(args.user, args.targets);
+  }
+
   read(user: string, via?: number): void {
     this.#world.request("timeline", { user }, { via });
   }

@@ -92,6 +92,7 @@ export const retriedPosts: Family<"annPosts" | "bobPosts" | "repeatFirstPost" | 
   steps: { annPosts, bobPosts, repeatFirstPost, emptyCache },
   maxSteps: 3,
   maxFaults: 60,
+  history: { steps: ["bobPosts"] },
   stories: [
     ["bobPosts", "repeatFirstPost@2"],
     ["bobPosts", 100, "bobPosts@2", 1_500, "emptyCache", "repeatFirstPost@2"],
@@ -105,6 +106,7 @@ export const racingReads: Family<
   steps: { annPosts, bobPosts, catPosts, annReads, annFollowsCat, emptyCache },
   maxSteps: 3,
   maxFaults: 100,
+  history: { steps: [] },
   stories: [
     // With a late answer, a write falls inside the first read.
     ["annReads", 100, "bobPosts@2"],

@@ -1,7 +1,17 @@
 import { defineSpec } from "kata/harness";
 import { systemChecks, type System } from "kata/harness/system";
 import type * as Stub from "../../../katas/systems/twitter-service/stub.ts";
-import { busyNight, cacheDies, celebrity, network, restarts, tenTimesReads } from "./acts.ts";
+import {
+  busyNight,
+  cacheDies,
+  celebrity,
+  longUptime,
+  moreMachines,
+  network,
+  restarts,
+  tenTimesReads,
+} from "./acts.ts";
+import { hallOfFame, manyStars } from "./many-stars.ts";
 import { Members } from "./members.ts";
 import { longThreads, racingReads, retriedPosts, suddenFame, threeFriends } from "./scenarios.ts";
 import { archive, twoStars } from "./two-stars.ts";
@@ -13,20 +23,21 @@ defineSpec<typeof Stub>("twitter-service", (_, check) => {
   };
   const { scenarios, act } = systemChecks(check, system);
   const withArchive = systemChecks(check, { ...system, data: archive });
+  const withHallOfFame = systemChecks(check, { ...system, data: hallOfFame });
 
   scenarios(
     "shows-posts",
     {
       claim: "a timeline shows the right posts, in order and in time",
       rule: [1, 2, 3, 4],
-      points: 12,
+      points: 10,
       runs: 25,
     },
     threeFriends,
   );
   scenarios(
     "full-page",
-    { claim: "a full timeline holds the newest 20 posts", rule: [1, 2, 3, 4], points: 8, runs: 6 },
+    { claim: "a full timeline holds the newest 20 posts", rule: [1, 2, 3, 4], points: 7, runs: 6 },
     longThreads,
   );
 
@@ -35,7 +46,7 @@ defineSpec<typeof Stub>("twitter-service", (_, check) => {
     {
       claim: "a post appears once and in its place, however often it is sent",
       rule: [1, 2, 3, 4, 5, 6],
-      points: 12,
+      points: 10,
       runs: 1,
     },
     retriedPosts,
@@ -45,7 +56,7 @@ defineSpec<typeof Stub>("twitter-service", (_, check) => {
     {
       claim: "an answered post reaches its readers, whatever failed",
       rule: [1, 2, 3, 4, 5, 6],
-      points: 12,
+      points: 10,
       runs: 1,
     },
     racingReads,
@@ -53,13 +64,18 @@ defineSpec<typeof Stub>("twitter-service", (_, check) => {
 
   act(
     "ten-times-reads",
-    { claim: "a timeline is cheap to read", rule: 7, points: 14 },
+    { claim: "a timeline is cheap to read", rule: 7, points: 12 },
     tenTimesReads,
   );
   act(
     "busy-night",
-    { claim: "no shard and no instance has to see every post", rule: 7, points: 10 },
+    { claim: "no shard and no instance has to see every post", rule: 7, points: 8 },
     busyNight,
+  );
+  act(
+    "more-machines",
+    { claim: "16 times the machines serve 16 times the users", rule: 7, points: 4 },
+    moreMachines,
   );
 
   scenarios(
@@ -86,14 +102,24 @@ defineSpec<typeof Stub>("twitter-service", (_, check) => {
     },
     twoStars,
   );
+  withHallOfFame.act(
+    "many-stars",
+    { claim: "a timeline merges every celebrity, and reads no whole history", rule: 8, points: 4 },
+    manyStars,
+  );
   act(
     "cache-dies",
-    { claim: "the table survives without the cache", rule: 8, points: 8 },
+    { claim: "the table survives without the cache", rule: 8, points: 7 },
     cacheDies,
   );
   act(
     "restarts",
     { claim: "a restart neither loses nor repeats a post", rule: 8, points: 5 },
     restarts,
+  );
+  act(
+    "long-uptime",
+    { claim: "an instance forgets the users who have left", rule: 8, points: 4 },
+    longUptime,
   );
 });

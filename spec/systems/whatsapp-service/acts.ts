@@ -76,7 +76,13 @@ function traffic(
 
 function deliveryWithin(limit: number): OwnLimit<Service, Chatters>[] {
   return [
-    { label: "p99 delivery", unit: "ms", limit, measure: ({ users }) => users.deliveryP99Ms() },
+    {
+      label: "p99 delivery",
+      unit: "ms",
+      limit,
+      measure: ({ users }) => users.deliveryP99Ms(),
+      explain: ({ users }) => users.followSlowest(),
+    },
   ];
 }
 
@@ -149,5 +155,43 @@ export const busDies: Act<Service, Chatters> = {
   play(stage) {
     traffic(stage, { endMs: 6_000, direct: 20, toGroup: 1 });
     stage.world.after(1_500, () => stage.users.silenceBus());
+  },
+};
+
+export const moreMachines: Act<Service, Chatters> = {
+  story:
+    "43 phones are online, and their chats of two get 20 messages a second. Then the same at 16 times the size.",
+  endMs: 4_000,
+  ...UNTIL_DELIVERED,
+  secondSize: 16,
+  limits: deliveryWithin(1_000),
+  maxBytesPerRequest: 1_100,
+  play: (stage) =>
+    traffic(stage, {
+      endMs: 4_000,
+      direct: 20 * stage.amount,
+      firstUser: USERS - 43 * stage.amount,
+    }),
+};
+
+export const longUptime: Act<Service, Chatters> = {
+  story:
+    "One instance runs for 160 s. Five times a second, a new user starts a chat, connects, writes and leaves for good. One phone stays, and its chat gets as many messages.",
+  endMs: 160_000,
+  model: { instances: 1 },
+  maxMemoryGrowth: 200,
+  play({ world, users }) {
+    users.addPhone(`u${GROUP}`, 0);
+    let guests = 0;
+    world.arrivals(5, [0, 160_000], () => {
+      const guest = `guest${guests++}`;
+      users.write(chatOf(GROUP), `u${GROUP}`);
+      users.createChat({ chat: `with${guest}`, members: [guest, `hostOf${guest}`] });
+      users.whenChatsExist(() => {
+        const phone = users.addPhone(guest, 0);
+        world.after(200, () => users.write(`with${guest}`, guest));
+        world.after(1_500, () => phone.goOffline());
+      });
+    });
   },
 };

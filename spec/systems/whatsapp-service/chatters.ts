@@ -1,6 +1,12 @@
-import { percentile, type Users, type World, type WrongAnswer } from "kata/harness/system";
+import {
+  percentile,
+  type RequestTo,
+  type Users,
+  type World,
+  type WrongAnswer,
+} from "kata/harness/system";
 import type { Hello, NewMessage, Service } from "../../../katas/systems/whatsapp-service/stub.ts";
-import { History, type Chat, type Send } from "./history.ts";
+import { History, type Chat, type Delivery, type Send } from "./history.ts";
 import { Phone } from "./phone.ts";
 
 const LOOK_EVERY_MS = 250;
@@ -55,8 +61,13 @@ export class Chatters implements Users {
     this.sends.push(this.#world.request("send", message, { via }));
   }
 
+  replay({ method, args }: RequestTo<Service>): void {
+    if (method === "send") this.send(args);
+    else this.#world.request(method, args);
+  }
+
   /** A phone that has shown all of the loaded data, unless it is new. */
-  addPhone(user: string, via: number, { isNew = false } = {}): void {
+  addPhone(user: string, via: number, { isNew = false } = {}): Phone {
     const cursors: Hello["cursors"] = {};
     for (const { chat } of isNew ? [] : this.#chatsOf(user)) {
       const head = this.#heads.get(chat);
@@ -68,6 +79,7 @@ export class Chatters implements Users {
     const phone = new Phone(this.#world, { user, name, cursors, redialMs });
     this.phones.push(phone);
     phone.goOnline(via);
+    return phone;
   }
 
   /** The rules allow one outage a minute, and no run is that long. */
@@ -90,6 +102,26 @@ export class Chatters implements Users {
       if (send.startMs >= this.#startMs) waitsMs.push((arrival?.atMs ?? Infinity) - send.startMs);
     }
     return waitsMs.length === 0 ? Infinity : percentile(waitsMs, 0.99);
+  }
+
+  /** What happened to the message that took longest. */
+  followSlowest(): string[] {
+    const waitMsOf = ({ send, arrival }: Delivery): number =>
+      (arrival?.atMs ?? Infinity) - send.startMs;
+    const all = [...this.#history().deliveries()].filter(
+      ({ send }) => send.startMs >= this.#startMs,
+    );
+    if (all.length === 0) return ["no send was answered"];
+    const { send, phone, arrival } = all.reduce((a, b) => (waitMsOf(b) > waitMsOf(a) ? b : a));
+    const since = (atMs: number): string => `+${Math.round(atMs - send.startMs)} ms`;
+    const { name } = phone.settings;
+    return [
+      `${send.args.from} writes to ${send.args.chat}, ${Math.round(send.startMs - this.#startMs)} ms into the act`,
+      `${since(send.endMs)} ${send.by?.name} answers with position ${send.result}`,
+      arrival === undefined
+        ? `${name} never shows the message`
+        : `${since(arrival.atMs)} ${name} shows the message`,
+    ];
   }
 
   wrongAnswers(): Iterable<WrongAnswer> {

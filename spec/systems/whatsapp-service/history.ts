@@ -9,7 +9,7 @@ export type Send = RequestTo<Service, "send">;
 export type Chat = Parameters<Service["createChat"]>[0];
 
 /** A message that a phone should show, and its arrival if it has. */
-interface Delivery {
+export interface Delivery {
   readonly send: Send;
   readonly phone: Phone;
   readonly arrival: Arrival | undefined;

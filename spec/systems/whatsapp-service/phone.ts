@@ -54,7 +54,6 @@ export class Phone {
 
   goOffline(): void {
     if (!this.isOnline) return;
-    this.#world.announce(`${this.settings.name} goes offline`);
     this.onlineSinceMs = Infinity;
     this.#connection?.close();
     this.#connection = undefined;

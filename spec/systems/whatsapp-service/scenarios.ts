@@ -19,7 +19,27 @@ const anaSendsEmpty = step((users, via) => {
   if (users.sends.every(({ args }) => args.text !== ""))
     users.send({ requestId: "empty", chat: "lunch", from: "ana", text: "" }, via);
 });
-const benLeaves = step(({ phones }) => phones[1]?.goOffline());
+const benLeaves: Step = ({ world, users }) =>
+  users.whenChatsExist(() => {
+    world.announce("ben's phone goes offline");
+    users.phones[1]?.goOffline();
+  });
+/** As many chats as rule 1 allows, with the longest texts. That is costly, so it comes only at the start. */
+const danJoins100: Step = ({ world, users }) => {
+  if (users.sends.length > 0 || world.requestsTo("createChat").length > 2) return;
+  const chats = Array.from({ length: 100 }, (_, at) => `c${at}`);
+  for (const [at, chat] of chats.entries()) {
+    const create = (): void => users.createChat({ chat, members: ["dan", `friend${at}`] });
+    if (at === 0) create();
+    else world.after(10 * at, create);
+  }
+  world.after(1_000, () =>
+    users.whenChatsExist(() => {
+      users.addPhone("dan", 0);
+      for (const chat of chats) users.write(chat, "dan", { length: 500 });
+    }),
+  );
+};
 const benReturns = step(({ phones }, via) => phones[1]?.goOnline(via));
 const newPhone = step((users, via) => users.addPhone("ben", via, { isNew: true }));
 const repeat = step((users, via) => users.sends[0] && users.send(users.sends[0].args, via));
@@ -50,6 +70,7 @@ const TWO_SERVERS = {
   maxSteps: 3,
   // Long enough for faults to hit whatever looks again after an outage.
   settleMs: 3_500,
+  quietMs: DELIVERY_MS + 1_000,
   ending: everybodyReturns,
   endingMs: DELIVERY_MS + 2_000,
 };
@@ -61,13 +82,16 @@ const ONE_SERVER = {
   maxSteps: 8,
 } as const;
 
-export const conversation: Family<"anaSends" | "benSends" | "cySends" | "anaSendsEmpty"> = {
+export const conversation: Family<
+  "anaSends" | "benSends" | "cySends" | "anaSendsEmpty" | "danJoins100"
+> = {
   ...ONE_SERVER,
-  steps: { anaSends, benSends, cySends, anaSendsEmpty },
+  steps: { anaSends, benSends, cySends, anaSendsEmpty, danJoins100 },
   stories: [
     ["anaSends", 100, "cySends", 100, "benSends"],
     ["anaSends", "benSends", "anaSends"],
     ["anaSendsEmpty", 100, "benSends"],
+    ["danJoins100"],
   ],
 };
 
@@ -95,6 +119,7 @@ export const retriedSends: Family<"anaSends" | "benSends" | "repeat" | "emptyCac
   steps: { anaSends, benSends, repeat, emptyCache },
   maxSteps: 2,
   maxFaults: 100,
+  history: { steps: ["anaSends"] },
   stories: [
     ["anaSends"],
     ["anaSends", "repeat@2", 100, "benSends@2", 1_500, "emptyCache", "repeat@2"],
@@ -106,6 +131,7 @@ export const racingMessages: Family<
 > = {
   ...TWO_SERVERS,
   steps: { anaSends, benSends, benLeaves, benReturns, newPhone, crash },
+  history: { steps: ["anaSends"] },
   stories: [
     // With a late answer, the second message overtakes the first, or falls inside the catching up.
     ["anaSends", "benSends@2"],
@@ -118,6 +144,7 @@ export const racingMessages: Family<
 export const silentBus: Family<"anaSends" | "benSends" | "silenceBus" | "crash" | "emptyCache"> = {
   ...TWO_SERVERS,
   steps: { anaSends, benSends, silenceBus, crash, emptyCache },
+  history: { steps: [] },
   maxSteps: 2,
   stories: [
     ["silenceBus", "anaSends"],

@@ -1,7 +1,17 @@
 import { defineSpec } from "kata/harness";
 import { systemChecks } from "kata/harness/system";
 import type * as Stub from "../../../katas/systems/whatsapp-service/stub.ts";
-import { busDies, busy, chats, fleet, group, idle, reconnect } from "./acts.ts";
+import {
+  busDies,
+  busy,
+  chats,
+  fleet,
+  group,
+  idle,
+  longUptime,
+  moreMachines,
+  reconnect,
+} from "./acts.ts";
 import { Chatters } from "./chatters.ts";
 import {
   comingAndGoing,
@@ -22,7 +32,7 @@ defineSpec<typeof Stub>("whatsapp-service", (_, check) => {
     {
       claim: "a message reaches the members of its chat, and nobody else",
       rule: [1, 2, 3, 4, 5],
-      points: 10,
+      points: 9,
       runs: 10,
     },
     conversation,
@@ -32,7 +42,7 @@ defineSpec<typeof Stub>("whatsapp-service", (_, check) => {
     {
       claim: "a phone that comes online gets what it missed",
       rule: [2, 3, 4, 5],
-      points: 10,
+      points: 9,
       runs: 25,
     },
     comingAndGoing,
@@ -43,7 +53,7 @@ defineSpec<typeof Stub>("whatsapp-service", (_, check) => {
     {
       claim: "a message that is sent again arrives once, whatever failed",
       rule: [2, 3, 4, 5, 6, 7],
-      points: 12,
+      points: 11,
       runs: 1,
     },
     retriedSends,
@@ -53,7 +63,7 @@ defineSpec<typeof Stub>("whatsapp-service", (_, check) => {
     {
       claim: "no message overtakes another on its way to a phone",
       rule: [2, 3, 4, 5, 6, 7],
-      points: 14,
+      points: 12,
       runs: 1,
     },
     racingMessages,
@@ -67,17 +77,22 @@ defineSpec<typeof Stub>("whatsapp-service", (_, check) => {
   );
   act(
     "group",
-    { claim: "a large group does not multiply the table's work", rule: 8, points: 8 },
+    { claim: "a large group does not multiply the table's work", rule: 8, points: 7 },
     group,
   );
-  act("fleet", { claim: "an instance hears only what its phones need", rule: 8, points: 8 }, fleet);
+  act("fleet", { claim: "an instance hears only what its phones need", rule: 8, points: 7 }, fleet);
+  act(
+    "more-machines",
+    { claim: "16 times the machines serve 16 times the phones", rule: 8, points: 4 },
+    moreMachines,
+  );
 
   scenarios(
     "lost-announcements",
     {
       claim: "a message arrives although the bus lost it",
       rule: [2, 3, 4, 5, 6, 9],
-      points: 10,
+      points: 9,
       runs: 1,
     },
     silentBus,
@@ -91,5 +106,14 @@ defineSpec<typeof Stub>("whatsapp-service", (_, check) => {
     "bus-dies",
     { claim: "every chat recovers from the silence in time", rule: [9, 10], points: 7 },
     busDies,
+  );
+  act(
+    "long-uptime",
+    {
+      claim: "an instance lets go of old messages, and of phones that have left",
+      rule: 10,
+      points: 4,
+    },
+    longUptime,
   );
 });

@@ -1,6 +1,6 @@
 import { VARIABLE_HOOK } from "../../../content/model/variable-hook.ts";
 
-/** A variable or private field that a service made while it booted. All that it keeps hangs on these. */
+/** A variable that a service made while it booted. All that it keeps hangs on these. */
 export interface Variable {
   readonly name: string;
   readonly read: () => unknown;

@@ -1,3 +1,4 @@
+import { VARIABLE_HOOK } from "../../../content/model/variable-hook.ts";
 import type { Instance } from "../instance.ts";
 
 /** Text and bytes count as one entry for each of these. */
@@ -45,8 +46,28 @@ function membersOf(collection: Map<unknown, unknown> | Set<unknown> | unknown[])
 
 /** Getters are not run, so that measuring changes nothing. */
 function fieldsOf(object: object): [string, unknown][] {
-  return Object.keys(object).map((key) => [
+  const fields = Object.keys(object).map((key): [string, unknown] => [
     key,
     Object.getOwnPropertyDescriptor(object, key)?.value,
   ]);
+  for (
+    let owner = Reflect.getPrototypeOf(object);
+    owner !== null && owner !== Object.prototype;
+    owner = Reflect.getPrototypeOf(owner)
+  ) {
+    for (const key of Object.getOwnPropertyNames(owner)) {
+      if (key.startsWith(VARIABLE_HOOK))
+        fields.push([key.slice(VARIABLE_HOOK.length), readPrivateField(object, owner, key)]);
+    }
+  }
+  return fields;
+}
+
+function readPrivateField(object: object, owner: object, reader: string): unknown {
+  try {
+    return (Reflect.get(owner, reader) as () => unknown).call(object);
+  } catch {
+    // A proxy has the class's methods, but not its private fields.
+    return undefined;
+  }
 }

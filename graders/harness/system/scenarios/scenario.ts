@@ -40,6 +40,8 @@ export interface Scenarios<Service, People, Name extends string> {
   };
   /** The time between the last step and the ending. Faults fall before the ending. */
   readonly settleMs: number;
+  /** The quiet before the clock jumps. It must outlast every deadline of the rules. Default `settleMs`. */
+  readonly quietMs?: number;
   /** Asks whatever shows the final state. */
   readonly ending?: (scene: Scene<Service, People>) => void;
   /** How long the ending may go on starting requests, unless it calls `world.finish`. Default 0. */

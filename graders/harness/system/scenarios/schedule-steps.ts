@@ -78,7 +78,7 @@ function scheduleHardship<Service, People extends Users>(
   }
   if (waits === true) {
     // Nothing may be waiting for a deadline when the clock jumps.
-    atMs += family.settleMs;
+    atMs += family.quietMs ?? family.settleMs;
     then(() => world.skipTime(LONG_WAIT_DAYS * DAY_MS, `${LONG_WAIT_DAYS} days pass`), RECOVERY_MS);
   }
   if (losesCache === true) then(() => world.emptyCache());

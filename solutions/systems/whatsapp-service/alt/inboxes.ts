@@ -38,11 +38,13 @@ interface Group {
 export function createService(infra: Infra): Service {
   const { db, bus, scheduler, random } = infra;
 
-  const membersOf = remembered(async (chat) => {
+  async function membersOf(chat: string): Promise<string[]> {
     return JSON.parse((await db.get(`members:${chat}`, "")) ?? "[]") as string[];
-  });
+  }
 
-  const groupOf = remembered(async (chat): Promise<Group> => {
+  const groups = new Map<string, Promise<Group>>();
+
+  const groupOf = remembered(groups, async (chat): Promise<Group> => {
     const phones = new Set<Phone>();
     let isPlanned = false;
     const readSoon = (): void => {
@@ -53,8 +55,13 @@ export function createService(infra: Infra): Service {
         deliver(infra, chat, [...phones]).catch(readSoon);
       });
     };
-    await bus.subscribe(`group:${chat}`, readSoon);
-    poll(async () => readSoon());
+    const unsubscribe = await bus.subscribe(`group:${chat}`, readSoon);
+    const stop = poll(async () => {
+      if (phones.size > 0) return readSoon();
+      groups.delete(chat);
+      unsubscribe();
+      stop();
+    });
     return { phones, readSoon };
   });
 
@@ -138,9 +145,11 @@ export function createService(infra: Infra): Service {
   };
 }
 
-/** Runs `load` once for each key, and again only if it failed. */
-function remembered<Value>(load: (key: string) => Promise<Value>): (key: string) => Promise<Value> {
-  const values = new Map<string, Promise<Value>>();
+/** Runs `load` once for each key, and again only if it failed or was deleted from `values`. */
+function remembered<Value>(
+  values: Map<string, Promise<Value>>,
+  load: (key: string) => Promise<Value>,
+): (key: string) => Promise<Value> {
   return (key) => {
     const value = values.get(key) ?? load(key);
     values.set(key, value);

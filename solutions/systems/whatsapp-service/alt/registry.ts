@@ -69,7 +69,7 @@ export function createService(infra: Infra): Service {
   }
 
   function renew(chat: string, room: Room): void {
-    scheduler.after(LEASE_MS / 10, () => {
+    scheduler.after(LEASE_MS / 20, () => {
       if (room.readers.size === 0) {
         rooms.delete(chat);
         leasedUntilMs.delete(chat);
