@@ -70,6 +70,13 @@ function secondsUntilPlayable({ world, users }: Stage): number {
   return (Math.min(...playable.map(({ play }) => play.endMs)) - startMs) / 1_000;
 }
 
+function encodingTimes({ world }: Stage): string[] {
+  const { segments } = world.requestsTo("publish")[0]!.args;
+  return [
+    `${segments} segments take one instance ${Math.ceil(segments / 4)} s, and all four instances ${Math.ceil(segments / 16)} s, plus whatever a crash makes them repeat`,
+  ];
+}
+
 export const featureFilm: Act<Service, Viewers> = {
   story:
     "A new film of 160 segments is published, beside 2 plays a second. Each instance crashes once, and the queue delivers one message in ten twice.",
@@ -78,7 +85,15 @@ export const featureFilm: Act<Service, Viewers> = {
   model: { duplicateShare: 0.1 },
   dial: { what: "segments", amount: 160 },
   maxP99Ms: 2_000,
-  limits: [{ label: "until it plays", unit: "s", limit: 25, measure: secondsUntilPlayable }],
+  limits: [
+    {
+      label: "until it plays",
+      unit: "s",
+      limit: 25,
+      measure: secondsUntilPlayable,
+      explain: encodingTimes,
+    },
+  ],
   play(stage) {
     const { world, users, amount } = stage;
     // Unknown until now, so that it cannot be encoded while the data loads.
@@ -105,7 +120,13 @@ export const evening: Act<Service, Viewers> = {
   endMs: 6_000,
   maxP99Ms: 1_000,
   limits: [
-    { label: "CDN misses", unit: "%", limit: 25, measure: ({ users }) => users.cdn.missedPercent },
+    {
+      label: "CDN misses",
+      unit: "%",
+      limit: 25,
+      measure: ({ users }) => users.cdn.missedPercent,
+      explain: ({ users }) => users.cdn.explainMisses(),
+    },
   ],
   play: (stage) => playByPopularity(stage, 80, 6_000),
 };

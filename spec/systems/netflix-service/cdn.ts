@@ -19,6 +19,18 @@ export class Cdn {
     return this.#asked === 0 ? Infinity : (100 * this.#missed) / this.#asked;
   }
 
+  /** Misses come from paths that viewers do not share, or from lifetimes that are too short. */
+  explainMisses(): string[] {
+    const fetches = this.#world.requestsTo("fetch");
+    const last = fetches.findLast(({ isAnswered }) => isAnswered);
+    if (last === undefined) return ["no player got a segment"];
+    const paths = new Set(fetches.map(({ args }) => args.path));
+    return [
+      `the CDN called fetch ${fetches.length} times, for ${paths.size} different paths`,
+      `the last path was ${last.args.path}, with a maxAgeMs of ${last.result?.maxAgeMs}`,
+    ];
+  }
+
   /** Calls back with the `fetch` that brought the segment, now or earlier. */
   get(path: string, onSegment: (fetch: Fetch) => void): void {
     const world = this.#world;

@@ -12,6 +12,7 @@ import {
   premiere,
 } from "./acts.ts";
 import { encodersTaking } from "./encoder.ts";
+import { longFilms, longUptime, moreMachines } from "./growth.ts";
 import { firstReleases, interruptedEncoding, newCuts, reportedPositions } from "./scenarios.ts";
 import { Viewers } from "./viewers.ts";
 
@@ -24,13 +25,14 @@ defineSpec<typeof Stub>("netflix-service", (_, check) => {
   };
   const { scenarios, act } = systemChecks(check, system);
   const withPositions = systemChecks(check, { ...system, data: positions });
+  const withLongFilms = systemChecks(check, { ...system, data: longFilms });
 
   scenarios(
     "plays",
     {
       claim: "a title plays in time, and only when all its segments are there",
       rule: [1, 2, 3, 4],
-      points: 12,
+      points: 10,
       runs: 15,
     },
     firstReleases,
@@ -40,7 +42,7 @@ defineSpec<typeof Stub>("netflix-service", (_, check) => {
     {
       claim: "the highest version plays, and no viewer gets a mix",
       rule: [1, 2, 3, 4],
-      points: 12,
+      points: 10,
       runs: 15,
     },
     newCuts,
@@ -51,21 +53,21 @@ defineSpec<typeof Stub>("netflix-service", (_, check) => {
     {
       claim: "a version is completed, and not offered before, whatever failed",
       rule: [1, 2, 3, 5],
-      points: 16,
+      points: 14,
       runs: 2,
     },
     interruptedEncoding,
   );
   act(
     "feature-film",
-    { claim: "all instances share the encoding of a film", rule: 6, points: 12 },
+    { claim: "all instances share the encoding of a film", rule: 6, points: 11 },
     featureFilm,
   );
 
   act("evening", { claim: "the CDN serves most segments", rule: 7, points: 10 }, evening);
   act(
     "premiere",
-    { claim: "a crowd of misses does not stampede the stores", rule: 7, points: 12 },
+    { claim: "a crowd of misses does not stampede the stores", rule: 7, points: 11 },
     premiere,
   );
 
@@ -92,5 +94,19 @@ defineSpec<typeof Stub>("netflix-service", (_, check) => {
       points: 5,
     },
     coldStart,
+  );
+  withPositions.act(
+    "more-machines",
+    { claim: "16 times the machines serve 16 times the viewers", rule: 10, points: 4 },
+    moreMachines,
+  );
+  withLongFilms.act(
+    "long-uptime",
+    {
+      claim: "an instance lets go of old segments, and of viewers who have left",
+      rule: 10,
+      points: 4,
+    },
+    longUptime,
   );
 });

@@ -12,6 +12,7 @@ type Family<Name extends string> = Scenarios<Service, Viewers, Name>;
 const ANSWERED_MS = 1_500;
 /** Faults fall in this time after the last step. It covers encoding the slow segment. */
 const ENCODING_MS = 5_000;
+const PATH_LIFETIME_MS = 60_000;
 const ANN = { user: "ann", title: "dune" };
 
 function publishing(title: string, version: number, segments: number): Step {
@@ -30,7 +31,10 @@ const emptyCache: Step = ({ world }) => world.emptyCache();
 function watchWhenDue({ world, users }: Stage, titles: readonly string[], via: number): void {
   const answersMs = world.requestsTo("publish").map(({ endMs }) => Math.min(endMs, world.nowMs));
   const dueMs = Math.max(0, Math.max(...answersMs) + PLAYABLE_MS + 100 - world.nowMs);
-  const paused = users.playbacks.find((it) => pathsOf(it).length > 0);
+  const paused = users.playbacks.find(
+    (it) =>
+      pathsOf(it).length > 0 && it.play.startMs + PATH_LIFETIME_MS > world.nowMs + dueMs + 2_000,
+  );
   world.after(dueMs, () => titles.forEach((title) => users.watch(title, { via })));
   if (paused === undefined) return;
   world.after(dueMs + 1_000, () => {
@@ -89,6 +93,9 @@ export const interruptedEncoding: Family<"publishV1" | "publishV3" | "watch" | "
   ...WATCHED_AT_THE_END,
   steps: { publishV1, publishV3, watch, emptyCache },
   maxSteps: 3,
+  quietMs: PLAYABLE_MS + ANSWERED_MS,
+  // A design may encode a repeated version again, so hundreds of repeats would hold up the next version.
+  history: { steps: [] },
   pausesMs: [0, 100, 1_500, 2_500],
   stories: [
     // These viewers come while only the slow segment is missing.
@@ -103,7 +110,7 @@ export const interruptedEncoding: Family<"publishV1" | "publishV3" | "watch" | "
 function reporting(direction: 1 | -1, watching = ANN): Step {
   return ({ world, users, via }) => {
     const count = world.requestsTo("progress").length + 1;
-    users.report(watching, 10 + direction * count, via);
+    users.report(watching, Math.max(1, 10 + direction * count), via);
   };
 }
 
@@ -131,6 +138,7 @@ export const reportedPositions: Family<
     emptyCache,
   },
   maxSteps: 4,
+  history: { steps: ["report"] },
   pausesMs: [0, 100, 3_000, 10_500],
   stories: [
     ["report", 100, "lateReport", 100, "reportOther"],

@@ -1,4 +1,4 @@
-import type { Users, World, WrongAnswer } from "kata/harness/system";
+import type { RequestTo, Users, World, WrongAnswer } from "kata/harness/system";
 import { hash32 } from "kata/kit";
 import type { Service, Watching } from "../../../katas/systems/netflix-service/stub.ts";
 import { Cdn } from "./cdn.ts";
@@ -61,6 +61,10 @@ export class Viewers implements Users {
     const offset = hash32(`${watching.user} ${watching.title}`, 0);
     const seconds = (offset + sequence * JUMP_SECONDS) % FILM_SECONDS;
     this.#world.request("progress", { ...watching, seconds, sequence }, { via });
+  }
+
+  replay({ method, args }: RequestTo<Service>): void {
+    if (method === "publish" || method === "progress") this.#world.request(method, args);
   }
 
   *wrongAnswers(): Iterable<WrongAnswer> {

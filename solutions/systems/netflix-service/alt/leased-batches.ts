@@ -1,5 +1,5 @@
-/** @design No queue: instances lease batches from the table, and save many viewers to a row. */
-import { hash32, type Infra } from "kata/kit";
+/** @design No queue: instances lease batches from the table, and buffer positions in memory. */
+import type { Infra } from "kata/kit";
 import type { Release, Service, Studio } from "../../../../katas/systems/netflix-service/stub.ts";
 
 const YEAR_MS = 365 * 24 * 3_600_000;
@@ -9,8 +9,6 @@ const BATCH_SEGMENTS = 4;
 /** Longer than the slowest batch. If it ends too early, work is repeated and nothing breaks. */
 const LEASE_MS = 4_000;
 const POLL_MS = 500;
-/** It must grow with the viewers: a row holds about 500 positions. */
-const POSITION_ROWS = 64;
 const MIN_SAVE_DELAY_MS = 4_000;
 const RETRY_MS = 200;
 
@@ -24,7 +22,7 @@ interface Work {
 /** By user and title. */
 type Positions = Record<string, readonly [sequence: number, seconds: number]>;
 
-/** No queue and no shared cache: instances lease work from the table, and save many viewers to a row. */
+/** No queue and no shared cache: instances lease work from the table, and buffer positions in memory. */
 export function createService(infra: Studio): Service {
   const { db, blobs, scheduler } = infra;
   const hold = positionBuffer(infra);
@@ -60,11 +58,11 @@ export function createService(infra: Studio): Service {
     },
 
     async progress({ user, title, seconds, sequence }) {
-      hold(rowOf(user), { [`${user}:${title}`]: [sequence, seconds] });
+      hold(rowOf(user, title), { [`${user}:${title}`]: [sequence, seconds] });
     },
 
     async resume({ user, title }) {
-      const row = await db.get(rowOf(user), "", { replica: true });
+      const row = await db.get(rowOf(user, title), "", { replica: true });
       return (JSON.parse(row ?? "{}") as Positions)[`${user}:${title}`]?.[1] ?? null;
     },
   };
@@ -171,8 +169,8 @@ function shareReads<Value>(
   };
 }
 
-function rowOf(user: string): string {
-  return `positions:${hash32(user, 0) % POSITION_ROWS}`;
+function rowOf(user: string, title: string): string {
+  return `positions:${user}:${title}`;
 }
 
 function pathOf({ title, version }: Release, index: number): string {
