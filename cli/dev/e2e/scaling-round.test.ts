@@ -56,7 +56,7 @@ test("a level that was passed or skipped in an earlier plan carries over to the 
   const { days } = (await user.json("plan")) as { days: { items: PlannedItem[] }[] };
   const rounds = days.flatMap(({ items }) => items).filter(({ kind }) => kind === "scaling");
   const open = rounds
-    .filter(({ status, extra }) => status !== "done" && extra !== true)
+    .filter(({ state, extra }) => state !== "done" && extra !== true)
     .map(({ slug }) => slug);
   expect(open).toEqual(["uber-service", "netflix-service"]);
 });
