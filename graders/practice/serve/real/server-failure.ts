@@ -23,7 +23,7 @@ const REFUSALS: readonly { pattern: RegExp; why?: string; next: string }[] = [
   { pattern: /^(WRONGPASS|28P01|28000)/, next: "Check the user name and password in the URL." },
   {
     pattern: /^NOPERM/,
-    next: "Give the user these rights: ACL SETUSER <user> ~kata:* &kata:* +@connection +@read +@write +@pubsub +eval +info",
+    next: "Create a user with the rights that kata needs: ACL SETUSER <user> on >password ~kata:* resetchannels &kata:* +@connection +@read +@write +@pubsub +eval +info",
   },
   {
     pattern: /DB index/,
