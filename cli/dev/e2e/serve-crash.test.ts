@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
-import postgres from "postgres";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { findServers } from "../../../graders/fixtures/real-servers.ts";
 import { startOwnServer, type OwnServer } from "./own-servers.ts";
@@ -56,12 +55,6 @@ async function expectDone(id: string) {
 describe.skipIf(findServers() === undefined)("kata serve keeps what it acknowledged", () => {
   beforeAll(async () => {
     servers = { postgres: await startOwnServer("postgres"), redis: await startOwnServer("redis") };
-    // With these settings, a crash loses the latest commits unless kata asks for durable commits.
-    const sql = postgres(servers.postgres.url);
-    await sql`alter system set synchronous_commit = off`;
-    await sql`alter system set wal_writer_delay = '10s'`;
-    await sql`select pg_reload_conf()`;
-    await sql.end();
   });
   afterAll(() => Promise.all(Object.values(servers).map((server) => server.remove())));
 

@@ -69,6 +69,20 @@ describe.skipIf(shared === undefined)("kata serve on servers with their own setu
     expect(await redis.exists(queue)).toBe(0);
   });
 
+  test("writes use durable commits and fresh reads, whatever the database's defaults", async () => {
+    const { name, urls, sql } = await newDatabase();
+    await sql.unsafe(`
+      alter database ${name} set synchronous_commit = off;
+      alter database ${name} set default_transaction_isolation = 'repeatable read'`);
+    const { infra } = await serveProbe(urls);
+    await sql`
+      alter table kata.service_rows add column settings text
+      default current_setting('synchronous_commit') || ', ' || current_setting('transaction_isolation')`;
+    await infra("db.add", "a", "a", 1);
+    const [row] = await sql`select settings from kata.service_rows`;
+    expect(row).toEqual({ settings: "on, read committed" });
+  });
+
   test("two Redis databases do not share their bus", async () => {
     const { urls } = await newDatabase();
     const one = await serveProbe({ ...urls, redis: `${server.url}/1` });
