@@ -42,7 +42,7 @@ export function localPlan(ctx: LocalContext): PlanApi {
       },
     ),
     skip: checked(z.object({ key: StepKey, isSkipped: z.boolean() }), ({ key, isSkipped }) => {
-      for (const milestone of isSkipped ? [`skipped ${key}`] : skipMilestones(key))
+      for (const milestone of isSkipped ? [`skipped ${key}` as const] : skipMilestones(key))
         setMilestone(ctx.cwd, milestone, isSkipped);
     }),
     readLessons: checked(z.void(), () =>
