@@ -34,6 +34,7 @@ export function versionAt(
   return {
     spec,
     isStable: /"status":\s*"stable"/.test(manifest),
+    specVersion: Number(/"specVersion":\s*(\d+)/.exec(manifest)?.[1] ?? 1),
     verdicts: parseVerdicts(verdicts),
   };
 }

@@ -71,6 +71,7 @@ export interface Surveyed extends InputSurvey {
 export interface BaseVersion {
   readonly spec: string;
   readonly isStable: boolean;
+  readonly specVersion: number;
   readonly verdicts: VerdictRecord | undefined;
 }
 

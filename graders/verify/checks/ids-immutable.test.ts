@@ -31,9 +31,9 @@ function find(now: readonly Now[], base: object = {}): string[] {
   const file = join(mkdtempSync(join(tmpdir(), "kata-ids-")), "x.spec.ts");
   writeFileSync(file, BEFORE);
   const evidence = {
-    kata: { paths: { spec: file } },
+    kata: { manifest: { specVersion: 2 }, paths: { spec: file } },
     declared: now,
-    base: { spec: BEFORE, isStable: true, ...base },
+    base: { spec: BEFORE, isStable: true, specVersion: 2, ...base },
   };
   return idsImmutable.find(evidence as unknown as Evidence).map(({ message }) => message);
 }
@@ -49,6 +49,13 @@ test.each([
   ["rules changed", [{ ...order, rules: [1] }, adds], ["keeps-order judged rule 1, 2 and now 1"]],
 ])("%s", (_, now, messages) => {
   expect(find(now)).toEqual(messages);
+});
+
+test("points may go to a new property, but only with a new spec version", () => {
+  const grown = [order, { ...adds, points: 30 }, { id: "subtracts", points: 10, rules: [4] }];
+  expect(find(grown, { specVersion: 1 })).toEqual([]);
+  expect(find(grown)).toEqual(["adds gave 40 points and now gives 30"]);
+  expect(find(grown.with(0, { ...order, points: 65 }), { specVersion: 1 })).toHaveLength(1);
 });
 
 test("a draft may change freely", () => {

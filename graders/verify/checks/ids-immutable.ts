@@ -6,7 +6,8 @@ import type { BaseVersion, EvidenceCheck } from "../evidence.ts";
 /**
  * A property of a stable kata is never removed, and its points and rules never change, unless a new
  * ID `replaces` it. This keeps old scores meaningful. The change that first marks polish may move
- * points and rules between properties, because that is what it is for.
+ * points and rules between properties, because that is what it is for. A change that raises
+ * `specVersion` may lower points to make room for new properties, because the total is fixed.
  */
 export const idsImmutable: EvidenceCheck = {
   id: "ids-immutable",
@@ -16,12 +17,15 @@ export const idsImmutable: EvidenceCheck = {
     const source = readFileSync(file, "utf8");
     const replaced = new Set(declared.map(({ replaces }) => replaces));
     const gainsPolish = declared.some(({ polish }) => polish === true) && !hadPolish(base);
+    const past = pastProperties(base);
+    const makesRoom =
+      (kata.manifest.specVersion ?? 1) > base.specVersion && declared.length > past.length;
     const findings: Finding[] = [];
     const add = (id: string, message: string, fix: string): void => {
       const line = lineOf(source, `"${id}"`);
       findings.push({ check: "ids-immutable", file, line, message, fix, about: id });
     };
-    for (const before of pastProperties(base)) {
+    for (const before of past) {
       const now = declared.find(({ id }) => id === before.id);
       if (now === undefined) {
         if (replaced.has(before.id)) continue;
@@ -31,7 +35,8 @@ export const idsImmutable: EvidenceCheck = {
       }
       if (gainsPolish) continue;
       const fix = `Give it a new id with replaces: "${before.id}", or change it back.`;
-      if (before.points !== undefined && now.points !== before.points) {
+      const { points = now.points } = before;
+      if (makesRoom ? now.points > points : now.points !== points) {
         const message = `${before.id} gave ${before.points} points and now gives ${now.points}`;
         add(before.id, message, fix);
       }

@@ -64,7 +64,8 @@ export class Viewers implements Users {
   }
 
   replay({ method, args }: RequestTo<Service>): void {
-    if (method === "publish" || method === "progress") this.#world.request(method, args);
+    if (method === "publish") this.#world.request(method, args);
+    if (method === "progress") this.#world.request(method, args);
   }
 
   *wrongAnswers(): Iterable<WrongAnswer> {

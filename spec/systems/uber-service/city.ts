@@ -70,7 +70,8 @@ export class City implements Users {
   replay({ method, args }: RequestTo<Service>): void {
     if (method === "accept")
       this.drivers.find(({ id }) => id === args.driver)?.acceptAgain(args.trip);
-    else if (method !== "locate") this.#world.request(method, args);
+    if (method === "request") this.#world.request(method, args);
+    if (method === "finish") this.#world.request(method, args);
   }
 
   /** From now on, free drivers accept what they see, and every trip takes this long. */

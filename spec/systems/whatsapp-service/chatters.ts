@@ -63,7 +63,7 @@ export class Chatters implements Users {
 
   replay({ method, args }: RequestTo<Service>): void {
     if (method === "send") this.send(args);
-    else this.#world.request(method, args);
+    if (method === "createChat") this.#world.request(method, args);
   }
 
   /** A phone that has shown all of the loaded data, unless it is new. */
