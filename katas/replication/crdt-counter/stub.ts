@@ -6,7 +6,10 @@ export class PNCounter {
     throw new Error("unimplemented: PNCounter.constructor");
   }
 
-  /** `by` is an integer, and may be 0 or negative. Sums stay below 2^53. */
+  /**
+   * `by` is an integer, and may be 0 or negative. Across all replicas, the positive adds total less
+   * than 2^53, and the negative adds total more than -(2^53).
+   */
   add(by: number): void {
     throw new Error("unimplemented: PNCounter.add");
   }

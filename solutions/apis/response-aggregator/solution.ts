@@ -13,7 +13,7 @@ export class PartFailedError extends Error {
  * Idea: each part is a promise that waits for its own needs, and gets only the time that is left.
  *
  * Cost: O(parts + needs). The page takes as long as its slowest chain.
- * Invariant: no load runs past `endMs`.
+ * Invariant: no load starts after `endMs`, and a load that is still running then is told to abort.
  */
 export async function aggregate(parts: readonly Part[], options: PageOptions): Promise<Page> {
   const { scheduler, deadlineMs } = options;

@@ -11,7 +11,8 @@ interface Entry<Value> {
  * Idea: edits are layers on top of the confirmed value, and the top layer is visible.
  *
  * Cost: read is O(1), and an edit is linear in the key's pending edits.
- * Invariant: all layers above the first are pending, and a key never loads while it saves.
+ * Invariant: all layers above the first are pending, and while a key is being saved, no load of
+ * that key starts and the result of an earlier load is ignored.
  */
 export class QueryCache<Value> {
   readonly #options: QueryCacheOptions<Value>;

@@ -3,6 +3,7 @@
  * so it can leave its queue without a search.
  *
  * Cost: O(1) per trade, new order or cancel, plus O(log p) when one of p prices appears or disappears.
+ * `fillOrKill` first adds up the offers in O(p), and `depth` sorts the prices.
  * Invariant: a price is in the book only while it has orders, and its totals are the sums over them.
  */
 import { Heap } from "kata/kit";

@@ -1,6 +1,6 @@
 /**
  * Double entry: money only moves, in postings that add up to 0. Every request goes through `#once`,
- * which makes retries safe, and every posting through `#book`, the only code that changes a balance.
+ * which makes retries safe, and every posting through `#book`, the only code that changes `posted`.
  *
  * Cost: O(1) per entry; `history` copies the account's lines.
  * Invariant: an account's `posted` is the sum of its lines, and `held` the sum of its open holds.
@@ -50,6 +50,7 @@ export class Ledger {
 
   hold(key: string, from: string, to: string, cents: number): Result {
     requireCents(cents, 1);
+    if (from === to) throw new RangeError("a hold needs two different accounts");
     return this.#once(key, ["hold", from, to, cents], () => {
       if (!this.#canAfford(new Map([[from, -cents]]))) return "insufficient-funds";
       this.#account(from).held += cents;

@@ -16,13 +16,13 @@ interface Job {
   /** When it is due or, while it runs, when its lease expires. */
   atMs: number;
   failures: number;
-  token?: string;
+  token?: string | undefined;
 }
 
 export class JobScheduler {
   readonly #options: SchedulerOptions;
   readonly #jobs = new Map<string, Job>();
-  readonly #leases = new Map<string | undefined, Job>();
+  readonly #leases = new Map<string, Job>();
   readonly #waiting = new Heap<Job>((a, b) => a.atMs - b.atMs || a.order - b.order);
   readonly #running = new Heap<Job>((a, b) => a.atMs - b.atMs);
   #serial = 0;
@@ -90,7 +90,7 @@ export class JobScheduler {
     return job !== undefined;
   }
 
-  /** Returns the time. */
+  /** Fails the attempts whose leases have expired, and returns the current time. */
   #catchUp(): number {
     const nowMs = this.#options.clock.now();
     while ((this.#running.peek()?.atMs ?? Infinity) <= nowMs) {
@@ -115,15 +115,20 @@ export class JobScheduler {
 
   #endRun(job: Job, endedAtMs: number): void {
     this.#endLease(job);
-    if (job.everyMs === undefined) return void this.#jobs.delete(job.id);
+    if (job.everyMs === undefined) {
+      this.#jobs.delete(job.id);
+      return;
+    }
     job.failures = 0;
     job.atMs = latestSlot(job, endedAtMs) + job.everyMs;
     this.#waiting.add(job);
   }
 
   #endLease(job: Job): void {
+    if (job.token === undefined) return;
     this.#running.delete(job);
     this.#leases.delete(job.token);
+    job.token = undefined;
   }
 }
 

@@ -7,6 +7,7 @@
  *
  * Invariant: `#values` mirrors storage, and each value was delivered atomically with its write.
  * Cost per link and direction: one message per value, plus two constant-size digests per second.
+ * Each digest that does not match costs another message, which holds all values.
  */
 import type { FreeFormat, NodeContext, NodeHandlers, NodeId } from "kata/kit";
 import type { Options, Output, Request } from "../../../katas/consensus/gossip-broadcast/stub.ts";

@@ -21,7 +21,7 @@ interface Round {
  * have accepted. Any majority that chose a value shares a node with that one, so the proposer finds
  * the value, and proposes it again.
  *
- * Cost: two round trips, four messages per peer, and two writes per acceptor.
+ * Cost per ballot: two round trips, four messages per peer, and three storage writes per acceptor.
  * Invariant: once a value is chosen, every higher ballot proposes it.
  */
 export function createNode(

@@ -26,7 +26,8 @@ interface Progress {
  * has it, because that majority then refuses every candidate without it.
  *
  * Cost per request: one write on each node, two messages per peer, and one round trip.
- * Invariants: whatever was sent is already stored. An applied entry is never removed.
+ * Invariants: every term, vote and entry that was sent was stored first. An applied entry is never
+ * removed.
  */
 class RaftNode implements NodeHandlers<Message, Request> {
   readonly #ctx: NodeContext<Message, Output>;

@@ -28,8 +28,8 @@ interface Waiter<C> {
 
 /*
  * Idea: every connection that becomes available goes through #offer, which hands it straight to the
- * oldest waiter. Every change ends in #rebalance, which starts the creates that are due. All requests
- * have the same timeout, so waiters only ever leave from the front of the queue.
+ * oldest waiter. After a new waiter, a release or a finished create, #rebalance starts the creates that
+ * are due. All requests have the same timeout, so waiters only ever leave from the front of the queue.
  *
  * Cost: O(1) per call; O(max) when an idle connection expires.
  * Invariant: idle + busy + creating <= max, and nobody waits while a connection is idle.

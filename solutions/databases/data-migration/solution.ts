@@ -1,6 +1,7 @@
 /**
  * Everything that touches a key takes its turn on that key, the backfill included. So between turns, a key
- * is equal in both stores, dirty, or not yet reached by the scan.
+ * is equal in both stores, dirty, or not yet reached by the scan. That holds until the cutover, after which
+ * only the new store is written.
  */
 import type { MigratorOptions, Store } from "../../../katas/databases/data-migration/stub.ts";
 

@@ -106,7 +106,7 @@ export class LsmTree {
     this.#runs.unshift({ id: this.#store.create(entries), level, filter });
   }
 
-  /** The same for every filter, so a `get` hashes its key only once. */
+  /** The same for every filter, so a `get` computes the probes once, however many runs it checks. */
   #probes(key: string): number[] {
     const probes: number[] = [];
     for (let seed = 0; seed < PROBES; seed += 1) probes.push(this.#hash(key, seed));

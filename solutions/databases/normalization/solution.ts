@@ -6,7 +6,7 @@ type Columns = readonly string[];
  * Idea: every question is a question about closures. Keys and BCNF violations are found by trying all
  * subsets, and 3NF is built from the dependencies once nothing in them is redundant.
  *
- * Cost: 2^n closures for a table or part of n columns.
+ * Cost: 2^n subsets for a table or part of n columns, and up to n + 1 closures for each subset.
  */
 export function closure(columns: Columns, dependencies: readonly Dependency[]): string[] {
   const known = new Set(columns);

@@ -7,8 +7,9 @@ import type {
 } from "../../../katas/messaging/message-router/stub.ts";
 
 /*
- * Idea: file each route under the path and value of its first `eq`. A message looks up its own value
- * for each path, and only the routes found there, plus the unindexed ones, are tried in order.
+ * Idea: if a route's first condition is an `eq`, file the route under that path and value. A message
+ * looks up its own value for each path, and only the routes found there, plus the unindexed ones, are
+ * tried in order.
  *
  * Cost: O(paths + c log c) per message, for c candidates.
  * Invariant: every route that matches is among the candidates, exactly once.

@@ -30,7 +30,7 @@ const HOP_BY_HOP = [
  * a request tries its host's groups from the most specific on. The first match wins.
  *
  * Cost: one lookup per label of the host, and a scan of the rules found there.
- * Invariant: the path that is matched is the path that is forwarded.
+ * Invariant: the path that is matched is the path that is forwarded, apart from a stripped prefix.
  */
 export class ReverseProxy {
   readonly #byHost = new Map<string, Route[]>();

@@ -5,7 +5,8 @@ import type { AutoscalerOptions } from "../../../katas/operations/autoscaler/stu
  * replicas cost more than too many, so growth follows this call and shrinking follows the recent peak.
  *
  * Cost: O(replicas + calls in the window) per call.
- * Invariant: the history holds desired sizes, never answers. It is empty only before the first call.
+ * Invariant: the history holds desired sizes and the size at the first call, never answers. It is
+ * empty only before the first call.
  */
 export class Autoscaler {
   readonly #options: AutoscalerOptions;

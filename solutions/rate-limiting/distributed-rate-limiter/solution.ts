@@ -11,8 +11,9 @@ import type {
  * refunds its cost to the same counter before it answers.
  *
  * Cost: one store call for an allowed request, two for a denied one; no per-key state in the node.
- * Invariant: until its window ends, a counter is at least the cost allowed in that window. After
- * that it may have expired and restarted, so a late answer is never trusted.
+ * Invariant: until its window ends, a counter is at least the cost allowed in that window, apart from
+ * requests that were let through because the store failed. After the window, the counter may have
+ * expired and restarted, so a late answer is never trusted.
  */
 export class DistributedRateLimiter {
   readonly #store: CounterStore;

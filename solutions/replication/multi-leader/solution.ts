@@ -23,7 +23,8 @@ interface Row {
  * node, marked once something has replaced it. Two such lists merge node by node: the larger stamp
  * wins, and a mark is never removed. Neither order nor repetition can change the result.
  *
- * Cost: O(nodes²) per change applied and O(nodes) per write or read; O(nodes) memory per key.
+ * Cost: O(nodes²) per change applied, O(nodes) per write, and a sort of the key's writes per read;
+ * O(nodes) memory per key.
  * Invariants: #latest is the largest stamp seen; #log holds every current row, in order of sequence.
  */
 export class MultiLeaderNode {

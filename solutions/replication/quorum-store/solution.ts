@@ -7,7 +7,7 @@
  *
  * Invariants: no two puts share a version; a replica's version never decreases; a value stored
  * anywhere has reached all of its replicas or is covered by a hint.
- * Cost: at most 2n messages per get and 4n per put.
+ * Cost: at most 2n messages per get and 4n per put, plus read repairs and resent hints.
  */
 import type { FreeFormat, NodeContext, NodeHandlers, NodeId } from "kata/kit";
 import type { QuorumOptions, Request } from "../../../katas/replication/quorum-store/stub.ts";

@@ -1,6 +1,7 @@
 /**
  * The header only selects among our keys, and no claim is believed before the signature holds.
- * Each check says what must be true, so a missing claim fails it. One pass over the keys.
+ * Each check says what must be true, so a missing claim fails it, except for the optional `nbf`.
+ * Finding the candidate keys takes O(keys) time.
  */
 import type {
   JwtError,

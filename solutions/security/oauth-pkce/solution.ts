@@ -1,6 +1,7 @@
 /**
  * A code is a record of all that its request said. It stays after its one try, so that a replay
- * is recognized, and its token points to it. Each call takes constant time.
+ * is recognized, and its token points to it. `authorize` searches the registered clients, and the
+ * other calls take constant time.
  */
 import type {
   AuthorizeRequest,

@@ -1,7 +1,7 @@
 /**
  * Takes the blocks by urgency, copies each until it is safe, and then drops what is left over.
  *
- * Invariant: a drop leaves three replicas, and as many racks as the block needs.
+ * Invariant: a drop leaves at least three replicas, and as many racks as the block needs.
  * Cost: O(b log b) time for b blocks, and O(nodes) for each copy.
  */
 import type { Random } from "kata/kit";

@@ -40,7 +40,7 @@ const id = arg.key(["a", "b", "c"]);
 const token = [LATEST, LATEST, LATEST, PREVIOUS, FIRST];
 const runAtMs = arg.instant([0, -3, 4, -25]);
 const setup = { leaseMs: 10, retryMs: 4, maxAttempts: 2 };
-const polls = (...times: number[]): TimedCall[] => times.map((ms) => callAt(ms, "poll"));
+const polls = (...instantsMs: number[]): TimedCall[] => instantsMs.map((ms) => callAt(ms, "poll"));
 const times = <Item>(length: number, make: (i: number) => Item[]): Item[] =>
   Array.from({ length }, (_, i) => make(i)).flat();
 
@@ -136,7 +136,9 @@ export const retries = mixed.only("add", "poll", "fail").with({
   setup: { maxAttempts: [2, 3, 5] },
   writes: { add: [2, id, runAtMs] },
   stories: [
+    // The lease expires at 10, so the retry is due at 14. When that expires too, the job is removed.
     { setup, steps: [...started, ...polls(13, 14, 100)] },
+    // Ten attempts fail. Each retry is polled just before its doubled wait ends, and when it ends.
     ...[4, 1e10].map((retryMs) => ({
       setup: { ...setup, retryMs, maxAttempts: 10 },
       steps: [
@@ -154,8 +156,11 @@ const everyTen = callAt(0, "add", "a", 3, 10);
 export const recurring = mixed.with({
   writes: { add: [2, id, runAtMs, [10, 7]], complete: [5, token], cancel: [0] },
   stories: [
+    // A run that starts late and ends at 6 does not move the next slot from 13.
     { setup, steps: [everyTen, ...polls(4), callAt(6, "complete", LATEST), ...polls(12, 13)] },
+    // A run that ends exactly at a slot skips that slot.
     { setup, steps: [everyTen, ...polls(4), callAt(13, "complete", LATEST), ...polls(13, 23)] },
+    // Both attempts expire, the second at 27, and the job starts a new run at the next slot.
     { setup, steps: [everyTen, ...polls(3, 17, 32, 33)] },
   ],
 });
@@ -163,8 +168,11 @@ export const recurring = mixed.with({
 export const outages = recurring.with({
   gapsMs: [0, 0, 0, 1, 35],
   stories: [
+    // Five missed slots become one run, and then the schedule continues.
     { setup, steps: [everyTen, ...polls(45), callAt(45, "complete", LATEST), ...polls(45, 53)] },
+    // A retry keeps the slot of its run, although later slots have passed.
     { setup, steps: [everyTen, ...polls(45, 99)] },
+    // The same with the longest period, and a thousand missed slots before each poll.
     { setup, steps: [callAt(0, "add", "a", 3, 1e10), ...polls(1e13, 2e13)] },
   ],
 });

@@ -1,5 +1,5 @@
 /**
- * @design Nobody waits. While a key is being written, its gets go straight to the store, and are
+ * @design No get waits for a write. While a key is being written, its gets go straight to the store, and are
  * neither shared nor cached. Otherwise a version tells whether a read is still current.
  */
 import type { WriteAroundOptions } from "../../../../katas/caching/write-around-cache/stub.ts";
