@@ -65,7 +65,7 @@ export function createService(infra: Infra): Service {
   };
 }
 
-/** One 32-bit hash has room for only 4 billion links. Eight characters have room for 2.8 trillion. */
+/** One 32-bit hash would be half full at 2 billion links. Eight characters have room for 2.8 trillion. */
 function codeFor(requestId: string, attempt: number): string {
   const half = (seed: number): string =>
     hash32(requestId, seed).toString(36).padStart(4, "0").slice(-4);

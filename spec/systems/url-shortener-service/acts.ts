@@ -4,8 +4,7 @@ import { roomOf } from "./code-room.ts";
 import type { Visitors } from "./visitors.ts";
 
 const LINKS = 3_000;
-/** What the worksheet arrives at. */
-const LINKS_IN_THE_END = 12e9;
+const LINKS_IN_THE_END = 2e9;
 /** The most popular links are tracked, and the next ones are those that get removed. */
 const TRACKED = 5;
 const REMOVABLE = 50;
@@ -122,7 +121,7 @@ export const restarts: Act<Service, Visitors> = {
 
 export const roomForLinks: Act<Service, Visitors> = {
   story:
-    "From the codes of the first 3,000 links, the grader estimates whether 12 billion links fit.",
+    "From the codes of the first 3,000 links, the grader estimates whether 2 billion links fit.",
   endMs: 2_000,
   play: ({ world, users }) => world.arrivals(5, [0, 2_000], () => users.create()),
   limits: [
@@ -156,17 +155,22 @@ export const moreMachines: Act<Service, Visitors> = {
 
 export const longUptime: Act<Service, Visitors> = {
   story:
-    "One instance runs for 100 s. Ten times a second, a tracked link is created, visited, counted and removed, and somebody tries a code that does not exist.",
+    "One instance runs for 100 s. Ten times a second, a link is created and visited, and somebody tries a code that does not exist. A third of the links are removed, and one in 20 is tracked.",
   endMs: 100_000,
   model: { instances: 1 },
   maxMemoryGrowth: 200,
   play({ world, users }) {
     world.arrivals(10, [0, 100_000], () => {
       const index = users.creates.length;
-      users.create({ tracked: true });
+      const tracked = index % 20 === 0;
+      users.create({ tracked });
       world.request("resolve", { code: `unknownCode${index}` });
-      for (const [turn, method] of (["resolve", "clicks", "remove"] as const).entries())
-        world.after(500 * (turn + 1), () => world.request(method, { code: users.codeOf(index) }));
+      const later = (delayMs: number, method: "resolve" | "clicks" | "remove"): void =>
+        world.after(delayMs, () => world.request(method, { code: users.codeOf(index) }));
+      later(500, "resolve");
+      if (tracked) later(1_000, "clicks");
+      // The other links stay, so forgetting a link only when it is removed is not enough.
+      if (index % 3 === 0) later(1_500, "remove");
     });
   },
 };

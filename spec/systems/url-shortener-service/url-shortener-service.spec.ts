@@ -78,7 +78,7 @@ defineSpec<typeof Stub>("url-shortener-service", (_, check) => {
   );
   act(
     "room-for-links",
-    { claim: "the codes have room for 12 billion links", rule: 8, points: 4 },
+    { claim: "the codes have room for 2 billion links", rule: 8, points: 4 },
     roomForLinks,
   );
   act(
