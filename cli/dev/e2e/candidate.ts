@@ -62,7 +62,7 @@ export class Candidate {
     this.#record(`${JSON.stringify({ event: "mock", kata, at, ...result })}\n`);
   }
 
-  /** As an attempt in levels leaves it, which has passed this many. */
+  /** Records the history of an attempt that has passed the given number of levels. */
   passesLevels(kata: string, count: number): void {
     const at = this.at(12, 30).toISOString();
     this.#record(`${JSON.stringify({ event: "started", kata, at, inLevels: true })}\n`);

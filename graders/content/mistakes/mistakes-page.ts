@@ -94,7 +94,7 @@ function parseEdit(body: string): Edit | undefined {
   const hunks = diff.split(/^@@.*\n/m).filter((hunk) => hunk !== "");
   return {
     base: base.trim(),
-    // An empty line is context that has lost its space.
+    // Editors trim the leading space of a blank context line, so that space is put back.
     hunks: hunks.map((hunk) =>
       hunk
         .slice(0, -1)

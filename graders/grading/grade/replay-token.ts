@@ -11,7 +11,7 @@ export interface ReplayToken {
   readonly seed: number;
   /** fast-check's path, or the row of a table; empty for the whole property. */
   readonly path: string;
-  /** Whether the pinned examples ran first. The path counts them. */
+  /** Whether the fixed examples ran first, which shifts the index in `path`. */
   readonly pins: boolean;
 }
 

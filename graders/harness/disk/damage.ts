@@ -27,7 +27,7 @@ type Range = readonly [from: number, to: number];
 const SECTOR_BYTES = 512;
 /** Up to this many sectors, every subset of them is lost. */
 const MAX_COMBINED_SECTORS = 4;
-/** Up to this many unsynced bytes, the file is cut at each; a longer write is sampled. */
+/** The most places at which a crash cuts an unsynced write. A short write is cut at every byte. */
 const MAX_CUTS = 256;
 const MAX_FLIPS = 48;
 /** Not a copy of the subject's own records, which would pass any checksum. */

@@ -39,7 +39,7 @@ export function everyCrashPoint<Store extends object, Model extends object>(
   for (let i = before === undefined ? 0 : 1 + before.length; i < all.length; i += 1) {
     let previous: string | undefined;
     for (const { run, returned } of faultsIn(store, all.slice(0, i), all[i]!, "crash")) {
-      // A crash in a read, for one, leaves the same disk as the crash before it.
+      // Skip crash points that leave the disk unchanged, such as those in a read.
       const { changes } = FaultyDisk.controllerOf(run.disk);
       const state = `${changes} ${returned}`;
       if (state === previous || (i === 0 && changes === 0)) continue;

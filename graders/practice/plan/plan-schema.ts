@@ -26,7 +26,7 @@ const PlanDay = z.strictObject({
     .optional(),
   /** The system of a timed design round. */
   round: slug.optional(),
-  /** A whole system, up to a level. */
+  /** A system kata to work on, and the level that completes this step of the plan. */
   build: z
     .strictObject({ kata: slug, level: z.int().positive(), minutes: z.int().positive() })
     .optional(),

@@ -21,7 +21,7 @@ export const skipsSync: StockMistake = {
 export const storesLate: StockMistake = {
   id: "stores-late",
   bug: "a node answers first and stores afterwards, so a crash can fall between the two",
-  fix: "Crash a node right after each send and reply: enumerateCrashes.",
+  fix: "Crash a node right after each send and reply, with the option everyCrashIn.",
   needs: "the reference is not a node that stores anything",
   needsSweep: true,
   // Writes and emits wait until the handler ends, so they stay atomic. The handler reads its own writes.

@@ -54,7 +54,7 @@ export class Builtins {
     }
     const sources = this.#module.resolve(node)?.sources ?? [];
     const [only] = sources;
-    // One step only: `const key = "constructor"`.
+    // Follow a variable only if it is set once, to a literal: `const key = "constructor"`.
     return only?.value.type === "Literal" && sources.length === 1
       ? this.text(only.value)
       : undefined;

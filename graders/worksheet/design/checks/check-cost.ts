@@ -39,7 +39,7 @@ export function checkCost({ plan, costs }: Calculation, ours: Costs): Check {
   return { id: "cost", label: "Cost", weight: 10, faults };
 }
 
-/** The largest item is often one that every design needs, so each kind of box is compared with ours. */
+/** Finds the cost that most exceeds our design's, because the largest cost is often unavoidable. */
 function largestExcess(
   costs: Costs,
   ours: Costs,

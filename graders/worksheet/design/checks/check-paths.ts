@@ -181,7 +181,10 @@ function isOptionalRead({ verb, attributes, parent }: Hop): boolean {
   return verb === "read" && (attributes.fail ?? parent?.attributes.fail) === "skip";
 }
 
-/** What depends on other requests. It is not held against one whose partner has a fault of its own. */
+/**
+ * Finds a fault that involves another request, such as reading data that nobody writes. The fault is
+ * not reported if that other request is itself broken.
+ */
 function sharedFault(
   plan: Plan,
   route: Route,

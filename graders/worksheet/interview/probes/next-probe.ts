@@ -42,7 +42,7 @@ export function nextWeakPoint(session: Session, sheet: SheetView): UntimedEvent[
   return report.design?.missedGates.length === 0 ? bringTwist(session, sheet) : [];
 }
 
-/** What the sheet is silent on, and nobody has asked about. It is asked before the interview ends. */
+/** The next question that the sheet leaves open and that has not been asked yet. */
 export function unaskedSilence(session: Session, sheet: SheetView): Probe | undefined {
   const report = gradeNow(session, sheet.text);
   const gates = weakPoints(report).filter(({ fault }) => fault.isGate);

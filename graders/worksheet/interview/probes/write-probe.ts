@@ -14,7 +14,7 @@ import { type Probe, subjectOf } from "./probe.ts";
 import { type WeakPoint, familyOf } from "./weak-points.ts";
 
 const GROWTH_FACTOR = 10;
-/** A prediction is a choice among the boxes that give way and the busiest of the others. */
+/** The most boxes that a prediction offers: first the overloaded boxes, then the busiest others. */
 const MAX_CHOICES = 5;
 const WHAT_CHANGES = "What would you change?";
 
