@@ -107,6 +107,26 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
   );
 
   test.concurrent(
+    "a fan is refused before their turn, and then holds and buys a seat",
+    async ({ ownPage: page, open, expect }) => {
+      const press = (name: string) => page.getByRole("button", { name }).click();
+      await open(page, "ticket-service");
+      await press("Seat 7, free");
+      await page.getByRole("switch", { name: "Waiting room" }).check();
+      await page.getByRole("button", { name: "Join the line" }).waitFor();
+      await press("Hold these seats");
+      await page.getByText("It is not your turn yet.").waitFor();
+
+      await press("Join the line");
+      await page.getByText("It is your turn.").waitFor();
+      await press("Hold these seats");
+      await press("Buy");
+      await page.getByRole("button", { name: "Seat 7, sold" }).waitFor();
+      expect(await flaws(page, "dark")).toEqual([]);
+    },
+  );
+
+  test.concurrent(
     "a ride is asked for by mouse and by keyboard, offered, accepted and finished",
     async ({ ownPage: page, open, expect }) => {
       await open(page, "uber-service");
