@@ -30,7 +30,7 @@ export const events: Data<Service, Fans> = {
       );
     users.createEvent({ eventId: POPULAR, seatCount: BIG_SEATS });
     for (const eventId of [HOT, QUIET])
-      users.createEvent({ eventId, seatCount: BIG_SEATS, admitsPerSecond: 2 });
+      users.createEvent({ eventId, seatCount: BIG_SEATS, admitsPerSecond: 1 });
     users.createEvent({ eventId: OLD, seatCount: SMALL_SEATS });
     const fill = (
       eventId: string,
@@ -181,12 +181,12 @@ export const manyEvents: Act<Service, Fans> = {
 
 export const onSale: Act<Service, Fans> = {
   story:
-    "For 4 s, 150 fans a second join the line of an event with 300 seats that admits 2 a second. While they wait, each joins twice more, loads the map and tries to hold seats. Other events take 6 orders a second.",
+    "For 4 s, 150 fans a second join the line of an event with 300 seats that admits one a second. While they wait, each joins twice more, loads the map and tries to hold seats. Other events take 6 orders a second.",
   endMs: 5_000,
   settleMs: 1_000,
   ...WITH_LINE,
   dial: { what: "new fans a second", amount: 150 },
-  limits: [longestWait(450)],
+  limits: [longestWait(900)],
   play(stage) {
     const { world, users, amount } = stage;
     smallSales(stage, 5, 5_000);
@@ -204,7 +204,7 @@ export const onSale: Act<Service, Fans> = {
 
 export const restarts: Act<Service, Fans> = {
   story:
-    "For 15 s, 5 fans a second join that line, and its map is loaded 20 times a second. The cache is emptied, the instances crash one after the other, and some messages come twice.",
+    "For 15 s, 5 fans a second join a line that admits one a second, and the event's map is loaded 20 times a second. The cache is emptied, the instances crash one after the other, and some messages come twice.",
   endMs: 15_000,
   maxP99Ms: 4_000,
   model: { duplicateShare: 0.3 },

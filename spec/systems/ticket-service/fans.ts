@@ -24,10 +24,12 @@ export class Fans implements Users {
   /** The events whose creation has been answered. Nobody asks for any other. */
   readonly #events: Map<string, NewEvent>;
   readonly #earlier: ReadonlyMap<string, RequestTo<Service, Method>[]>;
+  readonly #startMs: number;
   #lastId: number;
 
   constructor(world: World<Service>, earlier: Fans | undefined) {
     this.#world = world;
+    this.#startMs = world.nowMs;
     this.#events = new Map(earlier === undefined ? [] : earlier.#events);
     this.#earlier = earlier === undefined ? new Map() : earlier.#requestsByEvent();
     this.#lastId = earlier === undefined ? 0 : earlier.#lastId;
@@ -98,7 +100,9 @@ export class Fans implements Users {
   *wrongAnswers(): Iterable<WrongAnswer> {
     for (const history of this.histories()) {
       yield* wrongTurns(history);
-      yield* wrongSeats(history);
+      // The requests that loaded the data are only context: `kata serve` runs them on another clock.
+      for (const wrong of wrongSeats(history))
+        if (typeof wrong.about === "string" || wrong.about.startMs >= this.#startMs) yield wrong;
     }
   }
 

@@ -4,6 +4,8 @@ import { firstAnswered, groupBy, seconds, SLACK_MS, wrong, type History } from "
 
 const HOLD_MS = 10_000;
 const STALE_MS = 3_000;
+/** Under `kata serve --check`, the service and its clients have separate clocks. */
+const SKEW_MS = 250;
 
 type Hold = RequestTo<Service, "hold">;
 type Buy = RequestTo<Service, "buy">;
@@ -115,7 +117,7 @@ function* wrongHolds(
     if (!about.isAnswered) continue;
     if (about === claim?.request) {
       const grantedMs = Number(result) - epochMs - HOLD_MS;
-      if (grantedMs < askedMs - SLACK_MS || grantedMs > endMs + SLACK_MS)
+      if (grantedMs < askedMs - SKEW_MS || grantedMs > endMs + SKEW_MS)
         yield wrong(
           2,
           about,

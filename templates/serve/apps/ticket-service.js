@@ -82,7 +82,7 @@ export function start() {
     const key = { eventId: event.eventId, holdId: newId() };
     const wanted = [...picked];
     const answer = await call("hold", { ...key, fanId: "you", seats: wanted });
-    setText(said, REFUSALS[answer] ?? "The seats are yours for 10 s.");
+    setText(said, REFUSALS[answer] ?? "A hold lasts 10 s. Buy or release it below.");
     if (typeof answer !== "number") return;
     picked.forEach(pick);
     holds.prepend(createRow(key, wanted, answer));
