@@ -13,7 +13,8 @@ export function loadText({ load: { worksheet, methods, connections } }: ScaleRep
 
 /** A name, the candidate's figure and ours, for everything that either design uses. */
 export function fleetRows({ load: { keptDays }, yours, ours }: ScaleReport): string[][] {
-  const kept = keptDays >= 730 ? `${about(keptDays / 365)} years` : `${Math.ceil(keptDays)} days`;
+  const days = keptDays > 1 ? `${Math.ceil(keptDays)} days` : "a day";
+  const kept = keptDays >= 730 ? `${about(keptDays / 365)} years` : days;
   const rows: [string, (fleet: Fleet) => number, (value: number) => string][] = [
     ["Instances", (it) => it.sizes.instances, about],
     ["Table shards", (it) => it.sizes.table, about],

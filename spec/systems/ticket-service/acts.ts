@@ -181,9 +181,11 @@ export const manyEvents: Act<Service, Fans> = {
 
 export const onSale: Act<Service, Fans> = {
   story:
-    "For 4 s, 150 fans a second join the line of an event with 300 seats that admits one a second. While they wait, each joins twice more, loads the map and tries to hold seats. Other events take 6 orders a second.",
+    "There are 2 instances. For 4 s, 150 fans a second join the line of an event with 300 seats that admits one a second. While they wait, each joins twice more, loads the map and tries to hold seats. Other events take 6 orders a second.",
   endMs: 5_000,
   settleMs: 1_000,
+  // Few instances leave room for designs that write the line more often than ours.
+  model: { instances: 2 },
   ...WITH_LINE,
   dial: { what: "new fans a second", amount: 150 },
   limits: [longestWait(900)],
@@ -248,19 +250,19 @@ export const longUptime: Act<Service, Fans> = {
 
 export const manyLines: Act<Service, Fans> = {
   story:
-    "An event that admits 50 fans a second gets 80 new fans a second, who only join. Then the same at 8 times the size, with 8 such events. A fan's requests go to one of 4 instances that serve their event.",
+    "Two events each admit 25 fans a second and get 40 new fans a second, who only join. Then the same at 8 times the size, with 16 such events. A fan's requests go to one of 2 instances that serve their event.",
   endMs: 3_500,
   secondSize: 8,
   ...WITH_LINE,
   dial: { what: "new fans a second", amount: 80 },
   limits: [longestWait(6)],
   play({ world, users, amount }) {
-    const lines = Math.ceil(amount / 80);
+    const lines = Math.ceil(amount / 40);
     for (let line = 0; line < lines; line += 1) {
       const eventId = `tour${line}`;
-      users.createEvent({ eventId, seatCount: SMALL_SEATS, admitsPerSecond: 50 });
+      users.createEvent({ eventId, seatCount: SMALL_SEATS, admitsPerSecond: 25 });
       world.arrivals(amount / lines, [500, 3_500], () =>
-        users.join(eventId, users.newId("fan"), { via: 4 * line + world.random.below(4) }),
+        users.join(eventId, users.newId("fan"), { via: 2 * line + world.random.below(2) }),
       );
     }
   },
