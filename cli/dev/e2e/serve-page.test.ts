@@ -165,6 +165,20 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
     },
   );
 
+  test.concurrent(
+    "a payment that times out is counted once, and half of it is refunded",
+    async ({ ownPage: page, open, expect }) => {
+      await open(page, "payments-service");
+      await page.getByLabel("Test card").selectOption("silent-timeout");
+      await submit(page.getByLabel("Dollars"), "19.98");
+      await page.getByRole("button", { name: "Send again" }).click();
+      await page.locator(".items b", { hasText: "succeeded" }).waitFor();
+      await page.getByRole("button", { name: "Refund half" }).click();
+      await page.getByText("The shop is owed $9.99: $19.98 paid, $9.99 refunded.").waitFor();
+      expect(await flaws(page, "light")).toEqual([]);
+    },
+  );
+
   test("a post reaches a follower's timeline, as text", async ({ page, open }) => {
     await open(page, "twitter-service");
     const ana = page.getByRole("region", { name: "First phone" });

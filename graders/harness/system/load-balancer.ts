@@ -12,7 +12,6 @@ const FIRST_BACKOFF_MS = 200;
 const MAX_BACKOFF_MS = 800;
 
 interface Sending extends RequestOptions {
-  readonly tries?: number;
   /** The method's second argument. */
   readonly attach?: (instance: Instance) => unknown;
 }

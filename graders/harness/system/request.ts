@@ -43,6 +43,8 @@ export type RequestTo<Service, Method extends MethodOf<Service> = MethodOf<Servi
 export interface RequestOptions<Result = unknown> {
   /** The instance to ask first, from 0. By default, instances take turns. */
   readonly via?: number | undefined;
+  /** How often the client sends the request before it gives up. By default, as the model says. */
+  readonly tries?: number;
   /** The client does not mind if it is never answered. */
   readonly mayFail?: boolean;
   readonly onAnswer?: (result: Result) => void;

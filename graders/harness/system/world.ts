@@ -39,6 +39,22 @@ export class World<Service> {
     return this.datacenter.provider;
   }
 
+  /** Every call to the payment provider in this run, including those that it refused. */
+  get providerCalls(): {
+    readonly name: string;
+    readonly reference: string;
+    readonly atMs: number;
+  }[] {
+    return this.datacenter.network.calls
+      .filter(({ node }) => node.part === "provider")
+      .map(({ name, key, sentMs }) => ({ name, reference: key, atMs: sentMs }));
+  }
+
+  /** Whether every call of the service has been answered. A call that a crash cut off never is. */
+  get isQuiet(): boolean {
+    return this.datacenter.network.calls.every(({ endMs }) => endMs < Infinity);
+  }
+
   /** When an instance crashed, or the cache or the bus failed or came back. */
   get faultTimesMs(): readonly number[] {
     return this.datacenter.faultTimesMs;

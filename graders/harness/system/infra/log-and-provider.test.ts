@@ -80,6 +80,24 @@ describe("the provider", () => {
     expect(counts).toEqual([1, 1, 2]);
   });
 
+  test("lists the calls that it refused, too", async () => {
+    const { client, world } = start();
+    await client.charge("good");
+    world.stopProvider(1_000);
+    expect(await client.charge("good")).toBe("unknown");
+    const call = { name: "provider.charge", reference: "o" };
+    expect(world.providerCalls).toMatchObject([call, call]);
+  });
+
+  test("the world is not quiet during a call", async () => {
+    const { client, wait, world } = start();
+    const charged = client.charge("good");
+    await wait(20);
+    expect(world.isQuiet).toBe(false);
+    await charged;
+    expect(world.isQuiet).toBe(true);
+  });
+
   test("refunds no more than was charged", async () => {
     const { client } = start();
     await client.charge("good");
