@@ -179,6 +179,25 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
     },
   );
 
+  test.concurrent(
+    "a click counts once, and a late click in its own minute",
+    async ({ ownPage: page, open, expect }) => {
+      await open(page, "ad-click-service");
+      for (const [name, answer] of [
+        ["Click now", "The click was accepted."],
+        ["last click again", "The copy was accepted."],
+        ["25 hours late", "The click was refused."],
+        ["3 minutes late", "The click was accepted."],
+      ] as const) {
+        await page.getByRole("button", { name }).click();
+        await page.getByText(answer).waitFor();
+      }
+      await page.getByText("Total for shoes: 2 clicks").waitFor();
+      await page.getByText("1 click", { exact: true }).nth(1).waitFor();
+      expect(await flaws(page, "light")).toEqual([]);
+    },
+  );
+
   test("a post reaches a follower's timeline, as text", async ({ page, open }) => {
     await open(page, "twitter-service");
     const ana = page.getByRole("region", { name: "First phone" });
