@@ -82,6 +82,17 @@ test("a fixed number of buckets holds at the first size only", async () => {
   expect(await play(inBuckets(Infinity), 40, { secondSize: 8 })).toMatchObject({ outcome: "held" });
 });
 
+test("a single log key takes 500 appends a second at any size", async () => {
+  const { act } = await play(
+    ({ log }) =>
+      () =>
+        log.append("all", ""),
+    70,
+    { secondSize: 8 },
+  );
+  expect(act?.measures[1]?.value).toBeCloseTo(112, 0);
+});
+
 test("a broadcast costs 33 messages on 32 instances, and 5 on four", async () => {
   const { failure } = await play(broadcast, 40, { secondSize: 8 });
   expect(failure).toMatchObject({ expected: "at most 2 times", actual: "6.6 times" });

@@ -14,7 +14,8 @@ const REDELIVERY_MS = 500;
 
 interface Partition {
   readonly number: number;
-  readonly node: Node;
+  /** At a larger size, several nodes share the partition's keys, so a single key gains no capacity. */
+  readonly nodes: readonly Node[];
   readonly records: LogRecord[];
   /** The offset at which the next batch starts. */
   committed: number;
@@ -36,14 +37,22 @@ export class SimulatedLog {
     this.#instances = instances;
     this.partitions = Array.from({ length: logPartitions }, (_, number) => {
       const { records = [], committed = 0 } = original?.partitions[number] ?? {};
-      const node = new Node(`log partition ${number}`, "log", RECORDS_PER_SECOND * size);
-      return { number, node, records: [...records], committed, isBusy: false };
+      const nodes = Array.from(
+        { length: size },
+        (_, at) =>
+          new Node(
+            `log partition ${number}${size === 1 ? "" : `, node ${at + 1}`}`,
+            "log",
+            RECORDS_PER_SECOND,
+          ),
+      );
+      return { number, nodes, records: [...records], committed, isBusy: false };
     });
     for (const partition of this.partitions) this.#planBatch(partition, LINGER_MS);
   }
 
   get nodes(): Node[] {
-    return this.partitions.map(({ node }) => node);
+    return this.partitions.flatMap(({ nodes }) => nodes);
   }
 
   /** Moves the consumer of each partition back by up to this many records. */
@@ -62,7 +71,7 @@ export class SimulatedLog {
         const partition = this.partitions[hash32(key, 0) % this.partitions.length]!;
         const sentBytes = key.length + body.length;
         return network.send(instance, {
-          node: partition.node,
+          node: partition.nodes[hash32(key, 1) % partition.nodes.length]!,
           name: "log.append",
           key,
           units: 1 + sentBytes / UNIT_BYTES,
@@ -79,9 +88,9 @@ export class SimulatedLog {
         });
       },
       read: (number, { from, limit }) => {
-        const { node, records } = this.partitions[number]!;
+        const { nodes, records } = this.partitions[number]!;
         return network.send(instance, {
-          node,
+          node: nodes[instance.slot % nodes.length]!,
           name: "log.read",
           key: "",
           units: 1,

@@ -1,5 +1,6 @@
 import type { LoggedRequest } from "../request.ts";
 import type { Scene, Users } from "../system.ts";
+import type { World } from "../world.ts";
 import { HISTORY_LENGTH, LONG_WAIT_DAYS, type Hardship } from "./hardship.ts";
 import type { Scenario, Scenarios } from "./scenario.ts";
 
@@ -8,6 +9,9 @@ const HISTORY_GAP_MS = 40;
 const REPLAY_GAP_MS = 100;
 /** After a jump of the clock, leases and heartbeats get this long to be renewed. */
 const RECOVERY_MS = 3_000;
+/** A design that polls may never be quiet. */
+const MAX_PATIENCE_MS = 500;
+const LOOK_EVERY_MS = 7;
 const DAY_MS = 24 * 60 * 60 * 1_000;
 
 /** When the parts of a scenario happen. */
@@ -93,4 +97,11 @@ function scheduleHardship<Service, People extends Users>(
     }, REPLAY_GAP_MS);
   }
   return atMs;
+}
+
+/** No design can cope with a call that takes a year to arrive. */
+function jumpWhenQuiet<Service>(world: World<Service>, patienceMs: number): void {
+  if (world.isQuiet || patienceMs <= 0)
+    world.skipTime(LONG_WAIT_DAYS * DAY_MS, `${LONG_WAIT_DAYS} days pass`);
+  else world.after(LOOK_EVERY_MS, () => jumpWhenQuiet(world, patienceMs - LOOK_EVERY_MS));
 }
