@@ -20,7 +20,7 @@ export function AheadForm({ deck, queue }: Props): ReactElement {
     >
       <h2>Get ahead before your interview</h2>
       <p className="soft">
-        Get the cards that come due before it, and new ones without the daily limit.
+        Get the cards that come due before your interview, and new cards without the daily limit.
       </p>
       <label>
         Be ready by{" "}

@@ -31,7 +31,8 @@ export function CardsPage({ deck, aheadOf }: QueueRequest): ReactElement {
       {isOverview && <ChapterList />}
       {queue.locked > 0 && (
         <p className="soft">
-          Solving katas unlocks {queue.locked} more. They would give the solutions away.
+          Solving katas unlocks {queue.locked} more. Those cards are locked because they would give
+          the solutions away.
         </p>
       )}
     </div>

@@ -155,10 +155,10 @@ function nextSteps(
   const { slug } = variant.system;
   const lines = [`Wrote ${shown}`, ""];
   if (audience === "candidate" && format === "md") {
-    lines.push(`Fill:    ${shown}`, `Grade:   kata worksheet grade ${shellWord(shown)}`);
+    lines.push(`Fill in: ${shown}`, `Grade:   kata worksheet grade ${shellWord(shown)}`);
   } else if (audience === "candidate") {
     lines.push(
-      "Fill:    open it in a browser; Save gives you the Markdown",
+      "Fill in: open it in a browser; Save gives you the Markdown",
       "Grade:   on the page, or: kata worksheet grade <what you saved>",
     );
   }

@@ -59,7 +59,7 @@ describe("kata worksheet grade", () => {
   test("a blank one by its slug: exit 1, and it tells no answer that was not tried", async () => {
     const run = await runCli(dir, ["worksheet", "grade", "twitter"]);
     expect(run).toMatchObject({ code: 1, stderr: "" });
-    expect(run.stdout).toContain("filled: 0 of 5 estimates, 0 of 6 sections");
+    expect(run.stdout).toContain("Filled in: 0 of 5 estimates, 0 of 6 sections");
     expect(run.stdout).not.toMatch(/expected \d|no operation found|no entity found/);
   });
 

@@ -272,7 +272,7 @@ describe.each([
   test("counts polish apart from the idea", () => {
     const report = rejected([broken("order"), ...times(4, (at) => badInput(`bad-${at}`, 1))]);
     expect(render(report)).toContain(
-      "Main rules: 1 property failed. Polish, which can wait: 4 more.",
+      "Main rules: 1 property failed. Polish (details that can wait): 4 failed.",
     );
   });
 

@@ -91,7 +91,7 @@ export function unwrittenBlock(
     .map(([name, { line, ids }]) => {
       const place = line === "" ? name : `${name}, line ${line}`;
       const headline = style.bold(`Not written yet: ${place}`);
-      const text = wrap(`Needed by ${ids.join(", ")}.`, width, "  ");
+      const text = wrap(`These checks need that code: ${ids.join(", ")}.`, width, "  ");
       return `${style.yellow(MARKS.warning)} ${headline}\n${text}`;
     })
     .join("\n");

@@ -52,5 +52,5 @@ export function detailOf(report: GradeReport): string | undefined {
   const idea = judgeFailures(properties.filter(({ polish }) => !polish))?.detail;
   if (idea === undefined)
     return `${count} ${plural(count, "property is", "properties are")} left to polish.`;
-  return `Main rules: ${idea} Polish, which can wait: ${count} more.`;
+  return `Main rules: ${idea} Polish (details that can wait): ${count} failed.`;
 }

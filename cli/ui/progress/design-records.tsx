@@ -14,7 +14,7 @@ export function Designs({ designs }: Pick<Progress, "designs">): ReactNode {
         <PageLink to="design" name="url-shortener">
           The URL shortener
         </PageLink>{" "}
-        is a good first one.
+        is a good first design.
       </p>
     );
   return (
@@ -43,7 +43,9 @@ export function Designs({ designs }: Pick<Progress, "designs">): ReactNode {
 export function Rounds({ rounds, interviews }: Pick<Progress, "rounds" | "interviews">): ReactNode {
   if (rounds.length + interviews.length === 0)
     return (
-      <p className="soft">None yet. Try one once you have designed a system at your own pace.</p>
+      <p className="soft">
+        None yet. Try a mock interview once you have designed a system at your own pace.
+      </p>
     );
   const chart = roundsChart(rounds.filter(({ isEmpty }) => !isEmpty));
   return (

@@ -48,6 +48,6 @@ function operationLine(
     id,
     mark: markOf(credit),
     text,
-    more: lacking.length === 0 ? "" : `add what it does not show yet: ${lacking.join(", ")}`,
+    more: lacking.length === 0 ? "" : `this operation still needs: ${lacking.join(", ")}`,
   };
 }

@@ -68,7 +68,7 @@ function timeOf({ latencyMs, waitsFor = [] }: PathVerdict): string {
   const restMs = waitsFor.reduce((rest, { ms }) => rest - ms, latencyMs);
   const trips = Math.round(restMs / INTERNET_MS);
   if (trips > 0) waits.unshift(`the internet ${duration(trips * INTERNET_MS)}`);
-  return `: ${duration(latencyMs)}${waits.length === 0 ? "" : `, of that ${waits.join(", ")}`}`;
+  return `: ${duration(latencyMs)}${waits.length === 0 ? "" : ` (${waits.join(", ")})`}`;
 }
 
 /** Fullest first. Before anything is traced, only the kinds that were guessed. */
@@ -81,18 +81,23 @@ export function boxLines({ boxes, weakest, dollarsPerMonth }: DesignVerdict): Re
   );
   const growth =
     weakest &&
-    `${weakest.box} gives way first, at ${Number(weakest.atPeakTimes.toPrecision(2)).toLocaleString("en")} times the peak.`;
+    `${weakest.box} is the first box to overload, at ${Number(weakest.atPeakTimes.toPrecision(2)).toLocaleString("en")} times the peak.`;
   return [
     ...shown.toSorted((a, b) => (b.use ?? -1) - (a.use ?? -1)).map(boxLine),
     ...(guesses === ""
       ? []
-      : [{ mark: "none" as const, text: `kinds read from names: ${guesses}` }]),
+      : [
+          {
+            mark: "none" as const,
+            text: `kinds that kata guessed from the names of your boxes: ${guesses}`,
+          },
+        ]),
     ...(growth === undefined
       ? []
       : [
           {
             mark: "none" as const,
-            text: `${growth} All of it costs ${dollars(dollarsPerMonth ?? 0)} a month.`,
+            text: `${growth} The whole design costs ${dollars(dollarsPerMonth ?? 0)} a month.`,
           },
         ]),
   ];

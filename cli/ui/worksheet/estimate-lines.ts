@@ -30,7 +30,9 @@ export function practiceLines({ practice = [], isRevealed }: WorksheetReport): R
 function answerLine(row: EstimateGrade, isRevealed: boolean): ReportLine {
   const { id, line, credit, slip, notes, formulaAlone } = row;
   const alone =
-    formulaAlone === true ? "a formula alone earns half: write the figure too" : undefined;
+    formulaAlone === true
+      ? "a formula alone earns half of the points: write the figure too"
+      : undefined;
   const percent = credit === 1 ? "" : `, ${Math.round(credit * 100)} %`;
   return {
     id: `estimates.${id}`,

@@ -15,7 +15,7 @@ export interface ReportSection {
   readonly lines: readonly ReportLine[];
 }
 
-const NOT_DRAWN: ReportLine = { mark: "warning", text: "no request is traced yet" };
+const NOT_DRAWN: ReportLine = { mark: "warning", text: "no request has any steps yet" };
 
 /** The body of a report, for the terminal and for the page. */
 export function reportSections(report: WorksheetReport): ReportSection[] {
@@ -36,13 +36,13 @@ export function reportSections(report: WorksheetReport): ReportSection[] {
           },
           {
             title: design.isComputed
-              ? "Boxes at peak (over 100% costs points, and over 200% the pass)"
+              ? "Boxes at peak (a load over 100% costs points; over 200%, the design fails)"
               : `Boxes at peak: a partial load until every request works (${design.requests.traced} of ${design.requests.asked} traced)`,
             lines: boxLines(design),
           },
-          { title: "Events", lines: eventLines(design) },
+          { title: "Tests under load and failures", lines: eventLines(design) },
           { title: "Questions", lines: questionLines(design) },
-          { title: "Your prose beside ours (not scored)", lines: proseLines(report) },
+          { title: "Your written answers beside ours (not scored)", lines: proseLines(report) },
         ]),
     {
       title: "Checklist for the prose (keyword matches, may be wrong)",

@@ -36,7 +36,7 @@ export function scoreRows(report: WorksheetReport): ScoreRow[] {
           {
             label: "With claims",
             score: outOf(claimed),
-            detail: `as claimed, not computed: it would ${claimed.reached ? "" : "not "}pass`,
+            detail: `if your claims are right, the sheet would ${claimed.reached ? "" : "not "}pass`,
           },
         ]),
     {
@@ -62,13 +62,13 @@ function designScoreRows({
   design,
 }: WorksheetReport): ScoreRow[] {
   const parts = { Design: diagram, Estimates: estimates, "Data model": dataModel, API: api };
-  const detail = `as claimed, not computed: it would ${claimed?.reached === true ? "" : "not "}pass`;
+  const detail = `if your claims are right, the sheet would ${claimed?.reached === true ? "" : "not "}pass`;
   const isCapped =
     toTenth(sum(Object.values(parts).map(({ points }) => points)) - total.points) > 0;
   const gateDetail =
     design?.missedGates.length === 0
       ? ""
-      : `at most ${toTenth(CREDIT_WITHOUT_GATES * diagram.of)} until it holds up`;
+      : `at most ${toTenth(CREDIT_WITHOUT_GATES * diagram.of)} until the design holds up`;
   return [
     ...Object.entries(parts).map(([label, part]) => ({
       label,
@@ -122,7 +122,7 @@ function designVerdictText(
   const thin = `To pass, you also need at least half of the points for ${partsInWords(emptyParts)}.`;
   const more = emptyParts.length === 0 ? "" : ` ${thin}`;
   if (!diagram.isDrawn)
-    return `No design yet: ${points}. List your boxes, and trace each request.${more}`;
+    return `No design yet: ${points}. List your boxes, and write the steps of each request.${more}`;
   if (problems.length > 0)
     return `No verdict until the design can be read: ${points}. Start with line ${problems[0]?.line}.`;
   if (failure !== undefined) {
@@ -133,14 +133,14 @@ function designVerdictText(
   if (proposals > 0)
     return `No verdict yet: ${points}. Confirm the ${proposals === 1 ? "line" : `${proposals} lines`} above, and grade again.${more}`;
   if (requests.traced < requests.asked)
-    return `No verdict yet: ${points}. You have traced ${requests.traced} of ${requests.asked} requests; go on with the next.${more}`;
+    return `No verdict yet: ${points}. You have traced ${requests.traced} of ${requests.asked} requests; go on with the next request.${more}`;
   const open =
     questions.length +
     faults.filter(({ asks, check }) => asks === undefined && check.id !== "exact").length;
   if (missedGates.length > 0)
     return `No verdict yet: ${points}. Answer the ${open === 1 ? "open question" : `${open} open questions`} marked "!" above, and grade again.${more}`;
   if (100 * credit < threshold)
-    return `This design has too many weak points: ${points}. It needs ${threshold} % of its own points.${more}`;
+    return `This design has too many weak points: ${points}. A pass needs ${threshold} % of the points for the design.${more}`;
   return reached
     ? `This design holds up: ${points}.`
     : `This design holds up, but the sheet does not pass: ${points}.${more}`;

@@ -38,7 +38,7 @@ function headLines(
     style.bold(wrap(`${system}: ${withoutControls(file)}`, width)),
     ...(set.length === 0 ? [] : [wrap(`with ${withoutControls(set.join(", "))}`, width)]),
     wrap(
-      `filled: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections${design === null ? "" : " (the 3 in prose are not scored)"}`,
+      `Filled in: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections${design === null ? "" : " (requirements, decisions and bottlenecks earn no points)"}`,
       width,
     ),
   ].join("\n");
@@ -92,14 +92,14 @@ function verdictLines(report: WorksheetReport, width: number, style: Style): str
       ? []
       : [
           wrap(
-            `${gate === undefined ? "If we missed a line" : "If kata has misjudged your design"}, claim it: add --accept ${claim}=<line>`,
+            `${gate === undefined ? "If kata missed a line" : "If kata has misjudged your design"}, claim the points by adding:\n--accept ${claim}=<line>`,
             width,
           ),
         ]),
-    ...(nextKatas.length === 0 ? [] : [wrap(`Next katas: ${nextKatas.join(", ")}`, width)]),
-    ...(isRevealed
+    ...(nextKatas.length === 0
       ? []
-      : [wrap("To see what was expected, and your prose beside ours, add --reveal", width)]),
+      : [wrap(`Katas to practice next: ${nextKatas.join(", ")}`, width)]),
+    ...(isRevealed ? [] : [wrap("To see the expected answers beside yours, add --reveal", width)]),
     wrap(`Expected figures and designs: kata worksheet ${system} --for answers`, width),
   ].join("\n");
 }

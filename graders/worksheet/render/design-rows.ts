@@ -68,14 +68,14 @@ export function designRows(
     data: Object.entries(task.data).map(
       ([id, { label, size, total, hot, hitRate, loss, once, writtenBy, fresh, shared }]) => ({
         id,
-        label: `${label}; ${[LOSSES[loss], ...(once === undefined ? [] : ["a retry must not write it again"]), ...(fresh === undefined ? [] : [`a cached copy may be ${show(fresh.within, "duration")} old`]), ...(shared === undefined ? [] : ["holds for all servers"]), ...(writtenBy.length === 0 && loss === "never" ? ["is there already"] : [])].join(", ")}`,
+        label: `${label}; ${[LOSSES[loss], ...(once === undefined ? [] : ["a retry must not write it again"]), ...(fresh === undefined ? [] : [`a cached copy may be ${show(fresh.within, "duration")} old`]), ...(shared === undefined ? [] : ["all servers must see the same value"]), ...(writtenBy.length === 0 && loss === "never" ? ["is already stored before these requests run"] : [])].join(", ")}`,
         size: show(size, "bytes"),
         total: show(total, "bytes"),
-        hot: `${show(hot ?? total, "bytes")} for ${percent(amounts(hitRate).value)}`,
+        hot: `${show(hot ?? total, "bytes")} for a hit rate of ${percent(amounts(hitRate).value)}`,
       }),
     ),
     facts: [
-      `The peak is ${show(task.peak, "ratio")} times the average.`,
+      `Peak traffic is ${show(task.peak, "ratio")} times the average.`,
       ...Object.entries(task.work).map(
         ([id, { label, perMachine, takes, kind }]) =>
           `The work \`${id}\` ${label}. It takes ${show(takes, "duration")}, and one ${kind === "gpu" ? "`gpu` " : ""}machine does ${show(perMachine, "rate")}. Name it in a message: \`Worker->>Worker: ${isTyped ? "work " : ""}${id}\`.`,
@@ -84,7 +84,7 @@ export function designRows(
       ...(isTyped ? typedFacts(task) : []),
       ...task.hotKeys.map(
         ({ story, rate, step, isOrdered }) =>
-          `${story} That is ${show(rate, "rate")} ${step.split(" ")[0]}s of one key.${step.startsWith("write") && !isOrdered ? ` If you spread it over many rows, write \`${isTyped ? "[route=salted]" : "split"}\` in that step.` : ""}`,
+          `${story} That is ${show(rate, "rate")} ${step.split(" ")[0]}s of one key.${step.startsWith("write") && !isOrdered ? ` If you spread these writes over many rows, write \`${isTyped ? "[route=salted]" : "split"}\` in that step.` : ""}`,
       ),
     ],
     regions: task.regions && {
@@ -142,9 +142,9 @@ function typedFacts({ data, provider }: DesignTask): string[] {
   return [
     provider &&
       `${provider.once === undefined ? "" : "No call may take effect twice. "}\`call [timeout=5s]\` limits the wait. Any other third party is \`call other\`.`,
-    "No crash may leave a database or an index without a write that it should get, unless that data may be lost.",
+    "Even if a server crashes, each write must reach every database and index that needs it, unless the table above says that the data may be lost.",
     keys.length > 0 &&
-      `Shard keys: ${keys.join("; ")}; anything by \`time\`. Name each if they differ: \`notes by userID, tags by name\`.`,
+      `You can shard ${keys.join("; ")}; and any data by \`time\`. If the tables of one store use different shard keys, name each key, like \`notes by userID, tags by name\`.`,
   ].filter((it) => typeof it === "string");
 }
 
@@ -160,7 +160,7 @@ function regionFacts({
     ...(userData.length === 0
       ? []
       : [
-          `The home region of ${list(userData)} is where their user is. That of other data may be anywhere.`,
+          `The home region of ${list(userData)} is where their user is. The home region of other data may be anywhere.`,
         ]),
     ...Object.entries(readsLatest).map(
       ([id, names]) =>
@@ -185,20 +185,22 @@ function requestFigures(
 ): string {
   return [
     rate === undefined ? "" : `Average rate: ${show(rate, "rate")}.`,
-    peak === undefined ? "" : `Its own peak: ${show(peak, "ratio")} times that.`,
+    peak === undefined
+      ? ""
+      : `This request peaks at ${show(peak, "ratio")} times its average rate.`,
     devices === undefined
       ? ""
-      : `Devices: ${show(devices.count, "count")}. News may wait ${show(devices.maxDelay, "duration")}.${isTyped ? ` If they hold a connection, draw how \`${devices.wokenBy}\` finds its machine.` : ""}`,
+      : `Devices: ${show(devices.count, "count")}. An update must reach a device within ${show(devices.maxDelay, "duration")}.${isTyped ? ` If the devices keep a connection open, draw how \`${devices.wokenBy}\` finds the machine that holds the connection.` : ""}`,
     maxLatency === undefined
       ? ""
-      : `Answer ${percentile === undefined ? "" : `${percentile}% of them `}within ${show(maxLatency, "duration")}.`,
+      : `Answer ${percentile === undefined ? "" : `${percentile}% of these requests `}within ${show(maxLatency, "duration")}.`,
     contested.length === 0
       ? ""
-      : `Two may want the same ${contested.join(" or ")} at once${isTyped ? "" : ": say in your write what stops the second"}.`,
+      : `Two requests may want the same ${contested.join(" or ")} at once${isTyped ? "" : ": say in your write what stops the second"}.`,
     isTyped && mustFollow.length > 0
-      ? `Once it has stored anything, no crash may skip ${mustFollow.map((it) => `\`${it}\``).join(" or ")}, if you have that step.`
+      ? `Once this request has stored anything, a crash must not make it skip ${mustFollow.map((it) => `\`${it}\``).join(" or ")}, if you have that step.`
       : "",
-    isInternal ? "No client starts it: begin at a worker or a queue." : "",
+    isInternal ? "No client starts this request, so begin at a worker or a queue." : "",
   ]
     .filter(Boolean)
     .join(" ");

@@ -31,7 +31,7 @@ export function KataList(): ReactElement {
       <h1>Katas</h1>
       <p className="lead">
         A kata is a short coding exercise. You build one part of a system in TypeScript, and the
-        grader shows you where it breaks. Short of time? Stay with the most asked.
+        grader shows you where it breaks. Short of time? Choose “Most asked”.
       </p>
       <FilterBar
         label="Filter katas"

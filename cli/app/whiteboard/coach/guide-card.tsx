@@ -92,7 +92,7 @@ function useLesson({ stage, onLeave }: Props): Advice {
     fixed: {
       title: `${service.name} keeps up, at ${percent(use)}`,
       text: "That is horizontal scaling: the load, divided by what one machine can do, is the least number of machines.",
-      idea: "Press “Lose a zone” below the board to see why you want some to spare. Every design goes like this: draw a request, see what gives way, and fix it.",
+      idea: "Press “Lose a zone” below the board to see why you want spare machines. Every design goes like this: draw a request, see what gives way, and fix it.",
       action: [
         "Go on with the design",
         () => {

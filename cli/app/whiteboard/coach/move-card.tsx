@@ -120,7 +120,7 @@ function useAdvice({ move, report }: Props): Advice {
     default:
       return {
         title: "This design holds up",
-        text: `You pass with ${toTenth(report.total.points)} of ${report.total.of} points. Now turn up the traffic, and see what gives way first.`,
+        text: `You pass with ${toTenth(report.total.points)} of ${report.total.of} points. Now turn up the traffic, and see which box overloads first.`,
         action: ["See the result", () => setUi({ view: "board", tab: "result", isTracing: false })],
         tone: "good",
       };

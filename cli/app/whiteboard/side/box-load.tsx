@@ -20,7 +20,7 @@ import { billText, holdings } from "../words/cure-words.ts";
 
 const MAX_SOURCES = 2;
 const RECIPE =
-  "Divide the load, and any data, by what one machine can do. Then add headroom, so a zone can fail. Enter a size to see kata's arithmetic.";
+  "Divide the load and the stored data by what one machine can handle. Then add spare machines, in case one of the three zones (data centers) fails. Enter a size to see kata's arithmetic.";
 
 type Row = readonly [topic: string, text: ReactNode];
 
@@ -61,7 +61,7 @@ function rowsOf(subject: Subject, calculation: Calculation, text: string, box: B
       calculate(planFor(subject, parseWorksheet(resizeBox(text, box, undefined)))),
       box.name,
     ),
-    ["Yours costs", cost ? billText(box, cost) : ""],
+    ["Your cost", cost ? billText(box, cost) : ""],
   ];
   const load = (
     <>

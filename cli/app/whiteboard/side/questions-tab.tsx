@@ -13,7 +13,10 @@ export function QuestionsTab({ isActive }: { readonly isActive: boolean }): Reac
   const places = questions.map(({ lines: [line = 0] }) => diagramAt(board, line)?.id ?? "Boxes");
   if (parts.length + questions.length === 0)
     return (
-      <p className="soft">Nothing is open. kata asks when it needs to know more about a step.</p>
+      <p className="soft">
+        There are no open questions. A question appears here when kata needs to know more about a
+        step.
+      </p>
     );
   return (
     <>

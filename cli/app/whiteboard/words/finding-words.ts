@@ -41,7 +41,7 @@ const IDEAS: readonly (readonly [RegExp, string, Idea["lesson"]?])[] = [
   [/which can lose them/, "Write them to a database or an object store."],
   [
     /^sizes .*shard key/,
-    "The key decides which shard has a row. A good one spreads the load, and is known to whoever reads.",
+    "The key decides which shard has a row. A good key spreads the load evenly, and every request that reads the row knows the key.",
     "shardKey",
   ],
   [

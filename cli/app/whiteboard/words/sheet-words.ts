@@ -1,7 +1,9 @@
 /** A sheet tells somebody with an editor and a terminal what to do. These are the same paragraphs for the page. */
 const INSTRUCTIONS: readonly (readonly [RegExp, string])[] = [
   [/^Fill in (?=[^]*kata worksheet grade)[^]*?(?=A pass needs|$)/, ""],
-  [/^Tick one answer each, with `\[x\]`/, "Pick one answer each"],
+  [/^Tick (one answer (?:each|to each question)), with `\[x\]`/, "Pick $1"],
+  [/ A formula can use numbers, the IDs.*/, ""],
+  // Sheets from earlier releases have these three shorter instructions.
   [
     /A formula alone \(numbers, IDs.*?\) earns half/,
     "Round freely. A calculation without its result earns half",

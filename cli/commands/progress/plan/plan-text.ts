@@ -148,8 +148,14 @@ function dateLine(
 }
 
 function itemName({ slug, kind, step, state = "open" }: PlanItem & Partial<PlannedItem>): string {
-  const name =
-    kind === "kata" ? slug : kind === "level" ? `${slug} to level ${step}` : `${kind} ${slug}`;
+  const names: Partial<Record<PlanItem["kind"], string>> = {
+    kata: slug,
+    level: `${slug} to level ${step}`,
+    lesson: `lesson on ${slug}`,
+    round: `design round on ${slug}`,
+    scaling: `scaling round on ${slug}`,
+  };
+  const name = names[kind] ?? `${kind} ${slug}`;
   return state === "open" ? name : `${name} (${state})`;
 }
 

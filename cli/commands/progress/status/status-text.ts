@@ -26,7 +26,7 @@ export function statusText(
   const standing = [
     strong.length > 0 && `Strong: ${strong.join(", ")}`,
     untouched.length > 0 &&
-      `Untouched: ${untouched.slice(0, MAX_UNTOUCHED).join(", ")}${more > 0 ? ` and ${more} more` : ""}`,
+      `Chapters not started: ${untouched.slice(0, MAX_UNTOUCHED).join(", ")}${more > 0 ? ` and ${more} more` : ""}`,
     `Design rounds: ${designRounds.length === 0 ? "none yet" : `${designRounds.slice(-MAX_ROUNDS).join(", ")} points`}`,
   ];
   for (const line of standing) if (line !== false) lines.push(wrap(line, ctx.columns, "", "  "));
@@ -40,7 +40,7 @@ export function statusText(
     lines.push(wrap(`Due again: ${due.join(", ")} (kata practice drill)`, ctx.columns, "", "  "));
   }
   if (outdated.length > 0) {
-    const line = `Graded by an older spec: ${outdated.join(", ")} (kata grade --outdated)`;
+    const line = `The checks have changed since you graded: ${outdated.join(", ")} (kata grade --outdated)`;
     lines.push(wrap(line, ctx.columns, "", "  "));
   }
   // A plan has its own rounds.
@@ -62,7 +62,7 @@ export function progressText(
   return [
     `${dayPhrase(plan)}. ${pacePhrase(plan)}.${plan.interview === null ? "" : ` ${interviewPhrase(plan)}.`}`,
     `${bar}${done} of ${total} steps done in week ${number}`,
-    `In all: ${plan.done} of ${plan.total} steps done, ${katas}`,
+    `Whole plan: ${plan.done} of ${plan.total} steps done, ${katas}`,
   ]
     .map((line) => wrap(line, columns))
     .join("\n");
