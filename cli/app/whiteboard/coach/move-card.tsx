@@ -61,7 +61,7 @@ function useAdvice({ move, report }: Props): Advice {
       const isDrawing = isTracing && ui.diagram === request && ui.view === "board";
       return {
         title: `Draw “${subject?.task.requests[request]?.label}”`,
-        text: `Click the boxes that it passes through, in order.${steps.length === 0 ? "" : ` Still missing: ${steps.map(stepText).join(", ")}.`}`,
+        text: `Click the boxes that this request passes through, in order.${steps.length === 0 ? "" : ` Still missing: ${steps.map(stepText).join(", ")}.`}`,
         idea: isDrawing ? subject && howToDraw(subject.task, request, steps[0]) : undefined,
         action: !isDrawing && ["Draw this request", () => resume(request)],
       };

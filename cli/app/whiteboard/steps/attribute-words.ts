@@ -11,8 +11,8 @@ import { isWrite } from "./typed-parts.ts";
 
 const TOPICS: Readonly<Record<AttributeName, string>> = {
   mode: "If the row exists",
-  guard: "Against two writers",
-  key: "Against a second attempt",
+  guard: "Protection against two writers",
+  key: "Protection against retries",
   param: "Key in the API",
   column: "Unique column",
   id: "A new row's ID",

@@ -17,6 +17,7 @@ const CLICKS: readonly (readonly [RegExp, string])[] = [
     /Put the request into `loop.*/,
     "Give its first step a time under “every”, or keep the connection open",
   ],
+  [/even with all three$/, "even while all three zones (data centers) are running"],
   [/^not answered; .*/, "an interviewer would ask this. Pick your answer under Questions"],
   [/^with (?:[a-f]|`\w+=[\w-]+`),/, "with your answer,"],
   [/^you chose (?:[a-f]|`\w+=[\w-]+`)(?=[,:])/, "your answer can work"],

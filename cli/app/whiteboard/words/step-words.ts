@@ -19,7 +19,7 @@ export function howToDraw(task: DesignTask, request: string, step = ""): string 
   const store = `a store for “${name}”${kinds === undefined ? "" : ` (${kinds})`}`;
   const { neverWaitsFor = {}, mustFollow = [] } = task.requests[request] ?? {};
   if (!(step in neverWaitsFor))
-    return `Lead it to ${store}. If the board has none, add one from the palette.`;
+    return `Draw an arrow to ${store}. If the board has no such box, add one from the palette.`;
   return mustFollow.includes(step)
     ? `The user must not wait for that, and a crash must not lose it. So start the next arrow from the database, not from the service, and go to a Queue, a Worker, and ${store}.`
     : `The user must not wait for that. One way leads through a Queue and a Worker to ${store}.`;
