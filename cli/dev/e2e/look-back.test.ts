@@ -105,7 +105,7 @@ describe("after an upgrade", () => {
     );
     expect((await folder.kata(["history"])).stdout).toMatch(/^tally .* 100\* /m);
     expect((await folder.kata(["status"])).stdout).toContain(
-      "older spec: tally (kata grade --outdated)",
+      "changed since you graded: tally (kata grade --outdated)",
     );
 
     const run = await folder.kata(["regrade"]);

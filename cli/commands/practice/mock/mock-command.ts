@@ -59,7 +59,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
     throw new KataError("no-task", {
       format: "design",
       why: "an interview needs a terminal",
-      next: "Run this command in a terminal, print the schedule with --plan, or fill in a sheet: kata worksheet",
+      next: "Run it in one, print its schedule with --plan, or fill in a sheet: kata worksheet",
     });
   }
   // In a scaling round, a plain `kata mock` is how the candidate runs the load again.
