@@ -83,7 +83,7 @@ function scheduleHardship<Service, People extends Users>(
   if (waits === true) {
     // Nothing may be waiting for a deadline when the clock jumps.
     atMs += family.quietMs ?? family.settleMs;
-    then(() => world.skipTime(LONG_WAIT_DAYS * DAY_MS, `${LONG_WAIT_DAYS} days pass`), RECOVERY_MS);
+    then(() => jumpWhenQuiet(world, MAX_PATIENCE_MS), RECOVERY_MS);
   }
   if (losesCache === true) then(() => world.emptyCache());
   for (const index of replays) {
