@@ -41,13 +41,7 @@ export function createService(infra: Infra): Service {
 
     async onRecords({ records }) {
       const clicks = records.flatMap(({ body }) => JSON.parse(body) as Click[]);
-      const groups = new Map<string, Click[]>();
-      for (const click of clicks) {
-        const key = `${click.adId} ${Math.floor(click.atMs / 1_000)}`;
-        if (!groups.has(key)) groups.set(key, []);
-        groups.get(key)!.push(click);
-      }
-      for (const group of groups.values()) await countSecond(db, group);
+      await Promise.all(groupBy(clicks, ({ adId }) => adId).map((own) => countAd(db, own)));
       await new Promise<void>((wake) => scheduler.after(PAUSE_MS, wake));
     },
   };
@@ -71,6 +65,12 @@ function sharedAppends({ log, scheduler }: Infra): (click: Click) => Promise<unk
     open.set(adId, { clicks, appended });
     return appended;
   };
+}
+
+/** An ad's seconds take turns, because they all change its total. */
+async function countAd(db: Db, clicks: Click[]): Promise<void> {
+  for (const group of groupBy(clicks, ({ atMs }) => Math.floor(atMs / 1_000)))
+    await countSecond(db, group);
 }
 
 /** Counts clicks that share their ad and their second. That second's IDs fill numbered rows. */
@@ -102,6 +102,16 @@ async function countSecond(db: Db, clicks: Click[]): Promise<void> {
   }
   if (!(await db.write(partition, changes)))
     throw new Error(`another batch has changed ${partition}`);
+}
+
+function groupBy<Key>(clicks: Click[], keyOf: (click: Click) => Key): Click[][] {
+  const groups = new Map<Key, Click[]>();
+  for (const click of clicks) {
+    const key = keyOf(click);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(click);
+  }
+  return [...groups.values()];
 }
 
 /** Padded, because rows are sorted as text. */
