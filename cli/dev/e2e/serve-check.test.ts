@@ -8,7 +8,7 @@ const SLOW = { timeout: 180_000 };
 
 // A check plays its act in real time, so it mostly waits. Each has data of its own.
 describe.skipIf(urls === undefined).concurrent("on real servers", () => {
-  test.for(["url-shortener", "twitter", "uber", "whatsapp", "netflix", "ad-click"])(
+  test.for(["url-shortener", "twitter", "uber", "whatsapp", "netflix", "ad-click", "payments"])(
     "our %s survives a killed instance",
     SLOW,
     async (name) => {

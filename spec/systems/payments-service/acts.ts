@@ -121,13 +121,15 @@ export const hotMerchant: PaymentsAct = {
 };
 
 export const moreMachines: PaymentsAct = {
-  story: "50 payments a second go to many merchants. Then the same at 8 times the size.",
+  story:
+    "50 payments a second go to many merchants, while every call to the table takes 40 ms longer. Then the same at 8 times the size, where the log has as many partitions as before.",
   warmUpMs: 500,
   endMs: 2_000,
   ...AUDITED,
   secondSize: 8,
   dial: { what: "payments a second", amount: 50 },
   play(stage) {
+    stage.world.slowDb(40, 2_000 + DUE_MS);
     buyers(stage, stage.amount, 2_000);
     audit(stage, 2_000 + DUE_MS);
   },
@@ -135,7 +137,7 @@ export const moreMachines: PaymentsAct = {
 
 export const longUptime: PaymentsAct = {
   story:
-    "One instance runs for 104 s. Eight times a second, a new merchant takes a payment, checks it, refunds it and reads its balance. Half of the cards make the first call time out, and get no webhook.",
+    "One instance runs for 104 s. Eight times a second, a new merchant takes a payment, checks it, refunds it and reads its balance. For half of the cards, the call that makes a transfer rejects at once although the money moves, and no webhook arrives.",
   endMs: 104_000,
   model: { instances: 1 },
   maxP99Ms: 1_000,
