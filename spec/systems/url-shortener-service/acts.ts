@@ -10,6 +10,8 @@ const TRACKED = 5;
 const REMOVABLE = 50;
 /** One more link, which is tracked and which nobody has opened yet. */
 const UNOPENED = LINKS;
+/** The links after that one are tracked too, and only `more-machines` visits them. */
+const ADVERTS = 100;
 /** Clicks are counted 5 s after the traffic ends. */
 const COUNTING = { settleMs: 5_600 };
 
@@ -19,9 +21,9 @@ export const links: Data<Service, Visitors> = {
   forMs: 7_000,
   load({ world, users }) {
     let opened = TRACKED;
-    world.arrivals(1_000, [0, LINKS + 1], () => {
+    world.arrivals(1_000, [0, LINKS + 1 + ADVERTS], () => {
       const index = users.creates.length;
-      users.create({ tracked: index < TRACKED || index === UNOPENED });
+      users.create({ tracked: index < TRACKED || index >= UNOPENED });
     });
     world.arrivals(1_000, [4_000, 4_000 + LINKS - TRACKED], () => {
       world.request("resolve", { code: users.codeOf(opened++) });
@@ -42,6 +44,24 @@ function traffic({ world, users }: Stage, endMs: number, visits: number, creates
   world.after(endMs + 5_500, () => {
     for (const index of [0, 1, UNOPENED]) world.request("clicks", { code: users.codeOf(index) });
   });
+}
+
+/**
+ * One instance reads a link just before its removal, and another reads it a while after. If that second
+ * read gives a cached copy a new lifetime, the link outlives its 3 s. Each link tries a different delay.
+ */
+function visitsAroundRemovals({ world, users }: Stage): void {
+  for (let step = 0; step < 12; step += 1) {
+    const link = { code: users.codeOf(LINKS / 2 + step) };
+    const visitLater = (): void => {
+      for (const delayMs of [50 + 250 * step, 3_010])
+        world.after(delayMs, () => world.request("resolve", link, { via: 2 }));
+    };
+    const remove = (): void => void world.request("remove", link, { via: 1, onAnswer: visitLater });
+    world.after(3_000 + 100 * step, () =>
+      world.request("resolve", link, { via: 0, onAnswer: remove }),
+    );
+  }
 }
 
 export const steady: Act<Service, Visitors> = {
@@ -69,6 +89,7 @@ export const bulkImport: Act<Service, Visitors> = {
     const { world, users, amount } = stage;
     let unpopular = LINKS;
     traffic(stage, 5_000, 100, amount);
+    visitsAroundRemovals(stage);
     world.arrivals(amount, [0, 5_000], () =>
       world.request("remove", { code: users.codeOf(--unpopular) }),
     );
@@ -140,29 +161,46 @@ export const roomForLinks: Act<Service, Visitors> = {
 
 export const moreMachines: Act<Service, Visitors> = {
   story:
-    "70 new links, 10 removals and 20 visits to unpopular links a second. Then the same at 16 times the size.",
+    "Each second brings 70 new links, 10 removals, 10 visits to unpopular links, and 20 visits that are spread over 100 tracked links. Then the same at 16 times the size.",
   endMs: 2_500,
   secondSize: 16,
-  dial: { what: "requests a second", amount: 100 },
+  dial: { what: "new links a second", amount: 70 },
   play({ world, users, amount }) {
     let unpopular = LINKS;
     const next = (): { code: string } => ({ code: users.codeOf(--unpopular) });
-    world.arrivals(0.7 * amount, [0, 2_500], () => users.create());
-    world.arrivals(0.1 * amount, [0, 2_500], () => world.request("remove", next()));
-    world.arrivals(0.2 * amount, [0, 2_500], () => world.request("resolve", next()));
+    world.arrivals(amount, [0, 2_500], () => users.create());
+    world.arrivals(amount / 7, [0, 2_500], () => world.request("remove", next()));
+    world.arrivals(amount / 7, [0, 2_500], () => world.request("resolve", next()));
+    world.arrivals((2 * amount) / 7, [0, 2_500], () =>
+      world.request("resolve", { code: users.codeOf(UNOPENED + 1 + world.random.below(ADVERTS)) }),
+    );
   },
 };
 
 export const longUptime: Act<Service, Visitors> = {
   story:
-    "One instance runs for 100 s. Ten times a second, a link is created and visited, and somebody tries a code that does not exist. A third of the links are removed, and one in 20 is tracked.",
+    "One instance runs for 100 s. Ten times a second, a link is created and visited, and somebody tries a code that does not exist. A third of the links are removed, and one in four is tracked. After two more minutes without requests, the timers that are still pending are counted.",
   endMs: 100_000,
   model: { instances: 1 },
+  settleMs: 120_000,
   maxMemoryGrowth: 200,
+  maxDollarsPerMillion: 1.4,
+  limits: [
+    {
+      label: "left running",
+      unit: "timers",
+      limit: 100,
+      measure: ({ world }) => world.datacenter.live.reduce((sum, { timers }) => sum + timers, 0),
+      explain: () => [
+        "these timers were still pending two minutes after the last request",
+        "look for a timer or loop that starts for each link, and goes on after the link's last visit",
+      ],
+    },
+  ],
   play({ world, users }) {
     world.arrivals(10, [0, 100_000], () => {
       const index = users.creates.length;
-      const tracked = index % 20 === 0;
+      const tracked = index % 4 === 0;
       users.create({ tracked });
       world.request("resolve", { code: `unknownCode${index}` });
       const later = (delayMs: number, method: "resolve" | "clicks" | "remove"): void =>

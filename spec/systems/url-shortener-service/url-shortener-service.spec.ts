@@ -13,6 +13,7 @@ import {
   tenTimesReads,
   viral,
 } from "./acts.ts";
+import { clickHistory, oldLink } from "./old-link.ts";
 import { clickedLink, linkLives, racingReads, retriedCreates, rivals } from "./scenarios.ts";
 import { Visitors } from "./visitors.ts";
 
@@ -20,6 +21,10 @@ defineSpec<typeof Stub>("url-shortener-service", (_, check) => {
   const { scenarios, act } = systemChecks<Stub.Service, Visitors>(check, {
     users: (world, earlier) => new Visitors(world, earlier),
     data: links,
+  });
+  const withClickHistory = systemChecks<Stub.Service, Visitors>(check, {
+    users: (world, earlier) => new Visitors(world, earlier),
+    data: clickHistory,
   });
 
   scenarios(
@@ -61,20 +66,25 @@ defineSpec<typeof Stub>("url-shortener-service", (_, check) => {
     {
       claim: "clicks are counted once, and a crash loses only the latest",
       rule: [6, 7],
-      points: 10,
+      points: 8,
     },
     clickedLink,
   );
   act("steady", { claim: "an instance reads only what it needs", rule: 8, points: 5 }, steady);
   act(
     "ten-times-reads",
-    { claim: "popular links do not overload their shards", rule: 8, points: 9 },
+    { claim: "popular links do not overload their shards", rule: 8, points: 8 },
     tenTimesReads,
   );
   act(
     "import",
     { claim: "new links and removals spread over the shards", rule: 8, points: 7 },
     bulkImport,
+  );
+  withClickHistory.act(
+    "old-link",
+    { claim: "counting a link's clicks does not read their whole history", rule: 8, points: 3 },
+    oldLink,
   );
   act(
     "room-for-links",

@@ -15,10 +15,12 @@ export class Visitors implements Users {
   /** Every `create` so far, those that loaded the data included. */
   readonly creates: Create[];
   readonly #world: World<Service>;
+  readonly #earlierVisits: readonly Resolve[];
 
   constructor(world: World<Service>, earlier: Visitors | undefined) {
     this.#world = world;
     this.creates = [...(earlier?.creates ?? [])];
+    this.#earlierVisits = earlier === undefined ? [] : earlier.#world.requestsTo("resolve");
   }
 
   create(options: Pick<NewLink, "alias" | "tracked"> = {}, via?: number): void {
@@ -108,11 +110,12 @@ export class Visitors implements Users {
 
   *#wrongCounts(owners: ReadonlyMap<string, Create>): Iterable<WrongAnswer> {
     const asked = this.#world.requestsTo("clicks");
-    const resolves = asked.length === 0 ? undefined : byCode(this.#world.requestsTo("resolve"));
+    if (asked.length === 0) return;
+    const resolves = byCode([...this.#earlierVisits, ...this.#world.requestsTo("resolve")]);
     for (const about of asked) {
       const { args, result = 0, startMs, endMs } = about;
       if (!about.isAnswered || owners.get(args.code)?.args.tracked !== true) continue;
-      const visits = resolves?.get(args.code) ?? [];
+      const visits = resolves.get(args.code) ?? [];
       const min = visits.filter((visit) => mustBeCounted(visit, startMs)).length;
       const max = visits.reduce(
         (sum, it) => sum + (it.startMs < endMs ? possibleClicks(it) : 0),
