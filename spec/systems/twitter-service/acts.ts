@@ -82,6 +82,18 @@ export const tenTimesReads: Act<Service, Members> = {
   play: (stage) => traffic(stage, 5_000, stage.amount),
 };
 
+/** Among millions of authors, few are read twice within seconds. Among 600, that takes light traffic. */
+export const quietHour: Act<Service, Members> = {
+  story:
+    "For 4 s, regulars open only 5 timelines a second, so the readers of any one second have few authors in common. Nobody posts, and the cache still holds what has not expired since their last visit, a few seconds ago.",
+  endMs: 7_000,
+  warmUpMs: 3_000,
+  maxDollarsPerMillion: 4,
+  play(stage) {
+    stage.world.arrivals(5, [3_000, 7_000], () => stage.users.read(someone(stage, 0, REGULARS)));
+  },
+};
+
 export const busyNight: Act<Service, Members> = {
   story:
     "On 40 instances, the quiet users send 60 posts a second, of 280 characters, and a few of their followers look. In the last 2 s, each instance also serves one regular's timeline.",
@@ -158,18 +170,22 @@ function newcomers({ world, users }: Stage, perSecond: number, endMs: number): v
 
 export const moreMachines: Act<Service, Members> = {
   story:
-    "On 2 instances, 25 new users a second each follow somebody, post and open their timeline. Then the same at 16 times the size.",
+    "On 2 instances, 25 new users a second each follow the previous new user and nobody else, post, and open their timeline. Quiet users, who follow the celebrity, open 20 timelines a second. Then the same at 16 times the size.",
   endMs: 3_000,
   model: { instances: 2 },
   secondSize: 16,
   dial: { what: "new users a second", amount: 25 },
   maxP99Ms: 1_000,
-  play: (stage) => newcomers(stage, stage.amount, 3_000),
+  play(stage) {
+    const { world, users, amount } = stage;
+    newcomers(stage, amount, 3_000);
+    world.arrivals(0.8 * amount, [0, 3_000], () => users.read(someone(stage, AUTHORS, USERS)));
+  },
 };
 
 export const longUptime: Act<Service, Members> = {
   story:
-    "One instance runs for 100 s. Each second, 8 new users follow somebody, post, open their timeline and leave for good.",
+    "One instance runs for 100 s. Each second, 8 new users each follow the previous new user and nobody else, post, open their timeline and leave for good.",
   endMs: 100_000,
   model: { instances: 1 },
   maxMemoryGrowth: 200,

@@ -8,11 +8,13 @@ import {
   longUptime,
   moreMachines,
   network,
+  quietHour,
   restarts,
   tenTimesReads,
 } from "./acts.ts";
 import { hallOfFame, manyStars } from "./many-stars.ts";
 import { Members } from "./members.ts";
+import { diary, oldAuthor } from "./old-author.ts";
 import { longThreads, racingReads, retriedPosts, suddenFame, threeFriends } from "./scenarios.ts";
 import { archive, twoStars } from "./two-stars.ts";
 
@@ -24,6 +26,7 @@ defineSpec<typeof Stub>("twitter-service", (_, check) => {
   const { scenarios, act } = systemChecks(check, system);
   const withArchive = systemChecks(check, { ...system, data: archive });
   const withHallOfFame = systemChecks(check, { ...system, data: hallOfFame });
+  const withDiary = systemChecks(check, { ...system, data: diary });
 
   scenarios(
     "shows-posts",
@@ -64,13 +67,27 @@ defineSpec<typeof Stub>("twitter-service", (_, check) => {
 
   act(
     "ten-times-reads",
-    { claim: "a timeline is cheap to read", rule: 7, points: 12 },
+    { claim: "a timeline is cheap to read", rule: 7, points: 9 },
     tenTimesReads,
+  );
+  act(
+    "quiet-hour",
+    {
+      claim: "a timeline is cheap even if nobody has just read the same authors",
+      rule: 7,
+      points: 3,
+    },
+    quietHour,
   );
   act(
     "busy-night",
     { claim: "no shard and no instance has to see every post", rule: 7, points: 8 },
     busyNight,
+  );
+  withDiary.act(
+    "old-author",
+    { claim: "no request reads all of its author's earlier posts", rule: 7, points: 2 },
+    oldAuthor,
   );
   act(
     "more-machines",
@@ -90,7 +107,7 @@ defineSpec<typeof Stub>("twitter-service", (_, check) => {
   );
   act(
     "celebrity",
-    { claim: "a celebrity's posts arrive in time, and hold up nobody else's", rule: 8, points: 10 },
+    { claim: "a celebrity's posts arrive in time, and hold up nobody else's", rule: 8, points: 8 },
     celebrity,
   );
   withArchive.act(
