@@ -8,21 +8,26 @@ const SLOW = { timeout: 180_000 };
 
 // A check plays its act in real time, so it mostly waits. Each has data of its own.
 describe.skipIf(urls === undefined).concurrent("on real servers", () => {
-  test.for(["url-shortener", "twitter", "uber", "whatsapp", "netflix", "ad-click", "payments"])(
-    "our %s survives a killed instance",
-    SLOW,
-    async (name) => {
-      const options = [...serverOptions(urls), "--instances", "2", "--check", "--json"];
-      const args = ["serve", ...referenceOf(`${name}-service`), ...options];
-      const { code, stdout, stderr } = await runCli(awkwardFolder(), args);
-      expect(code, stdout + stderr).toBe(0);
-      const result = JSON.parse(stdout);
-      expect(result).toMatchObject({ passed: true, kills: 1, problems: [] });
-      expect(
-        result.methods.reduce((sum: number, { count }: { count: number }) => sum + count, 0),
-      ).toBeGreaterThan(40);
-    },
-  );
+  test.for([
+    "url-shortener",
+    "twitter",
+    "uber",
+    "whatsapp",
+    "netflix",
+    "ad-click",
+    "ticket",
+    "payments",
+  ])("our %s survives a killed instance", SLOW, async (name) => {
+    const options = [...serverOptions(urls), "--instances", "2", "--check", "--json"];
+    const args = ["serve", ...referenceOf(`${name}-service`), ...options];
+    const { code, stdout, stderr } = await runCli(awkwardFolder(), args);
+    expect(code, stdout + stderr).toBe(0);
+    const result = JSON.parse(stdout);
+    expect(result).toMatchObject({ passed: true, kills: 1, problems: [] });
+    expect(
+      result.methods.reduce((sum: number, { count }: { count: number }) => sum + count, 0),
+    ).toBeGreaterThan(40);
+  });
 });
 
 test.concurrent("a service that keeps its state in memory fails, embedded", SLOW, async () => {

@@ -12,14 +12,12 @@ const BIG_SEATS = 300;
 /** Its first 40 seats are sold. */
 const POPULAR = "musical";
 const SOLD_SEATS = 40;
-/** A small event with a long history of released holds. */
-const OLD = "revue";
 /** These two have a waiting room. */
 const HOT = "final";
 const QUIET = "recital";
 const THINKING_MS = 500;
 /** Leaves a `join` the time to wait for other fans. */
-const WITH_LINE = { maxP99Ms: 1_500 };
+export const WITH_LINE = { maxP99Ms: 1_500 };
 
 export const events: Data<Service, Fans> = {
   forMs: 32_000,
@@ -31,26 +29,16 @@ export const events: Data<Service, Fans> = {
     users.createEvent({ eventId: POPULAR, seatCount: BIG_SEATS });
     for (const eventId of [HOT, QUIET])
       users.createEvent({ eventId, seatCount: BIG_SEATS, admitsPerSecond: 1 });
-    users.createEvent({ eventId: OLD, seatCount: SMALL_SEATS });
-    const fill = (
-      eventId: string,
-      seats: number,
-      holds: number,
-      method: "buy" | "release",
-    ): void => {
-      let count = 0;
-      world.arrivals(holds / 15, [1_000, 16_000], () => {
-        const wish = { eventId, fanId: users.newId("fan"), seats: [count++ % seats] };
-        users.hold(wish, { next: (key) => users.finish(method, key) });
-      });
-    };
-    fill(POPULAR, SOLD_SEATS, SOLD_SEATS, "buy");
-    fill(OLD, SMALL_SEATS, 600, "release");
+    let seat = 0;
+    world.arrivals(SOLD_SEATS / 15, [1_000, 16_000], () => {
+      const wish = { eventId: POPULAR, fanId: users.newId("fan"), seats: [seat++ % SOLD_SEATS] };
+      users.hold(wish, { next: (key) => users.finish("buy", key) });
+    });
   },
 };
 
 /** Holds the n-th pair of seats. Of five fans, three then buy, one releases and one walks away. */
-function order(
+export function order(
   { world, users }: Stage,
   eventId: string,
   pair: number,
@@ -154,20 +142,6 @@ export const coldMap: Act<Service, Fans> = {
   },
 };
 
-export const longHistory: Act<Service, Fans> = {
-  story:
-    "An event with 20 seats has had 600 holds. Every 2 s, a fan loads its map and places an order.",
-  endMs: 16_000,
-  maxBytesPerRequest: 4_000,
-  play(stage) {
-    let pair = 0;
-    stage.world.arrivals(0.5, [0, 16_000], () => {
-      stage.users.look(OLD);
-      order(stage, OLD, pair++);
-    });
-  },
-};
-
 export const manyEvents: Act<Service, Fans> = {
   story:
     "20 fans a second each load the map of a different event with 20 seats, and place an order. Then the same at 8 times the size.",
@@ -221,7 +195,7 @@ export const restarts: Act<Service, Fans> = {
 
 export const longUptime: Act<Service, Fans> = {
   story:
-    "One instance runs for 80 s. Ten times a second, an event with 3 seats and a waiting room is created. A new fan joins its line, loads its map, buys one hold, releases another and abandons a third.",
+    "One instance runs for 80 s. Ten times a second, an event with 3 seats and a waiting room is created. A new fan joins its line, loads its map, buys one hold, releases another and abandons a third. Two more holds are refused: one for the sold seat, and one by a fan who has not joined.",
   endMs: 80_000,
   model: { instances: 1 },
   ...WITH_LINE,
@@ -235,6 +209,10 @@ export const longUptime: Act<Service, Fans> = {
           users.hold(wish, { next: (key) => method && users.finish(method, key) }),
         );
       }
+      world.after(3 * THINKING_MS, () => {
+        users.hold({ eventId, fanId, seats: [0] });
+        users.hold({ eventId, fanId: users.newId("fan"), seats: [1] });
+      });
     };
     world.arrivals(10, [0, 80_000], () => {
       const [eventId, fanId] = [users.newId("club"), users.newId("fan")];
@@ -250,17 +228,17 @@ export const longUptime: Act<Service, Fans> = {
 
 export const manyLines: Act<Service, Fans> = {
   story:
-    "Two events each admit 25 fans a second and get 40 new fans a second, who only join. Then the same at 8 times the size, with 16 such events. A fan's requests go to one of 2 instances that serve their event.",
+    "Two events each admit 30 fans a second. For 3 s, each gets 50 new fans a second, who only join. Then the same at 8 times the size, with 16 such events. A fan's requests go to one of 2 instances that serve their event.",
   endMs: 3_500,
   secondSize: 8,
   ...WITH_LINE,
-  dial: { what: "new fans a second", amount: 80 },
+  dial: { what: "new fans a second", amount: 100 },
   limits: [longestWait(6)],
   play({ world, users, amount }) {
-    const lines = Math.ceil(amount / 40);
+    const lines = Math.ceil(amount / 50);
     for (let line = 0; line < lines; line += 1) {
       const eventId = `tour${line}`;
-      users.createEvent({ eventId, seatCount: SMALL_SEATS, admitsPerSecond: 25 });
+      users.createEvent({ eventId, seatCount: SMALL_SEATS, admitsPerSecond: 30 });
       world.arrivals(amount / lines, [500, 3_500], () =>
         users.join(eventId, users.newId("fan"), { via: 2 * line + world.random.below(2) }),
       );

@@ -1,10 +1,9 @@
 import { defineSpec } from "kata/harness";
-import { systemChecks } from "kata/harness/system";
+import { systemChecks, type Data } from "kata/harness/system";
 import type * as Stub from "../../../katas/systems/ticket-service/stub.ts";
 import {
   events,
   coldMap,
-  longHistory,
   longUptime,
   manyEvents,
   manyLines,
@@ -13,21 +12,24 @@ import {
   restarts,
 } from "./acts.ts";
 import { Fans } from "./fans.ts";
+import { longHistory, oldLine, pastFans, pastHolds } from "./old-events.ts";
 import { closeCalls, holdLives, line, races, retries } from "./scenarios.ts";
 
 defineSpec<typeof Stub>("ticket-service", (_, check) => {
-  const { scenarios, act } = systemChecks<Stub.Service, Fans>(check, {
-    model: { shards: 64 },
-    users: (world, earlier) => new Fans(world, earlier),
-    data: events,
-  });
+  const withData = (data: Data<Stub.Service, Fans>) =>
+    systemChecks<Stub.Service, Fans>(check, {
+      model: { shards: 64 },
+      users: (world, earlier) => new Fans(world, earlier),
+      data,
+    });
+  const { scenarios, act } = withData(events);
 
   scenarios(
     "sells-seats",
     {
       claim: "a hold keeps its seats until it is bought, is released or expires",
       rule: [1, 2, 3, 4, 5],
-      points: 9,
+      points: 8,
     },
     holdLives,
   );
@@ -36,7 +38,7 @@ defineSpec<typeof Stub>("ticket-service", (_, check) => {
     {
       claim: "every free seat can be had, and no seat goes to two fans",
       rule: [1, 2, 3, 4, 5],
-      points: 9,
+      points: 8,
       runs: 12,
     },
     races,
@@ -71,7 +73,7 @@ defineSpec<typeof Stub>("ticket-service", (_, check) => {
     { claim: "a crowd of misses does not stampede the table", rule: 8, points: 7 },
     coldMap,
   );
-  act(
+  withData(pastHolds).act(
     "long-history",
     { claim: "a request does not read the event's past holds", rule: 8, points: 3 },
     longHistory,
@@ -96,9 +98,14 @@ defineSpec<typeof Stub>("ticket-service", (_, check) => {
     {
       claim: "a crowd in the waiting room overloads no shard and delays no other event",
       rule: 12,
-      points: 11,
+      points: 10,
     },
     onSale,
+  );
+  withData(pastFans).act(
+    "old-line",
+    { claim: "joining a line does not read everybody who joined before", rule: 12, points: 3 },
+    oldLine,
   );
   act(
     "many-lines",
