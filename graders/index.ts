@@ -82,7 +82,7 @@ export { readMistakes, type Mistake } from "./content/mistakes/read-mistakes.ts"
 export { readTags } from "./content/mistakes/subject-tags.ts";
 export { findMistake, mistakeAsModule, pageAsModules } from "./content/mistakes/convert-mistake.ts";
 export { withWrongAnswers } from "./content/mistakes/with-wrong-answers.ts";
-export { stubAtLevel, stubParts } from "./content/catalog/levels/stub-parts.ts";
+export { stubAtLevel } from "./content/catalog/levels/stub-parts.ts";
 export { formatManifest } from "./content/catalog/write-manifest.ts";
 export type {
   ActReport,

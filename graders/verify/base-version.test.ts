@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { baseVersion } from "./base-version.ts";
 
-const STABLE = { spec: "as it was", isStable: true };
+const STABLE = { spec: "as it was", isStable: true, specVersion: 1 };
 let root: string;
 
 function git(...args: string[]): void {

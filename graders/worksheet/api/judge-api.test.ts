@@ -146,6 +146,7 @@ describe("remarks", () => {
     ["postTweet(userID, content): id, 401", "the caller says who they are (userID)"],
     ["GET /{key} -> redirect, 404", "a redirect without its status"],
     ["postTweet(content): boolean, 401", "returns a boolean"],
+    ["GET /tweets/{id}/likes -> 200 {count}, 404", undefined],
     ["POST /tweets -> 201", "no error case anywhere"],
     ["POST /tweets {content} -> 201 {id}, 401, 429", undefined],
     ["GET /{key} -> 302 Location, 404, 410", undefined],

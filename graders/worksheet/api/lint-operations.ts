@@ -40,7 +40,8 @@ const CHECKS: readonly Check[] = [
     const isRead = form === "http" && classes.includes("read");
     return isRead && /\bbody\b|\{[^}]*[:,]/.test(input) ? "a GET with a body" : undefined;
   },
-  function listWithoutPages({ classes, words, segments, all, text }) {
+  function listWithoutPages({ classes, words, segments, all, text, output }) {
+    if (/\{\s*(?:count|total)\s*\}/.test(output)) return undefined;
     const last = segments.at(-1) ?? "";
     const isMany =
       words.some((word) => /^(?:list|search|feed|timeline|newsfeed|history|all)$/.test(word)) ||

@@ -13,7 +13,8 @@
   question: Why should a click count in the minute in which it happened, and not when it is processed?
   answer: >-
     Processing time depends on outages and backlogs, so a replay would move clicks into other minutes. The time
-    of the event travels with the click, and gives the same counts in every run.
+    of the event travels with the click, and gives the same counts in every run. An advertiser can therefore
+    check a bill against a recount.
   tradeOff: A past minute can still change, so you must say how late a click may be.
   source:
     title: Flink documentation, Timely Stream Processing

@@ -12,7 +12,7 @@
 - id: outcome-arrives-twice
   question: The provider's answer and its webhook report the same refund at once. How do you debit the merchant only once?
   answer: >-
-    Send both through the same code, and let one atomic write decide: store an entry under the refund's ID, which
+    Send both through the same code, and let one atomic write decide. Store an entry under the refund's ID, which
     must not exist yet, together with the new total. Checking first and writing afterwards lets both through.
   tradeOff: The entry and the total share a partition, so a busy merchant needs several subtotals.
   source:
