@@ -12,7 +12,7 @@ import {
   premiere,
 } from "./acts.ts";
 import { encodersTaking } from "./encoder.ts";
-import { longFilms, longUptime, moreMachines } from "./growth.ts";
+import { longFilms, longUptime, longWatch, moreMachines } from "./growth.ts";
 import { firstReleases, interruptedEncoding, newCuts, reportedPositions } from "./scenarios.ts";
 import { Viewers } from "./viewers.ts";
 
@@ -73,7 +73,7 @@ defineSpec<typeof Stub>("netflix-service", (_, check) => {
 
   scenarios(
     "resumes",
-    { claim: "the latest report is saved in time, and stays", rule: 8, points: 10, runs: 2 },
+    { claim: "the latest report is saved in time, and stays", rule: 8, points: 9, runs: 2 },
     reportedPositions,
   );
   withPositions.act(
@@ -91,7 +91,7 @@ defineSpec<typeof Stub>("netflix-service", (_, check) => {
     {
       claim: "a new instance resumes a viewer without reading everybody's positions",
       rule: 10,
-      points: 5,
+      points: 4,
     },
     coldStart,
   );
@@ -108,5 +108,10 @@ defineSpec<typeof Stub>("netflix-service", (_, check) => {
       points: 4,
     },
     longUptime,
+  );
+  withPositions.act(
+    "long-watch",
+    { claim: "the table does not keep replaced positions", rule: 10, points: 2 },
+    longWatch,
   );
 });

@@ -1,4 +1,11 @@
-import { percentile, type Act, type OwnLimit, type Scene, type World } from "kata/harness/system";
+import {
+  percentile,
+  readGrowth,
+  type Act,
+  type OwnLimit,
+  type Scene,
+  type World,
+} from "kata/harness/system";
 import type { Point, Service } from "../../../katas/systems/uber-service/stub.ts";
 import { MATCHED_MS, type City } from "./city.ts";
 import { REPORT_EVERY_MS } from "./driver-app.ts";
@@ -11,6 +18,9 @@ const BAD_DAY_P99_MS = 1_000;
 /** The bad day needs no whole city to show what goes wrong. */
 const BAD_DAY_SHARE = 0.5;
 const SOUTH_METERS = 7_000;
+const VETERAN_TRIPS = 300;
+/** A design that polls makes fewer trips, so that it stays under the limit on the calls of one run. */
+const VETERAN_MAX_CALLS = 80_000;
 const CENTER = { x: 5_000, y: 5_000 };
 const GATE = { x: 5_400, y: 4_300 };
 /** Riders come once every driver has reported. */
@@ -89,15 +99,19 @@ function followMatched(valueOf: (trip: Trip) => number): (stage: Stage) => strin
   return ({ users }) => (users.waitMs() === Infinity ? [] : users.followWorst(valueOf));
 }
 
+function waitWithin(limit: number): OwnLimit<Service, City> {
+  return {
+    label: "wait",
+    unit: "ms",
+    limit,
+    measure: ({ users }) => users.waitMs(),
+    explain: ({ users }) => users.followWorst(waitMsOf),
+  };
+}
+
 function matching(waitMs: number, pickupMeters: number, asked: number): OwnLimit<Service, City>[] {
   return [
-    {
-      label: "wait",
-      unit: "ms",
-      limit: waitMs,
-      measure: ({ users }) => users.waitMs(),
-      explain: ({ users }) => users.followWorst(waitMsOf),
-    },
+    waitWithin(waitMs),
     {
       label: "pickup",
       unit: "m",
@@ -185,6 +199,7 @@ export const moreMachines: Act<Service, City> = {
   ...TIMES,
   model: { shards: 8 },
   secondSize: 8,
+  limits: [waitWithin(15_000)],
   maxP99Ms: BAD_DAY_P99_MS,
   play: (stage) =>
     traffic(stage, { searches: stage.amount, trips: 10 * stage.amount, share: stage.amount / 8 }),
@@ -192,11 +207,12 @@ export const moreMachines: Act<Service, City> = {
 
 export const longUptime: Act<Service, City> = {
   story:
-    "One instance, which runs 32 jobs at a time, serves 16 shards for 140 s. Each second, 6 new drivers come, drive one trip and leave, and 6 others report once and leave.",
+    "One instance, which runs 32 jobs at a time, serves 16 shards for 140 s. Each second, 6 new drivers come, drive one trip and leave, 6 others report once and leave, and riders make 6 searches.",
   endMs: 140_000,
   model: { instances: 1, shards: 16, workers: 32 },
   maxP99Ms: BAD_DAY_P99_MS,
   maxMemoryGrowth: 200,
+  limits: [readGrowth()],
   play({ world, users }) {
     users.takeOffers(500);
     world.arrivals(6, [0, 140_000], () => {
@@ -206,6 +222,29 @@ export const longUptime: Act<Service, City> = {
       world.after(3_000, () => users.request(place, {}));
       const driver = `passer${users.drivers.length}`;
       world.request("locate", { driver, ...between(world, 9_000, CITY_METERS) });
+      world.request("nearby", between(world, 9_000, CITY_METERS));
     });
+  },
+};
+
+export const veteran: Act<Service, City> = {
+  story:
+    "On one instance, the city's only driver makes up to 300 short trips from one spot, one after the other.",
+  endMs: 1_800_000,
+  model: { instances: 1 },
+  maxP99Ms: BAD_DAY_P99_MS,
+  limits: [readGrowth()],
+  play({ world, users }) {
+    users.takeOffers(100);
+    const driver = users.addDriver(GATE, 0);
+    const requestWhenFree = (): void => {
+      const { size } = users.trips;
+      if (size === VETERAN_TRIPS || world.datacenter.network.calls.length > VETERAN_MAX_CALLS)
+        return users.close();
+      if (driver.isFree && users.waitingTrips.length === 0)
+        users.request(GATE, { trip: `trip${String(size + 1).padStart(8, "0")}` });
+      world.after(REPORT_EVERY_MS, requestWhenFree);
+    };
+    world.after(REPORT_EVERY_MS / 2, requestWhenFree);
   },
 };

@@ -15,6 +15,12 @@ import { wrongSearches } from "./wrong-searches.ts";
 export const MATCHED_MS = 30_000;
 const REACTION_MS = 300;
 
+interface TripOptions {
+  readonly isUnpopular?: boolean;
+  readonly via?: number;
+  readonly trip?: string;
+}
+
 /** The drivers and riders. Drivers only collect their offers until `takeOffers`. */
 export class City implements Users {
   readonly drivers: DriverApp[] = [];
@@ -52,9 +58,8 @@ export class City implements Users {
 
   request(
     pickup: Point,
-    { isUnpopular = false, via }: { isUnpopular?: boolean; via?: number },
+    { isUnpopular = false, via, trip = `t${this.trips.size + 1}` }: TripOptions,
   ): void {
-    const trip = `t${this.trips.size + 1}`;
     this.trips.set(trip, {
       id: trip,
       pickup,

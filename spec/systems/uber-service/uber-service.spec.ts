@@ -1,7 +1,15 @@
 import { defineSpec } from "kata/harness";
 import { systemChecks } from "kata/harness/system";
 import type * as Stub from "../../../katas/systems/uber-service/stub.ts";
-import { longUptime, manyServers, moreMachines, restarts, rushHour, stadium } from "./acts.ts";
+import {
+  longUptime,
+  manyServers,
+  moreMachines,
+  restarts,
+  rushHour,
+  stadium,
+  veteran,
+} from "./acts.ts";
 import { City } from "./city.ts";
 import { interruptedBookings } from "./interrupted-bookings.ts";
 import {
@@ -118,7 +126,7 @@ defineSpec<typeof Stub>("uber-service", (_, check) => {
 
   act(
     "stadium",
-    { claim: "a crowd spreads over the drivers around it", rule: 8, points: 10 },
+    { claim: "a crowd spreads over the drivers around it", rule: 8, points: 8 },
     stadium,
   );
   act("restarts", { claim: "matching goes on through restarts", rule: 8, points: 7 }, restarts);
@@ -126,5 +134,10 @@ defineSpec<typeof Stub>("uber-service", (_, check) => {
     "long-uptime",
     { claim: "an instance forgets finished trips, and drivers who have left", rule: 8, points: 4 },
     longUptime,
+  );
+  act(
+    "veteran",
+    { claim: "a booking does not read all the earlier trips", rule: 8, points: 2 },
+    veteran,
   );
 });

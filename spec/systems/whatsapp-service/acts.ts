@@ -1,4 +1,4 @@
-import type { Act, Data, OwnLimit, Scene } from "kata/harness/system";
+import { readGrowth, type Act, type Data, type OwnLimit, type Scene } from "kata/harness/system";
 import type { Service } from "../../../katas/systems/whatsapp-service/stub.ts";
 import type { Chatters } from "./chatters.ts";
 import { DELIVERY_MS } from "./history.ts";
@@ -176,12 +176,22 @@ export const moreMachines: Act<Service, Chatters> = {
 
 export const longUptime: Act<Service, Chatters> = {
   story:
-    "One instance runs for 160 s. Five times a second, a new user starts a chat, connects, writes and leaves for good. One phone stays, and its chat gets as many messages.",
+    "One instance runs for 160 s. Five times a second, a new user starts a chat, loses a socket during connect, connects again, writes and leaves for good. One phone stays, and its chat gets as many messages. The other member of that chat has four phones, which each reconnect once a second.",
   endMs: 160_000,
   model: { instances: 1 },
   maxMemoryGrowth: 200,
+  limits: [readGrowth()],
   play({ world, users }) {
     users.addPhone(`u${GROUP}`, 0);
+    for (const startMs of [0, 250, 500, 750]) {
+      const phone = users.addPhone(`u${partnerOf(GROUP)}`, 0);
+      const reconnectSoon = (): void => {
+        phone.goOffline();
+        world.after(300, () => phone.goOnline(0));
+        world.after(1_000, reconnectSoon);
+      };
+      world.after(1_000 + startMs, reconnectSoon);
+    }
     let guests = 0;
     world.arrivals(5, [0, 160_000], () => {
       const guest = `guest${guests++}`;
@@ -189,6 +199,8 @@ export const longUptime: Act<Service, Chatters> = {
       users.createChat({ chat: `with${guest}`, members: [guest, `hostOf${guest}`] });
       users.whenChatsExist(() => {
         const phone = users.addPhone(guest, 0);
+        world.after(1, () => phone.goOffline());
+        world.after(100, () => phone.goOnline(0));
         world.after(200, () => users.write(`with${guest}`, guest));
         world.after(1_500, () => phone.goOffline());
       });

@@ -26,6 +26,8 @@ export class History {
   readonly #byText = new Map<string, Send>();
   /** One answered request for each message. */
   readonly #byChat = new Map<string, Send[]>();
+  /** By request ID. An earlier request with the same ID may have taken the position without ever answering. */
+  readonly #firstStartsMs = new Map<string, number>();
 
   constructor(
     world: World<Service>,
@@ -40,7 +42,8 @@ export class History {
     const connects = world.requestsTo("connect").filter(({ isAnswered }) => isAnswered);
     this.#accepted = new Set(connects.map(({ args }) => args));
     for (const send of sends) {
-      const { text, chat } = send.args;
+      const { text, chat, requestId } = send.args;
+      if (!this.#firstStartsMs.has(requestId)) this.#firstStartsMs.set(requestId, send.startMs);
       if (this.#byText.get(text)?.isAnswered === true) continue;
       this.#byText.set(text, send);
       if (!send.isAnswered) continue;
@@ -115,16 +118,11 @@ export class History {
         (it) => it !== about && it.result === position && it.endMs <= about.endMs,
       );
       if (twin !== undefined) yield wrong(`another position than ${twin.args.requestId} got`);
-      const startMs = this.#firstStartMs(about);
+      const startMs = this.#firstStartsMs.get(about.args.requestId)!;
       const higher = sends.find((it) => it.result! > position && it.endMs < startMs);
       if (higher === undefined) continue;
       yield wrong(`more than ${higher.result}, which ${higher.args.requestId} got earlier`);
     }
-  }
-
-  /** An earlier request with the same ID may have taken the position without ever answering. */
-  #firstStartMs(send: Send): number {
-    return this.#sends.find(({ args }) => args.requestId === send.args.requestId)!.startMs;
   }
 
   #wrongArrival(phone: Phone, arrival: Arrival): WrongAnswer | undefined {

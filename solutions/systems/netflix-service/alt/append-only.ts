@@ -135,9 +135,21 @@ function positionBuffer({
 }: Infra): (partition: string, position: Position) => void {
   const held = new Map<string, Position>();
 
+  /** Only rows with a lower sequence are deleted, so the latest survives any race. */
+  async function append(partition: string, key: string, value: string): Promise<void> {
+    const older = await db.range(partition, {
+      limit: 10,
+      after: key,
+      reverse: true,
+      replica: true,
+    });
+    const deletions = older.map((row) => ({ key: row.key, value: null }));
+    await db.write(partition, [{ key, value }, ...deletions]);
+  }
+
   function save(partition: string, position: Position): void {
     const key = String(position.sequence).padStart(16, "0");
-    db.write(partition, [{ key, value: String(position.seconds) }]).catch(() => {
+    append(partition, key, String(position.seconds)).catch(() => {
       scheduler.after(RETRY_MS, () => save(partition, position));
     });
   }
