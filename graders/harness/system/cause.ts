@@ -8,6 +8,8 @@ export interface Cause {
   readonly input?: unknown;
   /** A timer that fires while this is true belongs to it. */
   isOpen: boolean;
+  /** For a request that repeats a much earlier one. A trace always shows what such a request did. */
+  isLateCopy?: boolean;
 }
 
 export const TIMER: Cause = { origin: "timer", isOpen: false };

@@ -78,7 +78,8 @@ export class LoadBalancer {
     const timeout = runtime.loop.after(TIMEOUT_MS, () => fail("it had not settled after 2 s"));
     instance.onCrash.add(onCrash);
     runtime.record(() => {
-      const text = `${describeCause(request.cause)}${request.tries > 1 ? " again" : ""}`;
+      const label = request.cause.isLateCopy === true ? "LATE COPY: " : "";
+      const text = `${label}${describeCause(request.cause)}${request.tries > 1 ? " again" : ""}`;
       return { from: "client", lane: instance.name, kind: "client", text };
     }, request.cause);
     const args = copyOverWire(request.args);

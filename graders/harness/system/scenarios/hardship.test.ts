@@ -59,6 +59,9 @@ test.each<[string, Parameters<typeof counter>[0], string[]]>([
   async (_, isNew, faults) => {
     const { failure } = await judge(counter(isNew), adding, { isStrict: true });
     expect(failure?.story?.faults).toEqual(faults);
+    expect(failure?.story?.rows).toContainEqual(
+      expect.objectContaining({ text: "LATE COPY: add({id: 0})", essential: true }),
+    );
     expect(failure?.story?.rows.length).toBeLessThan(40);
     expect(failure?.story?.rows.at(-1)?.at).toBeLessThan(20_000);
     expect(await judge(counter(isNew), adding)).toMatchObject({ outcome: "held" });

@@ -74,7 +74,8 @@ function scheduleHardship<Service, People extends Users>(
   };
   if (history !== undefined) {
     const { runtime } = world.datacenter;
-    then(() => world.announce(`${history}, ${length} times (not shown)`));
+    const text = `${history}, ${length} times (not shown)`;
+    then(() => runtime.record(() => ({ lane: "client", kind: "note", text, essential: true })));
     then(() => (runtime.isRoutine = true));
     for (let turn = 0; turn < length; turn += 1)
       then(() => family.steps[history]?.({ ...scene, via: turn % runtime.model.instances }), gapMs);
@@ -89,11 +90,13 @@ function scheduleHardship<Service, People extends Users>(
   for (const index of replays) {
     then(() => {
       // `kata debug` may play a recorded scenario on changed code, which causes fewer requests.
-      const request = world.balancer.requests[index];
+      const { requests } = world.balancer;
+      const request = requests[index];
       if (request === undefined) return;
-      world.announce(`a late copy of an earlier ${request.method}`);
+      const sent = requests.length;
       if (users.replay === undefined) world.balancer.send(request.method, request.args, {});
       else users.replay(request);
+      for (const { cause } of requests.slice(sent)) cause.isLateCopy = true;
     }, REPLAY_GAP_MS);
   }
   return atMs;

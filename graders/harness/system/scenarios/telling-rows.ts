@@ -19,10 +19,12 @@ export function tellingRows<Service>({
   const failing = requests.find((request) => request === failure?.about)?.cause;
   const routine = routineCauses(requests);
   for (const { row, cause } of all)
-    if (cause && (row.fault || cause === failing)) routine.delete(cause);
+    if (cause && (row.fault || cause.isLateCopy || cause === failing)) routine.delete(cause);
   const essential = new Set(
     all.filter(({ cause }) => cause && cause === failing).slice(-MAX_ESSENTIAL_ROWS),
   );
+  const copies = all.filter(({ row, cause }) => cause?.isLateCopy && row.kind !== "message");
+  for (const traced of copies.slice(0, MAX_ESSENTIAL_ROWS)) essential.add(traced);
   const polled = new Set<string>();
   const rows = all.flatMap((traced) => {
     const { row, cause } = traced;
