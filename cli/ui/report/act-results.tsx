@@ -15,7 +15,7 @@ export function ActResults(props: ReportProps): ReactNode {
     <section>
       <h2>Under load</h2>
       <ReportTable
-        columns={["Act", "Nearest limit", "Your cost", "Our designs"]}
+        columns={["Act", "Headroom", "Your cost", "Our designs"]}
         rows={played.map(({ id, act }) => [
           id,
           headroomText(act),

@@ -52,7 +52,7 @@ export function sizeArithmetic({ plan, loads, sizes }: Calculation, name: string
 function division(box: Box, load: Load, copies: number): string {
   const { resource, share } = useOf(box, load, { shards: 1, copies });
   const { reads = Infinity, writes } = capacityOf(box);
-  const shared = copies > 1 ? ` ÷ ${copies} copies` : "";
+  const shared = copies > 1 ? ` ÷ ${copies} suggested copies` : "";
   if (resource === "workMachines") return "Its heavy work";
   if (resource !== "requests")
     return `${amountText(load[resource], resource)} ÷ ${amountText(load[resource] / share / copies, resource)}${shared}`;

@@ -155,7 +155,7 @@ describe("a newcomer's Twitter", () => {
       "23.1 K/s × 200 each = 4.63 M/s",
     );
     expect(Object.fromEntries(sizeArithmetic(calculation, "Cache"))).toEqual({
-      Load: "4.63 M writes ÷ 100 K + 46.3 K reads ÷ 100 K ÷ 2 copies = 46.5 shards",
+      Load: "4.63 M writes ÷ 100 K + 46.3 K reads ÷ 100 K ÷ 2 suggested copies = 46.5 shards",
       Headroom: "46.5 ÷ 48% busy = 96.9, so a zone can fail",
       Data: "1.28 TB ÷ 64 GB ÷ 80% full = 25 shards",
       Enough: "97 shards with 2 copies each",

@@ -116,7 +116,8 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     katas: ["bulkhead", "circuit-breaker"],
   },
   hotKey: {
-    scene: "Which box gives way",
+    // The check ignores the key's extra traffic on services, so the question must rule them out.
+    scene: "Suppose that your services have enough machines. Which box gives way",
     asksForBox: true,
     hint: "One key lives on one shard, however many there are.",
     worked:
