@@ -11,12 +11,19 @@ export function nextLine({ board, command }: NextStep, { color }: Screen): strin
 
 /** The next step, with its reason and the way to do it without a browser. */
 export function stepText(step: NextStep, screen: Screen): string {
-  const { why, title, minutes, board, command } = step;
+  const { why, title, minutes, board } = step;
   const details = [
     `${title}${minutes === undefined ? "" : `, about ${minutes} min`}. ${why}.`,
-    ...(board === undefined ? [] : [`Without a browser: ${command}`]),
+    ...(board === undefined ? [] : [withoutBrowser(step)]),
   ];
   return [nextLine(step, screen), ...details.map((it) => wrap(it, screen.columns, "      "))].join(
     "\n",
   );
+}
+
+/** The guided first drawing exists only on the board: its worksheet is a whole 45-minute design. */
+export function withoutBrowser({ kind, command }: Pick<NextStep, "kind" | "command">): string {
+  return kind === "sketch"
+    ? "Without a browser, skip this step when it is next: kata plan --skip"
+    : `Without a browser: ${command}`;
 }

@@ -39,10 +39,24 @@ test("without a plan, everything names the same next step", async () => {
   expect(await answers()).toEqual(["kata mock"]);
 });
 
+test("without a browser, the first drawing gives way to the first lesson", async () => {
+  await user.kata("plan", "--start", "today");
+  for (const argv of [[], ["plan"], ["next"]])
+    expect(await user.kata(...argv)).toMatch(/Without a browser.*kata plan --skip/);
+  expect(await user.kata("plan", "--skip")).toContain("Next: kata show numbers");
+});
+
+test("a new start keeps the interview date, unless it has passed", async () => {
+  const restart = () => user.kata("plan", "--start", "today", "--json");
+  await user.kata("plan", "--interview", "2027-01-15");
+  expect(await restart()).toContain('"interview": "2027-01-15"');
+  user.today = "2027-01-16";
+  expect(await restart()).toContain('"interview": null');
+});
+
 test("with a plan, everything names the same next step", async () => {
   await app.setInterview({ when: 7 });
   expect(await answers()).toEqual(["kata open designs/url-shortener"]);
-  expect(await user.kata()).toContain("Without a browser: kata worksheet url-shortener");
   await user.designs("url-shortener");
   await user.kata("start", "bloom-filter");
   expect(await answers()).toEqual(["kata show interview"]);

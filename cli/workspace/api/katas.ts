@@ -46,6 +46,7 @@ export interface ListedKata extends Slug {
 
 /** As much of a kata as the user may see now. */
 export interface OpenKata extends ListedKata {
+  /** The chapter whose lesson prepares for it. */
   readonly chapter: Omit<KataChapter, "katas">;
   readonly statement: MarkdownDocument;
   readonly stub: string;

@@ -148,7 +148,7 @@ export const ATTRIBUTES: Readonly<Record<AttributeName, Attribute>> = {
     form: DURATION,
   },
   browser: {
-    ask: "When does a client's own copy of the answer end?",
+    ask: "A browser or app can cache this response. When does its copy expire?",
     choices: { ...LIFETIMES, "0s": "At once: it asks every time" },
     form: DURATION,
   },

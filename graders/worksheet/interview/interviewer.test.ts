@@ -213,7 +213,7 @@ describe("estimates", () => {
       BLANK_ROUND,
       [],
     );
-    expect(said.at(-1)).toMatch(/^I need a rate/);
+    expect(said.at(-1)).toMatch(/^I need a rate\D+$/);
   });
 
   test("a later figure on the sheet replaces a spoken one", async () => {

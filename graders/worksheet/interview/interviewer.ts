@@ -145,7 +145,8 @@ function* hearQuestion(session: Session, text: string, sheet: SheetView): Genera
 function hearReady(session: Session, sheet: SheetView, at: number): UntimedEvent[] {
   const { open, isReactive, isTesting, section } = session;
   if (open !== undefined) return lookAgain(session, open, sheet);
-  if (isTesting) return askNow(session, sheet);
+  const question = isTesting ? askNow(session, sheet) : [];
+  if (question.length > 0) return question;
   if (isReactive && section.id === "highLevel" && sheet.isBlank("diagram"))
     return [
       {

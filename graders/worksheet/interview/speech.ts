@@ -39,7 +39,7 @@ const FINISH = "Finish your sheet, then say /done.";
 const IDLE_REPLIES: Readonly<Partial<Record<Command["kind"], string>>> = {
   ask: "There are no more follow-ups for this section.",
   pass: "There are no more follow-ups for this section.",
-  ready: "I have nothing more to ask here. Say next to go on.",
+  ready: "This section has only just begun. To leave it too, say ready again in a moment.",
   back: "This is the first section.",
   "maybe-done": "Type next to leave this section, or /done to end the interview.",
   next: "This section has only just begun. To leave it too, type skip.",

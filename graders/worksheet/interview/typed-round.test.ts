@@ -6,6 +6,7 @@ import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../fixtures/typed-session.ts";
 import { completeSheet, gradeNow, gradeSheet } from "./grade-round.ts";
 import { weakPoints } from "./probes/weak-points.ts";
+import { roundReport } from "./report/round-report.ts";
 import { appendSessionEvent, readSessionLog } from "./session-log.ts";
 import { Session } from "./session.ts";
 import { speechFor } from "./speech.ts";
@@ -137,4 +138,19 @@ describe("the core requests", () => {
     expect(reached).toBe(false);
     expect(design?.missedGates).toContain("request.shorten");
   });
+});
+
+test("ready alone leads to the end of a round, whose report admits what it does not score", async () => {
+  const { session, say } = await begin(SOUND);
+  for (let turn = 0; turn < 60 && !session.isDone; turn++)
+    await say(session.open === undefined ? "ready" : "pass");
+  expect(session.isDone).toBe(true);
+  expect(roundReport(session, undefined)[0]?.blocks[1]).toMatch(/not scored.* 0 of [1-9]/);
+});
+
+test("the planned times add up to the round, even if saved time was passed on", async () => {
+  const { session } = await begin(SOUND);
+  const [table] = roundReport(session, undefined).find(({ title }) => title === "Time")!.blocks;
+  const rows = typeof table === "object" && "rows" in table ? table.rows.slice(0, -1) : [];
+  expect(rows.reduce((sum, row) => sum + Number.parseInt(row[1]!), 0)).toBe(45);
 });

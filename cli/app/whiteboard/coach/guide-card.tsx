@@ -1,12 +1,14 @@
-import type { ReactElement } from "react";
+import { type ReactElement, useContext } from "react";
 import { GUIDED, type GuideStage } from "../../../../graders/worksheet/advice/guided-start.ts";
 import { CAPACITIES } from "../../../../graders/worksheet/definition/capacities.ts";
 import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useAddBox } from "../board/palette.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { setBoxCell } from "../../../../graders/worksheet/board/edit-boxes.ts";
 import { type Advice, Card } from "./card.tsx";
+import { HasLessons } from "./idea-text.tsx";
 
 const ORDER: readonly GuideStage["name"][] = [
   "addService",
@@ -27,11 +29,26 @@ interface Props {
 export function GuideCard(props: Props): ReactElement {
   const { stage, onLeave } = props;
   const advice = useLesson(props);
+  // The rest of this design is a later step of the plan. The single-file page has no plan to return to.
+  const leadsToToday = useContext(HasLessons) && advice.tone === "good";
+  const backToToday = (): void => {
+    onLeave();
+    location.hash = ADDRESS.today;
+  };
   return (
     <Card
       caption={`Guided start · ${ORDER.indexOf(stage.name) + 1} of ${ORDER.length}`}
       {...advice}
+      {...(leadsToToday && {
+        text: `${advice.text} You have drawn your first system, so this step is done. The rest of the design comes later.`,
+        action: ["Back to Today", backToToday] as const,
+      })}
     >
+      {leadsToToday && advice.action && (
+        <button type="button" onClick={advice.action[1]}>
+          {advice.action[0]}
+        </button>
+      )}
       {advice.tone !== "good" && (
         <button type="button" className="link" onClick={onLeave}>
           Skip the guide

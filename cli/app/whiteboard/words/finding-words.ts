@@ -10,7 +10,7 @@ import type { Idea } from "./idea.ts";
 /** Where the grader says what to type, the board says what to click. */
 const CLICKS: readonly (readonly [RegExp, string])[] = [
   [
-    /The arrow `->>` waits.*/,
+    /Hand that work off without waiting.*/,
     "Leave it to a Worker behind a Queue. If it follows a write, draw the arrow to that Queue from the database, so that no crash can lose it",
   ],
   [

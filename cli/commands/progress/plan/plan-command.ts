@@ -12,6 +12,7 @@ import {
 } from "../../../../graders/index.ts";
 import { mockOffer } from "../../../../graders/practice/mock/mock-offer.ts";
 import type { PlannedDate } from "../../../../graders/practice/plan/lay-out-plan.ts";
+import { readOwnDays } from "../../../../graders/practice/plan/own-days.ts";
 import { planForInterview } from "../../../../graders/practice/plan/plan-for-interview.ts";
 import { FULL_DAYS, loadPlan } from "../../../../graders/practice/plan/plan.ts";
 import { readSchedule } from "../../../../graders/practice/plan/read-schedule.ts";
@@ -49,7 +50,10 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<E
       : undefined;
   const chosen =
     args.interview === undefined
-      ? choose(args, saved, today)
+      ? {
+          ...choose(args, saved, today),
+          interview: saved?.interview ?? comingInterview(workspace, today),
+        }
       : planForInterview(requireInterview(args.interview, today), today, saved);
   const isBegun = (args.start ?? args.interview ?? saved) !== undefined;
   if (isBegun && JSON.stringify(chosen) !== JSON.stringify(saved)) savePlan(workspace, chosen);
@@ -137,8 +141,13 @@ function choose(
     ...(chosenTrack === undefined ? {} : { track: chosenTrack }),
     ...(chosenTrack === undefined && (length === 7 || length === 14) && { days: length }),
     ...((saved === undefined || saved.edition === 2) && { edition: 2 }),
-    interview: saved?.interview,
   };
+}
+
+/** A new plan is for the same interview, unless that is over. */
+function comingInterview(workspace: string, today: CalendarDate): CalendarDate | undefined {
+  const interview = readOwnDays(workspace).saved?.interview;
+  return interview !== undefined && interview >= today ? interview : undefined;
 }
 
 function requireDate(value: string, today: CalendarDate): CalendarDate {

@@ -15,7 +15,7 @@ import { interviewPhrase } from "../../../ui/progress/plan-phrases.ts";
 import { MARKS, isPlain } from "../../../ui/terminal/marks.ts";
 import { createStyle, type Style } from "../../../ui/terminal/style.ts";
 import { wrap } from "../../../ui/terminal/wrap.ts";
-import { nextLine } from "../step-text.ts";
+import { nextLine, withoutBrowser } from "../step-text.ts";
 import { GRID_WIDTH, planGrid } from "./plan-grid.ts";
 
 export interface ShownPlan extends Schedule {
@@ -120,7 +120,7 @@ function itemLines(
   const note = state === "done" ? ", done" : state === "moved" ? `, from day ${dayNumber(of)}` : "";
   const facts = `${board ?? command} (about ${minutes} min${note})`;
   if (kind === "cards") return [wrap(facts, width, `  ${mark} `, "      ")];
-  const details = board === undefined ? title : `${title}\nWithout a browser: ${command}`;
+  const details = board === undefined ? title : `${title}\n${withoutBrowser({ kind, command })}`;
   return [wrap(facts, width, `  ${mark} `, "      "), style.dim(wrap(details, width, "      "))];
 }
 

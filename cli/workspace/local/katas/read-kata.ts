@@ -19,6 +19,7 @@ import {
 import { budgetedRules } from "../../../../graders/practice/levels/budgeted-rules.ts";
 import { statementUpTo } from "../../../../graders/practice/levels/level-statement.ts";
 import { shownLevel } from "../../../../graders/practice/levels/shown-levels.ts";
+import { lessonBefore } from "../../../../graders/practice/plan/kata-lesson.ts";
 import { isGradedSource } from "../../../../graders/practice/record/graded-file.ts";
 import type { KataRecord } from "../../../../graders/practice/record/kata-record.ts";
 import { readLastReport } from "../../../../graders/practice/record/last-report.ts";
@@ -50,7 +51,10 @@ export async function readKata(ctx: Context, kata: KataOnDisk): Promise<OpenKata
   const { hints } = parseStatement(markdown);
   return {
     ...listedKata({ ...entry, record }),
-    chapter: chapterOf(ctx, entry),
+    chapter: chapterOf(
+      ctx,
+      kata.pack === undefined ? { ...entry, chapter: lessonBefore(ctx.root, entry) } : entry,
+    ),
     statement: prepareMarkdown(task.replace(/^# .*/, ""), paths.statement, pack?.namespace),
     stub: level === undefined ? stub : stubAtLevel(stub, levels, level),
     examples: openExamples(kata, level, `./${nameOf(slug)}.ts`),

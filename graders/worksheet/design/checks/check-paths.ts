@@ -160,7 +160,7 @@ function wrongWait({ hops }: Route, { waitsFor, neverWaitsFor }: Request): Fault
   );
   if (needless !== undefined)
     return gate(
-      `its caller waits for it to ${stepText(stepOf(needless))}: ${neverWaitsFor[stepOf(needless)]}. The arrow \`->>\` waits, and \`-)\` hands off`,
+      `its caller waits for it to ${stepText(stepOf(needless))}: ${neverWaitsFor[stepOf(needless)]}. Hand that work off without waiting`,
       needless,
     );
   const early = hops.find(

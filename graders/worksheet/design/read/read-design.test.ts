@@ -103,11 +103,11 @@ test("the steps say that every branch of an alt counts", () => {
   expect(stepsOf(judgeToy({ get }), "get")[2]).toBe("API calls Worker (its branch counts in full)");
 });
 
-test("a step that must not be waited for is told about the arrow", () => {
+test("a step that must not be waited for is told to hand off", () => {
   const getTask = { neverWaitsFor: { "write clicks": "it is slow" } };
   expect(
     outcomeOf({ getTask, get: "API->>DB: read rows\nAPI->>DB: write clicks [] async" }),
-  ).toContain("`-)` hands off");
+  ).toContain("Hand that work off without waiting");
 });
 
 test("a cache that nothing fills is named, instead of the read being called missing", () => {

@@ -42,7 +42,7 @@ export function weakLinks(chain: readonly Hop[], { request, hops }: Route): Faul
       return [];
     return verb === "send"
       ? ask(hop, "ack", "none stored")
-      : lost(`${from.name} hands off to ${to.name} with \`-)\`, and nobody waits for the result`);
+      : lost(`${from.name} hands off to ${to.name}, and nobody waits for the result`);
   });
   const failure = faults.find(({ isQuestion }) => isQuestion !== true);
   return failure === undefined ? faults : [failure];

@@ -15,13 +15,14 @@ import { capitalize, faultText, sentence } from "./write-probe.ts";
 /** How long the interviewer waits in silence: for a prediction, for a change, and for more of an answer. */
 const PATIENCE_MS = { prediction: 90_000, change: 240_000, moreTalk: 30_000 };
 const MAX_ESTIMATE_TRIES = 2;
+/** Units only: any example figure would be the answer to some estimate. */
 const FIGURES: Readonly<Record<Kind, string>> = {
-  count: "a count, such as 30 million",
-  ratio: "a ratio, such as 20",
-  rate: "a rate, such as 12K/s",
-  bytes: "a size, such as 35 GB",
-  bandwidth: "a bandwidth, such as 80 MB/s",
-  duration: "a time, such as 200 ms",
+  count: "a count, as a plain number",
+  ratio: "a ratio, as a plain number",
+  rate: "a rate, as a number per second",
+  bytes: "a size, with a unit such as MB, GB or TB",
+  bandwidth: "a bandwidth, with a unit such as MB/s or GB/s",
+  duration: "a time, with a unit such as ms, seconds or days",
 };
 const LETTER =
   /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|go with)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;

@@ -37,7 +37,7 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
     noteLines(event).map((line) => `${clockText(event.at)} ${line}`),
   );
   return [
-    { title: "Result", blocks: [resultText(session, score)] },
+    { title: "Result", blocks: [resultText(session, score), ...unscoredNote(exchanges)] },
     ...review,
     timePart(session),
     {
@@ -69,20 +69,38 @@ function resultText({ hints, at, drawings }: Session, score: RoundScore | undefi
     .join(" ");
 }
 
+/** Full points must not suggest that every question was answered well. */
+function unscoredNote(exchanges: readonly Exchange[]): string[] {
+  const discussed = exchanges.filter(({ probe }) => probe === undefined || probe.topic === "talk");
+  if (discussed.length === 0) return [];
+  const answered = discussed.filter(({ events }) =>
+    events.some((it) => it.kind === "note" || (it.kind === "turn" && it.speaker === "candidate")),
+  );
+  return [
+    `The points are for your sheet alone. Discussion questions are not scored, though a real interviewer would judge them: you gave an answer here to ${answered.length} of ${discussed.length}.`,
+  ];
+}
+
 function timePart({ events: [started], plan: replanned, usedMs, totalMs }: Session): ReportPart {
-  const row = (title: string, planned: number, used: number): string[] => [
+  const row = (
+    title: string,
+    planned: number,
+    used: number,
+    allowed: number = planned,
+  ): string[] => [
     title,
     clockText(planned),
     clockText(used),
-    used > planned ? clockText(used - planned) : "",
+    used > allowed ? clockText(used - allowed) : "",
   ];
   const plan = started?.kind === "started" ? started.plan : [];
   const rows = [
     ...plan.map(({ id, minutes }, at) =>
       row(
         titleOf(id),
-        Math.max(minutes, replanned[at]?.minutes ?? 0) * MINUTE_MS,
+        minutes * MINUTE_MS,
         usedMs.get(id) ?? 0,
+        Math.max(minutes, replanned[at]?.minutes ?? 0) * MINUTE_MS,
       ),
     ),
     row(
@@ -91,7 +109,13 @@ function timePart({ events: [started], plan: replanned, usedMs, totalMs }: Sessi
       [...usedMs.values()].reduce((sum, ms) => sum + ms, 0),
     ),
   ];
-  return { title: "Time", blocks: [{ head: ["section", "planned", "used", "over"], rows }] };
+  const notes = plan.some(({ minutes }, at) => (replanned[at]?.minutes ?? 0) > minutes)
+    ? ["Time that you saved went to later sections, and using it does not count as running over."]
+    : [];
+  return {
+    title: "Time",
+    blocks: [{ head: ["section", "planned", "used", "over"], rows }, ...notes],
+  };
 }
 
 function exchangeBlocks(
