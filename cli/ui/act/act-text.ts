@@ -19,6 +19,7 @@ import {
   spanText,
   unlistedText,
 } from "./act-facts.ts";
+import { shownNodes } from "./shown-nodes.ts";
 
 const BARS = "▁▂▃▄▅▆▇";
 const INDENT = " ".repeat(13);
@@ -71,19 +72,22 @@ function wrongRows({ wrongAnswers }: ActReport, failure: Failure | undefined): s
   );
 }
 
-/** One bar for each shard and replica, and for each quarter of a second on the hottest node. */
+/** Bars for the nodes of each part, and for the hottest node over time. */
 function loadRows({ nodes, hottest, series }: ActReport, style: Style): string[] {
   const bars = (loads: readonly number[]): string =>
     loads
       .map((load) => (load > 1 ? style.red("█") : BARS[Math.min(6, Math.floor(load * 7))]))
       .join("");
   const parts = [...new Set(nodes.map(({ part }) => part))].flatMap((part) => {
-    const loads = nodes.filter((node) => node.part === part).map(({ load }) => load);
+    const all = nodes.filter((node) => node.part === part);
+    const loads = shownNodes(all).map(({ load }) => load);
+    const sample =
+      loads.length < all.length ? ` (a sample of all ${all.length}, busiest first)` : "";
     const peak = Math.max(...loads);
     if (peak === 0) return [];
     const name = part === "db" ? "shards" : part === "replica" ? "replicas" : part;
     return loads.length > 2 && !isPlain()
-      ? `${name} ${bars(loads)}`
+      ? `${name} ${bars(loads)}${sample}`
       : `${name} ${percentText(peak)}`;
   });
   const peak = series.reduce((a, b) => (b.load > a.load ? b : a), { load: 0, atMs: 0 });

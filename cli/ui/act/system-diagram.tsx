@@ -3,6 +3,7 @@ import type { ActReport, Flow } from "../../../graders/index.ts";
 import { ChartFrame } from "../chart/chart-frame.tsx";
 import { round } from "../chart/plot.ts";
 import { percentText } from "./act-facts.ts";
+import { shownNodes } from "./shown-nodes.ts";
 import {
   BAR_HEIGHT,
   type Box,
@@ -121,7 +122,7 @@ function Part({ box: { part, flows, nodes, top, height }, act }: PartProps): Rea
         {percentText(busiest.load)}
         {hot && ", overloaded"}
       </text>
-      <LoadBars nodes={nodes} />
+      <LoadBars nodes={shownNodes(nodes)} />
       {flows.slice(0, MAX_LINES).map((flow, at) => {
         const y = 30 + BAR_HEIGHT + at * LINE_HEIGHT;
         const what = `${flow.origin}: ${flow.call.split(".")[1] ?? ""} ${flow.keys}`;

@@ -1,0 +1,11 @@
+import type { ActReport } from "../../../graders/index.ts";
+
+const MAX_BARS = 16;
+
+/** The nodes that get a bar. Too many are sampled evenly by rank, from the busiest to the idlest. */
+export function shownNodes(nodes: ActReport["nodes"]): ActReport["nodes"] {
+  if (nodes.length <= MAX_BARS) return nodes;
+  const ranked = nodes.toSorted((a, b) => b.load - a.load);
+  const stride = (nodes.length - 1) / (MAX_BARS - 1);
+  return Array.from({ length: MAX_BARS }, (_, at) => ranked[Math.round(at * stride)]!);
+}
