@@ -68,7 +68,7 @@ test("a failed act says where the load went and what the design can take; its to
     /Caused by +\d+% of shard \d+: db\.get link:\* from resolve, mostly link:\w+/,
   );
   expect(text).toMatch(
-    /At p99 +(resolve|remove)[^]*of them in line[^]*Holds at +\d+ visits to the link/,
+    /At p99 +(resolve|remove)[^]*of them in\s+line[^]*Holds at +\d+ visits to the link/,
   );
   const [, token = ""] = /--replay (\S+)/.exec(text) ?? [];
   const block = (report: string) => /✗ viral[^]*Replay/.exec(report)?.[0];
