@@ -7,5 +7,6 @@ export function shownNodes(nodes: ActReport["nodes"]): ActReport["nodes"] {
   if (nodes.length <= MAX_BARS) return nodes;
   const ranked = nodes.toSorted((a, b) => b.load - a.load);
   const stride = (nodes.length - 1) / (MAX_BARS - 1);
-  return Array.from({ length: MAX_BARS }, (_, at) => ranked[Math.round(at * stride)]!);
+  const ranks = Array.from({ length: MAX_BARS }, (_, at) => Math.round(at * stride));
+  return ranked.filter((_, rank) => ranks.includes(rank));
 }
