@@ -26,22 +26,22 @@ const SLOW = [
   ...readdirSync(new URL(E2E, import.meta.url))
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
     .map((file) => `${E2E}/${file}`),
-  "cli/flows/watch/watch-file.test.ts",
+  "cli/terminal/dialogues/watch/watch-file.test.ts",
   "cli/node-version.test.ts",
-  "graders/grading/grade/judge-budgets.test.ts",
-  "graders/grading/local/plain-vitest.test.ts",
-  "graders/grading/run/{contained-process,sandbox,static/honest,warm-spec}.test.ts",
+  "graders/katas/grading/grade/judge-budgets.test.ts",
+  "graders/katas/grading/local/plain-vitest.test.ts",
+  "graders/katas/grading/run/{contained-process,sandbox,static/honest,warm-spec}.test.ts",
   "graders/harness/sim/planted-bugs.test.ts",
-  "graders/practice/serve/{contract,log-and-provider,check/check-service}.test.ts",
-  "graders/worksheet/verify/verify-system.test.ts",
+  "graders/serve/{contract,log-and-provider,check/check-service}.test.ts",
+  "graders/designs/verify/verify-system.test.ts",
 ];
 
 /** These change or weigh their process, or mock a module. */
 const ISOLATED = [
-  "cli/site/stand-ins/parse-module.test.ts",
+  "cli/app/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
-  "graders/grading/grade/{busy-machine,slow-type-check}.test.ts",
-  "graders/grading/run/{measure-memory,run-spec}.test.ts",
+  "graders/katas/grading/grade/{busy-machine,slow-type-check}.test.ts",
+  "graders/katas/grading/run/{measure-memory,run-spec}.test.ts",
 ];
 
 // Many tests start real processes: a grade, a type check, the built CLI.

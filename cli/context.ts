@@ -1,4 +1,4 @@
-import { canonicalPath, PACKAGE_ROOT, type Context, type Output } from "../graders/index.ts";
+import { canonicalPath, PACKAGE_ROOT, type Context, type Output } from "../graders/katas/index.ts";
 
 /** Everything that a command needs from its environment, read once. */
 export interface CliContext extends Context {

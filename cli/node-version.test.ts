@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { loadKata, PACKAGE_ROOT } from "../graders/index.ts";
+import { loadKata, PACKAGE_ROOT } from "../graders/katas/index.ts";
 import { awkwardFolder, spawnCli } from "./dev/e2e/run-cli.ts";
 import { isSupportedNode } from "./node-version.ts";
 

@@ -1,13 +1,13 @@
 import { CommanderError } from "commander";
-import { withoutControls, KataError, EXIT, type ExitCode } from "../graders/index.ts";
-import { COMMANDS } from "./commands/table.ts";
+import { withoutControls, KataError, EXIT, type ExitCode } from "../graders/katas/index.ts";
+import { COMMANDS } from "./terminal/commands/table.ts";
 import type { CliContext } from "./context.ts";
-import { languageNotice } from "./language-notice.ts";
+import { languageNotice } from "./terminal/language-notice.ts";
 import { isSupportedNode, SUPPORTED_NODE } from "./node-version.ts";
-import { runProgram } from "./program.ts";
-import { withNpxHints } from "./ui/terminal/npx-hints.ts";
-import { createStyle } from "./ui/terminal/style.ts";
-import { wrap } from "./ui/terminal/wrap.ts";
+import { runProgram } from "./terminal/program.ts";
+import { withNpxHints } from "./terminal/io/npx-hints.ts";
+import { createStyle } from "./ui/text/style.ts";
+import { wrap } from "./ui/text/wrap.ts";
 
 export { createContext } from "./context.ts";
 

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "./content/catalog/paths.ts";
+import { PACKAGE_ROOT } from "./files/package-root.ts";
 
 /**
  * Proves that each lint rule can fail. fixtures/bad-imports is a small repository full of planted

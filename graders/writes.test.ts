@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { filesUnder, PACKAGE_ROOT } from "./content/catalog/paths.ts";
-import { withSlashes } from "./content/files/canonical-path.ts";
+import { filesUnder } from "./files/files-under.ts";
+import { PACKAGE_ROOT } from "./files/package-root.ts";
+import { withSlashes } from "./files/canonical-path.ts";
 
 /** The node:fs calls that can leave a file half written. */
 const DIRECT_WRITE =
@@ -10,10 +11,7 @@ const DIRECT_WRITE =
 
 /** The path prefixes that may write without `replaceFile`, grouped by reason. */
 const EXEMPT = {
-  "the two writers": [
-    "graders/content/files/replace-file.ts",
-    "graders/content/files/append-line.ts",
-  ],
+  "the two writers": ["graders/files/replace-file.ts", "graders/files/append-line.ts"],
   "tests, benchmarks and build steps": [
     "cli/dev/bench/",
     "cli/dev/e2e/",
@@ -22,20 +20,20 @@ const EXEMPT = {
     "cli/dev/build/",
   ],
   "only into a private scratch folder": [
-    "graders/grading/batch/grading-worker.ts",
+    "graders/katas/grading/batch/grading-worker.ts",
     "cli/dev/demo.ts",
-    "graders/grading/grade/requirements.ts",
-    "graders/content/mistakes/with-wrong-answers.ts",
-    "graders/grading/run/bench-plan.ts",
-    "graders/grading/run/run-examples.ts",
-    "graders/grading/run/typecheck.ts",
-    "graders/verify/mutants/check-survivor-memory.ts",
-    "graders/verify/repair/judge-repair.ts",
+    "graders/katas/grading/grade/requirements.ts",
+    "graders/katas/mistakes/with-wrong-answers.ts",
+    "graders/katas/grading/run/bench-plan.ts",
+    "graders/katas/grading/run/run-examples.ts",
+    "graders/katas/grading/run/typecheck.ts",
+    "graders/katas/verify/mutants/check-survivor-memory.ts",
+    "graders/katas/verify/repair/judge-repair.ts",
   ],
-  "only to the disk in a browser's memory": ["cli/site/stand-ins/node/fs.ts"],
+  "only to the disk in a browser's memory": ["cli/app/site/stand-ins/node/fs.ts"],
   "only to a channel or to stdout": [
     "graders/harness/host.ts",
-    "graders/grading/local/debug-setup.ts",
+    "graders/katas/grading/local/debug-setup.ts",
   ],
 };
 
@@ -49,6 +47,6 @@ test("every file that outlives a command is written by replaceFile or appendLine
     })
     .map((file) => withSlashes(relative(PACKAGE_ROOT, file)));
   const exempt = Object.values(EXEMPT).flat();
-  expect(writers).toContain("graders/content/files/replace-file.ts");
+  expect(writers).toContain("graders/files/replace-file.ts");
   expect(writers.filter((file) => !exempt.some((start) => file.startsWith(start)))).toEqual([]);
 });

@@ -10,9 +10,9 @@ import {
   mistakeAsModule,
   PACKAGE_ROOT,
   removeScratchFolder,
-} from "../../graders/index.ts";
+} from "../../graders/katas/index.ts";
 import { wantsColor } from "../context.ts";
-import { createStyle } from "../ui/terminal/style.ts";
+import { createStyle } from "../ui/text/style.ts";
 
 /*
  * `npm run demo`: starts and grades a real kata in a temporary folder, with the commands that a

@@ -1,9 +1,9 @@
-import { readBoard } from "../../graders/worksheet/board/read-board.ts";
-import { type AttributeName, ATTRIBUTES } from "../../graders/worksheet/definition/attributes.ts";
-import { keyEstimates } from "../../graders/worksheet/definition/key-estimates.ts";
-import { taskQuestions } from "../../graders/worksheet/interview/assisted/choice-questions.ts";
-import { openingQuestions } from "../../graders/worksheet/interview/opening-questions.ts";
-import type { Level } from "../../graders/worksheet/interview/session-event.ts";
+import { readBoard } from "../../graders/designs/edit/read-board.ts";
+import { type AttributeName, ATTRIBUTES } from "../../graders/designs/definition/attributes.ts";
+import { keyEstimates } from "../../graders/designs/definition/key-estimates.ts";
+import { taskQuestions } from "../../graders/rounds/design/assisted/choice-questions.ts";
+import { openingQuestions } from "../../graders/rounds/design/opening-questions.ts";
+import type { Level } from "../../graders/rounds/design/session-event.ts";
 import type { Round } from "./round.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 

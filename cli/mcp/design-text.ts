@@ -1,9 +1,9 @@
-import { fenceBody, lineAt } from "../../graders/worksheet/board/edit-lines.ts";
-import { readBoard } from "../../graders/worksheet/board/read-board.ts";
-import type { System } from "../../graders/worksheet/definition/system.ts";
-import { LETTERS } from "../../graders/worksheet/design/read/read-answers.ts";
-import { parseWorksheet } from "../../graders/worksheet/document/parse-worksheet.ts";
-import { writtenAnswer } from "../../graders/worksheet/interview/spoken-answers.ts";
+import { fenceBody, lineAt } from "../../graders/designs/edit/edit-lines.ts";
+import { readBoard } from "../../graders/designs/edit/read-board.ts";
+import type { System } from "../../graders/designs/definition/system.ts";
+import { LETTERS } from "../../graders/designs/read/read-answers.ts";
+import { parseWorksheet } from "../../graders/designs/document/parse-worksheet.ts";
+import { writtenAnswer } from "../../graders/rounds/design/spoken-answers.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
 /** What the candidate has put on a sheet, without the sheet's own instructions. */

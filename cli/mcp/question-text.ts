@@ -1,13 +1,10 @@
 import {
   type ChoiceQuestion,
   choiceQuestions,
-} from "../../graders/worksheet/interview/assisted/choice-questions.ts";
-import { gradeNow } from "../../graders/worksheet/interview/grade-round.ts";
-import {
-  type WeakPoint,
-  weakPoints,
-} from "../../graders/worksheet/interview/probes/weak-points.ts";
-import type { OpenProbe } from "../../graders/worksheet/interview/session.ts";
+} from "../../graders/rounds/design/assisted/choice-questions.ts";
+import { gradeNow } from "../../graders/rounds/design/grade-round.ts";
+import { type WeakPoint, weakPoints } from "../../graders/rounds/design/probes/weak-points.ts";
+import type { OpenProbe } from "../../graders/rounds/design/session.ts";
 import type { Round } from "./round.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 

@@ -1,5 +1,5 @@
-import { candidateText } from "../../graders/worksheet/interview/assisted/quotations.ts";
-import type { Session } from "../../graders/worksheet/interview/session.ts";
+import { candidateText } from "../../graders/rounds/design/assisted/quotations.ts";
+import type { Session } from "../../graders/rounds/design/session.ts";
 
 /** With the briefing, this stays under the size at which clients cut a result off. */
 const MAX_CHARACTERS = 30_000;

@@ -1,7 +1,7 @@
-import { readBoard } from "../../graders/worksheet/board/read-board.ts";
-import { keyEstimates } from "../../graders/worksheet/definition/key-estimates.ts";
-import type { Session } from "../../graders/worksheet/interview/session.ts";
-import { clockText, titleOf } from "../../graders/worksheet/interview/speech.ts";
+import { readBoard } from "../../graders/designs/edit/read-board.ts";
+import { keyEstimates } from "../../graders/designs/definition/key-estimates.ts";
+import type { Session } from "../../graders/rounds/design/session.ts";
+import { clockText, titleOf } from "../../graders/rounds/design/speech.ts";
 import type { Round } from "./round.ts";
 
 const MINUTE_MS = 60_000;

@@ -1,14 +1,11 @@
-import { atVersion } from "../../graders/index.ts";
-import { assistedTime } from "../../graders/worksheet/interview/assisted/assisted-time.ts";
-import { refusal } from "../../graders/worksheet/interview/assisted/refusal.ts";
-import { completeSheet } from "../../graders/worksheet/interview/grade-round.ts";
-import { stamp } from "../../graders/worksheet/interview/interviewer.ts";
-import type {
-  SessionEvent,
-  UntimedEvent,
-} from "../../graders/worksheet/interview/session-event.ts";
-import { Session } from "../../graders/worksheet/interview/session.ts";
-import { type SheetView, viewSheet } from "../../graders/worksheet/interview/sheet-view.ts";
+import { atVersion } from "../../graders/compat/worksheet-versions.ts";
+import { assistedTime } from "../../graders/rounds/design/assisted/assisted-time.ts";
+import { refusal } from "../../graders/rounds/design/assisted/refusal.ts";
+import { completeSheet } from "../../graders/rounds/design/grade-round.ts";
+import { stamp } from "../../graders/rounds/design/interviewer.ts";
+import type { SessionEvent, UntimedEvent } from "../../graders/rounds/design/session-event.ts";
+import { Session } from "../../graders/rounds/design/session.ts";
+import { type SheetView, viewSheet } from "../../graders/rounds/design/sheet-view.ts";
 import type { StoredRound } from "../workspace/api/rounds.ts";
 import type { Host } from "./tool.ts";
 

@@ -1,21 +1,21 @@
 import { z } from "zod";
-import type { Overrides } from "../../graders/worksheet/definition/assumption-values.ts";
-import type { System } from "../../graders/worksheet/definition/system.ts";
-import { calculate } from "../../graders/worksheet/design/calculate/calculation.ts";
-import { percent } from "../../graders/worksheet/design/calculate/use.ts";
-import { duration } from "../../graders/worksheet/design/checks/check-latency.ts";
-import { checkMachine } from "../../graders/worksheet/design/checks/check-machine.ts";
-import { planFor } from "../../graders/worksheet/design/plan-for.ts";
-import { subjectFor } from "../../graders/worksheet/design/subject-for.ts";
+import type { Overrides } from "../../graders/designs/definition/assumption-values.ts";
+import type { System } from "../../graders/designs/definition/system.ts";
+import { calculate } from "../../graders/designs/calculate/calculation.ts";
+import { percent } from "../../graders/designs/calculate/use.ts";
+import { duration } from "../../graders/designs/rules/capacity/check-latency.ts";
+import { checkMachine } from "../../graders/designs/rules/capacity/check-machine.ts";
+import { planFor } from "../../graders/designs/judge/plan-for.ts";
+import { subjectFor } from "../../graders/designs/judge/subject-for.ts";
 import {
   type BoxOutcome,
   type PathOutcome,
   type Scenario,
   whatIf,
-} from "../../graders/worksheet/design/what-if.ts";
-import { parseWorksheet } from "../../graders/worksheet/document/parse-worksheet.ts";
-import { readAssumptions } from "../../graders/worksheet/grading/estimates/own-assumptions.ts";
-import { refusal } from "../../graders/worksheet/interview/assisted/refusal.ts";
+} from "../../graders/designs/judge/what-if.ts";
+import { parseWorksheet } from "../../graders/designs/document/parse-worksheet.ts";
+import { readAssumptions } from "../../graders/designs/grading/estimates/own-assumptions.ts";
+import { refusal } from "../../graders/rounds/design/assisted/refusal.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
 const BoxNames = z.array(z.string().max(100)).max(20).exactOptional();

@@ -1,11 +1,11 @@
-import { isCoreKata } from "../../graders/practice/plan/most-asked.ts";
-import type { ListRow } from "../../graders/practice/status/kata-list.ts";
-import type { NextKata } from "../../graders/practice/status/next-kata.ts";
+import { isCoreKata } from "../../graders/study/plan/most-asked.ts";
+import type { ListRow } from "../../graders/study/status/kata-list.ts";
+import type { NextKata } from "../../graders/study/status/next-kata.ts";
 import type { CliContext } from "../context.ts";
-import { formatTable } from "./terminal/format-table.ts";
-import { MARKS } from "./terminal/marks.ts";
-import { createStyle, textWidth } from "./terminal/style.ts";
-import { wrap } from "./terminal/wrap.ts";
+import { formatTable } from "./text/format-table.ts";
+import { MARKS } from "./text/marks.ts";
+import { createStyle, textWidth } from "./text/style.ts";
+import { wrap } from "./text/wrap.ts";
 
 /**
  * All chapters on one screen: what is solved, and where to go on in each.

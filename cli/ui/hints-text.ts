@@ -1,7 +1,7 @@
-import type { KataOnDisk, Pack } from "../../graders/index.ts";
-import type { TakenHints } from "../../graders/practice/record/take-hints.ts";
+import type { KataOnDisk, Pack } from "../../graders/katas/index.ts";
+import type { TakenHints } from "../../graders/records/history/take-hints.ts";
 import type { CliContext } from "../context.ts";
-import { renderMarkdown } from "./terminal/markdown.ts";
+import { renderMarkdown } from "./text/markdown.ts";
 
 export function hintsText(
   { hints, total, remaining }: TakenHints,

@@ -1,13 +1,13 @@
-import { type Pack, plural } from "../../graders/index.ts";
-import { isCoreKata } from "../../graders/practice/plan/most-asked.ts";
-import { isByOlderSpec } from "../../graders/practice/record/kata-record.ts";
-import type { ListRow } from "../../graders/practice/status/kata-list.ts";
-import { type NextKata, nextCommand } from "../../graders/practice/status/next-kata.ts";
+import { type Pack, plural } from "../../graders/katas/index.ts";
+import { isCoreKata } from "../../graders/study/plan/most-asked.ts";
+import { isByOlderSpec } from "../../graders/records/history/kata-record.ts";
+import type { ListRow } from "../../graders/study/status/kata-list.ts";
+import { type NextKata, nextCommand } from "../../graders/study/status/next-kata.ts";
 import type { CliContext } from "../context.ts";
-import { padEnd } from "./terminal/fit.ts";
-import { isPlain, MARKS } from "./terminal/marks.ts";
-import { type Style, createStyle, textWidth } from "./terminal/style.ts";
-import { wrap } from "./terminal/wrap.ts";
+import { padEnd } from "./text/fit.ts";
+import { isPlain, MARKS } from "./text/marks.ts";
+import { type Style, createStyle, textWidth } from "./text/style.ts";
+import { wrap } from "./text/wrap.ts";
 
 /** Lists the katas by chapter: one line each, or two on a narrow terminal. */
 export function listTable(

@@ -1,9 +1,9 @@
 import { tmpdir } from "node:os";
-import { describeFileError } from "../content/files/describe-file-error.ts";
-import type { GradeReport } from "../content/model/grade-report.ts";
-import { KataError } from "../content/model/kata-error.ts";
-import { gradeBatch, type Batch } from "../grading/batch/grade-batch.ts";
-import { ideaHolds } from "../grading/judge/idea.ts";
+import { describeFileError } from "../files/describe-file-error.ts";
+import type { GradeReport } from "../model/grade-report.ts";
+import { KataError } from "../model/kata-error.ts";
+import { gradeBatch, type Batch } from "../katas/grading/batch/grade-batch.ts";
+import { ideaHolds } from "../katas/grading/judge/idea.ts";
 import type { Task } from "./plan-class.ts";
 import { finalReport, type Outcome, type ResultsFolder, type Stage } from "./results-folder.ts";
 

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { KataError } from "../content/model/kata-error.ts";
+import { KataError } from "../model/kata-error.ts";
 import type { ClassState } from "./class-state.ts";
 import { finalReport, ResultsFolder } from "./results-folder.ts";
 

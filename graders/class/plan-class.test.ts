@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { loadKata } from "../content/catalog/catalog.ts";
+import { loadKata } from "../katas/catalog/catalog.ts";
 import { folderWith } from "../fixtures/folder-with.ts";
 import { SOUND, TOYS } from "../fixtures/toys.ts";
 import { readSubmissions } from "./intake/read-submissions.ts";

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { referenceHash, specHash } from "../content/catalog/hash/spec-hash.ts";
-import type { Kata } from "../content/model/kata.ts";
-import { oneLine } from "../content/model/one-line.ts";
-import type { Sources } from "../grading/batch/grading-worker.ts";
+import { referenceHash, specHash } from "../katas/catalog/hash/spec-hash.ts";
+import type { Kata } from "../model/kata.ts";
+import { oneLine } from "../model/one-line.ts";
+import type { Sources } from "../katas/grading/batch/grading-worker.ts";
 import type { ClassState } from "./class-state.ts";
 import { distinctNames } from "./distinct-names.ts";
 import type { Submission } from "./intake/read-submissions.ts";

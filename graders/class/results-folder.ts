@@ -1,12 +1,12 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { describeFileError } from "../content/files/describe-file-error.ts";
-import { readInput } from "../content/files/read-input.ts";
-import { replaceFile } from "../content/files/replace-file.ts";
-import { GradeReport } from "../content/model/grade-report.ts";
-import { MAX_BYTES } from "../content/model/input-limits.ts";
-import { KataError } from "../content/model/kata-error.ts";
+import { describeFileError } from "../files/describe-file-error.ts";
+import { readInput } from "../files/read-input.ts";
+import { replaceFile } from "../files/replace-file.ts";
+import { GradeReport } from "../model/grade-report.ts";
+import { MAX_BYTES } from "../model/input-limits.ts";
+import { KataError } from "../model/kata-error.ts";
 import { ClassState } from "./class-state.ts";
 
 /** A grade is saved after each of its two stages, so that neither is repeated. */

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import { PACKAGE_ROOT } from "../content/catalog/paths.ts";
-import type { System } from "../worksheet/definition/system.ts";
+import { PACKAGE_ROOT } from "../files/package-root.ts";
+import type { System } from "../designs/definition/system.ts";
 
 const archives = new Map<string, ReadonlyMap<string, System>>();
 

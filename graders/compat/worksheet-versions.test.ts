@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../content/catalog/paths.ts";
-import { loadSystem } from "../worksheet/definition/load-system.ts";
-import type { System } from "../worksheet/definition/system.ts";
-import { createVariant } from "../worksheet/definition/variant.ts";
-import { parseWorksheet } from "../worksheet/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../worksheet/grading/grade-worksheet.ts";
-import { renderMarkdown } from "../worksheet/render/render-markdown.ts";
+import { PACKAGE_ROOT } from "../files/package-root.ts";
+import { loadSystem } from "../designs/definition/load-system.ts";
+import type { System } from "../designs/definition/system.ts";
+import { createVariant } from "../designs/definition/variant.ts";
+import { parseWorksheet } from "../designs/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../designs/grading/grade-worksheet.ts";
+import { renderMarkdown } from "../designs/render/render-markdown.ts";
 
 test("parts added to a definition count for new sheets, but not for stored ones", () => {
   const old = loadSystem(PACKAGE_ROOT, "twitter");

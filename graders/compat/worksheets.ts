@@ -1,4 +1,4 @@
-/* All that graders/worksheet may use of the sheet formats 1 and 2. */
+/* All that graders/designs may use of the sheet formats 1 and 2. */
 
 export { FORMAT_2 } from "./format-2/format-2.ts";
 export { checkWords } from "./keywords/check-words.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { PropertyRecord } from "../content/model/outcome.ts";
+import type { PropertyRecord } from "../model/outcome.ts";
 import { judge, meta } from "../fixtures/judge-property.ts";
 import { Check } from "./check.ts";
 import { close, equal, holds, throws, within } from "./violation.ts";

@@ -1,9 +1,4 @@
-import type {
-  CountBudget,
-  GrowthBudget,
-  MemoryBudget,
-  TimeBudget,
-} from "../content/model/bench.ts";
+import type { CountBudget, GrowthBudget, MemoryBudget, TimeBudget } from "../model/bench.ts";
 import type { CallCounter } from "./call-counter.ts";
 
 /** What a `setup` returns: the function to time, which is awaited only if `setup` is async. */

@@ -1,7 +1,7 @@
 import { describe, test } from "vitest";
-import { COPY_EXPORT } from "../content/model/copy-export.ts";
-import type { MutationPlan } from "../content/model/mutation.ts";
-import type { DeclaredProperty, SpecPlan } from "../content/model/outcome.ts";
+import { COPY_EXPORT } from "../model/copy-export.ts";
+import type { MutationPlan } from "../model/mutation.ts";
+import type { DeclaredProperty, SpecPlan } from "../model/outcome.ts";
 import { installAmbientGuard, withGuard, withoutGuard } from "./ambient-guard.ts";
 import { announceCalls } from "./announce-calls.ts";
 import { CallCounter } from "./call-counter.ts";

@@ -1,4 +1,4 @@
-import type { Failure, PropertyRecord } from "../content/model/outcome.ts";
+import type { Failure, PropertyRecord } from "../model/outcome.ts";
 import { HandlerError } from "../kit/sim/handler-error.ts";
 import { StepThrew, Violation, stringify } from "./violation.ts";
 

@@ -3,7 +3,7 @@ import { readSync, writeSync } from "node:fs";
 import { Writable } from "node:stream";
 
 /*
- * Everything that the harness takes from Node. The browser's version is cli/site/stand-ins/host.ts.
+ * Everything that the harness takes from Node. The browser's version is cli/app/site/stand-ins/host.ts.
  * Functions are captured here, before a subject can replace them.
  */
 

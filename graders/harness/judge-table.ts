@@ -1,4 +1,4 @@
-import type { Failure } from "../content/model/outcome.ts";
+import type { Failure } from "../model/outcome.ts";
 import { withGuard } from "./ambient-guard.ts";
 import { describeFailure } from "./describe-failure.ts";
 import { printed } from "./printed.ts";

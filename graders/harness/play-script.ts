@@ -1,4 +1,4 @@
-import type { Failure } from "../content/model/outcome.ts";
+import type { Failure } from "../model/outcome.ts";
 import { instantOf } from "./arbitraries/late.ts";
 import { StepThrew, Violation, stringify } from "./violation.ts";
 

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import type { PlannedSubject, PropertyRecord, SpecPlan } from "../content/model/outcome.ts";
+import type { PlannedSubject, PropertyRecord, SpecPlan } from "../model/outcome.ts";
 import { hash32 } from "../kit/hash32.ts";
 import { withGuard } from "./ambient-guard.ts";
 import { describeFailure } from "./describe-failure.ts";

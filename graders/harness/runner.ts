@@ -1,6 +1,6 @@
 import type fc from "fast-check";
-import type { ActReport, DeclaredAct } from "../content/model/act-report.ts";
-import type { DeclaredProperty } from "../content/model/outcome.ts";
+import type { ActReport, DeclaredAct } from "../model/act-report.ts";
+import type { DeclaredProperty } from "../model/outcome.ts";
 import type { Explained } from "./sim/explain-failure.ts";
 
 /** Makes a copy of the subject's module, with variables of its own. */

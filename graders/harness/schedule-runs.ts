@@ -1,4 +1,4 @@
-import type { PlannedSubject, SpecPlan } from "../content/model/outcome.ts";
+import type { PlannedSubject, SpecPlan } from "../model/outcome.ts";
 import type { Guard, Judge, RandomProperty, Runner, TableRow } from "./runner.ts";
 import { swarming } from "./swarm/swarm.ts";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../content/catalog/paths.ts";
+import { PACKAGE_ROOT } from "../files/package-root.ts";
 
 const SINK = JSON.stringify(join(PACKAGE_ROOT, "dist/graders/harness/sink.js"));
 

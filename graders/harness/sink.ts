@@ -1,8 +1,8 @@
-import type { HuntPlan, HuntRecord } from "../content/model/hunt.ts";
-import type { MutationRecord } from "../content/model/mutation.ts";
-import type { BenchPlan, BenchRecord } from "../content/model/bench.ts";
-import type { SpecPlan, SpecRecord } from "../content/model/outcome.ts";
-import type { RunnerRecord } from "../content/model/spec-job.ts";
+import type { HuntPlan, HuntRecord } from "../model/hunt.ts";
+import type { MutationRecord } from "../model/mutation.ts";
+import type { BenchPlan, BenchRecord } from "../model/bench.ts";
+import type { SpecPlan, SpecRecord } from "../model/outcome.ts";
+import type { RunnerRecord } from "../model/spec-job.ts";
 import { planWithoutGrader, readChannel, replaceConsole, writeChannel } from "./host.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { InputSurvey } from "../content/model/input-survey.ts";
+import type { InputSurvey } from "../model/input-survey.ts";
 import { type Around, intercept } from "./intercept.ts";
 import { hasMethods } from "./laws/caller-data.ts";
 import { isCrowdCall } from "./scripts/play-crowd.ts";

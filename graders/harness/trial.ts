@@ -1,4 +1,4 @@
-import type { PropertyRecord } from "../content/model/outcome.ts";
+import type { PropertyRecord } from "../model/outcome.ts";
 
 /** The result of a trial. */
 export type Judged = Pick<

@@ -1,5 +1,5 @@
-import type { Baseline, Coverage, MutantFate, MutationPlan } from "../content/model/mutation.ts";
-import type { SpecPlan } from "../content/model/outcome.ts";
+import type { Baseline, Coverage, MutantFate, MutationPlan } from "../model/mutation.ts";
+import type { SpecPlan } from "../model/outcome.ts";
 import { MutantSwitch } from "./mutant-switch.ts";
 import { runProperty } from "./run-property.ts";
 import type { Runner } from "./runner.ts";

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import type { Failure } from "../content/model/outcome.ts";
+import type { Failure } from "../model/outcome.ts";
 import { deepEqual } from "./deep-equal.ts";
 import { isErrorNamed } from "./error-names.ts";
 

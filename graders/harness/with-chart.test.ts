@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Failure } from "../content/model/outcome.ts";
+import { Failure } from "../model/outcome.ts";
 import { judge, meta } from "../fixtures/judge-property.ts";
 import { within } from "./violation.ts";
 import { withChart, type Plot } from "./with-chart.ts";

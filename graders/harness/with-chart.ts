@@ -1,4 +1,4 @@
-import type { ChartPanel, ChartSeries } from "../content/model/time-chart.ts";
+import type { ChartPanel, ChartSeries } from "../model/time-chart.ts";
 import { Violation } from "./violation.ts";
 
 const ROLES = ["given", "yours", "expected", "limit"] as const;

@@ -1,18 +1,18 @@
 import { type ComponentType, lazy, type ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { NotFound } from "../controls/not-found.tsx";
-import { Routes as TodayRoutes } from "../today/routes.tsx";
+import { Routes as TodayRoutes } from "../pages/today/routes.tsx";
 import { NO_ADDRESS } from "./deferred-router.tsx";
 
 /** Each loads on its first visit. Today is the first page, so it comes with the shell. */
 const SECTIONS = [
-  section(/^\/lessons\b/, () => import("../lessons/routes.tsx")),
-  section(/^\/(katas|scaling)\b/, () => import("../katas/routes.tsx")),
-  section(/^\/(designs|rounds)\b/, () => import("../designs/routes.tsx")),
-  section(/^\/cards\b/, () => import("../cards/routes.tsx")),
-  section(/^\/progress\b/, () => import("../progress/routes.tsx")),
-  section(/^\/storage\b/, () => import("../storage/routes.tsx")),
-  section(/^\/manual\b/, () => import("../manual/routes.tsx")),
+  section(/^\/lessons\b/, () => import("../pages/lessons/routes.tsx")),
+  section(/^\/(katas|scaling)\b/, () => import("../pages/katas/routes.tsx")),
+  section(/^\/(designs|rounds)\b/, () => import("../pages/designs/routes.tsx")),
+  section(/^\/cards\b/, () => import("../pages/cards/routes.tsx")),
+  section(/^\/progress\b/, () => import("../pages/progress/routes.tsx")),
+  section(/^\/storage\b/, () => import("../pages/storage/routes.tsx")),
+  section(/^\/manual\b/, () => import("../pages/manual/routes.tsx")),
 ];
 
 export function Pages(): ReactElement {

@@ -1,6 +1,6 @@
-import { decodeWorksheet } from "../../../graders/worksheet/document/decode-worksheet.ts";
-import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
-import { MAX_BYTES } from "../../../graders/content/model/input-limits.ts";
+import { decodeWorksheet } from "../../../graders/designs/document/decode-worksheet.ts";
+import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { MAX_BYTES } from "../../../graders/model/input-limits.ts";
 import { PAGE } from "./page.ts";
 
 declare global {

@@ -1,8 +1,8 @@
 import { useMemo, useState } from "react";
-import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
-import { roundSheet } from "../../../graders/worksheet/interview/round-sheet.ts";
-import type { SessionEvent } from "../../../graders/worksheet/interview/session-event.ts";
-import { startSession } from "../../../graders/worksheet/interview/start-session.ts";
+import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { roundSheet } from "../../../graders/rounds/design/round-sheet.ts";
+import type { SessionEvent } from "../../../graders/rounds/design/session-event.ts";
+import { startSession } from "../../../graders/rounds/design/start-session.ts";
 import { LiveRound } from "../whiteboard/interview/live-round.ts";
 import type { Choices } from "../whiteboard/interview/round-choices.tsx";
 import type { Sheet } from "../whiteboard/state/use-sheet.ts";

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { chromium, type Page } from "playwright-core";
-import { median } from "../../../graders/grading/judge/statistics.ts";
+import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import {
   BUILT,
   loadKata,
@@ -12,7 +12,7 @@ import {
   mistakeAsModule,
   PACKAGE_ROOT,
   removeScratchFolder,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 import { findChromium } from "../find-chromium.ts";
 import { timeExamples } from "./time-examples.ts";
 

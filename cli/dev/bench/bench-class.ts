@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
-import { BUILT, loadKata, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { BUILT, loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 import { writeSampleClass } from "./sample-class.ts";
 
 /*

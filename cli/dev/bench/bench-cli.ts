@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { BUILT, findKata, PACKAGE_ROOT } from "../../../graders/index.ts";
-import { historyFile } from "../../../graders/practice/record/history-file.ts";
+import { BUILT, findKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { historyFile } from "../../../graders/records/history/history-file.ts";
 
 /*
  * `npm run bench:cli`: command latency, as ratios to a baseline that is measured in the same

@@ -1,13 +1,13 @@
-import { MAX_COUNT } from "../../../graders/content/model/input-limits.ts";
-import { median } from "../../../graders/grading/judge/statistics.ts";
-import { PACKAGE_ROOT } from "../../../graders/index.ts";
-import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
-import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
-import type { System } from "../../../graders/worksheet/definition/system.ts";
-import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
-import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
-import { renderMarkdown } from "../../../graders/worksheet/render/render-markdown.ts";
+import { MAX_COUNT } from "../../../graders/model/input-limits.ts";
+import { median } from "../../../graders/katas/grading/judge/statistics.ts";
+import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import { loadSystem } from "../../../graders/designs/definition/load-system.ts";
+import type { System } from "../../../graders/designs/definition/system.ts";
+import { createVariant } from "../../../graders/designs/definition/variant.ts";
+import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/designs/grading/grade-worksheet.ts";
+import { renderMarkdown } from "../../../graders/designs/render/render-markdown.ts";
 
 /* `npm run bench:designs`: the time to read and grade each answer sheet, and ever larger designs. */
 const RUNS = 21;

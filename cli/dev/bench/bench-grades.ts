@@ -2,14 +2,14 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { median } from "../../../graders/grading/judge/statistics.ts";
+import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import {
   BUILT,
   findKatas,
   type GradeReport,
   loadKataAt,
   PACKAGE_ROOT,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 import { timeExamples } from "./time-examples.ts";
 
 /*

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
-import { BUILT, findKata, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { BUILT, findKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 
 /*
  * `npm run bench:peers [slug…]`: compares our fastest solutions (the file in alt/ tagged `@fastest`,

@@ -2,8 +2,14 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { median } from "../../../graders/grading/judge/statistics.ts";
-import { BUILT, findKatas, loadKataAt, PACKAGE_ROOT, replaceFile } from "../../../graders/index.ts";
+import { median } from "../../../graders/katas/grading/judge/statistics.ts";
+import {
+  BUILT,
+  findKatas,
+  loadKataAt,
+  PACKAGE_ROOT,
+  replaceFile,
+} from "../../../graders/katas/index.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { withSite } from "../site/with-site.ts";
 

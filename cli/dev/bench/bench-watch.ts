@@ -8,8 +8,8 @@ import {
   loadKata,
   mistakeAsModule,
   PACKAGE_ROOT,
-} from "../../../graders/index.ts";
-import { median } from "../../../graders/grading/judge/statistics.ts";
+} from "../../../graders/katas/index.ts";
+import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import { timeExamples } from "./time-examples.ts";
 
 /*

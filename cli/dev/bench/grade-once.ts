@@ -2,7 +2,13 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { BUILT, findKatas, loadKataAt, PACKAGE_ROOT, type Kata } from "../../../graders/index.ts";
+import {
+  BUILT,
+  findKatas,
+  loadKataAt,
+  PACKAGE_ROOT,
+  type Kata,
+} from "../../../graders/katas/index.ts";
 
 /** The parts of a grade that the benchmarks read. */
 export interface Graded {

@@ -1,4 +1,4 @@
-import { readMistakes, withWrongAnswers } from "../../../graders/index.ts";
+import { readMistakes, withWrongAnswers } from "../../../graders/katas/index.ts";
 import { gradeOnce, simulationKatas } from "./grade-once.ts";
 
 const SEEDS = 10;

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Kata, nameOf, readMistakes } from "../../../graders/index.ts";
+import { type Kata, nameOf, readMistakes } from "../../../graders/katas/index.ts";
 
 /** Picks each student's answer: a right one or, with `withMistakes`, right and wrong ones in turn. */
 function answersOf(kata: Kata, withMistakes: boolean): (student: number) => string {

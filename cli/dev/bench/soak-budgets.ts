@@ -7,7 +7,7 @@ import {
   PACKAGE_ROOT,
   type BudgetResult,
   type GradeReport,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 
 /*
  * `npm run soak:budgets [grades] [time|growth|count|memory] [idle|busy]`: full grades of attempts

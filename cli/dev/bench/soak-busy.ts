@@ -8,7 +8,7 @@ import {
   PACKAGE_ROOT,
   removeScratchFolder,
   type GradeReport,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 
 /*
  * `npm run soak:busy [slug…]`: grades every reference alongside twelve busy processes. A grade may be

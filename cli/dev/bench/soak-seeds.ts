@@ -1,4 +1,4 @@
-import { findKatas, loadKataAt, PACKAGE_ROOT, runSubjects } from "../../../graders/index.ts";
+import { findKatas, loadKataAt, PACKAGE_ROOT, runSubjects } from "../../../graders/katas/index.ts";
 
 /*
  * `npm run soak:seeds [seeds [slug…]]`: runs each spec on its reference with many seeds. Every full grade

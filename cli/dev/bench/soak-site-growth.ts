@@ -7,7 +7,7 @@ import {
   loadKataAt,
   PACKAGE_ROOT,
   readMistakes,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { withSite } from "../site/with-site.ts";
 

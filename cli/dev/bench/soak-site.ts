@@ -1,4 +1,4 @@
-import { findKatas, loadKataAt, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { findKatas, loadKataAt, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 import { compareGrades, type Comparison } from "../site/compare-grades.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { withSite } from "../site/with-site.ts";

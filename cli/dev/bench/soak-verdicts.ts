@@ -8,7 +8,7 @@ import {
   mistakeAsModule,
   PACKAGE_ROOT,
   type GradeReport,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 
 /*
  * `npm run soak:verdicts [grades [slug…]]`: grades one accepted and one rejected attempt of the first

@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { dependencyDir } from "../../../graders/content/catalog/paths.ts";
-import { loadKata, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { dependencyDir } from "../../../graders/katas/catalog/paths.ts";
+import { loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 
 /** The unit of every wait: how many ms `vitest run` takes on lru-cache's example tests. */
 export function timeExamples(): number {

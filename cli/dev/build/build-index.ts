@@ -1,6 +1,7 @@
-import { catalogEntry, findKatas, loadKataAt } from "../../../graders/content/catalog/catalog.ts";
-import { PACKAGE_ROOT, indexFile } from "../../../graders/content/catalog/paths.ts";
-import { replaceFile } from "../../../graders/content/files/replace-file.ts";
+import { catalogEntry, findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { indexFile } from "../../../graders/katas/catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { replaceFile } from "../../../graders/files/replace-file.ts";
 
 /** Build step: writes the index that `kata list` reads. Fails the build when a manifest is invalid. */
 const entries = findKatas(PACKAGE_ROOT).map((place) =>

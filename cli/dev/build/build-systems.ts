@@ -1,13 +1,13 @@
 import { gzipSync } from "node:zlib";
-import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
-import { replaceFile } from "../../../graders/content/files/replace-file.ts";
-import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
-import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { replaceFile } from "../../../graders/files/replace-file.ts";
+import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import { loadSystem } from "../../../graders/designs/definition/load-system.ts";
 import {
   type CheckedSystem,
   checkedFile,
   hashSources,
-} from "../../../graders/worksheet/definition/open-system.ts";
+} from "../../../graders/designs/definition/open-system.ts";
 
 /** Build step: validates the worksheet definitions, so that rendering does not have to. */
 for (const [slug, source] of findSystems(PACKAGE_ROOT)) {

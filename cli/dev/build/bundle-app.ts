@@ -10,7 +10,7 @@ const OUT = "dist/app";
 
 const { output } = await build({
   ...FOR_BROWSERS,
-  input: ["cli/app/main.tsx", "cli/site/page/site.tsx"],
+  input: ["cli/app/main.tsx", "cli/app/site/page/site.tsx"],
   output: { dir: OUT, minify: true, comments: false },
 });
 const missing = output

@@ -37,7 +37,7 @@ const { output } = await build({
   resolve: { mainFields: ["module", "main"] },
   transform: { define: { "process.env.NODE_ENV": '"production"' } },
   external: (id, importer = "") => !isBundled(id, importer),
-  // Otherwise one import from graders/index.ts would load all that it exports.
+  // Otherwise one import from graders/katas/index.ts would load all that it exports.
   treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
   preserveEntrySignatures: "allow-extension",
   output: {

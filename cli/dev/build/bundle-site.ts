@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { build, type InputOptions, type OutputOptions, type RolldownOutput } from "rolldown";
-import { FRAME_SCRIPT } from "../../site/sandbox/frame-page.ts";
+import { FRAME_SCRIPT } from "../../app/site/sandbox/frame-page.ts";
 import { packageFolder, writeNotices } from "./bundled-packages.ts";
 import { compressFile } from "./compress-file.ts";
 import { NODE_ONLY, standIns } from "./site-stand-ins.ts";
@@ -14,7 +14,7 @@ import { NODE_ONLY, standIns } from "./site-stand-ins.ts";
 const OUT = "dist/site";
 const IMPORT = /\b(?:from|import\(?)["`]([^"`]+)["`]/g;
 
-const engine = await bundle("cli/site/engine/main.ts", {
+const engine = await bundle("cli/app/site/engine/main.ts", {
   entryFileNames: "engine.js",
   chunkFileNames: "engine-[hash].js",
   // Otherwise the first page would need fifty files. The second loads only once the disk is mounted.
@@ -30,16 +30,19 @@ const engine = await bundle("cli/site/engine/main.ts", {
   },
 });
 const sandbox = await bundle(
-  "cli/site/sandbox/main.ts",
+  "cli/app/site/sandbox/main.ts",
   // Failures name the classes of errors.
   { entryFileNames: "sandbox.js", format: "iife", codeSplitting: false, keepNames: true },
   // fast-check says that it has none, but the worker imports it to make it capture the timers.
   { treeshake: { moduleSideEffects: () => true } },
 );
 compressFile(`${OUT}/sandbox.js`);
-await bundle("cli/site/service-worker.ts", { entryFileNames: "service-worker.js", format: "iife" });
+await bundle("cli/app/site/service-worker.ts", {
+  entryFileNames: "service-worker.js",
+  format: "iife",
+});
 writeNotices(OUT, [...engine.output, ...sandbox.output]);
-const page = readFileSync("cli/site/page/index.html", "utf8");
+const page = readFileSync("cli/app/site/page/index.html", "utf8");
 writeFileSync(`${OUT}/index.html`, page.replace("POLICY", policy()));
 
 async function bundle(

@@ -5,10 +5,10 @@ import { writeNotices } from "./bundled-packages.ts";
  * Build step: replaces the compiled spec worker and its runner with a few files that include the
  * harness, the kit and their packages.
  */
-const DIR = "dist/graders/grading/run";
+const DIR = "dist/graders/katas/grading/run";
 
 const { output } = await build({
-  input: "graders/grading/run/spec-worker.ts",
+  input: "graders/katas/grading/run/spec-worker.ts",
   platform: "node",
   // fast-check says that it has none, but the worker imports it to make it capture the timers.
   treeshake: { moduleSideEffects: () => true },

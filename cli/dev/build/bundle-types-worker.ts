@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type RolldownOutput } from "rolldown";
-import { ATTEMPT_GLOBALS, BUILT } from "../../../graders/content/catalog/paths.ts";
-import { withSlashes } from "../../../graders/content/files/canonical-path.ts";
+import { ATTEMPT_GLOBALS, BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { withSlashes } from "../../../graders/files/canonical-path.ts";
 
 const STANDARD_LIBRARY = /^lib\.(es5|es201\d|es202[0-3]|decorators)\.(.+\.)?d\.ts$/;
 
@@ -15,7 +15,7 @@ export function bundleTypesWorker(dir: string): Promise<RolldownOutput> {
   ];
   writeFileSync(join(dir, "declarations.json"), JSON.stringify(declarations));
   return build({
-    input: "cli/app/katas/editor/types-worker.ts",
+    input: "cli/app/pages/katas/editor/types-worker.ts",
     platform: "browser",
     // Tree shaking and compression take seconds on the compiler, and save little.
     treeshake: false,

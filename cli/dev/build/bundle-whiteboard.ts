@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { build } from "rolldown";
-import { PAGE_SCRIPT, PAGE_STYLE } from "../../commands/design/page/page-assets.ts";
+import { PAGE_SCRIPT, PAGE_STYLE } from "../../terminal/commands/design/page/page-assets.ts";
 import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
 import { licenseNotices } from "./bundled-packages.ts";
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { RolldownOutput } from "rolldown";
-import { withSlashes } from "../../../graders/content/files/canonical-path.ts";
+import { withSlashes } from "../../../graders/files/canonical-path.ts";
 
 /** Writes the licenses of the packages that a bundle includes into its folder. */
 export function writeNotices(dir: string, output: RolldownOutput["output"]): void {

@@ -1,14 +1,14 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { build } from "rolldown";
-import { findKatas, loadKataAt } from "../../../graders/content/catalog/catalog.ts";
-import { referenceHash, specHash } from "../../../graders/content/catalog/hash/spec-hash.ts";
-import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { referenceHash, specHash } from "../../../graders/katas/catalog/hash/spec-hash.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import {
   PREBUILT_BENCHES,
   PREBUILT_INDEX,
   sourceKey,
-} from "../../../graders/content/catalog/prebuilt.ts";
-import { bundlerOptions } from "../../../graders/grading/run/bundle.ts";
+} from "../../../graders/katas/catalog/prebuilt.ts";
+import { bundlerOptions } from "../../../graders/katas/grading/run/bundle.ts";
 
 /*
  * Build step: hashes each kata and bundles its bench, which would otherwise be most of the time

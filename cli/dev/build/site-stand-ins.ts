@@ -3,36 +3,36 @@ import { basename, dirname, resolve } from "node:path";
 import type { Plugin } from "rolldown";
 import { parseSync } from "rolldown/utils";
 
-const FOLDER = resolve("cli/site/stand-ins");
+const FOLDER = resolve("cli/app/site/stand-ins");
 
 /** The modules that the static site replaces. Each stand-in has the same file name. */
 const REPLACED_MODULES: readonly string[] = [
   // Where a spec runs.
   "graders/harness/host.ts",
-  "graders/grading/run/start-worker.ts",
-  "graders/grading/run/module-loader.ts",
-  "graders/grading/run/with-copiers.ts",
-  "graders/grading/run/source-locations.ts",
-  "graders/grading/run/optimize-less.ts",
-  "graders/grading/run/protections.ts",
-  "graders/grading/grade/environment.ts",
+  "graders/katas/grading/run/start-worker.ts",
+  "graders/katas/grading/run/module-loader.ts",
+  "graders/katas/grading/run/with-copiers.ts",
+  "graders/katas/grading/run/source-locations.ts",
+  "graders/katas/grading/run/optimize-less.ts",
+  "graders/katas/grading/run/protections.ts",
+  "graders/katas/grading/grade/environment.ts",
   // Where a bench runs.
-  "graders/grading/run/measure-budgets.ts",
-  "graders/grading/run/stopwatch.ts",
+  "graders/katas/grading/run/measure-budgets.ts",
+  "graders/katas/grading/run/stopwatch.ts",
   // Native programs.
-  "graders/grading/run/run-compiler.ts",
-  "graders/grading/run/static/parse-module.ts",
-  "graders/grading/run/to-javascript.ts",
+  "graders/katas/grading/run/run-compiler.ts",
+  "graders/katas/grading/run/static/parse-module.ts",
+  "graders/katas/grading/run/to-javascript.ts",
   // What the export has done ahead.
-  "graders/content/catalog/prebuilt.ts",
-  "graders/content/catalog/hash/code-hash.ts",
-  "graders/content/catalog/packs/pack-index.ts",
+  "graders/katas/catalog/prebuilt.ts",
+  "graders/katas/catalog/hash/code-hash.ts",
+  "graders/katas/catalog/packs/pack-index.ts",
   "graders/compat/frozen-systems.ts",
-  "cli/flows/packs/require-proof.ts",
+  "cli/workspace/katas/require-proof.ts",
   "cli/workspace/local/describe-system.ts",
   // Files that name paths on a machine.
-  "graders/practice/packs/register-pack.ts",
-  "graders/practice/workspace/editor-settings.ts",
+  "graders/records/packs/register-pack.ts",
+  "graders/records/attempts/editor-settings.ts",
 ];
 
 const NODE_MODULES: Readonly<Record<string, string>> = {

@@ -5,8 +5,8 @@ import {
   type Kata,
   loadKataAt,
   PACKAGE_ROOT,
-} from "../../../graders/index.ts";
-import { readVerdicts } from "../../../graders/verify/verdicts/verdict-file.ts";
+} from "../../../graders/katas/index.ts";
+import { readVerdicts } from "../../../graders/katas/verify/verdicts/verdict-file.ts";
 import { chooseChecks } from "./choose-checks.ts";
 import { verifyFresh } from "./verify-fresh.ts";
 

@@ -1,12 +1,12 @@
-import { slugOfPath } from "../../../graders/content/catalog/paths.ts";
+import { slugOfPath } from "../../../graders/katas/catalog/paths.ts";
 import {
   baseCommit,
   changedFiles,
   recentlyChangedFiles,
-} from "../../../graders/grading/run/git.ts";
-import { findKatas } from "../../../graders/index.ts";
-import { isEngineFile } from "../../../graders/verify/engine.ts";
-import { slugsTouched } from "../../../graders/verify/slugs-changed.ts";
+} from "../../../graders/katas/grading/run/git.ts";
+import { findKatas } from "../../../graders/katas/index.ts";
+import { isEngineFile } from "../../../graders/katas/verify/engine.ts";
+import { slugsTouched } from "../../../graders/katas/verify/slugs-changed.ts";
 
 /** What a change can affect, according to git. */
 export interface Checks {

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { BUILT, PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
-import { EXIT } from "../../../graders/index.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { EXIT } from "../../../graders/katas/index.ts";
 
 export type Result = "passed" | "failed" | "not measured" | "out of time";
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { format } from "prettier";
-import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
-import { capacityTable } from "../../../graders/worksheet/render/capacity-table.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { capacityTable } from "../../../graders/designs/render/capacity-table.ts";
 
 const PAGE = "reference/capacities.md";
 const TABLE = /(?<=<!-- capacities:begin.*-->)[^]*(?=<!-- capacities:end)/;

@@ -1,7 +1,7 @@
 import { format } from "prettier";
-import type { CommandEntry } from "../../commands/command-entry.ts";
-import { COMMANDS } from "../../commands/table.ts";
-import { type CommandOption, GLOBAL_OPTIONS } from "../../commands/usage.ts";
+import type { CommandEntry } from "../../terminal/commands/command-entry.ts";
+import { COMMANDS } from "../../terminal/commands/table.ts";
+import { type CommandOption, GLOBAL_OPTIONS } from "../../terminal/commands/usage.ts";
 
 /** The reference of the commands: its path under docs/, and its text. */
 export async function commandsPage(): Promise<[string, string]> {
@@ -10,7 +10,7 @@ export async function commandsPage(): Promise<[string, string]> {
   );
   const text = [
     "# Commands",
-    "<!-- Generated from the usage.ts files in cli/commands by `npm run build && npm run docs`. -->",
+    "<!-- Generated from the usage.ts files in cli/terminal/commands by `npm run build && npm run docs`. -->",
     "Run `kata` by itself to see your next step, or add `--help` to any command. " +
       "An argument in `<angle brackets>` is required, and an argument in `[square brackets]` is optional. " +
       "A slug is the short name of a kata, as the [catalog](catalog.md) shows it. " +

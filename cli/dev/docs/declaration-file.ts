@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseSync } from "rolldown/utils";
-import { withLf } from "../../../graders/content/files/line-endings.ts";
-import type { Node, Program } from "../../../graders/grading/run/static/syntax.ts";
+import { withLf } from "../../../graders/files/line-endings.ts";
+import type { Node, Program } from "../../../graders/katas/grading/run/static/syntax.ts";
 
 /** What a name stands for. An overloaded function has several statements. */
 export interface Declaration {

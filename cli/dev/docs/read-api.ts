@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { withSlashes } from "../../../graders/content/files/canonical-path.ts";
-import { withLf } from "../../../graders/content/files/line-endings.ts";
-import type { Node } from "../../../graders/grading/run/static/syntax.ts";
+import { withSlashes } from "../../../graders/files/canonical-path.ts";
+import { withLf } from "../../../graders/files/line-endings.ts";
+import type { Node } from "../../../graders/katas/grading/run/static/syntax.ts";
 import {
   type Declaration,
   DeclarationFile,

@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
-import { withLf } from "../../../graders/content/files/line-endings.ts";
-import { saveFile } from "../../../graders/content/files/save-file.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { withLf } from "../../../graders/files/line-endings.ts";
+import { saveFile } from "../../../graders/files/save-file.ts";
 import { capacitiesPage } from "./capacities-page.ts";
 import { commandsPage } from "./commands-page.ts";
 import { drawPictures } from "./pictures/draw-pictures.ts";

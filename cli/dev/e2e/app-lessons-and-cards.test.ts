@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { readMilestones } from "../../../graders/practice/record/milestones.ts";
-import { readReviews } from "../../../graders/practice/schedule/review-log.ts";
+import { readMilestones } from "../../../graders/records/history/milestones.ts";
+import { readReviews } from "../../../graders/study/cards/review-log.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { openApp } from "./opened-app.ts";
 import { seriousFaults } from "./serious-faults.ts";

@@ -1,9 +1,9 @@
 import { parse } from "csv-parse/sync";
 import { beforeEach, expect, test } from "vitest";
-import { lessonOf } from "../../../graders/practice/plan/most-asked.ts";
-import type { Rating } from "../../../graders/practice/schedule/rate-attempt.ts";
-import { rateCard, undoRating } from "../../../graders/practice/schedule/rate-card.ts";
-import { readReviews } from "../../../graders/practice/schedule/review-log.ts";
+import { lessonOf } from "../../../graders/study/plan/most-asked.ts";
+import type { Rating } from "../../../graders/study/cards/rate-attempt.ts";
+import { rateCard, undoRating } from "../../../graders/study/cards/rate-card.ts";
+import { readReviews } from "../../../graders/study/cards/review-log.ts";
 import { Candidate } from "./candidate.ts";
 import { LiveCli } from "./live-cli.ts";
 

@@ -3,13 +3,13 @@ import { rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { GitRepository } from "../../../graders/fixtures/git-repository.ts";
-import { loadKata, PACKAGE_ROOT, specHash } from "../../../graders/index.ts";
+import { loadKata, PACKAGE_ROOT, specHash } from "../../../graders/katas/index.ts";
 
 /** A built clone of kata with one or two real katas. */
 class Clone extends GitRepository {
   constructor(...katas: string[]) {
     super({ ".gitignore": "dist\nnode_modules\n.kata\n" });
-    this.copy(".ci", "dist", "graders/compat", "katas/RULES.md", "package.json");
+    this.copy(".ci", "dist", "graders/katas/catalog/hash", "katas/RULES.md", "package.json");
     this.copy("templates/attempt", "templates/plan");
     for (const kata of katas) this.copyKata(kata);
     symlinkSync(join(PACKAGE_ROOT, "node_modules"), join(this.root, "node_modules"), "junction");
@@ -23,7 +23,7 @@ class Clone extends GitRepository {
     this.copy(`graders/${module}.ts`);
     this.edit(`graders/${module}.ts`, from, to);
     this.edit(`dist/graders/${module}.js`, from, to);
-    this.edit("dist/graders/grading/run/spec-runner.js", from, to);
+    this.edit("dist/graders/katas/grading/run/spec-runner.js", from, to);
   }
 
   ci() {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { filesUnder, PACKAGE_ROOT } from "../../../graders/index.ts";
-import { COMMANDS } from "../../commands/table.ts";
+import { filesUnder, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { COMMANDS } from "../../terminal/commands/table.ts";
 import { Candidate } from "./candidate.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { TOYS } from "./tally-folder.ts";

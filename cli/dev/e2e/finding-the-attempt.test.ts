@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, loadKata } from "../../../graders/index.ts";
+import { PACKAGE_ROOT, loadKata } from "../../../graders/katas/index.ts";
 import { Candidate } from "./candidate.ts";
 import { runCli } from "./run-cli.ts";
 

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
-import { PACKAGE_ROOT } from "../../../graders/index.ts";
-import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
-import { loadSystem } from "../../../graders/worksheet/definition/load-system.ts";
-import { createVariant } from "../../../graders/worksheet/definition/variant.ts";
-import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
-import { MAX_WORKSHEET_BYTES } from "../../../graders/worksheet/document/slots.ts";
-import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
-import type { Score } from "../../../graders/worksheet/grading/worksheet-report.ts";
-import { renderMarkdown } from "../../../graders/worksheet/render/render-markdown.ts";
+import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import { loadSystem } from "../../../graders/designs/definition/load-system.ts";
+import { createVariant } from "../../../graders/designs/definition/variant.ts";
+import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { MAX_WORKSHEET_BYTES } from "../../../graders/designs/document/slots.ts";
+import { gradeWorksheet } from "../../../graders/designs/grading/grade-worksheet.ts";
+import type { Score } from "../../../graders/designs/grading/worksheet-report.ts";
+import { renderMarkdown } from "../../../graders/designs/render/render-markdown.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 
 // cmd.exe cannot set a variable for one command, so the name of the script decides.

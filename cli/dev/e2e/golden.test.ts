@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type GradeReport, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { type GradeReport, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 import { SOUND, TallyFolder, soundButInAdd } from "./tally-folder.ts";
 
 const GOLDEN = join(PACKAGE_ROOT, "graders/fixtures/golden");

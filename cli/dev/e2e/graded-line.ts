@@ -1,6 +1,6 @@
 import { sampleReport } from "../../../graders/fixtures/sample-report.ts";
-import { type GradeReport, PACKAGE_ROOT, readIndex } from "../../../graders/index.ts";
-import { gradeOf } from "../../../graders/practice/record/grade.ts";
+import { type GradeReport, PACKAGE_ROOT, readIndex } from "../../../graders/katas/index.ts";
+import { gradeOf } from "../../../graders/records/history/grade.ts";
 
 const index = await readIndex({ root: PACKAGE_ROOT });
 

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { verificationCacheFile } from "../../../graders/content/catalog/paths.ts";
-import { replaceFile } from "../../../graders/content/files/replace-file.ts";
+import { verificationCacheFile } from "../../../graders/katas/catalog/paths.ts";
+import { replaceFile } from "../../../graders/files/replace-file.ts";
 import { PackFolder } from "./pack-folder.ts";
 
 const SLUG = "acme/high-water-mark";

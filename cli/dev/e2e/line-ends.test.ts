@@ -13,9 +13,9 @@ import {
   readLevels,
   readPack,
   withCrlf,
-} from "../../../graders/index.ts";
-import { statementUpTo } from "../../../graders/practice/levels/level-statement.ts";
-import { findGradedFile } from "../../../graders/practice/record/graded-file.ts";
+} from "../../../graders/katas/index.ts";
+import { statementUpTo } from "../../../graders/records/attempts/levels/level-statement.ts";
+import { findGradedFile } from "../../../graders/records/history/graded-file.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 import { ReleasedHome } from "./released-home.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";

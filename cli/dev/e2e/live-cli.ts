@@ -1,6 +1,6 @@
 import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
-import { shellWord } from "../../../graders/content/files/shell-word.ts";
+import { shellWord } from "../../../graders/files/shell-word.ts";
 import { MAIN, NO_BROWSER } from "./run-cli.ts";
 
 /** A terminal to type in: util-linux's script. */

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
-import type { KataHistory } from "../../../graders/practice/record/kata-history.ts";
+import type { KataHistory } from "../../../graders/records/history/kata-history.ts";
 import { SOUND, TallyFolder, orphans } from "./tally-folder.ts";
 
 const WRONG = SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1");

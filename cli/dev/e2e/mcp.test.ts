@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect } from "vitest";
 import { PRESENTATION, SHORTENER_DICTATION } from "../../../graders/fixtures/dictated-shortener.ts";
 import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
-import { readSessionLog } from "../../../graders/worksheet/interview/session-log.ts";
+import { readSessionLog } from "../../../graders/rounds/design/session-log.ts";
 import { Assistant } from "./assistant.ts";
 import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";

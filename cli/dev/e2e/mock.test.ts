@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { askFollowUps } from "../../commands/practice/mock/follow-ups.ts";
+import { askFollowUps } from "../../terminal/commands/practice/mock/follow-ups.ts";
 import type { CliContext } from "../../context.ts";
-import type { LineSource } from "../../ui/terminal/line-source.ts";
+import type { LineSource } from "../../terminal/io/line-source.ts";
 import { Candidate } from "./candidate.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { SOUND, TOYS } from "./tally-folder.ts";

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest";
-import { findPage } from "../../commands/open/find-page.ts";
-import { stepAddress } from "../../app/today/step-address.ts";
+import { findPage } from "../../terminal/commands/open/find-page.ts";
+import { stepAddress } from "../../app/pages/today/step-address.ts";
 import type { PlanApi } from "../../workspace/api/plan.ts";
 import { localPlan } from "../../workspace/local/plan.ts";
 import { Candidate } from "./candidate.ts";

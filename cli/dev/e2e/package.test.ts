@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { parseSync } from "rolldown/utils";
 import { beforeAll, describe, expect, test } from "vitest";
-import { filesUnder, GradeReport, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { filesUnder, GradeReport, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
 /** The package as a new user gets it: packed, installed globally, used in an empty folder. */
@@ -123,8 +123,8 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
 
   test("can use what the build has prepared", async () => {
     const script = `
-      import { loadKata } from "./dist/graders/content/catalog/catalog.js";
-      import { prebuilt } from "./dist/graders/content/catalog/prebuilt.js";
+      import { loadKata } from "./dist/graders/katas/catalog/catalog.js";
+      import { prebuilt } from "./dist/graders/katas/catalog/prebuilt.js";
       console.log(prebuilt(loadKata({ root: process.cwd() }, "lru-cache")));`;
     const args = ["--input-type=module", "--eval", script];
     expect((await run(process.execPath, args, { cwd: installed })).stdout).toContain("specHash");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isProven, loadKata } from "../../../graders/index.ts";
+import { isProven, loadKata } from "../../../graders/katas/index.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 
 test("a full proof is recorded, outlives a change of prose, and ends with one of code", async () => {

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { KataHistory } from "../../../graders/practice/record/kata-history.ts";
+import type { KataHistory } from "../../../graders/records/history/kata-history.ts";
 import { including } from "./including.ts";
 import { ReleasedHome, type Share } from "./released-home.ts";
 

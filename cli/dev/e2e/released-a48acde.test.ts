@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { KataHistory } from "../../../graders/practice/record/kata-history.ts";
+import type { KataHistory } from "../../../graders/records/history/kata-history.ts";
 import { including } from "./including.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { ReleasedHome } from "./released-home.ts";

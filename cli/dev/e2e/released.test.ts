@@ -1,6 +1,6 @@
 import { dirname } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { KataHistory } from "../../../graders/practice/record/kata-history.ts";
+import type { KataHistory } from "../../../graders/records/history/kata-history.ts";
 import { ReleasedHome, type Line, type Share } from "./released-home.ts";
 
 /** Where the lines of one kata leave it. */

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { loadKata } from "../../../graders/index.ts";
-import type { PlannedItem } from "../../../graders/practice/plan/lay-out-plan.ts";
-import { addMilestone } from "../../../graders/practice/record/milestones.ts";
-import { readRecords } from "../../../graders/practice/record/records.ts";
+import { loadKata } from "../../../graders/katas/index.ts";
+import type { PlannedItem } from "../../../graders/study/plan/lay-out-plan.ts";
+import { addMilestone } from "../../../graders/records/history/milestones.ts";
+import { readRecords } from "../../../graders/records/history/records.ts";
 import { Candidate } from "./candidate.ts";
 
 const SLUG = "url-shortener-service";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect } from "vitest";
-import { type GradeReport, loadKata, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { type GradeReport, loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 import { compareGrades } from "../site/compare-grades.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";

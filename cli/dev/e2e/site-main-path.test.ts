@@ -5,7 +5,12 @@ import { unzipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { ZipFile } from "yazl";
-import { filesUnder, loadKata, mistakeAsModule, PACKAGE_ROOT } from "../../../graders/index.ts";
+import {
+  filesUnder,
+  loadKata,
+  mistakeAsModule,
+  PACKAGE_ROOT,
+} from "../../../graders/katas/index.ts";
 import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
 import { exportSite, visitSite, waitForOfflineCopy } from "./exported-site.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";

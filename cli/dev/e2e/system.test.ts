@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { loadKata, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 import { Candidate } from "./candidate.ts";
 
 const SLUG = "url-shortener-service";

@@ -1,9 +1,11 @@
 // A process that runs one command line after another for runCli, with the engine loaded only once.
 const importBuilt = (file) => import(new URL(`../../../dist/${file}`, import.meta.url).href);
-const loaded = importBuilt("graders/grading/run/optimize-less.js").then(({ optimizeLess }) => {
-  optimizeLess();
-  return importBuilt("cli/run-command-line.js");
-});
+const loaded = importBuilt("graders/katas/grading/run/optimize-less.js").then(
+  ({ optimizeLess }) => {
+    optimizeLess();
+    return importBuilt("cli/run-command-line.js");
+  },
+);
 
 async function run({ cwd, args, env }) {
   const { createContext, runCommandLine } = await loaded;

@@ -1,13 +1,14 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, readCards, readIndex } from "../../../graders/index.ts";
-import { cardsNeeded } from "../../../graders/practice/plan/is-done.ts";
-import type { PlannedItem } from "../../../graders/practice/plan/lay-out-plan.ts";
-import { findWork } from "../../../graders/practice/plan/plan-work.ts";
-import { lessonOf } from "../../../graders/practice/plan/most-asked.ts";
-import { daysOf, loadPlan } from "../../../graders/practice/plan/plan.ts";
-import { addMilestone } from "../../../graders/practice/record/milestones.ts";
-import { addDays } from "../../../graders/practice/schedule/calendar-date.ts";
-import { appendReview } from "../../../graders/practice/schedule/review-log.ts";
+import { PACKAGE_ROOT, readIndex } from "../../../graders/katas/index.ts";
+import { readCards } from "../../../graders/study/cards/read-cards.ts";
+import { cardsNeeded } from "../../../graders/study/plan/is-done.ts";
+import type { PlannedItem } from "../../../graders/study/plan/lay-out-plan.ts";
+import { findWork } from "../../../graders/study/plan/plan-work.ts";
+import { lessonOf } from "../../../graders/study/plan/most-asked.ts";
+import { daysOf, loadPlan } from "../../../graders/study/plan/plan.ts";
+import { addMilestone } from "../../../graders/records/history/milestones.ts";
+import { addDays } from "../../../graders/study/cards/calendar-date.ts";
+import { appendReview } from "../../../graders/study/cards/review-log.ts";
 import { Candidate } from "./candidate.ts";
 
 const index = await readIndex({ root: PACKAGE_ROOT });

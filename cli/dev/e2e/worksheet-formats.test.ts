@@ -1,10 +1,10 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/index.ts";
-import { ownSystemsFolder } from "../../../graders/worksheet/definition/find-systems.ts";
-import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
-import type { NumberedLine } from "../../../graders/worksheet/text/numbered-line.ts";
+import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { ownSystemsFolder } from "../../../graders/designs/definition/find-systems.ts";
+import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import type { NumberedLine } from "../../../graders/designs/text/numbered-line.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
 const FIXTURES = join(PACKAGE_ROOT, "graders/fixtures");

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import { loadKata } from "../../../graders/content/catalog/catalog.ts";
-import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
-import { huntableWrongs } from "../../../graders/verify/hunt/huntable-wrongs.ts";
-import { drawWrong } from "../../../graders/practice/hunt/draw-wrong.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { huntableWrongs } from "../../../graders/katas/verify/hunt/huntable-wrongs.ts";
+import { drawWrong } from "../../../graders/study/hunt/draw-wrong.ts";
 
 export const SLUG = "lru-cache";
 

@@ -3,8 +3,8 @@ import { spawn, spawnSync, type SpawnSyncReturns } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { BUILT } from "../../../graders/content/catalog/paths.ts";
-import type { GradeReport } from "../../../graders/content/model/grade-report.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { SLUG } from "./attempts.ts";
 
 /** Only a command that hangs takes this long. */

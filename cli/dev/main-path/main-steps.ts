@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
-import { EXIT } from "../../../graders/content/model/exit-code.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { EXIT } from "../../../graders/model/exit-code.ts";
 import { HUNT, huntSeed, PEEK_IS_A_USE, RIGHT, SLUG } from "./attempts.ts";
 import type { Candidate } from "./candidate.ts";
 

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { mkdtempSync } from "node:fs";
 import { join, parse } from "node:path";
-import { BUILT, PACKAGE_ROOT } from "../../../graders/content/catalog/paths.ts";
-import { isSamePath } from "../../../graders/content/files/canonical-path.ts";
-import { removeScratchFolder } from "../../../graders/content/files/scratch-folder.ts";
-import { EXIT } from "../../../graders/content/model/exit-code.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { isSamePath } from "../../../graders/files/canonical-path.ts";
+import { removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
+import { EXIT } from "../../../graders/model/exit-code.ts";
 import { RIGHT, rightButInPeek, SLUG } from "./attempts.ts";
 import { Candidate } from "./candidate.ts";
 import { find, gradeInFull, MAIN_STEPS, type Steps } from "./main-steps.ts";

@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { packageVersion } from "../../../graders/content/catalog/paths.ts";
-import { removeScratchFolder } from "../../../graders/content/files/scratch-folder.ts";
-import { EXIT } from "../../../graders/content/model/exit-code.ts";
+import { packageVersion } from "../../../graders/katas/catalog/paths.ts";
+import { removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
+import { EXIT } from "../../../graders/model/exit-code.ts";
 import { Candidate } from "./candidate.ts";
 import { MAIN_STEPS, type Steps } from "./main-steps.ts";
 import { CRASH_STEPS, driveSteps } from "./platform-steps.ts";

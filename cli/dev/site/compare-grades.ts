@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { measureBudgets } from "../../../graders/grading/run/measure-budgets.ts";
+import { measureBudgets } from "../../../graders/katas/grading/run/measure-budgets.ts";
 import {
   gradeAttempt,
   type GradeReport,
@@ -10,7 +10,7 @@ import {
   readMistakes,
   removeScratchFolder,
   replaceFile,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 import type { SiteTab } from "./site-tab.ts";
 
 export interface Comparison {

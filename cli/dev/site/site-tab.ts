@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core";
-import { type GradeReport, nameOf } from "../../../graders/index.ts";
+import { type GradeReport, nameOf } from "../../../graders/katas/index.ts";
 
 /** Keeps the engine's worker where a script can reach it. The product has no such hook. */
 const EXPOSE_ENGINE = `window.Worker = class extends Worker {

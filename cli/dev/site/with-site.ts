@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
-import { BUILT, makeScratchFolder, removeScratchFolder } from "../../../graders/index.ts";
+import { BUILT, makeScratchFolder, removeScratchFolder } from "../../../graders/katas/index.ts";
 import { launchBrowser } from "./launch-browser.ts";
 import { serveFolder, type StaticHost } from "./static-host.ts";
 

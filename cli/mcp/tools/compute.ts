@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { keyEstimates } from "../../../graders/worksheet/definition/key-estimates.ts";
-import type { Scenario } from "../../../graders/worksheet/design/what-if.ts";
-import { parseWorksheet } from "../../../graders/worksheet/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../../graders/worksheet/grading/grade-worksheet.ts";
-import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
-import { gradeNow } from "../../../graders/worksheet/interview/grade-round.ts";
-import { snapshot } from "../../../graders/worksheet/interview/probes/next-probe.ts";
+import { keyEstimates } from "../../../graders/designs/definition/key-estimates.ts";
+import type { Scenario } from "../../../graders/designs/judge/what-if.ts";
+import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/designs/grading/grade-worksheet.ts";
+import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
+import { gradeNow } from "../../../graders/rounds/design/grade-round.ts";
+import { snapshot } from "../../../graders/rounds/design/probes/next-probe.ts";
 import { boxLines } from "../../ui/worksheet/design-lines.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";

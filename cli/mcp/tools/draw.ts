@@ -1,18 +1,15 @@
 import { z } from "zod";
-import { stepQuestions } from "../../../graders/worksheet/interview/assisted/choice-questions.ts";
-import { Dictation } from "../../../graders/worksheet/interview/assisted/dictation.ts";
-import { drawDictation } from "../../../graders/worksheet/interview/assisted/draw-dictation.ts";
+import { stepQuestions } from "../../../graders/rounds/design/assisted/choice-questions.ts";
+import { Dictation } from "../../../graders/rounds/design/assisted/dictation.ts";
+import { drawDictation } from "../../../graders/rounds/design/assisted/draw-dictation.ts";
 import {
   candidateText,
   unquotedSentences,
-} from "../../../graders/worksheet/interview/assisted/quotations.ts";
-import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
-import {
-  revisionOf,
-  undone,
-} from "../../../graders/worksheet/interview/assisted/sheet-revisions.ts";
-import { gradeNow } from "../../../graders/worksheet/interview/grade-round.ts";
-import { isAboutRight } from "../../../graders/worksheet/interview/probes/next-probe.ts";
+} from "../../../graders/rounds/design/assisted/quotations.ts";
+import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
+import { revisionOf, undone } from "../../../graders/rounds/design/assisted/sheet-revisions.ts";
+import { gradeNow } from "../../../graders/rounds/design/grade-round.ts";
+import { isAboutRight } from "../../../graders/rounds/design/probes/next-probe.ts";
 import { blankLine } from "../round-status.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";

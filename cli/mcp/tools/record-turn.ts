@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { Section } from "../../../graders/worksheet/definition/interview-parts.ts";
-import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
-import { unsourcedFigures } from "../../../graders/worksheet/interview/assisted/unsourced-figures.ts";
-import { SPEAKERS, type UntimedEvent } from "../../../graders/worksheet/interview/session-event.ts";
+import { Section } from "../../../graders/designs/definition/interview-parts.ts";
+import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
+import { unsourcedFigures } from "../../../graders/rounds/design/assisted/unsourced-figures.ts";
+import { SPEAKERS, type UntimedEvent } from "../../../graders/rounds/design/session-event.ts";
 import { clockLine } from "../round-status.ts";
 import { Round } from "../round.ts";
 import { defineTool } from "../tool.ts";

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import type { System } from "../../../graders/worksheet/definition/system.ts";
-import { refusal } from "../../../graders/worksheet/interview/assisted/refusal.ts";
-import { revisionOf } from "../../../graders/worksheet/interview/assisted/sheet-revisions.ts";
-import { LENGTHS, LEVELS } from "../../../graders/worksheet/interview/session-event.ts";
-import { changeText } from "../../../graders/worksheet/interview/speech.ts";
+import type { System } from "../../../graders/designs/definition/system.ts";
+import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
+import { revisionOf } from "../../../graders/rounds/design/assisted/sheet-revisions.ts";
+import { LENGTHS, LEVELS } from "../../../graders/rounds/design/session-event.ts";
+import { changeText } from "../../../graders/rounds/design/speech.ts";
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { briefing } from "../briefing.ts";
 import { designText } from "../design-text.ts";

@@ -1,6 +1,6 @@
 import { scaleLinear } from "d3-scale";
-import { formatMeasure } from "../../../graders/content/model/measure.ts";
-import type { ActReport } from "../../../graders/index.ts";
+import { formatMeasure } from "../../../graders/model/measure.ts";
+import type { ActReport } from "../../../graders/katas/index.ts";
 import { PLOT } from "../chart/plot.ts";
 import type { LineChartProps, Series } from "../chart/line-chart.tsx";
 import { logAxis } from "../chart/log-axis.ts";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { shareOfLimit } from "../../../graders/content/model/measure.ts";
-import type { ActReport, Failure } from "../../../graders/index.ts";
+import { shareOfLimit } from "../../../graders/model/measure.ts";
+import type { ActReport, Failure } from "../../../graders/katas/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
 import { withCodePoints } from "../grade/look-alikes.ts";
 import { Fact } from "../report/fact.tsx";

@@ -1,9 +1,5 @@
-import {
-  formatMeasure,
-  shareOfLimit,
-  worstMeasure,
-} from "../../../graders/content/model/measure.ts";
-import type { ActReport, Flow, Measure, SlowRequest } from "../../../graders/index.ts";
+import { formatMeasure, shareOfLimit, worstMeasure } from "../../../graders/model/measure.ts";
+import type { ActReport, Flow, Measure, SlowRequest } from "../../../graders/katas/index.ts";
 
 const MAX_FLOWS = 3;
 const MIN_SHARE = 0.05;

@@ -4,10 +4,10 @@ import {
   withoutControls,
   type ActReport,
   type Failure,
-} from "../../../graders/index.ts";
-import { isPlain, MARKS } from "../terminal/marks.ts";
-import type { Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+} from "../../../graders/katas/index.ts";
+import { isPlain, MARKS } from "../text/marks.ts";
+import type { Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import {
   backlogText,
   causesOf,

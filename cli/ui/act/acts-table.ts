@@ -1,9 +1,9 @@
-import { withoutControls, type GradeReport } from "../../../graders/index.ts";
-import { ellipsize } from "../terminal/fit.ts";
-import { formatTable } from "../terminal/format-table.ts";
-import { MARKS } from "../terminal/marks.ts";
-import type { Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import { withoutControls, type GradeReport } from "../../../graders/katas/index.ts";
+import { ellipsize } from "../text/fit.ts";
+import { formatTable } from "../text/format-table.ts";
+import { MARKS } from "../text/marks.ts";
+import type { Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { costRangeText, costText, headroomText } from "./act-facts.ts";
 
 /** With a longer name of a limit, the table would not fit 80 columns, and would become a long list. */

@@ -1,7 +1,7 @@
-import { withoutControls, type GradeReport } from "../../../graders/index.ts";
-import { formatTable } from "../terminal/format-table.ts";
-import type { Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import { withoutControls, type GradeReport } from "../../../graders/katas/index.ts";
+import { formatTable } from "../text/format-table.ts";
+import type { Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { fleetRows, loadText, SCALE_TITLE, weakPointText } from "./scale-facts.ts";
 
 /** What a solved system would need at the load of its worksheet, beside our design. */

@@ -1,4 +1,4 @@
-import type { ActReport } from "../../../graders/index.ts";
+import type { ActReport } from "../../../graders/katas/index.ts";
 
 const MAX_BARS = 16;
 

@@ -1,7 +1,7 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { makeScratchFolder, withSlashes } from "../../../graders/index.ts";
+import { makeScratchFolder, withSlashes } from "../../../graders/katas/index.ts";
 import { frameIn } from "./attempt-pointers.ts";
 
 test("finds the frame when the stack has another path to the attempt's file", () => {

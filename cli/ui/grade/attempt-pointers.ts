@@ -5,7 +5,7 @@ import {
   nameOf,
   withSlashes,
   type GradeReport,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 
 /** A command for the attempt that was graded. */
 export function attemptCommand({ kata, subject }: GradeReport, command: "grade" | "debug"): string {

@@ -1,4 +1,4 @@
-import { isNarrow, textWidth } from "../terminal/style.ts";
+import { isNarrow, textWidth } from "../text/style.ts";
 
 /**
  * Inserts spaces into words wider than `width`, after a comma if possible, so that wrapping can

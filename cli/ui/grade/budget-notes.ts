@@ -1,7 +1,7 @@
-import { isFromBrowser } from "../../../graders/content/model/in-browser.ts";
-import { ideaHolds } from "../../../graders/grading/judge/idea.ts";
-import type { GradeReport } from "../../../graders/index.ts";
-import { scopeOf } from "../../../graders/practice/record/grade.ts";
+import { isFromBrowser } from "../../../graders/model/in-browser.ts";
+import { ideaHolds } from "../../../graders/katas/grading/judge/idea.ts";
+import type { GradeReport } from "../../../graders/katas/index.ts";
+import { scopeOf } from "../../../graders/records/history/grade.ts";
 
 const OVER_BUDGET = {
   time: "Look for work that every call repeats.",

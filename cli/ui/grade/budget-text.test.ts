@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { BudgetResult } from "../../../graders/index.ts";
-import { createStyle } from "../terminal/style.ts";
+import type { BudgetResult } from "../../../graders/katas/index.ts";
+import { createStyle } from "../text/style.ts";
 import { budgetText } from "./budget-text.ts";
 
 const base = { id: "get", rule: 9, what: "a get", limit: 3, outcome: "within" } as const;

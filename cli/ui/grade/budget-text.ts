@@ -1,8 +1,8 @@
-import type { BudgetResult, GradeReport } from "../../../graders/index.ts";
-import { padEnd } from "../terminal/fit.ts";
-import { isPlain, MARKS } from "../terminal/marks.ts";
-import { textWidth, type Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import type { BudgetResult, GradeReport } from "../../../graders/katas/index.ts";
+import { padEnd } from "../text/fit.ts";
+import { isPlain, MARKS } from "../text/marks.ts";
+import { textWidth, type Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { ADVISORY } from "./grade-facts.ts";
 
 /** A chart for each budget, one for the first that is over, or that and only a count of those that hold. */

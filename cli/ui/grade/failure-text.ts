@@ -3,12 +3,12 @@ import {
   plural,
   type GradeReport,
   type PropertyResult,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 import { actLines } from "../act/act-text.ts";
-import { truncate } from "../terminal/fit.ts";
-import { MARKS } from "../terminal/marks.ts";
-import { textWidth, type Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import { truncate } from "../text/fit.ts";
+import { MARKS } from "../text/marks.ts";
+import { textWidth, type Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { timeChartLines } from "../time-chart/time-chart-text.ts";
 import { traceText } from "../trace/trace-text.ts";
 import { aroundDifference } from "./around-difference.ts";

@@ -1,7 +1,12 @@
 import { describe, expect, test } from "vitest";
-import type { Failure, BudgetResult, GradeReport, PropertyResult } from "../../../graders/index.ts";
+import type {
+  Failure,
+  BudgetResult,
+  GradeReport,
+  PropertyResult,
+} from "../../../graders/katas/index.ts";
 import { sampleReport } from "../../../graders/fixtures/sample-report.ts";
-import { rowsOf } from "../terminal/rows.ts";
+import { rowsOf } from "../text/rows.ts";
 import { gradeHtml } from "../report/grade-html.tsx";
 import { gradeText, type GradeTextOptions } from "./grade-text.ts";
 import { rankFailures } from "./rank-failures.ts";

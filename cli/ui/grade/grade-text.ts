@@ -4,14 +4,14 @@ import {
   withoutControls,
   type GradeReport,
   type PropertyResult,
-} from "../../../graders/index.ts";
-import type { BudgetedRule } from "../../../graders/practice/levels/budgeted-rules.ts";
+} from "../../../graders/katas/index.ts";
+import type { BudgetedRule } from "../../../graders/records/attempts/levels/budgeted-rules.ts";
 import type { CliContext } from "../../context.ts";
 import { actsTable } from "../act/acts-table.ts";
 import { scaleBlock } from "../act/scale-text.ts";
-import { truncate } from "../terminal/fit.ts";
-import { cutMiddle, rowsOf } from "../terminal/rows.ts";
-import { createStyle, type Style } from "../terminal/style.ts";
+import { truncate } from "../text/fit.ts";
+import { cutMiddle, rowsOf } from "../text/rows.ts";
+import { createStyle, type Style } from "../text/style.ts";
 import { budgetBlock } from "./budget-text.ts";
 import { isUnwritten } from "./failure-facts.ts";
 import { failureBlock, replayLines } from "./failure-text.ts";

@@ -1,9 +1,9 @@
-import { withoutControls } from "../../../graders/content/model/without-controls.ts";
-import type { GradeReport, KataLevel } from "../../../graders/index.ts";
-import type { BudgetedRule } from "../../../graders/practice/levels/budgeted-rules.ts";
-import { MARKS } from "../terminal/marks.ts";
-import type { Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import { withoutControls } from "../../../graders/model/without-controls.ts";
+import type { GradeReport, KataLevel } from "../../../graders/katas/index.ts";
+import type { BudgetedRule } from "../../../graders/records/attempts/levels/budgeted-rules.ts";
+import { MARKS } from "../text/marks.ts";
+import type { Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { stripMarkdown } from "./grade-facts.ts";
 import { levelMinutesText } from "./level-minutes.ts";
 import { isAccepted } from "./standing.ts";

@@ -1,5 +1,5 @@
-import { withoutControls } from "../../../graders/content/model/without-controls.ts";
-import type { Failure } from "../../../graders/index.ts";
+import { withoutControls } from "../../../graders/model/without-controls.ts";
+import type { Failure } from "../../../graders/katas/index.ts";
 import { withCodePoints } from "./look-alikes.ts";
 
 /** Cases that fail in the same way. */

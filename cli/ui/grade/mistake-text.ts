@@ -1,7 +1,12 @@
-import { pathFrom, withoutControls, formatDiff, type Mistake } from "../../../graders/index.ts";
+import {
+  pathFrom,
+  withoutControls,
+  formatDiff,
+  type Mistake,
+} from "../../../graders/katas/index.ts";
 import type { CliContext } from "../../context.ts";
-import { createStyle } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import { createStyle } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 
 /** A mistake: what is wrong, what catches it, and the change that makes it. */
 export function mistakeText(

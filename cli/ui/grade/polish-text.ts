@@ -3,11 +3,11 @@ import {
   withoutControls,
   type GradeReport,
   type PropertyResult,
-} from "../../../graders/index.ts";
-import { ellipsize } from "../terminal/fit.ts";
-import { MARKS } from "../terminal/marks.ts";
-import type { Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+} from "../../../graders/katas/index.ts";
+import { ellipsize } from "../text/fit.ts";
+import { MARKS } from "../text/marks.ts";
+import type { Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { breakLongWords } from "./break-long-words.ts";
 import { replayCommand } from "./attempt-pointers.ts";
 import { formatPoints } from "./grade-facts.ts";

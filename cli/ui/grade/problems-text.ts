@@ -1,7 +1,7 @@
-import { pathFrom, withoutControls, type GradeReport } from "../../../graders/index.ts";
-import { MARKS } from "../terminal/marks.ts";
-import type { Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import { pathFrom, withoutControls, type GradeReport } from "../../../graders/katas/index.ts";
+import { MARKS } from "../text/marks.ts";
+import type { Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 
 /** The forbidden uses and type errors that keep an attempt from being graded, `max` of each. */
 export function problemsBlock(

@@ -1,8 +1,12 @@
-import { withoutControls, type GradeReport, type PropertyResult } from "../../../graders/index.ts";
-import { ellipsize, padEnd } from "../terminal/fit.ts";
-import { MARKS } from "../terminal/marks.ts";
-import { textWidth, type Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import {
+  withoutControls,
+  type GradeReport,
+  type PropertyResult,
+} from "../../../graders/katas/index.ts";
+import { ellipsize, padEnd } from "../text/fit.ts";
+import { MARKS } from "../text/marks.ts";
+import { textWidth, type Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { unwrittenMethod } from "./failure-facts.ts";
 import { frameIn } from "./attempt-pointers.ts";
 import { formatPoints } from "./grade-facts.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { PropertyResult } from "../../../graders/index.ts";
-import { createStyle } from "../terminal/style.ts";
+import type { PropertyResult } from "../../../graders/katas/index.ts";
+import { createStyle } from "../text/style.ts";
 import { otherFailures } from "./properties-text.ts";
 
 function overloadedBy(call: string, id: string): PropertyResult {

@@ -1,9 +1,9 @@
-import { ideaHolds, polishLeft } from "../../../graders/grading/judge/idea.ts";
-import { judgeFailures } from "../../../graders/grading/judge/verdict.ts";
-import { plural } from "../../../graders/content/model/plural.ts";
-import { isFromBrowser } from "../../../graders/content/model/in-browser.ts";
-import type { GradeReport } from "../../../graders/index.ts";
-import { scopeOf } from "../../../graders/practice/record/grade.ts";
+import { ideaHolds, polishLeft } from "../../../graders/katas/grading/judge/idea.ts";
+import { judgeFailures } from "../../../graders/katas/grading/judge/verdict.ts";
+import { plural } from "../../../graders/model/plural.ts";
+import { isFromBrowser } from "../../../graders/model/in-browser.ts";
+import type { GradeReport } from "../../../graders/katas/index.ts";
+import { scopeOf } from "../../../graders/records/history/grade.ts";
 
 const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> = {
   rejected: "your code breaks a rule",

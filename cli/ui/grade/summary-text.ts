@@ -4,11 +4,11 @@ import {
   type GradeReport,
   BUDGET_POINTS,
   PROPERTY_POINTS,
-} from "../../../graders/index.ts";
-import { scopeOf } from "../../../graders/practice/record/grade.ts";
-import { MARKS } from "../terminal/marks.ts";
-import type { Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+} from "../../../graders/katas/index.ts";
+import { scopeOf } from "../../../graders/records/history/grade.ts";
+import { MARKS } from "../text/marks.ts";
+import type { Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { budgetAdvice, unmeasuredNote } from "./budget-notes.ts";
 import { upgradeStep } from "./grown-katas.ts";
 import { formatPoints } from "./grade-facts.ts";

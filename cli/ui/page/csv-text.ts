@@ -1,4 +1,4 @@
-import { withoutControls } from "../../../graders/index.ts";
+import { withoutControls } from "../../../graders/katas/index.ts";
 
 export type Cell = string | number | undefined;
 

@@ -1,6 +1,6 @@
 import { accessSync, closeSync, openSync, readSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { cannotWrite, wouldOverwrite, replaceChosenFile } from "../../../graders/index.ts";
+import { cannotWrite, wouldOverwrite, replaceChosenFile } from "../../../graders/katas/index.ts";
 
 /** Identifies a page that kata wrote, and may therefore overwrite. */
 export const PAGE_MARK = '<meta name="generator" content="kata">';

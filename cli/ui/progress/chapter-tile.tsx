@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type {
   ChapterProgress,
   KataProgress,
-} from "../../../graders/practice/status/chapter-progress.ts";
+} from "../../../graders/study/status/chapter-progress.ts";
 import { PageLink } from "./page-link.tsx";
 import { counted } from "./plan-phrases.ts";
 

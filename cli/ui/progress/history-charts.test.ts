@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { KataHistory, PastGrade } from "../../../graders/practice/record/kata-history.ts";
+import type { KataHistory, PastGrade } from "../../../graders/records/history/kata-history.ts";
 import { ratioChart, scoreChart } from "./history-charts.ts";
 
 const past: PastGrade = {

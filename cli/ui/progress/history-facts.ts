@@ -1,10 +1,10 @@
-import { plural } from "../../../graders/content/model/plural.ts";
-import { bestOf } from "../../../graders/practice/record/grade.ts";
+import { plural } from "../../../graders/model/plural.ts";
+import { bestOf } from "../../../graders/records/history/grade.ts";
 import type {
   KataHistory,
   PastAttempt,
   PastGrade,
-} from "../../../graders/practice/record/kata-history.ts";
+} from "../../../graders/records/history/kata-history.ts";
 import { levelMinutesText } from "../grade/level-minutes.ts";
 import { ratioText } from "../grade/ratio-text.ts";
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { sampleReport } from "../../../graders/fixtures/sample-report.ts";
-import { gradeOf } from "../../../graders/practice/record/grade.ts";
+import { gradeOf } from "../../../graders/records/history/grade.ts";
 import {
   type KataHistory,
   type PastGrade,
   kataHistories,
-} from "../../../graders/practice/record/kata-history.ts";
-import { recordsOf } from "../../../graders/practice/record/records.ts";
+} from "../../../graders/records/history/kata-history.ts";
+import { recordsOf } from "../../../graders/records/history/records.ts";
 import { historyHtml } from "./progress-files.tsx";
 
 const MAX_PAGE_BYTES = 500_000;

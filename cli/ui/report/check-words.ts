@@ -1,4 +1,4 @@
-import type { BudgetResult } from "../../../graders/index.ts";
+import type { BudgetResult } from "../../../graders/katas/index.ts";
 
 const MEASURES: Readonly<Record<BudgetResult["kind"], string>> = {
   time: "Time",

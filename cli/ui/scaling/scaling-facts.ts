@@ -1,6 +1,6 @@
-import type { ActReport } from "../../../graders/index.ts";
-import type { ScalingRuns } from "../../../graders/practice/scaling/scaling-runs.ts";
-import { scoreScaling } from "../../../graders/practice/scaling/score-scaling.ts";
+import type { ActReport } from "../../../graders/katas/index.ts";
+import type { ScalingRuns } from "../../../graders/rounds/system/scaling-runs.ts";
+import { scoreScaling } from "../../../graders/rounds/system/score-scaling.ts";
 
 /** One act, with the naive service and with the candidate's. */
 export interface ActChange {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import type { ChartSeries } from "../../../graders/index.ts";
-import { createStyle } from "../terminal/style.ts";
+import type { ChartSeries } from "../../../graders/katas/index.ts";
+import { createStyle } from "../text/style.ts";
 import { timeChartLines } from "./time-chart-text.ts";
 
 function series(role: ChartSeries["role"], values: number[]): ChartSeries {

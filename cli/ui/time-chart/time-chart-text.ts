@@ -1,7 +1,11 @@
-import { withoutControls, type ChartPanel, type ChartSeries } from "../../../graders/index.ts";
-import { isPlain } from "../terminal/marks.ts";
-import type { Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import {
+  withoutControls,
+  type ChartPanel,
+  type ChartSeries,
+} from "../../../graders/katas/index.ts";
+import { isPlain } from "../text/marks.ts";
+import type { Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import {
   describeSeries,
   formatValue,

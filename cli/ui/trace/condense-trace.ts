@@ -1,5 +1,5 @@
-import { plural } from "../../../graders/content/model/plural.ts";
-import type { Trace } from "../../../graders/index.ts";
+import { plural } from "../../../graders/model/plural.ts";
+import type { Trace } from "../../../graders/katas/index.ts";
 import { decisiveRows } from "./decisive-rows.ts";
 import { failureTerms, wordsIn, type FailureTerms } from "./failure-terms.ts";
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import type { Trace } from "../../../graders/index.ts";
-import { createStyle } from "../terminal/style.ts";
+import type { Trace } from "../../../graders/katas/index.ts";
+import { createStyle } from "../text/style.ts";
 import { traceMermaid } from "./trace-mermaid.ts";
 import { traceText } from "./trace-text.ts";
 

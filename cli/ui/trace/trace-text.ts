@@ -1,7 +1,7 @@
-import { withoutControls, type Trace } from "../../../graders/index.ts";
-import { padEnd, truncate, truncateStart } from "../terminal/fit.ts";
-import { textWidth, type Style } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import { withoutControls, type Trace } from "../../../graders/katas/index.ts";
+import { padEnd, truncate, truncateStart } from "../text/fit.ts";
+import { textWidth, type Style } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 
 const INDENT = "  ";
 const LABEL_WIDTH = 11;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Trace } from "../../../graders/index.ts";
-import { createStyle } from "../terminal/style.ts";
+import type { Trace } from "../../../graders/katas/index.ts";
+import { createStyle } from "../text/style.ts";
 import { foldIdleTimers } from "./fold-idle-timers.ts";
 import { traceHtml } from "./trace-html.tsx";
 import { traceMermaid } from "./trace-mermaid.ts";

@@ -1,5 +1,5 @@
-import type { OperationVerdict } from "../../../graders/worksheet/api/judge-api.ts";
-import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import type { OperationVerdict } from "../../../graders/designs/api/judge-api.ts";
+import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 import { type ReportLine, markOf, quoted } from "./report-line.ts";
 
 const MAX_UNUSED = 8;

@@ -1,7 +1,7 @@
 import type {
   RuledHit,
   WorksheetReport,
-} from "../../../graders/worksheet/grading/worksheet-report.ts";
+} from "../../../graders/designs/grading/worksheet-report.ts";
 import { type ReportLine, markOf, quoted } from "./report-line.ts";
 
 const MAX_UNRECOGNIZED = 8;

@@ -1,8 +1,8 @@
 import {
   type EntityVerdict,
   PRIMARY,
-} from "../../../graders/worksheet/data-model/judge-data-model.ts";
-import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+} from "../../../graders/designs/data-model/judge-data-model.ts";
+import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 import { type ReportLine, markOf, quoted } from "./report-line.ts";
 
 const MAX_UNUSED = 8;

@@ -1,14 +1,14 @@
-import { CAPACITIES, INTERNET_MS } from "../../../graders/worksheet/definition/capacities.ts";
-import { dollars } from "../../../graders/worksheet/design/calculate/cost.ts";
-import { percent } from "../../../graders/worksheet/design/calculate/use.ts";
-import { duration } from "../../../graders/worksheet/design/checks/check-latency.ts";
-import { type Check, GATE_FACTOR } from "../../../graders/worksheet/design/checks/check.ts";
+import { CAPACITIES, INTERNET_MS } from "../../../graders/designs/definition/capacities.ts";
+import { dollars } from "../../../graders/designs/calculate/cost.ts";
+import { percent } from "../../../graders/designs/calculate/use.ts";
+import { duration } from "../../../graders/designs/rules/capacity/check-latency.ts";
+import { type Check, GATE_FACTOR } from "../../../graders/designs/rules/check.ts";
 import type {
   BoxVerdict,
   DesignVerdict,
   PathVerdict,
-} from "../../../graders/worksheet/design/design-verdict.ts";
-import { formatQuantity } from "../../../graders/worksheet/quantity/format-quantity.ts";
+} from "../../../graders/designs/judge/design-verdict.ts";
+import { formatQuantity } from "../../../graders/designs/quantity/format-quantity.ts";
 import type { ReportLine } from "./report-line.ts";
 
 const MAX_WAITS = 3;

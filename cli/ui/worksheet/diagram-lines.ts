@@ -1,8 +1,8 @@
 import type {
   DiagramVerdict,
   FlowVerdict,
-} from "../../../graders/worksheet/grading/keyword-verdict.ts";
-import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+} from "../../../graders/designs/grading/keyword-verdict.ts";
+import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 import { type ReportLine, markOf } from "./report-line.ts";
 
 export function diagramLines({ diagram }: WorksheetReport): ReportLine[] {

@@ -1,6 +1,6 @@
-import type { EstimateGrade } from "../../../graders/worksheet/grading/estimates/grade-estimates.ts";
-import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
-import { formatQuantity } from "../../../graders/worksheet/quantity/format-quantity.ts";
+import type { EstimateGrade } from "../../../graders/designs/grading/estimates/grade-estimates.ts";
+import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
+import { formatQuantity } from "../../../graders/designs/quantity/format-quantity.ts";
 import { type ReportLine, markOf } from "./report-line.ts";
 
 /** Each answer with the value that it was read as. Blank rows share a line, and do not reveal the answer. */

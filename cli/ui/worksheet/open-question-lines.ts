@@ -1,5 +1,5 @@
-import type { DesignVerdict } from "../../../graders/worksheet/design/design-verdict.ts";
-import type { OpenQuestion } from "../../../graders/worksheet/design/open-question.ts";
+import type { DesignVerdict } from "../../../graders/designs/judge/design-verdict.ts";
+import type { OpenQuestion } from "../../../graders/designs/graph/open-question.ts";
 import type { ReportLine } from "./report-line.ts";
 
 /** Each line in English, with the exact line that kata proposes for it. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openSystem } from "../../../graders/worksheet/definition/open-system.ts";
-import { pageData } from "../../flows/page-data.ts";
+import { openSystem } from "../../../graders/designs/definition/open-system.ts";
+import { pageData } from "../../workspace/designs/page-data.ts";
 import { parsePageData, stringifyPageData } from "./page-data.ts";
 
 test("a page holds what its older definitions share only once, and gets all three back whole", async () => {

@@ -1,6 +1,6 @@
-import { truncate } from "../terminal/fit.ts";
-import type { MARKS } from "../terminal/marks.ts";
-import { textWidth } from "../terminal/style.ts";
+import { truncate } from "../text/fit.ts";
+import type { MARKS } from "../text/marks.ts";
+import { textWidth } from "../text/style.ts";
 
 /** One item of a report: a mark, then text with a hanging indent. */
 export interface ReportLine {

@@ -1,6 +1,6 @@
-import { claimedPoints } from "../../../graders/worksheet/grading/expectations.ts";
-import { toTenth } from "../../../graders/worksheet/grading/mark.ts";
-import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { claimedPoints } from "../../../graders/designs/grading/expectations.ts";
+import { toTenth } from "../../../graders/designs/grading/mark.ts";
+import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 import { apiLines } from "./api-lines.ts";
 import { checklistLines } from "./checklist-lines.ts";
 import { dataModelLines } from "./data-model-lines.ts";

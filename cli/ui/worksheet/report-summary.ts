@@ -1,10 +1,7 @@
-import { CREDIT_WITHOUT_GATES } from "../../../graders/worksheet/design/judge-design.ts";
-import { type Part, pointsNeeded, toTenth } from "../../../graders/worksheet/grading/mark.ts";
-import { add, sum } from "../../../graders/worksheet/scoring/score.ts";
-import type {
-  Score,
-  WorksheetReport,
-} from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { CREDIT_WITHOUT_GATES } from "../../../graders/designs/judge/judge-design.ts";
+import { type Part, pointsNeeded, toTenth } from "../../../graders/designs/grading/mark.ts";
+import { add, sum } from "../../../graders/designs/scoring/score.ts";
+import type { Score, WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 
 export interface ScoreRow {
   readonly label: string;

@@ -1,9 +1,9 @@
-import { withoutControls } from "../../../graders/index.ts";
-import type { WorksheetReport } from "../../../graders/worksheet/grading/worksheet-report.ts";
+import { withoutControls } from "../../../graders/katas/index.ts";
+import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 import type { CliContext } from "../../context.ts";
-import { MARKS } from "../terminal/marks.ts";
-import { type Style, createStyle } from "../terminal/style.ts";
-import { wrap } from "../terminal/wrap.ts";
+import { MARKS } from "../text/marks.ts";
+import { type Style, createStyle } from "../text/style.ts";
+import { wrap } from "../text/wrap.ts";
 import { type ReportSection, reportSections } from "./report-sections.ts";
 import { scoreRows, verdictText } from "./report-summary.ts";
 

@@ -1,7 +1,7 @@
-import type { Card } from "../../../graders/content/cards/card.ts";
-import type { CalendarDate } from "../../../graders/practice/schedule/calendar-date.ts";
-import type { Rating } from "../../../graders/practice/schedule/rate-attempt.ts";
-import type { CardTurn, RatingChoice } from "../../../graders/practice/schedule/rate-card.ts";
+import type { Card } from "../../../graders/study/cards/card.ts";
+import type { CalendarDate } from "../../../graders/study/cards/calendar-date.ts";
+import type { Rating } from "../../../graders/study/cards/rate-attempt.ts";
+import type { CardTurn, RatingChoice } from "../../../graders/study/cards/rate-card.ts";
 import type { Operation } from "./operation.ts";
 
 export interface QueueRequest {

@@ -1,6 +1,6 @@
-import type { ExampleRun, Failure, GradeReport } from "../../../graders/index.ts";
-import type { BudgetedRule } from "../../../graders/practice/levels/budgeted-rules.ts";
-import type { Design } from "../../../graders/practice/review/read-designs.ts";
+import type { ExampleRun, Failure, GradeReport } from "../../../graders/katas/index.ts";
+import type { BudgetedRule } from "../../../graders/records/attempts/levels/budgeted-rules.ts";
+import type { Design } from "../../../graders/study/review/read-designs.ts";
 import type { MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
 import type { Operation } from "./operation.ts";
 

@@ -1,10 +1,10 @@
-import type { OpenMock } from "../../../graders/practice/mock/open-mock.ts";
+import type { OpenMock } from "../../../graders/rounds/mock/open-mock.ts";
 import type {
   Level,
   RubricRating,
   SessionEvent,
   SessionSetup,
-} from "../../../graders/worksheet/interview/session-event.ts";
+} from "../../../graders/rounds/design/session-event.ts";
 import type { Operation } from "./operation.ts";
 
 interface ById {

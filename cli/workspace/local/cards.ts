@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { KataError } from "../../../graders/index.ts";
-import { RATINGS } from "../../../graders/practice/schedule/rate-attempt.ts";
-import { rateCard, undoRating } from "../../../graders/practice/schedule/rate-card.ts";
+import { KataError } from "../../../graders/katas/index.ts";
+import { RATINGS } from "../../../graders/study/cards/rate-attempt.ts";
+import { rateCard, undoRating } from "../../../graders/study/cards/rate-card.ts";
 import type { CardsApi } from "../api/cards.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
@@ -17,7 +17,7 @@ export function localCards(ctx: LocalContext): CardsApi {
     ),
     rate: checked(Turn.extend({ rating: z.enum(RATINGS), seconds: z.number() }), async (answer) => {
       const { readCardCollection } =
-        await import("../../../graders/practice/schedule/card-collection.ts");
+        await import("../../../graders/study/cards/card-collection.ts");
       const { open } = await readCardCollection(ctx);
       if (!open.some(({ id }) => id === answer.card))
         throw new KataError("bad-request", { why: "card: it is unknown or still locked" });

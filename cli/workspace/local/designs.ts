@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { findSystems } from "../../../graders/worksheet/definition/find-systems.ts";
-import { openSystem } from "../../../graders/worksheet/definition/open-system.ts";
-import { pageData } from "../../flows/page-data.ts";
+import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import { openSystem } from "../../../graders/designs/definition/open-system.ts";
+import { pageData } from "../designs/page-data.ts";
 import type { DesignsApi, DesignSummary } from "../api/designs.ts";
 import { checked } from "./checked.ts";
 import { describeSystem } from "./describe-system.ts";
@@ -16,7 +16,7 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
   return {
     list: () => listDesigns(ctx.cwd),
     open: checked(Wanted, async ({ system: slug, audience }) => {
-      const { defaultSheet } = await import("../../flows/default-sheet.ts");
+      const { defaultSheet } = await import("../designs/default-sheet.ts");
       const system = await openSystem(ctx.cwd, slug);
       return pageData(system, audience, await defaultSheet(ctx, system, audience));
     }),
@@ -24,7 +24,7 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
 }
 
 async function listDesigns(workspace: string): Promise<DesignSummary[]> {
-  const { worksheetsIn } = await import("../../../graders/practice/status/design-work.ts");
+  const { worksheetsIn } = await import("../../../graders/study/status/design-work.ts");
   const sheets = await worksheetsIn(workspace);
   const summaries = [...findSystems(workspace).keys()].map(async (slug): Promise<DesignSummary> => {
     const sheet = sheets.find(({ name }) => name === `${slug}.md`);

@@ -12,8 +12,8 @@ import {
   saveFile,
   withCrlf,
   withLf,
-} from "../../../graders/index.ts";
-import { STATE } from "../../../graders/practice/workspace/workspace.ts";
+} from "../../../graders/katas/index.ts";
+import { STATE } from "../../../graders/records/workspace.ts";
 import type { FilesApi, FileText } from "../api/files.ts";
 import type { ChangeWatch } from "./change-watch.ts";
 import { checked } from "./checked.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { findKata, type KataOnDisk, requireSolutions } from "../../../graders/index.ts";
-import { readRecords } from "../../../graders/practice/record/records.ts";
-import { takeHints } from "../../../graders/practice/record/take-hints.ts";
-import { unlockSolution } from "../../../graders/practice/record/unlock-solution.ts";
+import { findKata, type KataOnDisk, requireSolutions } from "../../../graders/katas/index.ts";
+import { readRecords } from "../../../graders/records/history/records.ts";
+import { takeHints } from "../../../graders/records/history/take-hints.ts";
+import { unlockSolution } from "../../../graders/records/history/unlock-solution.ts";
 import type { KatasApi } from "../api/katas.ts";
 import { checked } from "./checked.ts";
 import { refuseLinks } from "./katas/attempt-files.ts";

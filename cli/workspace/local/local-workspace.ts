@@ -1,4 +1,4 @@
-import { findWorkspace } from "../../../graders/practice/workspace/workspace.ts";
+import { findWorkspace } from "../../../graders/records/workspace.ts";
 import type { CliContext } from "../../context.ts";
 import type { Workspace } from "../api/workspace.ts";
 import { ChangeWatch } from "./change-watch.ts";

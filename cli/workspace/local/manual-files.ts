@@ -1,5 +1,10 @@
 import { join, relative } from "node:path";
-import { filesUnder, PACKAGE_ROOT, SHARED_RULES, withSlashes } from "../../../graders/index.ts";
+import {
+  filesUnder,
+  PACKAGE_ROOT,
+  SHARED_RULES,
+  withSlashes,
+} from "../../../graders/katas/index.ts";
 
 const DOCS = join(PACKAGE_ROOT, "docs");
 

@@ -1,11 +1,11 @@
-import { lessonsInPlanOrder } from "../../../graders/practice/plan/lesson-order.ts";
-import { readLesson } from "../../../graders/practice/plan/lesson.ts";
-import { defaultAheadDate } from "../../../graders/practice/schedule/ahead-date.ts";
-import { dateOf, isCalendarDate } from "../../../graders/practice/schedule/calendar-date.ts";
-import { readCardCollection } from "../../../graders/practice/schedule/card-collection.ts";
-import { findDeck, isInDeck, subjectOf } from "../../../graders/practice/schedule/deck.ts";
-import { MAX_PER_SESSION, planCards } from "../../../graders/practice/schedule/plan-cards.ts";
-import { ratingChoices } from "../../../graders/practice/schedule/rate-card.ts";
+import { lessonsInPlanOrder } from "../../../graders/study/plan/lesson-order.ts";
+import { readLesson } from "../../../graders/study/plan/lesson.ts";
+import { defaultAheadDate } from "../../../graders/study/cards/ahead-date.ts";
+import { dateOf, isCalendarDate } from "../../../graders/study/cards/calendar-date.ts";
+import { readCardCollection } from "../../../graders/study/cards/card-collection.ts";
+import { findDeck, isInDeck, subjectOf } from "../../../graders/study/cards/deck.ts";
+import { MAX_PER_SESSION, planCards } from "../../../graders/study/cards/plan-cards.ts";
+import { ratingChoices } from "../../../graders/study/cards/rate-card.ts";
 import type { AskedCard, CardQueue, ChapterCards, QueueRequest } from "../api/cards.ts";
 import type { LocalContext } from "./local-context.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, readIndex } from "../../../graders/index.ts";
-import { ownReadings } from "../../../graders/practice/plan/lesson-order.ts";
+import { PACKAGE_ROOT, readIndex } from "../../../graders/katas/index.ts";
+import { ownReadings } from "../../../graders/study/plan/lesson-order.ts";
 import { Candidate } from "../../dev/e2e/candidate.ts";
 import { ADDRESS } from "../api/addresses.ts";
 import { listLessons, readPassages, readWholeLesson } from "./read-lessons.ts";

@@ -1,12 +1,12 @@
-import { chapterPage, readIndex } from "../../../graders/index.ts";
-import { lessonsInPlanOrder, ownReadings } from "../../../graders/practice/plan/lesson-order.ts";
+import { chapterPage, readIndex } from "../../../graders/katas/index.ts";
+import { lessonsInPlanOrder, ownReadings } from "../../../graders/study/plan/lesson-order.ts";
 import {
   type Lesson,
   findSection,
   readLesson,
   sectionsOf,
-} from "../../../graders/practice/plan/lesson.ts";
-import { isCoreKata } from "../../../graders/practice/plan/most-asked.ts";
+} from "../../../graders/study/plan/lesson.ts";
+import { isCoreKata } from "../../../graders/study/plan/most-asked.ts";
 import { headingId } from "../../ui/markdown/heading-id.ts";
 import { plainText } from "../../ui/markdown/plain-text.ts";
 import { ADDRESS } from "../api/addresses.ts";

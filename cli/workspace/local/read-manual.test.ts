@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { expect, test } from "vitest";
-import { docsPage, filesUnder, PACKAGE_ROOT } from "../../../graders/index.ts";
+import { docsPage, filesUnder, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 import { allTokens } from "../../ui/markdown/all-tokens.ts";
 import { headingId } from "../../ui/markdown/heading-id.ts";
 import { manualFiles } from "./manual-files.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { LEVELS } from "../../../graders/worksheet/interview/session-event.ts";
-import { Ratings } from "../../../graders/worksheet/interview/session-log.ts";
+import { LEVELS } from "../../../graders/rounds/design/session-event.ts";
+import { Ratings } from "../../../graders/rounds/design/session-log.ts";
 import type { RoundsApi } from "../api/rounds.ts";
 import type { ChangeWatch } from "./change-watch.ts";
 import { checked } from "./checked.ts";

@@ -1,34 +1,23 @@
 import { basename, join } from "node:path";
-import { KataError, removeState } from "../../../graders/index.ts";
-import { designLevel } from "../../../graders/practice/mock/choose-system.ts";
-import { mockStateFile } from "../../../graders/practice/mock/mock-state-file.ts";
-import { type OpenMock, readMock } from "../../../graders/practice/mock/open-mock.ts";
-import { recordMock } from "../../../graders/practice/mock/record-mock.ts";
-import { startMock } from "../../../graders/practice/mock/start-mock.ts";
-import { suggestTask } from "../../../graders/practice/mock/suggest-task.ts";
-import { mocksOf, readRecords } from "../../../graders/practice/record/records.ts";
-import { isEmptyRound } from "../../../graders/practice/record/rounds.ts";
-import { checkOpinion } from "../../../graders/worksheet/interview/assisted/check-opinion.ts";
+import { KataError, removeState } from "../../../graders/katas/index.ts";
+import { designLevel } from "../../../graders/rounds/mock/choose-system.ts";
+import { mockStateFile } from "../../../graders/rounds/mock/mock-state-file.ts";
+import { type OpenMock, readMock } from "../../../graders/rounds/mock/open-mock.ts";
+import { recordMock } from "../../../graders/rounds/mock/record-mock.ts";
+import { startMock } from "../../../graders/rounds/mock/start-mock.ts";
+import { suggestTask } from "../../../graders/study/status/suggest-task.ts";
+import { mocksOf, readRecords } from "../../../graders/records/history/records.ts";
+import { isEmptyRound } from "../../../graders/records/history/rounds.ts";
+import { checkOpinion } from "../../../graders/rounds/design/assisted/check-opinion.ts";
 import {
   type InterviewFolder,
   interviewFolder,
-} from "../../../graders/worksheet/interview/interview-folder.ts";
-import type {
-  RubricRating,
-  SessionSetup,
-} from "../../../graders/worksheet/interview/session-event.ts";
-import {
-  isSessionEvent,
-  readSessionLog,
-} from "../../../graders/worksheet/interview/session-log.ts";
-import { designResult } from "../../flows/interview/design-result.ts";
-import { openSession } from "../../flows/interview/open-session.ts";
-import {
-  appendOpinion,
-  createRoundFiles,
-  keepEvent,
-  writeReport,
-} from "../../flows/interview/round-files.ts";
+} from "../../../graders/rounds/design/interview-folder.ts";
+import type { RubricRating, SessionSetup } from "../../../graders/rounds/design/session-event.ts";
+import { isSessionEvent, readSessionLog } from "../../../graders/rounds/design/session-log.ts";
+import { designResult } from "../rounds/design-result.ts";
+import { openSession } from "../rounds/open-session.ts";
+import { appendOpinion, createRoundFiles, keepEvent, writeReport } from "../rounds/round-files.ts";
 import type { RoundsOverview, StoredRound } from "../api/rounds.ts";
 import type { ChangeWatch } from "./change-watch.ts";
 import { confined } from "./editable-file.ts";

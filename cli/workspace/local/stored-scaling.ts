@@ -5,31 +5,28 @@ import {
   KataError,
   type KataOnDisk,
   saveFile,
-} from "../../../graders/index.ts";
+} from "../../../graders/katas/index.ts";
 import {
   type FollowUp,
   readAnswers,
   withAnswers,
   writeAnswers,
-} from "../../../graders/practice/mock/follow-up-answers.ts";
-import { type OpenMock, readMock } from "../../../graders/practice/mock/open-mock.ts";
-import { recordMock } from "../../../graders/practice/mock/record-mock.ts";
-import { minutesBetween } from "../../../graders/practice/record/attempts.ts";
-import { readRecords } from "../../../graders/practice/record/records.ts";
+} from "../../../graders/rounds/mock/follow-up-answers.ts";
+import { type OpenMock, readMock } from "../../../graders/rounds/mock/open-mock.ts";
+import { recordMock } from "../../../graders/rounds/mock/record-mock.ts";
+import { minutesBetween } from "../../../graders/records/history/attempts.ts";
+import { readRecords } from "../../../graders/records/history/records.ts";
 import {
   beginScaling,
   requireRound,
   runScaling,
-} from "../../../graders/practice/scaling/play-scaling.ts";
-import { servicePath } from "../../../graders/practice/scaling/scaling-folder.ts";
-import { readRuns } from "../../../graders/practice/scaling/scaling-runs.ts";
-import {
-  scalingStatement,
-  scalingTask,
-} from "../../../graders/practice/scaling/scaling-statement.ts";
-import { mockReport } from "../../flows/mock/mock-report.ts";
-import { scalingResult } from "../../flows/mock/scaling-result.ts";
-import { requireProof } from "../../flows/packs/require-proof.ts";
+} from "../../../graders/rounds/system/play-scaling.ts";
+import { servicePath } from "../../../graders/rounds/system/scaling-folder.ts";
+import { readRuns } from "../../../graders/rounds/system/scaling-runs.ts";
+import { scalingStatement, scalingTask } from "../../../graders/rounds/system/scaling-statement.ts";
+import { mockReport } from "../rounds/mock-report.ts";
+import { scalingResult } from "../rounds/scaling-result.ts";
+import { requireProof } from "../katas/require-proof.ts";
 import type { OpenScaling, ScalingOverview } from "../api/scaling.ts";
 import { confined } from "./editable-file.ts";
 import type { LocalContext } from "./local-context.ts";

@@ -1,5 +1,5 @@
-import type { GradeReport, PropertyResult } from "../../content/model/grade-report.ts";
-import { BUDGET_POINTS } from "../../grading/judge/score.ts";
+import type { GradeReport, PropertyResult } from "../../model/grade-report.ts";
+import { BUDGET_POINTS } from "../../katas/grading/judge/score.ts";
 import type { StudentMarks } from "./gradebook.ts";
 
 /** How the class did on one property or budget. */

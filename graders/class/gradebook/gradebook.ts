@@ -1,7 +1,7 @@
-import type { GradeReport } from "../../content/model/grade-report.ts";
-import { forfeitBudgets } from "../../grading/grade/add-budgets.ts";
-import { ideaHolds } from "../../grading/judge/idea.ts";
-import { PROPERTY_POINTS } from "../../grading/judge/score.ts";
+import type { GradeReport } from "../../model/grade-report.ts";
+import { forfeitBudgets } from "../../katas/grading/grade/add-budgets.ts";
+import { ideaHolds } from "../../katas/grading/judge/idea.ts";
+import { PROPERTY_POINTS } from "../../katas/grading/judge/score.ts";
 import type { ClassState, Remark, RosterLine } from "../class-state.ts";
 import { distinctNames } from "../distinct-names.ts";
 import type { ResultsFolder } from "../results-folder.ts";

@@ -1,4 +1,4 @@
-import { instantOf } from "../../content/model/instant.ts";
+import { instantOf } from "../../model/instant.ts";
 import { offsetMsIn } from "./time-zone.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1_000;

@@ -1,4 +1,4 @@
-import { instantOf } from "../../content/model/instant.ts";
+import { instantOf } from "../../model/instant.ts";
 
 const MINUTE_MS = 60_000;
 const formats = new Map<string, Intl.DateTimeFormat>();

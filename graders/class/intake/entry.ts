@@ -1,5 +1,5 @@
-import { formatLimit } from "../../content/model/input-limits.ts";
-import { isSystemFile } from "../../content/files/system-files.ts";
+import { formatLimit } from "../../model/input-limits.ts";
+import { isSystemFile } from "../../files/system-files.ts";
 
 /** A file among the submissions, in a folder or an archive. Nothing is read until it is needed. */
 export interface Entry {

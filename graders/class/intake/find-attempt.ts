@@ -1,8 +1,8 @@
 import { posix } from "node:path";
-import { exportsAll } from "../../content/catalog/exports-all.ts";
-import { valueExports as stubExports } from "../../content/catalog/stub-exports.ts";
-import { tokensOf } from "../../content/catalog/tokens.ts";
-import { nameOf } from "../../content/model/slug.ts";
+import { exportsAll } from "../../katas/catalog/exports-all.ts";
+import { valueExports as stubExports } from "../../katas/catalog/stub-exports.ts";
+import { tokensOf } from "../../katas/catalog/tokens.ts";
+import { nameOf } from "../../model/slug.ts";
 import { abbreviateList } from "../abbreviate-list.ts";
 import type { Remark } from "../class-state.ts";
 import type { Code } from "./read-code.ts";

@@ -2,7 +2,7 @@ import { buffer } from "node:stream/consumers";
 import { crc32 } from "node:zlib";
 import { expect, test } from "vitest";
 import yazl from "yazl";
-import { loadKata } from "../../content/catalog/catalog.ts";
+import { loadKata } from "../../katas/catalog/catalog.ts";
 import { folderWith } from "../../fixtures/folder-with.ts";
 import { SOUND, TOYS } from "../../fixtures/toys.ts";
 import { readSubmissions } from "./read-submissions.ts";

@@ -1,5 +1,5 @@
-import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../content/model/input-limits.ts";
-import { TEST_FILE } from "../../practice/workspace/workspace.ts";
+import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../model/input-limits.ts";
+import { TEST_FILE } from "../../records/workspace.ts";
 import type { Entry } from "./entry.ts";
 import { readZip } from "./read-zip.ts";
 

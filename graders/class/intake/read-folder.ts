@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
-import { canonicalPath } from "../../content/files/canonical-path.ts";
-import { describeFileError } from "../../content/files/describe-file-error.ts";
+import { canonicalPath } from "../../files/canonical-path.ts";
+import { describeFileError } from "../../files/describe-file-error.ts";
 import { type Entry, isClutter, LINK, refusedEntry, tooLarge } from "./entry.ts";
 
 /**

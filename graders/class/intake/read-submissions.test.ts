@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import yazl from "yazl";
-import { loadKata } from "../../content/catalog/catalog.ts";
+import { loadKata } from "../../katas/catalog/catalog.ts";
 import { folderWith } from "../../fixtures/folder-with.ts";
 import { SOUND, TOYS } from "../../fixtures/toys.ts";
 import { readSubmissions } from "./read-submissions.ts";

@@ -1,10 +1,10 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { describeFileError } from "../../content/files/describe-file-error.ts";
-import { MAX_COUNT } from "../../content/model/input-limits.ts";
-import { KataError } from "../../content/model/kata-error.ts";
-import type { Kata } from "../../content/model/kata.ts";
-import { nameOf } from "../../content/model/slug.ts";
+import { describeFileError } from "../../files/describe-file-error.ts";
+import { MAX_COUNT } from "../../model/input-limits.ts";
+import { KataError } from "../../model/kata-error.ts";
+import type { Kata } from "../../model/kata.ts";
+import { nameOf } from "../../model/slug.ts";
 import type { Identity } from "../class-state.ts";
 import { findAttempt, type Found } from "./find-attempt.ts";
 import { readCode } from "./read-code.ts";

@@ -1,4 +1,4 @@
-import { MAX_BYTES } from "../../content/model/input-limits.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
 import type { Identity } from "../class-state.ts";
 import type { Entry } from "./entry.ts";
 import { findClassFolder } from "./find-class-folder.ts";

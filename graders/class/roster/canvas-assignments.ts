@@ -1,4 +1,4 @@
-import { nameOf } from "../../content/model/slug.ts";
+import { nameOf } from "../../model/slug.ts";
 import type { Assignment } from "../class-state.ts";
 import { lettersOf } from "./names.ts";
 import type { Row, Table } from "./read-table.ts";

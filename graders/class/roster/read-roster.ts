@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { describeFileError } from "../../content/files/describe-file-error.ts";
-import { readInput } from "../../content/files/read-input.ts";
-import { MAX_BYTES } from "../../content/model/input-limits.ts";
-import { KataError } from "../../content/model/kata-error.ts";
+import { describeFileError } from "../../files/describe-file-error.ts";
+import { readInput } from "../../files/read-input.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
+import { KataError } from "../../model/kata-error.ts";
 import { abbreviateList } from "../abbreviate-list.ts";
 import type { RosterLine, Rules } from "../class-state.ts";
 import { decodeAs, unicodeEncodingOf, USUAL_ENCODING } from "../decode-text.ts";

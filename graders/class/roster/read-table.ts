@@ -1,6 +1,6 @@
 import { CsvError, type Info, parse } from "csv-parse/sync";
-import { MAX_COUNT } from "../../content/model/input-limits.ts";
-import { oneLine } from "../../content/model/one-line.ts";
+import { MAX_COUNT } from "../../model/input-limits.ts";
+import { oneLine } from "../../model/one-line.ts";
 
 export interface Row {
   /** Where it ends in the file, from 1. */

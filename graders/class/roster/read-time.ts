@@ -1,4 +1,4 @@
-import { instantOf } from "../../content/model/instant.ts";
+import { instantOf } from "../../model/instant.ts";
 
 /** How to read 12/11/2026. */
 export type DateOrder = "day-first" | "month-first";

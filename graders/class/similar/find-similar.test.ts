@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { loadKata } from "../../content/catalog/catalog.ts";
-import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
+import { loadKata } from "../../katas/catalog/catalog.ts";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { findSimilar } from "./find-similar.ts";
 
 const kata = loadKata({ root: PACKAGE_ROOT }, "lru-cache");

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
-import { specFiles } from "../../content/catalog/families.ts";
-import { modulesIn } from "../../content/catalog/paths.ts";
-import { withSlashes } from "../../content/files/canonical-path.ts";
-import type { Kata } from "../../content/model/kata.ts";
+import { specFiles } from "../../katas/catalog/families.ts";
+import { modulesIn } from "../../katas/catalog/paths.ts";
+import { withSlashes } from "../../files/canonical-path.ts";
+import type { Kata } from "../../model/kata.ts";
 import type { SimilarPair } from "../class-state.ts";
 import { likeness, shapesIgnoring } from "./likeness.ts";
 

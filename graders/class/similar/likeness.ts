@@ -1,4 +1,4 @@
-import { tokensOf } from "../../content/catalog/tokens.ts";
+import { tokensOf } from "../../katas/catalog/tokens.ts";
 
 /** Code, ready to be compared. */
 export interface Shape {

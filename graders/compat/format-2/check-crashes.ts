@@ -1,5 +1,5 @@
-import { type Check, type Fault, gate, stepText } from "../../worksheet/design/checks/check.ts";
-import { ancestorsOf, isDurableWrite, stepOf } from "../../worksheet/design/design.ts";
+import { type Check, type Fault, gate, stepText } from "../../designs/rules/check.ts";
+import { ancestorsOf, isDurableWrite, stepOf } from "../../designs/graph/design.ts";
 import type { Hop, Plan, Route } from "./worded-plan.ts";
 import { mentions } from "./wording.ts";
 

@@ -1,13 +1,13 @@
-import { seconds } from "../../worksheet/design/checks/check-latency.ts";
-import { type Fault, GATE_FACTOR, gate } from "../../worksheet/design/checks/check.ts";
+import { seconds } from "../../designs/rules/capacity/check-latency.ts";
+import { type Fault, GATE_FACTOR, gate } from "../../designs/rules/check.ts";
 import {
   ancestorsOf,
   capacityOf,
   isCacheRead,
   isLocal,
   stepOf,
-} from "../../worksheet/design/design.ts";
-import { lateStepsBy } from "../../worksheet/design/rules/late-steps.ts";
+} from "../../designs/graph/design.ts";
+import { lateStepsBy } from "../../designs/rules/correctness/late-steps.ts";
 import { holds, isOwned, offendingHop } from "./conditions.ts";
 import { periodIn } from "./read-frames.ts";
 import { shardKeyIn } from "./shard-words.ts";

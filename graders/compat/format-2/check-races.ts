@@ -1,5 +1,5 @@
-import { type Check, type Fault, gate } from "../../worksheet/design/checks/check.ts";
-import { ancestorsOf, capacityOf, isLocal, stepOf } from "../../worksheet/design/design.ts";
+import { type Check, type Fault, gate } from "../../designs/rules/check.ts";
+import { ancestorsOf, capacityOf, isLocal, stepOf } from "../../designs/graph/design.ts";
 import type { Hop, Plan, Route } from "./worded-plan.ts";
 import { isConditional, mentions, namesOwner, takesLock } from "./wording.ts";
 

@@ -1,7 +1,7 @@
-import { normalizeName } from "../../worksheet/data-model/match-entities.ts";
-import { type Check, type Fault, distinct, gate } from "../../worksheet/design/checks/check.ts";
-import { consumerOf, isDurableWrite, isLocal } from "../../worksheet/design/design.ts";
-import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import { normalizeName } from "../../designs/data-model/match-entities.ts";
+import { type Check, type Fault, distinct, gate } from "../../designs/rules/check.ts";
+import { consumerOf, isDurableWrite, isLocal } from "../../designs/graph/design.ts";
+import { nameKey } from "../../designs/read/guess-kind.ts";
 import { isOwned } from "./conditions.ts";
 import type { Hop, Plan, Route } from "./worded-plan.ts";
 import { isAdding, isConditional, mentions } from "./wording.ts";

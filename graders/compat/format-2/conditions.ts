@@ -1,8 +1,8 @@
-import { normalizeName } from "../../worksheet/data-model/match-entities.ts";
-import type { Condition, StepCondition } from "../../worksheet/definition/condition.ts";
-import { hasLayout, hasShape } from "../../worksheet/design/checks/shapes.ts";
-import { ancestorsOf, isLocal } from "../../worksheet/design/design.ts";
-import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import { normalizeName } from "../../designs/data-model/match-entities.ts";
+import type { Condition, StepCondition } from "../../designs/definition/condition.ts";
+import { hasLayout, hasShape } from "../../designs/rules/correctness/shapes.ts";
+import { ancestorsOf, isLocal } from "../../designs/graph/design.ts";
+import { nameKey } from "../../designs/read/guess-kind.ts";
 import { isProtected } from "./check-races.ts";
 import type { Hop, Plan, Route } from "./worded-plan.ts";
 import { isAdding, mentions, namesOwner } from "./wording.ts";

@@ -1,5 +1,5 @@
-import type { DesignTask } from "../../worksheet/definition/design-parts.ts";
-import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import type { DesignTask } from "../../designs/definition/design-parts.ts";
+import { nameKey } from "../../designs/read/guess-kind.ts";
 import type { Hop } from "./worded-plan.ts";
 import { mentions } from "./wording.ts";
 

@@ -1,4 +1,4 @@
-import type { StepFormat } from "../../worksheet/design/subject.ts";
+import type { StepFormat } from "../../designs/judge/subject.ts";
 import { checkCrashes } from "./check-crashes.ts";
 import { checkPromises } from "./check-promises.ts";
 import { checkRaces } from "./check-races.ts";

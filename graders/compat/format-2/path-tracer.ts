@@ -1,8 +1,8 @@
-import { type Box, capacityOf } from "../../worksheet/design/design.ts";
-import { CallChain, type Link } from "../../worksheet/design/read/call-chain.ts";
-import { plainWords } from "../../worksheet/design/read/guess-kind.ts";
-import type { Notes } from "../../worksheet/design/read/read-boxes.ts";
-import type { Call } from "../../worksheet/design/read/read-drawing.ts";
+import { type Box, capacityOf } from "../../designs/graph/design.ts";
+import { CallChain, type Link } from "../../designs/read/call-chain.ts";
+import { plainWords } from "../../designs/read/guess-kind.ts";
+import type { Notes } from "../../designs/read/read-boxes.ts";
+import type { Call } from "../../designs/read/read-drawing.ts";
 import { branchOf, periodIn, timerOf } from "./read-frames.ts";
 import type { Step } from "./read-steps.ts";
 import type { Hop } from "./worded-plan.ts";

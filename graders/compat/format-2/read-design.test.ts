@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { judgeEnglish, stepsOf } from "../../fixtures/design-sheet.ts";
-import { numberLines } from "../../worksheet/text/numbered-line.ts";
+import { numberLines } from "../../designs/text/numbered-line.ts";
 import { readAccesses } from "./read-access.ts";
-import { readAnswers } from "../../worksheet/design/read/read-answers.ts";
-import { readBoxes } from "../../worksheet/design/read/read-boxes.ts";
+import { readAnswers } from "../../designs/read/read-answers.ts";
+import { readBoxes } from "../../designs/read/read-boxes.ts";
 
 const follow = (steps: string, boxes = "") =>
   judgeEnglish("twitter", { boxes, requests: { follow: steps }, isUnsized: true });

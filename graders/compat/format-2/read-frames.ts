@@ -1,4 +1,4 @@
-import type { Frame } from "../../worksheet/design/read/read-sequence.ts";
+import type { Frame } from "../../designs/read/read-sequence.ts";
 import type { Hop } from "./worded-plan.ts";
 
 const MISS = /\bmiss(?:es|ed|ing)?\b|not (?:in (?:the )?cache|cached)|uncached|\bcold\b/i;

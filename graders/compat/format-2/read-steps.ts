@@ -1,6 +1,6 @@
-import { type Box, capacityOf } from "../../worksheet/design/design.ts";
-import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
-import type { Call } from "../../worksheet/design/read/read-drawing.ts";
+import { type Box, capacityOf } from "../../designs/graph/design.ts";
+import { nameKey } from "../../designs/read/guess-kind.ts";
+import type { Call } from "../../designs/read/read-drawing.ts";
 import { type DataNames, namesIn, readAccesses } from "./read-access.ts";
 import type { Hop } from "./worded-plan.ts";
 

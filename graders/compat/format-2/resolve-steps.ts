@@ -1,6 +1,6 @@
-import { capacityOf } from "../../worksheet/design/design.ts";
-import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
-import type { Call } from "../../worksheet/design/read/read-drawing.ts";
+import { capacityOf } from "../../designs/graph/design.ts";
+import { nameKey } from "../../designs/read/guess-kind.ts";
+import type { Call } from "../../designs/read/read-drawing.ts";
 import { namesIn } from "./read-access.ts";
 import { branchOf } from "./read-frames.ts";
 import { type LooseStep, type Step, type Vocabulary, readSteps } from "./read-steps.ts";

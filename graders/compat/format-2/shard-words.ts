@@ -1,5 +1,5 @@
-import type { DesignTask } from "../../worksheet/definition/design-parts.ts";
-import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
+import type { DesignTask } from "../../designs/definition/design-parts.ts";
+import { nameKey } from "../../designs/read/guess-kind.ts";
 
 /** All that is new goes to the newest range. */
 const BY_TIME = /^(?:(?:\w+ )?(?:time|timestamp|date|day|month|at)|created|ts)$/;

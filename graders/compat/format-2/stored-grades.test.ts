@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../content/catalog/paths.ts";
-import { loadSystem } from "../../worksheet/definition/load-system.ts";
-import { type Worksheet, parseWorksheet } from "../../worksheet/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../worksheet/grading/grade-worksheet.ts";
-import { unsizedAnswer, withChanges, withSizes } from "../../worksheet/verify/design-file.ts";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { loadSystem } from "../../designs/definition/load-system.ts";
+import { type Worksheet, parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../designs/grading/grade-worksheet.ts";
+import { unsizedAnswer, withChanges, withSizes } from "../../designs/verify/design-file.ts";
 import { format2System } from "../frozen-systems.ts";
 
 interface Stored {

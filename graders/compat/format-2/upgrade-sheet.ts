@@ -1,10 +1,10 @@
-import type { System } from "../../worksheet/definition/system.ts";
-import { withEdits } from "../../worksheet/design/open-question.ts";
-import { LETTERS, readAnswers } from "../../worksheet/design/read/read-answers.ts";
-import { type Worksheet, parseWorksheet } from "../../worksheet/document/parse-worksheet.ts";
-import { NO_DESIGN } from "../../worksheet/document/read-design-parts.ts";
-import { splitRow, tableRow, writeSlot } from "../../worksheet/document/slots.ts";
-import type { NumberedLine } from "../../worksheet/text/numbered-line.ts";
+import type { System } from "../../designs/definition/system.ts";
+import { withEdits } from "../../designs/graph/open-question.ts";
+import { LETTERS, readAnswers } from "../../designs/read/read-answers.ts";
+import { type Worksheet, parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../../designs/document/read-design-parts.ts";
+import { splitRow, tableRow, writeSlot } from "../../designs/document/slots.ts";
+import type { NumberedLine } from "../../designs/text/numbered-line.ts";
 import { atVersion, versionOf } from "../worksheet-versions.ts";
 
 /**

@@ -1,5 +1,5 @@
-import type * as Engine from "../../worksheet/design/calculate/plan.ts";
-import type { Hop as EngineHop } from "../../worksheet/design/design.ts";
+import type * as Engine from "../../designs/calculate/plan.ts";
+import type { Hop as EngineHop } from "../../designs/graph/design.ts";
 
 /* The engine's types, with the English that only this folder may look at. */
 

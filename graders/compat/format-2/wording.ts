@@ -1,5 +1,5 @@
-import { nameKey } from "../../worksheet/design/read/guess-kind.ts";
-import { memoized } from "../../worksheet/text/memoized.ts";
+import { nameKey } from "../../designs/read/guess-kind.ts";
+import { memoized } from "../../designs/text/memoized.ts";
 import { secondsIn } from "./read-frames.ts";
 
 /* What a message says about how its step is done. */

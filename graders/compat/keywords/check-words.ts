@@ -1,7 +1,7 @@
-import type { System } from "../../worksheet/definition/system.ts";
+import type { System } from "../../designs/definition/system.ts";
 import { judgeBottlenecks, judgeDecisions, judgeRequirements } from "./judge-prose.ts";
-import { modelAnswer } from "../../worksheet/render/model-answer.ts";
-import type { Problem } from "../../worksheet/verify/problem.ts";
+import { modelAnswer } from "../../designs/render/model-answer.ts";
+import type { Problem } from "../../designs/verify/problem.ts";
 
 /**
  * The model answer's sentences must match their concepts' keywords, with copy detection turned off.

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { keywordSystem } from "../frozen-systems.ts";
-import type { Concept, System } from "../../worksheet/definition/system.ts";
-import { createVariant } from "../../worksheet/definition/variant.ts";
-import { parseWorksheet } from "../../worksheet/document/parse-worksheet.ts";
-import { type SlotId, slotMarker } from "../../worksheet/document/slots.ts";
-import { type Audience, renderMarkdown } from "../../worksheet/render/render-markdown.ts";
-import { type GradeOptions, gradeWorksheet } from "../../worksheet/grading/grade-worksheet.ts";
-import type { WorksheetReport } from "../../worksheet/grading/worksheet-report.ts";
+import type { Concept, System } from "../../designs/definition/system.ts";
+import { createVariant } from "../../designs/definition/variant.ts";
+import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { type SlotId, slotMarker } from "../../designs/document/slots.ts";
+import { type Audience, renderMarkdown } from "../../designs/render/render-markdown.ts";
+import { type GradeOptions, gradeWorksheet } from "../../designs/grading/grade-worksheet.ts";
+import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
 
 // These rules and definitions are frozen, so a few systems stand for all.
 const SYSTEMS = ["twitter", "uber", "payments"].map(

@@ -1,15 +1,15 @@
-import type { System } from "../../worksheet/definition/system.ts";
-import type { Worksheet } from "../../worksheet/document/parse-worksheet.ts";
+import type { System } from "../../designs/definition/system.ts";
+import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
 import {
   type Expectation,
   claimedPoints,
   expectationsOf,
   withRulings,
-} from "../../worksheet/grading/expectations.ts";
-import type { ScoredPart } from "../../worksheet/grading/mark.ts";
-import type { Ruling } from "../../worksheet/grading/rulings.ts";
-import type { Judgment, ReadParts } from "../../worksheet/grading/worksheet-report.ts";
-import { type Score, score, sum } from "../../worksheet/scoring/score.ts";
+} from "../../designs/grading/expectations.ts";
+import type { ScoredPart } from "../../designs/grading/mark.ts";
+import type { Ruling } from "../../designs/grading/rulings.ts";
+import type { Judgment, ReadParts } from "../../designs/grading/worksheet-report.ts";
+import { type Score, score, sum } from "../../designs/scoring/score.ts";
 import { DIAGRAM_POINTS, judgeDiagram } from "./diagram/judge-diagram.ts";
 import { parseDiagram } from "./diagram/parse-diagram.ts";
 import { requiredFlows } from "./diagram/required-flow.ts";

@@ -1,11 +1,11 @@
-import type { System } from "../../worksheet/definition/system.ts";
-import type { Worksheet } from "../../worksheet/document/parse-worksheet.ts";
-import type { SlotId } from "../../worksheet/document/slots.ts";
-import type { Hit } from "../../worksheet/grading/keyword-verdict.ts";
-import { type Ruling, findRuling } from "../../worksheet/grading/rulings.ts";
-import type { RuledHit, WorksheetReport } from "../../worksheet/grading/worksheet-report.ts";
-import { modelAnswer } from "../../worksheet/render/model-answer.ts";
-import { add, score } from "../../worksheet/scoring/score.ts";
+import type { System } from "../../designs/definition/system.ts";
+import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
+import type { SlotId } from "../../designs/document/slots.ts";
+import type { Hit } from "../../designs/grading/keyword-verdict.ts";
+import { type Ruling, findRuling } from "../../designs/grading/rulings.ts";
+import type { RuledHit, WorksheetReport } from "../../designs/grading/worksheet-report.ts";
+import { modelAnswer } from "../../designs/render/model-answer.ts";
+import { add, score } from "../../designs/scoring/score.ts";
 import { hitPoints } from "./claim.ts";
 import {
   type Prose,

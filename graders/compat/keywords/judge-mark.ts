@@ -1,4 +1,4 @@
-import type { Worksheet } from "../../worksheet/document/parse-worksheet.ts";
+import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
 import {
   type Mark,
   PROSE_PARTS,
@@ -6,9 +6,9 @@ import {
   type ScoredPart,
   pointsNeeded,
   toTenth,
-} from "../../worksheet/grading/mark.ts";
-import { meaningfulWords } from "../../worksheet/prose/words.ts";
-import { type Score, score, sum } from "../../worksheet/scoring/score.ts";
+} from "../../designs/grading/mark.ts";
+import { meaningfulWords } from "../../designs/prose/words.ts";
+import { type Score, score, sum } from "../../designs/scoring/score.ts";
 
 const PLACEHOLDER = /^(?:todo|tbd|tba|wip|none|nothing|later|skip\w*|n|na|x+|see|above|below)$/;
 

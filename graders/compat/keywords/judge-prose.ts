@@ -3,16 +3,16 @@ import type {
   Concept,
   Decision,
   Requirement,
-} from "../../worksheet/definition/system.ts";
-import type { Hit } from "../../worksheet/grading/keyword-verdict.ts";
+} from "../../designs/definition/system.ts";
+import type { Hit } from "../../designs/grading/keyword-verdict.ts";
 import {
   type Mention,
   allMentions,
   findConcept,
   findTerms,
-} from "../../worksheet/prose/find-concept.ts";
-import { type Item, splitItems } from "../../worksheet/prose/split-items.ts";
-import { meaningfulWords, splitWords } from "../../worksheet/prose/words.ts";
+} from "../../designs/prose/find-concept.ts";
+import { type Item, splitItems } from "../../designs/prose/split-items.ts";
+import { meaningfulWords, splitWords } from "../../designs/prose/words.ts";
 import { type Claim, type Expected, assignItems } from "./claim.ts";
 import { type ListRule, isList } from "./is-list.ts";
 

@@ -1,10 +1,10 @@
-import type { System } from "../../worksheet/definition/system.ts";
-import type { Worksheet } from "../../worksheet/document/parse-worksheet.ts";
-import { allMentions } from "../../worksheet/prose/find-concept.ts";
-import { splitItems } from "../../worksheet/prose/split-items.ts";
-import { meaningfulWords } from "../../worksheet/prose/words.ts";
-import type { EstimateGrade } from "../../worksheet/grading/estimates/grade-estimates.ts";
-import type { Remark } from "../../worksheet/scoring/remark.ts";
+import type { System } from "../../designs/definition/system.ts";
+import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
+import { allMentions } from "../../designs/prose/find-concept.ts";
+import { splitItems } from "../../designs/prose/split-items.ts";
+import { meaningfulWords } from "../../designs/prose/words.ts";
+import type { EstimateGrade } from "../../designs/grading/estimates/grade-estimates.ts";
+import type { Remark } from "../../designs/scoring/remark.ts";
 
 const SLOT = "estimates";
 /** The slots where the estimates should be used. */

@@ -1,4 +1,4 @@
-import type { Failure } from "../../content/model/outcome.ts";
+import type { Failure } from "../../model/outcome.ts";
 import { type Call, call, perform } from "../calls.ts";
 import { deepEqual } from "../deep-equal.ts";
 import { StepThrew, Violation, stringify } from "../violation.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { PropertyRecord, SpecPlan } from "../../content/model/outcome.ts";
-import { Trace } from "../../content/model/trace.ts";
+import type { PropertyRecord, SpecPlan } from "../../model/outcome.ts";
+import { Trace } from "../../model/trace.ts";
 import { calm } from "../../kit/sim/calm.ts";
 import type { CreateNode, Json } from "../../kit/sim/node.ts";
 import type { Scenario } from "../../kit/sim/scenario.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { SpecPlan } from "../../content/model/outcome.ts";
+import type { SpecPlan } from "../../model/outcome.ts";
 import { judge, meta } from "../../fixtures/judge-property.ts";
 import { everyCrash } from "../../kit/sim/every-crash.ts";
 import type { CreateNode } from "../../kit/sim/node.ts";

@@ -1,4 +1,4 @@
-import type { Part } from "../../content/model/act-report.ts";
+import type { Part } from "../../model/act-report.ts";
 
 /** The size of a simulated system. A kata may change any of it, and must then say so. */
 export interface Model {

@@ -1,11 +1,11 @@
 import type {
   BoxVerdict,
   DesignVerdict,
-} from "../../../../graders/worksheet/design/design-verdict.ts";
-import type { Box } from "../../../../graders/worksheet/design/design.ts";
-import type { PathOutcome } from "../../../../graders/worksheet/design/what-if.ts";
+} from "../../../../graders/designs/judge/design-verdict.ts";
+import type { Box } from "../../../../graders/designs/graph/design.ts";
+import type { PathOutcome } from "../../../../graders/designs/judge/what-if.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import type { Diagram } from "../../../../graders/worksheet/board/read-board.ts";
+import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
 import { arrowShape } from "./arrow-shape.ts";
 import type { Arrow } from "./board-links.ts";

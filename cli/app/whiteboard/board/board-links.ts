@@ -1,5 +1,5 @@
-import type { Box } from "../../../../graders/worksheet/design/design.ts";
-import type { Board } from "../../../../graders/worksheet/board/read-board.ts";
+import type { Box } from "../../../../graders/designs/graph/design.ts";
+import type { Board } from "../../../../graders/designs/edit/read-board.ts";
 import { KINDS } from "./kinds.ts";
 import { type Link, linkKey } from "./lay-out.ts";
 

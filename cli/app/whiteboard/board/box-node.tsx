@@ -1,9 +1,9 @@
 import { Handle, type Node, type NodeProps, Position } from "@xyflow/react";
 import type { KeyboardEvent, ReactElement, ReactNode } from "react";
-import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
-import type { BoxVerdict } from "../../../../graders/worksheet/design/design-verdict.ts";
-import type { Box } from "../../../../graders/worksheet/design/design.ts";
-import type { BoxOutcome } from "../../../../graders/worksheet/design/what-if.ts";
+import { percent } from "../../../../graders/designs/calculate/use.ts";
+import type { BoxVerdict } from "../../../../graders/designs/judge/design-verdict.ts";
+import type { Box } from "../../../../graders/designs/graph/design.ts";
+import type { BoxOutcome } from "../../../../graders/designs/judge/what-if.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { gaugeOf } from "./gauge.ts";
 import { MARKS, type Mark } from "./marks.ts";

@@ -1,13 +1,13 @@
 import { Background, ReactFlow, useReactFlow } from "@xyflow/react";
 import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from "react";
-import { BOX_KINDS } from "../../../../graders/worksheet/definition/capacities.ts";
-import type { Box } from "../../../../graders/worksheet/design/design.ts";
+import { BOX_KINDS } from "../../../../graders/designs/definition/capacities.ts";
+import type { Box } from "../../../../graders/designs/graph/design.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { StepMenu } from "../steps/step-menu.tsx";
-import { removeBox } from "../../../../graders/worksheet/board/edit-boxes.ts";
-import { type Point, writePositions } from "../../../../graders/worksheet/board/positions.ts";
+import { removeBox } from "../../../../graders/designs/edit/edit-boxes.ts";
+import { type Point, writePositions } from "../../../../graders/designs/edit/positions.ts";
 import { ArrowEdge } from "./arrow-edge.tsx";
 import { boxLook, edgesOf } from "./board-elements.ts";
 import { BoxNode, type BoxNodeType } from "./box-node.tsx";

@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
-import type { Box } from "../../../../graders/worksheet/design/design.ts";
-import type { Scenario } from "../../../../graders/worksheet/design/what-if.ts";
+import type { Box } from "../../../../graders/designs/graph/design.ts";
+import type { Scenario } from "../../../../graders/designs/judge/what-if.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** The stops of the dial, as multiples of the peak. */

@@ -1,5 +1,5 @@
-import type { BoxKind } from "../../../../graders/worksheet/definition/capacities.ts";
-import type { Point, Positions } from "../../../../graders/worksheet/board/positions.ts";
+import type { BoxKind } from "../../../../graders/designs/definition/capacities.ts";
+import type { Point, Positions } from "../../../../graders/designs/edit/positions.ts";
 import { type Area, BOX, GAP } from "./lay-out.ts";
 
 const PITCH = { x: BOX.width + GAP.column, y: BOX.height + 64 };

@@ -1,10 +1,10 @@
-import { memoized } from "../../../../graders/worksheet/text/memoized.ts";
+import { memoized } from "../../../../graders/designs/text/memoized.ts";
 import {
   type Positions,
   readPositions,
   writePositions,
-} from "../../../../graders/worksheet/board/positions.ts";
-import { type Board, readBoard } from "../../../../graders/worksheet/board/read-board.ts";
+} from "../../../../graders/designs/edit/positions.ts";
+import { type Board, readBoard } from "../../../../graders/designs/edit/read-board.ts";
 import { arrowsOf, layoutLinks } from "./board-links.ts";
 import { freePlace } from "./free-place.ts";
 import { type Layout, type Link, layOut, routed } from "./lay-out.ts";

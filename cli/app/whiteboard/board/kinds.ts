@@ -1,4 +1,4 @@
-import { type BoxKind, CAPACITIES } from "../../../../graders/worksheet/definition/capacities.ts";
+import { type BoxKind, CAPACITIES } from "../../../../graders/designs/definition/capacities.ts";
 
 interface KindLook {
   /** In the palette, and as the name of a new box. */

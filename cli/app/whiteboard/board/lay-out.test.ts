@@ -2,11 +2,11 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { arrowShape } from "./arrow-shape.ts";
 import { BOX, type Layout, layOut, routed } from "./lay-out.ts";
-import { BOX_KINDS } from "../../../../graders/worksheet/definition/capacities.ts";
+import { BOX_KINDS } from "../../../../graders/designs/definition/capacities.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
-import { addBox } from "../../../../graders/worksheet/board/edit-boxes.ts";
-import { readPositions } from "../../../../graders/worksheet/board/positions.ts";
-import { readBoard } from "../../../../graders/worksheet/board/read-board.ts";
+import { addBox } from "../../../../graders/designs/edit/edit-boxes.ts";
+import { readPositions } from "../../../../graders/designs/edit/positions.ts";
+import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
 import { keepingPlaces, layoutOf } from "./keep-places.ts";
 
 const NAMES = ["constructor", "__proto__", "a", "b", "c", "d", "e", "f"];

@@ -1,4 +1,4 @@
-import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/advice/findings.ts";
 
 export const MARKS = {
   fault: { sign: "!", label: "has a fault" },

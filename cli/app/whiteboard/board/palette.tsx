@@ -1,9 +1,9 @@
 import type { ReactElement } from "react";
-import { BOX_KINDS, type BoxKind } from "../../../../graders/worksheet/definition/capacities.ts";
+import { BOX_KINDS, type BoxKind } from "../../../../graders/designs/definition/capacities.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { addBox, freeName } from "../../../../graders/worksheet/board/edit-boxes.ts";
-import { type Positions, writePositions } from "../../../../graders/worksheet/board/positions.ts";
+import { addBox, freeName } from "../../../../graders/designs/edit/edit-boxes.ts";
+import { type Positions, writePositions } from "../../../../graders/designs/edit/positions.ts";
 import { KINDS } from "./kinds.ts";
 import { keepingPlaces } from "./keep-places.ts";
 

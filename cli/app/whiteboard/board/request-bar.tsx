@@ -1,16 +1,16 @@
 import type { ReactElement } from "react";
-import { duration } from "../../../../graders/worksheet/design/checks/check-latency.ts";
-import type { Outcome, PathOutcome } from "../../../../graders/worksheet/design/what-if.ts";
+import { duration } from "../../../../graders/designs/rules/capacity/check-latency.ts";
+import type { Outcome, PathOutcome } from "../../../../graders/designs/judge/what-if.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
 import { OpenCount } from "../steps/open-count.tsx";
 import { questionsIn } from "../steps/place-questions.ts";
 import { gistOf } from "../text/edit-message.ts";
 import { outcomeOf } from "./board-elements.ts";
-import { needsOf, undrawnSteps } from "../../../../graders/worksheet/advice/request-needs.ts";
+import { needsOf, undrawnSteps } from "../../../../graders/designs/advice/request-needs.ts";
 import { unfinishedRequest } from "./unfinished-request.ts";
 import { TracePrompt } from "./trace-prompt.tsx";
-import type { Diagram } from "../../../../graders/worksheet/board/read-board.ts";
+import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 
 /** Above the board: each request with its time, and one line on what to do or what is happening. */
 export function RequestBar({ playing }: { readonly playing: number | undefined }): ReactElement {

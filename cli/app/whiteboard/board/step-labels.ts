@@ -1,4 +1,4 @@
-import { duration } from "../../../../graders/worksheet/design/checks/check-latency.ts";
+import { duration } from "../../../../graders/designs/rules/capacity/check-latency.ts";
 import type { UiState, Whiteboard } from "../state/whiteboard.ts";
 import { questionsAt } from "../steps/place-questions.ts";
 import { typedParts } from "../steps/typed-parts.ts";

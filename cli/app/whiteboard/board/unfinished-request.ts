@@ -1,7 +1,7 @@
-import { GUIDED } from "../../../../graders/worksheet/advice/guided-start.ts";
-import { needsOf, undrawnSteps } from "../../../../graders/worksheet/advice/request-needs.ts";
+import { GUIDED } from "../../../../graders/designs/advice/guided-start.ts";
+import { needsOf, undrawnSteps } from "../../../../graders/designs/advice/request-needs.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import type { Diagram } from "../../../../graders/worksheet/board/read-board.ts";
+import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 
 /** The first request that lacks steps. In a round, nothing is graded, so that is the first empty one. */
 export function unfinishedRequest({

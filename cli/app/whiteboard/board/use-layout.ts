@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { type Positions, readPositions } from "../../../../graders/worksheet/board/positions.ts";
+import { type Positions, readPositions } from "../../../../graders/designs/edit/positions.ts";
 import { type Arrow, arrowsOf } from "./board-links.ts";
 import { layoutOf } from "./keep-places.ts";
 import type { Layout } from "./lay-out.ts";

@@ -1,12 +1,12 @@
 import { type ReactElement, useContext } from "react";
-import { GUIDED, type GuideStage } from "../../../../graders/worksheet/advice/guided-start.ts";
-import { CAPACITIES } from "../../../../graders/worksheet/definition/capacities.ts";
-import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
+import { GUIDED, type GuideStage } from "../../../../graders/designs/advice/guided-start.ts";
+import { CAPACITIES } from "../../../../graders/designs/definition/capacities.ts";
+import { percent } from "../../../../graders/designs/calculate/use.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useAddBox } from "../board/palette.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { setBoxCell } from "../../../../graders/worksheet/board/edit-boxes.ts";
+import { setBoxCell } from "../../../../graders/designs/edit/edit-boxes.ts";
 import { type Advice, Card } from "./card.tsx";
 import { HasLessons } from "./idea-text.tsx";
 

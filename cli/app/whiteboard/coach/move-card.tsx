@@ -1,8 +1,8 @@
 import type { ReactElement } from "react";
-import type { Move } from "../../../../graders/worksheet/advice/next-move.ts";
-import { stepText } from "../../../../graders/worksheet/design/checks/check.ts";
-import { toTenth } from "../../../../graders/worksheet/grading/mark.ts";
-import type { WorksheetReport } from "../../../../graders/worksheet/grading/worksheet-report.ts";
+import type { Move } from "../../../../graders/designs/advice/next-move.ts";
+import { stepText } from "../../../../graders/designs/rules/check.ts";
+import { toTenth } from "../../../../graders/designs/grading/mark.ts";
+import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
 import { partsInWords } from "../../../ui/worksheet/report-summary.ts";
 import { useAddBox } from "../board/palette.tsx";
 import { placeOfPart } from "../sheet/graded-parts.ts";

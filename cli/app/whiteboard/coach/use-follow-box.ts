@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/advice/findings.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** Opens the Box tab on the box that the card has turned to, unless the user is at work elsewhere. */

@@ -1,5 +1,5 @@
 import { useMemo } from "react";
-import type { Move } from "../../../../graders/worksheet/advice/next-move.ts";
+import type { Move } from "../../../../graders/designs/advice/next-move.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { biggestImprovement } from "../words/cure-words.ts";
 import { findingText, findingTitle, ideaFor } from "../words/finding-words.ts";

@@ -1,17 +1,17 @@
 import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
-import type { System } from "../../../../graders/worksheet/definition/system.ts";
-import { assistedTime } from "../../../../graders/worksheet/interview/assisted/assisted-time.ts";
-import { candidateText } from "../../../../graders/worksheet/interview/assisted/quotations.ts";
-import { conductSession } from "../../../../graders/worksheet/interview/conduct-session.ts";
-import type { SessionEvent } from "../../../../graders/worksheet/interview/session-event.ts";
-import { Session } from "../../../../graders/worksheet/interview/session.ts";
-import { type SheetView, viewSheet } from "../../../../graders/worksheet/interview/sheet-view.ts";
+import type { System } from "../../../../graders/designs/definition/system.ts";
+import { assistedTime } from "../../../../graders/rounds/design/assisted/assisted-time.ts";
+import { candidateText } from "../../../../graders/rounds/design/assisted/quotations.ts";
+import { conductSession } from "../../../../graders/rounds/design/conduct-session.ts";
+import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
+import { Session } from "../../../../graders/rounds/design/session.ts";
+import { type SheetView, viewSheet } from "../../../../graders/rounds/design/sheet-view.ts";
 import {
   type Speech,
   idleReply,
   speechFor,
   timeText,
-} from "../../../../graders/worksheet/interview/speech.ts";
+} from "../../../../graders/rounds/design/speech.ts";
 
 /** The interviewer does not look at a design in the middle of an edit. */
 const SETTLE_MS = 6000;

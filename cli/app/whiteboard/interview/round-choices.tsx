@@ -4,7 +4,7 @@ import {
   LEVELS,
   type Level,
   type SessionSetup,
-} from "../../../../graders/worksheet/interview/session-event.ts";
+} from "../../../../graders/rounds/design/session-event.ts";
 
 export type Choices = Pick<SessionSetup, "level" | "minutes">;
 

@@ -1,9 +1,9 @@
 import { Fragment, type ReactElement, useMemo } from "react";
-import { opinionParts } from "../../../../graders/worksheet/interview/report/assistant-parts.ts";
-import type { Block } from "../../../../graders/worksheet/interview/report/report-part.ts";
-import { roundReport } from "../../../../graders/worksheet/interview/report/round-report.ts";
-import { scoreRound } from "../../../../graders/worksheet/interview/report/score-round.ts";
-import type { Session } from "../../../../graders/worksheet/interview/session.ts";
+import { opinionParts } from "../../../../graders/rounds/design/report/assistant-parts.ts";
+import type { Block } from "../../../../graders/rounds/design/report/report-part.ts";
+import { roundReport } from "../../../../graders/rounds/design/report/round-report.ts";
+import { scoreRound } from "../../../../graders/rounds/design/report/score-round.ts";
+import type { Session } from "../../../../graders/rounds/design/session.ts";
 import { type CodeRenderer, withCode } from "./with-code.tsx";
 
 /** The result, the findings and what to practice. An assistant's opinion comes before the details. */

@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, useEffect, useEffectEvent, useReducer } from "react";
-import { completeSheet } from "../../../../graders/worksheet/interview/grade-round.ts";
-import type { SessionEvent } from "../../../../graders/worksheet/interview/session-event.ts";
+import { completeSheet } from "../../../../graders/rounds/design/grade-round.ts";
+import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import type { LiveRound } from "./live-round.ts";
 

@@ -1,7 +1,7 @@
 import { Lexer, type Token } from "marked";
-import { SLOT_MARKER } from "../../../../graders/worksheet/document/slots.ts";
-import { tidyLines } from "../../../../graders/worksheet/document/split-blocks.ts";
-import { blocksOf } from "../../../../graders/worksheet/board/edit-lines.ts";
+import { SLOT_MARKER } from "../../../../graders/designs/document/slots.ts";
+import { tidyLines } from "../../../../graders/designs/document/split-blocks.ts";
+import { blocksOf } from "../../../../graders/designs/edit/edit-lines.ts";
 
 /** A paragraph, table, list or fenced block of a sheet. */
 export interface Part {

@@ -1,6 +1,6 @@
 import { Lexer, type Tokens } from "marked";
 import { type ReactElement, type ReactNode, memo } from "react";
-import type { Audience } from "../../../../graders/worksheet/render/render-markdown.ts";
+import type { Audience } from "../../../../graders/designs/render/render-markdown.ts";
 import { usePage } from "../state/page.ts";
 import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
 import {
@@ -8,8 +8,8 @@ import {
   setFenceBody,
   setNote,
   setTick,
-} from "../../../../graders/worksheet/board/edit-lines.ts";
-import { setDiagramText } from "../../../../graders/worksheet/board/edit-steps.ts";
+} from "../../../../graders/designs/edit/edit-lines.ts";
+import { setDiagramText } from "../../../../graders/designs/edit/edit-steps.ts";
 import { Flowchart } from "./flowchart.tsx";
 import { Prose, renderTokens } from "./prose.tsx";
 import type { Part } from "./read-parts.ts";

@@ -1,8 +1,8 @@
 import type { Tokens } from "marked";
 import type { KeyboardEvent, ReactElement } from "react";
-import { COLUMNS, splitRow } from "../../../../graders/worksheet/document/slots.ts";
+import { COLUMNS, splitRow } from "../../../../graders/designs/document/slots.ts";
 import type { Sheet } from "../state/use-sheet.ts";
-import { setCell } from "../../../../graders/worksheet/board/edit-lines.ts";
+import { setCell } from "../../../../graders/designs/edit/edit-lines.ts";
 import { renderTokens } from "./prose.tsx";
 import type { Part } from "./read-parts.ts";
 import { TextArea } from "./text-field.tsx";

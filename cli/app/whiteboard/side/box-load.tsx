@@ -1,20 +1,20 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
-import { loadSources } from "../../../../graders/worksheet/advice/load-sources.ts";
-import { resizeBox } from "../../../../graders/worksheet/advice/resize-box.ts";
-import { sizeArithmetic } from "../../../../graders/worksheet/advice/size-arithmetic.ts";
+import { loadSources } from "../../../../graders/designs/advice/load-sources.ts";
+import { resizeBox } from "../../../../graders/designs/advice/resize-box.ts";
+import { sizeArithmetic } from "../../../../graders/designs/advice/size-arithmetic.ts";
 import {
   type Calculation,
   boxesToSize,
   calculate,
-} from "../../../../graders/worksheet/design/calculate/calculation.ts";
-import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
-import { isSized } from "../../../../graders/worksheet/design/checks/check-sizes.ts";
-import { type Box, capacityOf, stepOf } from "../../../../graders/worksheet/design/design.ts";
-import { planFor } from "../../../../graders/worksheet/design/plan-for.ts";
-import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
-import { parseWorksheet } from "../../../../graders/worksheet/document/parse-worksheet.ts";
-import { formatQuantity } from "../../../../graders/worksheet/quantity/format-quantity.ts";
-import { sum } from "../../../../graders/worksheet/scoring/score.ts";
+} from "../../../../graders/designs/calculate/calculation.ts";
+import { percent } from "../../../../graders/designs/calculate/use.ts";
+import { isSized } from "../../../../graders/designs/rules/capacity/check-sizes.ts";
+import { type Box, capacityOf, stepOf } from "../../../../graders/designs/graph/design.ts";
+import { planFor } from "../../../../graders/designs/judge/plan-for.ts";
+import type { Subject } from "../../../../graders/designs/judge/subject.ts";
+import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { formatQuantity } from "../../../../graders/designs/quantity/format-quantity.ts";
+import { sum } from "../../../../graders/designs/scoring/score.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { billText, holdings } from "../words/cure-words.ts";
 

@@ -1,20 +1,20 @@
 import type { ReactElement } from "react";
-import { isPlaced } from "../../../../graders/worksheet/design/calculate/regions.ts";
-import { percent } from "../../../../graders/worksheet/design/calculate/use.ts";
-import { BOX_KINDS } from "../../../../graders/worksheet/definition/capacities.ts";
-import { type Box, capacityOf } from "../../../../graders/worksheet/design/design.ts";
-import type { BoxColumn } from "../../../../graders/worksheet/design/read/read-boxes.ts";
+import { isPlaced } from "../../../../graders/designs/calculate/regions.ts";
+import { percent } from "../../../../graders/designs/calculate/use.ts";
+import { BOX_KINDS } from "../../../../graders/designs/definition/capacities.ts";
+import { type Box, capacityOf } from "../../../../graders/designs/graph/design.ts";
+import type { BoxColumn } from "../../../../graders/designs/read/read-boxes.ts";
 import {
   CAPACITY_COLUMNS,
   capacityCells,
-} from "../../../../graders/worksheet/render/capacity-table.ts";
+} from "../../../../graders/designs/render/capacity-table.ts";
 import { shownVerdict } from "../board/board-elements.ts";
 import { KINDS, countsOf } from "../board/kinds.ts";
 import { TextInput } from "../sheet/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { QuestionCard } from "../steps/question-card.tsx";
-import { removeBox, setBoxCell } from "../../../../graders/worksheet/board/edit-boxes.ts";
-import { findBox } from "../../../../graders/worksheet/board/read-board.ts";
+import { removeBox, setBoxCell } from "../../../../graders/designs/edit/edit-boxes.ts";
+import { findBox } from "../../../../graders/designs/edit/read-board.ts";
 import { Problems } from "./findings.tsx";
 import { ShardKey } from "./shard-key.tsx";
 import { keepingPlaces } from "../board/keep-places.ts";

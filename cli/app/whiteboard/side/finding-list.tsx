@@ -1,5 +1,5 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
-import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/advice/findings.ts";
 import { keepingPlaces } from "../board/keep-places.ts";
 import { useShowFinding } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";

@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import type { DesignNote } from "../../../../graders/worksheet/design/design.ts";
+import type { DesignNote } from "../../../../graders/designs/graph/design.ts";
 import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
 import { unescaped } from "../text/edit-message.ts";
 

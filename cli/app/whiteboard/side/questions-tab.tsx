@@ -3,7 +3,7 @@ import { readParts } from "../sheet/read-parts.ts";
 import { SheetPart } from "../sheet/sheet-part.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { ConfirmAll, QuestionCard } from "../steps/question-card.tsx";
-import { diagramAt } from "../../../../graders/worksheet/board/read-board.ts";
+import { diagramAt } from "../../../../graders/designs/edit/read-board.ts";
 
 /** All that is open about the steps in one list, and then the sheet's own questions. */
 export function QuestionsTab({ isActive }: { readonly isActive: boolean }): ReactNode {

@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { capacityOf } from "../../../../graders/worksheet/design/design.ts";
+import { capacityOf } from "../../../../graders/designs/graph/design.ts";
 import { Prose } from "../sheet/prose.tsx";
 import { TextArea } from "../sheet/text-field.tsx";
 import { useTracing } from "../state/use-tracing.ts";
@@ -7,13 +7,9 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { questionsIn } from "../steps/place-questions.ts";
 import { ConfirmAll } from "../steps/question-card.tsx";
 import { StepRow } from "../steps/step-row.tsx";
-import { fenceBody } from "../../../../graders/worksheet/board/edit-lines.ts";
-import { addJob, setDiagramText } from "../../../../graders/worksheet/board/edit-steps.ts";
-import {
-  type Diagram,
-  diagramAt,
-  findBox,
-} from "../../../../graders/worksheet/board/read-board.ts";
+import { fenceBody } from "../../../../graders/designs/edit/edit-lines.ts";
+import { addJob, setDiagramText } from "../../../../graders/designs/edit/edit-steps.ts";
+import { type Diagram, diagramAt, findBox } from "../../../../graders/designs/edit/read-board.ts";
 import { Problems } from "./findings.tsx";
 import { keepingPlaces } from "../board/keep-places.ts";
 import { NeedsList } from "../steps/needs-list.tsx";

@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
-import { toTenth } from "../../../../graders/worksheet/grading/mark.ts";
-import type { WorksheetReport } from "../../../../graders/worksheet/grading/worksheet-report.ts";
-import { withstoodEvents } from "../../../../graders/worksheet/advice/withstood-events.ts";
+import { toTenth } from "../../../../graders/designs/grading/mark.ts";
+import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
+import { withstoodEvents } from "../../../../graders/designs/advice/withstood-events.ts";
 import { reportSections } from "../../../ui/worksheet/report-sections.ts";
 import { scoreRows, verdictText } from "../../../ui/worksheet/report-summary.ts";
 import { useShow } from "../state/use-show.ts";

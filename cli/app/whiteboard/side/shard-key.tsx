@@ -1,5 +1,5 @@
 import { type ReactElement, useEffect, useRef } from "react";
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
 import { TextInput } from "../sheet/text-field.tsx";
 import { keysOf } from "../steps/attribute-words.ts";
 

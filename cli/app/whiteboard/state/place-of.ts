@@ -1,5 +1,5 @@
 import { readParts } from "../sheet/read-parts.ts";
-import { type Board, diagramAt } from "../../../../graders/worksheet/board/read-board.ts";
+import { type Board, diagramAt } from "../../../../graders/designs/edit/read-board.ts";
 import type { UiState } from "./whiteboard.ts";
 
 /** Where the page shows a line of the sheet. */

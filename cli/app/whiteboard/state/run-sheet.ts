@@ -1,23 +1,20 @@
 import { atVersion, versionOf } from "../../../../graders/compat/worksheet-versions.ts";
-import type { System } from "../../../../graders/worksheet/definition/system.ts";
-import {
-  type Calculation,
-  calculate,
-} from "../../../../graders/worksheet/design/calculate/calculation.ts";
-import { judgeDesign } from "../../../../graders/worksheet/design/judge-design.ts";
-import type { OpenQuestion } from "../../../../graders/worksheet/design/open-question.ts";
-import { planFor } from "../../../../graders/worksheet/design/plan-for.ts";
-import { subjectFor } from "../../../../graders/worksheet/design/subject-for.ts";
-import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
+import type { System } from "../../../../graders/designs/definition/system.ts";
+import { type Calculation, calculate } from "../../../../graders/designs/calculate/calculation.ts";
+import { judgeDesign } from "../../../../graders/designs/judge/judge-design.ts";
+import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
+import { planFor } from "../../../../graders/designs/judge/plan-for.ts";
+import { subjectFor } from "../../../../graders/designs/judge/subject-for.ts";
+import type { Subject } from "../../../../graders/designs/judge/subject.ts";
 import {
   type Worksheet,
   parseWorksheet,
-} from "../../../../graders/worksheet/document/parse-worksheet.ts";
-import { readAssumptions } from "../../../../graders/worksheet/grading/estimates/own-assumptions.ts";
-import { gradeWorksheet } from "../../../../graders/worksheet/grading/grade-worksheet.ts";
-import type { WorksheetReport } from "../../../../graders/worksheet/grading/worksheet-report.ts";
-import { type Finding, findingsOf } from "../../../../graders/worksheet/advice/findings.ts";
-import { type Repair, repairsFor } from "../../../../graders/worksheet/advice/repairs.ts";
+} from "../../../../graders/designs/document/parse-worksheet.ts";
+import { readAssumptions } from "../../../../graders/designs/grading/estimates/own-assumptions.ts";
+import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
+import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
+import { type Finding, findingsOf } from "../../../../graders/designs/advice/findings.ts";
+import { type Repair, repairsFor } from "../../../../graders/designs/advice/repairs.ts";
 
 export interface Run {
   readonly report: WorksheetReport;

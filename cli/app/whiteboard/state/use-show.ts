@@ -1,7 +1,7 @@
 import { flushSync } from "react-dom";
 import { placeOf } from "./place-of.ts";
 import { useWhiteboard } from "./whiteboard.ts";
-import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/advice/findings.ts";
 import { placeOfPart } from "../sheet/graded-parts.ts";
 import { useTracing } from "./use-tracing.ts";
 

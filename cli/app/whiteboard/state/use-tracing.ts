@@ -1,5 +1,5 @@
-import type { Box } from "../../../../graders/worksheet/design/design.ts";
-import { type Diagram, findBox } from "../../../../graders/worksheet/board/read-board.ts";
+import type { Box } from "../../../../graders/designs/graph/design.ts";
+import { type Diagram, findBox } from "../../../../graders/designs/edit/read-board.ts";
 import {
   type Ends,
   type Meaning,

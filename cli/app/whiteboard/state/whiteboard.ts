@@ -1,19 +1,15 @@
 import { createContext, use, useCallback, useMemo, useState } from "react";
-import type { OpenQuestion } from "../../../../graders/worksheet/design/open-question.ts";
-import { optionalRequests } from "../../../../graders/worksheet/design/plan-for.ts";
-import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
-import {
-  type Outcome,
-  type Scenario,
-  whatIf,
-} from "../../../../graders/worksheet/design/what-if.ts";
-import { parseWorksheet } from "../../../../graders/worksheet/document/parse-worksheet.ts";
+import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
+import { optionalRequests } from "../../../../graders/designs/judge/plan-for.ts";
+import type { Subject } from "../../../../graders/designs/judge/subject.ts";
+import { type Outcome, type Scenario, whatIf } from "../../../../graders/designs/judge/what-if.ts";
+import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import {
   type Board,
   type Diagram,
   readBoard,
-} from "../../../../graders/worksheet/board/read-board.ts";
+} from "../../../../graders/designs/edit/read-board.ts";
 import { type Run, questionsOn, runSheet, subjectOf } from "./run-sheet.ts";
 import type { Sheet } from "./use-sheet.ts";
 

@@ -1,12 +1,12 @@
 import { type ReactElement, useMemo, useState } from "react";
-import { attributeOf, secondsOf } from "../../../../graders/worksheet/definition/attributes.ts";
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
+import { attributeOf, secondsOf } from "../../../../graders/designs/definition/attributes.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
 import { usePage } from "../state/page.ts";
 import { questionsOn } from "../state/run-sheet.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { setAttribute } from "../text/edit-message.ts";
-import { changeStep } from "../../../../graders/worksheet/board/edit-steps.ts";
-import type { Diagram, Step } from "../../../../graders/worksheet/board/read-board.ts";
+import { changeStep } from "../../../../graders/designs/edit/edit-steps.ts";
+import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 import { choicesOf, isDuration } from "./attribute-words.ts";
 import { keepInView } from "./keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";

@@ -3,9 +3,9 @@ import {
   type Choices,
   attributeOf,
   isAttributeName,
-} from "../../../../graders/worksheet/definition/attributes.ts";
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
-import type { TypedStep } from "../../../../graders/worksheet/design/read/typed-steps.ts";
+} from "../../../../graders/designs/definition/attributes.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import type { TypedStep } from "../../../../graders/designs/read/typed-steps.ts";
 import type { Ends } from "../text/trace-click.ts";
 import { isWrite } from "./typed-parts.ts";
 

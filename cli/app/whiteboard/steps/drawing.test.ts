@@ -1,14 +1,14 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../../graders/index.ts";
-import { loadSystem } from "../../../../graders/worksheet/definition/load-system.ts";
+import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
 import { gaugeOf } from "../board/gauge.ts";
 import { markOf } from "../board/marks.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { swapSteps } from "../text/move-step.ts";
 import { addOpening, openingsFor } from "../text/openings.ts";
-import { readBoard } from "../../../../graders/worksheet/board/read-board.ts";
+import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
 import { canFollowMiss, neededSteps, wrongBoxNote } from "./step-offers.ts";
 import { endsOf, typedParts } from "./typed-parts.ts";
 

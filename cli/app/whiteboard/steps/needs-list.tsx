@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
-import { type Need, needsOf } from "../../../../graders/worksheet/advice/request-needs.ts";
-import { stepText } from "../../../../graders/worksheet/design/checks/check.ts";
+import { type Need, needsOf } from "../../../../graders/designs/advice/request-needs.ts";
+import { stepText } from "../../../../graders/designs/rules/check.ts";
 import { withCode } from "../side/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 

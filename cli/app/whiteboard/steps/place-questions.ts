@@ -1,6 +1,6 @@
-import type { OpenQuestion } from "../../../../graders/worksheet/design/open-question.ts";
+import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
 import { gistOf } from "../text/edit-message.ts";
-import type { Diagram, Step } from "../../../../graders/worksheet/board/read-board.ts";
+import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 
 export function questionsIn(
   questions: readonly OpenQuestion[],

@@ -3,10 +3,10 @@ import {
   type Choice,
   type OpenQuestion,
   withEdits,
-} from "../../../../graders/worksheet/design/open-question.ts";
+} from "../../../../graders/designs/graph/open-question.ts";
 import { withCode } from "../side/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import type { Step } from "../../../../graders/worksheet/board/read-board.ts";
+import type { Step } from "../../../../graders/designs/edit/read-board.ts";
 import { keepFocus } from "./keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
 import { ChoiceSource } from "./choice-source.tsx";

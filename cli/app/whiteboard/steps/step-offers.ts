@@ -1,8 +1,8 @@
-import { needsOf } from "../../../../graders/worksheet/advice/request-needs.ts";
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
-import { capacityOf } from "../../../../graders/worksheet/design/design.ts";
+import { needsOf } from "../../../../graders/designs/advice/request-needs.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import { capacityOf } from "../../../../graders/designs/graph/design.ts";
 import { KINDS } from "../board/kinds.ts";
-import type { Step } from "../../../../graders/worksheet/board/read-board.ts";
+import type { Step } from "../../../../graders/designs/edit/read-board.ts";
 import { type Ends, type Place, meaningsOf } from "../text/trace-click.ts";
 import { endsOf, isWrite, typedParts } from "./typed-parts.ts";
 

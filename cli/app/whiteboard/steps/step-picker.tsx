@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from "react";
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
-import { parseMessage } from "../../../../graders/worksheet/design/read/message.ts";
-import { isAccess, typedSteps } from "../../../../graders/worksheet/design/read/typed-steps.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import { parseMessage } from "../../../../graders/designs/read/message.ts";
+import { isAccess, typedSteps } from "../../../../graders/designs/read/typed-steps.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Ends } from "../text/trace-click.ts";
 import { type Offer, wrongBoxNote } from "./step-offers.ts";

@@ -1,11 +1,11 @@
 import type { ReactElement } from "react";
-import type { OpenQuestion } from "../../../../graders/worksheet/design/open-question.ts";
-import { parseMessage } from "../../../../graders/worksheet/design/read/message.ts";
+import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
+import { parseMessage } from "../../../../graders/designs/read/message.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { gistOf, unescaped } from "../text/edit-message.ts";
-import { removeStep } from "../../../../graders/worksheet/board/edit-steps.ts";
-import type { Step } from "../../../../graders/worksheet/board/read-board.ts";
+import { removeStep } from "../../../../graders/designs/edit/edit-steps.ts";
+import type { Step } from "../../../../graders/designs/edit/read-board.ts";
 import { questionsAt } from "./place-questions.ts";
 import { MoveButtons } from "./move-buttons.tsx";
 import { QuestionCard } from "./question-card.tsx";

@@ -1,11 +1,8 @@
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
-import { parseMessage } from "../../../../graders/worksheet/design/read/message.ts";
-import {
-  type TypedStep,
-  typedSteps,
-} from "../../../../graders/worksheet/design/read/typed-steps.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import { parseMessage } from "../../../../graders/designs/read/message.ts";
+import { type TypedStep, typedSteps } from "../../../../graders/designs/read/typed-steps.ts";
 import type { Link } from "../board/lay-out.ts";
-import { type Board, type Step, findBox } from "../../../../graders/worksheet/board/read-board.ts";
+import { type Board, type Step, findBox } from "../../../../graders/designs/edit/read-board.ts";
 import type { Ends } from "../text/trace-click.ts";
 
 export function endsOf(board: Board, link: Link | undefined): Ends | undefined {

@@ -1,8 +1,8 @@
 import { branchOf, timerOf } from "../../../../graders/compat/format-2/read-frames.ts";
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
-import { type Box, capacityOf } from "../../../../graders/worksheet/design/design.ts";
-import { labelOf, timerIn } from "../../../../graders/worksheet/design/read/block-labels.ts";
-import type { Frame } from "../../../../graders/worksheet/design/read/read-sequence.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import { type Box, capacityOf } from "../../../../graders/designs/graph/design.ts";
+import { labelOf, timerIn } from "../../../../graders/designs/read/block-labels.ts";
+import type { Frame } from "../../../../graders/designs/read/read-sequence.ts";
 
 /** What the board reads and writes differently on a sheet of format 2, whose steps are English. */
 export interface Dialect {

@@ -1,7 +1,7 @@
-import type { Frame } from "../../../../graders/worksheet/design/read/read-sequence.ts";
+import type { Frame } from "../../../../graders/designs/read/read-sequence.ts";
 import type { Dialect } from "./dialect.ts";
-import { END, indentOf } from "../../../../graders/worksheet/board/edit-steps.ts";
-import type { Diagram, Step } from "../../../../graders/worksheet/board/read-board.ts";
+import { END, indentOf } from "../../../../graders/designs/edit/edit-steps.ts";
+import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 
 /** When a step is taken: what the blocks `opt miss` and `loop every 30s` say. */
 export type Condition = "miss" | "timer";

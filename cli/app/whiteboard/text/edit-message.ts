@@ -2,7 +2,7 @@ import {
   type MessagePart,
   parseMessage,
   printMessage,
-} from "../../../../graders/worksheet/design/read/message.ts";
+} from "../../../../graders/designs/read/message.ts";
 
 /* Edits of what a step says. A message has one part for each step of its transaction. */
 

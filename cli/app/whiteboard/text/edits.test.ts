@@ -7,20 +7,16 @@ import {
   removeBox,
   renameBox,
   setBoxCell,
-} from "../../../../graders/worksheet/board/edit-boxes.ts";
+} from "../../../../graders/designs/edit/edit-boxes.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
 import {
   addJob,
   addStep,
   changeStep,
   removeStep,
-} from "../../../../graders/worksheet/board/edit-steps.ts";
-import { readPositions, writePositions } from "../../../../graders/worksheet/board/positions.ts";
-import {
-  type Diagram,
-  type Step,
-  readBoard,
-} from "../../../../graders/worksheet/board/read-board.ts";
+} from "../../../../graders/designs/edit/edit-steps.ts";
+import { readPositions, writePositions } from "../../../../graders/designs/edit/positions.ts";
+import { type Diagram, type Step, readBoard } from "../../../../graders/designs/edit/read-board.ts";
 
 const SHEET = `## Boxes
 

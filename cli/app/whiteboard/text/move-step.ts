@@ -1,12 +1,8 @@
 import type { Dialect } from "./dialect.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
-import { lineAt, spliceLines } from "../../../../graders/worksheet/board/edit-lines.ts";
-import { indentOf } from "../../../../graders/worksheet/board/edit-steps.ts";
-import {
-  type Diagram,
-  type Step,
-  readBoard,
-} from "../../../../graders/worksheet/board/read-board.ts";
+import { lineAt, spliceLines } from "../../../../graders/designs/edit/edit-lines.ts";
+import { indentOf } from "../../../../graders/designs/edit/edit-steps.ts";
+import { type Diagram, type Step, readBoard } from "../../../../graders/designs/edit/read-board.ts";
 
 /** Whether a step can change places with the next. Not across a block that only Mermaid can say. */
 export function canSwap(diagram: Diagram, index: number, dialect: Dialect): boolean {

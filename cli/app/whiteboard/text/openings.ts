@@ -1,11 +1,11 @@
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
-import { capacityOf } from "../../../../graders/worksheet/design/design.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import { capacityOf } from "../../../../graders/designs/graph/design.ts";
 import { endsOf, typedParts } from "../steps/typed-parts.ts";
 import {
   type Board,
   type Diagram,
   readBoard,
-} from "../../../../graders/worksheet/board/read-board.ts";
+} from "../../../../graders/designs/edit/read-board.ts";
 import { type Ends, traceCall } from "./trace-click.ts";
 
 /** How a request gets from the client to its first service. */

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { atVersion } from "../../../../graders/index.ts";
-import { PACKAGE_ROOT } from "../../../../graders/index.ts";
-import { loadSystem } from "../../../../graders/worksheet/definition/load-system.ts";
+import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
+import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
 
-import { findBox, readBoard } from "../../../../graders/worksheet/board/read-board.ts";
+import { findBox, readBoard } from "../../../../graders/designs/edit/read-board.ts";
 import { isGoingBack, meaningsOf, nextCaller, traceCall } from "./trace-click.ts";
 
 const KINDS = {

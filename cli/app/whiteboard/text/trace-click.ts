@@ -1,15 +1,15 @@
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
-import { type Box, capacityOf } from "../../../../graders/worksheet/design/design.ts";
-import { stepsBetween } from "../../../../graders/worksheet/design/propose/guess-steps.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import { type Box, capacityOf } from "../../../../graders/designs/graph/design.ts";
+import { stepsBetween } from "../../../../graders/designs/read/propose/guess-steps.ts";
 import { dialectOf } from "./dialect.ts";
 import { setMiss } from "./edit-frames.ts";
-import { type NewStep, addStep } from "../../../../graders/worksheet/board/edit-steps.ts";
+import { type NewStep, addStep } from "../../../../graders/designs/edit/edit-steps.ts";
 import {
   type Board,
   type Diagram,
   findBox,
   readBoard,
-} from "../../../../graders/worksheet/board/read-board.ts";
+} from "../../../../graders/designs/edit/read-board.ts";
 
 /** Where a request is being traced. */
 export interface Place {

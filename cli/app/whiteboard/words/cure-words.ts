@@ -1,19 +1,16 @@
-import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/advice/findings.ts";
 import {
   type Improvement,
   improvementsOf,
-} from "../../../../graders/worksheet/advice/improvements.ts";
-import { loadSources } from "../../../../graders/worksheet/advice/load-sources.ts";
-import {
-  type Calculation,
-  usesOf,
-} from "../../../../graders/worksheet/design/calculate/calculation.ts";
-import { type Cost, dollars } from "../../../../graders/worksheet/design/calculate/cost.ts";
-import type { Plan } from "../../../../graders/worksheet/design/calculate/plan.ts";
-import { bytesIn, percent } from "../../../../graders/worksheet/design/calculate/use.ts";
-import { type Box, capacityOf } from "../../../../graders/worksheet/design/design.ts";
-import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
-import { formatQuantity } from "../../../../graders/worksheet/quantity/format-quantity.ts";
+} from "../../../../graders/designs/advice/improvements.ts";
+import { loadSources } from "../../../../graders/designs/advice/load-sources.ts";
+import { type Calculation, usesOf } from "../../../../graders/designs/calculate/calculation.ts";
+import { type Cost, dollars } from "../../../../graders/designs/calculate/cost.ts";
+import type { Plan } from "../../../../graders/designs/calculate/plan.ts";
+import { bytesIn, percent } from "../../../../graders/designs/calculate/use.ts";
+import { type Box, capacityOf } from "../../../../graders/designs/graph/design.ts";
+import type { Subject } from "../../../../graders/designs/judge/subject.ts";
+import { formatQuantity } from "../../../../graders/designs/quantity/format-quantity.ts";
 import type { Idea } from "./idea.ts";
 
 /** A box that is less busy and less full than this has been sized too large. */

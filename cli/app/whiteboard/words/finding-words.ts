@@ -1,9 +1,9 @@
-import type { Finding } from "../../../../graders/worksheet/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/advice/findings.ts";
 import { withoutLines } from "./report-words.ts";
-import type { Calculation } from "../../../../graders/worksheet/design/calculate/calculation.ts";
-import { stepText } from "../../../../graders/worksheet/design/checks/check.ts";
-import { stepOf } from "../../../../graders/worksheet/design/design.ts";
-import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
+import type { Calculation } from "../../../../graders/designs/calculate/calculation.ts";
+import { stepText } from "../../../../graders/designs/rules/check.ts";
+import { stepOf } from "../../../../graders/designs/graph/design.ts";
+import type { Subject } from "../../../../graders/designs/judge/subject.ts";
 import { cureIdea } from "./cure-words.ts";
 import type { Idea } from "./idea.ts";
 

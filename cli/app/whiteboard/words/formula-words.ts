@@ -1,5 +1,5 @@
-import type { Subject } from "../../../../graders/worksheet/design/subject.ts";
-import { formatQuantity } from "../../../../graders/worksheet/quantity/format-quantity.ts";
+import type { Subject } from "../../../../graders/designs/judge/subject.ts";
+import { formatQuantity } from "../../../../graders/designs/quantity/format-quantity.ts";
 
 const NAME = /[A-Za-z]\w*/g;
 

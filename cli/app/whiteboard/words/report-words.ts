@@ -1,5 +1,5 @@
-import type { System } from "../../../../graders/worksheet/definition/system.ts";
-import { plainWords } from "../../../../graders/worksheet/design/read/guess-kind.ts";
+import type { System } from "../../../../graders/designs/definition/system.ts";
+import { plainWords } from "../../../../graders/designs/read/guess-kind.ts";
 
 const LINE = /^line (\d+):? | \(line (\d+)\)/;
 

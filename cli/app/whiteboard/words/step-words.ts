@@ -1,4 +1,4 @@
-import type { DesignTask } from "../../../../graders/worksheet/definition/design-parts.ts";
+import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
 import { KINDS } from "../board/kinds.ts";
 
 const BY_VERB: Readonly<Record<string, string>> = {

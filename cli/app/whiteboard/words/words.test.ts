@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../../graders/index.ts";
-import { findSystems } from "../../../../graders/worksheet/definition/find-systems.ts";
-import { loadSystem } from "../../../../graders/worksheet/definition/load-system.ts";
-import { createVariant } from "../../../../graders/worksheet/definition/variant.ts";
-import { parseWorksheet } from "../../../../graders/worksheet/document/parse-worksheet.ts";
-import { renderMarkdown } from "../../../../graders/worksheet/render/render-markdown.ts";
+import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
+import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
+import { createVariant } from "../../../../graders/designs/definition/variant.ts";
+import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { renderMarkdown } from "../../../../graders/designs/render/render-markdown.ts";
 import { readParts } from "../sheet/read-parts.ts";
 import { GRADED_PARTS } from "../sheet/graded-parts.ts";
 import { runSheet, subjectOf } from "../state/run-sheet.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { transformSync } from "rolldown/utils";
-import { PACKAGE_ROOT } from "../../../../graders/content/catalog/paths.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 
 /**
  * Loads the reference solution of `<chapter>/<slug>`, which may import only types. Solutions are not

@@ -1,10 +1,15 @@
 import { type Dirent, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
-import { type Context, KataError, MAX_COUNT, withSlashes } from "../../../../graders/index.ts";
-import { historyFile } from "../../../../graders/practice/record/history-file.ts";
-import { reportFiles } from "../../../../graders/practice/record/save-report.ts";
-import { locateAttempt } from "../../../../graders/practice/workspace/locate-attempt.ts";
-import { ATTEMPTS, TEST_FILE } from "../../../../graders/practice/workspace/workspace.ts";
+import {
+  type Context,
+  KataError,
+  MAX_COUNT,
+  withSlashes,
+} from "../../../../graders/katas/index.ts";
+import { historyFile } from "../../../../graders/records/history/history-file.ts";
+import { reportFiles } from "../../../../graders/records/history/save-report.ts";
+import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
+import { ATTEMPTS, TEST_FILE } from "../../../../graders/records/workspace.ts";
 import { confined, editableFile } from "../editable-file.ts";
 
 /** Checks every place that work on a kata reads or writes. @throws KataError `not-editable` */

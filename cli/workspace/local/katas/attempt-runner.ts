@@ -9,13 +9,13 @@ import {
   pathFrom,
   tryExamples,
   WarmSpec,
-} from "../../../../graders/index.ts";
-import { gradeInLevels } from "../../../../graders/practice/levels/grade-in-levels.ts";
-import { shownLevel } from "../../../../graders/practice/levels/shown-levels.ts";
-import { appendEvent, appendReport } from "../../../../graders/practice/record/history-file.ts";
-import { readRecords } from "../../../../graders/practice/record/records.ts";
-import { requireProof } from "../../../flows/packs/require-proof.ts";
-import { startKata } from "../../../flows/start-kata.ts";
+} from "../../../../graders/katas/index.ts";
+import { gradeInLevels } from "../../../../graders/records/attempts/levels/grade-in-levels.ts";
+import { shownLevel } from "../../../../graders/records/attempts/levels/shown-levels.ts";
+import { appendEvent, appendReport } from "../../../../graders/records/history/history-file.ts";
+import { readRecords } from "../../../../graders/records/history/records.ts";
+import { requireProof } from "../../katas/require-proof.ts";
+import { startKata } from "../../katas/start-kata.ts";
 import type { GradeStep } from "../../api/katas.ts";
 import type { CallOptions } from "../../api/operation.ts";
 import type { LocalContext } from "../local-context.ts";

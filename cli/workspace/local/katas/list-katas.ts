@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
-import { chapterPage, type Context, type LibraryEntry } from "../../../../graders/index.ts";
-import { readLesson } from "../../../../graders/practice/plan/lesson.ts";
-import { isCoreKata } from "../../../../graders/practice/plan/most-asked.ts";
-import { type ListRow, readKataList } from "../../../../graders/practice/status/kata-list.ts";
+import { chapterPage, type Context, type LibraryEntry } from "../../../../graders/katas/index.ts";
+import { readLesson } from "../../../../graders/study/plan/lesson.ts";
+import { isCoreKata } from "../../../../graders/study/plan/most-asked.ts";
+import { type ListRow, readKataList } from "../../../../graders/study/status/kata-list.ts";
 import type { KataChapter, ListedKata } from "../../api/katas.ts";
 
 const STATES = { new: "new", tried: "started", passed: "solved", "gave-up": "gave-up" } as const;

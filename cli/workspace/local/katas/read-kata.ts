@@ -15,18 +15,18 @@ import {
   stubAtLevel,
   taskOf,
   withLf,
-} from "../../../../graders/index.ts";
-import { budgetedRules } from "../../../../graders/practice/levels/budgeted-rules.ts";
-import { statementUpTo } from "../../../../graders/practice/levels/level-statement.ts";
-import { shownLevel } from "../../../../graders/practice/levels/shown-levels.ts";
-import { lessonBefore } from "../../../../graders/practice/plan/kata-lesson.ts";
-import { isGradedSource } from "../../../../graders/practice/record/graded-file.ts";
-import type { KataRecord } from "../../../../graders/practice/record/kata-record.ts";
-import { readLastReport } from "../../../../graders/practice/record/last-report.ts";
-import { readRecords } from "../../../../graders/practice/record/records.ts";
-import { openHints } from "../../../../graders/practice/record/take-hints.ts";
-import { isSolutionOpen } from "../../../../graders/practice/record/unlock-solution.ts";
-import { planDrills } from "../../../../graders/practice/schedule/plan-drills.ts";
+} from "../../../../graders/katas/index.ts";
+import { budgetedRules } from "../../../../graders/records/attempts/levels/budgeted-rules.ts";
+import { statementUpTo } from "../../../../graders/records/attempts/levels/level-statement.ts";
+import { shownLevel } from "../../../../graders/records/attempts/levels/shown-levels.ts";
+import { lessonBefore } from "../../../../graders/study/plan/kata-lesson.ts";
+import { isGradedSource } from "../../../../graders/records/history/graded-file.ts";
+import type { KataRecord } from "../../../../graders/records/history/kata-record.ts";
+import { readLastReport } from "../../../../graders/records/history/last-report.ts";
+import { readRecords } from "../../../../graders/records/history/records.ts";
+import { openHints } from "../../../../graders/records/history/take-hints.ts";
+import { isSolutionOpen } from "../../../../graders/records/history/unlock-solution.ts";
+import { planDrills } from "../../../../graders/study/cards/plan-drills.ts";
 import type { LastGrade, OpenKata } from "../../api/katas.ts";
 import { prepareMarkdown } from "../prepare-markdown.ts";
 import { attemptFiles } from "./attempt-files.ts";

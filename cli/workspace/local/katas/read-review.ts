@@ -8,12 +8,12 @@ import {
   parseStatement,
   readMistakes,
   requireSolutions,
-} from "../../../../graders/index.ts";
-import { readRecords } from "../../../../graders/practice/record/records.ts";
-import { isSolutionOpen } from "../../../../graders/practice/record/unlock-solution.ts";
-import { nearestMistakes } from "../../../../graders/practice/review/nearest-mistakes.ts";
-import { readDesigns } from "../../../../graders/practice/review/read-designs.ts";
-import { splitNotes } from "../../../../graders/practice/review/split-notes.ts";
+} from "../../../../graders/katas/index.ts";
+import { readRecords } from "../../../../graders/records/history/records.ts";
+import { isSolutionOpen } from "../../../../graders/records/history/unlock-solution.ts";
+import { nearestMistakes } from "../../../../graders/study/review/nearest-mistakes.ts";
+import { readDesigns } from "../../../../graders/study/review/read-designs.ts";
+import { splitNotes } from "../../../../graders/study/review/split-notes.ts";
 import type { KataReview } from "../../api/katas.ts";
 import { prepareMarkdown } from "../prepare-markdown.ts";
 import { attemptFiles } from "./attempt-files.ts";

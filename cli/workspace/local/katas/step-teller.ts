@@ -1,4 +1,4 @@
-import type { GradeProgress } from "../../../../graders/index.ts";
+import type { GradeProgress } from "../../../../graders/katas/index.ts";
 import { unwrittenMethod } from "../../../ui/grade/failure-facts.ts";
 import type { GradeStep } from "../../api/katas.ts";
 

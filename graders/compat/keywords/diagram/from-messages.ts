@@ -1,4 +1,4 @@
-import type { NumberedLine } from "../../../worksheet/text/numbered-line.ts";
+import type { NumberedLine } from "../../../designs/text/numbered-line.ts";
 import { MAX_LINE_LENGTH } from "./split-statements.ts";
 
 const NAME = String.raw`"[^"]+"|\[[^\]]+\]|[\p{L}\p{N}_]+`;

@@ -1,4 +1,4 @@
-import type { DiagramVerdict, FlowVerdict } from "../../../worksheet/grading/keyword-verdict.ts";
+import type { DiagramVerdict, FlowVerdict } from "../../../designs/grading/keyword-verdict.ts";
 import type { BoxRole } from "./box-role.ts";
 import type { Diagram } from "./diagram.ts";
 import type { RequiredFlow } from "./required-flow.ts";

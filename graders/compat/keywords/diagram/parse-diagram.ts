@@ -1,4 +1,4 @@
-import { numberLines } from "../../../worksheet/text/numbered-line.ts";
+import { numberLines } from "../../../designs/text/numbered-line.ts";
 import type { Diagram } from "./diagram.ts";
 import { fromMessages, isMessages } from "./from-messages.ts";
 import { isAsciiArt, readAsciiArt } from "./read-ascii-art.ts";

@@ -1,4 +1,4 @@
-import type { LineCursor } from "../../../worksheet/text/line-cursor.ts";
+import type { LineCursor } from "../../../designs/text/line-cursor.ts";
 import { cleanLabel } from "./read-box.ts";
 
 /** The link between two boxes. */

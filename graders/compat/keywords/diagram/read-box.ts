@@ -1,4 +1,4 @@
-import type { LineCursor } from "../../../worksheet/text/line-cursor.ts";
+import type { LineCursor } from "../../../designs/text/line-cursor.ts";
 
 /** One mention of a box. Without a shape, it does not set the label. */
 export interface BoxMention {

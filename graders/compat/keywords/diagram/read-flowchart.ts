@@ -1,4 +1,4 @@
-import type { NumberedLine } from "../../../worksheet/text/numbered-line.ts";
+import type { NumberedLine } from "../../../designs/text/numbered-line.ts";
 import {
   type Arrow,
   type Box,

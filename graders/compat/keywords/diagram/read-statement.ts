@@ -1,4 +1,4 @@
-import { LineCursor } from "../../../worksheet/text/line-cursor.ts";
+import { LineCursor } from "../../../designs/text/line-cursor.ts";
 import { type Arrow, MAX_ARROWS } from "./diagram.ts";
 import { type ArrowMention, readArrow } from "./read-arrow.ts";
 import { type BoxMention, cleanLabel, readBox } from "./read-box.ts";

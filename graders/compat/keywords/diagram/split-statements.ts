@@ -1,4 +1,4 @@
-import type { NumberedLine } from "../../../worksheet/text/numbered-line.ts";
+import type { NumberedLine } from "../../../designs/text/numbered-line.ts";
 
 /** A label or attribute list that is still open after this many lines is treated as unclosed. */
 const MAX_JOINED_LINES = 30;

@@ -1,4 +1,4 @@
-import type { Failure } from "../../../content/model/outcome.ts";
+import type { Failure } from "../../../model/outcome.ts";
 import { LazyStep, type Step } from "../../scripts/step.ts";
 import { fail, StepThrew, Violation } from "../../violation.ts";
 import { watchRejections } from "../unhandled-rejections.ts";

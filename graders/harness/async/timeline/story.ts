@@ -1,4 +1,4 @@
-import type { Failure } from "../../../content/model/outcome.ts";
+import type { Failure } from "../../../model/outcome.ts";
 import { type Effect, WITHOUT_EFFECT } from "./journal.ts";
 import type { Side, Turn } from "./side.ts";
 

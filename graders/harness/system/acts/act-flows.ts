@@ -1,4 +1,4 @@
-import type { Flow } from "../../../content/model/act-report.ts";
+import type { Flow } from "../../../model/act-report.ts";
 import { keyPrefix } from "../key-prefix.ts";
 import type { Call, Node } from "../network.ts";
 import { priceOf, rounded } from "./measure-act.ts";

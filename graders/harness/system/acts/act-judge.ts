@@ -1,5 +1,5 @@
-import type { ActReport } from "../../../content/model/act-report.ts";
-import { formatMeasure, shareOfLimit, worstMeasure } from "../../../content/model/measure.ts";
+import type { ActReport } from "../../../model/act-report.ts";
+import { formatMeasure, shareOfLimit, worstMeasure } from "../../../model/measure.ts";
 import { handlerWatcher } from "../../../kit/sim/handler-watch.ts";
 import type { ActOutcome, ActTrial } from "../../runner.ts";
 import { Violation } from "../../violation.ts";

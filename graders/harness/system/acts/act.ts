@@ -1,4 +1,4 @@
-import type { ActLimit } from "../../../content/model/act-report.ts";
+import type { ActLimit } from "../../../model/act-report.ts";
 import type { Model } from "../model.ts";
 import type { Data, Scene } from "../system.ts";
 

@@ -1,4 +1,4 @@
-import type { ActLimit, Measure } from "../../../content/model/act-report.ts";
+import type { ActLimit, Measure } from "../../../model/act-report.ts";
 import { PRICES } from "../model.ts";
 import type { Call, Node } from "../network.ts";
 import { percentile } from "../percentile.ts";

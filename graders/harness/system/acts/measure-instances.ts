@@ -1,4 +1,4 @@
-import type { Measure } from "../../../content/model/act-report.ts";
+import type { Measure } from "../../../model/act-report.ts";
 import type { MemoryGrowth } from "../memory/memory-growth.ts";
 import { INSTANCE_LIMIT, memoryLimit } from "./act.ts";
 import type { PlayedAct } from "./play-act.ts";

@@ -1,4 +1,4 @@
-import type { ActReport, SlowRequest } from "../../../content/model/act-report.ts";
+import type { ActReport, SlowRequest } from "../../../model/act-report.ts";
 import { describeCause } from "../cause.ts";
 import type { Call, Node } from "../network.ts";
 import { percentile } from "../percentile.ts";

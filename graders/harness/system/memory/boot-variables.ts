@@ -1,4 +1,4 @@
-import { VARIABLE_HOOK } from "../../../content/model/variable-hook.ts";
+import { VARIABLE_HOOK } from "../../../model/variable-hook.ts";
 
 /** A variable that a service made while it booted. All that it keeps hangs on these. */
 export interface Variable {

@@ -1,4 +1,4 @@
-import { VARIABLE_HOOK } from "../../../content/model/variable-hook.ts";
+import { VARIABLE_HOOK } from "../../../model/variable-hook.ts";
 import type { Instance } from "../instance.ts";
 
 /** Text and bytes count as one entry for each of these. */

@@ -1,4 +1,4 @@
-import type { RequestUsage } from "../../../content/model/request-usage.ts";
+import type { RequestUsage } from "../../../model/request-usage.ts";
 import { rounded } from "../acts/measure-act.ts";
 import { BOOT, type Cause } from "../cause.ts";
 import type { Call } from "../network.ts";

@@ -1,4 +1,4 @@
-import type { SharedKey } from "../../../content/model/request-usage.ts";
+import type { SharedKey } from "../../../model/request-usage.ts";
 import { rounded } from "../acts/measure-act.ts";
 import { keyPrefix } from "../key-prefix.ts";
 import type { Call } from "../network.ts";

@@ -1,0 +1,40 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { QueueRequest } from "../../../workspace/api/cards.ts";
+import { NotFound } from "../../controls/not-found.tsx";
+import { useData } from "../../data/use-workspace.ts";
+import { AheadForm } from "./ahead-form.tsx";
+import { ChapterList } from "./chapter-list.tsx";
+import { dateText } from "./date-text.ts";
+import { Session } from "./session.tsx";
+
+export function CardsPage({ deck, aheadOf }: QueueRequest): ReactElement {
+  const queue = useData(["card-queue", deck, aheadOf], ({ cards }) =>
+    cards.queue({ deck, aheadOf }),
+  );
+  if (queue === null) return <NotFound />;
+  const title = queue.title === undefined ? "Cards" : `Cards: ${queue.title}`;
+  const isOverview = deck === undefined && aheadOf === undefined;
+  return (
+    <div className="page cards-page">
+      <title>{`${title} · kata`}</title>
+      <h1>{title}</h1>
+      <p className="lead">
+        {aheadOf === undefined
+          ? "Questions that interviewers ask. The ones you find hard come back sooner."
+          : `You are practicing ahead of ${dateText(aheadOf)}.`}{" "}
+        {!isOverview && <Link href={ADDRESS.cards}>All cards</Link>}
+      </p>
+      <Session queue={queue} />
+      {aheadOf === undefined && <AheadForm deck={deck} queue={queue} />}
+      {isOverview && <ChapterList />}
+      {queue.locked > 0 && (
+        <p className="soft">
+          Solving katas unlocks {queue.locked} more. Those cards are locked because they would give
+          the solutions away.
+        </p>
+      )}
+    </div>
+  );
+}

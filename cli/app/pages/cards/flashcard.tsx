@@ -1,0 +1,83 @@
+import { type ReactElement, type ReactNode, useState } from "react";
+import type { Rating } from "../../../../graders/study/cards/rate-attempt.ts";
+import { RATING_MEANINGS } from "../../../ui/rating-meanings.ts";
+import type { AskedCard } from "../../../workspace/api/cards.ts";
+import { useKeys } from "./use-keys.ts";
+
+const TONES = { again: "bad", hard: "warn", good: "good", easy: "strong" } as const;
+// oxlint-disable-next-line no-restricted-properties -- only the page knows how long a card was shown
+const nowMs = (): number => performance.now();
+
+interface Props {
+  readonly card: AskedCard;
+  readonly onRate: (rating: Rating, seconds: number) => void;
+}
+
+export function Flashcard({ card, onRate }: Props): ReactElement {
+  const [askedAt] = useState(nowMs);
+  const [isRevealed, setRevealed] = useState(false);
+  const reveal = (): void => setRevealed(true);
+  const rate = (rating: Rating): void => onRate(rating, (nowMs() - askedAt) / 1000);
+  useKeys(
+    isRevealed
+      ? Object.fromEntries(card.choices.map(({ rating }, index) => [index + 1, () => rate(rating)]))
+      : { " ": reveal, enter: reveal },
+  );
+  return (
+    <>
+      <small className="soft">
+        {card.subject} · {card.turn === 0 ? "new card" : "review"}
+      </small>
+      <h2>{withCode(card.question)}</h2>
+      {isRevealed ? (
+        <div className="card-answer" tabIndex={-1} ref={takeFocus}>
+          <p>{withCode(card.answer)}</p>
+          <p>
+            <strong>Trade-off:</strong> {withCode(card.tradeOff)}
+          </p>
+          <small className="soft">
+            Read more:{" "}
+            <a href={card.source.url} target="_blank" rel="noreferrer">
+              {card.source.title}
+            </a>
+          </small>
+          <fieldset>
+            <legend>How well did you know it?</legend>
+            {card.choices.map(({ rating, inDays }, index) => (
+              <button
+                key={rating}
+                type="button"
+                data-tone={TONES[rating]}
+                onClick={() => rate(rating)}
+              >
+                <strong>
+                  {rating} <kbd>{index + 1}</kbd>
+                </strong>
+                {RATING_MEANINGS[rating]}
+                <small>Back {inDays === 1 ? "tomorrow" : `in ${inDays} days`}</small>
+              </button>
+            ))}
+          </fieldset>
+        </div>
+      ) : (
+        <>
+          <p className="soft">Answer aloud first, as you would in an interview.</p>
+          <button type="button" className="primary" onClick={reveal}>
+            Show the answer <kbd>Space</kbd>
+          </button>
+        </>
+      )}
+    </>
+  );
+}
+
+function takeFocus(element: HTMLElement | null): void {
+  element?.focus({ preventScroll: true });
+}
+
+/** Backticks are a card's only markup. */
+function withCode(text: string): ReactNode {
+  return text
+    .split(/`([^`]+)`/)
+    .map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>));
+}

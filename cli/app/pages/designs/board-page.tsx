@@ -1,0 +1,51 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { SaveStatus } from "../../controls/save-status.tsx";
+import { useSyncedFile } from "../../data/use-synced-file.ts";
+import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
+import { ShareButton } from "./share-button.tsx";
+import { UnusableSheet } from "./unusable-sheet.tsx";
+import { useFileSheet } from "./use-file-sheet.ts";
+import { useSystem } from "./use-system.ts";
+
+/** The user's own design of a system. */
+export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
+  const page = useSystem(slug);
+  const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
+  const sheet = useFileSheet(file);
+  const startOver = (): void => void file.startOver(page.markdown);
+  const { front, problems } = parseWorksheet(sheet.text);
+  if (front?.system !== slug) {
+    const why = front
+      ? `it is a design of ${front.system}`
+      : (problems[0]?.message ?? "it is empty");
+    return <UnusableSheet file={file} why={why} startOver={startOver} />;
+  }
+  const isBlank = sheet.text === page.markdown;
+  return (
+    <WhiteboardView page={page} sheet={sheet} hasLessons>
+      <title>{`${page.system.title} · kata`}</title>
+      <SaveStatus file={file} />
+      <div className="commands">
+        {!isBlank && (
+          <button
+            type="button"
+            title="Clears the board. Undo brings your design back."
+            onClick={startOver}
+          >
+            Start over
+          </button>
+        )}
+        {!isBlank && <ShareButton sheet={sheet.text} />}
+        <Link className="button" href={ADDRESS.ourDesign(slug)}>
+          See our answer
+        </Link>
+        <Link className="button" href={ADDRESS.newRound(slug)}>
+          Mock interview
+        </Link>
+      </div>
+    </WhiteboardView>
+  );
+}

@@ -1,0 +1,25 @@
+import { useQueryClient } from "@tanstack/react-query";
+import { type ReactElement, useEffect } from "react";
+import { useData, useWorkspace } from "../../data/use-workspace.ts";
+import { AssistedRound } from "./assisted-round.tsx";
+import { EndedRound } from "./ended-round.tsx";
+import { RunningRound } from "./running-round.tsx";
+
+export function RoundPage({ id }: { readonly id: string }): ReactElement {
+  const round = useData(["round", id], ({ rounds }) => rounds.read({ id }));
+  const { subscribe } = useWorkspace();
+  const queries = useQueryClient();
+  useEffect(() => {
+    const refresh = (): void => void queries.invalidateQueries({ queryKey: ["round", id] });
+    // The log may have grown while the page was loading.
+    refresh();
+    return subscribe((event) => event.kind === "file" && event.path === round.logPath && refresh());
+  }, [id]);
+  if (round.state !== "open") return <EndedRound round={round} />;
+  const handover = round.events.findLast((event) => event.kind === "handover");
+  return handover?.to === "assistant" ? (
+    <AssistedRound round={round} />
+  ) : (
+    <RunningRound round={round} />
+  );
+}

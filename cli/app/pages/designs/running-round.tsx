@@ -1,0 +1,26 @@
+import type { ReactElement } from "react";
+import type { StoredRound } from "../../../workspace/api/rounds.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { SaveStatus } from "../../controls/save-status.tsx";
+import { useSyncedFile } from "../../data/use-synced-file.ts";
+import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
+import { useFileSheet } from "./use-file-sheet.ts";
+import { useLoggedRound } from "./use-logged-round.ts";
+import { useSystem } from "./use-system.ts";
+
+export function RunningRound({ round }: { readonly round: StoredRound }): ReactElement {
+  const page = useSystem(round.events[0].setup.system);
+  const file = useSyncedFile(round.sheetPath, page.markdown);
+  const sheet = useFileSheet(file);
+  const { live, error } = useLoggedRound(round.id, page.system, file);
+  if (live === undefined) return <ErrorNotice error={error} />;
+  return (
+    <WhiteboardView page={page} sheet={sheet} live={live}>
+      <title>{`Mock interview: ${page.system.title} · kata`}</title>
+      <SaveStatus file={file} />
+      <div className="floating">
+        <ErrorNotice error={error} />
+      </div>
+    </WhiteboardView>
+  );
+}

@@ -1,0 +1,46 @@
+import { useEffect, useState } from "react";
+import type { System } from "../../../../graders/designs/definition/system.ts";
+import { WorkspaceError } from "../../../workspace/api/operation.ts";
+import type { SyncedFile } from "../../data/synced-file.ts";
+import { useWorkspace } from "../../data/use-workspace.ts";
+import { LiveRound } from "../../whiteboard/interview/live-round.ts";
+
+interface LoggedRound {
+  readonly live: LiveRound | undefined;
+  readonly error: Error | undefined;
+}
+
+/** Continues a round from its log. Each new event goes into that log, and the end into the history. */
+export function useLoggedRound(id: string, system: System, sheet: SyncedFile): LoggedRound {
+  const { rounds, subscribe } = useWorkspace();
+  const [live, setLive] = useState<LiveRound>();
+  const [error, setError] = useState<Error>();
+  useEffect(() => {
+    let round: LiveRound | undefined;
+    let position = 0;
+    let queue = Promise.resolve();
+    const catchUp = async (): Promise<void> => {
+      if (round === undefined) {
+        const { events } = await rounds.read({ id });
+        position = events.length;
+        setLive((round = new LiveRound(system, events, schedule)));
+      }
+      const { isDone } = round.session;
+      const events = round.session.events.slice(position);
+      if (events.length > 0) await rounds.log({ id, position, events });
+      position += events.length;
+      if (isDone) await sheet.flush().then(() => rounds.finish({ id }));
+      setError(undefined);
+    };
+    const onError = (failure: unknown): void => {
+      const code = failure instanceof WorkspaceError ? failure.code : "";
+      if (code === "round-moved-on") round?.stop();
+      // These two have their own notices, and the subscription below tries again.
+      if (code !== "offline" && code !== "conflict") setError(failure as Error);
+    };
+    const schedule = (): void => void (queue = queue.then(catchUp).catch(onError));
+    schedule();
+    return subscribe(schedule);
+  }, [id]);
+  return { live, error };
+}

@@ -1,0 +1,61 @@
+import { EditorView } from "@codemirror/view";
+import { type ReactElement, useEffect, useRef } from "react";
+import type { CodePlace } from "../../../../ui/report/code-place.ts";
+import { SaveStatus } from "../../../controls/save-status.tsx";
+import { useSyncedFile } from "../../../data/use-synced-file.ts";
+import { editing } from "./editing.ts";
+import { fileBinding } from "./file-binding.ts";
+import { foldHeader } from "./fold-header.ts";
+import type { OpenFiles } from "./open-files.ts";
+import { RECHECK, typeSupport } from "./type-support.ts";
+
+interface Props {
+  readonly path: string;
+  readonly files: OpenFiles;
+  /** Undefined while another file is shown. */
+  readonly cursor: Partial<CodePlace> | undefined;
+}
+
+export function FileEditor({ path, files, cursor }: Props): ReactElement {
+  const file = useSyncedFile(path);
+  const parent = useRef<HTMLDivElement>(null);
+  const view = useRef<EditorView>(null);
+  useEffect(() => files.add(file), [files, file]);
+  useEffect(() => {
+    const editor = new EditorView({
+      doc: file.state.text,
+      extensions: [editing(file.path), fileBinding(file), typeSupport(file.path, files)],
+    });
+    parent.current?.append(editor.dom);
+    view.current = editor;
+    foldHeader(editor);
+    // A new attempt may just have replaced the file.
+    void file.sync().then(() => foldHeader(editor));
+    return () => editor.destroy();
+  }, [files, file]);
+  useEffect(() => {
+    if (view.current !== null && cursor !== undefined) show(view.current, cursor);
+  }, [cursor]);
+  return (
+    <>
+      <div ref={parent} className="text" />
+      <footer>
+        <SaveStatus file={file} />
+        <span className="soft">Ctrl+Enter grades · Esc, then Tab leaves the editor</span>
+      </footer>
+    </>
+  );
+}
+
+function show(view: EditorView, { line, column = 1 }: Partial<CodePlace>): void {
+  view.dispatch({ effects: RECHECK.of(null) });
+  if (line === undefined) return;
+  const { doc } = view.state;
+  const { from, to } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+  const anchor = Math.min(to, from + Math.max(0, column - 1));
+  view.dispatch({
+    selection: { anchor },
+    effects: EditorView.scrollIntoView(anchor, { y: "center" }),
+  });
+  view.focus();
+}

@@ -1,0 +1,89 @@
+import { type ReactElement, useState } from "react";
+import { Link } from "wouter";
+import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import type { KataChapter, ListedKata } from "../../../../workspace/api/katas.ts";
+import { FilterBar } from "../../../controls/filter-bar.tsx";
+import { type Filter, type Groups, NO_FILTER, filtered } from "../../../controls/list-filter.ts";
+import { useData } from "../../../data/use-workspace.ts";
+import { StatePill } from "../state-pill.tsx";
+
+const GROUPS: Groups<ListedKata> = {
+  All: () => true,
+  "Most asked": ({ isCore }) => isCore,
+  Beginner: ({ level }) => level === "beginner",
+  Started: ({ state }) => state === "started",
+  Solved: ({ state }) => state === "solved",
+};
+
+/** Outlives the page, so that Back returns to the same list. */
+let lastFilter = NO_FILTER;
+
+export function KataList(): ReactElement {
+  const chapters = useData(["katas"], ({ katas }) => katas.list());
+  const [filter, setFilter] = useState(lastFilter);
+  const all = chapters.flatMap(({ katas }) => katas);
+  const found = chapters
+    .map((chapter) => ({ chapter, shown: matching(chapter, filter) }))
+    .filter(({ shown }) => shown.length > 0);
+  return (
+    <div className="page kata-list">
+      <title>Katas · kata</title>
+      <h1>Katas</h1>
+      <p className="lead">
+        A kata is a short coding exercise. You build one part of a system in TypeScript, and the
+        grader shows you where it breaks. Short of time? Choose “Most asked”.
+      </p>
+      <FilterBar
+        label="Filter katas"
+        placeholder="Filter by name, chapter or level"
+        items={all}
+        groups={GROUPS}
+        filter={filter}
+        onChange={(next) => setFilter((lastFilter = next))}
+      />
+      <p role="status">{found.length === 0 && "No kata matches this filter."}</p>
+      {found.map((each) => (
+        <Chapter key={each.chapter.name} {...each} />
+      ))}
+    </div>
+  );
+}
+
+function matching({ name, title, katas }: KataChapter, filter: Filter): ListedKata[] {
+  return filtered(
+    katas,
+    GROUPS,
+    filter,
+    (kata) => `${name} ${title} ${kata.slug} ${kata.title} ${kata.level}`,
+  );
+}
+
+function Chapter({ chapter, shown }: { chapter: KataChapter; shown: ListedKata[] }): ReactElement {
+  const { name, title, hasLesson, katas } = chapter;
+  return (
+    <section>
+      <header>
+        <h2>{title}</h2>
+        <span className="soft">
+          {katas.filter(({ state }) => state === "solved").length} of {katas.length} solved
+        </span>
+        {hasLesson && <Link href={ADDRESS.lesson(name)}>Read the lesson</Link>}
+      </header>
+      <ul>
+        {shown.map((kata) => (
+          <li key={kata.slug}>
+            <Link href={ADDRESS.kata(kata.slug)}>
+              <span className="title">
+                {kata.title} <code>{kata.slug}</code>{" "}
+                {kata.isCore && <span className="pill">Most asked</span>}
+              </span>
+              <StatePill {...kata} />
+              <span className="soft">{kata.level}</span>
+              <span className="soft">{kata.minutes} min</span>
+            </Link>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,87 @@
+import { type ReactElement, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
+import type { PropertyResult } from "../../../../../graders/katas/index.ts";
+import { shortTrace } from "../../../../ui/grade/failure-facts.ts";
+import { Counterexample } from "../../../../ui/report/counterexample.tsx";
+import { GradeDetails } from "../../../../ui/report/grade-details.tsx";
+import { GradeSummary } from "../../../../ui/report/grade-summary.tsx";
+import { foldIdleTimers } from "../../../../ui/trace/fold-idle-timers.ts";
+import { TraceDiagram } from "../../../../ui/trace/trace-diagram.tsx";
+import type { GradeStep } from "../../../../workspace/api/katas.ts";
+import type { Attempt } from "../use-attempt.ts";
+import { NextStep, type NextStepProps } from "./next-step.tsx";
+import { RunStatus } from "./run-status.tsx";
+
+export function GradePanel({
+  attempt: { grade, files },
+  ...props
+}: NextStepProps & { readonly attempt: Attempt }): ReactElement {
+  const { kata, onPlace } = props;
+  const { report, code } = kata.lastGrade ?? {};
+  const early = grade.updates?.find((step) => step.kind === "failure");
+  const hasChanged = useSyncExternalStore(
+    files.subscribe,
+    () => (files.textOf(kata.files[0]) ?? code) !== code,
+  );
+  // Drawing it again for each step of the next grade would slow that grade down.
+  const details = useMemo(
+    () =>
+      report && (
+        <GradeDetails
+          report={report}
+          renderPlace={(place) => (
+            <button type="button" className="link" onClick={() => onPlace({ ...place })}>
+              {place.file}, line {place.line}
+            </button>
+          )}
+          renderMore={(property) => <WholeTrace {...property} />}
+        />
+      ),
+    [report, onPlace],
+  );
+  return (
+    <>
+      <RunStatus run={grade} text={stepText(grade.updates?.at(-1))} />
+      {early !== undefined ? (
+        <EarlyFailure {...early} />
+      ) : report === undefined ? (
+        <p className="soft">
+          No grade yet. Grade tries your code on many generated inputs, and shows the smallest one
+          that breaks a rule. Then it measures speed and memory.
+        </p>
+      ) : (
+        <>
+          {hasChanged && <p className="soft">You have changed your code since this grade.</p>}
+          <GradeSummary report={report} />
+          <NextStep {...props} report={report} />
+          {details}
+        </>
+      )}
+    </>
+  );
+}
+
+function EarlyFailure({ id, failure }: GradeStep & { kind: "failure" }): ReactElement {
+  return (
+    <div className="grade-details">
+      <h2>First failure so far: {id}</h2>
+      <Counterexample failure={failure} thrownAt={undefined} />
+    </div>
+  );
+}
+
+function stepText(step: GradeStep | undefined): string {
+  if (step?.kind === "property" || step?.kind === "failure") return `Checking ${step.id}…`;
+  if (step?.kind === "budget") return `The main rules hold. Measuring ${step.id}…`;
+  return step?.kind === "waiting" ? "Waiting for another grade to finish…" : "Compiling…";
+}
+
+function WholeTrace({ failure }: PropertyResult): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  if (failure?.story === undefined || shortTrace(failure) === failure.story) return undefined;
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>Show the whole trace</summary>
+      {isOpen && <TraceDiagram {...foldIdleTimers(failure.story)} />}
+    </details>
+  );
+}

@@ -1,0 +1,84 @@
+import type { ReactElement, ReactNode } from "react";
+import { costText } from "../../../../ui/act/act-facts.ts";
+import { ratioText } from "../../../../ui/grade/ratio-text.ts";
+import { CodeBlock } from "../../../../ui/markdown/code-block.tsx";
+import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import type { KataReview, KnownMistake } from "../../../../workspace/api/katas.ts";
+import { useData } from "../../../data/use-workspace.ts";
+
+const DIFF_TONES: Readonly<Record<string, string>> = { "-": "good", "+": "bad" };
+
+export function Review({ slug }: { readonly slug: string }): ReactElement {
+  const { designs, notes, followUps, answers, mistakes } = useData(["review", slug], ({ katas }) =>
+    katas.review({ slug }),
+  );
+  return (
+    <>
+      <h2>Your code and ours</h2>
+      {designs.map((design) => (
+        <details key={design.name} className="entry">
+          <summary>
+            <strong>{design.name}</strong> <span className="soft">{figuresOf(design)}</span>
+            <div>{design.what}</div>
+          </summary>
+          <CodeBlock code={design.code} />
+        </details>
+      ))}
+      <Markdown document={notes} />
+      <Mistakes
+        title="Mistakes that fail where your code did"
+        mistakes={mistakes.filter(({ isNear }) => isNear)}
+      />
+      <h2>What an interviewer asks next</h2>
+      <Markdown document={followUps.map((question, at) => `${at + 1}. ${question}`).join("\n")} />
+      {answers.text !== "" && (
+        <details className="tile">
+          <summary>Answer out loud first, then open our answers</summary>
+          <Markdown document={answers} />
+        </details>
+      )}
+      <Mistakes title="Common mistakes" mistakes={mistakes.filter(({ isNear }) => !isNear)} />
+    </>
+  );
+}
+
+function figuresOf({ lines, ratio = 1, bytes, cost }: KataReview["designs"][number]): string {
+  return [
+    `${lines} lines`,
+    ratio !== 1 && `${ratioText(ratio)} our time when last measured`,
+    bytes && `${bytes.toFixed(1)} bytes per item`,
+    cost && `${costText(cost)} per million requests`,
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+function Mistakes({ title, mistakes }: { title: string; mistakes: KnownMistake[] }): ReactNode {
+  if (mistakes.length === 0) return undefined;
+  return (
+    <>
+      <h2>{title}</h2>
+      <p className="soft">
+        Open one to see the right lines (-) and the wrong lines that replace them (+).
+      </p>
+      {mistakes.map(({ id, bug, diff }) =>
+        diff === undefined ? (
+          <div key={id} className="entry">
+            {bug}
+          </div>
+        ) : (
+          <details key={id} className="entry">
+            <summary>{bug}</summary>
+            <pre className="diff">
+              {diff.split("\n").map((line, at) => (
+                <span key={at} data-tone={DIFF_TONES[line.charAt(0)]}>
+                  {line}
+                </span>
+              ))}
+            </pre>
+          </details>
+        ),
+      )}
+    </>
+  );
+}

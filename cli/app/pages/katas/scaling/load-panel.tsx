@@ -1,0 +1,37 @@
+import type { ReactElement } from "react";
+import type { ScalingRuns } from "../../../../../graders/rounds/system/scaling-runs.ts";
+import { rankFailures } from "../../../../ui/grade/rank-failures.ts";
+import { ActResults } from "../../../../ui/report/act-results.tsx";
+import type { CodePlace } from "../../../../ui/report/code-place.ts";
+import { CodeProblems } from "../../../../ui/report/code-problems.tsx";
+import { PropertyCard } from "../../../../ui/report/property-card.tsx";
+import type { ReportProps } from "../../../../ui/report/report-props.ts";
+import { standingText } from "../../../../ui/scaling/scaling-facts.ts";
+
+interface Props {
+  readonly runs: ScalingRuns;
+  readonly onPlace: (place: CodePlace) => void;
+}
+
+/** The latest run of a round. It leaves out the kata's own points, which a round does not use. */
+export function LoadPanel({ runs, onPlace }: Props): ReactElement {
+  const props: ReportProps = {
+    report: runs.latest,
+    renderPlace: (place) => (
+      <button type="button" className="link" onClick={() => onPlace({ ...place })}>
+        {place.file}, line {place.line}
+      </button>
+    ),
+    renderMore: () => undefined,
+  };
+  return (
+    <div className="grade-details">
+      <h2 aria-live="polite">{standingText(runs, "latest")}</h2>
+      <CodeProblems {...props} />
+      {rankFailures(runs.latest.properties).map((property, at) => (
+        <PropertyCard key={property.id} {...props} property={property} isOpen={at === 0} />
+      ))}
+      <ActResults {...props} />
+    </div>
+  );
+}

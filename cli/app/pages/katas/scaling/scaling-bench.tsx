@@ -1,0 +1,104 @@
+import { Tabs } from "@base-ui/react/tabs";
+import { useQueryClient } from "@tanstack/react-query";
+import { type ReactElement, useState } from "react";
+import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import { nameSharedRules } from "../../../../ui/report/check-words.ts";
+import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
+import { ErrorNotice } from "../../../controls/error-notice.tsx";
+import { useWindowEvent } from "../../../controls/use-window-event.ts";
+import { useAction, useWorkspace } from "../../../data/use-workspace.ts";
+import { ConfirmButton } from "../confirm-button.tsx";
+import { type Cursor, EditorPane } from "../editor/editor-pane.tsx";
+import { OpenFiles } from "../editor/open-files.ts";
+import { RunStatus } from "../panels/run-status.tsx";
+import { useRun } from "../use-run.ts";
+import { ClosingQuestions } from "./closing-questions.tsx";
+import { LoadPanel } from "./load-panel.tsx";
+import { RoundClock } from "./round-clock.tsx";
+
+interface Props {
+  readonly title: string;
+  readonly round: OpenScaling;
+}
+
+/** A round under way: what breaks on the left, and the service on the right. */
+export function ScalingBench({ title, round }: Props): ReactElement {
+  const { task: slug, folder, statement, stub } = round;
+  const { scaling } = useWorkspace();
+  const queries = useQueryClient();
+  const [files] = useState(() => Object.assign(new OpenFiles(), { stub }));
+  const [tab, setTab] = useState("Result");
+  const [cursor, setCursor] = useState<Cursor>({});
+  const [isFinishing, setFinishing] = useState(false);
+  const drop = useAction(({ rounds }) => rounds.drop({ id: folder.replace(/.*\//, "") }));
+  const load = useRun<true>(async (options) => {
+    await files.flush();
+    await scaling.run({ slug }, options);
+    await queries.invalidateQueries({ queryKey: ["scaling", slug] });
+    return true;
+  });
+  const run = (): void => {
+    setTab("Result");
+    load.start();
+  };
+  const finish = (): void => {
+    setFinishing(true);
+    run();
+  };
+  const isAsking = isFinishing && load.result === true;
+  useWindowEvent("keydown", (event) => {
+    if (isAsking || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    run();
+  });
+  return (
+    <div className="kata-page">
+      <title>{`${title} · kata`}</title>
+      <header>
+        <h1>{title}</h1>
+        <RoundClock {...round} />
+        <ConfirmButton label="Abandon the round" onConfirm={() => drop.mutate()}>
+          Your code stays in <code>{folder}</code>, but the round gets no score.
+        </ConfirmButton>
+      </header>
+      <ErrorNotice error={drop.error} />
+      <div className="workbench">
+        <Tabs.Root className="pane" value={tab} onValueChange={setTab}>
+          <Tabs.List className="bar" aria-label="About this round" activateOnFocus>
+            <Tabs.Tab value="Task">Task</Tabs.Tab>
+            <Tabs.Tab value="Result">Result</Tabs.Tab>
+          </Tabs.List>
+          <Tabs.Panel value="Task" className="kata-panel" keepMounted>
+            <Markdown document={{ ...statement, text: nameSharedRules(statement.text) }} />
+          </Tabs.Panel>
+          <Tabs.Panel key={round.runs.latest.id} value="Result" className="kata-panel" keepMounted>
+            <RunStatus run={load} text="Putting your service under load…" />
+            {isAsking ? (
+              <ClosingQuestions round={round} onBack={() => setFinishing(false)} />
+            ) : (
+              <LoadPanel runs={round.runs} onPlace={setCursor} />
+            )}
+          </Tabs.Panel>
+        </Tabs.Root>
+        <EditorPane paths={[round.path]} files={files} cursor={cursor} onCursor={setCursor}>
+          {!isAsking && (
+            <>
+              <button type="button" onClick={finish}>
+                Finish…
+              </button>
+              <button
+                type="button"
+                className="primary"
+                title="Ctrl+Enter"
+                aria-disabled={load.cancel !== undefined}
+                onClick={run}
+              >
+                Run the load
+              </button>
+            </>
+          )}
+        </EditorPane>
+      </div>
+    </div>
+  );
+}

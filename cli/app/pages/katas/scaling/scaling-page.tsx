@@ -1,0 +1,46 @@
+import type { ReactElement } from "react";
+import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import { ErrorNotice } from "../../../controls/error-notice.tsx";
+import { useAction, useData } from "../../../data/use-workspace.ts";
+import { OpenRoundNotice } from "../../designs/open-round-notice.tsx";
+import { ScalingBench } from "./scaling-bench.tsx";
+
+/** A system's 45-minute round while it is under way. At other times, its task and the last report. */
+export function ScalingPage({ slug }: { readonly slug: string }): ReactElement {
+  const { task, open, lastReport } = useData(["scaling", slug], ({ scaling }) =>
+    scaling.read({ slug }),
+  );
+  const other = useData(["rounds"], ({ rounds }) => rounds.overview()).open;
+  const start = useAction(({ scaling }) => scaling.start({ slug }));
+  const title = `Make ${slug} scale`;
+  if (open !== undefined) return <ScalingBench key={open.folder} title={title} round={open} />;
+  return (
+    <div className="page">
+      <title>{`${title} · kata`}</title>
+      <h1>{title}</h1>
+      {lastReport && (
+        <>
+          <Markdown document={lastReport} />
+          <h2>Try again</h2>
+        </>
+      )}
+      <Markdown document={task} />
+      <p className="soft">
+        The round has its own files, so your attempt at the kata stays as it is.
+      </p>
+      {other === undefined ? (
+        <button
+          type="button"
+          className="primary"
+          disabled={start.isPending}
+          onClick={() => start.mutate()}
+        >
+          {start.isPending ? "Putting the service under load…" : "Start the 45-minute round"}
+        </button>
+      ) : (
+        <OpenRoundNotice open={other} />
+      )}
+      <ErrorNotice error={start.error} />
+    </div>
+  );
+}

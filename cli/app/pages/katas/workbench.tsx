@@ -1,0 +1,114 @@
+import { Tabs } from "@base-ui/react/tabs";
+import { type ReactElement, useState } from "react";
+import { headline } from "../../../ui/grade/standing.ts";
+import { CodeBlock } from "../../../ui/markdown/code-block.tsx";
+import type { OpenKata } from "../../../workspace/api/katas.ts";
+import { useWindowEvent } from "../../controls/use-window-event.ts";
+import { EditorPane, type Cursor } from "./editor/editor-pane.tsx";
+import { ExamplesPanel } from "./panels/examples-panel.tsx";
+import { GradePanel } from "./panels/grade-panel.tsx";
+import { HintsPanel } from "./panels/hints-panel.tsx";
+import { ReviewPanel } from "./panels/review-panel.tsx";
+import { TaskPanel } from "./panels/task-panel.tsx";
+import { useAttempt } from "./use-attempt.ts";
+
+const TABS = ["Task", "Examples", "Result", "Hints", "Review"] as const;
+type Tab = (typeof TABS)[number];
+
+interface Props {
+  readonly kata: OpenKata;
+  readonly isStarting: boolean;
+  readonly hasJustStarted: boolean;
+  readonly onStart: () => void;
+}
+
+/** One attempt: what there is to read on the left, and the code on the right. */
+export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props): ReactElement {
+  const attempt = useAttempt(kata);
+  const [tab, setTab] = useState<Tab>(kata.lastGrade === undefined ? "Task" : "Result");
+  const [cursor, setCursor] = useState<Cursor>(hasJustStarted ? { line: 1 } : {});
+  const isStarted = kata.files.length > 0;
+  const grade = (): void => {
+    setTab("Result");
+    attempt.grade.start();
+  };
+  const runExamples = (): void => {
+    setTab("Examples");
+    attempt.examples.start();
+  };
+  useWindowEvent("keydown", (event) => {
+    if (!isStarted || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    if (!event.repeat) (event.shiftKey ? runExamples : grade)();
+  });
+  // A new level or report gets a new panel, which starts at its top.
+  const versions: Partial<Record<Tab, string>> = {
+    Task: String(kata.openLevel?.number),
+    Result: String(kata.lastGrade?.report.id),
+  };
+  const panels = {
+    Task: <TaskPanel {...kata} />,
+    Examples: <ExamplesPanel source={kata.examples} run={attempt.examples} />,
+    Result: <GradePanel kata={kata} attempt={attempt} onOpen={setTab} onPlace={setCursor} />,
+    Hints: <HintsPanel {...kata} />,
+    Review: tab === "Review" && <ReviewPanel {...kata} />,
+  };
+  return (
+    <div className="workbench">
+      <span className="visually-hidden" role="status">
+        {attempt.grade.result && headline(attempt.grade.result)}
+      </span>
+      <Tabs.Root className="pane" value={tab} onValueChange={setTab}>
+        <Tabs.List className="bar" aria-label="About this kata" activateOnFocus>
+          {TABS.map((name) => (
+            <Tabs.Tab key={name} value={name}>
+              {name}
+            </Tabs.Tab>
+          ))}
+        </Tabs.List>
+        {TABS.map((name) => (
+          <Tabs.Panel
+            key={`${name} ${versions[name]}`}
+            value={name}
+            className="kata-panel"
+            keepMounted
+          >
+            {panels[name]}
+          </Tabs.Panel>
+        ))}
+      </Tabs.Root>
+      {isStarted ? (
+        <EditorPane paths={kata.files} files={attempt.files} cursor={cursor} onCursor={setCursor}>
+          <button
+            type="button"
+            title="Ctrl+Shift+Enter"
+            aria-disabled={attempt.examples.cancel !== undefined}
+            onClick={runExamples}
+          >
+            Run examples
+          </button>
+          {/* A grade can be over before the second click of a double click. */}
+          <button
+            type="button"
+            className="primary"
+            title="Ctrl+Enter"
+            aria-disabled={attempt.grade.cancel !== undefined}
+            onClick={({ detail }) => detail < 2 && grade()}
+          >
+            Grade
+          </button>
+        </EditorPane>
+      ) : (
+        <div className="pane">
+          <div className="bar">
+            <span className="soft">Read the task, then fill in this code.</span>
+            <button type="button" className="primary" disabled={isStarting} onClick={onStart}>
+              {isStarting ? "Starting…" : "Start coding"}
+            </button>
+          </div>
+          <CodeBlock code={kata.stub} />
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+import { type ReactElement, useState } from "react";
+import { Link } from "wouter";
+import { useWindowEvent } from "../../controls/use-window-event.ts";
+
+/** The same width as in lessons.css. */
+const BESIDE_THE_TEXT = "(min-width: 64rem)";
+
+interface Props {
+  readonly label: string;
+  readonly sections: readonly { readonly id: string; readonly title: string }[];
+  readonly addressOf: (id: string) => string;
+}
+
+/** A table of contents, which marks the section that is being read. */
+export function Contents({ label, sections, addressOf }: Props): ReactElement {
+  const [current, setCurrent] = useState<string>();
+  useWindowEvent("scroll", () => setCurrent(sections.findLast(({ id }) => isReached(id))?.id));
+  return (
+    <nav aria-label={label}>
+      <details open={matchMedia(BESIDE_THE_TEXT).matches}>
+        <summary>{label}</summary>
+        {sections.map(({ id, title }) => (
+          <Link
+            key={id}
+            replace
+            href={addressOf(id)}
+            aria-current={id === current ? "location" : undefined}
+            // The address may name this section already.
+            onClick={() => goToSection(id)}
+          >
+            {title}
+          </Link>
+        ))}
+      </details>
+    </nav>
+  );
+}
+
+export function goToSection(id: string): void {
+  const heading = document.getElementById(id);
+  if (heading === null) return;
+  heading.tabIndex = -1;
+  heading.focus({ preventScroll: true });
+  heading.scrollIntoView();
+}
+
+function isReached(id: string): boolean {
+  return (document.getElementById(id)?.getBoundingClientRect().top ?? Infinity) < innerHeight / 4;
+}

@@ -1,0 +1,62 @@
+import { type ReactElement, useEffect } from "react";
+import { Link } from "wouter";
+import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { LessonSection } from "../../../workspace/api/lessons.ts";
+import { NotFound } from "../../controls/not-found.tsx";
+import { useData } from "../../data/use-workspace.ts";
+import { Contents, goToSection } from "./contents.tsx";
+import { NextSteps } from "./next-steps.tsx";
+import { ReadMark } from "./read-mark.tsx";
+
+interface Props {
+  readonly name: string;
+  /** The anchor of a heading, or a word of it. */
+  readonly section: string | undefined;
+}
+
+export function LessonPage({ name, section }: Props): ReactElement {
+  const lesson = useData(["lesson", name], ({ lessons }) => lessons.read({ name }));
+  const ids = lesson?.sections.map(({ id }) => id) ?? [];
+  const wanted =
+    section &&
+    (ids.includes(section) ? section : ids.find((id) => `-${id}`.includes(`-${section}`)));
+  useEffect(() => {
+    if (wanted !== undefined) goToSection(wanted);
+  }, [wanted]);
+  if (lesson === null) return <NotFound />;
+  // Reading ends before the lists of sources and katas.
+  const isTopic = ({ title }: LessonSection): boolean => lesson.topics.includes(title);
+  return (
+    <div className="page lesson-page">
+      <title>{`${lesson.title} · kata`}</title>
+      <header>
+        <p className="soft">
+          <Link href={ADDRESS.lessons}>Lessons</Link> · {lesson.minutes} min read
+        </p>
+        <h1>{lesson.title}</h1>
+      </header>
+      <Contents
+        label="In this lesson"
+        sections={lesson.sections}
+        addressOf={(id) => ADDRESS.lessonSection(name, id)}
+      />
+      <article className="reading">
+        <Markdown document={lesson.introduction} />
+        {lesson.sections.filter(isTopic).map(renderSection)}
+        <ReadMark name={name} kind="lesson" />
+        <NextSteps lesson={lesson} />
+        {lesson.sections.filter((it) => !isTopic(it)).map(renderSection)}
+      </article>
+    </div>
+  );
+}
+
+function renderSection({ id, document, planName }: LessonSection): ReactElement {
+  return (
+    <section key={id}>
+      <Markdown document={document} />
+      {planName !== undefined && <ReadMark name={planName} kind="section" />}
+    </section>
+  );
+}

@@ -1,0 +1,17 @@
+import type { ReactElement } from "react";
+import { Route, Switch } from "wouter";
+import { NotFound } from "../../controls/not-found.tsx";
+import { LessonPage } from "./lesson-page.tsx";
+import { LessonsPage } from "./lessons-page.tsx";
+
+export function Routes(): ReactElement {
+  return (
+    <Switch>
+      <Route path="/lessons" component={LessonsPage} />
+      <Route path="/lessons/:name/:section?">
+        {({ name, section }) => <LessonPage key={name} name={name} section={section} />}
+      </Route>
+      <Route component={NotFound} />
+    </Switch>
+  );
+}

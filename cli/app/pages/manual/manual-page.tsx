@@ -1,0 +1,46 @@
+import { type ReactElement, useEffect } from "react";
+import { Link } from "wouter";
+import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { MANUAL_INDEX } from "../../../workspace/api/manual.ts";
+import { NotFound } from "../../controls/not-found.tsx";
+import { useData } from "../../data/use-workspace.ts";
+import { Contents, goToSection } from "../lessons/contents.tsx";
+
+interface Props {
+  readonly name: string;
+  /** The anchor of a heading. */
+  readonly section: string | undefined;
+}
+
+/** A page of the manual, laid out like a lesson. */
+export function ManualPage({ name, section }: Props): ReactElement {
+  const page = useData(["manual", name], ({ manual }) => manual.read({ name }));
+  useEffect(() => {
+    if (section !== undefined) goToSection(section);
+  }, [section]);
+  if (page === null) return <NotFound />;
+  return (
+    <div className="page lesson-page manual-page">
+      <title>{`${page.title} · kata`}</title>
+      <header>
+        {name !== MANUAL_INDEX && (
+          <p className="soft">
+            <Link href={ADDRESS.manual}>The manual</Link>
+          </p>
+        )}
+        <h1>{page.title}</h1>
+      </header>
+      {page.sections.length > 0 && (
+        <Contents
+          label="On this page"
+          sections={page.sections}
+          addressOf={(id) => ADDRESS.manualPage(name, id)}
+        />
+      )}
+      <article className="reading">
+        <Markdown document={page.document} />
+      </article>
+    </div>
+  );
+}

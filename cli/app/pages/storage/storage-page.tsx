@@ -1,0 +1,103 @@
+import { type ReactElement, useRef } from "react";
+import { instantOf } from "../../../../graders/model/instant.ts";
+import type { StorageApi } from "../../../workspace/api/storage.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { useAction, useData } from "../../data/use-workspace.ts";
+import { readStorageState, RISK_TEXTS } from "./storage-risk.ts";
+
+const DATE = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short" });
+const KEPT = [
+  "Your work is saved in this browser, which has agreed to keep it.",
+  "Clearing the browser's site data still deletes it.",
+];
+
+/** Where the work on the static site is kept, and how to take it elsewhere. */
+export function StoragePage({ storage }: { readonly storage: StorageApi }): ReactElement {
+  const { risk, hasWork, replacedAt } = useData(["storage"], () => readStorageState(storage));
+  const download = useAction(async (_, earlier: string | undefined) =>
+    saveAs("kata-workspace.zip", await storage.exportZip({ replacedAt: earlier })),
+  );
+  const upload = useAction((_, zip: File) => storage.importZip(zip));
+  const picker = useRef<HTMLInputElement>(null);
+  const [headline, advice] = risk === undefined ? KEPT : RISK_TEXTS[risk];
+  return (
+    <div className="page storage-page">
+      <title>Storage · kata</title>
+      <h1>Where your work is kept</h1>
+      <p className="lead">There is no account, and nothing that you write is sent to a server.</p>
+      <div className="notice" data-tone={risk === undefined ? "good" : "warn"}>
+        <p>
+          <strong>{headline}</strong> {advice}
+        </p>
+      </div>
+      <section className="tile">
+        <h2>Download your work</h2>
+        <p>
+          You get a zip with your code, designs, interviews, cards and history. Keep it as a backup,
+          or import it in another browser.
+        </p>
+        <p>
+          The zip is also a workspace for kata's command-line version, which measures all of speed
+          and memory. Ask whoever published this site where to get it. Then unzip your work, and run{" "}
+          <code>kata grade --all</code> in its folder.
+        </p>
+        <ErrorNotice error={download.error} />
+        <button
+          type="button"
+          className="primary"
+          disabled={!hasWork || download.isPending}
+          onClick={() => download.mutate(undefined)}
+        >
+          Download a zip
+        </button>{" "}
+        {!hasWork && <span className="soft">There is nothing to download yet.</span>}
+      </section>
+      <section className="tile">
+        <h2>Import a workspace</h2>
+        <p>
+          Choose a zip from this page, or a zip of the folder in which you use kata. It replaces the
+          work in this browser. To undo that, download the replaced work below, and import it.
+        </p>
+        <ErrorNotice error={upload.error} />
+        <p role="status">{upload.isSuccess && <strong>Imported {upload.data} files.</strong>}</p>
+        <button type="button" disabled={upload.isPending} onClick={() => picker.current?.click()}>
+          {upload.isPending ? "Importing…" : "Choose a zip…"}
+        </button>
+        <input
+          ref={picker}
+          type="file"
+          accept=".zip,application/zip"
+          hidden
+          onChange={({ target }) => {
+            const [zip] = target.files ?? [];
+            if (zip !== undefined) upload.mutate(zip);
+            target.value = "";
+          }}
+        />
+        <ul>
+          {replacedAt.map((at) => (
+            <li key={at}>
+              <button type="button" className="link" onClick={() => download.mutate(at)}>
+                Download the work that was replaced on {DATE.format(instantOf(at))}
+              </button>
+            </li>
+          ))}
+        </ul>
+      </section>
+      <p className="soft">
+        This site has no server, so it cannot keep secrets: anyone can download its tests, and any
+        solutions that it shows. Scores from here are for your own practice.
+      </p>
+    </div>
+  );
+}
+
+function saveAs(name: string, content: Blob): void {
+  const link = Object.assign(document.createElement("a"), {
+    href: URL.createObjectURL(content),
+    download: name,
+  });
+  link.click();
+  // Some browsers read the address only after this turn.
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}

@@ -1,0 +1,42 @@
+import { useQuery } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import { Link, useLocation } from "wouter";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { readStored, store } from "../../data/browser-storage.ts";
+import { useWorkspace } from "../../data/use-workspace.ts";
+import { readStorageState, RISK_TEXTS } from "./storage-risk.ts";
+
+/** Says that the work in this browser is at risk. The mildest risk is mentioned only once. */
+export function StorageWarning(): ReactNode {
+  const { name, storage } = useWorkspace();
+  const [address] = useLocation();
+  const key = `kata-dismissed-risk:${name}`;
+  const [dismissed, setDismissed] = useState(() => readStored(key));
+  const { data } = useQuery({
+    queryKey: ["storage warning", address],
+    queryFn: () => (storage === undefined ? null : readStorageState(storage)),
+  });
+  if (data?.risk === undefined || data.risk === dismissed || address === ADDRESS.storage)
+    return undefined;
+  const { risk, hasWork } = data;
+  // It would cover the board or the editor, for news that can wait.
+  if (risk === "evictable" && (!hasWork || address !== ADDRESS.today)) return undefined;
+  const [headline, advice] = RISK_TEXTS[risk];
+  const dismiss = (): void => {
+    setDismissed(risk);
+    if (risk === "evictable") store(key, risk);
+  };
+  return (
+    <div className="notice" data-tone={risk === "evictable" ? undefined : "warn"} role="status">
+      <p>
+        <strong>{headline}</strong> {advice}
+      </p>
+      <Link className="button" href={ADDRESS.storage} onClick={dismiss}>
+        Go to Storage
+      </Link>
+      <button type="button" onClick={dismiss}>
+        Close
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+import { Fragment, type ReactNode } from "react";
+import type { PlanStanding } from "../../../../graders/study/plan/plan-standing.ts";
+import { shortDate } from "../../../ui/progress/short-date.ts";
+import { DayLine } from "./day-line.tsx";
+import { InterviewDate } from "./interview-date.tsx";
+import { StepList } from "./step-list.tsx";
+
+interface Props {
+  readonly today: string;
+  readonly plan: PlanStanding;
+  readonly openDay: number;
+}
+
+export function PlanPage({ today, plan, openDay }: Props): ReactNode {
+  const { days, steps, done, total } = plan;
+  return (
+    <div className="page plan-page">
+      <title>Your plan · kata</title>
+      <h1>Your {days.length}-day plan</h1>
+      <InterviewDate today={today} plan={plan} />
+      <p>
+        {done} of {total} steps done. Take them in any order: what you miss moves to the next day.
+      </p>
+      {days.map((day, at) => (
+        <Fragment key={day.number}>
+          {day.week !== days[at - 1]?.week && <h2>Week {day.week}</h2>}
+          <details open={day.number === openDay} ref={day.number === openDay ? reveal : null}>
+            <summary>
+              <DayLine day={day} current={plan.day} />
+              <time className="soft" dateTime={day.date}>
+                {shortDate(day.date)}
+              </time>
+            </summary>
+            <p className="soft">Topics: {day.topics.join(" · ")}</p>
+            <StepList steps={steps.filter((it) => it.day === day.number)} day={day.number} />
+            <p className="soft">
+              <strong>To think about:</strong> {day.practice}
+            </p>
+          </details>
+        </Fragment>
+      ))}
+    </div>
+  );
+}
+
+/** Waits a frame, since each new page is first scrolled to its top. */
+function reveal(day: HTMLElement | null): void {
+  requestAnimationFrame(() => day?.scrollIntoView({ block: "nearest" }));
+}

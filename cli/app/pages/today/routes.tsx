@@ -1,0 +1,26 @@
+import type { ReactNode } from "react";
+import { Route, Switch } from "wouter";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { NotFound } from "../../controls/not-found.tsx";
+import { useData } from "../../data/use-workspace.ts";
+import { PlanPage } from "./plan-page.tsx";
+import { TodayPage } from "./today-page.tsx";
+import { WelcomePage } from "./welcome-page.tsx";
+
+export function Routes(): ReactNode {
+  const { today, plan, step } = useData(["plan", "today"], (it) => it.plan.today());
+  const welcome = <WelcomePage today={today} step={step} />;
+  return (
+    <Switch>
+      <Route path={ADDRESS.today}>
+        {plan ? <TodayPage today={today} plan={plan} step={step} /> : welcome}
+      </Route>
+      <Route path="/plan/:day?">
+        {({ day }) =>
+          plan ? <PlanPage today={today} plan={plan} openDay={Number(day ?? plan.day)} /> : welcome
+        }
+      </Route>
+      <Route component={NotFound} />
+    </Switch>
+  );
+}

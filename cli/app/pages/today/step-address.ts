@@ -1,0 +1,31 @@
+import type { NextStep } from "../../../../graders/study/status/next-step.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+
+/** The page on which a step is done; undefined if only the terminal can do it. */
+export function stepAddress({ kind, slug }: Pick<NextStep, "kind" | "slug">): string | undefined {
+  switch (kind) {
+    case "choose-plan":
+      return ADDRESS.today;
+    case "lesson":
+      return ADDRESS.lesson(slug);
+    case "kata":
+    case "level":
+    case "drill":
+      return ADDRESS.kata(slug);
+    case "sketch":
+    case "worksheet":
+      return ADDRESS.design(slug);
+    case "round":
+      return ADDRESS.newRound(slug);
+    case "scaling":
+      return ADDRESS.scaling(slug);
+    case "open-round":
+      return ADDRESS.round(slug);
+    case "cards":
+      return ADDRESS.chapterCards(slug);
+    case "mock":
+      return slug === "design" ? ADDRESS.designs : undefined;
+    case "serve":
+      return undefined;
+  }
+}

@@ -1,0 +1,33 @@
+import { type ReactNode, useState } from "react";
+import { useWorkspace } from "../../data/use-workspace.ts";
+
+export function TerminalCommand({ command }: { readonly command: string }): ReactNode {
+  const [outcome, setOutcome] = useState("");
+  const copy = (): void =>
+    void navigator.clipboard.writeText(command).then(
+      () => setOutcome("Copied"),
+      () => setOutcome("Select the command to copy it"),
+    );
+  const { storage } = useWorkspace();
+  if (storage !== undefined)
+    return (
+      <span className="terminal-command soft">
+        This step needs kata installed on your machine. On this site, you can skip it.
+      </span>
+    );
+  return (
+    <span className="terminal-command">
+      <span className="soft">In your terminal:</span>
+      <code>{command}</code>
+      <button
+        type="button"
+        aria-label={`Copy ${command}`}
+        onClick={copy}
+        onBlur={() => setOutcome("")}
+      >
+        Copy
+      </button>
+      <span role="status">{outcome}</span>
+    </span>
+  );
+}

@@ -1,0 +1,56 @@
+import type { ReactNode } from "react";
+import type { PlanStanding } from "../../../../graders/study/plan/plan-standing.ts";
+import type { Agenda } from "../../../../graders/study/status/read-agenda.ts";
+import { counted, dayPhrase } from "../../../ui/progress/plan-phrases.ts";
+import { InterviewDate } from "./interview-date.tsx";
+import { NextStepCard } from "./next-step-card.tsx";
+import { StepList } from "./step-list.tsx";
+import { WeekTile } from "./week-tile.tsx";
+
+export function TodayPage({
+  today,
+  plan,
+  step,
+}: Agenda & { readonly plan: PlanStanding }): ReactNode {
+  const day = plan.days[plan.day - 1];
+  const steps = plan.steps.filter((it) => it.date === today);
+  const postponed = plan.steps.filter((it) => it.day <= plan.day && it.date > today).length;
+  const minutesLeft = steps
+    .filter(({ state, extra }) => state !== "done" && !extra)
+    .reduce((sum, { minutes }) => sum + minutes, 0);
+  return (
+    <div className="page today-page">
+      <title>Today · kata</title>
+      <h1>
+        {dayPhrase(plan)}
+        {day && `: ${day.title}`}
+      </h1>
+      <InterviewDate today={today} plan={plan} />
+      <NextStepCard step={step} />
+      <div className="day-and-week">
+        <section aria-label="Today's steps">
+          <h2>
+            Today{" "}
+            <small className="soft">
+              {minutesLeft > 0
+                ? `about ${Math.ceil(minutesLeft / 5) * 5} min left`
+                : "nothing left to do"}
+            </small>
+          </h2>
+          <StepList steps={steps} day={plan.day} />
+          {postponed > 0 && (
+            <p className="soft">
+              To keep today manageable, {counted(postponed, "step")} moved to the next days.
+            </p>
+          )}
+          {day && (
+            <p className="soft">
+              <strong>To think about:</strong> {day.practice}
+            </p>
+          )}
+        </section>
+        <WeekTile plan={plan} />
+      </div>
+    </div>
+  );
+}

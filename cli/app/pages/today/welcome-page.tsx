@@ -1,0 +1,55 @@
+import type { ReactNode } from "react";
+import { Link } from "wouter";
+import type { Agenda } from "../../../../graders/study/status/read-agenda.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { Icon } from "../../controls/icon.tsx";
+import { InterviewPicker } from "./interview-picker.tsx";
+import { NextStepCard } from "./next-step-card.tsx";
+
+/** Today, for somebody without a plan. */
+export function WelcomePage({ today, step }: Omit<Agenda, "plan">): ReactNode {
+  const isNew = step.kind === "choose-plan";
+  return (
+    <div className="page welcome-page">
+      <title>Today · kata</title>
+      <h1>Get ready for your system-design interview</h1>
+      <p className="lead">
+        Learn an idea, draw it or code it, and kata shows you exactly where it breaks.
+      </p>
+      {!isNew && <NextStepCard step={step} />}
+      <h2>When is your interview?</h2>
+      <p className="soft">
+        You get a day-by-day plan of one to two hours a day. You can change the date at any time.
+      </p>
+      <InterviewPicker today={today} />
+      <section className="first-system">
+        <div>
+          <h2>Or try it right now</h2>
+          <p>Connect three boxes, watch them overload, and fix that.</p>
+          <Link
+            href={ADDRESS.design("url-shortener")}
+            className={isNew ? "button primary" : "button"}
+          >
+            Draw your first system in five minutes
+          </Link>
+        </div>
+        <figure aria-hidden>
+          <span className="outside">
+            <Icon name="client" />
+            Client
+          </span>
+          <hr />
+          <span className="logic">
+            <Icon name="service" />
+            Service
+          </span>
+          <hr />
+          <span className="store" data-tone="bad">
+            <Icon name="sql" />
+            Database<b className="pill">Overloaded</b>
+          </span>
+        </figure>
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,142 @@
+import { isUtf8 } from "node:buffer";
+import { existsSync, readFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import {
+  catalogEntry,
+  filesUnder,
+  isSamePath,
+  type Kata,
+  type Pack,
+  PACKAGE_ROOT,
+  packFolders,
+  packManifest,
+  packProof,
+  referenceHash,
+  specHash,
+  withSlashes,
+} from "../../../graders/katas/index.ts";
+import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
+import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import { type Bundle, COMPUTED, MOUNTS } from "../../workspace/api/site-contents.ts";
+import { describeSystem } from "../../workspace/local/describe-system.ts";
+import { manualFiles } from "../../workspace/local/manual-files.ts";
+
+/** What the engine reads of this package, besides its katas and the manual: files, and the matching files of folders. */
+const PACKAGE_FILES = [
+  "package.json",
+  "katas/RULES.md",
+  "dist/diagrams.json",
+  "graders/katas/catalog/hash/judge-1c3bc04.br",
+];
+const PACKAGE_FOLDERS: Readonly<Record<string, RegExp>> = {
+  "dist/worksheets": /\.json\.gz$/,
+  "docs/pictures": /\.(svg|png)$/,
+  "templates/attempt": /./,
+  "templates/plan": /./,
+  // Of a system's own folder, only the answer.
+  "templates/worksheets": /^(?!new\/|page\/|systems\/[^/]+\/(?!answer\.md$))/,
+};
+
+/** Which bundle a file goes into, so that a page downloads little besides what it shows. The first match counts. */
+const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
+  [/\/(package\.json|dist\/catalog\.json)$|^\/computed\/packs\/|\/templates\/plan\//, "start"],
+  [/^\/packs\/([^/]+)/, "pack-$1"],
+  [/\/cards\.yaml$/, "cards"],
+  [/\/katas\/[^/]+\/README\.md$/, "lessons"],
+  [/\/docs\/pictures\/([\w-]+)\.png$/, "screenshot-$1"],
+  [/\/docs\/pictures\/|\/diagrams\.json$/, "pictures"],
+  [/\/docs\/(\w+)\//, "manual-$1"],
+  [/\/docs\/|^\/\w+\/\w+\.md$/, "manual"],
+  [/\/(?:systems|dist\/worksheets|frozen)\/([a-z\d-]+)(?:\.json|\/answer\.md)/, "system-$1"],
+  [/\/templates\/worksheets\/|\/systems\.json$/, "worksheets"],
+  [/\/judge-/, "pack-hashes"],
+  [/^\/\w+\/(?:katas|spec|solutions)\/[^/]+\/([^/]+)\//, "kata-$1"],
+  [/^/, "katas"],
+];
+
+export interface SiteLibrary {
+  /** The main collection. */
+  readonly root: string;
+  readonly packs: readonly Pack[];
+  /** Those of the main collection and of the packs. */
+  readonly katas: readonly Kata[];
+}
+
+export function mountOf(root: string): string {
+  return isSamePath(root, PACKAGE_ROOT) ? MOUNTS.package : MOUNTS.collection;
+}
+
+/** All that the site's engine can read, by the name of its bundle. */
+export async function siteBundles(library: SiteLibrary): Promise<Map<string, Bundle>> {
+  const bundles = new Map<string, Record<string, Bundle[string]>>();
+  for (const [path, bytes] of new Map([
+    ...copiedFiles(library),
+    ...(await computedFiles(library)),
+  ])) {
+    const [pattern = /^/, template = ""] = BUNDLES.find(([it]) => it.test(path)) ?? [];
+    const name = template.replace("$1", pattern.exec(path)?.[1] ?? "");
+    const bundle = bundles.get(name) ?? {};
+    bundle[path] = isUtf8(bytes) ? bytes.toString() : { base64: bytes.toString("base64") };
+    bundles.set(name, bundle);
+  }
+  return bundles;
+}
+
+function copiedFiles({ root, packs }: SiteLibrary): [string, Buffer][] {
+  const own = [
+    ...manualFiles().values(),
+    ...PACKAGE_FILES.map((file) => join(PACKAGE_ROOT, file)),
+    ...Object.entries(PACKAGE_FOLDERS).flatMap(([folder, wanted]) => {
+      const dir = join(PACKAGE_ROOT, folder);
+      return filesUnder(dir).filter((file) => wanted.test(withSlashes(relative(dir, file))));
+    }),
+  ];
+  const collection = packFolders(root)
+    .flatMap(filesUnder)
+    .filter((file) => !file.endsWith("verdicts.json"));
+  return [
+    ...mounted(PACKAGE_ROOT, MOUNTS.package, own),
+    ...mounted(root, mountOf(root), collection),
+    ...packs.flatMap((pack) => mounted(pack.root, MOUNTS.pack(pack.namespace), filesOfPack(pack))),
+  ];
+}
+
+/** Only what kata reads in a pack, so that nothing else in its folder is published. */
+function filesOfPack({ root }: Pack): string[] {
+  const manifests = [packManifest(root), packProof(root)].filter((file) => existsSync(file));
+  return [...manifests, ...packFolders(root).flatMap(filesUnder)];
+}
+
+function mounted(root: string, mount: string, files: readonly string[]): [string, Buffer][] {
+  return files.map((file) => {
+    const path = `${mount}/${withSlashes(relative(root, file))}`;
+    const bytes = readFileSync(file);
+    return [path, /^\/kata\/graders\/.*\.br$/.test(path) ? brotliDecompressSync(bytes) : bytes];
+  });
+}
+
+async function computedFiles({ root, packs, katas }: SiteLibrary): Promise<[string, Buffer][]> {
+  const systems = [...findSystems(PACKAGE_ROOT).keys()];
+  const entriesOf = (namespace?: string): object[] =>
+    katas.filter(({ pack }) => pack?.namespace === namespace).map(catalogEntry);
+  const hashes = katas.map((kata) => [
+    kata.slug,
+    { specHash: specHash(kata), referenceHash: referenceHash(kata) },
+  ]);
+  const descriptions = systems.map(async (slug) => [
+    slug,
+    await describeSystem(PACKAGE_ROOT, slug),
+  ]);
+  const values: (readonly [string, unknown])[] = [
+    [`${mountOf(root)}/dist/catalog.json`, entriesOf()],
+    [COMPUTED.hashes, Object.fromEntries(hashes)],
+    [COMPUTED.systems, Object.fromEntries(await Promise.all(descriptions))],
+    ...packs.map(({ namespace }) => [COMPUTED.packIndex(namespace), entriesOf(namespace)] as const),
+    ...systems.map((slug) => {
+      const frozen = { keywordSystem: keywordSystem(slug), format2System: format2System(slug) };
+      return [COMPUTED.frozenSystems(slug), frozen] as const;
+    }),
+  ];
+  return values.map(([path, value]) => [path, Buffer.from(JSON.stringify(value))]);
+}

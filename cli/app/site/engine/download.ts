@@ -1,0 +1,38 @@
+import { KataError } from "../../../../graders/model/kata-error.ts";
+
+/**
+ * One of the site's own files. The engine reads its disk synchronously, so this blocks the worker.
+ * @throws KataError `site-unreachable`
+ */
+export function download(address: string): string {
+  const request = new XMLHttpRequest();
+  try {
+    request.open("GET", address, false);
+    request.overrideMimeType("text/plain; charset=utf-8");
+    request.send();
+    // Some hosts answer an unknown address with the first page.
+    if (request.status === 200 && !request.responseText.startsWith("<"))
+      return request.responseText;
+  } catch {
+    // Offline, and the file is not in the cache yet.
+  }
+  failures += 1;
+  throw new KataError("site-unreachable");
+}
+
+let failures = 0;
+
+/**
+ * Runs a task, and rejects if a download fails meanwhile. The engine takes a file that it cannot read
+ * for damaged content, and would say so.
+ */
+export async function withDownloads<Result>(task: () => Promise<Result>): Promise<Result> {
+  const before = failures;
+  try {
+    return await task();
+  } catch (error) {
+    const isLostModule =
+      error instanceof TypeError && /imported module|module script/.test(error.message);
+    throw failures > before || isLostModule ? new KataError("site-unreachable") : error;
+  }
+}

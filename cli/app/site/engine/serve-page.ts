@@ -1,0 +1,71 @@
+import type { CliContext } from "../../../context.ts";
+import type { AppMessage } from "../../../workspace/api/messages.ts";
+import { MOUNTS, type SiteContents } from "../../../workspace/api/site-contents.ts";
+import {
+  type AnyOperation,
+  CallAnswerer,
+  operationsByName,
+} from "../../../workspace/local/answer-calls.ts";
+import { localWorkspace } from "../../../workspace/local/local-workspace.ts";
+import { sendToPage } from "../engine-messages.ts";
+import { withDownloads } from "./download.ts";
+import { browserStorage } from "./storage.ts";
+import { WORKSPACE, WorkspaceStore } from "./workspace-store.ts";
+
+/** Answers the page's calls with the workspace that `kata open` serves, on the disk in memory. */
+export async function servePage(contents: SiteContents): Promise<void> {
+  // Sites on one host, such as a user's GitHub Pages, share the browser's storage.
+  const name = `kata ${new URL(".", location.href).pathname}`;
+  const store = await WorkspaceStore.open(name);
+  await store.sync();
+  const otherTabs = new BroadcastChannel(name);
+  otherTabs.addEventListener("message", () => void store.sync().catch(() => {}));
+
+  /** Runs on the latest work, and answers only once its changes are stored. */
+  const withStorage: (run: AnyOperation) => AnyOperation = (run) => async (input, options) => {
+    await store.sync();
+    try {
+      return await withDownloads(() => run(input, options));
+    } finally {
+      if (await store.sync()) otherTabs.postMessage("changed");
+    }
+  };
+  const withLock: (run: AnyOperation) => AnyOperation = (run) => (input, options) =>
+    store.canSave ? navigator.locks.request(name, () => run(input, options)) : run(input, options);
+
+  const {
+    name: _,
+    subscribe,
+    ...areas
+  } = localWorkspace(contextOf(contents), new AbortController().signal);
+  const operations = operationsByName({ ...areas, storage: browserStorage(store) });
+  for (const [operation, run] of operations) {
+    // A grade takes seconds, and must not keep other tabs from saving. It only adds to the history.
+    const isLong = operation.startsWith("katas.") || operation === "scaling.run";
+    operations.set(operation, isLong ? withStorage(run) : withLock(withStorage(run)));
+  }
+  const answerer = new CallAnswerer(operations, sendToPage);
+  addEventListener("message", ({ data }: MessageEvent<AppMessage>) => answerer.receive(data));
+  subscribe((event) => sendToPage({ kind: "event", event }));
+  sendToPage({ kind: "welcome", name, secret: "", operations: [...operations.keys()] });
+}
+
+function contextOf({ root, packs }: SiteContents): CliContext {
+  const nowhere = { write: (): boolean => true };
+  return {
+    cwd: WORKSPACE,
+    root,
+    packs: packs.map((namespace) => {
+      const dir = MOUNTS.pack(namespace);
+      return { namespace, dir, source: namespace, indexFile: undefined, given: true };
+    }),
+    now: () => new Date(),
+    env: {},
+    stdout: nowhere,
+    stderr: nowhere,
+    isTty: false,
+    stderrIsTty: false,
+    columns: 80,
+    color: false,
+  };
+}

@@ -1,0 +1,47 @@
+import { KataError } from "../../../../graders/model/kata-error.ts";
+import type { StorageApi } from "../../../workspace/api/storage.ts";
+import { DISK, newFile } from "./memory-disk.ts";
+import { WORKSPACE, type WorkspaceStore } from "./workspace-store.ts";
+import type { WorkspaceFiles } from "./workspace-zip.ts";
+
+/** Holds a zip of the work that each import replaced, named after the time. */
+const REPLACED = `${WORKSPACE}/.replaced`;
+
+export function browserStorage(store: WorkspaceStore): StorageApi {
+  return {
+    status: async () => ({
+      canSave: store.canSave,
+      hasWork: currentWork().size > 0,
+      replacedAt: (DISK.names(REPLACED) ?? []).toReversed(),
+    }),
+    async exportZip({ replacedAt }) {
+      if (replacedAt === undefined)
+        return await (await import("./workspace-zip.ts")).writeZip(currentWork());
+      const kept = DISK.file(`${REPLACED}/${replacedAt}`);
+      if (kept === undefined) throw new KataError("bad-request", { why: "there is no such copy" });
+      return new Blob([kept.bytes.slice()], { type: "application/zip" });
+    },
+    async importZip(zip) {
+      const { readZip, writeZip } = await import("./workspace-zip.ts");
+      const files = await readZip(zip);
+      const before = currentWork();
+      if (before.size > 0) {
+        const bytes = new Uint8Array(await (await writeZip(before)).arrayBuffer());
+        DISK.write(`${REPLACED}/${new Date().toISOString()}`, newFile(bytes));
+      }
+      for (const name of DISK.names(WORKSPACE) ?? [])
+        if (`${WORKSPACE}/${name}` !== REPLACED) DISK.remove(`${WORKSPACE}/${name}`);
+      DISK.makeFolder(`${WORKSPACE}/.kata`);
+      for (const [path, file] of files) DISK.write(`${WORKSPACE}/${path}`, file);
+      return files.size;
+    },
+  };
+}
+
+function currentWork(): WorkspaceFiles {
+  return new Map(
+    DISK.filesUnder(WORKSPACE)
+      .filter(([path]) => !path.startsWith(`${REPLACED}/`) && !path.includes("/.kata/cache/"))
+      .map(([path, file]) => [path.slice(WORKSPACE.length + 1), file]),
+  );
+}

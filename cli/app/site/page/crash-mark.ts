@@ -1,0 +1,31 @@
+import type { Call } from "../../data/remote-calls.ts";
+
+/* Code that allocates without end can kill the whole tab. This mark outlives that, and a reload. */
+
+const KEY = `kata-running:${location.pathname}`;
+const RUNS_CODE = new Set(["katas.grade", "katas.runExamples"]);
+
+/** The kata whose code was running when this tab last died. */
+export const CRASHED_KATA: string | undefined = withSession((it) => it.getItem(KEY)) ?? undefined;
+
+const clear = (): void => withSession((it) => it.removeItem(KEY));
+clear();
+// A tab that is reloaded or left has not crashed.
+addEventListener("pagehide", clear);
+
+export function withCrashMark(call: Call): Call {
+  return (name, input, options) => {
+    if (!RUNS_CODE.has(name)) return call(name, input, options);
+    withSession((it) => it.setItem(KEY, (input as { slug: string }).slug));
+    return call(name, input, options).finally(clear);
+  };
+}
+
+/** A browser may refuse storage. */
+function withSession<Result>(use: (storage: Storage) => Result): Result | undefined {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return undefined;
+  }
+}

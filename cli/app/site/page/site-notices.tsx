@@ -1,0 +1,43 @@
+import { type ReactElement, useEffect, useState } from "react";
+import { Link } from "wouter";
+import { StorageWarning } from "../../pages/storage/storage-warning.tsx";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { CRASHED_KATA } from "./crash-mark.ts";
+import { keepOfflineCopy } from "./offline-copy.ts";
+
+/** What only the static site has to say, above every page. */
+export function SiteNotices(): ReactElement {
+  const [crashed, setCrashed] = useState(CRASHED_KATA);
+  const [update, setUpdate] = useState<() => void>();
+  useEffect(() => keepOfflineCopy((apply) => setUpdate(() => apply)), []);
+  return (
+    <div className="floating site-notices">
+      {crashed !== undefined && (
+        <div className="notice" data-tone="warn" role="alert">
+          <p>
+            <strong>This tab crashed while your code was running.</strong> Your{" "}
+            <Link href={ADDRESS.kata(crashed)}>code for {crashed}</Link> was saved first. It
+            probably ran out of memory: look for a loop that adds to a list or a map without end.
+          </p>
+          <button type="button" onClick={() => setCrashed(undefined)}>
+            Close
+          </button>
+        </div>
+      )}
+      {update !== undefined && (
+        <div className="notice" role="status">
+          <p>
+            <strong>A newer version of this site is ready.</strong> Your work stays as it is.
+          </p>
+          <button type="button" className="primary" onClick={update}>
+            Update now
+          </button>
+          <button type="button" onClick={() => setUpdate(undefined)}>
+            Later
+          </button>
+        </div>
+      )}
+      <StorageWarning />
+    </div>
+  );
+}

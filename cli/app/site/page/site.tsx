@@ -1,0 +1,37 @@
+import type { ReactElement } from "react";
+import { createRoot } from "react-dom/client";
+import { App } from "../../shell/app.tsx";
+import { SiteNotices } from "./site-notices.tsx";
+import { startEngine } from "./start-engine.ts";
+
+/* Entry point of the static site's page. */
+void firstPage().then((page) =>
+  createRoot(document.getElementById("root") ?? document.body).render(page),
+);
+
+async function firstPage(): Promise<ReactElement> {
+  // Elsewhere, a browser has neither locks nor service workers.
+  if (!isSecureContext) return <CannotStart why="It needs an address that starts with https://." />;
+  try {
+    return (
+      <App workspace={await startEngine()}>
+        <SiteNotices />
+      </App>
+    );
+  } catch (error) {
+    return (
+      <CannotStart
+        why={`${(error as Error).message} Check your connection, and reload the page.`}
+      />
+    );
+  }
+}
+
+function CannotStart({ why }: { readonly why: string }): ReactElement {
+  return (
+    <main className="page">
+      <h1>kata cannot start</h1>
+      <p>{why}</p>
+    </main>
+  );
+}

@@ -1,0 +1,37 @@
+import { RemoteCalls, remoteOperations } from "../../data/remote-calls.ts";
+import type { Workspace, WorkspaceEvent } from "../../../workspace/api/workspace.ts";
+import type { EngineMessage } from "../engine-messages.ts";
+import { withCrashMark } from "./crash-mark.ts";
+import { closeSandbox, openSandbox } from "./sandbox-frames.ts";
+
+/** The workspace in this browser, which a worker serves. @throws Error if that does not start */
+export function startEngine(): Promise<Workspace> {
+  const engine = new Worker("engine.js", { type: "module" });
+  const calls = new RemoteCalls((message) => engine.postMessage(message));
+  const listeners = new Set<(event: WorkspaceEvent) => void>();
+  const subscribe: Workspace["subscribe"] = (listener) => {
+    listeners.add(listener);
+    return () => void listeners.delete(listener);
+  };
+  return new Promise((resolve, reject) => {
+    engine.addEventListener("error", () => reject(new Error("Its engine could not be loaded.")));
+    engine.addEventListener("message", ({ data, ports }: MessageEvent<EngineMessage>) => {
+      switch (data.kind) {
+        case "welcome": {
+          const operations = remoteOperations(data.operations, withCrashMark(calls.call));
+          return resolve({ ...operations, name: data.name, subscribe });
+        }
+        case "failed":
+          return reject(new Error(data.why));
+        case "event":
+          return listeners.forEach((listener) => listener(data.event));
+        case "open-sandbox":
+          return openSandbox(data.id, data.script, ports);
+        case "close-sandbox":
+          return closeSandbox(data.id);
+        default:
+          return calls.receive(data);
+      }
+    });
+  });
+}

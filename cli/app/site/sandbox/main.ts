@@ -1,0 +1,22 @@
+import type { SpecJob } from "../../../../graders/model/spec-job.ts";
+import { runOnClock } from "../../../../graders/katas/grading/run/run-on-clock.ts";
+import { openChannel } from "../../../../graders/harness/sink.ts";
+import { installBuffer } from "../install-buffer.ts";
+import { connectChannel, usedMs } from "../stand-ins/host.ts";
+import type { BenchJob } from "./sandbox-job.ts";
+
+/* Entry point of the worker in which an attempt runs. It loads the harness, then waits for its job. */
+
+async function runJob(port: MessagePort): Promise<void> {
+  installBuffer();
+  await runOnClock(usedMs);
+  const { runSpecJob } = await import("../../../../graders/katas/grading/run/spec-runner.ts");
+  const { runBench } = await import("./run-bench.ts");
+  await connectChannel(port);
+  const job = openChannel<SpecJob | BenchJob>();
+  await ("bench" in job ? runBench(job) : runSpecJob());
+}
+
+addEventListener("message", ({ ports: [port] }) => port && void runJob(port).catch(reportError), {
+  once: true,
+});

@@ -1,0 +1,71 @@
+import type { BenchRecord } from "../../../../graders/model/bench.ts";
+import { judgeGrowth } from "../../../../graders/katas/grading/judge/judge-growth.ts";
+import { declareBudgets } from "../../../../graders/katas/grading/run/declare-budgets.ts";
+import { measureCount } from "../../../../graders/katas/grading/run/measure-count.ts";
+import { measureGrowth } from "../../../../graders/katas/grading/run/measure-growth.ts";
+import { PACKAGES } from "../../../../graders/katas/grading/run/spec-runner.ts";
+import { STAND_IN, withStandIn } from "../../../../graders/katas/grading/run/stand-in.ts";
+import { runSteps } from "../../../../graders/katas/grading/run/steps.ts";
+import { containBuffer } from "../../../../graders/harness/contain-buffer.ts";
+import type { Bench } from "../../../../graders/harness/define-bench.ts";
+import { captureConsole, emit } from "../../../../graders/harness/sink.ts";
+import { coreShare } from "../core-share.ts";
+import { ModuleLoader } from "../stand-ins/module-loader.ts";
+import { type BenchJob, TOO_BUSY } from "./sandbox-job.ts";
+
+const PROBE_MS = 100;
+
+/** Declares all budgets of a bench, and measures growth and calls. */
+export async function runBench(job: BenchJob): Promise<void> {
+  captureConsole();
+  containBuffer();
+  try {
+    await measureAll(job);
+  } catch (error) {
+    emit({ t: "bench-failed", message: String(error) });
+  }
+  emit({ t: "end" });
+}
+
+async function measureAll({
+  code,
+  bench: { attempt, reference, isFirstLook },
+}: BenchJob): Promise<void> {
+  const loader = new ModuleLoader(code.modules, PACKAGES);
+  const load = (file: string): Promise<object> => loader.load(code.subjects[file] ?? file);
+  const { bench } = (await load(code.spec)) as { bench: Bench<object> };
+  emit({ t: "declared", slug: bench.slug, budgets: declareBudgets(bench) });
+  const hasReference = typeof reference === "string";
+  const { growth = [], counts = [] } = hasReference ? bench : withStandIn(bench, reference);
+  const sides = {
+    reference: hasReference ? await load(reference) : STAND_IN,
+    attempt: await load(attempt),
+    warmers: [],
+  };
+  for (const budget of growth) {
+    const { id } = budget;
+    await measure(id, async () => {
+      // Code that is not optimized yet makes the smallest size slow, which would hide growth.
+      await runSteps(measureGrowth({ ...budget, sizes: budget.sizes.slice(0, 1) }, sides, true));
+      const points = await runSteps(measureGrowth(budget, sides, isFirstLook));
+      const isOver = judgeGrowth({ ...budget, kind: "growth" }, points).outcome === "over";
+      // A busy machine interrupts long calls more often than short ones, which looks like growth.
+      return isOver && !isFirstLook && coreShare(PROBE_MS) < 1
+        ? { t: "bench-failed", id, message: TOO_BUSY }
+        : { t: "grown", id, points };
+    });
+  }
+  for (const count of counts) {
+    const { id } = count;
+    await measure(id, async () => ({ t: "counted", id, ...(await measureCount(count, sides)) }));
+  }
+}
+
+async function measure(id: string, run: () => Promise<BenchRecord>): Promise<void> {
+  emit({ t: "started", id });
+  emit(
+    await run().catch(
+      (error: unknown) => ({ t: "bench-failed", id, message: String(error) }) as const,
+    ),
+  );
+}

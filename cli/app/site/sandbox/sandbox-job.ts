@@ -1,0 +1,21 @@
+import type { ReferenceCosts } from "../../../../graders/model/coach-proof.ts";
+import type { SpecJob } from "../../../../graders/model/spec-job.ts";
+
+/** Measures a kata's budgets. `code.spec` is the bench. */
+export interface BenchJob extends SpecJob {
+  readonly bench: {
+    readonly attempt: string;
+    /** The reference's file, or its recorded costs in a pack for students. */
+    readonly reference: string | ReferenceCosts;
+    readonly isFirstLook: boolean;
+  };
+}
+
+/** Why a growth budget has no measurement, although the attempt did nothing wrong. */
+export const TOO_BUSY = "the machine was too busy";
+
+/** The channel is a private port, so its lines need no secret. */
+export const LINE_PREFIX = "- ";
+
+/** A line of the channel, or printed text. */
+export type SandboxMessage = string | { readonly printed: string };

@@ -1,0 +1,64 @@
+import type * as Host from "../../../graders/harness/host.ts";
+import type * as HostStandIn from "./stand-ins/host.ts";
+import type * as StartWorker from "../../../graders/katas/grading/run/start-worker.ts";
+import type * as StartWorkerStandIn from "./stand-ins/start-worker.ts";
+import type * as WithCopiers from "../../../graders/katas/grading/run/with-copiers.ts";
+import type * as WithCopiersStandIn from "./stand-ins/with-copiers.ts";
+import type * as OptimizeLess from "../../../graders/katas/grading/run/optimize-less.ts";
+import type * as OptimizeLessStandIn from "./stand-ins/optimize-less.ts";
+import type * as Protections from "../../../graders/katas/grading/run/protections.ts";
+import type * as ProtectionsStandIn from "./stand-ins/protections.ts";
+import type * as Environment from "../../../graders/katas/grading/grade/environment.ts";
+import type * as EnvironmentStandIn from "./stand-ins/environment.ts";
+import type * as MeasureBudgets from "../../../graders/katas/grading/run/measure-budgets.ts";
+import type * as MeasureBudgetsStandIn from "./stand-ins/measure-budgets.ts";
+import type * as Stopwatch from "../../../graders/katas/grading/run/stopwatch.ts";
+import type * as StopwatchStandIn from "./stand-ins/stopwatch.ts";
+import type * as RunCompiler from "../../../graders/katas/grading/run/run-compiler.ts";
+import type * as RunCompilerStandIn from "./stand-ins/run-compiler.ts";
+import type * as ParseModule from "../../../graders/katas/grading/run/static/parse-module.ts";
+import type * as ParseModuleStandIn from "./stand-ins/parse-module.ts";
+import type * as ToJavascript from "../../../graders/katas/grading/run/to-javascript.ts";
+import type * as ToJavascriptStandIn from "./stand-ins/to-javascript.ts";
+import type * as Prebuilt from "../../../graders/katas/catalog/prebuilt.ts";
+import type * as PrebuiltStandIn from "./stand-ins/prebuilt.ts";
+import type * as CodeHash from "../../../graders/katas/catalog/hash/code-hash.ts";
+import type * as CodeHashStandIn from "./stand-ins/code-hash.ts";
+import type * as PackIndex from "../../../graders/katas/catalog/packs/pack-index.ts";
+import type * as PackIndexStandIn from "./stand-ins/pack-index.ts";
+import type * as FrozenSystems from "../../../graders/compat/frozen-systems.ts";
+import type * as FrozenSystemsStandIn from "./stand-ins/frozen-systems.ts";
+import type * as RequireProof from "../../workspace/katas/require-proof.ts";
+import type * as RequireProofStandIn from "./stand-ins/require-proof.ts";
+import type * as DescribeSystem from "../../workspace/local/describe-system.ts";
+import type * as DescribeSystemStandIn from "./stand-ins/describe-system.ts";
+import type * as RegisterPack from "../../../graders/records/packs/register-pack.ts";
+import type * as RegisterPackStandIn from "./stand-ins/register-pack.ts";
+import type * as EditorSettings from "../../../graders/records/attempts/editor-settings.ts";
+import type * as EditorSettingsStandIn from "./stand-ins/editor-settings.ts";
+
+/** What the stand-in exports under a name of the original must be usable in its place. */
+type Fits<StandIn extends Partial<Original>, Original> = StandIn;
+
+/** The bundler swaps modules without looking at types, so the type check compares them here. */
+export type StandIns = [
+  Fits<typeof HostStandIn, typeof Host>,
+  Fits<typeof StartWorkerStandIn, typeof StartWorker>,
+  Fits<typeof WithCopiersStandIn, typeof WithCopiers>,
+  Fits<typeof OptimizeLessStandIn, typeof OptimizeLess>,
+  Fits<typeof ProtectionsStandIn, typeof Protections>,
+  Fits<typeof EnvironmentStandIn, typeof Environment>,
+  Fits<typeof MeasureBudgetsStandIn, typeof MeasureBudgets>,
+  Fits<typeof StopwatchStandIn, typeof Stopwatch>,
+  Fits<typeof RunCompilerStandIn, typeof RunCompiler>,
+  Fits<typeof ParseModuleStandIn, typeof ParseModule>,
+  Fits<typeof ToJavascriptStandIn, typeof ToJavascript>,
+  Fits<typeof PrebuiltStandIn, typeof Prebuilt>,
+  Fits<typeof CodeHashStandIn, typeof CodeHash>,
+  Fits<typeof PackIndexStandIn, typeof PackIndex>,
+  Fits<typeof FrozenSystemsStandIn, typeof FrozenSystems>,
+  Fits<typeof RequireProofStandIn, typeof RequireProof>,
+  Fits<typeof DescribeSystemStandIn, typeof DescribeSystem>,
+  Fits<typeof RegisterPackStandIn, typeof RegisterPack>,
+  Fits<typeof EditorSettingsStandIn, typeof EditorSettings>,
+];

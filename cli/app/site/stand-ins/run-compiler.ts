@@ -1,0 +1,91 @@
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { ATTEMPT_GLOBALS, BUILT } from "../../../../graders/katas/catalog/paths.ts";
+import { MAX_SECONDS } from "../../../../graders/model/input-limits.ts";
+import { KataError } from "../../../../graders/model/kata-error.ts";
+import { compilerOptions } from "../../../../graders/model/type-rules.ts";
+import { startDeadline } from "../../../../graders/katas/grading/run/deadline.ts";
+import type { CompilerEnd } from "../../../../graders/katas/grading/run/run-compiler.ts";
+import type { Project } from "../../pages/katas/editor/compile-project.ts";
+import { ESTIMATED } from "../engine/sandbox.ts";
+
+const LOCAL_IMPORT = /\b(?:from|import)\s*\(?\s*["']([./][^"'\n]*)["']/g;
+
+/** The editor's compiler, TypeScript 6, in a worker of its own so that it can be stopped. */
+let worker: Worker | undefined;
+
+// The first project takes the compiler a second, so it gets one before the first grade.
+void compile({
+  options: compilerOptions(BUILT.kitTypes, ""),
+  roots: [ATTEMPT_GLOBALS],
+  texts: withImports([ATTEMPT_GLOBALS]),
+  kit: dirname(BUILT.kitTypes),
+}).catch(() => {});
+
+/** Takes the arguments of `tsc --project <file>`, and answers as tsc does. @throws KataError `too-busy` */
+export function runCompiler(
+  [, projectFile = ""]: readonly string[],
+  _cwd: string,
+  signal?: AbortSignal,
+): Promise<CompilerEnd> {
+  const { compilerOptions: options, files: roots } = JSON.parse(
+    readFileSync(projectFile, "utf8"),
+  ) as {
+    compilerOptions: { paths: Record<string, string[]> };
+    files: string[];
+  };
+  const texts = withImports([...roots, ...Object.values(options.paths).flat()]);
+  return compile({ options, roots, texts, kit: dirname(BUILT.kitTypes) }, signal);
+}
+
+function compile(project: Project, signal?: AbortSignal): Promise<CompilerEnd> {
+  const compiler = (worker ??= new Worker("types-worker.js"));
+  const { port1, port2 } = new MessageChannel();
+  const done = new AbortController();
+  return new Promise<CompilerEnd>((settle, reject) => {
+    signal?.throwIfAborted();
+    const stop = (end: CompilerEnd | Error): void => {
+      compiler.terminate();
+      if (worker === compiler) worker = undefined;
+      if (end instanceof Error) reject(end);
+      else settle(end);
+    };
+    const cancelDeadline = startDeadline(MAX_SECONDS.typeCheck * 1_000, ESTIMATED, (how) =>
+      stop(
+        how === "starved" ? new KataError("too-busy") : { exceeded: `${MAX_SECONDS.typeCheck} s` },
+      ),
+    );
+    done.signal.addEventListener("abort", cancelDeadline);
+    const whileWaiting = { signal: done.signal };
+    signal?.addEventListener(
+      "abort",
+      () => stop(new Error("the type check was aborted")),
+      whileWaiting,
+    );
+    compiler.addEventListener("error", () => stop(new KataError("site-unreachable")), whileWaiting);
+    port1.addEventListener("message", ({ data }: MessageEvent<string | Error>) =>
+      typeof data === "string" ? settle({ output: data }) : stop(data),
+    );
+    port1.start();
+    compiler.postMessage(project, [port2]);
+  }).finally(() => {
+    done.abort();
+    port1.close();
+  });
+}
+
+/** The texts of these files, and of all that they import by a path. */
+function withImports(files: readonly string[]): Map<string, string> {
+  const texts = new Map<string, string>();
+  const add = (file: string): void => {
+    if (texts.has(file) || !existsSync(file) || !statSync(file).isFile()) return;
+    const text = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+    texts.set(file, text);
+    for (const [, specifier = ""] of text.matchAll(LOCAL_IMPORT)) {
+      const path = resolve(dirname(file), specifier);
+      [path, `${path}.ts`, path.replace(/\.js$/, ".ts")].forEach(add);
+    }
+  };
+  files.forEach(add);
+  return texts;
+}

@@ -1,0 +1,94 @@
+import type {
+  EndReason,
+  ProcessEnd,
+} from "../../../../graders/katas/grading/run/contained-process.ts";
+import { startDeadline } from "../../../../graders/katas/grading/run/deadline.ts";
+import { LIMITS } from "../../../../graders/katas/grading/run/limits.ts";
+import type { SpecWorker } from "../../../../graders/katas/grading/run/worker-port.ts";
+import { ESTIMATED, Sandbox } from "../engine/sandbox.ts";
+import { LINE_PREFIX, type SandboxMessage } from "../sandbox/sandbox-job.ts";
+
+const RETAINED_OUTPUT_LENGTH = 8_192;
+
+/** Starts a Web Worker for one spec, in a sandboxed frame of its own. */
+export function startWorker(): SpecWorker {
+  return new SandboxWorker();
+}
+
+/** Every limit that it finds broken is in doubt, so the grade must see the same in a second worker. */
+class SandboxWorker implements SpecWorker {
+  readonly scheduling = ESTIMATED;
+  readonly ended: Promise<ProcessEnd>;
+  isAlive = true;
+  #sandbox = this.#openSandbox();
+  #onRecord: (json: unknown) => void = () => {};
+  #end: (end: ProcessEnd) => void = () => {};
+  #cancelDeadline: (() => void) | undefined;
+  #hasSentRecord = false;
+  #doubt: ProcessEnd["doubt"];
+  #output = "";
+  #outputLength = 0;
+
+  constructor() {
+    this.ended = new Promise((resolve) => (this.#end = resolve));
+  }
+
+  begin(job: object, onRecord: (json: unknown) => void): void {
+    const line = LINE_PREFIX + JSON.stringify(job);
+    this.#onRecord = onRecord;
+    this.#sandbox.send(line);
+    // All sandboxes share a process, so a spare worker may have died with an earlier attempt.
+    this.#sandbox.ask((isRunning) => {
+      if (isRunning || this.#hasSentRecord) return;
+      this.#sandbox.close();
+      this.#sandbox = this.#openSandbox();
+      this.#sandbox.send(line);
+    });
+  }
+
+  deadline(ms: number): void {
+    this.#cancelDeadline?.();
+    if (!this.isAlive) return;
+    this.#cancelDeadline = startDeadline(ms, ESTIMATED, (how) => {
+      // Code that exhausts the memory takes its frame's process with it.
+      this.#cancelDeadline = this.#sandbox.ask((isRunning) => {
+        this.#doubt = how === "starved" ? how : "estimated";
+        this.kill(isRunning ? "timed-out" : "memory-limit");
+      });
+    });
+  }
+
+  kill(reason: EndReason): void {
+    if (!this.isAlive) return;
+    this.isAlive = false;
+    this.#cancelDeadline?.();
+    this.#sandbox.close();
+    const doubt = reason === "aborted" ? undefined : this.#doubt;
+    this.#end({ reason, ...(doubt && { doubt }), code: null, signal: null, output: this.#output });
+  }
+
+  #openSandbox(): Sandbox {
+    return new Sandbox({
+      onMessage: (message) => this.#receive(message),
+      onError: (text) => {
+        this.#print(text);
+        this.kill("exited");
+      },
+    });
+  }
+
+  #receive(message: SandboxMessage): void {
+    if (typeof message !== "string") return this.#print(message.printed);
+    const record = JSON.parse(message.slice(LINE_PREFIX.length)) as { outcome?: unknown };
+    this.#hasSentRecord = true;
+    // The worker's own clock is an estimate too.
+    if (record.outcome === "too-slow") this.#doubt = "estimated";
+    this.#onRecord(record);
+  }
+
+  #print(text: string): void {
+    this.#output += text.slice(0, RETAINED_OUTPUT_LENGTH - this.#output.length);
+    this.#outputLength += text.length;
+    if (this.#outputLength > LIMITS.outputBytes) this.kill("output-limit");
+  }
+}

@@ -1,0 +1,59 @@
+import type { Steps } from "../../../../graders/katas/grading/run/steps.ts";
+import type { Call, Pair } from "../../../../graders/katas/grading/run/timed-calls.ts";
+import { realNow } from "../core-share.ts";
+
+/* A browser's clock ticks every 0.1 or 1 ms, so this times whole blocks of calls, and never a single call. */
+
+const MIN_BLOCK_MS = 2;
+/** A block lasts at least this many ticks, which bounds its error. */
+const MIN_TICKS = 8;
+
+let blockMs: number | undefined;
+
+/** Runs each side for half the time, and returns its fastest time for a call, in ms. */
+export function* warmUp(calls: Pair<Call>, durationMs: number): Steps<Pair<number>> {
+  const fastest = { attempt: Infinity, reference: Infinity };
+  for (const side of ["reference", "attempt"] as const) {
+    const endMs = realNow() + durationMs / 2;
+    do fastest[side] = Math.min(fastest[side], yield* meanMs(calls[side]));
+    while (realNow() < endMs);
+  }
+  return fastest;
+}
+
+/** The mean time of one call of each side, in ms. The clock decides how many calls a block needs. */
+export function* timeBlock(
+  calls: Pair<Call>,
+  _iterations: Pair<number>,
+  attemptFirst: boolean,
+): Steps<Pair<number>> {
+  const first = yield* meanMs(attemptFirst ? calls.attempt : calls.reference);
+  const second = yield* meanMs(attemptFirst ? calls.reference : calls.attempt);
+  return attemptFirst
+    ? { attempt: first, reference: second }
+    : { attempt: second, reference: first };
+}
+
+function* meanMs(call: Call): Steps<number> {
+  blockMs ??= Math.max(MIN_BLOCK_MS, MIN_TICKS * tickMs());
+  const startMs = nextTick();
+  for (let count = 1; ; count += 1) {
+    const pending = call();
+    if (pending !== undefined) yield pending;
+    const elapsedMs = realNow() - startMs;
+    if (elapsedMs >= blockMs) return elapsedMs / count;
+  }
+}
+
+function tickMs(): number {
+  return Math.min(...[1, 2, 3].map(() => -nextTick() + nextTick()));
+}
+
+/** Waits until the clock changes, and returns its new time. */
+function nextTick(): number {
+  const before = realNow();
+  for (;;) {
+    const now = realNow();
+    if (now > before) return now;
+  }
+}

@@ -1,0 +1,89 @@
+import { lstatSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import {
+  pathFrom,
+  saveFile,
+  cannotWrite,
+  catalogEntry,
+  findKata,
+  findKatas,
+  loadKataAt,
+  EXIT,
+  type ExitCode,
+  withCrlf,
+  withLf,
+} from "../../../../../graders/katas/index.ts";
+import { refreshTsconfig } from "../../../../../graders/records/attempts/editor-settings.ts";
+import type { CliContext } from "../../../../context.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import { authoredCollection } from "../authored-collection.ts";
+import type { DOCS } from "../usage.ts";
+import { catalogTable, chapterTable, errorTable, replacePart } from "./generated-parts.ts";
+import { refreshStatement } from "./refresh-statement.ts";
+import { refreshScaleFigures } from "./scale-figures.ts";
+import { figurePages } from "./system-parts.ts";
+
+/** Updates the generated parts of the docs. With --check, only lists the outdated files. */
+export async function run(
+  ctx: CliContext,
+  { slug, check }: ArgsOf<typeof DOCS>,
+): Promise<ExitCode> {
+  const { root, pack, command } = authoredCollection(ctx);
+  // A pack's docs name its katas by folder, without the namespace.
+  const katas = findKatas(root).map((location) => loadKataAt(root, location));
+  const entries = katas.map(catalogEntry).filter(({ status }) => status === "stable");
+  const replaceIfMarked =
+    (name: string, table: string) =>
+    (page: string): string =>
+      page.includes(`<!-- ${name}:begin`) ? replacePart(page, name, table) : page;
+  const pages = new Map<string, (page: string) => string | Promise<string>>();
+  for (const kata of katas) {
+    const { chapter, paths } = kata;
+    const inPack = pack === undefined ? kata : { ...kata, pack };
+    pages.set(paths.statement, (page) => refreshStatement(page, inPack));
+    if (kata.manifest.kind === "system") {
+      for (const [file, refresh] of figurePages(inPack)) pages.set(file, refresh);
+      const refreshCosts = pages.get(paths.manifest);
+      pages.set(paths.manifest, async (page) =>
+        refreshScaleFigures((await refreshCosts?.(page)) ?? page, inPack),
+      );
+    }
+    const table = chapterTable(entries.filter((entry) => entry.chapter === chapter));
+    const chapterPage = join(dirname(paths.kataDir), "README.md");
+    pages.set(chapterPage, replaceIfMarked("katas", table));
+  }
+  pages.set(join(root, "README.md"), replaceIfMarked("katas", catalogTable(entries)));
+  if (pack === undefined) {
+    pages.set(join(root, "docs/reference/catalog.md"), (page) =>
+      replacePart(page, "katas", catalogTable(entries, "../../katas")),
+    );
+    pages.set(join(root, "docs/reference/errors.md"), (page) =>
+      replacePart(page, "errors", errorTable()),
+    );
+  }
+  const only = slug === undefined ? undefined : (await findKata(ctx, slug)).paths;
+  const stale: string[] = [];
+  for (const [file, generate] of pages) {
+    if (only !== undefined && ![only.statement, only.notes, only.manifest].includes(file)) continue;
+    // Never write through a link: it could point outside the collection.
+    if (!lstatSync(file, { throwIfNoEntry: false })?.isFile()) continue;
+    const page = readFileSync(file, "utf8");
+    const fresh = await generate(withLf(page));
+    if (fresh === withLf(page)) continue;
+    stale.push(pathFrom(ctx.cwd, file));
+    if (check !== true) saveFile(file, page.includes("\r\n") ? withCrlf(fresh) : fresh);
+  }
+  try {
+    if (pack !== undefined && check !== true) refreshTsconfig(root);
+  } catch (error) {
+    throw cannotWrite(join(root, "tsconfig.json"), error);
+  }
+  const verb = check === true ? "Out of date" : "Wrote";
+  for (const file of stale) ctx.stdout.write(`${verb}: ${file}\n`);
+  if (stale.length === 0) ctx.stdout.write("All generated parts are up to date.\n");
+  if (check === true && stale.length > 0)
+    ctx.stderr.write(
+      `Write them: ${pack === undefined ? "npm run docs" : `${command} author docs`}\n`,
+    );
+  return check === true && stale.length > 0 ? EXIT.failed : EXIT.ok;
+}

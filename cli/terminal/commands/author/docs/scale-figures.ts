@@ -1,0 +1,45 @@
+import { createHash } from "node:crypto";
+import {
+  extrapolate,
+  figuresHash,
+  formatManifest,
+  KataError,
+  playReference,
+  type Kata,
+  type KataManifest,
+} from "../../../../../graders/katas/index.ts";
+import { CAPACITIES, PRICES } from "../../../../../graders/designs/definition/capacities.ts";
+import { loadSystem } from "../../../../../graders/designs/definition/load-system.ts";
+import { fullLoad } from "./full-load.ts";
+
+/**
+ * Refreshes `scaleFigures` in the text of kata.json: the worksheet's load, and what the reference
+ * needs for it. A grade then has no worksheet to open and no second design to run.
+ */
+export async function refreshScaleFigures(page: string, kata: Kata): Promise<string> {
+  const { scale, scaleFigures } = kata.manifest;
+  if (scale === undefined) return page;
+  const invalid = (why: string): KataError =>
+    new KataError("manifest-invalid", {
+      slug: kata.manifest.slug,
+      file: kata.paths.manifest,
+      why: `scale: ${why}`,
+    });
+  const load = fullLoad(scale, loadSystem(kata.root, scale.worksheet), invalid);
+  const inputs = JSON.stringify([figuresHash(kata), load, CAPACITIES, PRICES]);
+  const hash = createHash("sha256").update(inputs).digest("hex").slice(0, 12);
+  if (scaleFigures?.hash === hash) return page;
+  const needed = load.methods.flatMap(({ method, act, hot }) => [
+    { method, act },
+    { method, act: hot?.act ?? act },
+  ]);
+  const acts = await playReference(kata, [...new Set(needed.map(({ act }) => act))]);
+  for (const { method, act } of needed) {
+    if (acts.get(act)?.usage?.some((it) => it.method === method) === true) continue;
+    throw invalid(`"${act}" is not an act that calls ${method}`);
+  }
+  const ours = extrapolate(load, (act) => acts.get(act)?.usage)?.yours;
+  if (ours === undefined) throw invalid("name at least one method");
+  const manifest = JSON.parse(page.replace(/^\uFEFF/, "")) as KataManifest;
+  return formatManifest({ ...manifest, scaleFigures: { hash, load, ours } });
+}

@@ -1,0 +1,90 @@
+import {
+  declaredActs,
+  figuresHash,
+  formatManifest,
+  formatMeasure,
+  meanCost,
+  measureDesigns,
+  shareOfLimit,
+  worstMeasure,
+  type ActReport,
+  type DeclaredAct,
+  type Kata,
+  type KataManifest,
+  type MeasuredDesign,
+} from "../../../../../graders/katas/index.ts";
+import { markdownTable, replacePart } from "./generated-parts.ts";
+
+const LINE = /\S.{0,104}(?= |$)/g;
+
+type Refresh = (page: string) => Promise<string>;
+
+/** The acts of a system with their limits, as a list: a level's statement shows only its own. */
+export function actList(acts: ReadonlyMap<string, DeclaredAct>): string {
+  const items = [...acts].map(([id, { story, limits }]) => {
+    const texts = limits.map(({ label, limit, unit }) => `${label} ${formatMeasure(limit, unit)}`);
+    const lines = [`- **${id}.** ${story}`, `Limits: ${texts.join(", ")}.`].flatMap(
+      (text) => text.match(LINE) ?? [],
+    );
+    return lines.join("\n  ");
+  });
+  return items.join("\n");
+}
+
+/**
+ * Refreshes the figures of a system's designs: their costs in kata.json, and the table in NOTES.md.
+ * Measuring takes a while, so it happens only after the kata or its spec hash has changed.
+ */
+export function figurePages(kata: Kata): [file: string, refresh: Refresh][] {
+  let measured: Promise<MeasuredDesign[]> | undefined;
+  const measure = (): Promise<MeasuredDesign[]> =>
+    (measured ??= declaredActs(kata).then((acts) => measureDesigns(kata, [...acts.keys()])));
+  const hash = figuresHash(kata);
+  if (kata.manifest.actCosts?.hash === hash) return [];
+  const refreshNotes: Refresh = async (page) =>
+    page.includes("<!-- designs:begin")
+      ? replacePart(page, "designs", designTable(await measure()))
+      : page;
+  const refreshManifest: Refresh = async (page) => {
+    const designs = (await measure())
+      .filter(({ isRight }) => isRight)
+      .map(({ name, acts }) => [
+        name,
+        Object.fromEntries([...acts].map(([id, it]) => [id, it?.cost ?? 0])),
+      ]);
+    const manifest = JSON.parse(page.replace(/^\uFEFF/, "")) as KataManifest;
+    return formatManifest({
+      ...manifest,
+      actCosts: { hash, designs: Object.fromEntries(designs) },
+    });
+  };
+  // The manifest comes last, so that an interrupted run is repeated.
+  return [
+    [kata.paths.notes, refreshNotes],
+    [kata.paths.manifest, refreshManifest],
+  ];
+}
+
+function designTable(designs: readonly MeasuredDesign[]): string {
+  const ids = [...(designs[0]?.acts.keys() ?? [])];
+  const rows = designs.map(({ name, isRight, acts }) => {
+    const cost = meanCost([...acts.values()].map((act) => act?.cost ?? 0));
+    return [name, ...[...acts.values()].map(cellOf), isRight ? formatMeasure(cost, "$") : ""];
+  });
+  const legend =
+    "Each cell is the share of the act's nearest limit, or in bold what fails it. The cost is per million\n" +
+    "requests, as a mean of the acts.";
+  return `${markdownTable(["design", ...ids, "cost"], rows)}\n\n${legend}`;
+}
+
+function cellOf(act: ActReport | undefined): string {
+  if (act === undefined) return "**floods**";
+  // A figure says more than the "never" that follows from it.
+  const worst = worstMeasure(act.measures.filter(({ value }) => value !== null));
+  const share = worst === undefined ? 0 : shareOfLimit(worst);
+  if (worst !== undefined && share > 1) return `**${formatMeasure(worst.value, worst.unit)}**`;
+  if (act.wrongAnswers > 0) return "**wrong**";
+  return act.measures.some(({ value }) => value === null)
+    ? "**fails**"
+    : formatMeasure(100 * share, "%");
+}

@@ -1,0 +1,86 @@
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { dirname, join, sep } from "node:path";
+import {
+  pathFrom,
+  cannotWrite,
+  wouldOverwrite,
+  EXIT,
+  KataError,
+  type ExitCode,
+  createFile,
+  docsPage,
+  SHARED_RULES,
+  slugIn,
+} from "../../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../../context.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import { authoredCollection } from "../authored-collection.ts";
+import type { NEW } from "../usage.ts";
+import { describeKata } from "./describe-kata.ts";
+import { kataFiles } from "./kata-files.ts";
+import { scaffoldOf } from "./scaffolds.ts";
+
+/** Writes a complete example kata of the chosen kind, and says how to turn it into a new one. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<ExitCode> {
+  const { root, pack, command } = authoredCollection(ctx);
+  if (root.split(sep).includes("node_modules")) {
+    throw new KataError("installed-collection", { root });
+  }
+  const kata = await describeKata(ctx, root, args);
+  if (kata.kind === "system" && pack?.format === 1) {
+    const why = "the releases that read a pack of format 1 cannot run a system";
+    throw new KataError("bad-option", {
+      option: "--kind",
+      value: "system",
+      why,
+      command: "author new",
+    });
+  }
+  const slug = slugIn(pack?.namespace, kata.slug);
+  const files = new Map(kataFiles(root, kata, pack));
+  // The statement links to the shared rules, so a pack needs its own copy.
+  const rules = join(root, "katas", "RULES.md");
+  if (pack !== undefined && !existsSync(rules))
+    files.set(rules, readFileSync(SHARED_RULES, "utf8"));
+  const newPaths = [...files.keys()].filter((file) => !existsSync(file)).map(topmostMissing);
+  for (const [file, text] of files) {
+    try {
+      if (!createFile(file, text)) throw wouldOverwrite(pathFrom(ctx.cwd, file));
+    } catch (error) {
+      // A half-written kata would block the next try.
+      for (const path of newPaths) if (existsSync(path)) rmSync(path, { recursive: true });
+      throw cannotWrite(pathFrom(ctx.cwd, file), error);
+    }
+  }
+  for (const file of files.keys()) ctx.stdout.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
+  const { example, hasClass, guide } = scaffoldOf(kata.kind);
+  const isClassUnused = args.class !== undefined && !hasClass;
+  ctx.stdout.write(
+    [
+      "",
+      `These files are an example, not your kata yet: ${example}.`,
+      "It verifies as it is, so verify will not remind you to replace it before you publish.",
+      ...(isClassUnused ? ["It exports only functions, so --class was not used."] : []),
+      "",
+      "1. Write your interface in stub.ts, and your rules in README.md.",
+      "2. Change the spec as its comments say.",
+      "3. Replace the solutions, mistakes, example tests, budgets and notes.",
+      "",
+      `Check each step:              ${command} author verify ${slug} --quick`,
+      ...(kata.kind === "system"
+        ? [`Measure your designs:         ${command} author docs ${slug}`]
+        : []),
+      ...(pack === undefined ? [`Try it as a candidate would:  kata start ${slug}`] : []),
+      `The guide:                    ${pathFrom(ctx.cwd, docsPage("authoring/writing-a-kata.md"))}`,
+      ...(guide === undefined
+        ? []
+        : [`For this kind of kata:        ${pathFrom(ctx.cwd, docsPage(guide))}`]),
+      "",
+    ].join("\n"),
+  );
+  return EXIT.ok;
+}
+
+function topmostMissing(path: string): string {
+  return existsSync(dirname(path)) ? path : topmostMissing(dirname(path));
+}

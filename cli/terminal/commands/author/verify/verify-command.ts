@@ -1,0 +1,115 @@
+import { mkdirSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import {
+  requireSolutions,
+  cannotWrite,
+  isProven,
+  loadKata,
+  replaceChosenFile,
+  type Verification,
+  EXIT,
+  KataError,
+  type ExitCode,
+} from "../../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../../context.ts";
+import { chooseKatas } from "../../../dialogues/choose-katas.ts";
+import { proveKatas } from "../../../dialogues/prove-katas.ts";
+import { untilInterrupted } from "../../../io/interrupt.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import type { VERIFY } from "../usage.ts";
+import { junitXml } from "./junit.ts";
+import { matrixHtml } from "./matrix-html.ts";
+import { matrixText } from "./matrix-text.ts";
+import { verificationJson } from "./results-json.ts";
+import { showSameAs } from "./same-as.ts";
+import { verificationText } from "./verification-text.ts";
+import { recordMutant, showMutants } from "./verify-mutants.ts";
+
+/** Verifies katas. Exits 0 if all are sound, 1 on findings, and 5 if noise left one undecided. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof VERIFY>): Promise<ExitCode> {
+  const depth = depthOf(args);
+  const chosen = (await chooseKatas(ctx, { slugs: [], ...args })).map((slug) =>
+    loadKata(ctx, slug),
+  );
+  for (const kata of chosen) requireSolutions(kata);
+  const katas = args.unproven === true ? chosen.filter((kata) => !isProven(kata)) : chosen;
+  if (args.equivalent !== undefined || args.reason !== undefined) {
+    return recordMutant(ctx, katas, args);
+  }
+  if (args.mutants === true) return showMutants(ctx, katas, args);
+  if (args.sameAs !== undefined) return showSameAs(ctx, katas, args.sameAs, args.json === true);
+  const [only] = katas.length === 1 ? katas : [];
+  if (args.html !== undefined && only === undefined) {
+    const why = "a page shows one kata: name it";
+    throw new KataError("bad-option", {
+      option: "--html",
+      value: `${katas.length} katas`,
+      why,
+      command: "author verify",
+    });
+  }
+  const isText = args.json !== true;
+  // The JSON is printed at the end, so with several katas, report each result on stderr as it
+  // arrives.
+  const output = isText ? ctx.stdout : only === undefined ? ctx.stderr : undefined;
+  const proofs = await untilInterrupted((signal) =>
+    proveKatas(ctx, katas, {
+      ...args,
+      depth,
+      signal,
+      onProof: ({ result, isCached }) => {
+        output?.write(verificationText(result, isCached, ctx));
+      },
+    }),
+  );
+  const results = proofs.map(({ result }) => result);
+  if (!isText) {
+    const json = { schemaVersion: 2, results: results.map(verificationJson) };
+    ctx.stdout.write(`${JSON.stringify(json, null, 2)}\n`);
+  }
+  const [first] = results;
+  const showsMatrix = args.matrix === true || (only !== undefined && depth !== "quick");
+  for (const result of isText && showsMatrix ? results : []) {
+    const text = matrixText(result, ctx);
+    ctx.stdout.write(text === "" ? "" : `\n${text}`);
+  }
+  if (args.html !== undefined && first !== undefined) writeOut(ctx, args.html, matrixHtml(first));
+  if (args.junit !== undefined) writeOut(ctx, args.junit, junitXml(results, ctx.cwd));
+  const exits = results.map(exitOf);
+  if (isText) ctx.stdout.write(summaryLine(exits, depth));
+  return [EXIT.failed, EXIT.inconclusive].find((exit) => exits.includes(exit)) ?? EXIT.ok;
+}
+
+function depthOf({ quick, matrix, html }: ArgsOf<typeof VERIFY>): Verification["depth"] {
+  if (matrix !== true && html === undefined) return quick === true ? "quick" : "full";
+  if (quick !== true) return "matrix";
+  const value = matrix === true ? "--matrix" : "--html";
+  const why = "the matrix needs a full proof";
+  throw new KataError("bad-option", { option: "--quick", value, why, command: "author verify" });
+}
+
+function exitOf({ findings, notMeasured }: Verification): ExitCode {
+  if (findings.length > 0) return EXIT.failed;
+  return notMeasured.length > 0 ? EXIT.inconclusive : EXIT.ok;
+}
+
+function summaryLine(exits: readonly ExitCode[], depth: Verification["depth"]): string {
+  if (exits.length === 0) return "Nothing has changed: there is nothing to verify.\n";
+  if (exits.length === 1) return "";
+  const count = (exit: ExitCode): number => exits.filter((each) => each === exit).length;
+  const verdict = depth === "quick" ? "pass the quick check" : "are sound";
+  const unmeasured =
+    count(EXIT.inconclusive) > 0 ? `; ${count(EXIT.inconclusive)} not measured` : "";
+  return `${count(EXIT.ok)} of ${exits.length} katas ${verdict}${unmeasured}.\n`;
+}
+
+function writeOut(ctx: CliContext, file: string, text: string): void {
+  const path = resolve(ctx.cwd, file);
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    replaceChosenFile(path, text);
+  } catch (error) {
+    throw cannotWrite(path, error);
+  }
+  ctx.stderr.write(`Wrote ${file}\n`);
+}

@@ -1,0 +1,70 @@
+import { existsSync, readFileSync } from "node:fs";
+import {
+  type PropertyLocation,
+  findProperties,
+  suggest,
+  EXIT,
+  type ExitCode,
+  KataError,
+  type KataOnDisk,
+  findKata,
+  parseStatement,
+} from "../../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../../context.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import type { WHERE } from "../usage.ts";
+import { type SourceLocation, locationTable } from "./location-table.ts";
+
+/** Prints the files and lines behind a kata, or behind one of its properties. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof WHERE>): Promise<ExitCode> {
+  const kata = await findKata(ctx, args.slug);
+  const { spec } = kata.paths;
+  const properties = existsSync(spec) ? findProperties(readFileSync(spec, "utf8")) : [];
+  const places =
+    args.property === undefined
+      ? [...filesOf(kata), ...properties.map((property) => locationOf(property, spec))]
+      : locationsOf(kata, findProperty(properties, args.property, kata.slug));
+  if (args.json === true) {
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, kata: kata.slug, places }, null, 2)}\n`);
+  } else {
+    ctx.stdout.write(locationTable(places, ctx));
+  }
+  return EXIT.ok;
+}
+
+function filesOf({ paths }: KataOnDisk): SourceLocation[] {
+  const { statement, stub, spec, bench, reference: solution, notes, mistakes } = paths;
+  return Object.entries({ statement, stub, spec, bench, solution, notes, mistakes })
+    .filter(([, file]) => existsSync(file))
+    .map(([name, file]) => ({ name, file, line: 1 }));
+}
+
+/** The property, followed by the rules that it cites. */
+function locationsOf({ paths }: KataOnDisk, property: PropertyLocation): SourceLocation[] {
+  const { rules } = parseStatement(readFileSync(paths.statement, "utf8"));
+  const cited = property.rules.flatMap((number): SourceLocation[] => {
+    const rule = rules.get(number);
+    if (rule === undefined) return [];
+    return [{ name: `rule ${number}`, file: paths.statement, line: rule.line }];
+  });
+  return [locationOf(property, paths.spec), ...cited];
+}
+
+function locationOf({ id, line }: PropertyLocation, spec: string): SourceLocation {
+  return { name: id, file: spec, line };
+}
+
+function findProperty(
+  properties: readonly PropertyLocation[],
+  id: string,
+  slug: string,
+): PropertyLocation {
+  const found = properties.find((property) => property.id === id);
+  if (found !== undefined) return found;
+  const nearest = suggest(
+    id,
+    properties.map((property) => property.id),
+  );
+  const suggestion = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
+  throw new KataError("unknown-property", { slug, property: id, suggestion });
+}

@@ -1,0 +1,180 @@
+import { randomInt } from "node:crypto";
+import { availableParallelism } from "node:os";
+import { isAbsolute, resolve } from "node:path";
+import { abbreviateList } from "../../../../graders/class/abbreviate-list.ts";
+import type { ClassState, Identity, Rules } from "../../../../graders/class/class-state.ts";
+import { gradeTasks } from "../../../../graders/class/grade-tasks.ts";
+import {
+  readSubmissions,
+  type Submission,
+  type Submissions,
+} from "../../../../graders/class/intake/read-submissions.ts";
+import {
+  submissionFingerprint,
+  planClass,
+  seedOfClass,
+  type Task,
+} from "../../../../graders/class/plan-class.ts";
+import { finalReport, ResultsFolder } from "../../../../graders/class/results-folder.ts";
+import {
+  ideaHolds,
+  pathFrom,
+  shellWord,
+  withoutControls,
+  EXIT,
+  type ExitCode,
+  KataError,
+  plural,
+} from "../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../context.ts";
+import { screenForUse } from "../../dialogues/packs/prove-for-use.ts";
+import { requireProof } from "../../../workspace/katas/require-proof.ts";
+import { untilInterrupted } from "../../io/interrupt.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { classKatas } from "./class-katas.ts";
+import { ClassProgress } from "./class-progress.ts";
+import { addAutograders } from "./platforms/add-autograders.ts";
+import { gradescopeTimes } from "./platforms/gradescope-times.ts";
+import { readRules } from "./read-rules.ts";
+import { writeResults } from "./report/write-results.ts";
+import { requireSandbox } from "./require-sandbox.ts";
+import type { CLASS_GRADE } from "./usage.ts";
+
+type Args = ArgsOf<typeof CLASS_GRADE>;
+
+/** One process serves modules to all workers, and each worker may use a gigabyte. */
+const MAX_DEFAULT_JOBS = 8;
+const COMMAND = "class grade";
+
+/** Grades a class. Exits 0 if every submission has a verdict, pass or fail, and otherwise 5. */
+export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+  const katas = await classKatas(ctx, args.katas, COMMAND);
+  const rules = readRules(ctx, args, COMMAND, katas);
+  const shard = readShard(args.shard);
+  const results = openResults(ctx, args);
+  const only = onlyStudent(ctx, args, rules);
+  const read = (): Promise<Submissions> =>
+    readSubmissions(ctx.cwd, args.submissions, katas, { only, encoding: args.encoding });
+  const { submissions, ignored, notes } = await read();
+  await requireSandbox(ctx, katas, results.path, args.withoutBubblewrap === true);
+  for (const kata of katas)
+    await (args.verify === false ? screenForUse(ctx, kata.slug) : requireProof(ctx, kata));
+
+  const freshSeed =
+    args.freshSeed ??
+    (results.hasState ? results.readState().freshSeed : undefined) ??
+    (only === undefined ? seedOfClass(submissions) : randomInt(2 ** 31));
+  const hasBudgets = args.budget !== false;
+  const { tasks: all, ...plan } = planClass(katas, submissions, freshSeed);
+  const state: ClassState = {
+    formatVersion: 1,
+    freshSeed,
+    hasBudgets,
+    ...plan,
+    ignored,
+    notes,
+    rules,
+  };
+  results.writeState(state);
+
+  const tasks = all.filter((_, index) => index % shard.of === shard.index);
+  const jobs = args.jobs ?? Math.min(availableParallelism(), MAX_DEFAULT_JOBS);
+  log(
+    ctx,
+    `Grading ${tasks.length} distinct ${plural(tasks.length, "attempt")}, ${jobs} at a time.`,
+  );
+  await untilInterrupted((signal) =>
+    gradeTasks(tasks, {
+      results,
+      jobs,
+      freshSeed,
+      hasBudgets,
+      signal,
+      onResume: (count) => log(ctx, `Continuing: ${count} were checked before.`),
+      startProgress: (step, count) => new ClassProgress(ctx, step, count),
+    }),
+  );
+  await warnOfChanges(ctx, submissions, read);
+  if (args.shard !== undefined) return endShard(ctx, args, results, tasks);
+  if (only === undefined) await addAutograders(ctx, results.path, state);
+  return writeResults(ctx, results, state, {
+    isJson: args.json === true,
+    showsReports: only !== undefined,
+  });
+}
+
+function readShard(text = "1/1"): { index: number; of: number } {
+  const [, number = 0, of = 0] = (/^(\d{1,4})\/(\d{1,4})$/.exec(text) ?? []).map(Number);
+  if (number >= 1 && number <= of) return { index: number - 1, of };
+  const why = "give a part and the number of parts, from 1/4 to 4/4";
+  throw new KataError("bad-option", {
+    option: "--shard",
+    value: `"${text}"`,
+    why,
+    command: COMMAND,
+  });
+}
+
+function openResults({ cwd }: CliContext, { submissions, out = "results" }: Args): ResultsFolder {
+  const results = new ResultsFolder(resolve(cwd, out));
+  if (!isAbsolute(pathFrom(resolve(cwd, submissions), results.path))) {
+    const why = "it is inside the submissions";
+    throw new KataError("bad-option", { option: "--out", value: out, why, command: COMMAND });
+  }
+  results.requireOurs();
+  return results;
+}
+
+function onlyStudent(ctx: CliContext, args: Args, { formats }: Rules): Identity | undefined {
+  if (args.student === undefined) return undefined;
+  const folder = resolve(ctx.cwd, args.submissions);
+  const times = formats?.includes("gradescope") ? gradescopeTimes(ctx.stderr, folder) : {};
+  return { student: args.student, ...times };
+}
+
+async function warnOfChanges(
+  ctx: CliContext,
+  graded: readonly Submission[],
+  read: () => Promise<Submissions>,
+): Promise<void> {
+  const { submissions: now } = await read().catch(() => ({ submissions: [] }));
+  const changed = [...notIn(graded, now), ...notIn(now, graded)].flatMap(({ owners }) => owners);
+  const names = [...new Set(changed.map(({ student }) => student))];
+  if (names.length === 0) return;
+  log(
+    ctx,
+    `Changed meanwhile: ${abbreviateList(names)}. These grades are of the files as they were ` +
+      "at the start. Run the command again to update them.",
+  );
+}
+
+function notIn(some: readonly Submission[], others: readonly Submission[]): Submission[] {
+  const known = new Set(others.map(submissionFingerprint));
+  return some.filter((submission) => !known.has(submissionFingerprint(submission)));
+}
+
+function endShard(
+  ctx: CliContext,
+  args: Args,
+  results: ResultsFolder,
+  tasks: readonly Task[],
+): ExitCode {
+  const open = tasks.filter(({ key }) => {
+    const report = finalReport(results.readOutcome(key, "properties"));
+    const needsBudgets = args.budget !== false && report !== undefined && ideaHolds(report);
+    return (needsBudgets ? finalReport(results.readOutcome(key, "full")) : report) === undefined;
+  }).length;
+  const facts = { shard: args.shard, folder: results.path, graded: tasks.length - open, open };
+  const folder = shellWord(pathFrom(ctx.cwd, results.path));
+  ctx.stdout.write(
+    args.json === true
+      ? `${JSON.stringify({ schemaVersion: 1, ...facts }, null, 2)}\n`
+      : `Shard ${args.shard}: ${facts.graded} of ${tasks.length} have a verdict.\n` +
+          `When all shards are done, merge them: kata class report ${folder}\n`,
+  );
+  return open === 0 ? EXIT.ok : EXIT.inconclusive;
+}
+
+function log({ stderr }: CliContext, line: string): void {
+  stderr.write(`${withoutControls(line)}\n`);
+}

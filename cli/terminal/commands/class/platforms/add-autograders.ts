@@ -1,0 +1,38 @@
+import { join } from "node:path";
+import type { ClassState } from "../../../../../graders/class/class-state.ts";
+import { pathFrom, KataError, loadKata } from "../../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../../context.ts";
+import { writeAutograder } from "./write-autograder.ts";
+
+/**
+ * Writes an autograder next to the results for each `--format` that has one. A failure is only a
+ * warning, because the results are valid without it.
+ */
+export async function addAutograders(
+  ctx: CliContext,
+  results: string,
+  { rules, katas, freshSeed }: ClassState,
+): Promise<void> {
+  for (const platform of rules.formats ?? []) {
+    if (platform !== "gradescope" && platform !== "github-classroom") continue;
+    const dir = join(results, platform, "autograder");
+    try {
+      const steps = await writeAutograder(ctx, {
+        platform,
+        dir,
+        katas: katas.map(({ slug }) => loadKata(ctx, slug)),
+        // Students can read a workflow, so it gets a different seed.
+        ...(platform === "gradescope" && {
+          freshSeed,
+          due: rules.due,
+          latePenalty: rules.latePenalty,
+          timeZone: rules.timeZone,
+        }),
+      });
+      ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, dir)}. ${steps.join("\n")}\n`);
+    } catch (error) {
+      if (!(error instanceof KataError)) throw error;
+      ctx.stderr.write(`Warning: no autograder for ${platform}. ${error.message} ${error.hint}\n`);
+    }
+  }
+}

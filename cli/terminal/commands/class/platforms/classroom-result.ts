@@ -1,0 +1,42 @@
+import {
+  isOpen,
+  type Mark,
+  type StudentMarks,
+} from "../../../../../graders/class/gradebook/gradebook.ts";
+import { withoutControls } from "../../../../../graders/katas/index.ts";
+import { gradeText } from "../../../../ui/grade/grade-text.ts";
+import { notesFor } from "../report/feedback.tsx";
+import { totalPoints } from "./total-points.ts";
+
+/** The result is passed as base64 in one environment variable, which Linux limits to 128 KB. */
+const MAX_MESSAGE_LENGTH = 24_000;
+
+/** The input for GitHub Classroom's autograding reporter, with one test per kata. */
+export function classroomResult(student: StudentMarks, cwd: string): object {
+  const { marks } = student;
+  return {
+    version: 1,
+    status: statusOf(marks),
+    max_score: totalPoints(marks).maximum,
+    tests: marks.map((mark) => {
+      const report =
+        mark.report && gradeText(mark.report, { cwd, columns: 100, color: false }, { all: true });
+      const message = withoutControls([...notesFor(student, mark), report ?? ""].join("\n"))
+        // The reporter prints the message, and `::` or `##[` in a workflow log starts a command.
+        .replace(/:(?=:)|#(?=#\[)/g, "$& ")
+        .trim();
+      return {
+        name: mark.kata,
+        status: statusOf([mark]),
+        // The reporter adds the scores up without rounding.
+        score: Math.round(mark.pointsSoFar),
+        message: message.slice(0, MAX_MESSAGE_LENGTH / marks.length),
+      };
+    }),
+  };
+}
+
+function statusOf(marks: readonly Mark[]): "pass" | "fail" | "error" {
+  if (marks.some(isOpen)) return "error";
+  return marks.every(({ status }) => status === "passed") ? "pass" : "fail";
+}

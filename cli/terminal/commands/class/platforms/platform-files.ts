@@ -1,0 +1,31 @@
+import type { ClassState } from "../../../../../graders/class/class-state.ts";
+import type { StudentMarks } from "../../../../../graders/class/gradebook/gradebook.ts";
+import { canvasCsv } from "./canvas-csv.ts";
+import { classroomResult } from "./classroom-result.ts";
+import { gradescopeResults } from "./gradescope-results.ts";
+import { moodleCsv } from "./moodle-csv.ts";
+import { planUpload } from "./plan-upload.ts";
+
+type File = readonly [name: string, text: string];
+
+/** The files that `--format` asks for. */
+export function platformFiles(
+  { rules }: ClassState,
+  students: readonly StudentMarks[],
+  cwd: string,
+): File[] {
+  const eachStudent = (name: (folder: string) => string, build: typeof gradescopeResults): File[] =>
+    students.map((it) => [name(it.folder), `${JSON.stringify(build(it, cwd), null, 2)}\n`]);
+  return (rules.formats ?? []).flatMap((format): File[] => {
+    switch (format) {
+      case "moodle":
+        return [["moodle.csv", moodleCsv(planUpload(format, rules, students))]];
+      case "canvas":
+        return [["canvas.csv", canvasCsv(planUpload(format, rules, students), rules)]];
+      case "gradescope":
+        return eachStudent((it) => `gradescope/results/${it}/results.json`, gradescopeResults);
+      case "github-classroom":
+        return eachStudent((it) => `github-classroom/results/${it}/result.json`, classroomResult);
+    }
+  });
+}

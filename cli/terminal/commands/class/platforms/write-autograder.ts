@@ -1,0 +1,190 @@
+import { spawnSync } from "node:child_process";
+import { randomInt } from "node:crypto";
+import * as fs from "node:fs";
+import { join, relative } from "node:path";
+import { buffer } from "node:stream/consumers";
+import yazl from "yazl";
+import type { Rules } from "../../../../../graders/class/class-state.ts";
+import { localZone } from "../../../../../graders/class/gradebook/time-zone.ts";
+import {
+  render,
+  pathFrom,
+  describeFileError,
+  checkPackFiles,
+  filesUnder,
+  isInside,
+  KataError,
+  PACKAGE_ROOT,
+  packFolders,
+  packManifest,
+  packProof,
+  withSlashes,
+  type Kata,
+  type Pack,
+  makeScratchFolder,
+  MAX_BYTES,
+  removeScratchFolder,
+  replaceFile,
+  isMissingOrEmpty,
+  readInput,
+} from "../../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../../context.ts";
+import { buildForStudents } from "../../../dialogues/packs/build-for-students.ts";
+import { requireProof } from "../../../../workspace/katas/require-proof.ts";
+import { type Platform, PLATFORMS } from "./platforms.ts";
+
+export interface Autograder extends Pick<Rules, "due" | "latePenalty" | "timeZone"> {
+  readonly platform: Platform;
+  readonly katas: readonly Kata[];
+  readonly dir: string;
+  /** Defaults to a random seed. */
+  readonly freshSeed?: number | undefined;
+}
+
+const MARK = "Written by kata class setup, which may overwrite it.";
+/** Far larger than any script that we generate. */
+const MAX_SCRIPT_BYTES = 100_000;
+
+/**
+ * Writes everything that a platform needs to grade: its scripts, a tarball of kata, and the packs.
+ * @returns the teacher's next steps, one per line
+ * @throws KataError `cannot-set-up`, or the error of an invalid pack
+ */
+export async function writeAutograder(ctx: CliContext, autograder: Autograder): Promise<string[]> {
+  const { platform, katas, dir } = autograder;
+  const { scripts, payload, isReadByStudents, next } = PLATFORMS[platform];
+  const packs = [
+    ...new Map(katas.flatMap(({ pack }) => (pack ? [[pack.namespace, pack]] : []))).values(),
+  ];
+  const packPath = ({ namespace }: Pack): string => `${payload}/packs/${namespace}`;
+  checkDestination(ctx, autograder, packs);
+  // The platform does not verify them again.
+  for (const kata of katas) await requireProof(ctx, kata);
+  const steps: string[] = [next];
+  if (platform === "github-actions")
+    steps.push(`Its TZ says that times without a zone in roster.csv are in ${localZone()}.`);
+  try {
+    fs.rmSync(join(dir, payload), { recursive: true, force: true });
+    packKata(join(dir, payload));
+    for (const pack of packs) {
+      const target = join(dir, packPath(pack));
+      if (isReadByStudents && !pack.isForStudents) {
+        const packKatas = katas.filter((kata) => kata.pack?.namespace === pack.namespace);
+        const fingerprint = await buildForStudents(ctx, pack, packKatas, target);
+        steps.push(`Students run: kata pack add ${packPath(pack)} --fingerprint ${fingerprint}`);
+      } else copyPack(pack, target);
+    }
+    const data = scriptData(autograder, packs.map(packPath));
+    for (const [name, template] of Object.entries(scripts)) {
+      const mode = name.endsWith(".yml") ? 0o666 : 0o777;
+      replaceFile(join(dir, name), render(`class/${template}`, data), mode);
+    }
+    if (platform === "gradescope") await writeZip(dir, Object.keys(scripts), payload);
+  } catch (error) {
+    if (error instanceof KataError) throw error;
+    const again = "Fix this, then run the same command.";
+    throw new KataError(
+      "cannot-set-up",
+      { platform, why: describeFileError(error), next: again },
+      error,
+    );
+  }
+  return steps;
+}
+
+function checkDestination(
+  ctx: CliContext,
+  { platform, katas, dir }: Autograder,
+  packs: readonly Pack[],
+): void {
+  const refuse = (why: string, next: string): never => {
+    throw new KataError("cannot-set-up", { platform, why, next });
+  };
+  if (katas.some(({ pack, root }) => pack === undefined && root !== PACKAGE_ROOT))
+    refuse(
+      "the katas of KATA_ROOT cannot be carried along",
+      "Make them a pack: kata pack new <name>",
+    );
+  const { scripts, payload, isReadByStudents } = PLATFORMS[platform];
+  const elsewhere = "Name another folder with --out.";
+  for (const { root, isForStudents } of packs) {
+    if (isInside(join(dir, payload), root)) refuse(`it would replace ${root}`, elsewhere);
+    if (isReadByStudents && !isForStudents && isInside(dir, root))
+      refuse(`students could read the solutions in ${root}`, elsewhere);
+  }
+  for (const file of Object.keys(scripts).map((name) => join(dir, name))) {
+    if (!mayReplace(file))
+      refuse(
+        `kata did not write ${pathFrom(ctx.cwd, file)}`,
+        "Move it away, or use another --out.",
+      );
+  }
+}
+
+function mayReplace(script: string): boolean {
+  if (isMissingOrEmpty(script)) return true;
+  try {
+    return readInput(script, MAX_SCRIPT_BYTES).includes(MARK);
+  } catch {
+    return false;
+  }
+}
+
+function scriptData(autograder: Autograder, packs: readonly string[]): Record<string, string> {
+  const { platform, katas, freshSeed = randomInt(2 ** 31), due, latePenalty = 0 } = autograder;
+  return {
+    mark: MARK,
+    node: process.versions.node,
+    payload: PLATFORMS[platform].payload,
+    packs: packs.map((path) => ` --pack ${path}`).join(""),
+    katas: katas.map(({ slug }) => slug).join(","),
+    count: `${katas.length}`,
+    freshSeed: `${freshSeed}`,
+    timeZone: autograder.timeZone ?? localZone(),
+    lateRules: due === undefined ? "" : ` --due ${due} --late-penalty ${latePenalty}`,
+  };
+}
+
+/** kata is not published to a registry, so the autograder includes a tarball. */
+function packKata(folder: string): void {
+  const scratch = makeScratchFolder("pack");
+  const args = ["pack", "--ignore-scripts", "--silent", "--pack-destination", "."];
+  const isWindows = process.platform === "win32";
+  try {
+    const { status, stdout, stderr, error } = spawnSync(
+      "npm",
+      [...args, isWindows ? `"${PACKAGE_ROOT}"` : PACKAGE_ROOT],
+      { cwd: scratch, encoding: "utf8", shell: isWindows },
+    );
+    if (status !== 0) throw new Error(`npm pack failed (${error?.message ?? stderr.trim()})`);
+    replaceFile(join(folder, "kata.tgz"), fs.readFileSync(join(scratch, stdout.trim())));
+  } finally {
+    removeScratchFolder(scratch);
+  }
+}
+
+function copyPack(pack: Pack, target: string): void {
+  checkPackFiles(pack);
+  const { root } = pack;
+  const parts = [
+    packManifest(root),
+    ...packFolders(root).flatMap(filesUnder),
+    packProof(root),
+    join(root, ".gitattributes"),
+  ];
+  // The proof's size limit is the largest for any pack file. Links are skipped because they could
+  // point outside the pack.
+  for (const part of parts.filter((it) => fs.lstatSync(it, { throwIfNoEntry: false })?.isFile()))
+    replaceFile(join(target, relative(root, part)), readInput(part, MAX_BYTES.proof));
+}
+
+/** Gradescope expects the scripts at the root of the archive. */
+async function writeZip(dir: string, scripts: readonly string[], payload: string): Promise<void> {
+  const zip = new yazl.ZipFile();
+  for (const name of scripts)
+    zip.addBuffer(fs.readFileSync(join(dir, name)), name, { mode: 0o100755 });
+  for (const file of filesUnder(join(dir, payload)))
+    zip.addBuffer(fs.readFileSync(file), withSlashes(relative(dir, file)));
+  zip.end();
+  replaceFile(join(dir, "autograder.zip"), await buffer(zip.outputStream));
+}

@@ -1,0 +1,129 @@
+import type { ClassState, Remark } from "../../../../../graders/class/class-state.ts";
+import type { Mark, StudentMarks } from "../../../../../graders/class/gradebook/gradebook.ts";
+import { LATE_IN_CANVAS } from "../../../../../graders/class/intake/platform-names.ts";
+import { planUpload, type UploadCell } from "../platforms/plan-upload.ts";
+import { uploadWarnings } from "./upload-warnings.ts";
+import { SEE_NOTES, type Subject, type Warning, warnAbout, warnThat } from "./warning.ts";
+
+type Students = readonly StudentMarks[];
+
+/** Everything that the teacher should read before using the grades, the most urgent first. */
+export function classWarnings(state: ClassState, students: Students): Warning[] {
+  const { rules, similar, katas, hasBudgets, notes = [], ignored = [] } = state;
+  const marked = (test: (mark: Mark) => boolean): Subject[] => whoseMark(students, test);
+  const withStatus = (wanted: Mark["status"]): Subject[] => marked((it) => it.status === wanted);
+  const withRemark = (wanted: Remark): Subject[] => marked((it) => it.remarks.includes(wanted));
+  const error = students.flatMap(({ marks }) => marks).find(({ status }) => status === "error");
+  const advisory = katas.filter(({ isAdvisory }) => isAdvisory && hasBudgets);
+  const gradebooks = (["moodle", "canvas"] as const).filter((it) => rules.formats?.includes(it));
+  const spared = new Set(
+    gradebooks
+      .flatMap((format) => planUpload(format, rules, students))
+      .filter(({ cells }) => isSparedZero(cells))
+      .map(({ student }) => student.student),
+  );
+  const zeros = withStatus("missing").filter(({ name }) => !spared.has(name));
+  const zeroCount = new Set(zeros.map(({ name }) => name)).size;
+  return [
+    [...notes, ...(rules.rosterNotes ?? [])].map(warnThat),
+    warnAbout("Not graded yet", withStatus("pending"), "Finish kata class grade, in every shard."),
+    warnAbout(
+      "Too noisy for a verdict",
+      withStatus("inconclusive"),
+      "Grade again on an idle machine.",
+    ),
+    warnAbout("The grader failed", withStatus("error"), error?.notes.join(" ")),
+    warnAbout(
+      "Not on the roster",
+      who(students, ({ source }) => source === "unmatched"),
+      "Check the spelling, and that no two people have the name.",
+    ),
+    warnAbout(
+      "Their files have another name, probably a group's",
+      who(students, ({ source }) => source === "other-name"),
+      'To give each member the grade, add a column "group" to the roster.',
+    ),
+    warnAbout(
+      "Ignored, because they belong to no student",
+      ignored.map((name) => ({ name })),
+    ),
+    warnAbout("Files that were refused", withStatus("refused"), SEE_NOTES),
+    warnAbout(`${zeroCount} ${zeroCount === 1 ? "gets" : "get"} 0 for lack of a file`, zeros),
+    warnAbout("Files that could not be run, and get 0", withStatus("ungradable")),
+    warnAbout(
+      "Attempts that changed built-ins",
+      marked((it) => it.report?.reason === "tampered"),
+    ),
+    warnAbout("A second attempt was not graded", withRemark("second-copy"), SEE_NOTES),
+    warnAbout("Files found by their exports, not their name", withRemark("found-by-exports")),
+    warnAbout("Imports found under another spelling", withRemark("loose-import")),
+    warnAbout(
+      "Graded, but only a draft in Moodle",
+      who(students, (it) => hasWork(it) && it.kept["status"]?.startsWith("Draft") === true),
+    ),
+    lateWarnings(state, students),
+    gradebooks.flatMap((format) => uploadWarnings(format, rules, students)),
+    similar.length === 0
+      ? []
+      : warnThat(`Pairs of similar files: ${similar.length}. See similar.csv.`),
+    advisory.map(({ slug }) =>
+      warnThat(`${slug} is from a pack for students: its budgets are estimates.`),
+    ),
+  ].flat();
+}
+
+function lateWarnings({ rules }: ClassState, students: Students): Warning[] {
+  const hasDeadline = rules.due !== undefined || rules.roster?.some(({ due }) => due) === true;
+  const working = students.filter(hasWork);
+  const untimed = working.filter(({ submitted }) => submitted === undefined);
+  const marked = warnAbout(
+    "Late according to Canvas, with nothing deducted here",
+    who(working, (it) => it.daysLate === undefined && it.notes.includes(LATE_IN_CANVAS)),
+  );
+  if (!hasDeadline) return marked;
+  return [
+    ...marked,
+    ...(rules.timeNotes ?? []).map(warnThat),
+    ...warnAbout(
+      "No time of submission, so no late rules",
+      who(untimed, () => true),
+      'Add a column "submitted" to --roster.',
+    ),
+    ...warnAbout(
+      "No deadline, so no late rules",
+      who(working, (it) => it.submitted !== undefined && it.daysLate === undefined),
+      "Set one with --due.",
+    ),
+    ...warnAbout(
+      "Late, at no cost",
+      who(working, ({ daysLate = 0 }) => daysLate > 0 && rules.latePenalty === undefined),
+      "Set one with --late-penalty.",
+    ),
+  ];
+}
+
+/** The upload has its own warning for a zero that it leaves out. */
+function isSparedZero(cells: readonly UploadCell[]): boolean {
+  const zeros = cells.filter(({ isMissing }) => isMissing);
+  return zeros.length > 0 && zeros.every(({ withheld }) => withheld !== undefined);
+}
+
+function hasWork({ marks }: StudentMarks): boolean {
+  return marks.some(({ file }) => file !== undefined);
+}
+
+function who(students: Students, test: (student: StudentMarks) => boolean): Subject[] {
+  return students.filter(test).map(({ student }) => ({ name: student }));
+}
+
+function whoseMark(students: Students, test: (mark: Mark) => boolean): Subject[] {
+  return students.flatMap(({ student, marks }) =>
+    marks.filter(test).map(({ kata, notes, report }) => {
+      const parts = [
+        marks.length > 1 ? kata : "",
+        [...notes, report?.detail ?? ""].join(" ").trim(),
+      ];
+      return { name: student, detail: parts.filter(Boolean).join(": ") };
+    }),
+  );
+}

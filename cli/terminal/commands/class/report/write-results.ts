@@ -1,0 +1,144 @@
+import { existsSync, readdirSync, rmdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import type { ClassState } from "../../../../../graders/class/class-state.ts";
+import { itemsOf } from "../../../../../graders/class/gradebook/class-items.ts";
+import {
+  gradebookOf,
+  isOpen,
+  type StudentMarks,
+} from "../../../../../graders/class/gradebook/gradebook.ts";
+import {
+  type KataSummary,
+  summarize,
+} from "../../../../../graders/class/gradebook/kata-summary.ts";
+import type { ResultsFolder } from "../../../../../graders/class/results-folder.ts";
+import {
+  pathFrom,
+  withoutControls,
+  EXIT,
+  type ExitCode,
+  plural,
+} from "../../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../../context.ts";
+import { gradeText } from "../../../../ui/grade/grade-text.ts";
+import { formatTable } from "../../../../ui/text/format-table.ts";
+import { createStyle } from "../../../../ui/text/style.ts";
+import { wrap } from "../../../../ui/text/wrap.ts";
+import { platformFiles } from "../platforms/platform-files.ts";
+import { classHtml, polishNote } from "./class-html.ts";
+import { gradesCsv, itemsCsv, similarCsv } from "./class-tables.ts";
+import { classWarnings } from "./class-warnings.ts";
+import { feedbackHtml, notesFor } from "./feedback.tsx";
+import { warningText, warnThat } from "./warning.ts";
+
+/** The per-student folders, each with the pattern of the files that kata writes there. */
+const PER_STUDENT = {
+  reports: /\.json$/,
+  feedback: /\.html$/,
+  "gradescope/results": /^results\.json$/,
+  "github-classroom/results": /^result\.json$/,
+};
+
+/** Writes every table and page and prints a summary. Exits 5 if a submission has no verdict yet. */
+export function writeResults(
+  ctx: CliContext,
+  results: ResultsFolder,
+  state: ClassState,
+  { isJson, showsReports = false }: { isJson: boolean; showsReports?: boolean },
+): ExitCode {
+  const students = gradebookOf(state, results);
+  const items = state.katas.flatMap(({ slug }) => itemsOf(students, slug));
+  const written = new Set<string>();
+  const write = (name: string, text: string): void => {
+    results.write(name, text);
+    written.add(name);
+  };
+  const stale = (["moodle", "canvas"] as const)
+    .filter(
+      (it) => !state.rules.formats?.includes(it) && existsSync(join(results.path, `${it}.csv`)),
+    )
+    .map((it) => warnThat(`${it}.csv is from an earlier run. To update it, add --format ${it}.`));
+  const attention = [...classWarnings(state, students), ...stale];
+  write("index.html", classHtml(state, students, items, attention));
+  write("grades.csv", gradesCsv(students, items));
+  write("items.csv", itemsCsv(items));
+  write("similar.csv", similarCsv(state.similar));
+  for (const student of students) {
+    for (const mark of student.marks) {
+      const name = `${student.folder}/${mark.kata}`;
+      write(`feedback/${name}.html`, feedbackHtml(student, mark, ctx.cwd));
+      if (mark.report) write(`reports/${name}.json`, `${JSON.stringify(mark.report, null, 2)}\n`);
+    }
+  }
+  for (const [name, text] of platformFiles(state, students, ctx.cwd)) write(name, text);
+  for (const [folder, generated] of Object.entries(PER_STUDENT))
+    removeStale(results.path, folder, generated, written);
+
+  const katas = state.katas.map(({ slug }) => summarize(students, slug));
+  const warnings = attention.map(warningText);
+  if (isJson) {
+    const grades = students.flatMap(({ student, id, submitted, daysLate, marks }) =>
+      marks.map((mark) => ({
+        student,
+        id,
+        ...mark,
+        submitted,
+        daysLate,
+        remarks: undefined,
+        report: undefined,
+      })),
+    );
+    const { freshSeed, similar } = state;
+    const all = { folder: results.path, freshSeed, katas, grades, items, similar, warnings };
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...all }, null, 2)}\n`);
+  } else {
+    const names = [...new Set([...written].map((name) => name.replace(/\/.*/s, "/")))];
+    const folder = pathFrom(ctx.cwd, results.path);
+    const lines = [
+      ...katas.flatMap((kata) => polishNote(kata) ?? []).map((note) => wrap(note, ctx.columns)),
+      wrap(`Wrote to ${folder}: ${names.join(", ")}`, ctx.columns, "", "  "),
+      `Open:    ${join(folder, "index.html")}`,
+      ...(warnings.length === 0 ? [] : ["", createStyle(ctx.color).bold("Needs a look")]),
+      ...warnings.map((warning) => wrap(withoutControls(warning), ctx.columns, "- ", "  ")),
+    ];
+    const size = `${students.length} ${plural(students.length, "student")}`;
+    if (showsReports) ctx.stdout.write(students.map((it) => reportsText(it, ctx)).join(""));
+    ctx.stdout.write(`${size}\n\n${summaryTable(katas, ctx)}\n\n${lines.join("\n")}\n`);
+  }
+  return students.some(({ marks }) => marks.some(isOpen)) ? EXIT.inconclusive : EXIT.ok;
+}
+
+function reportsText(student: StudentMarks, ctx: CliContext): string {
+  const parts = student.marks.flatMap((mark) => [
+    ...notesFor(student, mark).map((note) => `${mark.kata}: ${withoutControls(note)}\n`),
+    mark.report === undefined ? "" : gradeText(mark.report, ctx, { all: true }),
+    "\n",
+  ]);
+  return parts.join("");
+}
+
+function summaryTable(katas: readonly KataSummary[], ctx: CliContext): string {
+  const head = ["kata", "passed", "failed", "missing", "open", "median", "mean"] as const;
+  const rows = katas.map((kata) => head.map((column) => `${kata[column] ?? "-"}`));
+  const align = head.map((column) => (column === "kata" ? "left" : "right"));
+  return formatTable([head, ...rows], align, ctx.columns, createStyle(ctx.color));
+}
+
+/** Removes reports of submissions that no longer exist. Files that the teacher added are kept. */
+function removeStale(
+  root: string,
+  folder: string,
+  generated: RegExp,
+  keep: ReadonlySet<string>,
+): void {
+  try {
+    for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
+      const name = `${folder}/${entry.name}`;
+      if (entry.isDirectory()) removeStale(root, name, generated, keep);
+      else if (generated.test(entry.name) && !keep.has(name)) rmSync(join(root, name));
+    }
+    rmdirSync(join(root, folder));
+  } catch {
+    // The folder was never written, or is not empty.
+  }
+}

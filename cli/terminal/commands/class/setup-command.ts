@@ -1,0 +1,37 @@
+import { resolve } from "node:path";
+import { pathFrom, EXIT, type ExitCode, KataError } from "../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../context.ts";
+import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { classKatas } from "./class-katas.ts";
+import { CLASSROOM_IS_GONE, PLATFORMS } from "./platforms/platforms.ts";
+import { writeAutograder } from "./platforms/write-autograder.ts";
+import { readRules } from "./read-rules.ts";
+import type { CLASS_SETUP } from "./usage.ts";
+
+const command = "class setup";
+const OFFERED = ["gradescope", "github-actions", "student-repo"] as const;
+
+/** Writes a platform's autograder, before there are any submissions. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof CLASS_SETUP>): Promise<ExitCode> {
+  const { freshSeed } = args;
+  const platform =
+    args.platform === "github-classroom"
+      ? args.platform
+      : requireOneOf(command, command, args.platform, OFFERED);
+  if (platform === "github-classroom") ctx.stderr.write(`${CLASSROOM_IS_GONE}\n`);
+  const { due, latePenalty } = readRules(ctx, args, command, []);
+  if (PLATFORMS[platform].isReadByStudents && due !== undefined) {
+    const why = "a student's workflow applies no late rules; give them to kata class grade";
+    throw new KataError("bad-option", { option: "--due", value: due, why, command });
+  }
+  const katas = await classKatas(ctx, args.katas, command);
+  const dir = resolve(ctx.cwd, args.out ?? platform);
+  const steps = await writeAutograder(ctx, { platform, katas, dir, freshSeed, due, latePenalty });
+  ctx.stdout.write(
+    args.json === true
+      ? `${JSON.stringify({ schemaVersion: 1, platform, folder: dir, steps }, null, 2)}\n`
+      : `Wrote ${pathFrom(ctx.cwd, dir)}\n${steps.join("\n")}\n`,
+  );
+  return EXIT.ok;
+}

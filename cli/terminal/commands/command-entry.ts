@@ -1,0 +1,19 @@
+import type { ExitCode } from "../../../graders/katas/index.ts";
+import type { CliContext } from "../../context.ts";
+import type { Usage } from "./usage.ts";
+
+interface CommandModule {
+  /** @param commands the full table, for commands such as completion that describe the others */
+  run(ctx: CliContext, args: object, commands: readonly CommandEntry[]): Promise<ExitCode>;
+}
+
+/** A row of the command table. */
+export interface CommandEntry extends Usage {
+  /** Imports the code on demand. An option can select another module. Without it, a subcommand is required. */
+  readonly load?: (args: Readonly<Record<string, unknown>>) => Promise<CommandModule>;
+  readonly subcommands?: readonly CommandEntry[];
+  /** Its section in `kata --help`. */
+  readonly heading?: string;
+  /** For a hidden alias: the command that replaces it. */
+  readonly replacedBy?: string;
+}

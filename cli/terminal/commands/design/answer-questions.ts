@@ -1,0 +1,100 @@
+import { select } from "@clack/prompts";
+import {
+  cannotWrite,
+  replaceChosenFile,
+  withoutControls,
+} from "../../../../graders/katas/index.ts";
+import {
+  type Choice,
+  type OpenQuestion,
+  withEdits,
+} from "../../../../graders/designs/graph/open-question.ts";
+import {
+  type Worksheet,
+  parseWorksheet,
+} from "../../../../graders/designs/document/parse-worksheet.ts";
+import { readWorksheetText } from "../../../../graders/designs/document/read-worksheet-file.ts";
+import type { CliContext } from "../../../context.ts";
+import { wrap } from "../../../ui/text/wrap.ts";
+import { placeOf } from "../../../ui/worksheet/open-question-lines.ts";
+
+const SKIP = -1;
+const MAX_ITEMS = 12;
+
+/**
+ * Goes through a sheet's proposals and questions, and saves each answer at once. Escape leaves the rest open.
+ * @throws KataError `cannot-write`
+ */
+export async function answerQuestions(
+  ctx: CliContext,
+  file: string,
+  shown: string,
+  questionsOf: (sheet: Worksheet) => readonly OpenQuestion[],
+): Promise<void> {
+  const skipped = new Set<string>();
+  const keyOf = ({ lines, ask }: OpenQuestion): string => `${lines[0]} ${ask}`;
+  let offersAll = true;
+  ctx.stdout.write(
+    `${wrap(`kata has questions about your steps. It writes each answer into ${withoutControls(shown)}, and keeps your words. Esc goes to the report.`, ctx.columns)}\n`,
+  );
+  for (;;) {
+    const text = readWorksheetText(file, shown);
+    const open = questionsOf(parseWorksheet(text)).filter((it) => !skipped.has(keyOf(it)));
+    const proposals = open.filter(({ kind }) => kind === "proposal");
+    const [question] = [...proposals, ...open];
+    if (question === undefined) return;
+    const isBatch: boolean = offersAll && proposals.length > 1;
+    const edits = await (isBatch ? confirmAll(ctx, proposals) : choose(question, open.length));
+    if (edits === undefined) return;
+    if (edits.length === 0 && isBatch) offersAll = false;
+    else if (edits.length === 0) skipped.add(keyOf(question));
+    else if (readWorksheetText(file, shown) === text) save(file, withEdits(text, edits));
+    else ctx.stdout.write("The file has changed meanwhile, so that answer was not saved.\n");
+  }
+}
+
+/** No edits for "not now", and undefined for Escape. */
+type Edits = Choice["edits"] | undefined;
+
+async function confirmAll(ctx: CliContext, proposals: readonly OpenQuestion[]): Promise<Edits> {
+  const edits = proposals.flatMap(({ choices }) => choices[0]?.edits ?? []);
+  const lines = edits.flatMap(({ line, text }) =>
+    text.split("\n").map((it) => `${String(line).padStart(5)}  ${withoutControls(it.trim())}\n`),
+  );
+  ctx.stdout.write(
+    `\nSome lines are not exact. kata proposes these, with your words behind the brackets:\n\n${lines.join("")}`,
+  );
+  const answer = await select({
+    message: "Is that what you mean?",
+    options: [
+      { value: false, label: "Go through them one by one" },
+      { value: true, label: `Yes, confirm all ${proposals.length}` },
+    ],
+  });
+  return typeof answer === "symbol" ? undefined : answer ? edits : [];
+}
+
+async function choose(question: OpenQuestion, openCount: number): Promise<Edits> {
+  const isRule = question.kind === "rule";
+  const options = question.choices.map(({ answer, meaning }, value) => ({
+    value,
+    label: withoutControls((isRule && meaning) || answer),
+    ...(meaning !== "" && { hint: withoutControls(isRule ? answer : meaning) }),
+  }));
+  const skip = { value: SKIP, label: "Skip for now" };
+  const chosen = await select({
+    message: withoutControls(`${question.ask} (${placeOf(question)}; ${openCount} open)`),
+    // Enter alone must never pick a guard or a key.
+    options: isRule ? [skip, ...options] : [...options, skip],
+    maxItems: MAX_ITEMS,
+  });
+  return typeof chosen === "symbol" ? undefined : (question.choices[chosen]?.edits ?? []);
+}
+
+function save(file: string, text: string): void {
+  try {
+    replaceChosenFile(file, text);
+  } catch (error) {
+    throw cannotWrite(file, error);
+  }
+}

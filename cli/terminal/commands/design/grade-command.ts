@@ -1,0 +1,153 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import {
+  EXIT,
+  type ExitCode,
+  KataError,
+  packageVersion,
+  pathFrom,
+  readIndex,
+} from "../../../../graders/katas/index.ts";
+import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
+import { readOverrides } from "../../../../graders/designs/definition/read-overrides.ts";
+import type { Worksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { readWorksheetFile } from "../../../../graders/designs/document/read-worksheet-file.ts";
+import { ENGLISH_FORMAT } from "../../../../graders/designs/document/slots.ts";
+import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
+import {
+  addRulings,
+  readRulings,
+  rulingsFile,
+} from "../../../../graders/designs/grading/rulings-file.ts";
+import { type Ruling, findRuling, linesFor } from "../../../../graders/designs/grading/rulings.ts";
+import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
+import type { Remark } from "../../../../graders/designs/scoring/remark.ts";
+import type { CliContext } from "../../../context.ts";
+import { writePage } from "../../../ui/page/write-page.ts";
+import { wrap } from "../../../ui/text/wrap.ts";
+import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { locateSheet } from "./locate-sheet.ts";
+import { rulingsFromOptions } from "./rulings-from-options.ts";
+import type { WORKSHEET_GRADE } from "./usage.ts";
+
+const DEFAULT_THRESHOLD = 60;
+const UPGRADE_OFFER =
+  "This older sheet is read as English, which kata can misread. For a copy with typed steps and stricter rules, add --upgrade";
+
+/**
+ * Grades a filled worksheet.
+ * @throws KataError `worksheet-missing`, `worksheet-unreadable`, `unknown-system`, `bad-option`.
+ */
+export async function run(
+  ctx: CliContext,
+  args: ArgsOf<typeof WORKSHEET_GRADE>,
+): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
+  const file = locate(ctx.cwd, workspace, args.file);
+  const shown = pathFrom(ctx.cwd, file);
+  let worksheet = readWorksheetFile(file, shown);
+  const system = await openSystem(workspace, worksheet.front.system);
+  if (args.upgrade === true) {
+    const { writeUpgradedCopy } = await import("./upgrade-copy.ts");
+    const copy = writeUpgradedCopy(system, worksheet, file, shown);
+    ctx.stderr.write(
+      `Wrote ${pathFrom(ctx.cwd, copy)}. Notes outside its tables and blocks stay in the original.\n`,
+    );
+    return run(ctx, { ...args, file: copy, upgrade: false });
+  }
+  const groupFile = locateRulings(ctx.cwd, args);
+  const index = await readIndex(ctx);
+  const ready = new Set(index.filter(({ status }) => status !== "draft").map(({ slug }) => slug));
+  const grade = (sheet: Worksheet = worksheet): WorksheetReport => {
+    const own = readRulings(rulingsFile(file));
+    const ofGroup = groupFile === undefined ? [] : readRulings(groupFile);
+    const graded = gradeWorksheet(system, sheet, {
+      hints: args.hints !== false,
+      reveal: args.reveal === true,
+      threshold: args.threshold ?? DEFAULT_THRESHOLD,
+      set: readOverrides(system, { cwd: ctx.cwd, set: args.set ?? [] }),
+      // The coach has the last word.
+      rulings: [...own, ...ofGroup.filter((ruling) => ruling.system === system.slug)],
+      isReady: (slug) => ready.has(slug),
+    });
+    return { ...graded, remarks: [...lapsedRemarks(sheet, own), ...graded.remarks] };
+  };
+  let report = grade();
+  const given = rulingsFromOptions(ctx, args, worksheet, report);
+  if (given.length > 0) {
+    addRulings(groupFile ?? rulingsFile(file), given);
+    report = grade();
+  }
+  // Whoever rules on a sheet is reading somebody else's, and is not asked.
+  const isAuthor =
+    ctx.isTty &&
+    process.stdin.isTTY &&
+    args.json !== true &&
+    given.length === 0 &&
+    groupFile === undefined;
+  if (isAuthor && (report.design?.questions.length ?? 0) > 0) {
+    const { answerQuestions } = await import("./answer-questions.ts");
+    await answerQuestions(ctx, file, shown, (sheet) => grade(sheet).design?.questions ?? []);
+    ctx.stdout.write("\n");
+    worksheet = readWorksheetFile(file, shown);
+    report = grade();
+  }
+  const json = (): string =>
+    `${JSON.stringify({ kataVersion: packageVersion(), file, ...report }, null, 2)}\n`;
+  ctx.stdout.write(args.json === true ? json() : worksheetText(report, shown, ctx));
+  const isOlder =
+    worksheet.front.format === ENGLISH_FORMAT && system.design?.typedSince !== undefined;
+  if (isOlder && args.json !== true) ctx.stdout.write(`${wrap(UPGRADE_OFFER, ctx.columns)}\n`);
+  if (args.html !== undefined) {
+    const { reportPage } = await import("../../../ui/worksheet/report-page.ts");
+    const page = writePage(
+      ctx.cwd,
+      args.html,
+      reportPage(report, worksheet, { ...args, file: shown }),
+    );
+    ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
+  }
+  return report.reached ? EXIT.ok : EXIT.failed;
+}
+
+function locate(cwd: string, workspace: string, target: string | undefined): string {
+  if (target === undefined) {
+    throw new KataError("missing-argument", {
+      command: "worksheet grade",
+      what: "a worksheet",
+      example: "worksheets/twitter.md",
+    });
+  }
+  return locateSheet(cwd, workspace, target);
+}
+
+/**
+ * The first ruling creates a group's file. Without a new ruling, a missing file is probably a typo.
+ */
+function locateRulings(
+  cwd: string,
+  { rulings, accept, reject }: ArgsOf<typeof WORKSHEET_GRADE>,
+): string | undefined {
+  if (rulings === undefined) return undefined;
+  const file = resolve(cwd, rulings);
+  if (existsSync(file) || (accept ?? reject) !== undefined) return file;
+  throw new KataError("bad-option", {
+    option: "--rulings",
+    value: `"${rulings}"`,
+    why: "there is no such file; the first --accept or --reject creates it",
+    command: "worksheet grade",
+  });
+}
+
+function lapsedRemarks(worksheet: Worksheet, own: readonly Ruling[]): Remark[] {
+  const lapsed = new Map(
+    own.filter(({ id }) => findRuling(worksheet, id, own) === undefined).map((it) => [it.id, it]),
+  );
+  return [...lapsed.values()].map(({ id, text }) => ({
+    line: linesFor(worksheet, id)[0]?.line ?? 1,
+    slot: id,
+    text: `the ruling no longer holds, because its line changed: "${text}"`,
+  }));
+}

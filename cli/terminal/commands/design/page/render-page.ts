@@ -1,0 +1,39 @@
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { PAGE_MARK } from "../../../../../graders/designs/document/page-mark.ts";
+import { fillTemplate } from "../../../../../graders/designs/render/fill-template.ts";
+import type { MarkdownRequest } from "../../../../../graders/designs/render/render-markdown.ts";
+import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
+import { pageData } from "../../../../workspace/designs/page-data.ts";
+import { stringifyPageData } from "../../../../ui/worksheet/page-data.ts";
+import { PAGE_SCRIPT, PAGE_STYLE } from "./page-assets.ts";
+
+const READERS = {
+  candidate: "design worksheet",
+  answers: "answers",
+  interviewer: "interviewer's pack",
+} as const;
+
+/** A worksheet as one self-contained page: its Markdown, its definition, and the whiteboard. */
+export function renderPage(markdown: string, { variant, audience }: MarkdownRequest): string {
+  const { system } = variant;
+  const style = readFileSync(PAGE_STYLE, "utf8");
+  const script = readFileSync(PAGE_SCRIPT, "utf8");
+  return fillTemplate("page/page.html.hbs", {
+    mark: PAGE_MARK,
+    title: escapeMarkup(`${system.title}: ${READERS[audience]}`),
+    policy: `default-src 'none'; style-src ${hash(style)}; script-src ${hash(script)}; base-uri 'none'; form-action 'none'`,
+    style,
+    script,
+    markdown: escapeMarkup(markdown),
+    // A `<` could close the enclosing script element.
+    data: stringifyPageData(pageData(system, audience, markdown)).replaceAll(
+      "<",
+      String.raw`\u003c`,
+    ),
+  });
+}
+
+function hash(text: string): string {
+  return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+}

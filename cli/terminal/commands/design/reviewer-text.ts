@@ -1,0 +1,66 @@
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
+import { withoutControls } from "../../../../graders/katas/index.ts";
+import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
+import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
+import { readWorksheetFile } from "../../../../graders/designs/document/read-worksheet-file.ts";
+import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
+import { interviewFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
+import { roundReport } from "../../../../graders/rounds/design/report/round-report.ts";
+import { fillTemplate } from "../../../../graders/designs/render/fill-template.ts";
+import type { CliContext } from "../../../context.ts";
+import { openSession } from "../../../workspace/rounds/open-session.ts";
+import { partsMarkdown } from "../../../workspace/rounds/report-markdown.ts";
+import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
+
+const SPOKEN_PARTS = [
+  "Twist",
+  "Questions and answers",
+  "Your other notes and questions",
+  "Conversation",
+];
+
+/**
+ * One text with all that a second opinion needs. A sheet from an interview brings what was said in it.
+ * @throws KataError `worksheet-missing`, `worksheet-unreadable`, `unknown-system`
+ */
+export async function reviewerText(
+  ctx: CliContext,
+  workspace: string,
+  file: string,
+  shown: string,
+): Promise<string> {
+  const worksheet = readWorksheetFile(file, shown);
+  const definition = await openSystem(workspace, worksheet.front.system);
+  const { log, dir, worksheet: own } = interviewFolder(dirname(file));
+  const session =
+    own === file && existsSync(log)
+      ? (await openSession(ctx, workspace, { resume: dir })).session
+      : undefined;
+  const report = gradeWorksheet(definition, worksheet, {
+    hints: false,
+    threshold: 60,
+    reveal: true,
+    set: session?.change?.set ?? {},
+  });
+  const system = atVersion(definition, report.definitionVersion);
+  const sheet = withoutControls(readSheet(file) ?? "").trim();
+  const longestFence = Math.max(3, ...(sheet.match(/`{3,}/g) ?? []).map(({ length }) => length));
+  const spoken =
+    session === undefined
+      ? []
+      : roundReport(session, undefined).filter(({ title }) => SPOKEN_PARTS.includes(title));
+  return fillTemplate("reviewer.md.hbs", {
+    ...system,
+    requirements: system.requirements.map(({ text, target = "" }) => ({ text, target })),
+    rubric: system.rubric.map((row) => ({
+      ...row,
+      anchors: row.anchors.map((text, at) => `${at + 1}. ${text}`),
+    })),
+    sheet,
+    fence: "`".repeat(longestFence + 1),
+    findings: worksheetText(report, "the sheet above", { columns: 100, color: false }).trim(),
+    conversation: partsMarkdown(spoken).join("\n\n").replace(/^## /gm, "### "),
+    aim: session?.setup.level ?? "",
+  });
+}

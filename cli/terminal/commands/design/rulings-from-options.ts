@@ -1,0 +1,73 @@
+import { KataError } from "../../../../graders/katas/index.ts";
+import type { Worksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { type Ruling, linesFor } from "../../../../graders/designs/grading/rulings.ts";
+import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
+import type { CliContext } from "../../../context.ts";
+import { notOneOf } from "../../../../graders/model/require-one-of.ts";
+import type { ArgsOf } from "../args-of.ts";
+import type { WORKSHEET_GRADE } from "./usage.ts";
+
+/**
+ * Builds rulings from `--accept id=line` and `--reject id`, each with the text of its line.
+ * @param report the grade without these rulings
+ * @throws KataError `bad-option`
+ */
+export function rulingsFromOptions(
+  ctx: CliContext,
+  { accept = [], reject = [], by, rulings: groupFile }: ArgsOf<typeof WORKSHEET_GRADE>,
+  worksheet: Worksheet,
+  report: WorksheetReport,
+): Ruling[] {
+  const reviewer = by ?? ctx.env["USER"] ?? ctx.env["LOGNAME"] ?? ctx.env["USERNAME"] ?? "";
+  const hits = [
+    ...(report.hints?.requirements.hits ?? []),
+    ...(report.hints?.reasoning.hits ?? []),
+  ];
+  const points = [...report.expectations, ...hits];
+
+  const rule = (ruling: Ruling["ruling"], given: string): Ruling => {
+    const badOption = (why: string): KataError =>
+      new KataError("bad-option", {
+        option: `--${ruling}`,
+        value: `"${given}"`,
+        why,
+        command: "worksheet grade",
+      });
+    const [id = "", named] = given.split("=");
+    const point = points.find((it) => it.id === id);
+    if (point === undefined) {
+      if (report.hints === null && /^(?:requirements|decisions|bottlenecks)\./.test(id))
+        throw badOption("with --no-hints there is no checklist to accept or reject");
+      throw notOneOf("worksheet grade", `--${ruling}`, given, suggestedIds(id, points));
+    }
+    const lines = linesFor(worksheet, id);
+    const line = named === undefined ? point.line : Number(named);
+    const text = lines.find((it) => it.line === line)?.text;
+    // A checklist point may have been made aloud. Any other ruling needs a line.
+    const isSpoken =
+      named === undefined && groupFile === undefined && hits.some((it) => it.id === id);
+    if (text === undefined && !isSpoken) {
+      const [first, last] = [lines[0]?.line, lines.at(-1)?.line];
+      if (first === undefined) throw badOption("nothing is written in that part of the sheet");
+      throw badOption(`name a line with text in that part, ${first} to ${last}: ${id}=${first}`);
+    }
+    if (reviewer === "") throw badOption("name the reviewer: --by <name>");
+    const at = ctx.now().toISOString();
+    return {
+      id,
+      ruling,
+      by: reviewer,
+      at,
+      ...(text === undefined ? {} : { text, system: report.system }),
+    };
+  };
+
+  return [...accept.map((it) => rule("accept", it)), ...reject.map((it) => rule("reject", it))];
+}
+
+/** The IDs in the same part of the sheet as `id`, or all IDs if there is no such part. */
+function suggestedIds(id: string, points: readonly { readonly id: string }[]): string[] {
+  const ids = points.map((it) => it.id);
+  const inPart = ids.filter((it) => it.startsWith(`${id.split(".")[0]}.`));
+  return inPart.length > 0 ? inPart : ids;
+}

@@ -1,0 +1,50 @@
+import { relative } from "node:path";
+import { EXIT, type ExitCode, plural } from "../../../../graders/katas/index.ts";
+import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
+import { findSystem } from "../../../../graders/designs/definition/open-system.ts";
+import {
+  type SystemVerification,
+  verifySystem,
+} from "../../../../graders/designs/verify/verify-system.ts";
+import type { CliContext } from "../../../context.ts";
+import { MARKS } from "../../../ui/text/marks.ts";
+import { createStyle } from "../../../ui/text/style.ts";
+import { wrap } from "../../../ui/text/wrap.ts";
+import type { ArgsOf } from "../args-of.ts";
+import type { WORKSHEET_VERIFY } from "./usage.ts";
+
+/** Verifies one definition or all of them. Exits 1 on findings. */
+export async function run(
+  ctx: CliContext,
+  { system: slug, json }: ArgsOf<typeof WORKSHEET_VERIFY>,
+): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
+  const files =
+    slug === undefined ? [...findSystems(workspace).values()] : [findSystem(workspace, slug)];
+  const results: SystemVerification[] = [];
+  for (const file of files) {
+    const result = await verifySystem(ctx.root, file, ctx.packs);
+    results.push(result);
+    if (json !== true) ctx.stdout.write(verificationText(result, ctx));
+  }
+  if (json === true) {
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, results }, null, 2)}\n`);
+  }
+  return results.every(({ findings }) => findings.length === 0) ? EXIT.ok : EXIT.failed;
+}
+
+function verificationText(result: SystemVerification, ctx: CliContext): string {
+  const style = createStyle(ctx.color);
+  const { system, findings, estimates, wrongWorksheets, salad } = result;
+  const tried = `${estimates} estimates, ${wrongWorksheets} wrong worksheets${salad === 0 ? "" : `, keyword stuffing ${Math.round(salad * 100)} %`}`;
+  if (findings.length === 0) return `${style.green(MARKS.good)} ${style.bold(system)}  ${tried}\n`;
+  const count = `${findings.length} ${plural(findings.length, "finding")}`;
+  const lines = [`${style.red(MARKS.bad)} ${style.bold(system)}  ${count}`];
+  for (const [at, { check, file, line, message, fix }] of findings.entries()) {
+    // One line each, unwrapped, so that editors can jump to it.
+    lines.push(`  ${relative(ctx.cwd, file)}:${line} ${style.cyan(check)} ${message}`);
+    if (fix !== findings[at + 1]?.fix) lines.push(wrap(style.dim(fix), ctx.columns, "    "));
+  }
+  return `${lines.join("\n")}\n`;
+}

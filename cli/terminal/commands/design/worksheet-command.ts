@@ -1,0 +1,167 @@
+import { readFileSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
+import {
+  pathFrom,
+  shellWord,
+  cannotWrite,
+  replaceChosenFile,
+  EXIT,
+  type ExitCode,
+  KataError,
+} from "../../../../graders/katas/index.ts";
+import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
+import {
+  plausibilityWarnings,
+  readOverrides,
+} from "../../../../graders/designs/definition/read-overrides.ts";
+import { createVariant } from "../../../../graders/designs/definition/variant.ts";
+import { isPristine } from "../../../../graders/designs/render/is-pristine.ts";
+import { MAX_WORKSHEET_BYTES } from "../../../../graders/designs/document/slots.ts";
+import { kataRows } from "../../../../graders/designs/render/kata-rows.ts";
+import {
+  AUDIENCES,
+  type Audience,
+  type MarkdownRequest,
+  renderMarkdown,
+} from "../../../../graders/designs/render/render-markdown.ts";
+import type { CliContext } from "../../../context.ts";
+import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { locateSheet } from "./locate-sheet.ts";
+import type { WORKSHEET } from "./usage.ts";
+
+const FORMATS = ["md", "html"] as const;
+type Format = (typeof FORMATS)[number];
+
+/**
+ * Writes a worksheet, but never overwrites one that has been edited.
+ * @throws KataError `unknown-system`, `bad-option`, `unknown-assumption`, `worksheet-exists`,
+ * `cannot-write`.
+ */
+export async function run(
+  ctx: CliContext,
+  args: ArgsOf<typeof WORKSHEET> & { readonly system: string },
+): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
+  const audience = requireOneOf("worksheet", "--for", args.for ?? "candidate", [
+    ...AUDIENCES,
+    "reviewer",
+  ]);
+  if (audience === "reviewer") return await writeForReviewer(ctx, workspace, args);
+  const format = requireOneOf("worksheet", "--format", args.format ?? "md", FORMATS);
+  const system = await openSystem(workspace, args.system);
+  const overrides = readOverrides(system, { ...args, cwd: ctx.cwd });
+  for (const warning of plausibilityWarnings(system, overrides)) ctx.stderr.write(`${warning}\n`);
+  const request: MarkdownRequest = {
+    variant: createVariant(system, overrides),
+    audience,
+    prefix: args.binary === true ? "binary" : system.conventions.prefix,
+    hints: args.hints === true,
+    katas: await kataRows(ctx, system),
+  };
+  const text = await renderAs(format, request);
+  if (args.out === "-") {
+    ctx.stdout.write(text);
+    return EXIT.ok;
+  }
+  const file =
+    args.out === undefined
+      ? join(workspace, "worksheets", fileName(system.slug, audience, format))
+      : resolve(ctx.cwd, args.out);
+  writeWorksheet(ctx, file, text, request);
+  ctx.stdout.write(nextSteps(ctx, file, request, format));
+  return EXIT.ok;
+}
+
+/** Prints it, since it is meant to be pasted. */
+async function writeForReviewer(
+  ctx: CliContext,
+  workspace: string,
+  { system, out = "-" }: { readonly system: string; readonly out?: string },
+): Promise<ExitCode> {
+  const { reviewerText } = await import("./reviewer-text.ts");
+  const sheet = locateSheet(ctx.cwd, workspace, system);
+  const text = await reviewerText(ctx, workspace, sheet, pathFrom(ctx.cwd, sheet));
+  if (out === "-") {
+    ctx.stdout.write(text);
+    return EXIT.ok;
+  }
+  const file = resolve(ctx.cwd, out);
+  const [title = ""] = text.split("\n", 1);
+  try {
+    if (
+      statSync(file, { throwIfNoEntry: false })?.isFile() === true &&
+      !readFileSync(file, "utf8").startsWith(title)
+    )
+      throw new KataError("bad-option", {
+        option: "--out",
+        value: `"${out}"`,
+        why: "it would overwrite another file",
+        command: "worksheet",
+      });
+    replaceChosenFile(file, text);
+  } catch (error) {
+    throw cannotWrite(pathFrom(ctx.cwd, file), error);
+  }
+  ctx.stdout.write(
+    `Wrote ${pathFrom(ctx.cwd, file)}. Hand it to a friend, or paste it into an assistant.\n`,
+  );
+  return EXIT.ok;
+}
+
+async function renderAs(format: Format, request: MarkdownRequest): Promise<string> {
+  const markdown = renderMarkdown(request);
+  if (format === "md") return markdown;
+  const { renderPage } = await import("./page/render-page.ts");
+  return renderPage(markdown, request);
+}
+
+function fileName(slug: string, audience: Audience, format: Format): string {
+  return audience === "candidate" ? `${slug}.${format}` : `${slug}.${audience}.${format}`;
+}
+
+function writeWorksheet(
+  ctx: CliContext,
+  file: string,
+  text: string,
+  request: MarkdownRequest,
+): void {
+  const shown = pathFrom(ctx.cwd, file);
+  try {
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats?.isFile() === true && stats.size > 0) {
+      const mayBeOurs = stats.size <= MAX_WORKSHEET_BYTES + Buffer.byteLength(text);
+      const existing = mayBeOurs ? readFileSync(file, "utf8") : undefined;
+      if (existing === text) return;
+      if (existing === undefined || !isPristine(existing, request)) {
+        const { slug } = request.variant.system;
+        throw new KataError("worksheet-exists", { file: shown, slug });
+      }
+    }
+    replaceChosenFile(file, text);
+  } catch (error) {
+    throw cannotWrite(shown, error);
+  }
+}
+
+function nextSteps(
+  ctx: CliContext,
+  file: string,
+  { variant, audience }: MarkdownRequest,
+  format: Format,
+): string {
+  const shown = pathFrom(ctx.cwd, file);
+  const { slug } = variant.system;
+  const lines = [`Wrote ${shown}`, ""];
+  if (audience === "candidate" && format === "md") {
+    lines.push(`Fill in: ${shown}`, `Grade:   kata worksheet grade ${shellWord(shown)}`);
+  } else if (audience === "candidate") {
+    lines.push(
+      "Fill in: open it in a browser; Save gives you the Markdown",
+      "Grade:   on the page, or: kata worksheet grade <what you saved>",
+    );
+  }
+  if (audience !== "answers") lines.push(`Answers: kata worksheet ${slug} --for answers`);
+  return `${lines.join("\n").trimEnd()}\n`;
+}

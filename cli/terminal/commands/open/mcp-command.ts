@@ -1,0 +1,55 @@
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { resolve, sep } from "node:path";
+import { serveStdio } from "@modelcontextprotocol/server/stdio";
+import { canonicalPath, EXIT, type ExitCode, KataError } from "../../../../graders/katas/index.ts";
+import { resolvePacks } from "../../../../graders/records/packs/resolve-packs.ts";
+import type { CliContext } from "../../../context.ts";
+import { createServer } from "../../../mcp/create-server.ts";
+import { untilInterrupted } from "../../io/interrupt.ts";
+import { localWorkspace } from "../../../workspace/local/local-workspace.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { clientSetup } from "./client-setup.ts";
+import type { MCP } from "./usage.ts";
+
+/** Serves a workspace on stdin and stdout, until the client closes stdin. @throws KataError `bad-option` */
+export async function run(
+  given: CliContext,
+  { folder = "." }: ArgsOf<typeof MCP>,
+): Promise<ExitCode> {
+  const ctx = inFolder(given, folder);
+  if (process.stdin.isTTY) {
+    ctx.stdout.write(`${clientSetup(ctx)}\n`);
+    return EXIT.ok;
+  }
+  return await untilInterrupted(async (interrupted) => {
+    const closing = new AbortController();
+    // Stdout belongs to the protocol.
+    const workspace = localWorkspace({ ...ctx, stdout: ctx.stderr }, closing.signal);
+    const running = new Set<Promise<unknown>>();
+    const server = serveStdio(
+      () => createServer({ workspace, now: () => ctx.now().getTime() }, running),
+      {
+        onerror: ({ message }) => ctx.stderr.write(`${message}\n`),
+      },
+    );
+    await Promise.race([once(process.stdin, "end"), once(interrupted, "abort")]);
+    closing.abort();
+    await Promise.all(running);
+    await server.close();
+    return EXIT.ok;
+  });
+}
+
+function inFolder(ctx: CliContext, folder: string): CliContext {
+  const cwd = canonicalPath(resolve(ctx.cwd, folder));
+  if (!existsSync(cwd + sep))
+    throw new KataError("bad-option", {
+      option: "kata mcp",
+      value: `"${folder}"`,
+      why: "there is no such folder",
+      command: "mcp",
+    });
+  const given = ctx.packs.filter((pack) => pack.given).flatMap(({ dir }) => dir ?? []);
+  return { ...ctx, cwd, packs: resolvePacks({ ...ctx, cwd }, given) };
+}

@@ -1,0 +1,54 @@
+import { once } from "node:events";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../context.ts";
+import { openBrowser } from "../../dialogues/open-browser.ts";
+import { untilInterrupted } from "../../io/interrupt.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { localWorkspace } from "../../../workspace/local/local-workspace.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { serveApp } from "../../../app/server/app-server.ts";
+import { findPage } from "./find-page.ts";
+import { Keys } from "../../../app/server/keys.ts";
+import type { OPEN } from "./usage.ts";
+
+/** Serves the app until Ctrl-C, or exports it. @throws KataError `unknown-page`, `port-unusable`, `bad-option` */
+export async function run(
+  ctx: CliContext,
+  { name, port, browser = true, json, export: folder }: ArgsOf<typeof OPEN>,
+): Promise<ExitCode> {
+  if (folder !== undefined) {
+    if (name !== undefined || port !== undefined) {
+      const why = "it writes the whole app and serves nothing, so it takes no page and no --port";
+      throw new KataError("bad-option", {
+        option: "--export",
+        value: folder,
+        why,
+        command: "open",
+      });
+    }
+    await (
+      await import("../../../app/server/export-site.ts")
+    ).exportSite(ctx, folder, json === true);
+    return EXIT.ok;
+  }
+  const page = name === undefined ? ADDRESS.today : await findPage(ctx, name);
+  return await untilInterrupted(async (signal) => {
+    const interrupted = once(signal, "abort");
+    const workspace = localWorkspace(ctx, signal);
+    const keys = new Keys();
+    const server = await serveApp(workspace, keys, port);
+    const linkWith = (key: string): string => `http://127.0.0.1:${server.port}/?key=${key}#${page}`;
+    const url = linkWith(keys.secret);
+    ctx.stdout.write(
+      json === true
+        ? `${JSON.stringify({ schemaVersion: 1, url, port: server.port, workspace: workspace.name })}\n`
+        : `The app is running at this link. Keep it to yourself: it gives access to your work.\n\n  ${url}\n\nYour work is saved in ${workspace.name}\nPress Ctrl-C to stop.\n`,
+    );
+    if (browser) openBrowser(ctx, linkWith(keys.issueTicket()));
+    // Loads the plan while the browser starts. The page reports any error.
+    workspace.plan.today().catch(() => {});
+    await interrupted;
+    await server.close();
+    return EXIT.ok;
+  });
+}

@@ -1,0 +1,142 @@
+import {
+  pathFrom,
+  EXIT,
+  type ExitCode,
+  KataError,
+  findKata,
+} from "../../../../../graders/katas/index.ts";
+import { readCards } from "../../../../../graders/study/cards/read-cards.ts";
+import { topicOf } from "../../../../../graders/study/cards/card-topic.ts";
+import { lessonsInPlanOrder } from "../../../../../graders/study/plan/lesson-order.ts";
+import { lessonOf } from "../../../../../graders/study/plan/most-asked.ts";
+import { readRecords } from "../../../../../graders/records/history/records.ts";
+import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
+import { defaultAheadDate } from "../../../../../graders/study/cards/ahead-date.ts";
+import {
+  type CalendarDate,
+  dateOf,
+  isCalendarDate,
+} from "../../../../../graders/study/cards/calendar-date.ts";
+import {
+  type CardCollection,
+  readCardCollection,
+} from "../../../../../graders/study/cards/card-collection.ts";
+import { isInDeck } from "../../../../../graders/study/cards/deck.ts";
+import { type CardRequest, planCards } from "../../../../../graders/study/cards/plan-cards.ts";
+import { appendUndo, readReviews } from "../../../../../graders/study/cards/review-log.ts";
+import { claimWorkspace, findWorkspace } from "../../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../../context.ts";
+import { requireOneOf } from "../../../../../graders/model/require-one-of.ts";
+import { writePage } from "../../../../ui/page/write-page.ts";
+import { readLines } from "../../../io/line-source.ts";
+import { wrap } from "../../../../ui/text/wrap.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import type { CARDS } from "../usage.ts";
+import { DECK_MARK, ankiDeck } from "./anki-deck.ts";
+import { askCards } from "./ask-cards.ts";
+import { countOf, lessonFirstText, lockedText, upcomingText } from "./upcoming-text.ts";
+
+/** Asks the cards that are due, or lists or exports them. A kata's cards are locked with its solution. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof CARDS>): Promise<ExitCode> {
+  if (args.export !== undefined && args.export !== "anki")
+    throw badOption("--export", args.export, "the only format is anki");
+  const request = { ...args, aheadOf: aheadDate(ctx, args) };
+  await openDeck(ctx, args);
+  if (args.undo === true) await undoLastRating(ctx);
+  const collection = await readCardCollection(ctx);
+  const locked = collection.locked.filter((card) => isInDeck(card, args));
+  const { cards, today } = await planCards(collection, request, ctx.now());
+  if (args.export !== undefined) {
+    const file = writePage(ctx.cwd, args.out ?? "kata-anki.txt", ankiDeck(cards), DECK_MARK);
+    ctx.stdout.write(
+      `Wrote ${pathFrom(ctx.cwd, file)} with ${countOf(cards)}. In Anki, choose File > Import.\n${lockedText(locked, ctx)}`,
+    );
+    return EXIT.ok;
+  }
+  if (args.json === true) {
+    const facts = {
+      locked: locked.length,
+      today: today.map(({ id }) => id),
+      cards: cards.map(({ reviews: _reviews, ...card }) => card),
+    };
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...facts }, null, 2)}\n`);
+    return EXIT.ok;
+  }
+  if (today.length > 0) {
+    const lines = readLines(
+      process.stdin,
+      ctx.isTty && process.stdin.isTTY ? process.stdout : undefined,
+    );
+    const rated = await askCards(ctx, today, args, lines).finally(() => lines.close());
+    if (rated.length > 0)
+      ctx.stdout.write("\nTo take back your last rating: kata practice cards --undo");
+    ctx.stdout.write(`\nYou rated ${countOf(rated)}. `);
+  }
+  await sayWhatIsNext(ctx, { ...collection, locked }, request);
+  return EXIT.ok;
+}
+
+async function sayWhatIsNext(
+  ctx: CliContext,
+  before: CardCollection,
+  request: CardRequest,
+): Promise<void> {
+  const workspace = findWorkspace(ctx.cwd);
+  const collection = { ...before, reviews: readReviews(workspace) };
+  const plan = await planCards(collection, { ...request, count: undefined }, ctx.now());
+  const lesson = lessonsInPlanOrder(ctx).find((name) => plan.awaitedLessons.includes(name));
+  if (plan.today.length > 0 || lesson === undefined) {
+    ctx.stdout.write(upcomingText(plan, request) + lockedText(collection.locked, ctx));
+    return;
+  }
+  // A lesson counts as read only inside a workspace.
+  claimWorkspace(workspace);
+  ctx.stdout.write(lessonFirstText(lesson));
+}
+
+/** Checks that the deck exists, and unlocks a kata's. @throws KataError `unknown-kata`, `solution-locked`, `bad-option` */
+async function openDeck(
+  ctx: CliContext,
+  { slug, chapter, topic, giveUp }: ArgsOf<typeof CARDS>,
+): Promise<void> {
+  const all = await readCards(ctx);
+  if (slug !== undefined) {
+    await findKata(ctx, slug);
+    if (!all.some(({ kata }) => kata === slug))
+      throw badOption("kata practice cards", slug, "that kata has no cards");
+    const record = readRecords(ctx).of(slug);
+    if (!record.isUnlocked) unlockSolution(ctx, record, giveUp === true, "practice cards");
+  } else if (topic !== undefined) {
+    const topics = [...new Set(all.flatMap((card) => topicOf(card) ?? []))];
+    requireOneOf("practice cards", "--topic", topic, topics);
+  } else if (chapter !== undefined) {
+    const chapters = [...new Set(all.flatMap((card) => [card.chapter, lessonOf(card)]))];
+    requireOneOf("practice cards", "--chapter", chapter, chapters);
+  }
+}
+
+function aheadDate(ctx: CliContext, { ahead }: ArgsOf<typeof CARDS>): CalendarDate | undefined {
+  if (ahead === undefined) return undefined;
+  const today = dateOf(ctx.now());
+  if (typeof ahead !== "string") return defaultAheadDate(findWorkspace(ctx.cwd), today);
+  if (isCalendarDate(ahead) && ahead >= today) return ahead;
+  throw badOption("--ahead", ahead, `it must be a date, ${today} or later`);
+}
+
+async function undoLastRating(ctx: CliContext): Promise<void> {
+  const workspace = findWorkspace(ctx.cwd);
+  const last = readReviews(workspace).at(-1);
+  if (last === undefined) return void ctx.stderr.write("There is no rating to take back.\n");
+  appendUndo(workspace, last.card);
+  const question = (await readCards(ctx)).find(({ id }) => id === last.card)?.question ?? last.card;
+  ctx.stderr.write(`${wrap(`Took back "${last.rating}" for: ${question}`, ctx.columns)}\n`);
+}
+
+function badOption(option: string, value: string, why: string): KataError {
+  return new KataError("bad-option", {
+    option,
+    value: `"${value}"`,
+    why,
+    command: "practice cards",
+  });
+}

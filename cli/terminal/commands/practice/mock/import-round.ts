@@ -1,0 +1,59 @@
+import { join } from "node:path";
+import { KataError, pathFrom, saveFile, writeState } from "../../../../../graders/katas/index.ts";
+import { mockStateFile } from "../../../../../graders/rounds/mock/mock-state-file.ts";
+import { type OpenMock, readMock } from "../../../../../graders/rounds/mock/open-mock.ts";
+import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import {
+  interviewFolder,
+  readSheet,
+} from "../../../../../graders/rounds/design/interview-folder.ts";
+import { seededNumber } from "../../../../../graders/rounds/design/choose-follow-up.ts";
+import { readSessionLog } from "../../../../../graders/rounds/design/session-log.ts";
+import { openSystem } from "../../../../../graders/designs/definition/open-system.ts";
+import type { CliContext } from "../../../../context.ts";
+
+/**
+ * Takes in a round that was saved from the whiteboard, as the open round.
+ * @throws KataError `session-unreadable`, `unknown-system`, `no-task`
+ */
+export async function importRound(ctx: CliContext, file: string): Promise<OpenMock> {
+  const workspace = findWorkspace(ctx.cwd);
+  const events = readSessionLog(file);
+  const [{ setup }] = events;
+  const { slug } = await openSystem(workspace, setup.system);
+  const sheet = events.findLast((it) => it.kind === "snapshot" && it.of === "final");
+  if (sheet?.kind !== "snapshot")
+    throw new KataError("session-unreadable", {
+      file,
+      why: "it has no worksheet; save the round again in the page",
+    });
+  const log = events
+    .filter((it) => it !== sheet)
+    .map((it) => `${JSON.stringify(it)}\n`)
+    .join("");
+  // The name follows from the round, so the same file is never recorded twice.
+  const folder = `mocks/${slug}-${seededNumber(setup.seed, log).toString(16)}-design`;
+  const files = interviewFolder(join(workspace, folder));
+  const refuse = (why: string, next: string): KataError =>
+    new KataError("no-task", { format: "design", why, next });
+  const open = readMock(workspace);
+  if (open?.folder === folder) return open;
+  if (readSheet(files.worksheet) !== undefined)
+    throw refuse("this round has been taken in before", `It is in ${pathFrom(ctx.cwd, files.dir)}`);
+  if (open !== undefined)
+    throw refuse(
+      "another round is under way",
+      "End it first: kata mock --done, or kata mock --drop",
+    );
+  saveFile(files.log, log);
+  saveFile(files.worksheet, sheet.text);
+  const mock = {
+    format: "design",
+    task: slug,
+    plannedMinutes: Math.ceil(setup.minutes),
+    startedAt: ctx.now().toISOString(),
+    folder,
+  } as const;
+  writeState(mockStateFile(workspace), mock);
+  return mock;
+}

@@ -1,0 +1,204 @@
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import {
+  pathFrom,
+  removeState,
+  warnIfDamaged,
+  instantOf,
+  EXIT,
+  isSamePath,
+  isMissingOrEmpty,
+  KataError,
+  nameOf,
+  type ExitCode,
+} from "../../../../../graders/katas/index.ts";
+import { mockStateFile } from "../../../../../graders/rounds/mock/mock-state-file.ts";
+import { type OpenMock, readMock } from "../../../../../graders/rounds/mock/open-mock.ts";
+import { readRepair } from "../../../../../graders/study/repair/read-repair.ts";
+import { repairFile } from "../../../../../graders/study/repair/repair-folder.ts";
+import { ATTEMPTS, findWorkspace } from "../../../../../graders/records/workspace.ts";
+import {
+  interviewFolder,
+  isSavedRound,
+  resumedFolder,
+} from "../../../../../graders/rounds/design/interview-folder.ts";
+import type { CliContext } from "../../../../context.ts";
+import { openSession } from "../../../../workspace/rounds/open-session.ts";
+import { writeReport } from "../../../../workspace/rounds/round-files.ts";
+import { runInterview } from "../../../dialogues/interview/run-interview.ts";
+import { clockText } from "../../../dialogues/watch/watch-screen.ts";
+import { readKey } from "../../../io/read-key.ts";
+import { createStyle } from "../../../../ui/text/style.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import { taskText } from "../repair/repair-text.ts";
+import type { MOCK } from "../usage.ts";
+import { beginMock, chooseRound } from "./begin-mock.ts";
+import { endMock } from "./end-mock.ts";
+import { importRound } from "./import-round.ts";
+import { showScaling } from "./scaling-round.ts";
+
+/** Starts a round or continues the open one. Running out of time never ends a round. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
+  const json = args.json === true;
+  if (args.drop === true && args.done !== true) return drop(ctx, workspace, json);
+  checkDesignOptions(args);
+  if (args.plan === true || args.role === "interviewer") return await runUnrecorded(ctx, args);
+  if (args.resume !== undefined && isSavedRound(args.resume))
+    return await takeIn(ctx, args, resolve(ctx.cwd, args.resume));
+  const open = readMock(workspace);
+  if (args.resume !== undefined && !isFolderOf(open, workspace, resolve(ctx.cwd, args.resume)))
+    return await runUnrecorded(ctx, args);
+  if (args.done === true) {
+    if (open === undefined) throw new KataError("no-mock", {});
+    await endMock(ctx, open, json);
+    return EXIT.ok;
+  }
+  const isInteractive = ctx.isTty && process.stdin.isTTY && !json;
+  if (open === undefined && args.format === "design" && !isInteractive) {
+    throw new KataError("no-task", {
+      format: "design",
+      why: "an interview needs a terminal",
+      next: "Run it in one, print its schedule with --plan, or fill in a sheet: kata worksheet",
+    });
+  }
+  // In a scaling round, a plain `kata mock` is how the candidate runs the load again.
+  const isRerun = open?.isScaling === true && (args.format ?? args.task) === undefined;
+  if (open !== undefined && !isRerun)
+    ctx.stderr.write("This round is still under way. To start another: kata mock --drop\n");
+  const mock = open ?? (await beginMock(ctx, args));
+  if (mock.isScaling === true) {
+    await showScaling(ctx, mock, { isRerun, json });
+    return EXIT.ok;
+  }
+  ctx.stdout.write(
+    json
+      ? `${JSON.stringify({ schemaVersion: 1, state: "open", ...mock }, null, 2)}\n`
+      : briefing(ctx, mock),
+  );
+  if (isInteractive && (await runInteractively(ctx, mock, args))) await endMock(ctx, mock, false);
+  return EXIT.ok;
+}
+
+function checkDesignOptions(args: ArgsOf<typeof MOCK>): void {
+  const name = (["role", "set", "plan", "resume"] as const).find((it) => it in args);
+  if (name !== undefined && args.format !== "design") {
+    const why = `--${name} is only for a design round`;
+    throw new KataError("bad-option", {
+      option: "--format",
+      value: `"${args.format}"`,
+      why,
+      command: "mock",
+    });
+  }
+  if (args.plan === true && args.json === true) {
+    const why = "the schedule has no JSON form";
+    throw new KataError("bad-option", { option: "--plan", value: "--json", why, command: "mock" });
+  }
+}
+
+/** Records a round from the whiteboard, or continues it if it has not ended. */
+async function takeIn(ctx: CliContext, args: ArgsOf<typeof MOCK>, file: string): Promise<ExitCode> {
+  const mock = await importRound(ctx, file);
+  const workspace = findWorkspace(ctx.cwd);
+  const open = await openSession(ctx, workspace, { resume: join(workspace, mock.folder) });
+  if (!open.session.isDone) return await run(ctx, { ...args, resume: open.folder.dir });
+  await writeReport(ctx, open);
+  await endMock(ctx, mock, args.json === true);
+  return EXIT.ok;
+}
+
+/** Prints a schedule, interviews someone else, or resumes an interview outside the open round. */
+async function runUnrecorded(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<ExitCode> {
+  const round = args.resume === undefined ? await chooseRound(ctx, args) : undefined;
+  return await runInterview(ctx, {
+    ...args,
+    system: round?.task,
+    minutes: round?.plannedMinutes,
+    level: round?.level,
+  });
+}
+
+function isFolderOf(mock: OpenMock | undefined, workspace: string, path: string): boolean {
+  return mock !== undefined && isSamePath(resumedFolder(path).dir, join(workspace, mock.folder));
+}
+
+/** Also works on a damaged round, because this is how the user recovers from one. */
+function drop(ctx: CliContext, workspace: string, json: boolean): ExitCode {
+  const file = mockStateFile(workspace);
+  if (!existsSync(file)) throw new KataError("no-mock", {});
+  const mock = warnIfDamaged(ctx, () => readMock(workspace), "Removing it.");
+  removeState(file);
+  const work = mock === undefined ? "Your work" : `Your work on ${mock.task}`;
+  ctx.stdout.write(
+    json
+      ? `${JSON.stringify({ schemaVersion: 1, state: "dropped", ...mock }, null, 2)}\n`
+      : `Dropped the round. ${work} stays where it is.\n`,
+  );
+  return EXIT.ok;
+}
+
+function briefing(ctx: CliContext, { format, task, startedAt, plannedMinutes }: OpenMock): string {
+  const title = createStyle(ctx.color).bold(`Mock ${format} round: ${task}`);
+  if (format === "design") return `${title}\n\n`;
+  const workspace = findWorkspace(ctx.cwd);
+  const repair = format === "repair" ? readRepair(workspace, task) : undefined;
+  const coding = [
+    `Read:    kata show ${task}`,
+    `Edit:    ${pathFrom(ctx.cwd, join(workspace, ATTEMPTS, task, `${nameOf(task)}.ts`))}`,
+    `Test:    kata test ${task}`,
+    `Grade:   kata watch ${task}\n`,
+  ].join("\n");
+  const repairing =
+    repair === undefined
+      ? "The repair is over.\n"
+      : taskText(task, repairFile(workspace, task), repair, ctx, { isMock: true });
+  const clock = clockText(instantOf(startedAt) ?? ctx.now(), plannedMinutes, ctx.now());
+  return `${title}, ${clock}\n\n${format === "repair" ? repairing : coding}Clock:   kata mock\nFinish:  kata mock --done\n`;
+}
+
+/**
+ * Runs the interactive part of a round.
+ * @returns whether the candidate ended it
+ */
+async function runInteractively(
+  ctx: CliContext,
+  { format, task, plannedMinutes, folder, level }: OpenMock,
+  args: ArgsOf<typeof MOCK>,
+): Promise<boolean> {
+  if (format === "repair") return false;
+  if (format === "design") {
+    const { resume: _, ...options } = args;
+    const { dir, log, report } = interviewFolder(join(findWorkspace(ctx.cwd), folder));
+    await runInterview(
+      ctx,
+      isMissingOrEmpty(log)
+        ? {
+            ...options,
+            system: task,
+            minutes: plannedMinutes,
+            level: level ?? args.level,
+            out: dir,
+          }
+        : { resume: dir },
+    );
+    return existsSync(report);
+  }
+  if (
+    !(await confirm(
+      ctx,
+      "Enter watches your file and shows the clock; any other key returns to the shell.",
+    ))
+  )
+    return false;
+  const { watchAttempts } = await import("../../../dialogues/watch/watch-attempts.ts");
+  await watchAttempts(ctx, task);
+  return await confirm(ctx, "Enter ends the round; any other key keeps the clock running.");
+}
+
+async function confirm(ctx: CliContext, question: string): Promise<boolean> {
+  ctx.stdout.write(`\n${question} `);
+  const key = await readKey();
+  ctx.stdout.write("\n");
+  return key === "return" || key === "enter";
+}

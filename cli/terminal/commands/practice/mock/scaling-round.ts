@@ -1,0 +1,73 @@
+import { dirname, join } from "node:path";
+import {
+  findKata,
+  instantOf,
+  pathFrom,
+  withoutControls,
+} from "../../../../../graders/katas/index.ts";
+import type { OpenMock } from "../../../../../graders/rounds/mock/open-mock.ts";
+import { runScaling } from "../../../../../graders/rounds/system/play-scaling.ts";
+import { servicePath } from "../../../../../graders/rounds/system/scaling-folder.ts";
+import { readRuns, type ScalingRuns } from "../../../../../graders/rounds/system/scaling-runs.ts";
+import { scalingTask } from "../../../../../graders/rounds/system/scaling-statement.ts";
+import { scoreScaling } from "../../../../../graders/rounds/system/score-scaling.ts";
+import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../../context.ts";
+import { requireProof } from "../../../../workspace/katas/require-proof.ts";
+import { clockText } from "../../../dialogues/watch/watch-screen.ts";
+import { withProgress } from "../../../dialogues/with-progress.ts";
+import { actsTable } from "../../../../ui/act/acts-table.ts";
+import { failureBlock } from "../../../../ui/grade/failure-text.ts";
+import { problemsBlock } from "../../../../ui/grade/problems-text.ts";
+import { rankFailures } from "../../../../ui/grade/rank-failures.ts";
+import { standingText } from "../../../../ui/scaling/scaling-facts.ts";
+import { renderMarkdown } from "../../../../ui/text/markdown.ts";
+import { createStyle } from "../../../../ui/text/style.ts";
+import { wrap } from "../../../../ui/text/wrap.ts";
+
+const MAX_PROBLEMS = 5;
+
+export async function runLoad(ctx: CliContext, mock: OpenMock): Promise<ScalingRuns> {
+  await requireProof(ctx, await findKata(ctx, mock.task));
+  return await withProgress(ctx, "Putting your service under load…", (signal) =>
+    runScaling(ctx, mock, signal),
+  );
+}
+
+/** Shows what breaks next: in a new run, or in the latest run together with the task. */
+export async function showScaling(
+  ctx: CliContext,
+  mock: OpenMock,
+  { isRerun, json }: { readonly isRerun: boolean; readonly json: boolean },
+): Promise<void> {
+  const workspace = findWorkspace(ctx.cwd);
+  const runs = isRerun ? await runLoad(ctx, mock) : readRuns(join(workspace, mock.folder));
+  const { round, latest: report } = runs;
+  const file = join(workspace, servicePath(mock));
+  if (json) {
+    const facts = { ...mock, file, round, ...scoreScaling(round, report), report };
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, state: "open", ...facts }, null, 2)}\n`);
+    return;
+  }
+  const style = createStyle(ctx.color);
+  const width = Math.min(ctx.columns, 100);
+  const clock = clockText(instantOf(mock.startedAt) ?? ctx.now(), mock.plannedMinutes, ctx.now());
+  const [failed] = rankFailures(report.properties);
+  // The task comes last, where a small terminal still shows it.
+  const blocks = [
+    problemsBlock(report, MAX_PROBLEMS, ctx.cwd, style, width),
+    failed === undefined ? "" : failureBlock(report, failed, style, width),
+    actsTable(report, style, width),
+    `${style.bold(`Mock system round: ${mock.task}`)}, ${clock}`,
+    isRerun
+      ? wrap(withoutControls(standingText(runs, "latest")), width)
+      : renderMarkdown(scalingTask(round), ctx).trimEnd(),
+    [
+      `Read:    ${pathFrom(ctx.cwd, join(dirname(file), "README.md"))}`,
+      `Edit:    ${pathFrom(ctx.cwd, file)}`,
+      "Run:     kata mock",
+      "Finish:  kata mock --done",
+    ].join("\n"),
+  ];
+  ctx.stdout.write(`${blocks.filter((block) => block !== "").join("\n\n")}\n`);
+}

@@ -1,0 +1,98 @@
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import {
+  fullStatement,
+  withoutPageLinks,
+  writeState,
+  KataError,
+  type Planted,
+  exampleTestsFor,
+  findKata,
+  loadKata,
+  plantMistakes,
+} from "../../../../../graders/katas/index.ts";
+import { readRecords } from "../../../../../graders/records/history/records.ts";
+import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
+import {
+  REPAIRS,
+  type Repair,
+  repairFile,
+  repairStateFile,
+} from "../../../../../graders/study/repair/repair-folder.ts";
+import { writeAttempt } from "../../../../../graders/records/attempts/attempt.ts";
+import { EXAMPLE_TESTS, findWorkspace } from "../../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../../context.ts";
+import { withProgress } from "../../../dialogues/with-progress.ts";
+
+const DEFAULT_BUGS = 3;
+
+export interface RepairOptions {
+  readonly bugs?: number | undefined;
+  readonly seed?: number | undefined;
+  readonly blind?: boolean | undefined;
+  readonly giveUp?: boolean | undefined;
+}
+
+/**
+ * Writes a right answer with planted mistakes, and backs up the folder of any earlier repair.
+ * @throws KataError `solution-locked`, `nothing-to-repair`, `cannot-write`
+ */
+export async function beginRepair(
+  ctx: CliContext,
+  slug: string,
+  options: RepairOptions,
+): Promise<{ readonly repair: Repair; readonly keptIn: string | undefined }> {
+  const workspace = findWorkspace(ctx.cwd);
+  const record = readRecords(ctx).of(slug);
+  const giveUp = options.giveUp === true;
+  if (!record.isUnlocked && !giveUp)
+    throw new KataError("solution-locked", { slug, command: "practice repair" });
+  const seed = options.seed ?? record.repairs.length + 1;
+  const planted = await plant(ctx, slug, options.bugs, seed);
+  // Unlock only after planting, so that a failed setup does not record a give-up.
+  unlockSolution(ctx, record, giveUp, "practice repair");
+  const kata = await findKata(ctx, slug);
+  const name = basename(repairFile(workspace, slug));
+  const blind = options.blind === true;
+  const files = new Map([
+    [name, planted.source],
+    ["stub.ts", readFileSync(kata.paths.stub, "utf8")],
+    [
+      "README.md",
+      withoutPageLinks(fullStatement(readFileSync(kata.paths.statement, "utf8"), slug)),
+    ],
+  ]);
+  if (!blind && existsSync(kata.paths.examples))
+    files.set(EXAMPLE_TESTS, exampleTestsFor(kata.paths, `./${name}`));
+  const { keptIn } = writeAttempt({
+    kata,
+    parent: join(workspace, REPAIRS),
+    again: true,
+    cwd: ctx.cwd,
+    files,
+  });
+  const repair = { ...planted, startedAt: ctx.now().toISOString(), seed, blind };
+  writeState(repairStateFile(workspace, slug), repair);
+  return { repair, keptIn };
+}
+
+/** Without `--bugs`, plants fewer mistakes if the kata does not have enough. */
+async function plant(
+  ctx: CliContext,
+  slug: string,
+  bugs: number | undefined,
+  seed: number,
+): Promise<Planted> {
+  const kata = loadKata(ctx, slug);
+  const planted = await withProgress(ctx, "Planting mistakes…", async (signal) => {
+    for (let count = bugs ?? DEFAULT_BUGS; count >= (bugs ?? 1); count -= 1) {
+      const found = await plantMistakes(kata, count, seed, signal);
+      if (signal.aborted) throw new KataError("interrupted", { slug });
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  });
+  if (planted === undefined)
+    throw new KataError("nothing-to-repair", { slug, bugs: String(bugs ?? 1) });
+  return planted;
+}

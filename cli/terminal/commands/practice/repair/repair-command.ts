@@ -1,0 +1,89 @@
+import { existsSync } from "node:fs";
+import {
+  pathFrom,
+  warnIfDamaged,
+  EXIT,
+  type ExitCode,
+  KataError,
+  findKata,
+  requireSolutions,
+} from "../../../../../graders/katas/index.ts";
+import { readRepair } from "../../../../../graders/study/repair/read-repair.ts";
+import { type Repair, repairFile } from "../../../../../graders/study/repair/repair-folder.ts";
+import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
+import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../../context.ts";
+import { requireProof } from "../../../../workspace/katas/require-proof.ts";
+import { gradeText } from "../../../../ui/grade/grade-text.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import type { REPAIR } from "../usage.ts";
+import { beginRepair } from "./begin-repair.ts";
+import { checkRepair, endRepair } from "./end-repair.ts";
+import { failingText, resultText, taskText } from "./repair-text.ts";
+
+/**
+ * Plants mistakes in a right answer. Later runs check the fixes, and end the repair once all
+ * properties hold.
+ */
+export async function run(ctx: CliContext, args: ArgsOf<typeof REPAIR>): Promise<ExitCode> {
+  const kata = await findKata(
+    ctx,
+    args.slug ?? (await currentSlug(ctx, "practice repair", { mayGuess: false })),
+  );
+  requireSolutions(kata);
+  await requireProof(ctx, kata);
+  const { slug } = kata;
+  const workspace = findWorkspace(ctx.cwd);
+  const file = repairFile(workspace, slug);
+  const print = (facts: object, text: string): void =>
+    void ctx.stdout.write(
+      args.json === true
+        ? `${JSON.stringify({ schemaVersion: 1, kata: slug, file, ...facts }, null, 2)}\n`
+        : text,
+    );
+  const showTask = (repair: Repair): ExitCode => {
+    const { seed, blind, mistakes } = repair;
+    print({ state: "open", seed, blind, bugs: mistakes.length }, taskText(slug, file, repair, ctx));
+    return EXIT.ok;
+  };
+
+  const read = (): Repair | undefined =>
+    existsSync(file) ? readRepair(workspace, slug) : undefined;
+  // Passing options for a new repair is how the user recovers from a damaged one.
+  const canReplace = args.done !== true && (args.seed ?? args.bugs ?? args.blind) !== undefined;
+  const repair = canReplace ? warnIfDamaged(ctx, read, "Starting another repair.") : read();
+  if (repair === undefined && args.done === true) throw new KataError("no-repair", { slug });
+  if (repair === undefined || (args.done !== true && asksForAnother(args, repair))) {
+    const begun = await beginRepair(ctx, slug, args);
+    if (begun.keptIn !== undefined)
+      ctx.stderr.write(`Your last repair is kept in ${pathFrom(ctx.cwd, begun.keptIn)}\n`);
+    return showTask(begun.repair);
+  }
+  if (repair.blind && args.done !== true) return showTask(repair);
+  const report = await checkRepair(ctx, slug);
+  if (report.verdict === "inconclusive") throw new KataError("too-busy");
+  // A typo must not end a repair, not even a blind one.
+  if (report.verdict === "ungradable") {
+    print({ state: "open", report }, gradeText(report, ctx, { retryCommand: "practice repair" }));
+    return EXIT.ungradable;
+  }
+  if (report.verdict !== "passed" && args.done !== true) {
+    print({ state: "open", report }, failingText(report, ctx));
+    return EXIT.failed;
+  }
+  const { end, result } = await endRepair(ctx, slug, repair, report);
+  print(
+    { state: "ended", ...end, ...result },
+    `${resultText(end, result, ctx)}Another one: kata practice repair ${slug}\n`,
+  );
+  return end.points === 100 ? EXIT.ok : EXIT.failed;
+}
+
+/** Repeating the original options checks the open repair instead of starting another. */
+function asksForAnother({ bugs, seed, blind }: ArgsOf<typeof REPAIR>, repair: Repair): boolean {
+  return (
+    (bugs ?? repair.mistakes.length) !== repair.mistakes.length ||
+    (seed ?? repair.seed) !== repair.seed ||
+    (blind ?? repair.blind) !== repair.blind
+  );
+}

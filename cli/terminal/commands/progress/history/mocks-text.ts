@@ -1,0 +1,40 @@
+import { join } from "node:path";
+import { pathFrom } from "../../../../../graders/katas/index.ts";
+import type { Dated, MockEnd } from "../../../../../graders/records/history/rounds.ts";
+import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../../context.ts";
+import { localTime } from "../../../../ui/progress/local-time.ts";
+import { formatTable } from "../../../../ui/text/format-table.ts";
+import { createStyle } from "../../../../ui/text/style.ts";
+
+const MAX_ROUNDS = 8;
+
+/** The latest mock rounds, and where the report of the last one is. */
+export function mocksText(
+  mocks: readonly Dated<MockEnd>[],
+  { columns, color, cwd }: CliContext,
+): string {
+  const rows = mocks
+    .slice(-MAX_ROUNDS)
+    .map(({ at, format, kata, level, firstPoints, points, hints, minutes }) =>
+      [
+        localTime(at),
+        `${format}${level === undefined ? "" : `, ${level}`}`,
+        kata,
+        firstPoints ?? "-",
+        points,
+        hints,
+        minutes,
+      ].map(String),
+    );
+  const table = formatTable(
+    [["when", "round", "task", "first", "points", "hints", "min"], ...rows],
+    ["left", "left", "left", "right", "right", "right", "right"],
+    columns,
+    createStyle(color),
+  );
+  const folder = mocks.at(-1)?.folder;
+  return folder === undefined
+    ? table
+    : `${table}\nLast report: ${pathFrom(cwd, join(findWorkspace(cwd), folder, "report.md"))}`;
+}

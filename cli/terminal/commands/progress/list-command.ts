@@ -1,0 +1,58 @@
+import { EXIT, type ExitCode, LEVEL_ORDER } from "../../../../graders/katas/index.ts";
+import { isCoreKata } from "../../../../graders/study/plan/most-asked.ts";
+import { isByOlderSpec } from "../../../../graders/records/history/kata-record.ts";
+import { readKataList } from "../../../../graders/study/status/kata-list.ts";
+import { chooseNext } from "../../../../graders/study/status/next-kata.ts";
+import { readAgenda } from "../../../../graders/study/status/read-agenda.ts";
+import type { CliContext } from "../../../context.ts";
+import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
+import { chapterTable } from "../../../ui/chapter-table.ts";
+import { listTable } from "../../../ui/list-table.ts";
+import { wrap } from "../../../ui/text/wrap.ts";
+import type { ArgsOf } from "../args-of.ts";
+import { nextLine } from "./step-text.ts";
+import type { LIST } from "./usage.ts";
+
+/** Lists the katas with the user's progress. It avoids heavy imports. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<ExitCode> {
+  const { rows: index, records } = await readKataList(ctx);
+  const chapters = [...new Set(index.map((entry) => entry.chapter))].sort();
+  if (args.chapter !== undefined) requireOneOf("list", "--chapter", args.chapter, chapters);
+  if (args.level !== undefined) requireOneOf("list", "--level", args.level, LEVEL_ORDER);
+
+  const rows = index
+    .filter((entry) => args.chapter === undefined || entry.chapter === args.chapter)
+    .filter((entry) => args.level === undefined || entry.level === args.level)
+    .filter(({ slug, title, chapter }) =>
+      `${slug} ${title} ${chapter}`.toLowerCase().includes(args.word?.toLowerCase() ?? ""),
+    );
+
+  if (args.json === true) {
+    const katas = rows.map(({ record, pack, ...entry }) => ({
+      ...entry,
+      pack: pack ?? null,
+      core: isCoreKata(entry),
+      state: record.state,
+      solved: record.isSolved,
+      best: record.best?.points ?? null,
+      isByOlderSpec: isByOlderSpec(record, entry),
+    }));
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, katas }, null, 2)}\n`);
+    return EXIT.ok;
+  }
+  if ((args.word ?? args.chapter ?? args.level) !== undefined) {
+    ctx.stdout.write(listTable(rows, chooseNext(rows, records), ctx));
+    return EXIT.ok;
+  }
+  const advice = nextLine((await readAgenda(ctx, { index, records })).step, ctx);
+  if (args.all === undefined && rows.some(isCoreKata)) {
+    const ofPacks = rows.filter(({ pack }) => pack !== undefined);
+    // Whoever has added a pack wants to see its katas.
+    if (ofPacks.length > 0)
+      ctx.stdout.write(`${listTable(ofPacks, chooseNext(ofPacks, records), ctx)}\n`);
+    ctx.stdout.write(chapterTable(rows, (some) => chooseNext(some, records), advice, ctx));
+  } else {
+    ctx.stdout.write(`${listTable(rows, undefined, ctx)}${wrap(advice, ctx.columns)}\n`);
+  }
+  return EXIT.ok;
+}

@@ -1,0 +1,10 @@
+import { EXIT, type ExitCode } from "../../../../graders/katas/index.ts";
+import { readAgenda } from "../../../../graders/study/status/read-agenda.ts";
+import type { CliContext } from "../../../context.ts";
+import { stepText } from "./step-text.ts";
+
+/** The old `kata status`: only the next step. */
+export async function run(ctx: CliContext): Promise<ExitCode> {
+  ctx.stdout.write(`${stepText((await readAgenda(ctx)).step, ctx)}\n`);
+  return EXIT.ok;
+}

@@ -1,0 +1,186 @@
+import type { PlannedDate, PlannedItem } from "../../../../../graders/study/plan/lay-out-plan.ts";
+import { itemKey, type PlanItem } from "../../../../../graders/study/plan/plan-work.ts";
+import type { Plan } from "../../../../../graders/study/plan/plan-schema.ts";
+import { dayNumber } from "../../../../../graders/study/plan/plan.ts";
+import type { Schedule } from "../../../../../graders/study/plan/read-schedule.ts";
+import type { SavedPlan } from "../../../../../graders/study/plan/saved-plan.ts";
+import {
+  type CalendarDate,
+  daysBetween,
+  weekdayOf,
+} from "../../../../../graders/study/cards/calendar-date.ts";
+import type { NextStep } from "../../../../../graders/study/status/next-step.ts";
+import type { CliContext } from "../../../../context.ts";
+import { interviewPhrase } from "../../../../ui/progress/plan-phrases.ts";
+import { MARKS, isPlain } from "../../../../ui/text/marks.ts";
+import { createStyle, type Style } from "../../../../ui/text/style.ts";
+import { wrap } from "../../../../ui/text/wrap.ts";
+import { nextLine, withoutBrowser } from "../step-text.ts";
+import { GRID_WIDTH, planGrid } from "./plan-grid.ts";
+
+export interface ShownPlan extends Schedule {
+  readonly plan: Plan;
+  readonly today: CalendarDate;
+  readonly step: NextStep;
+  /** Whether its start date is saved. If not, it is shown as if it started today. */
+  readonly isBegun: boolean;
+  readonly chosen: SavedPlan;
+  /** Every date instead of the overview. */
+  readonly isWhole: boolean;
+  /** The command for a mock round, offered once a week. */
+  readonly mock?: string | undefined;
+}
+
+const DAYS_AHEAD = 6;
+
+/** Formats a plan: today in full, then the grid or one line per date. */
+export function planText(shown: ShownPlan, ctx: Pick<CliContext, "columns" | "color">): string {
+  const { dates, today, isBegun, isWhole, chosen } = shown;
+  const style = createStyle(ctx.color);
+  const width = Math.min(ctx.columns, 100);
+  const current = dates.find(({ date }) => date === today);
+  const others = dates.filter(({ date }) => {
+    const ahead = daysBetween(chosen.start > today ? chosen.start : today, date);
+    return isWhole || !isBegun || (date > today && ahead >= 0 && ahead <= DAYS_AHEAD);
+  });
+  // A screen reader is better served by a list.
+  const hasGrid =
+    !isWhole && (chosen.track ?? chosen.days) === undefined && width >= GRID_WIDTH && !isPlain();
+  const blocks = [
+    style.bold(wrap(headline(shown), width)),
+    ...(current !== undefined && isBegun ? [dayBlock(current, style, width)] : []),
+    shown.mock === undefined ? "" : `This week's mock round: ${shown.mock}`,
+    hasGrid
+      ? planGrid(
+          shown.standing,
+          shown.plan.days.map(({ label = "" }) => label),
+          style,
+        )
+      : others.map((date) => dateLine(date, shown, style, width)).join("\n"),
+    wrap(`${footer(shown, chosen)}\n${nextLine(shown.step, ctx)}`, width),
+  ];
+  return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
+}
+
+function headline({ plan, standing, isBegun, chosen }: ShownPlan): string {
+  const { start, track } = chosen;
+  const {
+    day,
+    days: { length },
+  } = standing;
+  const title = plan.tracks.find(({ name }) => name === track)?.title;
+  const name = title === undefined ? `The ${length}-day plan` : `The ${track} track: ${title}`;
+  if (!isBegun) return `${name}, if you start today:`;
+  if (day < 1) return `${name} begins on ${weekdayOf(start)} ${start}.`;
+  if (day > length) return `${name} began on ${start}; its ${length} days are over.`;
+  const week =
+    (track ?? chosen.days) === undefined ? plan.weeks[Math.floor((day - 1) / 7)] : undefined;
+  const of = week === undefined ? "" : `, ${week}`;
+  return `${name}: day ${day} of ${length}${of}.`;
+}
+
+function dayBlock({ work, items }: PlannedDate, style: Style, width: number): string {
+  const lines: string[] = [];
+  if (work !== undefined) {
+    const { title, topics, practice } = work.day;
+    lines.push(style.bold(`Today: ${title}`));
+    lines.push(...topics.map((topic) => wrap(topic, width, "  - ", "    ")));
+    lines.push(wrap(`To think about: ${practice}`, width, "  ", "    "));
+  } else {
+    lines.push(style.bold("Today: what is left"));
+  }
+  const extras = items.filter(({ extra }) => extra);
+  lines.push(
+    ...items.filter(({ extra }) => !extra).flatMap((item) => itemLines(item, style, width)),
+  );
+  const { reading } = work?.day ?? {};
+  const later = (work?.items ?? []).filter(
+    (own) => !items.some((it) => itemKey(it) === itemKey(own)),
+  );
+  const more = [
+    later.length > 0 && `Moved to a later day, for lack of time: ${later.map(itemName).join(", ")}`,
+    reading && `Read: ${reading.command} (${reading.about})`,
+    extras.length > 0 && `Optional: ${extras.map(itemName).join(", ")}`,
+  ];
+  for (const line of more) if (line) lines.push(wrap(line, width, "  ", "    "));
+  return lines.join("\n");
+}
+
+function itemLines(
+  { kind, command, board, title, minutes, state, of }: PlannedItem,
+  style: Style,
+  width: number,
+): string[] {
+  const mark =
+    state === "done"
+      ? style.green(MARKS.good)
+      : state === "moved"
+        ? style.yellow(MARKS.part)
+        : MARKS.none;
+  const note = state === "done" ? ", done" : state === "moved" ? `, from day ${dayNumber(of)}` : "";
+  const facts = `${board ?? command} (about ${minutes} min${note})`;
+  if (kind === "cards") return [wrap(facts, width, `  ${mark} `, "      ")];
+  const details = board === undefined ? title : `${title}\n${withoutBrowser({ kind, command })}`;
+  return [wrap(facts, width, `  ${mark} `, "      "), style.dim(wrap(details, width, "      "))];
+}
+
+function dateLine(
+  { date, work, items }: PlannedDate,
+  { today, isWhole }: ShownPlan,
+  style: Style,
+  width: number,
+): string {
+  // A lesson's cards go without saying.
+  const names = items
+    .filter(({ extra, kind, step }) => !extra && (kind !== "cards" || step === undefined))
+    .map(itemName);
+  const extras = items.filter(({ extra }) => extra).map(itemName);
+  const more = isWhole ? `extras: ${extras.join(", ")}` : `+${extras.length} extra`;
+  const title =
+    work === undefined ? "What is left" : `Day ${dayNumber(work.day.id)}, ${work.day.title}`;
+  const own = [...names, work?.day.reading?.command ?? []].flat().join(", ");
+  const what = [own, extras.length > 0 && (isWhole || work?.day.lessons === undefined) && more]
+    .filter(Boolean)
+    .join("; ");
+  const head = `${weekdayOf(date)} ${date}  ${title}`;
+  const line = wrap(what === "" ? head : `${head}: ${what}`, width, "", "                  ");
+  return date === today ? style.bold(line) : line;
+}
+
+function itemName({ slug, kind, step, state = "open" }: PlanItem & Partial<PlannedItem>): string {
+  const names: Partial<Record<PlanItem["kind"], string>> = {
+    kata: slug,
+    level: `${slug} to level ${step}`,
+    lesson: `lesson on ${slug}`,
+    round: `design round on ${slug}`,
+    scaling: `scaling round on ${slug}`,
+  };
+  const name = names[kind] ?? `${kind} ${slug}`;
+  return state === "open" ? name : `${name} (${state})`;
+}
+
+function footer(
+  { standing, isBegun, isWhole }: ShownPlan,
+  { start, track, days, minutes }: SavedPlan,
+): string {
+  const options = [
+    ...(track === undefined ? [] : [` --track ${track}`]),
+    ...(days === undefined ? [] : [` --days ${days}`]),
+    ...(minutes === undefined ? [] : [` --minutes ${minutes}`]),
+  ].join("");
+  const details = isWhole
+    ? []
+    : [`Every day's exercises: kata plan --all${isBegun ? "" : options}`];
+  if (!isBegun && options === "")
+    details.push("Less time? kata plan --days 14, --days 7, or --interview <date>");
+  if (!isBegun) return [`Start: kata plan --start today${options}`, ...details].join("\n");
+  const { done, total, behind: moved, interview } = standing;
+  const more = [
+    `${done} of ${total} done since ${start}.`,
+    ...(interview === null ? [] : [`${interviewPhrase(standing)}.`]),
+    ...(moved === 0 ? [] : [`${moved} carried over from earlier days.`]),
+    ...(moved > 0 && minutes === undefined ? ["Too much for a day? kata plan --minutes 60"] : []),
+    ...details,
+  ];
+  return more.join("\n");
+}

@@ -1,0 +1,103 @@
+import { existsSync, readFileSync } from "node:fs";
+import {
+  requireSolutions,
+  loadKata,
+  readMistakes,
+  type Mistake,
+  EXIT,
+  type ExitCode,
+  KataError,
+  parseStatement,
+} from "../../../../../graders/katas/index.ts";
+import { readRecords } from "../../../../../graders/records/history/records.ts";
+import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
+import { nearestMistakes } from "../../../../../graders/study/review/nearest-mistakes.ts";
+import { readDesigns } from "../../../../../graders/study/review/read-designs.ts";
+import { splitNotes } from "../../../../../graders/study/review/split-notes.ts";
+import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
+import type { CliContext } from "../../../../context.ts";
+import { mistakeJson, mistakeText } from "../../../../ui/grade/mistake-text.ts";
+import { renderMarkdown } from "../../../../ui/text/markdown.ts";
+import { readKey } from "../../../io/read-key.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import type { REVIEW } from "../usage.ts";
+import { designsText } from "./review-text.ts";
+
+/**
+ * Compares an attempt with our designs, then shows mistakes, notes, hints and follow-up questions.
+ */
+export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
+  const slug = args.slug ?? (await currentSlug(ctx, "review", { mayGuess: false }));
+  const kata = loadKata(ctx, slug);
+  requireSolutions(kata);
+  const { statement, notes: notesFile, reference } = kata.paths;
+  for (const file of [statement, notesFile, reference]) {
+    if (!existsSync(file)) {
+      throw new KataError("content-broken", { slug, why: `${file} is missing` });
+    }
+  }
+  const record = readRecords(ctx).of(slug);
+  unlockSolution(ctx, record, args.giveUp === true);
+  const { grades } = record;
+  const found = await readDesigns(ctx, kata, grades);
+  const known = readMistakes(kata);
+  const shown = args.mistakes === true ? known : nearestMistakes(known, grades);
+  const { hints, followUps } = parseStatement(readFileSync(statement, "utf8"));
+  const { notes, answers } = splitNotes(readFileSync(notesFile, "utf8"));
+  if (args.json === true) {
+    const { designs, budgets } = found;
+    const mistakes = shown.map(mistakeJson);
+    const review = { kata: slug, designs, budgets, mistakes, notes, hints, followUps, answers };
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...review }, null, 2)}\n`);
+    return EXIT.ok;
+  }
+  if (args.mistakes === true) {
+    ctx.stdout.write(mistakesText(`Mistakes in ${slug}`, shown, ctx));
+    return EXIT.ok;
+  }
+  ctx.stdout.write(`${designsText(found, slug, ctx)}\n`);
+  if (shown.length > 0) {
+    ctx.stdout.write(`${mistakesText("Mistakes that fail where you did", shown, ctx)}\n`);
+  }
+  ctx.stdout.write(`All known mistakes (${known.length}): kata review ${slug} --mistakes\n\n`);
+  ctx.stdout.write(`${renderMarkdown(notes, ctx)}\n`);
+  ctx.stdout.write(`${renderMarkdown(asMarkdown("Hints", hints), ctx)}\n`);
+  const isAnswered = await askFollowUps(ctx, followUps);
+  if (isAnswered && answers !== "") ctx.stdout.write(`\n${renderMarkdown(answers, ctx)}`);
+  ctx.stdout.write(`\nOur code:     kata review ${slug} --solution\nWhat is next: kata status\n`);
+  return EXIT.ok;
+}
+
+function mistakesText(heading: string, mistakes: readonly Mistake[], ctx: CliContext): string {
+  const entries = mistakes.map((mistake) => `${mistakeText(mistake, ctx)}\n`);
+  return [renderMarkdown(`## ${heading}`, ctx), ...entries].join("\n");
+}
+
+function asMarkdown(heading: string, items: readonly string[]): string {
+  const numbered = items.map((item, index) => `**${index + 1} of ${items.length}**\n\n${item}`);
+  return `## ${heading}\n\n${numbered.join("\n\n")}\n`;
+}
+
+/**
+ * Asks the questions one by one on a terminal, and otherwise prints them all. False if the user
+ * quits.
+ */
+async function askFollowUps(ctx: CliContext, questions: readonly string[]): Promise<boolean> {
+  if (!ctx.isTty || !process.stdin.isTTY) {
+    ctx.stdout.write(renderMarkdown(asMarkdown("Follow-up questions", questions), ctx));
+    return true;
+  }
+  ctx.stdout.write(renderMarkdown("## Follow-up questions", ctx));
+  for (const [index, question] of questions.entries()) {
+    const number = `**${index + 1} of ${questions.length}**`;
+    ctx.stdout.write(`\n${renderMarkdown(`${number} ${question}`, ctx)}`);
+    const isLast = index === questions.length - 1;
+    ctx.stdout.write(
+      `\nAnswer out loud, then press Enter ${isLast ? "for the answers" : "to continue"}. `,
+    );
+    const key = await readKey();
+    ctx.stdout.write("\n");
+    if (key !== "return" && key !== "enter") return false;
+  }
+  return true;
+}

@@ -1,0 +1,43 @@
+import { existsSync, readFileSync } from "node:fs";
+import {
+  requireSolutions,
+  pathFrom,
+  withoutControls,
+  EXIT,
+  type ExitCode,
+  KataError,
+  findKata,
+} from "../../../../../graders/katas/index.ts";
+import { readRecords } from "../../../../../graders/records/history/records.ts";
+import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
+import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
+import type { CliContext } from "../../../../context.ts";
+import { renderMarkdown } from "../../../../ui/text/markdown.ts";
+import { createStyle } from "../../../../ui/text/style.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import type { REVIEW } from "../usage.ts";
+
+const COMMAND = "review --solution";
+
+/** Prints the reference and its notes, once the user has solved it or given up. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
+  const wanted = args.slug ?? (await currentSlug(ctx, COMMAND, { mayGuess: false }));
+  const { slug, paths, pack } = await findKata(ctx, wanted);
+  requireSolutions({ slug, pack });
+  for (const file of [paths.reference, paths.notes]) {
+    if (!existsSync(file))
+      throw new KataError("content-broken", { slug, why: `${file} is missing` });
+  }
+  unlockSolution(ctx, readRecords(ctx).of(slug), args.giveUp === true, COMMAND);
+  if (args.json === true) {
+    const [code, notes] = [paths.reference, paths.notes].map((file) => readFileSync(file, "utf8"));
+    const solution = { schemaVersion: 1, kata: slug, file: paths.reference, code, notes };
+    ctx.stdout.write(`${JSON.stringify(solution, null, 2)}\n`);
+    return EXIT.ok;
+  }
+  const { bold } = createStyle(ctx.color);
+  const code = withoutControls(readFileSync(paths.reference, "utf8")).trimEnd();
+  ctx.stdout.write(`${bold(`// ${pathFrom(ctx.cwd, paths.reference)}`)}\n\n${code}\n\n`);
+  ctx.stdout.write(renderMarkdown(readFileSync(paths.notes, "utf8"), ctx));
+  return EXIT.ok;
+}

@@ -1,0 +1,78 @@
+import { readFileSync } from "node:fs";
+import {
+  EXIT,
+  KataError,
+  loadKata,
+  type ExitCode,
+  type Kata,
+} from "../../../../../graders/katas/index.ts";
+import type { CheckResult, ServeEvent, ServerUrls } from "../../../../../graders/serve/plan.ts";
+import { runServer } from "../../../../../graders/serve/run-server.ts";
+import { serviceMethods } from "../../../../../graders/serve/service-methods.ts";
+import { addMilestone } from "../../../../../graders/records/history/milestones.ts";
+import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../../context.ts";
+import { openAttempt } from "../../../dialogues/debug/open-attempt.ts";
+import { untilInterrupted } from "../../../io/interrupt.ts";
+import type { ArgsOf } from "../../args-of.ts";
+import type { SERVE } from "../usage.ts";
+import { checkText, servingText } from "./serve-text.ts";
+import { correctionOf } from "./server-url.ts";
+
+const DEFAULT_INSTANCES = 4;
+
+/** Serves a system until Ctrl-C, or checks it under real traffic. Nothing is scored. */
+export async function run(ctx: CliContext, args: ArgsOf<typeof SERVE>): Promise<ExitCode> {
+  const { port = 0, instances = DEFAULT_INSTANCES, reset = false, check = false, json } = args;
+  const urls = urlsOf(args);
+  if (args.slug !== undefined) requireSystem(loadKata(ctx, args.slug));
+  const { slug, file } = await openAttempt(ctx, args, "serve");
+  const kata = requireSystem(loadKata(ctx, slug));
+  const { title, serve: settings } = kata.manifest;
+  const methods = serviceMethods(readFileSync(kata.paths.stub, "utf8"));
+  const what = { slug, title, file, spec: kata.paths.spec, settings, ...methods };
+  const plan = { ...what, port, instances, urls, resets: reset, checks: check };
+  const print = (data: object, text: string): void =>
+    void ctx.stdout.write(
+      json === true ? `${JSON.stringify({ schemaVersion: 1, kata: slug, ...data })}\n` : text,
+    );
+  let result: CheckResult | undefined;
+  const onEvent = (event: ServeEvent): void => {
+    if (event.kind === "listening") addMilestone(findWorkspace(ctx.cwd), `served ${slug}`);
+    if (event.kind === "note") ctx.stderr.write(`${event.text}\n`);
+    else if (event.kind === "checked") ({ result } = event);
+    else if (event.kind === "listening" && !check) {
+      const address = `http://127.0.0.1:${event.port}`;
+      print({ address }, servingText(plan, address, ctx));
+    }
+  };
+  await untilInterrupted((signal) => runServer(plan, signal, onEvent));
+  if (result === undefined) return check ? EXIT.inconclusive : EXIT.ok;
+  print({ passed: result.problemCount === 0, ...result }, checkText(plan, result, ctx));
+  return result.problemCount === 0 ? EXIT.ok : EXIT.failed;
+}
+
+function requireSystem(kata: Kata): Kata {
+  if (kata.manifest.kind === "system") return kata;
+  throw new KataError("not-a-system", { slug: kata.slug });
+}
+
+/** No message repeats a URL: it may hold a password. */
+function urlsOf({ postgres, redis, reset }: ArgsOf<typeof SERVE>): ServerUrls | undefined {
+  const refuse = (option: string, value: string, why: string): never => {
+    throw new KataError("bad-option", { option, value, why, command: "serve" });
+  };
+  if (postgres === undefined && redis === undefined) {
+    return reset
+      ? refuse("--reset", "being alone", "without --postgres and --redis, nothing is kept")
+      : undefined;
+  }
+  if (postgres === undefined) return refuse("--redis", "being alone", "add --postgres");
+  if (redis === undefined) return refuse("--postgres", "being alone", "add --redis");
+  const urls = { postgres, redis };
+  for (const kind of ["postgres", "redis"] as const) {
+    const correction = correctionOf(kind, urls[kind]);
+    if (correction !== undefined) refuse(`--${kind}`, "that URL", correction);
+  }
+  return urls;
+}

@@ -1,0 +1,17 @@
+import type { CliContext } from "../../../../context.ts";
+import { renderMarkdown } from "../../../../ui/text/markdown.ts";
+
+/** A picture, and the start of the caption that follows it. */
+const PICTURE = /^(?:```mermaid\n[^]*?\n```|!\[[^\]]*\]\([^)]*\))\s+([_*]?)/gm;
+const COMMENT_OR_LINK = /<!--.*-->|\[([^\]]*)\]\((?!https?:)[^)]*\)/g;
+
+/** A lesson for the terminal, where a picture is only its caption. */
+export function lessonText(
+  markdown: string,
+  name: string,
+  ctx: Pick<CliContext, "color" | "columns">,
+): string {
+  const captioned = markdown.replaceAll(PICTURE, "$1Picture: ");
+  const more = captioned === markdown ? "" : `\n\nWith its pictures: \`kata show ${name} --html\``;
+  return renderMarkdown(captioned.replaceAll(COMMENT_OR_LINK, "$1") + more, ctx);
+}

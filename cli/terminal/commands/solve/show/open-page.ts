@@ -1,0 +1,37 @@
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { cannotWrite, pathFrom } from "../../../../../graders/katas/index.ts";
+import { lessonsInPlanOrder } from "../../../../../graders/study/plan/lesson-order.ts";
+import { readLesson } from "../../../../../graders/study/plan/lesson.ts";
+import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../../context.ts";
+import { openBrowser } from "../../../dialogues/open-browser.ts";
+import { allLessonsPage, textPage } from "../../../../ui/markdown/reading-pages.tsx";
+import { writePage } from "../../../../ui/page/write-page.ts";
+
+/** The name of the page with all lessons. No kata or chapter has an underscore. */
+const CONTENTS = "_contents";
+
+/** Opens a lesson or a statement in the browser. @throws KataError `cannot-write` */
+export function openText(ctx: CliContext, name: string, markdown: string): void {
+  openPage(ctx, name, textPage(markdown));
+}
+
+/** @throws KataError `cannot-write` */
+export function openAllLessons(ctx: CliContext): void {
+  const lessons = lessonsInPlanOrder(ctx).map((name) => readLesson(ctx.root, name));
+  openPage(ctx, CONTENTS, allLessonsPage(lessons));
+}
+
+function openPage(ctx: CliContext, name: string, html: string): void {
+  const folder = join(findWorkspace(ctx.cwd), "lessons");
+  try {
+    mkdirSync(folder, { recursive: true });
+  } catch (error) {
+    throw cannotWrite(folder, error);
+  }
+  const file = writePage(folder, `${name.replace("/", ".")}.html`, html);
+  ctx.stdout.write(`Wrote ${pathFrom(ctx.cwd, file)}. If no browser appears, open that file.\n`);
+  openBrowser(ctx, pathToFileURL(file).href);
+}

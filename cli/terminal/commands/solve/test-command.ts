@@ -1,0 +1,31 @@
+import { EXIT, type ExitCode, loadKata, runVitest } from "../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../context.ts";
+import { openAttempt } from "../../dialogues/debug/open-attempt.ts";
+import { requireTests } from "../../dialogues/debug/require-tests.ts";
+import { untilInterrupted } from "../../io/interrupt.ts";
+import type { ArgsOf } from "../args-of.ts";
+import type { TEST } from "./usage.ts";
+
+/** Runs the tests in an attempt's folder. Nothing is scored or recorded. */
+export async function run(
+  ctx: CliContext,
+  { slug, filters = [], watch, testNamePattern }: ArgsOf<typeof TEST>,
+): Promise<ExitCode> {
+  // No slug has a dot or starts with a dash: that is a file name or an option for vitest.
+  const isFilter = slug !== undefined && /^-|\./.test(slug);
+  const attempt = await openAttempt(ctx, isFilter ? {} : { slug }, "test");
+  await requireTests(ctx, attempt);
+  const args = [
+    watch === true ? "watch" : "run",
+    ...(isFilter ? [slug] : []),
+    ...filters,
+    ...(testNamePattern === undefined ? [] : [`--testNamePattern=${testNamePattern}`]),
+  ];
+  const { polishExamples } = loadKata(ctx, attempt.slug).manifest;
+  return await untilInterrupted(async (signal) => {
+    const passed = await runVitest({ ...attempt.local, polishExamples }, { ...ctx, args, signal });
+    if (signal.aborted) return EXIT.inconclusive;
+    if (passed) ctx.stderr.write(`Tests are not scored. For a grade: kata grade ${attempt.slug}\n`);
+    return passed ? EXIT.ok : EXIT.failed;
+  });
+}

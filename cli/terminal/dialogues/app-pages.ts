@@ -1,0 +1,28 @@
+import type { LibraryEntry } from "../../../graders/katas/index.ts";
+import { SYSTEMS_CHAPTER } from "../../../graders/rounds/mock/choose-task.ts";
+import { lessonNames } from "../../../graders/study/plan/lesson.ts";
+import { findWorkspace } from "../../../graders/records/workspace.ts";
+import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import type { CliContext } from "../../context.ts";
+import { ADDRESS } from "../../workspace/api/addresses.ts";
+
+/** Each name that `kata open` takes, with the address of its page. */
+export function appPages(
+  ctx: CliContext,
+  index: readonly LibraryEntry[],
+): (readonly [name: string, address: string])[] {
+  return [
+    ...index.map(({ slug }) => [slug, ADDRESS.kata(slug)] as const),
+    ...index
+      .filter(({ chapter }) => chapter === SYSTEMS_CHAPTER)
+      .map(({ slug }) => [`${slug}/round`, ADDRESS.scaling(slug)] as const),
+    ...[...findSystems(findWorkspace(ctx.cwd)).keys()].flatMap((slug) => [
+      [slug, ADDRESS.design(slug)] as const,
+      [`${slug}/round`, ADDRESS.newRound(slug)] as const,
+    ]),
+    ...lessonNames(ctx.root).map((lesson) => [lesson, ADDRESS.lesson(lesson)] as const),
+    ...(
+      ["today", "plan", "lessons", "katas", "designs", "cards", "progress", "manual"] as const
+    ).map((section) => [section, ADDRESS[section]] as const),
+  ];
+}

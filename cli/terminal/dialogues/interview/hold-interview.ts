@@ -1,0 +1,190 @@
+import { existsSync } from "node:fs";
+import {
+  appendLine,
+  pathFrom,
+  shellWord,
+  cannotWrite,
+  withoutControls,
+  EXIT,
+  type ExitCode,
+} from "../../../../graders/katas/index.ts";
+import { assistedTime } from "../../../../graders/rounds/design/assisted/assisted-time.ts";
+import { conductSession } from "../../../../graders/rounds/design/conduct-session.ts";
+import { readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
+import { type SheetView, viewSheet } from "../../../../graders/rounds/design/sheet-view.ts";
+import { clockText, idleReply, timeText } from "../../../../graders/rounds/design/speech.ts";
+import type { Command } from "../../../../graders/rounds/design/read-command.ts";
+import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
+import type { CliContext } from "../../../context.ts";
+import type { LineSource } from "../../io/line-source.ts";
+import { createStyle } from "../../../ui/text/style.ts";
+import { wrap } from "../../../ui/text/wrap.ts";
+import { gradeCommand } from "../../../workspace/rounds/interview-report.ts";
+import {
+  openSession,
+  type InterviewOptions,
+  type OpenSession,
+} from "../../../workspace/rounds/open-session.ts";
+import { createRoundFiles, keepEvent, writeReport } from "../../../workspace/rounds/round-files.ts";
+import {
+  type Page,
+  commandsText,
+  eventText,
+  interviewerText,
+  openingText,
+  scheduleText,
+} from "./session-text.ts";
+import { setFlags } from "../../../workspace/rounds/set-flags.ts";
+
+/**
+ * Runs a mock interview on a terminal, or prints its schedule.
+ * @param lines undefined without a terminal, in which case only the schedule is printed
+ * @throws KataError `unknown-system`, `bad-option`, `session-exists`, `session-unreadable`,
+ * `cannot-write`
+ */
+export async function holdInterview(
+  ctx: CliContext,
+  workspace: string,
+  args: InterviewOptions,
+  lines: (() => LineSource) | undefined,
+): Promise<ExitCode> {
+  const open = await openSession(ctx, workspace, args);
+  const { session, folder, isNew } = open;
+  if (args.plan === true || lines === undefined) {
+    ctx.stdout.write(`${scheduleText(session)}\n`);
+    if (args.plan !== true) {
+      ctx.stderr.write("An interview needs a terminal, so this is only the schedule.\n");
+    }
+    return EXIT.ok;
+  }
+  if (isNew) await createRoundFiles(ctx, open);
+  // The report of a finished session may hold a rubric that somebody has filled in.
+  const hasReport = session.isDone && existsSync(folder.report);
+  if (!session.isDone) await runSession(ctx, open, lines());
+  if (session.isDone && !hasReport) await writeReport(ctx, open);
+  const closingText = session.isDone ? finishedText(ctx, open) : stoppedText(ctx, open);
+  ctx.stdout.write(closingText);
+  return EXIT.ok;
+}
+
+async function runSession(ctx: CliContext, open: OpenSession, source: LineSource): Promise<void> {
+  const { session, folder } = open;
+  const print = (text: string): void => {
+    if (text !== "") source.above(() => ctx.stdout.write(`${text}\n`));
+  };
+  let view: SheetView = viewSheet("");
+  if (session.isAssisted) {
+    const handover = {
+      kind: "handover",
+      to: "kata",
+      at: assistedTime(session, ctx.now().getTime()),
+    } as const;
+    keepEvent(open, handover);
+    session.apply(handover);
+  }
+  print(welcomeText(ctx, open));
+  try {
+    await conductSession(session, {
+      now: () => ctx.now().getTime(),
+      nextLine: (ms) => source.next(ms),
+      sheet: () => {
+        // An editor that saves may leave the file missing or empty for a moment.
+        const text = readSheet(folder.worksheet) || view.text;
+        if (text !== view.text) view = viewSheet(text);
+        return view;
+      },
+      keep: (event) => keepEvent(open, event),
+      show: (event) => print(show(ctx, open, event)),
+      answer: (command, at) => print(answer(open, command, at)),
+      idle: (command) => print(idleReply(command)),
+    });
+  } finally {
+    source.close();
+  }
+}
+
+function answer({ session }: OpenSession, command: Command, at: number): string {
+  if (command.kind === "time") return timeText(session, at);
+  const commands = commandsText(session.setup.role);
+  if (command.kind !== "unknown") return `${scheduleText(session)}\n\n${commands}`;
+  return `There is no /${withoutControls(command.word)}.\n${commands}`;
+}
+
+function pageOf(ctx: CliContext): Page {
+  return { width: Math.min(ctx.columns, 100), style: createStyle(ctx.color) };
+}
+
+function welcomeText(ctx: CliContext, open: OpenSession): string {
+  const { session, folder, isNew } = open;
+  const page = pageOf(ctx);
+  const [started] = session.events;
+  const currentSection: SessionEvent = { kind: "section", id: session.section.id, at: session.at };
+  const question =
+    session.open && session.events.findLast(({ kind }) => kind === "probe" || kind === "figure");
+  return [
+    wrap(`The task: ${session.system.prompt}`, page.width),
+    "",
+    `Fill in: ${pathFrom(ctx.cwd, folder.worksheet)}`,
+    ...(session.isReactive
+      ? [
+          "         Keep it open in your editor. The interviewer sees what you save.",
+          `Or draw: press Ctrl-C, and continue with: kata open ${session.system.slug}/round`,
+        ]
+      : []),
+    ...interviewerNotes(ctx, open),
+    "",
+    wrap(openingText(session), page.width),
+    ...(isNew ? [] : ["", `Resuming at ${timeText(session, session.at)}`]),
+    show(ctx, open, isNew && started !== undefined ? started : currentSection),
+    ...(question === undefined ? [] : [show(ctx, open, question)]),
+  ].join("\n");
+}
+
+/** Where the interviewer finds the expected numbers and, in a pair, the script. */
+function interviewerNotes(ctx: CliContext, { session, folder }: OpenSession): string[] {
+  const { role, system, overrides } = session.setup;
+  if (role === "solo") return [];
+  const file = shellWord(pathFrom(ctx.cwd, folder.script));
+  return [
+    `Figures: kata worksheet ${system} --for interviewer --out -${setFlags(overrides)}`,
+    ...(role === "pair" ? [`Script:  tail -f ${file}   for the interviewer only`] : []),
+  ];
+}
+
+/**
+ * Formats an event for this terminal. In a pair, the interviewer's part is appended to a file
+ * instead.
+ */
+function show(ctx: CliContext, { session, folder }: OpenSession, event: SessionEvent): string {
+  const page = pageOf(ctx);
+  const { role } = session.setup;
+  const candidate = eventText(session, event, page);
+  const interviewer = role === "solo" ? "" : interviewerText(session, event, page);
+  if (role === "pair" && interviewer !== "") {
+    try {
+      appendLine(folder.script, `${clockText(event.at)} ${session.section.id}\n${interviewer}`);
+    } catch (error) {
+      throw cannotWrite(folder.script, error);
+    }
+    return candidate;
+  }
+  return [candidate, interviewer].filter((text) => text !== "").join("\n");
+}
+
+function stoppedText(ctx: CliContext, { session, folder }: OpenSession): string {
+  const dir = shellWord(pathFrom(ctx.cwd, folder.dir));
+  return `\nStopped at ${clockText(session.at)}; nothing is lost.\nResume:  kata mock --resume ${dir}\n`;
+}
+
+function finishedText(ctx: CliContext, { session, folder }: OpenSession): string {
+  return [
+    "",
+    `Done at ${clockText(session.at)}.`,
+    `Report:  ${shellWord(pathFrom(ctx.cwd, folder.report))}`,
+    "Rubric:  at the end of the report; fill it in now",
+    `Grade:   ${gradeCommand(session, pathFrom(ctx.cwd, folder.worksheet))}`,
+    `Review:  kata worksheet ${shellWord(pathFrom(ctx.cwd, folder.worksheet))} --for reviewer`,
+    `Answers: kata worksheet ${session.system.slug} --for answers${setFlags(session.overrides)}`,
+    "",
+  ].join("\n");
+}

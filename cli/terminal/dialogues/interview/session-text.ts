@@ -1,0 +1,109 @@
+import { withoutControls } from "../../../../graders/katas/index.ts";
+import { TAGS } from "../../../../graders/rounds/design/read-command.ts";
+import type { SessionEvent, SessionRole } from "../../../../graders/rounds/design/session-event.ts";
+import type { Session } from "../../../../graders/rounds/design/session.ts";
+import { clockText, speechFor, titleOf } from "../../../../graders/rounds/design/speech.ts";
+import type { Style } from "../../../ui/text/style.ts";
+import { wrap } from "../../../ui/text/wrap.ts";
+
+export interface Page {
+  readonly width: number;
+  readonly style: Style;
+}
+
+const COMMANDS = [
+  "ready  you have finished this step   pass   leave this question open",
+  "next   go to the next section        back   go to the previous one",
+  "more   two more minutes here         skip   skip this section",
+  "ask    the next follow-up            hint   a hint (counted)",
+  "time   show the time left            pause  pause or resume the clock",
+  "twist  change a requirement now      /done  end and write the report",
+];
+
+export function commandsText(role: SessionRole): string {
+  return [
+    "Sections move on when their time is up. Type a command on a line by itself:",
+    ...COMMANDS,
+    role === "solo"
+      ? "Otherwise, type what you would say aloud: questions, answers and thoughts."
+      : "Anything else you type is saved as a note.",
+  ].join("\n");
+}
+
+/** All that a candidate needs to know at the start. */
+export function openingText({ setup }: Session): string {
+  const typing =
+    setup.role === "solo" ? "Type what you would say aloud." : "What you type is saved as a note.";
+  return `You have ${setup.minutes} minutes. ${typing} Type "ready" when you have finished a step, and "help" for the schedule and all commands.`;
+}
+
+/** The schedule: when each section begins, and when the twist comes. */
+export function scheduleText({ plan, system, setup, isReactive }: Session): string {
+  let from = 0;
+  const rows = plan.map(({ id, minutes }) => {
+    const row = `  ${clockText(from * 60_000)}  ${String(minutes).padStart(2)} min  ${titleOf(id)}`;
+    from += minutes;
+    return row;
+  });
+  const at = system.twists[0]?.at;
+  return [
+    `${system.title}: ${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}`,
+    "",
+    ...rows,
+    ...(at === undefined
+      ? []
+      : [
+          "",
+          isReactive
+            ? "  Once your design holds up, a requirement changes."
+            : `  ${clockText(setup.minutes * 60_000 * at)}  a requirement changes`,
+        ]),
+  ].join("\n");
+}
+
+/** Formats an event for the candidate. Empty if there is nothing to print. */
+export function eventText(session: Session, event: SessionEvent, { width, style }: Page): string {
+  const time = style.dim(clockText(event.at));
+  const lines = speechFor(session, event).map(({ tone, label, text: raw }) => {
+    const text = withoutControls(raw);
+    if (tone === "heading") return `\n${time} ${style.bold(label)}\n${wrap(text, width)}`;
+    const body =
+      tone === "quiet"
+        ? style.dim(text)
+        : `${(tone === "warning" ? style.yellow : style.bold)(label)} ${text}`;
+    return wrap(body, width, `${time} `, " ".repeat(clockText(0).length + 1));
+  });
+  return lines.join("\n");
+}
+
+/** Formats an event for the interviewer: what to watch and listen for. */
+export function interviewerText(
+  session: Session,
+  event: SessionEvent,
+  { width }: Pick<Page, "width">,
+): string {
+  const lines = interviewerLines(session, event);
+  return lines.map((line) => wrap(line, width, "  | ", "  |   ")).join("\n");
+}
+
+function interviewerLines({ section, system }: Session, event: SessionEvent): string[] {
+  if (event.kind === "follow-up") return event.listenFor.map((it) => `listen for: ${it}`);
+  if (event.kind === "twist") {
+    const changes = system.twists[event.index]?.changes ?? [];
+    return changes.length === 0 ? [] : [`figures that must change: ${changes.join(", ")}`];
+  }
+  if (event.kind !== "section" && event.kind !== "started") return [];
+  const { watch = [], redFlags = [] } = system.sections.find(({ id }) => id === section.id) ?? {};
+  return [
+    ...watch.map((it) => `watch: ${it}`),
+    ...redFlags.map((it) => `red flag: ${it}`),
+    ...(event.kind === "started"
+      ? [
+          ...system.clarifications.map(({ ask, answer }) => `if asked "${ask}": ${answer}`),
+          `tag notes: ${Object.entries(TAGS)
+            .map(([letter, row]) => `${letter}: ${row}`)
+            .join(", ")}`,
+        ]
+      : []),
+  ];
+}

@@ -1,0 +1,176 @@
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { basename, join, relative } from "node:path";
+import { likeness, shapesIgnoring } from "../../../../graders/class/similar/likeness.ts";
+import {
+  render,
+  pathFrom,
+  SHARED_RULES,
+  shellWord,
+  describeFileError,
+  type ReferenceCosts,
+  familyFiles,
+  filesUnder,
+  findKatas,
+  isInside,
+  isSystemFile,
+  type Kata,
+  KataError,
+  nameOf,
+  type Pack,
+  packFolders,
+  packManifest,
+  readCoachProof,
+  readPack,
+  replaceFile,
+  measureReference,
+  writeCoachProof,
+} from "../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../context.ts";
+import { untilInterrupted } from "../../io/interrupt.ts";
+import { isFullyVerified, isUsable } from "../prove-katas.ts";
+import { requireProof } from "../../../workspace/katas/require-proof.ts";
+
+/**
+ * Verifies these katas of a pack and writes them to `dir` without their solutions.
+ * @returns the fingerprint of what was written
+ * @throws KataError `pack-unproven`, `pack-not-built`
+ */
+export async function buildForStudents(
+  ctx: CliContext,
+  pack: Pack,
+  katas: readonly Kata[],
+  dir: string,
+): Promise<string> {
+  const refuse = (why: string, next: string): KataError =>
+    new KataError("pack-not-built", { namespace: pack.namespace, why, next });
+  const shown = pathFrom(ctx.cwd, dir);
+  if (!isReplaceable(dir, pack))
+    throw refuse(`${shown} holds something else`, "Name a new or empty folder with --out.");
+  const costs: Record<string, ReferenceCosts> = {};
+  for (const kata of katas) {
+    await requireProof(ctx, kata);
+    if (!isUsable(ctx, kata))
+      throw refuse(
+        `this machine was too busy to verify ${kata.slug}`,
+        "Try again when it is idle.",
+      );
+    if (!isFullyVerified(ctx, kata))
+      ctx.stderr.write(
+        `Warning: some timings of ${kata.slug} were not confirmed.\n` +
+          `See which: kata --pack ${shellWord(pathFrom(ctx.cwd, pack.root))} author verify ${kata.slug}\n`,
+      );
+    ctx.stderr.write(`Measuring the reference of ${kata.slug}…\n`);
+    costs[nameOf(kata.slug)] = await untilInterrupted((signal) => measureReference(kata, signal));
+    warnOfLeaks(ctx, kata);
+  }
+  const files = filesForStudents(pack, katas);
+  try {
+    for (const tree of packFolders(dir)) rmSync(tree, { recursive: true, force: true });
+    for (const [name, content] of files) replaceFile(join(dir, name), content);
+    const built = readPack(dir, shown);
+    writeCoachProof(built, costs);
+    return readCoachProof(built).fingerprint;
+  } catch (error) {
+    throw refuse(
+      `${shown} cannot be written: ${describeFileError(error)}`,
+      "Try again, or use --out.",
+    );
+  }
+}
+
+/**
+ * Whether `dir` is empty or holds an earlier build of this pack. Hidden files such as .git are
+ * ignored.
+ */
+function isReplaceable(dir: string, { namespace }: Pack): boolean {
+  try {
+    if (
+      !existsSync(dir) ||
+      readdirSync(dir).every((name) => name.startsWith(".") || isSystemFile(name))
+    )
+      return true;
+    const existing = readPack(dir, dir);
+    const hasSolutions = existsSync(join(dir, "solutions"));
+    return existing.isForStudents && existing.namespace === namespace && !hasSolutions;
+  } catch {
+    return false;
+  }
+}
+
+function filesForStudents(pack: Pack, katas: readonly Kata[]): Map<string, string | Buffer> {
+  const { root, namespace, author } = pack;
+  const files = new Map<string, string | Buffer>([
+    ["package.json", packageForStudents(pack)],
+    ["README.md", render("class/students-README.md.hbs", { namespace, author })],
+    // Statements link to the shared rules.
+    [join("katas", "RULES.md"), readFileSync(SHARED_RULES)],
+    // Git must not change line endings, because the proof covers these exact bytes.
+    [".gitattributes", "* -text\n"],
+  ]);
+  const copy = (file: string): void => {
+    if (existsSync(file)) files.set(relative(root, file), readFileSync(file));
+  };
+  copy(join(root, "LICENSE"));
+  for (const kata of katas) {
+    for (const file of sharedFiles(kata)) if (!isStray(file, kata)) copy(file);
+    // Equivalent mutants quote the reference, and waivers describe it.
+    const { equivalentMutants: _, ...manifest } = kata.manifest;
+    files.set(relative(root, kata.paths.manifest), jsonText({ ...manifest, waivers: [] }));
+  }
+  return files;
+}
+
+/**
+ * The files in a kata's folder, its spec and its families. In a flat spec folder, other katas' specs
+ * are excluded.
+ */
+function sharedFiles({ root, slug, paths }: Kata): string[] {
+  const others = paths.isFlat ? findKatas(root).filter((it) => it.slug !== nameOf(slug)) : [];
+  const spec = filesUnder(paths.specDir).filter(
+    (file) => !others.some((other) => basename(file).startsWith(`${other.slug}.`)),
+  );
+  return [...filesUnder(paths.kataDir), ...spec, ...familyFiles(paths)];
+}
+
+/** A spec can import only TypeScript. Notes or backups beside it may give the solution away. */
+function isStray(file: string, { paths }: Kata): boolean {
+  return !file.endsWith(".ts") && !isInside(paths.kataDir, file);
+}
+
+function packageForStudents({ root, namespace, format }: Pack): string {
+  const original = JSON.parse(readFileSync(packManifest(root), "utf8")) as Record<string, unknown>;
+  const { name, version, description, license, author } = original;
+  return jsonText({
+    // A different name, so that publishing one never replaces the other.
+    name: typeof name === "string" ? `${name}-for-students` : undefined,
+    version,
+    description,
+    license,
+    author,
+    type: "module",
+    kata: { formatVersion: format, namespace, for: "students" },
+    files: ["katas", "spec", "proof.json"],
+  });
+}
+
+function warnOfLeaks(ctx: CliContext, kata: Kata): void {
+  const shapeOf = shapesIgnoring(readFileSync(kata.paths.stub, "utf8"));
+  const read = (file: string): ReturnType<typeof shapeOf> => shapeOf(readFileSync(file, "utf8"));
+  const solutions = [kata.reference, ...kata.alternatives].map(({ file }) => read(file));
+  for (const file of sharedFiles(kata)) {
+    const name = relative(kata.root, file);
+    if (isStray(file, kata)) {
+      ctx.stderr.write(
+        `Warning: left out ${name}, which no spec can use and which may give a solution away.\nMove it out of spec/ and build again, so that students have your spec hash.\n`,
+      );
+      continue;
+    }
+    const shape = read(file);
+    if (!solutions.some((solution) => likeness(shape, solution))) continue;
+    ctx.stderr.write(`Warning: students can read ${name}, and it is much like a solution.\n`);
+  }
+}
+
+function jsonText(value: object): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}

@@ -1,0 +1,54 @@
+import {
+  isProof,
+  loadKata,
+  type Pack,
+  KataError,
+  requireAllowedApis,
+} from "../../../../graders/katas/index.ts";
+import { isOwnPack } from "../../../../graders/records/packs/own-pack.ts";
+import type { CliContext } from "../../../context.ts";
+import { untilInterrupted } from "../../io/interrupt.ts";
+import { isUsable, markUsable, proveKatas } from "../prove-katas.ts";
+import { requireAccepted } from "./accept-fingerprint.ts";
+
+/**
+ * The only timing check that can block a kata: its reference does not finish even on an idle
+ * machine.
+ */
+const REFERENCE = "reference-passes";
+
+/**
+ * Verifies a pack's kata before its first use. A slow spec or a noisy machine does not block it.
+ */
+export async function proveForUse(ctx: CliContext, slug: string, pack: Pack): Promise<void> {
+  const kata = loadKata(ctx, slug);
+  if (pack.isForStudents) {
+    await requireAccepted(ctx, pack);
+    return await requireAllowedApis(kata);
+  }
+  if (isUsable(ctx, kata)) return;
+  ctx.stderr.write(`Verifying ${slug} before its first use…\n`);
+  const [proof] = await untilInterrupted((signal) =>
+    proveKatas(ctx, [kata], { signal, onProof: () => {} }),
+  );
+  if (proof === undefined || isProof(proof.result)) return;
+  const findings = proof.result.findings.filter(
+    ({ check, timing }) => timing === undefined || check === REFERENCE,
+  );
+  const [first] = findings;
+  if (first === undefined) {
+    // Verification stops when the reference times out, so it must run again at the next use.
+    const stoppedEarly = proof.result.notMeasured.some(({ check }) => check === REFERENCE);
+    if (!stoppedEarly) markUsable(ctx, kata, proof.result);
+    return;
+  }
+  const count = findings.length === 1 ? "1 finding" : `${findings.length} findings, first`;
+  const finding = `${count}: ${first.message}`;
+  const report = isOwnPack(ctx, pack) ? "" : `. Then tell the author of the pack: ${pack.author}`;
+  throw new KataError("pack-unproven", { slug, finding, report });
+}
+
+/** The only check on a kata that is not verified here: its code uses no forbidden APIs. */
+export async function screenForUse(ctx: CliContext, slug: string): Promise<void> {
+  await requireAllowedApis(loadKata(ctx, slug));
+}

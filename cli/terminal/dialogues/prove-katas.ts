@@ -1,0 +1,111 @@
+import {
+  contentHash,
+  isClean,
+  isProof,
+  JobQueue,
+  cacheVerification,
+  readVerification,
+  recordProof,
+  recordVerdicts,
+  verificationKey,
+  verifyKata,
+  type Kata,
+  type Verification,
+  KataError,
+} from "../../../graders/katas/index.ts";
+import { findWorkspace } from "../../../graders/records/workspace.ts";
+import type { CliContext } from "../../context.ts";
+import { BatchProgress } from "../io/batch-progress.ts";
+
+export interface Proof {
+  readonly result: Verification;
+  /** Whether it was already verified with the same files and engine. */
+  readonly isCached: boolean;
+}
+
+interface ProveOptions {
+  readonly signal: AbortSignal;
+  /** Ignores cached results. */
+  readonly fresh?: boolean;
+  readonly depth?: Verification["depth"];
+  readonly base?: string;
+  readonly onProof: (proof: Proof) => void;
+}
+
+/** Verifies katas on all cores. The proofs are in the same order as the katas. */
+export async function proveKatas(
+  ctx: CliContext,
+  katas: readonly Kata[],
+  { signal: interrupt, fresh, depth = "full", base, onProof }: ProveOptions,
+): Promise<Proof[]> {
+  // A few katas at a time, so that the first results come early.
+  const [kataQueue, jobs] = [new JobQueue(), new JobQueue()];
+  const progress = new BatchProgress(ctx, katas.length);
+  const failed = new AbortController();
+  const signal = AbortSignal.any([interrupt, failed.signal]);
+  const prove = async (kata: Kata): Promise<Proof> => {
+    signal.throwIfAborted();
+    const [folder, key, content] = [
+      proofFolder(ctx, kata),
+      verificationKey(kata),
+      contentHash(kata),
+    ];
+    const onStep = (step: string): void => progress.step(kata.slug, step);
+    const options = { depth, base, jobs, signal, onStep };
+    const cached = fresh === true ? undefined : readVerification(folder, kata, options, key);
+    const result = cached ?? (await verifyKata(kata, options));
+    signal.throwIfAborted();
+    if (cached === undefined) cacheVerification(folder, key, result);
+    if (isProof(result)) recordProof(kata, content);
+    if (isClean(result) && result.verdicts !== undefined) recordVerdicts(kata, result.verdicts);
+    const proof = { result, isCached: cached !== undefined };
+    progress.finished(kata.slug);
+    progress.clear();
+    onProof(proof);
+    return proof;
+  };
+  const proofs = katas.map((kata) => kataQueue.run(() => prove(kata)));
+  try {
+    return await Promise.all(proofs);
+  } catch (error) {
+    // Wait for the others to stop and remove their temporary files.
+    failed.abort();
+    await Promise.allSettled(proofs);
+    await jobs.run(() => Promise.resolve(), { alone: true });
+    progress.clear();
+    throw interrupt.aborted ? new KataError("interrupted", { slug: katas[0]?.slug ?? "" }) : error;
+  }
+}
+
+/** Whether this exact kata and engine have already been verified, or marked as usable. */
+export function isUsable(ctx: CliContext, kata: Kata): boolean {
+  return isFullyVerified(ctx, kata) || hasCachedResult(ctx, kata, usableKey(kata));
+}
+
+/** Whether every check passed, including the timing-dependent ones. */
+export function isFullyVerified(ctx: CliContext, kata: Kata): boolean {
+  return hasCachedResult(ctx, kata, verificationKey(kata));
+}
+
+function hasCachedResult(ctx: CliContext, kata: Kata, key: string): boolean {
+  return readVerification(proofFolder(ctx, kata), kata, {}, key) !== undefined;
+}
+
+/** Records that a kata is usable despite findings that its author should fix. */
+export function markUsable(ctx: CliContext, kata: Kata, result: Verification): void {
+  cacheVerification(proofFolder(ctx, kata), usableKey(kata), {
+    ...result,
+    findings: [],
+    notMeasured: [],
+  });
+}
+
+/** Differs from a proof's key, so that `kata author verify` still checks the kata. */
+function usableKey(kata: Kata): string {
+  return `${verificationKey(kata)} for use`;
+}
+
+/** Proofs are cached next to the katas, except for packs, whose own files cannot be trusted. */
+function proofFolder({ cwd }: CliContext, { root, pack }: Kata): string {
+  return pack === undefined ? root : findWorkspace(cwd);
+}

@@ -1,0 +1,26 @@
+import type { Output } from "../../../graders/katas/index.ts";
+import type { CliContext } from "../../context.ts";
+import { PROGRAM_NAME } from "../../ui/text/program-name.ts";
+
+/** With these, stdout is data or a document, and must not depend on how kata was started. */
+const VERBATIM = /^(--json|--csv|--raw|--mermaid|--out(=-)?|completion)$/;
+
+/** Someone who runs `npx kata` has no `kata` on their PATH, so every printed command gets the prefix. */
+export function withNpxHints(
+  ctx: CliContext,
+  argv: readonly string[],
+  commands: readonly string[],
+): CliContext {
+  if (ctx.env["npm_command"] !== "exec") return ctx;
+  // Only a single space joins a command: `wrap` never breaks a line there.
+  const command = new RegExp(
+    String.raw`(?<!\bnpx(?: |\n *))${PROGRAM_NAME}(?= (?:--\w|(?:${commands.join("|")})(?![\w-]|'s\b)))`,
+    "g",
+  );
+  const prefixed = (output: Output): Output => ({
+    write: (text) => output.write(text.replace(command, "npx kata")),
+  });
+  const stdout = argv.some((word) => VERBATIM.test(word)) ? ctx.stdout : prefixed(ctx.stdout);
+  // Text is wrapped before it gets here.
+  return { ...ctx, stdout, stderr: prefixed(ctx.stderr), columns: ctx.columns - "npx ".length };
+}

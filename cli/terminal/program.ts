@@ -1,0 +1,121 @@
+import { Command, Help, Option } from "commander";
+import { EXIT, packageVersion, type ExitCode } from "../../graders/katas/index.ts";
+import { resolvePacks } from "../../graders/records/packs/resolve-packs.ts";
+import type { CommandEntry } from "./commands/command-entry.ts";
+import { COMMANDS } from "./commands/table.ts";
+import { type CommandOption, GLOBAL_OPTIONS } from "./commands/usage.ts";
+import type { CliContext } from "../context.ts";
+import { usePlain } from "../ui/text/marks.ts";
+import { withPackHints } from "./io/pack-hints.ts";
+
+const HELP_WORDS = new Set(["help", "--help", "-h"]);
+
+/** Runs one command line. @throws CommanderError on a usage error, and whatever the command throws. */
+export async function runProgram(ctx: CliContext, argv: readonly string[]): Promise<ExitCode> {
+  if (argv.every((word) => word === "--plain")) {
+    if (argv.length > 0) usePlain();
+    const { welcome } = await import("./commands/progress/welcome.ts");
+    return await welcome({ ...ctx, packs: resolvePacks(ctx, []) });
+  }
+  let exit: ExitCode = EXIT.ok;
+  // Declaring only the command that is called saves start-up time.
+  const called = COMMANDS.filter(({ name }) => name === argv[0]);
+  const program = createProgram(ctx);
+  if (called.length === 0 && argv.some((word) => HELP_WORDS.has(word))) {
+    const { helpAdvice } = await import("./commands/progress/welcome.ts");
+    program.addHelpText("after", await helpAdvice({ ...ctx, packs: resolvePacks(ctx, []) }));
+  }
+  for (const entry of called.length > 0 ? called : COMMANDS)
+    addCommand(program, entry, ctx, (code) => (exit = code));
+  await program.parseAsync(argv, { from: "user" });
+  return exit;
+}
+
+function createProgram(ctx: CliContext): Command {
+  const program = new Command("kata")
+    .usage("<command> [options]")
+    .description("Grades your answers to system-design exercises, on your own machine.")
+    .version(packageVersion(), "-V, --version", "print the version")
+    .on("option:plain", usePlain)
+    .helpOption("-h, --help", "print this help")
+    .helpCommand(true)
+    .exitOverride()
+    .configureOutput({
+      writeOut: (text) => ctx.stdout.write(text),
+      writeErr: (text) => ctx.stderr.write(text),
+      getOutHelpWidth: () => ctx.columns,
+      getErrHelpWidth: () => ctx.columns,
+      getOutHasColors: () => ctx.color,
+      getErrHasColors: () => ctx.color,
+    })
+    .configureHelp({
+      minWidthToWrap: 20,
+      visibleCommands: (command) =>
+        new Help().visibleCommands(command).filter((it) => it.name() !== "help"),
+      // The main help has to fit one screen, and its reader has already found --help.
+      visibleOptions: (command) =>
+        new Help()
+          .visibleOptions(command)
+          .filter((it) => command.parent !== null || it.long !== "--help"),
+      subcommandTerm: (command) => {
+        const [first] = command.registeredArguments;
+        if (first === undefined) return command.name();
+        return `${command.name()} ${first.required ? `<${first.name()}>` : `[${first.name()}]`}`;
+      },
+    })
+    .showHelpAfterError("See the commands: kata --help")
+    .addHelpText("after", "\nA slug is the short name of a kata, as kata list shows it.");
+  for (const option of GLOBAL_OPTIONS) program.addOption(createOption(option));
+  return program;
+}
+
+function addCommand(
+  parent: Command,
+  entry: CommandEntry,
+  ctx: CliContext,
+  done: (exit: ExitCode) => void,
+): void {
+  const { name, positional, summary, heading, options, load, subcommands = [] } = entry;
+  const isTopLevel = parent.parent === null;
+  const path = isTopLevel ? name : `${parent.name()} ${name}`;
+  const command = parent
+    .command(positional === undefined ? name : `${name} ${positional}`, {
+      hidden: isTopLevel && heading === undefined,
+    })
+    .description(`${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`)
+    .summary(summary)
+    .showHelpAfterError(`See the options: kata ${path} --help`)
+    .addHelpText("after", () => helpFooter(entry, ctx));
+  if (heading !== undefined) command.helpGroup(heading);
+  for (const subcommand of subcommands) addCommand(command, subcommand, ctx, done);
+  if (load === undefined) return;
+  // A subcommand's options may also come before its name.
+  for (const option of new Set([...options, ...subcommands.flatMap((it) => it.options)]))
+    command.addOption(createOption(option).hideHelp(!options.includes(option)));
+  command.action(async () => {
+    const args = command.optsWithGlobals<{ pack?: string[]; [name: string]: unknown }>();
+    command.registeredArguments.forEach((argument, index) => {
+      const key = argument.name().replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+      if (command.processedArgs[index] !== undefined) args[key] = command.processedArgs[index];
+    });
+    const { run } = await load(args);
+    const withPacks = { ...ctx, packs: resolvePacks(ctx, args.pack ?? []) };
+    done(await run(args["json"] === true ? withPacks : withPackHints(withPacks), args, COMMANDS));
+  });
+}
+
+function createOption({ flags, help, parse, conflicts = [], implies }: CommandOption): Option {
+  const option = new Option(flags, help).conflicts([...conflicts]);
+  if (implies !== undefined) option.implies(implies);
+  return parse === undefined ? option : option.argParser(parse);
+}
+
+function helpFooter({ details, examples, replacedBy }: CommandEntry, ctx: CliContext): string {
+  if (replacedBy !== undefined) return `\nThis is an old name for: kata ${replacedBy}`;
+  return [
+    ...(details === undefined ? [] : ["", details(ctx)]),
+    "",
+    "Examples:",
+    ...examples.map((line) => `  ${line}`),
+  ].join("\n");
+}

@@ -1,0 +1,16 @@
+import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
+import type { System } from "../../../graders/designs/definition/system.ts";
+import type { Audience } from "../../../graders/designs/render/render-markdown.ts";
+import type { PageData } from "../../ui/worksheet/page-data.ts";
+
+/** What a whiteboard needs to show and grade a system's sheets. */
+export function pageData(system: System, audience: Audience, markdown: string): PageData {
+  return {
+    audience,
+    file: audience === "candidate" ? `${system.slug}.md` : `${system.slug}.${audience}.md`,
+    markdown,
+    system,
+    format2System: audience === "candidate" ? format2System(system.slug) : undefined,
+    keywordSystem: audience === "candidate" ? keywordSystem(system.slug) : undefined,
+  };
+}

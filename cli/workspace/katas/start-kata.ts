@@ -1,0 +1,19 @@
+import { findKata } from "../../../graders/katas/index.ts";
+import {
+  startAttempt,
+  type StartedAttempt,
+  type StartOptions,
+} from "../../../graders/records/attempts/start-attempt.ts";
+import type { CliContext } from "../../context.ts";
+import { requireProof } from "./require-proof.ts";
+
+/** Starts an attempt, after verifying the kata if it comes from a pack. */
+export async function startKata(
+  ctx: CliContext,
+  slug: string,
+  options?: StartOptions,
+): Promise<StartedAttempt> {
+  const kata = await findKata(ctx, slug);
+  await requireProof(ctx, kata);
+  return await startAttempt(ctx, kata, options);
+}

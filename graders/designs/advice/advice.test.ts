@@ -1,0 +1,131 @@
+import { describe, expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { assumptionValues } from "../definition/assumption-values.ts";
+import { findSystems } from "../definition/find-systems.ts";
+import { loadSystem } from "../definition/load-system.ts";
+import { createVariant } from "../definition/variant.ts";
+import { boxesToSize, calculate } from "../calculate/calculation.ts";
+import { planFor } from "../judge/plan-for.ts";
+import { subjectFor } from "../judge/subject-for.ts";
+import { parseWorksheet } from "../document/parse-worksheet.ts";
+import { gradeWorksheet } from "../grading/grade-worksheet.ts";
+import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
+import { findingsOf } from "./findings.ts";
+import { nextMove } from "./next-move.ts";
+import { repairsFor } from "./repairs.ts";
+import { needsOf, undrawnSteps } from "./request-needs.ts";
+import { resizeBox } from "./resize-box.ts";
+
+function open(slug: string) {
+  const system = loadSystem(PACKAGE_ROOT, slug);
+  const subject = subjectFor(system, system.design!, assumptionValues(system, {}));
+  const render = (audience: Audience): string =>
+    renderMarkdown({
+      variant: createVariant(system),
+      audience,
+      prefix: "decimal",
+      hints: false,
+      katas: [],
+    });
+  const look = (text: string) => {
+    const sheet = parseWorksheet(text);
+    const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60 });
+    const calculation = calculate(planFor(subject, sheet));
+    const { plan } = calculation;
+    const findings = findingsOf(report.design!, calculation);
+    return {
+      calculation,
+      findings,
+      move: nextMove(report, plan, findings),
+      repairOf: repairsFor(subject, text, plan),
+    };
+  };
+  return { subject, look, blank: render("candidate"), answer: render("answers") };
+}
+
+describe.each([...findSystems(PACKAGE_ROOT).keys()])("%s", (slug) => {
+  const {
+    subject: { task },
+    look,
+    blank,
+    answer,
+  } = open(slug);
+
+  test("a blank sheet has no finding, and our answer has every step that is called for", () => {
+    expect(look(blank)).toMatchObject({ findings: [], move: { kind: "addBoxes" } });
+    const { plan } = look(answer).calculation;
+    expect(
+      Object.keys(task.requests).flatMap((id) => undrawnSteps(needsOf(task, id, plan))),
+    ).toEqual([]);
+  });
+
+  test("repairs alone lead from no sizes to a pass, and each removes its finding", () => {
+    const boxes = boxesToSize(look(answer).calculation);
+    let now = look(boxes.reduce((text, box) => resizeBox(text, box, undefined), answer));
+    expect(now.move.kind).toBe("settle");
+    for (let left = 4 * boxes.length; left > 0 && now.move.kind === "settle"; left -= 1) {
+      const { finding } = now.move;
+      const repair = now.repairOf(finding);
+      expect(repair, finding.text).toBeDefined();
+      now = look(repair!.text);
+      expect(now.findings.map(({ check, box }) => [check, box])).not.toContainEqual([
+        finding.check,
+        finding.box,
+      ]);
+    }
+    expect(now.move).toEqual({ kind: "done" });
+  });
+});
+
+describe("on the way to Twitter", () => {
+  const { look, blank, answer } = open("twitter");
+  const posting = (steps: string): string =>
+    blank
+      .replace(/^\| Client .*/m, "$&\n| API | service | 1 | | | |\n| DB | sql | | | | |")
+      .replace("sequenceDiagram\n```", `sequenceDiagram\n${steps}\n\`\`\``);
+
+  test("one arrow can overload a box, and the rest of its request is no failure", () => {
+    const { move, findings, repairOf } = look(posting("Client->>API: post"));
+    expect(move).toEqual({ kind: "draw", request: "post", steps: ["write tweets", "write index"] });
+    expect(findings.map((it) => [it.box, repairOf(it)?.label])).toEqual([
+      ["API", "Use 8 machines"],
+    ]);
+  });
+
+  test("a finding marks the box that it names, not the one that its arrow points at", () => {
+    expect(look(posting("DB-)API: relay")).findings[0]).toMatchObject({
+      text: expect.stringContaining("it starts at DB"),
+      box: "DB",
+    });
+  });
+
+  test("a message that a crash can lose is repaired with a change stream", () => {
+    const { findings, repairOf } = look(
+      answer.replace(/Tweets DB-\)Kafka.*/, "Tweet service->>Kafka: send [ack=stored]"),
+    );
+    expect(findings[0]?.check).toBe("crash");
+    expect(look(repairOf(findings[0]!)!.text).move).toEqual({ kind: "done" });
+  });
+
+  test("an early acknowledgment is put off", () => {
+    const { findings, repairOf } = look(
+      answer.replace("deliver [ack=after]", "deliver [ack=before]"),
+    );
+    expect(repairOf(findings[0]!)?.text).toBe(answer);
+  });
+
+  test("feeds that nobody writes lead to the request that should", () => {
+    expect(look(answer.replace(/.*Feed cache: write feeds.*/, "")).move).toEqual({
+      kind: "draw",
+      request: "post",
+      steps: ["write feeds"],
+    });
+  });
+
+  test("a design that holds up leads on to the parts that are missing", () => {
+    expect(look(answer.replace(/^\| `\w+(?:Rps|Cache)` .*\n/gm, "")).move).toEqual({
+      kind: "fillIn",
+      parts: ["estimates"],
+    });
+  });
+});

@@ -1,0 +1,45 @@
+import type { Calculation } from "../calculate/calculation.ts";
+import type { Plan, Route } from "../calculate/plan.ts";
+import { checkLoad } from "../rules/capacity/check-load.ts";
+import { isSized } from "../rules/capacity/check-sizes.ts";
+import { type Check, distinct } from "../rules/check.ts";
+import type { DesignVerdict } from "../judge/design-verdict.ts";
+import { checkCrashes } from "../rules/correctness/crashes.ts";
+import { knownFlaws } from "../rules/correctness/known-flaws.ts";
+
+/** The grade waits for every request, but these faults show as soon as they are drawn. */
+export function earlyChecks({ checks }: DesignVerdict, calculation: Calculation): Check[] {
+  const { plan } = calculation;
+  const sized = plan.design.boxes.filter(isSized).map(({ name }) => name);
+  const overloads = checkLoad(calculation)
+    .filter(({ id }) => id === "peak")
+    .map((it) => ({ ...it, faults: it.faults.filter(({ box = "" }) => sized.includes(box)) }));
+  if (!plan.isTyped) return overloads;
+  const working = plan.routes.flatMap((route) => {
+    const check = checks.find(({ id }) => id === `request.${route.request}`);
+    return check?.faults.every(({ asks }) => asks !== undefined) ? { route, check } : [];
+  });
+  const lines = new Set(working.flatMap(({ route }) => route.hops.map(({ line }) => line)));
+  // A request that the system makes by itself may yet repair what a crash leaves behind.
+  const mayBeRepaired = plan.routes.some(
+    ({ task, missingSteps }) => task?.isInternal === true && missingSteps.length > 0,
+  );
+  return [
+    ...overloads,
+    ...working.map(({ route, check }) => ({ ...check, faults: ownFlaws(plan, route) })),
+    ...(mayBeRepaired ? [] : checkCrashes(plan)).map((it) => ({
+      ...it,
+      faults: it.faults.filter(({ line = 0 }) => lines.has(line)),
+    })),
+  ];
+}
+
+/** Those that no other request can cure. */
+function ownFlaws(plan: Plan, route: Route): Check["faults"] {
+  const own = route.task?.flaws?.filter(({ unless }) =>
+    unless.every((it) => "in" in it && (it.in === route.request || it.in === "job")),
+  );
+  return distinct(knownFlaws(plan, route)).filter(({ text }) =>
+    own?.some(({ why }) => why === text),
+  );
+}

@@ -1,0 +1,55 @@
+import type { Calculation } from "../calculate/calculation.ts";
+import type { Fault } from "../rules/check.ts";
+import type { DesignVerdict } from "../judge/design-verdict.ts";
+import { earlyChecks } from "./early-checks.ts";
+import { type MissingPiece, missingPiece } from "./missing-piece.ts";
+
+/** A fault of something that is drawn. */
+export interface Finding extends Omit<Fault, "box" | "asks">, MissingPiece {
+  /** The ID and the label of its check. */
+  readonly check: string;
+  readonly label: string;
+  /** Only ever one that the text names. */
+  readonly box: string | undefined;
+}
+
+/** These cause overloads and delays, which no number of machines would cure. */
+const CAUSES = /^(?:request\.|jobs|shardKeys)/;
+
+/** What is wrong with a design so far, worst first. What is not drawn yet, or is asked at a step, is left out. */
+export function findingsOf(design: DesignVerdict, calculation: Calculation): Finding[] {
+  const { plan } = calculation;
+  const names = design.boxes.map(({ name }) => name).toSorted((a, b) => b.length - a.length);
+  const isUndrawn = (id: string, { line }: Fault): boolean =>
+    plan.routes.some(
+      (route) =>
+        id === `request.${route.request}` &&
+        (route.openLine !== undefined ||
+          (line === route.line && (route.hops.length === 0 || route.missingSteps.length > 0))),
+    );
+  const rank = ({ isGate, isQuestion = false, check }: Finding): number =>
+    (isGate ? 0 : 4) + (isQuestion ? 2 : 0) + (CAUSES.test(check) ? 0 : 1);
+  return [...design.checks, ...(design.isComputed ? [] : earlyChecks(design, calculation))]
+    .filter(({ id }) => id !== "exact")
+    .flatMap(({ id, label, faults }) =>
+      faults
+        .filter((fault) => fault.asks === undefined && !isUndrawn(id, fault))
+        .map((fault): Finding => {
+          const suspects = fault.box === undefined ? [] : [fault.box, ...names];
+          const piece = missingPiece(plan, id, fault);
+          // An answer that lacks a step is marked in the request that must take it.
+          const home = id.startsWith("question.")
+            ? plan.route(piece.lacksStep?.request ?? "")
+            : undefined;
+          return {
+            ...fault,
+            ...piece,
+            line: home?.line ?? fault.line,
+            check: id,
+            label,
+            box: suspects.find((it) => fault.text.includes(it)),
+          };
+        }),
+    )
+    .toSorted((a, b) => rank(a) - rank(b));
+}

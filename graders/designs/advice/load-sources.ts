@@ -1,0 +1,90 @@
+import { CALLS_PER_REQUEST } from "../definition/capacities.ts";
+import type { Calculation } from "../calculate/calculation.ts";
+import { type Load, noLoad, pushLoad } from "../calculate/load.ts";
+import type { Plan, Route } from "../calculate/plan.ts";
+import { requestRate, trafficOf } from "../calculate/traffic.ts";
+import { type Use, percent, useOf } from "../calculate/use.ts";
+import { type Box, type Hop, capacityOf } from "../graph/design.ts";
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import { sum } from "../scoring/score.ts";
+
+export interface LoadSource {
+  readonly route: Route;
+  readonly hop: Hop | undefined;
+  /** Of all that the box does. */
+  readonly share: number;
+  /** `23 K/s × 200 each = 4.6 M/s` */
+  readonly arithmetic: () => string;
+}
+
+/** The steps that use up what a box runs out of first, at the peak. Largest first. */
+export function loadSources({ plan, loads, sizes }: Calculation, box: Box): LoadSource[] {
+  const size = sizes.get(box) ?? { shards: 1, copies: 1 };
+  const { resource, share: boxUse } = useOf(box, loads.peak.get(box) ?? noLoad(), size);
+  const counted: readonly (keyof Load)[] =
+    resource === "requests" ? ["reads", "writes", "shardReads", "shardWrites"] : [resource];
+  const steps: { route: Route; hop: Hop | undefined; load: Load }[] = [];
+  pushLoad(plan, {}, (route, hop) => {
+    const load = noLoad();
+    steps.push({ route, hop, load });
+    return (target, what, amount) => {
+      if (target === box && counted.includes(what)) load[what] += amount;
+    };
+  });
+  const amountOf = (load: Load): number => sum(counted.map((what) => load[what]));
+  // A box without limits has no use to divide up.
+  const weightOf = (load: Load): number =>
+    boxUse > 0 ? useOf(box, load, size).share : amountOf(load);
+  const total = sum(steps.map(({ load }) => weightOf(load)));
+  return steps
+    .filter(({ load }) => amountOf(load) > 0)
+    .map(({ route, hop, load }) => ({
+      route,
+      hop,
+      share: weightOf(load) / total,
+      arithmetic: () =>
+        equation(hop ? factorsOf(plan, route, hop, box, resource) : [], amountOf(load), resource),
+    }))
+    .toSorted((a, b) => b.share - a.share);
+}
+
+export function amountText(amount: number, resource: Use["resource"] = "requests"): string {
+  if (resource === "bytes") return formatQuantity(amount, "bandwidth");
+  const units = {
+    requests: "/s",
+    workMachines: " busy machines",
+    connections: " connections",
+    waitingCalls: " waiting calls",
+  };
+  return formatQuantity(amount, "count") + units[resource];
+}
+
+type Factor = readonly [value: number, text: string];
+
+function factorsOf(
+  plan: Plan,
+  route: Route,
+  hop: Hop,
+  box: Box,
+  resource: Use["resource"],
+): Factor[] {
+  const [rate, count] = [requestRate(plan, route, {}), plan.countOf(route, hop)];
+  const { share = 1, isMiss = false } = trafficOf(plan, route, {}).get(hop) ?? {};
+  const { bytes } = plan.data(hop.name);
+  const isCaller = resource === "requests" && hop.from === box && capacityOf(box).role === "logic";
+  const factors: Factor[] = [
+    [count, `× ${formatQuantity(count, "count")} each`],
+    [share, `× ${percent(share)} ${isMiss ? "cache misses" : "failures"}`],
+    [resource === "bytes" ? bytes : 1, `× ${formatQuantity(bytes, "bytes")}`],
+    [isCaller ? 1 / CALLS_PER_REQUEST : 1, `÷ ${CALLS_PER_REQUEST} (making a call is cheap)`],
+  ];
+  return [[rate, amountText(rate)], ...factors.filter(([value]) => value !== 1)];
+}
+
+/** Batches and regions change the amount further. It then stands alone, and not behind a false equation. */
+function equation(factors: readonly Factor[], amount: number, resource: Use["resource"]): string {
+  const product = factors.reduce((all, [value]) => all * value, 1);
+  const isExact = factors.length > 1 && Math.abs(product / amount - 1) < 1e-6;
+  const result = amountText(amount, resource);
+  return isExact ? `${factors.map(([, text]) => text).join(" ")} = ${result}` : result;
+}

@@ -1,0 +1,32 @@
+import type { Plan } from "../calculate/plan.ts";
+import type { Fault } from "../rules/check.ts";
+import { type Hop, stepOf } from "../graph/design.ts";
+
+/** What would settle a fault, where the task says so. */
+export interface MissingPiece {
+  /** The ID of the table or operation that lacks a field. */
+  readonly lacksFieldOf?: string;
+  readonly lacksStep?: {
+    readonly request: string;
+    readonly step: string;
+    readonly before: Hop | undefined;
+  };
+}
+
+export function missingPiece(plan: Plan, check: string, { text }: Fault): MissingPiece {
+  const { options = [] } = plan.task.questions[check.replace("question.", "")] ?? {};
+  const { flaws = [] } = plan.task.requests[check.replace("request.", "")] ?? {};
+  const need = options.flatMap(({ needs }) => needs).find(({ lacks }) => text.endsWith(lacks));
+  const [condition] = need?.anyOf ?? flaws.find(({ why }) => why === text)?.unless ?? [];
+  if (condition === undefined) return {};
+  if ("field" in condition) return { lacksFieldOf: condition.of };
+  if (!("before" in condition) || condition.isAbsent) return {};
+  const { in: request = "", step } = condition;
+  const { hops = [], task } = plan.route(request) ?? {};
+  if (step === undefined || task === undefined || hops.map(stepOf).includes(step)) return {};
+  const later = [
+    ...condition.before,
+    ...task.order.filter(({ first }) => first === step).map(({ next }) => next),
+  ];
+  return { lacksStep: { request, step, before: hops.find((it) => later.includes(stepOf(it))) } };
+}

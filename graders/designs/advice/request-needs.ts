@@ -1,0 +1,50 @@
+import type { DesignTask } from "../definition/design-parts.ts";
+import type { Plan } from "../calculate/plan.ts";
+import { stepOf } from "../graph/design.ts";
+
+export interface Need {
+  /** `write tweets` */
+  readonly step: string;
+  readonly isDrawn: boolean;
+}
+
+export interface Needs {
+  /** A request takes all steps of any one of these. */
+  readonly ways: readonly (readonly Need[])[];
+  /** What it writes because another request reads it. It is optional if that one has a way without it. */
+  readonly supplies: readonly (Need & { readonly reader: string; readonly isOptional: boolean })[];
+}
+
+/** What a request must read and write. Without a plan, nothing counts as drawn. */
+export function needsOf(task: DesignTask, id: string, plan: Plan | undefined): Needs {
+  const { ways = [] } = task.requests[id] ?? {};
+  const drawn = plan?.route(id)?.hops.map(stepOf) ?? [];
+  const supplies = Object.entries(task.data).flatMap(([name, { writtenBy }]) => {
+    const [step, read] = [`write ${name}`, `read ${name}`];
+    const reader = Object.entries(task.requests).find(
+      ([other, request]) => other !== id && request.ways.some((way) => read in way),
+    )?.[1];
+    if (writtenBy[0] !== id || reader === undefined || ways.some((way) => step in way)) return [];
+    const writers = plan?.routes.filter(({ request = id }) => writtenBy.includes(request)) ?? [];
+    return {
+      step,
+      isDrawn: writers.some(({ hops }) => hops.map(stepOf).includes(step)),
+      reader: reader.label,
+      isOptional: !reader.ways.every((way) => read in way),
+    };
+  });
+  return {
+    ways: ways.map((way) =>
+      Object.keys(way).map((step) => ({ step, isDrawn: drawn.includes(step) })),
+    ),
+    supplies,
+  };
+}
+
+/** What is left of the way that is nearest to being drawn, and of what others cannot do without. */
+export function undrawnSteps({ ways, supplies }: Needs): string[] {
+  const left = (needs: readonly Need[]): string[] =>
+    needs.flatMap(({ step, isDrawn }) => (isDrawn ? [] : step));
+  const [nearest = []] = ways.map(left).toSorted((a, b) => a.length - b.length);
+  return [...nearest, ...left(supplies.filter(({ isOptional }) => !isOptional))];
+}

@@ -1,0 +1,68 @@
+import type { Calculation } from "../calculate/calculation.ts";
+import type { Load } from "../calculate/load.ts";
+import { TARGET_FULLNESS, roundUp } from "../definition/headroom.ts";
+import { peakTarget, spreadTarget } from "../calculate/size-boxes.ts";
+import { bytesIn, percent, useOf } from "../calculate/use.ts";
+import { type Box, capacityOf } from "../graph/design.ts";
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import { amountText } from "./load-sources.ts";
+import { sizeInWords } from "./resize-box.ts";
+
+type Row = readonly [topic: string, text: string];
+
+/** How kata arrives at the size of a box. The calculation must be of a sheet that states none for it. */
+export function sizeArithmetic({ plan, loads, sizes }: Calculation, name: string): Row[] {
+  const [box, size] = [...sizes].find(([it]) => it.name === name) ?? [];
+  const load = box && loads.peak.get(box);
+  if (box === undefined || size === undefined || load === undefined) return [];
+  const { copies: usualCopies, bytes = Infinity, reads = Infinity } = capacityOf(box);
+  const [unit, copies, chosen] =
+    usualCopies === undefined
+      ? (["machines", 1, size.copies] as const)
+      : (["shards", size.copies, size.shards] as const);
+  const spread = { ...load, shardReads: 0, shardWrites: 0 };
+  const { share } = useOf(box, spread, { shards: 1, copies });
+  const target = spreadTarget(load, peakTarget(box));
+  const held = bytesIn(plan, box);
+  const forData = held / bytes / TARGET_FULLNESS;
+  const hasSpares = chosen > roundUp(Math.max(1, share / target, forData));
+  const rows: (Row | false)[] = [
+    share > 0 && ["Load", `${division(box, spread, copies)} = ${count(share)} ${unit}`],
+    share > 0 && [
+      "Headroom",
+      `${count(share)} ÷ ${percent(target)} busy = ${count(share / target)}, so a zone can fail`,
+    ],
+    forData > 0 && [
+      "Data",
+      `${formatQuantity(held, "bytes")} ÷ ${formatQuantity(bytes, "bytes")} ÷ ${percent(TARGET_FULLNESS)} full = ${count(forData)} ${unit}`,
+    ],
+    load.shardReads > 0 && [
+      "Copies",
+      `Shards cannot split ${count(load.shardReads)} reads: ÷ ${count(reads)} = ${count(load.shardReads / reads)} copies, before writes and headroom`,
+    ],
+    [
+      "Enough",
+      `${sizeInWords(box, size)}${hasSpares ? `, with spares for failures${loads.emptyCaches.size > 0 && forData > 0 ? " such as an empty cache" : ""}` : ""}`,
+    ],
+  ];
+  return rows.filter((row) => row !== false);
+}
+
+/** The load, divided by what one machine can do. Copies share the reads, but each takes every write. */
+function division(box: Box, load: Load, copies: number): string {
+  const { resource, share } = useOf(box, load, { shards: 1, copies });
+  const { reads = Infinity, writes } = capacityOf(box);
+  const shared = copies > 1 ? ` ÷ ${copies} suggested copies` : "";
+  if (resource === "workMachines") return "Its heavy work";
+  if (resource !== "requests")
+    return `${amountText(load[resource], resource)} ÷ ${amountText(load[resource] / share / copies, resource)}${shared}`;
+  if (writes === undefined) return `${count(load.reads + load.writes)} requests ÷ ${count(reads)}`;
+  return [
+    ...(load.writes > 0 ? [`${count(load.writes)} writes ÷ ${count(writes)}`] : []),
+    ...(load.reads > 0 ? [`${count(load.reads)} reads ÷ ${count(reads)}${shared}`] : []),
+  ].join(" + ");
+}
+
+function count(amount: number): string {
+  return formatQuantity(amount, "count");
+}

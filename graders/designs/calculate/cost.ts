@@ -1,0 +1,73 @@
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import { PRICES } from "../definition/capacities.ts";
+import { type Box, type Hop, ancestorsOf, capacityOf } from "../graph/design.ts";
+import { isDownload } from "./load.ts";
+import type { Plan, Route } from "./plan.ts";
+import { trafficOf } from "./traffic.ts";
+import { type Size, bytesIn } from "./use.ts";
+
+const MONTH_SECONDS = 30 * 86_400;
+
+/** Dollars a month. */
+export interface Cost {
+  machines: number;
+  /** Disks, traffic to users, and calls to object storage. */
+  data: number;
+  /** The part of `data` that is traffic. */
+  traffic: number;
+}
+
+/** What each box costs. Traffic is billed to the box that it leaves from. */
+export function costsOf(plan: Plan, sizes: ReadonlyMap<Box, Size>): Map<Box, Cost> {
+  const costs = new Map(
+    plan.design.boxes.map((box): [Box, Cost] => {
+      const { dollarsPerMonth = 0, dollarsPerTB = 0 } = capacityOf(box);
+      const { shards = 0, copies = 1 } = sizes.get(box) ?? {};
+      const { regions = 1 } = box;
+      const disks = (regions * dollarsPerTB * copies * bytesIn(plan, box)) / 1e12;
+      return [
+        box,
+        { machines: regions * dollarsPerMonth * shards * copies, data: disks, traffic: 0 },
+      ];
+    }),
+  );
+  const bill = (box: Box, dollarsPerSecond: number, part: "data" | "traffic" = "data"): void => {
+    const cost = costs.get(box);
+    if (cost !== undefined) cost[part] += dollarsPerSecond * MONTH_SECONDS;
+  };
+  for (const route of plan.routes) {
+    for (const [hop, { perSecond }] of trafficOf(plan, route, { isAverage: true })) {
+      const { to, verb, name } = hop;
+      const price = verb === "write" ? PRICES.millionObjectWrites : PRICES.millionObjectReads;
+      if (to.kind === "object" && verb !== "pass") bill(to, (perSecond * price) / 1e6);
+      if (!isFirstDownload(plan, route, hop)) continue;
+      const { to: edge } = ancestorsOf(hop).at(-1) ?? hop;
+      const gigabytes = (perSecond * plan.data(name).bytes) / 1e9;
+      const traffic = gigabytes * (edge.kind === "cdn" ? PRICES.cdnGB : PRICES.originGB);
+      bill(edge, traffic);
+      bill(edge, traffic, "traffic");
+    }
+  }
+  return costs;
+}
+
+/** Hit or miss, a file goes to the user once. */
+function isFirstDownload(plan: Plan, route: Route, hop: Hop): boolean {
+  return (
+    isDownload(plan, route, hop) &&
+    route.hops.find((it) => it.verb === "read" && it.name === hop.name) === hop
+  );
+}
+
+export function totalOf(costs: Iterable<Cost>): Cost {
+  const all = [...costs];
+  return {
+    machines: all.reduce((sum, { machines }) => sum + machines, 0),
+    data: all.reduce((sum, { data }) => sum + data, 0),
+    traffic: all.reduce((sum, { traffic }) => sum + traffic, 0),
+  };
+}
+
+export function dollars(amount: number): string {
+  return `$${formatQuantity(Number(amount.toPrecision(2)), "count").replace(" ", "")}`;
+}

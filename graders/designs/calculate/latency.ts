@@ -1,0 +1,80 @@
+import { CALLS_PER_REQUEST, INTERNET_MS } from "../definition/capacities.ts";
+import { type Box, type Hop, capacityOf, isAwaited } from "../graph/design.ts";
+import { providerSeconds } from "./load.ts";
+import type { Plan, Route } from "./plan.ts";
+import { regionTripsOf } from "./regions.ts";
+import { type Conditions, trafficOf } from "./traffic.ts";
+
+const USUAL_PERCENTILE = 99;
+/** Beyond it a box is reported as overloaded, and not as slow too. */
+const MAX_USE = 0.8;
+
+export interface Latency {
+  readonly ms: number;
+  /** What it waits for, longest first. */
+  readonly waits: readonly { readonly hop: Hop; readonly ms: number }[];
+}
+
+type Wait = Latency["waits"][number];
+
+/** The trip over the internet, and each hop that the caller waits for. A busy box answers later. */
+export function latencyOf(
+  plan: Plan,
+  route: Route,
+  useOf: (box: Box) => number,
+  conditions: Conditions = {},
+): Latency {
+  const roundTripMs = 1_000 * plan.value(plan.task.regions?.roundTrip ?? "0");
+  // A hop that fewer requests take does not show at that percentile.
+  const minShare = (100.01 - (route.task?.percentile ?? USUAL_PERCENTILE)) / 100;
+  const waits: Wait[] = [];
+  for (const [hop, { share }] of trafficOf(plan, route, conditions)) {
+    const calls = share * plan.countOf(route, hop);
+    const isSameCall = waits.at(-1)?.hop.line === hop.line && hop.verb !== "work";
+    if (!isAwaited(hop) || hop.branch === "rare" || calls < minShare || isSameCall) continue;
+    const ms = hopMs(plan, hop, useOf(hop.to), conditions) + roundTripMs * regionTripsOf(plan, hop);
+    waits.push({ hop, ms: ms * Math.ceil(calls / CALLS_PER_REQUEST) });
+  }
+  const critical = longestPath(waits, 0);
+  const trips = critical.filter(
+    ({ hop }) => hop.from.kind === "client" && hop.to.kind !== "cdn",
+  ).length;
+  const internetMs = plan.task.hasTrustedClients ? 0 : INTERNET_MS * trips;
+  return {
+    ms: Math.round(internetMs + total(critical)),
+    waits: critical.toSorted((a, b) => b.ms - a.ms),
+  };
+}
+
+function hopMs(plan: Plan, hop: Hop, use: number, conditions: Conditions): number {
+  if (hop.verb === "work") return 1_000 * plan.value(plan.task.work[hop.name]?.takes ?? "0");
+  if (hop.verb === "call") return 1_000 * providerSeconds(plan, hop, conditions);
+  return hop.from === hop.to ? 0 : capacityOf(hop.to).latencyMs / (1 - Math.min(use, MAX_USE));
+}
+
+/** Of the branches of each `par` or `alt`, only the slowest. */
+function longestPath(waits: readonly Wait[], depth: number): Wait[] {
+  const blocks = new Map<number, Map<number, Wait[]>>();
+  const inTurn: Wait[] = [];
+  for (const wait of waits) {
+    const lane = wait.hop.lanes[depth];
+    if (lane === undefined) inTurn.push(wait);
+    else {
+      const branches = blocks.get(lane.block) ?? new Map<number, Wait[]>();
+      blocks.set(
+        lane.block,
+        branches.set(lane.branch, [...(branches.get(lane.branch) ?? []), wait]),
+      );
+    }
+  }
+  const slowest = [...blocks.values()].flatMap((branches) =>
+    [...branches.values()]
+      .map((it) => longestPath(it, depth + 1))
+      .reduce((a, b) => (total(b) > total(a) ? b : a)),
+  );
+  return [...inTurn, ...slowest];
+}
+
+function total(waits: readonly Wait[]): number {
+  return waits.reduce((sum, { ms }) => sum + ms, 0);
+}

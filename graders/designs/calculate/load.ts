@@ -1,0 +1,155 @@
+import { secondsOf } from "../definition/attributes.ts";
+import { CALLS_PER_REQUEST, CAPACITIES } from "../definition/capacities.ts";
+import { type Box, type Hop, ancestorsOf, capacityOf, isAwaited, stepOf } from "../graph/design.ts";
+import type { Plan, Route } from "./plan.ts";
+import { regionSpreadOf } from "./regions.ts";
+import { spreadFor } from "./shard-key.ts";
+import { type Conditions, requestRate, trafficOf } from "./traffic.ts";
+
+/** What a box is asked for, each second, in its busiest region. */
+export interface Load {
+  /** These spread over all shards. */
+  reads: number;
+  writes: number;
+  /** These reach the busiest shard however many there are: reads of all shards, and a hot shard's traffic. */
+  shardReads: number;
+  shardWrites: number;
+  bytes: number;
+  connections: number;
+  waitingCalls: number;
+  /** How many machines its heavy work keeps busy. */
+  workMachines: number;
+}
+
+export type Loads = ReadonlyMap<Box, Readonly<Load>>;
+
+export function noLoad(): Load {
+  return {
+    reads: 0,
+    writes: 0,
+    shardReads: 0,
+    shardWrites: 0,
+    bytes: 0,
+    connections: 0,
+    waitingCalls: 0,
+    workMachines: 0,
+  };
+}
+
+/** Takes the load that one step causes, or that a route causes apart from its steps. */
+type LoadSink = (route: Route, hop?: Hop) => (box: Box, what: keyof Load, amount: number) => void;
+
+export function loadsOf(plan: Plan, conditions: Conditions = {}): Loads {
+  const loads = new Map<Box, Load>(plan.design.boxes.map((box) => [box, noLoad()]));
+  pushLoad(plan, conditions, () => (box, what, amount) => {
+    const load = loads.get(box);
+    if (load !== undefined) load[what] += amount;
+  });
+  return loads;
+}
+
+/** Pushes the task's load along every path. */
+export function pushLoad(plan: Plan, conditions: Conditions, sink: LoadSink): void {
+  for (const route of plan.routes) {
+    const base = requestRate(plan, route, conditions);
+    const [first] = route.hops;
+    const regionsAt = (hop: Hop): { from: number; to: number } =>
+      regionSpreadOf(plan, hop, conditions.isRegionLost);
+    /** Over how many regions the calls spread that bring this route to a box. */
+    const regionsIn = (box: Box): number => {
+      const arrival =
+        plan.task.regions && route.hops.find(({ from, to }) => to === box || from === box);
+      return arrival === undefined ? 1 : regionsAt(arrival)[arrival.to === box ? "to" : "from"];
+    };
+    if (first !== undefined && capacityOf(first.from).role === "logic")
+      sink(route)(first.from, "reads", base / regionsIn(first.from));
+    const devices = (conditions.trafficTimes ?? 1) * plan.value(route.task?.devices?.count ?? "0");
+    for (const box of holdersOf(route.hops))
+      sink(route)(box, "connections", devices / regionsIn(box));
+    for (const [hop, { perSecond: total, isMiss }] of trafficOf(plan, route, conditions)) {
+      const { from, to, verb, name } = hop;
+      const add = sink(route, hop);
+      const regions = regionsAt(hop);
+      const isWrite = verb === "write" || verb === "send";
+      // Every region's copy gets every write, but a cache is filled only where it has missed.
+      const perSecond =
+        isWrite && !isMiss && capacityOf(to).role !== "logic" ? total : total / regions.to;
+      if (verb === "work")
+        add(to, "workMachines", perSecond / plan.value(plan.task.work[name]?.perMachine ?? "1"));
+      if (from === to) continue;
+      const { role } = capacityOf(from);
+      if (role === "logic" || role === "broker")
+        add(from, "reads", total / regions.from / (role === "logic" ? CALLS_PER_REQUEST : 1));
+      const { hotShare = 0, scatters = [] } = spreadFor(plan, to, name, route.request) ?? {};
+      // One call to a shard asks it for all keys of a request.
+      if (verb === "read" && scatters.includes(route.request ?? ""))
+        add(to, "shardReads", Math.min(base / regions.to, perSecond));
+      else {
+        add(to, isWrite ? "writes" : "reads", perSecond * (1 - hotShare));
+        add(to, isWrite ? "shardWrites" : "shardReads", perSecond * hotShare);
+      }
+      for (const box of carriersOf(plan, route, hop))
+        add(
+          box,
+          "bytes",
+          (box === to ? perSecond : total / regionsIn(box)) * plan.data(name).bytes,
+        );
+      if (verb !== "call") continue;
+      for (const box of waitersOf(hop))
+        add(box, "waitingCalls", (total / regionsIn(box)) * providerSeconds(plan, hop, conditions));
+    }
+  }
+}
+
+/** The boxes that a held connection passes through. A balancer never ends one. */
+export function holdersOf(hops: readonly Hop[]): Box[] {
+  let end = hops.findLast(({ verb }) => verb === "hold");
+  const childOf = (parent: Hop | undefined): Hop | undefined =>
+    hops.find((hop) => hop.parent === parent && hop.from !== hop.to);
+  while (end?.to.kind === "balancer" && childOf(end) !== undefined) end = childOf(end);
+  return end === undefined ? [] : [...new Set([end, ...ancestorsOf(end)].map(({ to }) => to))];
+}
+
+/** A timeout bounds the wait for a slow provider. */
+export function providerSeconds(
+  plan: Plan,
+  { attributes }: Hop,
+  { isProviderSlow }: Conditions,
+): number {
+  const { latency, slow } = plan.task.provider ?? {};
+  const usual = latency === undefined ? CAPACITIES.external.latencyMs / 1_000 : plan.value(latency);
+  if (isProviderSlow !== true || slow === undefined) return usual;
+  const timeout = secondsOf(attributes.timeout) ?? Infinity;
+  return Math.max(usual, Math.min(plan.value(slow), timeout));
+}
+
+/** The caller, and everybody who waits for it in turn. */
+function waitersOf(hop: Hop): Set<Box> {
+  const chain = [hop, ...ancestorsOf(hop)];
+  const handOff = chain.findIndex(({ isHandOff }, at) => at > 0 && isHandOff);
+  const waiting = isAwaited(hop) ? chain : chain.slice(0, Math.max(1, handOff));
+  return new Set(waiting.map(({ from }) => from));
+}
+
+/** Whether a read is of the file that the user has asked for. */
+export function isDownload(plan: Plan, route: Route, hop: Hop): boolean {
+  const isAsked = Object.hasOwn(route.way, stepOf(hop)) && route.task?.isInternal === false;
+  return hop.verb === "read" && isAsked && hop.isBeforeReply && plan.data(hop.name).isFile;
+}
+
+/** The store and its caller. A user's file also passes every box between them and the user, or the CDN. */
+function carriersOf(plan: Plan, route: Route, hop: Hop): Set<Box> {
+  if (hop.verb !== "read" && hop.verb !== "write") return new Set();
+  const { isFile, loss } = plan.data(hop.name);
+  const chain = [hop, ...ancestorsOf(hop)];
+  const isUpload =
+    hop.verb === "write" &&
+    isFile &&
+    loss === "never" &&
+    route.task?.isInternal === false &&
+    route.hops.find((it) => stepOf(it) === stepOf(hop)) === hop;
+  const cdn = chain.findIndex(({ from }) => from.kind === "cdn");
+  const isThrough = isUpload || isDownload(plan, route, hop);
+  const length = !isThrough ? 1 : cdn >= 0 && !isUpload ? cdn + 1 : chain.length;
+  return new Set([hop.to, ...chain.slice(0, length).map(({ from }) => from)]);
+}

@@ -1,0 +1,64 @@
+import { type Box, type Hop, ancestorsOf, capacityOf } from "../graph/design.ts";
+import type { Plan } from "./plan.ts";
+
+/*
+ * Users are spread evenly over a task's regions. A box in n regions runs in the first n, so the first
+ * has every box, and the users of the last are the farthest from them.
+ */
+
+/** How a step uses a store that has a copy in several regions. By default, it uses the nearest alone. */
+export interface Coordination {
+  /** Whose copy it goes to: that of the one leading region, or of the key's own. */
+  readonly leader: "single" | "home" | undefined;
+  /** Whether it waits for a majority of the regions. */
+  readonly isQuorum: boolean;
+}
+
+/** In how many regions a box runs. What others run is everywhere. */
+export function regionsOf({ task }: Plan, box: Box): number {
+  return isPlaced(box) ? (box.regions ?? 1) : (task.regions?.count ?? 1);
+}
+
+/** Whether the candidate chooses its regions. */
+export function isPlaced(box: Pick<Box, "kind">): boolean {
+  return box.kind !== "cdn" && capacityOf(box).role !== "outside";
+}
+
+export function coordinationOf({ to, attributes: { copy = "nearest" } }: Hop): Coordination {
+  if ((to.regions ?? 1) === 1 || capacityOf(to).isDurable !== true)
+    return { leader: undefined, isQuorum: false };
+  return {
+    leader: copy.startsWith("home") ? "home" : copy.startsWith("leader") ? "single" : undefined,
+    isQuorum: copy.endsWith("quorum"),
+  };
+}
+
+/** Over how many regions the calls of a hop spread: at its caller, and at its target. */
+export function regionSpreadOf(
+  plan: Plan,
+  hop: Hop,
+  isRegionLost = false,
+): { from: number; to: number } {
+  if (plan.task.regions === undefined) return { from: 1, to: 1 };
+  // A request stays in the region that it has been drawn into.
+  const from = Math.min(...[hop, ...ancestorsOf(hop)].map((it) => regionsOf(plan, it.from)));
+  const to = coordinationOf(hop).leader === "single" ? 1 : Math.min(from, regionsOf(plan, hop.to));
+  const left = (count: number): number => Math.max(1, count - Number(isRegionLost));
+  return { from: left(from), to: left(to) };
+}
+
+/** The round trips between regions that a hop takes for the farthest user. */
+export function regionTripsOf(plan: Plan, hop: Hop): number {
+  const { regions } = plan.task;
+  if (regions === undefined) return 0;
+  const { from, to } = regionSpreadOf(plan, hop);
+  const { leader, isQuorum } = coordinationOf(hop);
+  const isUsers = regions.userData.includes(hop.name) || !plan.data(hop.name).isListed;
+  const isAwayFromHome = leader === "home" && (from < regions.count || !isUsers);
+  return Number(to < from || isAwayFromHome) + Number(isQuorum);
+}
+
+/** Whether a hop cannot be taken once the first region is gone. Another copy takes over from a leader. */
+export function needsFirstRegion(plan: Plan, hop: Hop): boolean {
+  return regionsOf(plan, hop.to) < (coordinationOf(hop).isQuorum ? 3 : 2);
+}

@@ -1,0 +1,35 @@
+import type { Box } from "../graph/design.ts";
+import type { Plan } from "./plan.ts";
+
+/** What a box's shard key does to one kind of data. */
+export interface Spread {
+  readonly key: string;
+  readonly hotShare: number;
+  readonly scatters: readonly string[];
+}
+
+/** Undefined if the stated key says nothing about this data. */
+export function spreadOf(plan: Plan, box: Box, name: string): Spread | undefined {
+  const key = plan.design.partitions.get(box)?.byData.get(name);
+  if (key === undefined) return undefined;
+  // The only key that no task lists is time, which sends all that is new to the newest range.
+  const { hotShare = 1, scatters = [] } = plan.data(name).shardKeys[key] ?? {};
+  return { key, hotShare, scatters };
+}
+
+/** The kinds of data in a box for which a shard key must be stated. A cache spreads its keys by itself. */
+export function keyedData(plan: Plan, box: Box): string[] {
+  if (box.kind === "cache" || box.kind === "object" || box.kind === "cdn") return [];
+  return [...plan.heldBy(box).keys()].filter(
+    (name) => Object.keys(plan.data(name).shardKeys).length > 0,
+  );
+}
+
+/** How a hop's data is spread. A search index is split by document unless the key says otherwise. */
+export function spreadFor(plan: Plan, box: Box, name: string, request = ""): Spread | undefined {
+  if (box.kind === "object" || box.kind === "cdn") return undefined;
+  return (
+    spreadOf(plan, box, name) ??
+    (box.kind === "search" ? { key: "document", hotShare: 0, scatters: [request] } : undefined)
+  );
+}

@@ -1,0 +1,183 @@
+import { LOCAL_CACHE_BYTES } from "../definition/capacities.ts";
+import {
+  type Box,
+  type Hop,
+  capacityOf,
+  isCacheRead,
+  isDurableWrite,
+  isLocal,
+  stepOf,
+} from "../graph/design.ts";
+import { sum } from "../scoring/score.ts";
+import type { Plan, Route } from "./plan.ts";
+
+/** What is different from an ordinary peak. */
+export interface Conditions {
+  readonly isAverage?: boolean;
+  readonly emptyCache?: Box;
+  readonly isProviderSlow?: boolean;
+  readonly isRegionLost?: boolean;
+  /** A multiple of the users, and so of their requests and connections. */
+  readonly trafficTimes?: number;
+  /** A dead cache misses every time. Any other dead box passes nothing on. */
+  readonly deadBoxes?: ReadonlySet<Box>;
+}
+
+export interface HopTraffic {
+  /** Of the requests, those that take it. */
+  readonly share: number;
+  /** Whether it is taken only because a cache has missed. */
+  readonly isMiss: boolean;
+  readonly perSecond: number;
+}
+
+const RARE_SHARE = 0.01;
+/** For results that nothing keeps fresh: they must expire soon. */
+const UNREFRESHED_HIT_RATE = 0.5;
+const RECONNECT_SECONDS = 600;
+const JOB_PER_SECOND = 1;
+
+/** How often each hop of a route is taken. What follows a cache gets only its misses. */
+export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map<Hop, HopTraffic> {
+  const base = requestRate(plan, route, conditions);
+  const traffic = new Map<Hop, HopTraffic>();
+  /** What a hop lets through to the calls that its box makes. */
+  const passed = new Map<Hop | undefined, number>();
+  const pending = new Map<string, number>();
+  const missed = new Map<string, number>();
+  /** By shared cache and data. */
+  const missedAt = new Map<string, number>();
+  let lastCache: Box | undefined;
+  let lastMiss = { share: 1, isListed: false };
+  /** The miss that each `miss` block follows. */
+  const blockMisses = new Map<number | undefined, typeof lastMiss>();
+  let providerShare = 0;
+  for (const hop of route.hops) {
+    const { verb, name, branch } = hop;
+    const { isListed } = plan.data(name);
+    // Two shared caches in a row hold different things, unless the second is asked on a miss.
+    const isOtherCache =
+      hop.to.kind === "cache" && lastCache?.kind === "cache" && branch !== "miss";
+    if (isCacheRead(hop)) lastCache = hop.to;
+    const isFill = verb === "write" && (hop.to.kind === "cache" || isLocal(hop)) && !isChange(hop);
+    const afterCache =
+      verb === "read"
+        ? isOtherCache
+          ? undefined
+          : pending.get(name)
+        : isFill
+          ? missed.get(name)
+          : undefined;
+    for (const block of hop.missBlocks) blockMisses.set(block, blockMisses.get(block) ?? lastMiss);
+    const miss = blockMisses.get(hop.missBlocks.at(-1)) ?? lastMiss;
+    // A cache of the candidate's own data cannot stand in for the task's.
+    const onMiss =
+      branch === "miss" && (miss.isListed || !(isListed || verb === "work" || verb === "call"))
+        ? miss.share
+        : 1;
+    // A tier is filled on each of its own misses, also where the next tier has hit.
+    const ownMisses =
+      isFill && missed.has(name) ? missedAt.get(`${hop.to.name} ${name}`) : undefined;
+    const usual = Math.min(
+      // A CDN logs its hits too.
+      hop.outboxOf?.kind === "cdn" ? 1 : (passed.get(hop.parent) ?? 1),
+      ownMisses ?? Math.min(afterCache ?? 1, onMiss),
+    );
+    const share = branch === "rare" ? Math.min(usual, RARE_SHARE) : usual;
+    if (verb === "read") pending.delete(name);
+    if (isDurableWrite(hop)) missed.delete(name);
+    passed.set(hop, share);
+    if (plan.fallbackOf(hop) !== undefined) {
+      lastMiss = { share: share * (1 - hitRateOf(plan, hop, conditions)), isListed };
+      pending.set(name, lastMiss.share);
+      missed.set(name, lastMiss.share);
+      if (hop.to.kind === "cache" || plan.isTyped)
+        missedAt.set(`${hop.to.name} ${name}`, lastMiss.share);
+      passed.set(hop, lastMiss.share);
+    }
+    if (conditions.deadBoxes?.has(hop.to) === true && hop.to.kind !== "cache") passed.set(hop, 0);
+    if (verb === "call") providerShare = share;
+    const perSecond = Math.min(
+      isFill && share <= providerShare ? providerRate(plan) : Infinity,
+      batchRate(plan, hop),
+      share * (unlinkedRate(plan, route, hop, conditions) ?? base * plan.countOf(route, hop)),
+    );
+    traffic.set(hop, { share, isMiss: usual < 1, perSecond });
+  }
+  return traffic;
+}
+
+/** Whether a write to a cache does more than keep what was just read. */
+function isChange({ attributes: { guard, mode } }: Hop): boolean {
+  return guard !== undefined || mode === "add" || mode === "insert";
+}
+
+export function requestRate(
+  plan: Plan,
+  route: Pick<Route, "task" | "hops">,
+  { isAverage, trafficTimes = 1 }: Conditions,
+): number {
+  const { task, hops } = route;
+  if (task === undefined) return JOB_PER_SECOND;
+  if (task.devices !== undefined)
+    return (
+      (trafficTimes * plan.value(task.devices.count)) / (pollSeconds(hops) ?? RECONNECT_SECONDS)
+    );
+  return (
+    trafficTimes *
+    plan.value(task.rate ?? "0") *
+    (isAverage === true ? 1 : plan.value(task.peak ?? plan.task.peak))
+  );
+}
+
+/** How often a device asks. A heartbeat on a held connection is not a new request. */
+export function pollSeconds([first]: readonly Hop[]): number | undefined {
+  return first?.everySeconds;
+}
+
+/** The task's best hit rate, or less where the hot data does not fit. */
+function hitRateOf(plan: Plan, hop: Hop, { emptyCache, deadBoxes }: Conditions): number {
+  const { to } = hop;
+  const { hitRate, hotBytes, writtenBy } = plan.data(hop.name);
+  const isUnrefreshed =
+    plan.fallbackOf(hop) === "rebuild" && writtenBy.length > 0 && !plan.isFilled(hop);
+  const best = isUnrefreshed ? Math.min(hitRate, UNREFRESHED_HIT_RATE) : hitRate;
+  if (isLocal(hop)) return best * Math.min(1, LOCAL_CACHE_BYTES / hotBytes);
+  if (to === emptyCache || deadBoxes?.has(to) === true) return 0;
+  const room = (to.shards ?? Infinity) * (capacityOf(to).bytes ?? Infinity);
+  return best * Math.min(1, room / Math.max(1, sum([...plan.heldBy(to).values()])));
+}
+
+/** A cache cannot be filled faster than the provider answers. */
+function providerRate(plan: Plan): number {
+  const maxRate = plan.task.provider?.maxRate;
+  return maxRate === undefined ? Infinity : plan.value(maxRate);
+}
+
+/** A batch writes each row once, however often it has changed. */
+function batchRate(plan: Plan, { verb, name, everySeconds, parent }: Hop): number {
+  const { batchRows } = plan.data(name);
+  if (
+    verb !== "write" ||
+    everySeconds === undefined ||
+    batchRows === undefined ||
+    parent === undefined
+  )
+    return Infinity;
+  return plan.value(batchRows) / everySeconds;
+}
+
+/** A job that is all that keeps some data up to date has as much to write as the request that makes it. */
+function unlinkedRate(
+  plan: Plan,
+  route: Route,
+  hop: Hop,
+  conditions: Conditions,
+): number | undefined {
+  if (route.task !== undefined || hop.verb !== "write" || plan.writersOf(hop.to, hop.name).size > 1)
+    return undefined;
+  const maker = plan.route(plan.data(hop.name).writtenBy[0] ?? "");
+  if (maker === undefined) return undefined;
+  const count = maker.way[stepOf(hop)] ?? maker.task?.counts[stepOf(hop)] ?? "1";
+  return requestRate(plan, maker, conditions) * plan.value(count);
+}

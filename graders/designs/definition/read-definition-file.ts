@@ -1,0 +1,29 @@
+import { existsSync } from "node:fs";
+import { basename, join } from "node:path";
+import { readInput } from "../../files/read-input.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
+import { KataError } from "../../model/kata-error.ts";
+
+/**
+ * The text of a definition, or of a wrong worksheet that belongs to one.
+ * @throws KataError `definition-invalid`
+ */
+export function readDefinitionFile(file: string, slug: string = basename(file, ".json")): string {
+  try {
+    return readInput(file, MAX_BYTES.definition).toString();
+  } catch (error) {
+    const why = `${basename(file)} cannot be read: ${(error as Error).message}`;
+    throw new KataError("definition-invalid", { slug, why }, error);
+  }
+}
+
+/** The folder beside a definition, with its answer and its right and wrong designs. */
+export function folderOf(definitionFile: string): string {
+  return definitionFile.replace(/\.json$/, "");
+}
+
+/** The text of a definition's `answer.md`, or "" if it has none. */
+export function readAnswerFile(definitionFile: string): string {
+  const file = join(folderOf(definitionFile), "answer.md");
+  return existsSync(file) ? readDefinitionFile(file, basename(definitionFile, ".json")) : "";
+}

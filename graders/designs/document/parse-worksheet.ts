@@ -1,0 +1,82 @@
+import { formatLimit } from "../../model/input-limits.ts";
+import { otherFormat } from "./decode-worksheet.ts";
+import { type DesignParts, readDesignParts } from "./read-design-parts.ts";
+import { readFrontMatter } from "./read-front-matter.ts";
+import { type WorksheetRow, readRows } from "./read-rows.ts";
+import { type WorksheetSlot, readSlots } from "./read-slots.ts";
+import {
+  DIAGRAM_FORMAT,
+  type FrontMatter,
+  MAX_WORKSHEET_BYTES,
+  SLOT_IDS,
+  type SlotId,
+} from "./slots.ts";
+import { splitBlocks } from "./split-blocks.ts";
+import type { Report, WorksheetProblem } from "./worksheet-problem.ts";
+
+export interface Worksheet {
+  /** Undefined when the front matter cannot be read; `problems` says why. */
+  readonly front: FrontMatter | undefined;
+  readonly rows: ReadonlyMap<string, WorksheetRow>;
+  readonly slots: ReadonlyMap<SlotId, WorksheetSlot>;
+  /** Undefined for a sheet with one drawn diagram. */
+  readonly design?: DesignParts;
+  /** Sorted by line. Parsing never throws, so one broken slot leaves the others readable. */
+  readonly problems: readonly WorksheetProblem[];
+}
+
+/** Limits the output for a file that is not a worksheet at all. */
+const MAX_PROBLEMS = 200;
+/** Characters that word processors and web pages leave in pasted text. */
+const INVISIBLE = /[\uFEFF\u200B\u2060\u00AD]/g;
+const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
+
+/** Reads a worksheet, blank or filled, as it was rendered or as editors and formatters leave it. */
+export function parseWorksheet(text: string): Worksheet {
+  const problems: WorksheetProblem[] = [];
+  const report: Report = (line, message, severity = "error") => {
+    if (problems.length < MAX_PROBLEMS) problems.push({ line, severity, message });
+  };
+  const isTooLarge = new TextEncoder().encode(text).length > MAX_WORKSHEET_BYTES;
+  const tooLarge = `the file is larger than ${formatLimit(MAX_WORKSHEET_BYTES)}`;
+  const unreadable = otherFormat(text) ?? (isTooLarge ? tooLarge : undefined);
+  if (unreadable !== undefined) {
+    report(1, unreadable);
+    return { front: undefined, rows: new Map(), slots: new Map(), problems };
+  }
+  const lines = linesOf(text);
+  const { front, next } = readFrontMatter(lines, report);
+  const all = splitBlocks(lines, next, report);
+  const { design, rest } =
+    front !== undefined && front.format !== DIAGRAM_FORMAT
+      ? readDesignParts(all)
+      : { design: undefined, rest: all };
+  const rows = readRows(rest, report);
+  const wanted = design === undefined ? SLOT_IDS : (["dataModel", "api"] as const);
+  const slots = readSlots(rest, report);
+  for (const id of wanted) if (!slots.has(id)) report(lines.length, `the slot "${id}" is missing`);
+  for (const name of ["boxes", "requests"] as const)
+    if (design?.[name].length === 0)
+      report(lines.length, `no heading says "${name}", so none were read: restore it`, "warning");
+  problems.sort((a, b) => a.line - b.line);
+  return { front, rows, slots, problems, ...(design !== undefined && { design }) };
+}
+
+/** Reads an author's file, which has only some sections of a sheet. */
+export function parseDesignFile(text: string): Worksheet {
+  const { design, rest } = readDesignParts(splitBlocks(linesOf(text), 0, () => {}));
+  return {
+    front: undefined,
+    rows: new Map(),
+    slots: readSlots(rest, () => {}),
+    design,
+    problems: [],
+  };
+}
+
+function linesOf(text: string): string[] {
+  return text
+    .replace(INVISIBLE, "")
+    .replace(ODD_SPACE, " ")
+    .split(/\r\n|\r|\n/);
+}

@@ -1,0 +1,116 @@
+import type { Box, DesignNote } from "../graph/design.ts";
+import { BoxFinder } from "../read/box-finder.ts";
+import { type Notes, type TableLine, readBoxes, readTableLines } from "../read/read-boxes.ts";
+import { type Message, readSequences } from "../read/read-sequence.ts";
+import { parseDesignFile } from "../document/parse-worksheet.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { type Block, textOf } from "../document/split-blocks.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
+import { type Fence, blocksOf } from "./edit-lines.ts";
+
+/** A message between boxes. `from` and `to` are their names, or what is written if no box fits. */
+export interface Step extends Message {
+  /** How the diagram writes the two. */
+  readonly ids: readonly [string, string];
+  /** Of the messages in its line. */
+  readonly nth: number;
+  readonly isReply: boolean;
+}
+
+/** A request or a background job. */
+export interface Diagram {
+  /** The first word of a request's heading, or `job 1`. */
+  readonly id: string;
+  readonly isJob: boolean;
+  /** Its first line, and the first that is no longer part of it. */
+  readonly line: number;
+  readonly endLine: number;
+  /** What the sheet says above it. */
+  readonly prose: string;
+  readonly fences: readonly Fence[];
+  readonly steps: readonly Step[];
+}
+
+/** What the board shows of a sheet, as the grader reads it. */
+export interface Board {
+  readonly boxes: readonly Box[];
+  readonly table: readonly TableLine[];
+  readonly diagrams: readonly Diagram[];
+  readonly problems: readonly DesignNote[];
+}
+
+export function readBoard(text: string): Board {
+  const { design = NO_DESIGN } = parseDesignFile(text);
+  const notes: Notes = { problems: [], remarks: [] };
+  const finder = new BoxFinder(readBoxes(design.boxes, notes), notes);
+  const blocks = blocksOf(text);
+  const below = (line: number, next: RegExp): { own: Block[]; endLine: number } => {
+    const later = blocks.filter((block) => block.line > line);
+    const endLine = later.find((block) => next.test(textOf(block)))?.line ?? Infinity;
+    return { own: later.filter((block) => block.line < endLine), endLine };
+  };
+  const requests = design.requests
+    .filter(({ name }) => name !== "")
+    .map(({ name, line, lines }): Diagram => {
+      const { own, endLine } = below(line, /^###?\s/);
+      const above = own.slice(0, Math.max(0, own.findIndex(isFence)));
+      const prose = above.map(textOf).join("\n").trim();
+      const steps = stepsOf(lines, finder, notes);
+      return { id: name, isJob: false, line, endLine, prose, fences: fencesOf(own), steps };
+    });
+  const heading = blocks.find((block) => /^##\s+background jobs\s*$/i.test(textOf(block)));
+  const section = below(heading?.line ?? Infinity, /^##\s/);
+  const fences = fencesOf(section.own);
+  const jobSteps = stepsOf(design.jobs, finder, notes);
+  const jobs = (fences.length === 0 && jobSteps.length > 0 ? [undefined] : fences).map(
+    (fence, at): Diagram => {
+      const line = (at === 0 ? heading?.line : fence?.line) ?? 1;
+      const endLine = fences[at + 1]?.line ?? section.endLine;
+      const steps = jobSteps.filter((step) => step.line >= line && step.line < endLine);
+      const own = fence === undefined ? [] : [fence];
+      return { id: `job ${at + 1}`, isJob: true, line, endLine, prose: "", fences: own, steps };
+    },
+  );
+  return {
+    boxes: finder.boxes,
+    table: readTableLines(design.boxes),
+    diagrams: [...requests, ...jobs],
+    problems: notes.problems,
+  };
+}
+
+export function findBox({ boxes }: Board, name: string | undefined): Box | undefined {
+  return boxes.find((box) => box.name === name);
+}
+
+export function diagramAt({ diagrams }: Board, line: number): Diagram | undefined {
+  return diagrams.find((it) => line >= it.line && line < it.endLine);
+}
+
+function stepsOf(lines: readonly NumberedLine[], finder: BoxFinder, notes: Notes): Step[] {
+  return readSequences(lines, notes).flatMap(({ participants, messages }) =>
+    messages.map((message, at): Step => {
+      const nameOf = (id: string): string => {
+        const { label = id, isActor = false } = participants.get(id) ?? {};
+        return finder.find(id, label, isActor, message.line)?.name ?? label;
+      };
+      const earlier = messages.slice(0, at);
+      return {
+        ...message,
+        from: nameOf(message.from),
+        to: nameOf(message.to),
+        ids: [message.from, message.to],
+        nth: earlier.filter(({ line }) => line === message.line).length,
+        isReply: message.arrow === "dotted" && earlier.some(({ from }) => from === message.to),
+      };
+    }),
+  );
+}
+
+function isFence({ kind }: Block): boolean {
+  return kind === "fence";
+}
+
+function fencesOf(blocks: readonly Block[]): Fence[] {
+  return blocks.filter(isFence).map(({ line, lines }) => ({ line, length: lines.length }));
+}

@@ -1,0 +1,114 @@
+import { TIME_NAMES, evaluateFormula } from "../../quantity/evaluate-formula.ts";
+import { FormulaError } from "../../quantity/formula-error.ts";
+import type { Formula, FormulaNode } from "../../quantity/parse-formula.ts";
+import type { Quantity } from "../../quantity/dimension.ts";
+
+/** How close a ratio must come to a known slip. */
+const TOLERANCE = 1.06;
+const DAY_SECONDS = 86_400;
+const YEAR_SECONDS = 31_536_000;
+
+/** Ratios that point to a specific mistake. */
+const KNOWN_SLIPS: readonly (readonly [ratio: number, what: string])[] = [
+  [8, "bits and bytes mixed up"],
+  [10, "a decimal place"],
+  [1e3, "one prefix step (K/M/G) off"],
+  [1e6, "two prefix steps (K/M/G) off"],
+  [1e9, "three prefix steps (K/M/G) off"],
+  [DAY_SECONDS, "per second and per day mixed up (x 86 400)"],
+  [3600, "hours and seconds mixed up (x 3600)"],
+  [60, "minutes and seconds mixed up (x 60)"],
+  [24, "hours and days mixed up (x 24)"],
+  [365, "days and years mixed up (x 365)"],
+  [30, "days and months mixed up (x 30)"],
+  [12, "months and years mixed up (x 12)"],
+];
+
+type Scope = (name: string) => Quantity | undefined;
+
+export interface Slip {
+  readonly text: string;
+  /** The name of the factor that was left out. */
+  readonly factor?: string;
+}
+
+/**
+ * What most likely went wrong: a factor of the formula left out, or one of the usual ratios.
+ *
+ * @param describe a name with its value, for the message
+ */
+export function diagnoseSlip(
+  value: number,
+  expected: number,
+  {
+    formula,
+    scope,
+    describe,
+  }: { formula: Formula; scope: Scope; describe: (name: string) => string },
+): Slip | undefined {
+  const factor = findMissingFactor(value, expected, formula, scope);
+  if (factor !== undefined) {
+    return { text: `the factor ${describe(factor)} seems to be missing`, factor };
+  }
+  const ratio = Math.max(value / expected, expected / value);
+  const known = KNOWN_SLIPS.find(([at]) => isClose(ratio, at));
+  return known === undefined ? undefined : { text: known[1] };
+}
+
+/** The name whose value, replaced by 1 (a time also by a day or a year), gives the answer. */
+function findMissingFactor(
+  value: number,
+  expected: number,
+  formula: Formula,
+  scope: Scope,
+): string | undefined {
+  if (formula.names.length < 2) return undefined;
+  return formula.names.find((name) => {
+    const units = scope(name)?.seconds === 1 ? [1, DAY_SECONDS, YEAR_SECONDS] : [1];
+    return units.some((unit) => {
+      const without = evaluateWithout(formula, scope, name, unit);
+      return without !== undefined && isClose(without, value) && !isClose(without, expected);
+    });
+  });
+}
+
+function evaluateWithout(
+  formula: Formula,
+  scope: Scope,
+  name: string,
+  unit: number,
+): number | undefined {
+  const isTime = TIME_NAMES.some((it) => it === name);
+  const changed = isTime ? { ...formula, root: replace(formula.root, name, unit) } : formula;
+  try {
+    return evaluateFormula(changed, (it) => {
+      const known = scope(it);
+      return it === name && known !== undefined ? { ...known, value: unit } : known;
+    }).value;
+  } catch (error) {
+    if (error instanceof FormulaError) return undefined;
+    throw error;
+  }
+}
+
+/** Time names such as `day` are constants, so they must be replaced in the formula itself. */
+function replace(node: FormulaNode, name: string, value: number): FormulaNode {
+  switch (node.type) {
+    case "number":
+      return node;
+    case "name":
+      return node.name === name ? { type: "number", value, text: String(value) } : node;
+    case "call":
+      return { ...node, args: node.args.map((arg) => replace(arg, name, value)) };
+    case "binary":
+      return {
+        ...node,
+        left: replace(node.left, name, value),
+        right: replace(node.right, name, value),
+      };
+  }
+}
+
+function isClose(a: number, b: number): boolean {
+  return a > 0 && b > 0 && Math.max(a / b, b / a) <= TOLERANCE;
+}

@@ -1,0 +1,155 @@
+import type { DesignTask } from "../definition/design-parts.ts";
+import type { System } from "../definition/system.ts";
+import type { DesignVerdict } from "../judge/design-verdict.ts";
+import { judgeDesign } from "../judge/judge-design.ts";
+import { subjectFor } from "../judge/subject-for.ts";
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import { isDrawn } from "../document/read-design-parts.ts";
+import type { Quantity } from "../quantity/dimension.ts";
+import { type Score, score, sum } from "../scoring/score.ts";
+import { type Expectation, claimedPoints, expectationsOf, withRulings } from "./expectations.ts";
+import { type Mark, type ScoredPart, pointsNeeded, toTenth } from "./mark.ts";
+import type { Ruling } from "./rulings.ts";
+import type { Judgment, ReadParts } from "./worksheet-report.ts";
+
+const POINTS = { estimates: 20, dataModel: 10, api: 10, diagram: 60 } as const;
+const READ_PARTS = ["estimates", "dataModel", "api"] as const;
+/** Tables with only the right names are not a data model. */
+const MAX_MISSING_COLUMNS = 0.5;
+
+/** Released fields of the report, which describe a drawn diagram. */
+const NO_DIAGRAM = {
+  points: { roles: 0, flows: 0, async: 0, forbidden: 0, singlePoints: 0 },
+  flows: [],
+  boxes: [],
+  missingRoles: [],
+  forbidden: [],
+  exempt: [],
+  unknown: [],
+};
+
+interface Request {
+  readonly system: System;
+  readonly task: DesignTask;
+  readonly assumptions: ReadonlyMap<string, Quantity>;
+  readonly threshold: number;
+  readonly rulings: readonly Ruling[];
+}
+
+/** Judges a sheet by what its design does. A pass needs every gate, and half of each other part. */
+export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request): Judgment {
+  const { system, task, assumptions, threshold, rulings } = request;
+  const subject = subjectFor(system, task, assumptions);
+  const design = judgeDesign(subject, sheet);
+  const parts = {
+    estimates: { ...read.estimates, ...rescaled(read.estimates, "estimates") },
+    dataModel: { ...read.dataModel, ...rescaled(read.dataModel, "dataModel") },
+    api: { ...read.api, ...rescaled(read.api, "api") },
+  };
+  const expectations = withRulings(
+    [...readExpectations(read), ...designExpectations(design, rulings)],
+    sheet,
+    rulings,
+  );
+  const hasColumns = hasEnoughColumns(system, read);
+  const mark = markOf(parts, design, hasColumns, threshold);
+  const claimed = (): Mark => {
+    const overruled = expectations.flatMap(({ id, ruling }) =>
+      id.startsWith("design.") && ruling !== undefined
+        ? [[id.slice("design.".length), ruling.ruling] as const]
+        : [],
+    );
+    const withClaims = (part: (typeof READ_PARTS)[number]): Score => {
+      const own = expectations.filter(({ id }) => id.startsWith(`${part}.`));
+      return score(parts[part].points + sum(own.map(claimedPoints)), parts[part].of);
+    };
+    const scores = {
+      estimates: withClaims("estimates"),
+      dataModel: withClaims("dataModel"),
+      api: withClaims("api"),
+    };
+    const isClaimed = scores.dataModel.points > parts.dataModel.points;
+    return markOf(
+      scores,
+      judgeDesign(subject, sheet, new Map(overruled)),
+      hasColumns || isClaimed,
+      threshold,
+    );
+  };
+  return {
+    ...parts,
+    diagram: {
+      ...score(POINTS.diagram * design.credit, POINTS.diagram),
+      line: sheet.design?.boxes[0]?.line ?? null,
+      isDrawn: sheet.design !== undefined && isDrawn(sheet.design),
+      verdict: NO_DIAGRAM,
+      unreadable: design.problems,
+    },
+    design,
+    hints: null,
+    mark,
+    expectations,
+    claimed: expectations.some(({ ruling }) => ruling !== undefined) ? claimed() : null,
+  };
+}
+
+function rescaled({ points, of }: Score, part: ScoredPart): Score {
+  return score((POINTS[part] * points) / of, POINTS[part]);
+}
+
+function readExpectations(read: ReadParts): Expectation[] {
+  return expectationsOf(read).map((it) => {
+    const part = READ_PARTS.find((name) => it.id.startsWith(`${name}.`)) ?? "estimates";
+    return { ...it, worth: (it.worth * POINTS[part]) / read[part].of };
+  });
+}
+
+/** A ruling may name a check that is reached only once an earlier gate has been accepted. */
+function designExpectations({ checks }: DesignVerdict, rulings: readonly Ruling[]): Expectation[] {
+  const weights = Math.max(1, sum(checks.map(({ weight }) => weight)));
+  const own = checks.map(({ id, label, weight, faults }) => ({
+    id: `design.${id}`,
+    label,
+    worth: (POINTS.diagram * weight) / weights,
+    credit: faults.length === 0 ? 1 : 0,
+  }));
+  const later = [...new Set(rulings.map(({ id }) => id))].filter(
+    (id) => id.startsWith("design.") && !own.some((it) => it.id === id),
+  );
+  return [...own, ...later.map((id) => ({ id, label: id, worth: 0, credit: 0 }))];
+}
+
+function hasEnoughColumns({ entities }: System, { dataModel }: ReadParts): boolean {
+  const wanted = entities
+    .filter(({ required }) => required)
+    .flatMap(({ columns }) => columns.filter(({ required }) => required));
+  const missing = dataModel.entities
+    .filter(({ required }) => required)
+    .flatMap(({ missingColumns }) => missingColumns);
+  return missing.length <= MAX_MISSING_COLUMNS * wanted.length;
+}
+
+export function holdsUp({ missedGates, credit }: DesignVerdict, threshold: number): boolean {
+  return missedGates.length === 0 && 100 * credit >= threshold;
+}
+
+/** A sheet that does not pass never has the points of one that does. */
+function markOf(
+  scores: Readonly<Record<(typeof READ_PARTS)[number], Score>>,
+  design: DesignVerdict,
+  hasColumns: boolean,
+  threshold: number,
+): Mark {
+  const of = sum(Object.values(POINTS));
+  const earned =
+    POINTS.diagram * design.credit + sum(READ_PARTS.map((part) => scores[part].points));
+  const needed = pointsNeeded(threshold, of);
+  const emptyParts = READ_PARTS.filter(
+    (part) =>
+      toTenth(scores[part].points) < scores[part].of / 2 || (part === "dataModel" && !hasColumns),
+  );
+  const reached =
+    threshold === 0 ||
+    (holdsUp(design, threshold) && emptyParts.length === 0 && toTenth(earned) >= needed);
+  return { ...score(reached ? earned : Math.min(earned, needed - 1), of), emptyParts, reached };
+}

@@ -1,0 +1,99 @@
+import type { ApiVerdict } from "../api/judge-api.ts";
+import type { DataModelVerdict } from "../data-model/judge-data-model.ts";
+import type { Overrides } from "../definition/assumption-values.ts";
+import type { DesignVerdict } from "../judge/design-verdict.ts";
+import type { DesignNote } from "../graph/design.ts";
+import type { SlotId } from "../document/slots.ts";
+import type { WorksheetProblem } from "../document/worksheet-problem.ts";
+import type { Remark } from "../scoring/remark.ts";
+import type { Score } from "../scoring/score.ts";
+import type { EstimateGrade } from "./estimates/grade-estimates.ts";
+import type { Expectation } from "./expectations.ts";
+import type { DiagramVerdict, Hit } from "./keyword-verdict.ts";
+import type { Mark, Part } from "./mark.ts";
+import type { AppliedRuling } from "./rulings.ts";
+
+export type { Score };
+
+/** A coverage hint, and who overruled it. */
+export interface RuledHit extends Hit {
+  readonly ruling?: AppliedRuling;
+}
+
+/** A graded worksheet: the `--json` output, and the input of the text report. */
+export interface WorksheetReport {
+  readonly schemaVersion: 1;
+  readonly system: string;
+  readonly title: string;
+  /** The version of the definition that it was graded against. */
+  readonly definitionVersion: number;
+  readonly overrides: Overrides;
+  /** Covers the system, version and overrides. Reports are comparable only if it is equal. */
+  readonly variantHash: string;
+  readonly parsed: {
+    readonly rows: { readonly filled: number; readonly asked: number };
+    readonly slots: { readonly filled: number; readonly asked: number };
+  };
+  /** As the verdict counts them: a design without a pass stays below the passing score. */
+  readonly total: Score;
+  readonly computed: Score;
+  readonly estimates: Score & { readonly rows: readonly EstimateGrade[] };
+  /** The optional estimates that are filled in, if the system has lead estimates. They earn nothing. */
+  readonly practice?: readonly EstimateGrade[];
+  readonly diagram: Score & {
+    readonly line: number | null;
+    readonly isDrawn: boolean;
+    readonly verdict: DiagramVerdict;
+    readonly unreadable: readonly DesignNote[];
+  };
+  /** Null for a sheet with one drawn diagram. Otherwise `diagram` has only its points. */
+  readonly design: DesignVerdict | null;
+  readonly matched: Score;
+  readonly api: Score & ApiVerdict;
+  readonly dataModel: Score & DataModelVerdict;
+  /** Whether the text of the report may show expected answers. */
+  readonly isRevealed: boolean;
+  readonly prose: readonly {
+    readonly part: SlotId;
+    readonly yours: string;
+    readonly ours: string;
+  }[];
+  /** Null with `--no-hints`, and for a sheet with a design. */
+  readonly hints:
+    | (Score & {
+        readonly requirements: Score & { readonly hits: readonly RuledHit[] };
+        readonly reasoning: Score & { readonly hits: readonly RuledHit[] };
+        /** Items that match nothing expected. */
+        readonly unrecognised: readonly {
+          readonly slot: SlotId;
+          readonly line: number;
+          readonly text: string;
+        }[];
+      })
+    | null;
+  readonly notJudged: readonly string[];
+  readonly problems: readonly WorksheetProblem[];
+  readonly remarks: readonly Remark[];
+  readonly nextKatas: readonly string[];
+  /** The percentage of the computed and matched points needed to pass. */
+  readonly threshold: number;
+  /** Parts with too little in them. Any one of these prevents a pass. */
+  readonly emptyParts: readonly Part[];
+  readonly reached: boolean;
+  readonly expectations: readonly Expectation[];
+  /**
+   * The result with rulings on expectations applied, or null if there are none. Informational only.
+   */
+  readonly claimed: Mark | null;
+}
+
+/** The parts that every sheet has, on the scale of their own readers. */
+export type ReadParts = Pick<WorksheetReport, "estimates" | "api" | "dataModel">;
+
+/** Those parts with the design or diagram, and the verdict. */
+export interface Judgment
+  extends
+    ReadParts,
+    Pick<WorksheetReport, "diagram" | "design" | "hints" | "expectations" | "claimed"> {
+  readonly mark: Mark;
+}

@@ -1,0 +1,151 @@
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { sum } from "../scoring/score.ts";
+import { type Calculation, calculate } from "../calculate/calculation.ts";
+import type { Latency } from "../calculate/latency.ts";
+import type { Plan, Route } from "../calculate/plan.ts";
+import { checkCost } from "../rules/capacity/check-cost.ts";
+import { checkHotKeys } from "../rules/capacity/check-hot-keys.ts";
+import { checkLatency, latenciesOf } from "../rules/capacity/check-latency.ts";
+import { checkLoad } from "../rules/capacity/check-load.ts";
+import { checkMachine } from "../rules/capacity/check-machine.ts";
+import { checkJobs, checkPaths } from "../rules/correctness/check-paths.ts";
+import { checkQuestions } from "../rules/correctness/check-questions.ts";
+import { checkRegionLag, checkRegionLoss } from "../rules/capacity/check-regions.ts";
+import { checkShardKeys, checkSizes } from "../rules/capacity/check-sizes.ts";
+import { type Check, distinct } from "../rules/check.ts";
+import type { DesignVerdict } from "./design-verdict.ts";
+import { figuresOf, identityOf, pathsOf } from "./figures.ts";
+import { calculateOurs } from "./our-design.ts";
+import { planFor } from "./plan-for.ts";
+import { ruleQuestions } from "./rule-questions.ts";
+import type { Subject } from "./subject.ts";
+
+/** What is left of a design's points if it misses a gate. With all other points, that is still no pass. */
+export const CREDIT_WITHOUT_GATES = 0.3;
+
+/** A person's decisions, by the ID of a check. */
+export type Overruled = ReadonlyMap<string, "accept" | "reject">;
+
+/** Computes what a sheet's design does under its task's load and events. Pure. */
+export function judgeDesign(
+  subject: Subject,
+  sheet: Worksheet,
+  overruled: Overruled = new Map(),
+): DesignVerdict {
+  const { format } = subject;
+  const plan = planFor(subject, sheet);
+  const { problems, remarks, proposals } = plan.design;
+  const ruled = (checks: readonly Check[]): Check[] =>
+    checks.map((check) => withRuling(check, overruled));
+  const paths = problems.length > 0 ? [] : [...checkPaths(plan), ...checkJobs(plan)];
+  const hasUnconfirmed = proposals.some(({ kind }) => kind === "proposal");
+  const isComputed =
+    problems.length === 0 && missedGatesOf(ruled(paths)).length === 0 && !hasUnconfirmed;
+  const calculation = calculate(plan);
+  const latencies = latenciesOf(calculation);
+  const withPromises = (check: Check): Check => {
+    const route = plan.routes.find(({ request }) => `request.${request}` === check.id);
+    return route === undefined
+      ? check
+      : {
+          ...check,
+          faults: [...check.faults, ...distinct(format.checkPromises(plan, route, isComputed))],
+        };
+  };
+  const whilePartial = (check: Check): Check => {
+    if (hasUnconfirmed) return asQuestion(check);
+    return plan.isTyped && check.faults.length === 0 ? withPromises(check) : check;
+  };
+  const checks = ruled([
+    ...checkExact(plan),
+    ...(isComputed
+      ? [
+          ...paths.map(withPromises),
+          ...eventChecks(calculation, latencies),
+          ...format.checkRules(plan),
+          checkCost(calculation, calculateOurs(subject).costs),
+          ...checkQuestions(plan, format),
+        ]
+      : [...paths.map(whilePartial), ...(plan.isTyped ? earlyRules(format.checkRules(plan)) : [])]),
+  ]);
+  const traced = plan.routes.filter(
+    ({ task, hops }) => task !== undefined && hops.length > 0,
+  ).length;
+  const { boxes, ...totals } = figuresOf(calculation);
+  return {
+    problems,
+    remarks,
+    isComputed,
+    hasLoad: traced > 0,
+    requests: {
+      traced,
+      asked: Object.keys(plan.task.requests).length - plan.sketched.length,
+      sketched: plan.sketched,
+    },
+    checks,
+    questions: [...proposals, ...ruleQuestions(checks, sheet.design ?? NO_DESIGN)],
+    missedGates: problems.length > 0 ? ["reading"] : missedGatesOf(checks),
+    paths: pathsOf(plan, latencies),
+    boxes: traced > 0 ? boxes : plan.design.boxes.map(identityOf),
+    ...(isComputed && totals),
+    credit: isComputed ? creditOf(checks) : partialCreditOf(ruled(paths)),
+  };
+}
+
+function creditOf(checks: readonly Check[]): number {
+  const earned =
+    sum(checks.map(({ weight, faults }) => (faults.length === 0 ? weight : 0))) /
+    sum(checks.map(({ weight }) => weight));
+  return missedGatesOf(checks).length === 0 ? earned : (CREDIT_WITHOUT_GATES * (1 + earned)) / 2;
+}
+
+function partialCreditOf(paths: readonly Check[]): number {
+  const working = paths.filter(({ faults }) => faults.length === 0).length;
+  return (CREDIT_WITHOUT_GATES * working) / (2 * Math.max(1, paths.length));
+}
+
+function checkExact({ design }: Plan): Check[] {
+  const faults = design.proposals.map(({ ask, lines: [line] }) => ({
+    text: ask,
+    isGate: true,
+    isQuestion: true,
+    line,
+  }));
+  return faults.length === 0 ? [] : [{ id: "exact", label: "Lines to confirm", weight: 0, faults }];
+}
+
+/** A step that is not confirmed yet may be just what another request lacks. */
+function asQuestion(check: Check): Check {
+  return { ...check, faults: check.faults.map((fault) => ({ ...fault, isQuestion: true })) };
+}
+
+/** Races and retries show within one request. Crashes wait, because their repair job may not be drawn yet. */
+function earlyRules(checks: readonly Check[]): Check[] {
+  return checks.filter(({ id, faults }) => id !== "crash" && faults.length > 0);
+}
+
+function eventChecks(calculation: Calculation, latencies: ReadonlyMap<Route, Latency>): Check[] {
+  const { plan } = calculation;
+  return [
+    checkSizes(calculation),
+    ...checkLoad(calculation),
+    checkLatency(plan, latencies),
+    checkMachine(calculation),
+    ...checkRegionLoss(calculation),
+    ...checkRegionLag(plan),
+    ...checkShardKeys(calculation),
+    ...checkHotKeys(calculation),
+  ];
+}
+
+function withRuling(check: Check, overruled: Overruled): Check {
+  const ruling = overruled.get(check.id);
+  if (ruling === undefined) return check;
+  const rejection = { text: "rejected by a ruling", isGate: check.weight === 0, line: undefined };
+  return { ...check, faults: ruling === "accept" ? [] : [...check.faults, rejection] };
+}
+
+function missedGatesOf(checks: readonly Check[]): string[] {
+  return checks.filter(({ faults }) => faults.some(({ isGate }) => isGate)).map(({ id }) => id);
+}

@@ -1,0 +1,16 @@
+import type { DesignTask } from "../definition/design-parts.ts";
+import { parseDesignFile } from "../document/parse-worksheet.ts";
+import { type Calculation, calculate } from "../calculate/calculation.ts";
+import { Plan } from "../calculate/plan.ts";
+import type { Design } from "../graph/design.ts";
+import type { Subject } from "./subject.ts";
+
+const read = new WeakMap<DesignTask, Design>();
+
+/** The design of the answer sheet. Its file states few sizes, so that it fits any assumptions. */
+export function calculateOurs(subject: Subject): Calculation {
+  const { task, amounts } = subject;
+  const design = read.get(task) ?? subject.format.read(subject, parseDesignFile(task.answer));
+  read.set(task, design);
+  return calculate(new Plan(task, design, amounts));
+}

@@ -1,0 +1,58 @@
+import { type DesignParts, designLines } from "../document/read-design-parts.ts";
+import type { Check } from "../rules/check.ts";
+import type { OpenQuestion } from "../graph/open-question.ts";
+import { withAttribute } from "../read/message.ts";
+
+/** The same step often has different values of these in different requests. */
+const BY_REQUEST = ["copy", "guard", "fail"];
+
+/** What the checks have asked, in the order of the sheet. The same step in several requests is asked once. */
+export function ruleQuestions(checks: readonly Check[], parts: DesignParts): OpenQuestion[] {
+  const source = new Map(designLines(parts).map(({ line, text }) => [line, text]));
+  const all = checks
+    .flatMap(({ faults }) => faults)
+    .flatMap(({ text, line = 0, asks }) => (asks === undefined ? [] : { text, line, ...asks }));
+  const asked = [
+    ...new Map(
+      all.toReversed().map((it) => [`${it.line} ${it.part} ${it.attribute}`, it]),
+    ).values(),
+  ].toSorted((a, b) => a.line - b.line);
+  const requestAt = (line: number): unknown =>
+    parts.requests.find(({ lines }) => lines.some((it) => it.line === line));
+  const keys = new Map(
+    asked.map((question) => {
+      const { text, line, choices, attribute } = question;
+      if (BY_REQUEST.includes(attribute)) return [question, `${text} ${line}`];
+      // Two such steps in one request are there to do different things, but its calls share a key.
+      const nth = asked.filter(
+        (it) => it.text === text && it.line < line && requestAt(it.line) === requestAt(line),
+      ).length;
+      return [
+        question,
+        [
+          text,
+          "query" in choices && requestAt(line) !== undefined ? "call" : nth,
+          Object.keys(choices),
+        ].join(),
+      ];
+    }),
+  );
+  return [...new Map(asked.map((it) => [keys.get(it), it]))].map(
+    ([key, { text, attribute, choices }]) => {
+      const places = asked.filter((it) => keys.get(it) === key);
+      return {
+        kind: "rule",
+        lines: places.map(({ line }) => line),
+        ask: text,
+        choices: Object.entries(choices).map(([value, meaning]) => ({
+          answer: `${attribute}=${value}`,
+          meaning,
+          edits: places.map(({ line, part }) => ({
+            line,
+            text: withAttribute(source.get(line) ?? "", part, attribute, value),
+          })),
+        })),
+      };
+    },
+  );
+}

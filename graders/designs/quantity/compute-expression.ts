@@ -1,0 +1,160 @@
+import { evaluateFormula } from "./evaluate-formula.ts";
+import { FormulaError } from "./formula-error.ts";
+import { parseFormula } from "./parse-formula.ts";
+import { DIMENSIONS, type Kind, type Quantity, dimensionText, sameDimension } from "./dimension.ts";
+import type { Expression } from "./read-expression.ts";
+import type { Term } from "./read-term.ts";
+import { UnreadableError } from "./unreadable-error.ts";
+
+/** What a row asks for. */
+export interface Asked {
+  readonly kind: Kind;
+  /** "Tweets per day" makes `1B/day` a billion, and "Peak …" picks the peak of two values. */
+  readonly label?: string;
+  /** Values of the names that a formula may use. */
+  readonly scope?: (name: string) => Quantity | undefined;
+}
+
+export interface Computed {
+  /** In base units. */
+  readonly value: number;
+  /** What was assumed where the user omitted a unit. */
+  readonly guesses: readonly string[];
+  /** A unit error in an answer that can still be read. */
+  readonly slip?: string;
+}
+
+const MAX_AMBIGUOUS_TERMS = 6;
+
+/**
+ * Evaluates an expression in the requested unit. Each lone `B` is a byte or a billion, whichever
+ * leaves the fewest units to guess. The choice depends on dimensions, never on values.
+ * @throws UnreadableError
+ */
+export function computeExpression(expression: Expression, asked: Asked): Computed {
+  const ambiguous = terms(expression).filter(({ bytesOrBillion }) => bytesOrBillion !== undefined);
+  const choices = 2 ** Math.min(ambiguous.length, MAX_AMBIGUOUS_TERMS);
+  const readings: Computed[] = [];
+  let failure: unknown;
+  for (let choice = 0; choice < choices; choice += 1) {
+    const areBytes = ambiguous.toReversed().filter((_, bit) => (choice >> bit) % 2 === 1);
+    const resolved = expression.map((part) =>
+      typeof part === "string" ? part : disambiguate(part, areBytes.includes(part)),
+    );
+    try {
+      readings.push(fit(resolved, asked));
+    } catch (error) {
+      if (!(error instanceof UnreadableError)) throw error;
+      failure ??= error;
+    }
+  }
+  const [best] = readings.toSorted((a, b) => a.guesses.length - b.guesses.length);
+  if (best === undefined) throw failure;
+  return best;
+}
+
+function disambiguate(term: Term, isData: boolean): Term {
+  const { bytesOrBillion, scale } = term;
+  if (bytesOrBillion === undefined) return term;
+  return isData
+    ? { ...term, scale: scale * bytesOrBillion, bytes: 1 }
+    : { ...term, scale: scale * 1e9 };
+}
+
+const PERIOD = /\bper (hour|day|week|month|year)\b/i;
+const PERIOD_SECONDS = {
+  hour: 3600,
+  day: 86_400,
+  week: 604_800,
+  month: 2_592_000,
+  year: 31_536_000,
+};
+
+function fit(expression: Expression, asked: Asked): Computed {
+  const wanted = DIMENSIONS[asked.kind];
+  // In `1B/day / 86400` the user converts by hand, and "/day" is only a label.
+  const result = evaluate(
+    expression,
+    asked,
+    asked.kind !== "duration" && convertsByHand(expression),
+  );
+  const guesses: string[] = [];
+  const refuse = (): UnreadableError =>
+    new UnreadableError(`expected ${dimensionText(wanted)}, got ${dimensionText(result)}`);
+  if (sameDimension(result, wanted)) return { value: result.value, guesses };
+  if (result.bytes === 0 && wanted.bytes === 1) guesses.push("read as bytes");
+  else if (result.bytes !== wanted.bytes) throw refuse();
+  if (result.seconds === wanted.seconds) return { value: result.value, guesses };
+  if (result.seconds === 0) {
+    const guess = wanted.seconds === 1 ? "read as seconds" : "read as per second";
+    return { value: result.value, guesses: [...guesses, guess] };
+  }
+  const period = PERIOD.exec(asked.label ?? "")?.[1]?.toLowerCase();
+  if (result.seconds === -1 && wanted.seconds === 0 && period !== undefined) {
+    return { value: result.value * PERIOD_SECONDS[period as keyof typeof PERIOD_SECONDS], guesses };
+  }
+  const loose = fitLoosely(expression, asked);
+  if (loose === undefined) throw refuse();
+  return { ...loose, guesses };
+}
+
+/** Units of time that do not cancel out, as in `5.1 TB/day * 365 * 10` or `3.5T / 1.2B years`. */
+function fitLoosely(expression: Expression, asked: Asked): Omit<Computed, "guesses"> | undefined {
+  const [first, ...others] = terms(expression);
+  const last = others.at(-1);
+  if (
+    first === undefined ||
+    expression.some((part) => typeof part === "string" && /\w/.test(part))
+  ) {
+    return undefined;
+  }
+  const { value } = evaluate(expression, asked, true);
+  if (asked.kind === "duration") {
+    return last?.seconds === 1 ? { value: value * last.timeScale } : undefined;
+  }
+  if (DIMENSIONS[asked.kind].seconds !== 0) return undefined;
+  if (last !== undefined) return expression.includes("/") ? undefined : { value };
+  if (first.seconds !== -1 || first.timeScale > 1 / PERIOD_SECONDS.day) return undefined;
+  return { value, slip: "this row asks for an amount, not for an amount per unit of time" };
+}
+
+const SECONDS_OF_A_PERIOD: ReadonlySet<number> = new Set([3600, 86_400, 2_592_000, 31_536_000]);
+
+function convertsByHand(expression: Expression): boolean {
+  const hasPeriod = terms(expression).some(
+    ({ seconds, timeScale }) => seconds < 0 || timeScale < 1,
+  );
+  return expression.some((part, at) => {
+    if (typeof part === "string" || part.bytes !== 0 || expression.length === 1) return false;
+    const amount = part.digits * part.scale;
+    const isRoundDay = amount === 1e5 && part.seconds >= 0 && expression[at - 1] === "/";
+    const isFactor = part.seconds >= 0 || expression[at - 1] === "/";
+    return hasPeriod && ((SECONDS_OF_A_PERIOD.has(amount) && isFactor) || isRoundDay);
+  });
+}
+
+/** @param ignoreTime whether to ignore units of time */
+function evaluate(expression: Expression, { scope }: Asked, ignoreTime: boolean): Quantity {
+  const values = new Map<string, Quantity>();
+  const text = expression.map((part) => {
+    if (typeof part === "string") return part;
+    const { digits, scale, timeScale, bytes, seconds } = part;
+    const name = `N${values.size}`;
+    const value = digits * scale * (ignoreTime ? 1 : timeScale);
+    values.set(name, { value, bytes, seconds: ignoreTime ? 0 : seconds });
+    return name;
+  });
+  try {
+    return evaluateFormula(
+      parseFormula(text.join(" ")),
+      (name) => values.get(name) ?? scope?.(name),
+    );
+  } catch (error) {
+    if (!(error instanceof FormulaError)) throw error;
+    throw new UnreadableError(error.message.replace(/"N\d+"/, "a number"));
+  }
+}
+
+function terms(expression: Expression): Term[] {
+  return expression.filter((part) => typeof part === "object");
+}

@@ -1,0 +1,110 @@
+import { memoized } from "../text/memoized.ts";
+import { distance } from "fastest-levenshtein";
+import { singular } from "../prose/words.ts";
+import { BOX_KINDS } from "../definition/capacities.ts";
+import type { Box } from "../graph/design.ts";
+import { guessKind, plainWords } from "./guess-kind.ts";
+import type { Notes, TableBox } from "./read-boxes.ts";
+
+const MAX_LISTED = 12;
+
+/** Finds the box that a diagram means. A name that is not in the table adds a box, if it tells its kind. */
+export class BoxFinder {
+  readonly boxes: Box[];
+  readonly #table: readonly TableBox[];
+  readonly #notes: Notes;
+  readonly #found = new Map<string, Box | undefined>();
+
+  constructor(table: readonly TableBox[], notes: Notes) {
+    this.boxes = [...table];
+    this.#table = table;
+    this.#notes = notes;
+    for (const box of table) {
+      if (!this.#found.has(keyOf(box.name))) this.#found.set(keyOf(box.name), box);
+      else notes.problems.push({ line: box.line, text: `${box.name} is in the table twice` });
+    }
+  }
+
+  /** Undefined after a problem, which is reported once for each name. */
+  find(id: string, label: string, isActor: boolean, line: number): Box | undefined {
+    const key = keyOf(label);
+    if (!this.#found.has(key)) {
+      const byId = this.#table.find(({ name }) => keyOf(name) === keyOf(id));
+      this.#found.set(key, byId ?? this.#search(label, isActor, line));
+    }
+    return this.#found.get(key);
+  }
+
+  #search(label: string, isActor: boolean, line: number): Box | undefined {
+    const kind = isActor ? "client" : guessKind(label);
+    // "User" is not short for "User service".
+    const candidates = this.#table.filter((box) => kind !== "client" || box.kind === "client");
+    const alike = similarBoxes(label, candidates);
+    const [only] = alike;
+    if (only !== undefined && alike.length === 1) {
+      if (keyOf(shortName(only.name)) !== keyOf(shortName(label)))
+        this.#notes.remarks.push({ line, text: `"${label}" was read as ${only.name}` });
+      return only;
+    }
+    if (only === undefined && kind !== undefined) {
+      const size = { shards: undefined, copies: undefined, shardKey: "" };
+      const box = { name: label, kind, line, isGuessed: true, ...size };
+      this.boxes.push(box);
+      return box;
+    }
+    const names = (only === undefined ? this.#table : alike)
+      .slice(0, MAX_LISTED)
+      .map((it) => it.name);
+    const add = `add it to the table with one of the kinds ${BOX_KINDS.join(", ")}`;
+    const text =
+      only === undefined
+        ? `"${label}" is not in the table of boxes; ${names.length === 0 ? "" : `use one of ${names.join(", ")}, or `}${add}`
+        : `"${label}" could be ${names.join(" or ")}; write the whole name`;
+    this.#notes.problems.push({ line, text });
+    return undefined;
+  }
+}
+
+/** By the first rule that fits any: without remarks, a part of its name, its product, initials, a typo. */
+function similarBoxes(label: string, boxes: readonly TableBox[]): TableBox[] {
+  const [key, words] = [keyOf(shortName(label)), wordsOf(shortName(label))];
+  const kind = guessKind(label);
+  const rules: ((box: TableBox) => boolean)[] = [
+    ({ name }) => keyOf(shortName(name)) === key,
+    ({ name }) => words.every((word) => wordsOf(name).includes(word)),
+    ({ name, product }) => words.every((word) => wordsOf(`${name} ${product}`).includes(word)),
+    (box) =>
+      box.kind === kind && wordsOf(shortName(box.name)).every((word) => words.includes(word)),
+    ({ name }) =>
+      key.length > 1 &&
+      wordsOf(shortName(name))
+        .map(([first]) => first)
+        .join("") === key,
+    (box) =>
+      (kind ?? box.kind) === box.kind &&
+      key.length > 5 &&
+      distance(keyOf(shortName(box.name)), key) <= 1,
+  ];
+  for (const rule of rules) {
+    const fitting = boxes.filter(rule);
+    if (fitting.length > 0) return fitting;
+  }
+  return [];
+}
+
+function shortName(name: string): string {
+  return name.replace(/\s*\(.*/, "") || name;
+}
+
+/** Without a final e, which the singular of "caches" has lost. */
+const wordsOf: (text: string) => readonly string[] = memoized((name) => {
+  return plainWords(name)
+    .replace(/\bsvc\b/g, "service")
+    .replace(/\bdatabase\b/g, "db")
+    .split(" ")
+    .map((word) => singular(word).replace(/e$/, ""));
+});
+
+function keyOf(name: string): string {
+  return wordsOf(name).join("") || name;
+}

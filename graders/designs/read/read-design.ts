@@ -1,0 +1,49 @@
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
+import type { Design } from "../graph/design.ts";
+import { Proposals } from "./propose/proposals.ts";
+import { proposeKinds } from "./propose/propose-kinds.ts";
+import type { Subject } from "../judge/subject.ts";
+import { joinJobs } from "./join-jobs.ts";
+import { readAnswers } from "./read-answers.ts";
+import type { Notes } from "./read-boxes.ts";
+import { readDrawing } from "./read-drawing.ts";
+import { readPartitioning } from "./read-partitions.ts";
+import { readPath } from "./read-path.ts";
+import { sheetKeys } from "./sheet-keys.ts";
+
+/** Reads a sheet with typed steps. What is not exact counts for nothing, and gets a proposal. */
+export function readDesign(subject: Subject, sheet: Worksheet): Design {
+  const { system, task } = subject;
+  const parts = sheet.design ?? NO_DESIGN;
+  const notes: Notes = { problems: [], remarks: [] };
+  const { boxes, diagrams } = readDrawing(parts, task, notes);
+  const drawn = [...parts.requests.flatMap(({ lines }) => lines), ...parts.jobs];
+  const proposals = new Proposals([...parts.boxes, ...drawn]);
+  for (const line of diagrams.length > 0 ? drawn : []) proposals.addEscapes(line);
+  proposeKinds(boxes, parts.boxes, proposals);
+  const jobCalls = diagrams.flatMap(({ request, calls }) => (request === undefined ? calls : []));
+  const traced = diagrams.map((diagram) =>
+    readPath(diagram, { subject, notes, proposals, jobCalls }),
+  );
+  const paths = joinJobs(traced, task.requests);
+  const hops = paths.flatMap((path) => path.hops);
+  const partitions = new Map(
+    boxes
+      .filter(({ shardKey }) => shardKey !== "")
+      .map((box) => {
+        const held = new Set(hops.filter(({ to }) => to === box).map(({ name }) => name));
+        return [box, readPartitioning(box, [...held], subject, proposals)];
+      }),
+  );
+  const answers = readAnswers(parts.questions, Object.keys(task.questions), notes.problems);
+  return {
+    boxes,
+    paths,
+    answers,
+    keys: sheetKeys(system, sheet),
+    partitions,
+    proposals: proposals.all,
+    ...notes,
+  };
+}

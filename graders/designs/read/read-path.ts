@@ -1,0 +1,179 @@
+import { MAX_COUNT } from "../../model/input-limits.ts";
+import { attributeProblem } from "../definition/attributes.ts";
+import type { DesignTask } from "../definition/design-parts.ts";
+import type { Request } from "../calculate/plan.ts";
+import { type Hop, type Path, capacityOf, isCacheRead } from "../graph/design.ts";
+import { guessLabel, guessStep, stepsBetween, workIn } from "./propose/guess-steps.ts";
+import type { Proposals } from "./propose/proposals.ts";
+import type { Subject } from "../judge/subject.ts";
+import { labelOf } from "./block-labels.ts";
+import { type ParsedMessage, parseMessage } from "./message.ts";
+import type { Notes } from "./read-boxes.ts";
+import type { Call, Drawing } from "./read-drawing.ts";
+import { StepTracer } from "./step-tracer.ts";
+import { type TypedStep, operationsAt, typedSteps } from "./typed-steps.ts";
+
+interface Context {
+  readonly subject: Subject;
+  readonly notes: Notes;
+  readonly proposals: Proposals;
+  /** A job may do a request's work. */
+  readonly jobCalls: readonly Call[];
+}
+
+/** The hops of one diagram, up to its first line that is not exact. */
+export function readPath(
+  { request, line, calls }: Drawing["diagrams"][number],
+  context: Context,
+): Path {
+  const { subject, notes, proposals } = context;
+  const { task } = subject;
+  if (calls.flatMap(({ text }) => parseMessage(text).parts).length > MAX_COUNT.diagramSteps) {
+    notes.problems.push({
+      line,
+      text: `a diagram has at most ${MAX_COUNT.diagramSteps} steps, and each \`+\` adds one`,
+    });
+    return { request, line, hops: [] };
+  }
+  const { ways = [], counts = {}, order = [] } = task.requests[request ?? ""] ?? {};
+  const wanted = [
+    ...[...ways, counts].flatMap((way) => Object.keys(way)),
+    ...order.map(({ first }) => first),
+  ];
+  const implied = impliedSteps(calls, ways, context);
+  const tracer = new StepTracer();
+  const open: number[] = [];
+  for (const [at, call] of calls.entries()) {
+    const message = parseMessage(call.text);
+    if (!checkAttributes(call.line, message, context)) open.push(call.line);
+    for (const frame of call.frames.filter((it) => labelOf(it) === undefined)) {
+      const before = tracer.hops.findLast((hop) => hop.line < frame.block);
+      // After a cache, any block may mean a miss, whatever its words.
+      const mayBeMiss = frame.keyword !== "loop" && before !== undefined && isCacheRead(before);
+      const guess = guessLabel(frame) ?? (mayBeMiss ? "" : undefined);
+      if (guess === undefined) continue;
+      proposals.addLabel(frame, guess);
+      open.push(frame.line);
+    }
+    let steps = typedSteps(call, message, task);
+    if (tracer.takeReply(call, steps)) {
+      noteReply(call, steps, tracer.hops, notes);
+      continue;
+    }
+    const isStray =
+      call.arrow === "dotted" &&
+      call.from !== call.to &&
+      call.to.kind !== "client" &&
+      !["store", "broker"].includes(capacityOf(call.from).role);
+    if (isStray) proposals.addArrow(call);
+    const isInMemory = mayMeanMemory(call, message, calls.slice(at + 1), task);
+    if (isInMemory) proposals.addMemory(call);
+    const guess =
+      steps === undefined ? guessStep(call, subject, tracer.hops, wanted) : implied.get(call);
+    if (guess !== undefined) {
+      proposals.addStep(call, [guess, ...stepsBetween(call, task)]);
+      // Tracing on by the guess lets one report show the later proposals too.
+      steps = typedSteps(call, parseMessage(`${guess} []`), task);
+    }
+    if (isStray || isInMemory || guess !== undefined) open.push(call.line);
+    tracer.add(call, steps ?? []);
+  }
+  const end = Math.min(...open);
+  // Only the first problem of a diagram counts, since the later ones may follow from it.
+  notes.problems.push(...tracer.problems.slice(0, 1).filter((it) => it.line < end));
+  const hops = tracer.hops.filter((hop) => hop.line < end);
+  return { request, line, hops, openLine: open.length > 0 ? end : undefined };
+}
+
+function checkAttributes(
+  line: number,
+  { parts, comment }: ParsedMessage,
+  { subject, notes }: Context,
+): boolean {
+  const problems = parts.flatMap(({ pairs = [] }) =>
+    pairs.flatMap(([name, value], at) =>
+      pairs.findIndex(([it]) => it === name) < at
+        ? `\`${name}\` is stated twice; keep one value`
+        : (attributeProblem(subject.task, name, value) ?? []),
+    ),
+  );
+  notes.problems.push(...problems.map((text) => ({ line, text })));
+  const [stray] = /\+ (?:read|write|delete) \w+|\[\w+=[^[\]]*\]/.exec(comment) ?? [];
+  if (stray !== undefined && !parts.some(({ words }) => `+ ${words}` === stray))
+    notes.remarks.push({
+      line,
+      text: `"${stray}" is part of the comment, so it does not count; move the comment to the end`,
+    });
+  return problems.length === 0;
+}
+
+/** A reply is no hop, so the lifetime that it states goes to the call that it answers. */
+function noteReply(
+  { line, to, arrow }: Call,
+  steps: readonly TypedStep[] | undefined,
+  hops: readonly Hop[],
+  { remarks }: Notes,
+): void {
+  const { ttl, browser = ttl } = steps?.[0]?.attributes ?? {};
+  const asked = hops.findLast(({ from }) => from === to);
+  if (to.kind === "client" && browser !== undefined)
+    Object.assign(asked?.attributes ?? {}, { browser });
+  if (arrow !== "dotted")
+    remarks.push({
+      line,
+      text: `${to.name} is waiting for an answer, so this was read as the reply, like \`-->>\``,
+    });
+}
+
+/** `API->>Geo service: read positions`, after which that service calls nobody. */
+function mayMeanMemory(
+  { from, to }: Call,
+  { parts }: ParsedMessage,
+  later: readonly Call[],
+  { data }: DesignTask,
+): boolean {
+  const isData = parts.some(({ words }) =>
+    Object.hasOwn(data, /^(?:read|write|delete) (\w+)$/.exec(words)?.[1] ?? ""),
+  );
+  const isServer = from !== to && from.kind !== "client" && capacityOf(to).role === "logic";
+  return isData && isServer && !later.some((it) => it.from === to && it.arrow !== "dotted");
+}
+
+/** Where a request cannot work without a `hold` or a `work`, the message in English that may stand for it. */
+function impliedSteps(
+  calls: readonly Call[],
+  ways: Request["ways"],
+  { jobCalls }: Context,
+): Map<Call, string> {
+  const said = [...calls, ...jobCalls].flatMap(({ text }) =>
+    parseMessage(text).parts.map(({ words }) => words),
+  );
+  const english = calls.filter(({ text, arrow }) => !text.includes("[]") && arrow !== "dotted");
+  const [missing = []] = ways
+    .map((way) =>
+      Object.keys(way).filter((step) => step.startsWith("work ") && !said.includes(step)),
+    )
+    .toSorted((a, b) => a.length - b.length);
+  const implied = new Map<Call, string>();
+  for (const step of missing) {
+    const told = english.filter(
+      (call) =>
+        operationsAt(call).includes("work") &&
+        workIn(call.text.replace(/\[.*/, ""), [step.slice("work ".length)]) !== undefined,
+    );
+    const call = told.find(({ from, to }) => from === to) ?? told.at(-1);
+    if (call !== undefined) implied.set(call, step);
+  }
+  const isPoll = calls[0]?.frames.some(({ keyword }) => keyword === "loop") === true;
+  const opening = english.find(
+    (call) => call.from.kind === "client" && operationsAt(call).includes("hold"),
+  );
+  if (
+    opening !== undefined &&
+    !isPoll &&
+    ways.some((way) => "hold" in way) &&
+    !said.some((words) => /^hold(?: connection)?$/.test(words))
+  )
+    implied.set(opening, "hold");
+  return implied;
+}

@@ -1,0 +1,37 @@
+import { type Calculation, usesOf } from "../calculate/calculation.ts";
+import { dollars } from "../calculate/cost.ts";
+import { isPlaced } from "../calculate/regions.ts";
+import { percent } from "../calculate/use.ts";
+import { capacityOf } from "../graph/design.ts";
+import { BOX_COLUMNS, REGIONAL_BOX_COLUMNS } from "../read/read-boxes.ts";
+import { tableRow } from "../document/slots.ts";
+
+/** The boxes that a design uses, as a candidate would state them, with kata's sizes where it has none. */
+export function boxTable(calculation: Calculation): string[] {
+  const { plan, loads, costs } = calculation;
+  const uses = new Map(usesOf(calculation, loads.peak).map((it) => [it.box, it]));
+  const used = new Set(
+    plan.routes.flatMap(({ hops }) => hops.flatMap(({ from, to }) => [from, to])),
+  );
+  const hasRegions = plan.task.regions !== undefined;
+  const head = [...(hasRegions ? REGIONAL_BOX_COLUMNS : BOX_COLUMNS), "at peak", "monthly cost"];
+  const rows = plan.design.boxes
+    .filter((box) => used.has(box))
+    .map((box) => {
+      const { size, use } = uses.get(box) ?? {};
+      const { machines = 0, data = 0 } = costs.get(box) ?? {};
+      const counts =
+        size === undefined
+          ? ["", "", ""]
+          : capacityOf(box).role === "store"
+            ? ["", size.shards, size.copies]
+            : [size.shards * size.copies, "", capacityOf(box).role === "broker" ? size.copies : ""];
+      const figures = [
+        use === undefined ? "" : percent(use.share),
+        machines + data === 0 ? "" : dollars(machines + data),
+      ];
+      const regions = hasRegions ? [isPlaced(box) ? String(box.regions ?? 1) : ""] : [];
+      return [box.name, box.kind, ...counts.map(String), box.shardKey, ...regions, ...figures];
+    });
+  return [head, head.map(() => "---"), ...rows].map(tableRow);
+}

@@ -1,0 +1,86 @@
+import type { Calculation } from "../../calculate/calculation.ts";
+import { type Cost, dollars, totalOf } from "../../calculate/cost.ts";
+import type { Plan } from "../../calculate/plan.ts";
+import { type Box, capacityOf } from "../../graph/design.ts";
+import type { Check, Fault } from "../check.ts";
+
+/**
+ * What a design may cost beyond ours: a multiple of what ours had a choice about, and a sum that keeps a
+ * small system from failing over a few spare machines.
+ */
+const ALLOWANCE = { points: { times: 0.5, dollars: 15_000 }, gate: { times: 2, dollars: 50_000 } };
+/** Any design pays for most of our disks and traffic. */
+const CHOSEN_DATA_SHARE = 0.25;
+
+const PARTS: readonly (readonly [name: string, of: (cost: Cost) => number])[] = [
+  ["machines", ({ machines }) => machines],
+  ["traffic to users", ({ traffic }) => traffic],
+  ["storage", ({ data, traffic }) => data - traffic],
+];
+
+type Costs = Calculation["costs"];
+
+/** @param ours the costs of our design under the same load */
+export function checkCost({ plan, costs }: Calculation, ours: Costs): Check {
+  const reference = totalOf(ours.values());
+  const whole = ({ machines, data }: Cost): number => machines + data;
+  const total = whole(totalOf(costs.values()));
+  const chosen = reference.machines + CHOSEN_DATA_SHARE * reference.data;
+  const isOver = ({ times, dollars: more }: (typeof ALLOWANCE)["gate"]): boolean =>
+    total > whole(reference) + times * chosen + more;
+  const excess = largestExcess(costs, ours);
+  const faults = idleStores(plan);
+  if (isOver(ALLOWANCE.points) && excess !== undefined) {
+    const { box, part, amount } = excess;
+    const times = Number((total / whole(reference)).toPrecision(2)).toLocaleString("en");
+    const text = `${dollars(total)} a month is ${times} times what it needs, mostly for ${part}: ${dollars(amount)} at ${box.name}`;
+    faults.unshift({ text, isGate: isOver(ALLOWANCE.gate), line: box.line, box: box.name });
+  }
+  return { id: "cost", label: "Cost", weight: 10, faults };
+}
+
+/** Finds the cost that most exceeds our design's, because the largest cost is often unavoidable. */
+function largestExcess(
+  costs: Costs,
+  ours: Costs,
+): { box: Box; part: string; amount: number } | undefined {
+  const ofKind = (all: Costs, { kind }: Box): Cost =>
+    totalOf([...all].filter(([box]) => box.kind === kind).map(([, cost]) => cost));
+  const [total, reference] = [totalOf(costs.values()), totalOf(ours.values())];
+  const more = (of: (cost: Cost) => number): number => of(total) - of(reference);
+  const [worst] = PARTS.toSorted(([, a], [, b]) => more(b) - more(a));
+  if (worst === undefined) return undefined;
+  const [part, of] = worst;
+  const items = [...costs].map(([box, cost]) => ({
+    box,
+    part,
+    amount: of(cost),
+    excess: of(ofKind(costs, box)) - of(ofKind(ours, box)),
+  }));
+  return items.toSorted((a, b) => b.excess - a.excess || b.amount - a.amount)[0];
+}
+
+/** Data that can be rebuilt is kept only to be read. */
+function idleStores(plan: Plan): Fault[] {
+  const hops = plan.routes.flatMap((route) => route.hops);
+  const read = new Map<string, Set<Box>>();
+  for (const { verb, name, to } of hops)
+    if (verb === "read") read.set(name, (read.get(name) ?? new Set()).add(to));
+  const idle = hops.find(
+    ({ verb, name, to }) =>
+      verb === "write" &&
+      capacityOf(to).role === "store" &&
+      plan.data(name).loss === "rebuilt" &&
+      read.get(name)?.has(to) === false,
+  );
+  return idle === undefined
+    ? []
+    : [
+        {
+          text: `nothing reads ${idle.name} in ${idle.to.name}`,
+          isGate: false,
+          line: idle.line,
+          box: idle.to.name,
+        },
+      ];
+}

@@ -1,0 +1,54 @@
+import type { DesignTask } from "../../definition/design-parts.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { regionSpreadOf } from "../../calculate/regions.ts";
+import { type Hop, capacityOf, isLocal, stepOf } from "../../graph/design.ts";
+import { type Check, type Fault, GATE_FACTOR } from "../check.ts";
+
+type HotKey = DesignTask["hotKeys"][number];
+
+const SALTS = 100;
+
+/** One key is read or written far more than any other. More shards do not help with that. */
+export function checkHotKeys(calculation: Calculation): Check[] {
+  const { hotKeys } = calculation.plan.task;
+  const faults = hotKeys.flatMap((hotKey) => faultsOf(calculation, hotKey));
+  return hotKeys.length === 0 ? [] : [{ id: "hotKey", label: "A hot key", weight: 10, faults }];
+}
+
+function faultsOf(
+  { plan, sizes }: Calculation,
+  { request, step, rate, isOrdered, isVital }: HotKey,
+): Fault[] {
+  const taken =
+    plan.route(request)?.hops.filter((hop) => stepOf(hop) === step && hop.branch !== "rare") ?? [];
+  // A hot key is always in the first cache, so nothing behind that sees its reads.
+  const reached = step.startsWith("read")
+    ? taken.slice(0, 1)
+    : taken.filter((hop) => !isBatched(hop));
+  return reached.flatMap((hop) => {
+    const { to, verb, name, attributes } = hop;
+    const perSecond = plan.value(rate) / (verb === "read" ? regionSpreadOf(plan, hop).to : 1);
+    const { keyReads, keyWrites, reads = Infinity, writes = Infinity } = capacityOf(to);
+    const plain =
+      verb === "read" ? (keyReads ?? reads * (sizes.get(to)?.copies ?? 1)) : (keyWrites ?? writes);
+    const room =
+      !isOrdered && attributes.route?.startsWith("salted") === true ? SALTS * plain : plain;
+    if (isLocal(hop) || perSecond <= room) return [];
+    const [asked, given] = [perSecond, room].map((it) => formatQuantity(it, "count"));
+    const fault = `one key of ${name} gets ${asked} ${verb}s a second, and ${to.name} gives one key ${given}`;
+    return [
+      {
+        text: fault,
+        isGate: isVital && perSecond > GATE_FACTOR * room,
+        line: hop.line,
+        box: to.name,
+      },
+    ];
+  });
+}
+
+/** Whether it, or a hop that leads to it, sums up many requests. A client's own timer does not. */
+export function isBatched(hop: Hop | undefined): boolean {
+  return hop?.parent !== undefined && (hop.everySeconds !== undefined || isBatched(hop.parent));
+}

@@ -1,0 +1,279 @@
+import { holdersOf } from "../../calculate/load.ts";
+import type { Plan, Request, Route } from "../../calculate/plan.ts";
+import { pollSeconds } from "../../calculate/traffic.ts";
+import {
+  type Box,
+  type Hop,
+  capacityOf,
+  isAwaited,
+  isCacheRead,
+  isLocal,
+  isParallel,
+  mayOvertake,
+  stepOf,
+} from "../../graph/design.ts";
+import { type Check, type Fault, distinct, gate, stepText } from "../check.ts";
+import { unlessMisread } from "./unless-misread.ts";
+
+/** Whether each request works at all. Of each, only the first fault is named, since it may cause the others. */
+export function checkPaths(plan: Plan): Check[] {
+  const entries = Object.entries(plan.task.requests);
+  const own = new Map(
+    entries.map(([id, request]) => [id, ownFault(plan, plan.route(id), request)]),
+  );
+  const isSound = (id: string): boolean => own.get(id) === undefined;
+  return entries
+    .filter(([id]) => !plan.sketched.includes(id))
+    .map(([id, { label }]) => {
+      const route = plan.route(id);
+      const fault = own.get(id) ?? (route && sharedFault(plan, route, isSound));
+      return { id: `request.${id}`, label, weight: 0, faults: fault === undefined ? [] : [fault] };
+    });
+}
+
+export function checkJobs(plan: Plan): Check[] {
+  const hops = plan.routes.filter(({ task }) => task === undefined).flatMap((route) => route.hops);
+  const faults = distinct(hops.flatMap((hop) => illegalHop(plan, hop) ?? []));
+  return hops.length === 0 ? [] : [{ id: "jobs", label: "Background jobs", weight: 0, faults }];
+}
+
+function ownFault(plan: Plan, route: Route | undefined, request: Request): Fault | undefined {
+  const [first] = route?.hops ?? [];
+  if (route?.openLine !== undefined)
+    return {
+      text: "it counts once its steps are confirmed",
+      isGate: true,
+      isQuestion: true,
+      line: route.openLine,
+    };
+  if (route === undefined || first === undefined)
+    return { text: "it has no steps yet", isGate: true, isQuestion: true, line: route?.line };
+  const { role } = capacityOf(first.from);
+  if (!request.isInternal && role !== "outside" && role !== "logic")
+    return gate(`it starts at ${first.from.name}; a request starts at its client`, first);
+  const illegal = route.hops.map((hop) => illegalHop(plan, hop)).find((it) => it !== undefined);
+  return (
+    illegal ??
+    missingStep(plan, route) ??
+    wrongOrder(plan, route, request) ??
+    wrongWait(route, request)
+  );
+}
+
+function illegalHop(plan: Plan, hop: Hop): Fault | undefined {
+  const { from, to, verb, name } = hop;
+  const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
+  const { needs } = plan.data(name);
+  const isInside = target === "broker" || (target === "store" && to.kind !== "object");
+  const isOutsider = caller === "outside" || caller === "proxy";
+  const isAllowed =
+    hop.outboxOf?.kind === "cdn" ||
+    (from.kind === "gateway" && (to.kind === "cache" || to.kind === "kv" || target === "broker")) ||
+    // Envoy and NGINX count in a cache, and poll for their settings.
+    ((from.kind === "gateway" || from.kind === "balancer") &&
+      (to.kind === "cache" || (verb === "read" && hop.everySeconds !== undefined))) ||
+    (from.kind === "client" && target === "broker" && plan.task.hasTrustedClients);
+  const workKind = verb === "work" ? plan.task.work[name]?.kind : undefined;
+  if (workKind !== undefined && workKind !== to.kind)
+    return gate(`the work \`${name}\` needs a box of the kind \`${workKind}\``, hop);
+  if (isInside && isOutsider && !isAllowed) {
+    const text = `${from.name} reaches into ${to.name}, with no service in between`;
+    if (from.kind !== "gateway") return gate(text, hop);
+    const ask = "Does it run your own code? Then give it the kind `service`";
+    return { ...gate(`${text}. ${ask}`, hop), isQuestion: true };
+  }
+  if (
+    verb === "read" &&
+    needs !== undefined &&
+    plan.fallbackOf(hop) === undefined &&
+    !isLocal(hop) &&
+    !needs.kinds.includes(to.kind)
+  )
+    return gate(`${to.name} cannot serve ${name}: ${needs.why}`, hop);
+  return undefined;
+}
+
+function missingStep(plan: Plan, { missingSteps: [step], hops, line }: Route): Fault | undefined {
+  if (step === undefined) return undefined;
+  const [verb, name] = step.split(" ");
+  const attempt = hops.find((hop) => stepOf(hop) === step);
+  if (attempt?.branch === "rare")
+    return gate(`it must ${stepText(step)}, but does so only after a failure`, attempt);
+  if (attempt?.verb === "write")
+    return unlessMisread(
+      plan,
+      gate(`it writes ${name} only to ${attempt.to.name}, which can lose them`, attempt),
+      hops.filter((hop) => hop.verb === "write" && hop.name === name),
+    );
+  if (attempt?.verb === "read")
+    return gate(
+      `it reads ${name} from ${attempt.to.name}, where \`${plan.data(attempt.name).writtenBy[0]}\` never puts them, and a miss reads them from no store`,
+      attempt,
+    );
+  const unlisted = hops.find(
+    (hop) => hop.verb === verb && hop.name !== "" && !plan.data(hop.name).isListed,
+  );
+  const advice: Readonly<Record<string, string>> = {
+    work: `; write \`work ${name}\` in a message to a ${plan.task.work[name ?? ""]?.kind ?? "worker or service"} box`,
+    hold: "; write `hold` on the client's call, or put a poll into `loop every 30 s`",
+    call: "; the provider is a box of the kind external",
+  };
+  const isData = verb === "read" || verb === "write";
+  const hint =
+    isData && unlisted !== undefined
+      ? `; "${unlisted.name}" in line ${unlisted.line} is none of the listed data`
+      : advice[verb ?? ""];
+  const fault = { text: `it does not ${stepText(step)}${hint ?? ""}`, isGate: true, line };
+  return isData
+    ? unlessMisread(
+        plan,
+        fault,
+        hops.filter((hop) => hop.verb === verb && (verb === "read" || hop.branch !== "miss")),
+      )
+    : fault;
+}
+
+function wrongOrder(plan: Plan, { hops }: Route, { order }: Request): Fault | undefined {
+  for (const { first, next, why } of order) {
+    const at = hops.findIndex((hop) => stepOf(hop) === next && hop.branch !== "rare");
+    const later = hops[at];
+    if (later === undefined) continue;
+    const isDone = (hop: Hop): boolean =>
+      stepOf(hop) === first &&
+      !isParallel(hop, later) &&
+      !(plan.isTyped && mayOvertake(later, hop)) &&
+      !hop.isHandOff &&
+      (hop.isBeforeReply || !later.isBeforeReply);
+    if (hops.some((hop) => stepOf(hop) === first) && !hops.slice(0, at).some(isDone))
+      return gate(
+        `it must ${stepText(first)} before it can ${stepText(next)}${hops.slice(0, at).some((hop) => stepOf(hop) === first) ? ", and nothing waits for that" : ""}: ${why}`,
+        later,
+      );
+  }
+  return undefined;
+}
+
+function wrongWait({ hops }: Route, { waitsFor, neverWaitsFor }: Request): Fault | undefined {
+  const awaited = hops.filter(isAwaited);
+  const needless = awaited.find(
+    (hop) => Object.hasOwn(neverWaitsFor, stepOf(hop)) && !isLocal(hop) && !isOptionalRead(hop),
+  );
+  if (needless !== undefined)
+    return gate(
+      `its caller waits for it to ${stepText(stepOf(needless))}: ${neverWaitsFor[stepOf(needless)]}. Hand that work off without waiting`,
+      needless,
+    );
+  const early = hops.find(
+    (hop) =>
+      Object.hasOwn(waitsFor, stepOf(hop)) && !awaited.some((it) => stepOf(it) === stepOf(hop)),
+  );
+  return (
+    early &&
+    gate(
+      `it answers without waiting to ${stepText(stepOf(early))}: ${waitsFor[stepOf(early)]}`,
+      early,
+    )
+  );
+}
+
+/** A request that goes on without it does not depend on it. */
+function isOptionalRead({ verb, attributes, parent }: Hop): boolean {
+  return verb === "read" && (attributes.fail ?? parent?.attributes.fail) === "skip";
+}
+
+/**
+ * Finds a fault that involves another request, such as reading data that nobody writes. The fault is
+ * not reported if that other request is itself broken.
+ */
+function sharedFault(
+  plan: Plan,
+  route: Route,
+  isSound: (request: string) => boolean,
+): Fault | undefined {
+  const reads = route.hops.filter(
+    ({ verb, name }) => verb === "read" && plan.data(name).writtenBy.every(isSound),
+  );
+  const [unfilled] = reads.flatMap((hop) => {
+    const fault = unfilledRead(plan, hop);
+    return fault === undefined ? [] : [unlessMisread(plan, fault, [hop])];
+  });
+  const { wokenBy } = route.task?.devices ?? {};
+  return (
+    unfilled ??
+    (wokenBy !== undefined && isSound(wokenBy) ? unwokenDevice(plan, route, wokenBy) : undefined)
+  );
+}
+
+function unfilledRead(plan: Plan, hop: Hop): Fault | undefined {
+  const { to, name } = hop;
+  const { isListed, loss, writtenBy } = plan.data(name);
+  if (!isListed || plan.fallbackOf(hop) !== undefined || isOptionalRead(hop)) return undefined;
+  const isWritten = plan.writersOf(to, name).size > 0;
+  if (
+    isLocal(hop)
+      ? isWritten || loads(plan, to, name)
+      : plan.isFilled(hop) && (to.kind !== "cache" || loss !== "never")
+  )
+    return undefined;
+  if (isCacheRead(hop) && (loss === "never" || isLocal(hop) || to.kind === "cdn"))
+    return gate(
+      `a miss of ${name} in ${to.name} has nowhere to go; add the read that follows it`,
+      hop,
+    );
+  if (writtenBy.length === 0) return undefined;
+  const advice =
+    capacityOf(to).isDurable === true &&
+    plan.design.boxes.some(
+      (box) => box !== to && box.kind === to.kind && plan.writersOf(box, name).size > 0,
+    )
+      ? "; if it is a replica, count it under the copies of its primary instead"
+      : "";
+  return gate(
+    `it reads ${name} from ${to.name}, where \`${writtenBy[0]}\` never puts them${advice}`,
+    hop,
+  );
+}
+
+/** Whether a server fetches this data from a store, or has it delivered, to keep it in memory. */
+function loads(plan: Plan, box: Box, name: string): boolean {
+  return plan.routes.some(({ hops }) =>
+    hops.some((hop, at) =>
+      hop.verb === "read"
+        ? hop.name === name && !isLocal(hop) && (hop.from === box || hop.parent?.from === box)
+        : hop.to === box &&
+          hop.from !== box &&
+          hops.slice(0, at).some((it) => it.name === name && !isLocal(it)),
+    ),
+  );
+}
+
+function unwokenDevice(plan: Plan, { hops }: Route, wokenBy: string): Fault | undefined {
+  const [first] = hops;
+  const [holder] = holdersOf(hops);
+  if (first === undefined) return undefined;
+  if (holder === undefined) {
+    const text =
+      "how often does a device ask? Put the request into `loop every 30 s`, or `hold` a connection";
+    return pollSeconds(hops) === undefined ? { ...gate(text, first), isQuestion: true } : undefined;
+  }
+  // The box behind a gateway knows its connections too.
+  const known = [
+    holder,
+    ...hops
+      .filter((hop) => hop.from === holder && capacityOf(hop.to).role === "logic")
+      .map(({ to }) => to),
+  ];
+  const isReached = plan
+    .route(wokenBy)
+    ?.hops.some(({ to, from, verb }) =>
+      capacityOf(to).role === "logic"
+        ? known.includes(to)
+        : verb === "push" && known.includes(from),
+    );
+  return isReached === true
+    ? undefined
+    : gate(
+        `\`${wokenBy}\` never reaches ${holder.name}, which holds the connections, so no device is told`,
+        first,
+      );
+}

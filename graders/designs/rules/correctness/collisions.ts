@@ -1,0 +1,33 @@
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { type Fault, ask, gate } from "../check.ts";
+import { isDurableWrite } from "../../graph/design.ts";
+
+const DISTINCT_IDS = ["counter", "uuid", "natural"];
+const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
+
+/** Two new rows may get the same ID. Then the store must refuse the second. */
+export function collisions(_: Plan, { task, hops }: Route): Fault[] {
+  const writes = hops.filter(
+    (hop) => hop.verb === "write" && hop.branch !== "rare" && isDurableWrite(hop),
+  );
+  return writes.flatMap((hop) => {
+    const { id, mode, guard = "" } = hop.attributes;
+    const creates =
+      task?.creates?.includes(hop.name) === true &&
+      hop === writes.find(({ name }) => name === hop.name);
+    if (id === undefined) return creates ? ask(hop, "id") : [];
+    if (DISTINCT_IDS.includes(id) || mode === "insert" || REFUSING_GUARDS.includes(guard))
+      return [];
+    if (mode === undefined)
+      return ask(
+        hop,
+        "mode",
+        "overwrite insert",
+        "What does the write itself do if that ID is taken?",
+      );
+    return gate(
+      `two new ${hop.name} can get the same ID, and the second then replaces the first`,
+      hop,
+    );
+  });
+}

@@ -1,0 +1,69 @@
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { type Fault, ask, askFor, gate, stepText } from "../check.ts";
+import { mayBeBefore } from "./shapes.ts";
+import {
+  type Hop,
+  consumerOf,
+  isDurableWrite,
+  isLocal,
+  isOneMessage,
+  stepOf,
+} from "../../graph/design.ts";
+
+/** A row that says "done" is never looked at again. */
+export function doneTooEarly(route: Route): Fault[] {
+  return Object.entries(route.task?.doneAfter ?? {}).flatMap(([name, step]) => {
+    const writes = route.hops.filter(
+      (hop) => stepOf(hop) === `write ${name}` && hop.branch !== "rare",
+    );
+    const early = writes.findLast((hop) => mayBeBefore(hop, [step], route));
+    const state = early?.attributes.state;
+    const isTogether = route.hops.some(
+      (it) => stepOf(it) === step && it.to === early?.to && it.attributes.commit === "together",
+    );
+    if (early === undefined || isTogether) return [];
+    if (state === undefined)
+      return writes.at(-1)?.attributes.state === "done" ? [] : ask(early, "state", "done pending");
+    const text = `\`${route.request}\` marks its ${name} as done too early: if it then fails to ${stepText(step)}, they stay done`;
+    return state === "done" ? gate(text, early) : [];
+  });
+}
+
+/** A record of duplicates that commits before the work makes a retry skip what a crash has left undone. */
+export function markedTooEarly(plan: Plan, route: Route): Fault[] {
+  const { request, hops } = route;
+  const guards = Object.values(plan.task.data).map(({ once }) => once?.guard);
+  const isMarker = (hop: Hop): boolean =>
+    hop.verb === "write" &&
+    !isLocal(hop) &&
+    (guards.includes(hop.name) || plan.data(hop.name).isMarker === true);
+  return hops
+    .filter(isMarker)
+    .slice(0, 1)
+    .flatMap((marker) => {
+      const isWork = (hop: Hop): boolean =>
+        !isMarker(hop) &&
+        hop.branch !== "rare" &&
+        (isDurableWrite(hop) || hop.verb === "call") &&
+        consumerOf(hop) === consumerOf(marker);
+      const work = hops.slice(hops.indexOf(marker)).find(isWork);
+      const { state } = marker.attributes;
+      const isTogether = hops.some((hop) => isWork(hop) && isOneMessage(hop, marker));
+      if (work === undefined || isTogether || state === "pending") return [];
+      const step = stepText(stepOf(work));
+      if (state !== undefined)
+        return gate(
+          `\`${request}\` writes ${marker.name} first, so after a crash the retry is dropped, and nothing will ${step}`,
+          marker,
+        );
+      return askFor(
+        marker,
+        "state",
+        `The server dies before it can ${step}. What does the retry do?`,
+        {
+          done: "It finds this record, and stops as a duplicate",
+          pending: "It goes on: the record was rolled back, or shows that the work is unfinished",
+        },
+      );
+    });
+}

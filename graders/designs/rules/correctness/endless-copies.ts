@@ -1,0 +1,119 @@
+import { secondsOf } from "../../definition/attributes.ts";
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { seconds } from "../capacity/check-latency.ts";
+import { type Fault, ask, gate } from "../check.ts";
+import { type Hop, consumerOf, isCacheRead, isLocal, stepOf } from "../../graph/design.ts";
+import { unlessExempt } from "./conditions.ts";
+import { timerSeconds } from "./late-steps.ts";
+import { cachesBefore } from "./miss-only-work.ts";
+import { approachOf, routeTo } from "./owners.ts";
+
+/** A cached copy of data that changes must expire soon, be renewed often, or be cleared by every change. */
+export function endlessCopies(plan: Plan, route: Route): Fault[] {
+  const all = plan.routes.flatMap(({ hops }) => hops);
+  const copies = route.hops
+    .filter(isCacheRead)
+    .flatMap((read) => [...contentsOf(plan, read, route)].map((data) => ({ read, data })));
+  const ofCaches = copies.flatMap(({ read, data }) => {
+    const { fresh } = plan.data(data);
+    const own = all.filter(({ to, name }) => to === read.to && name === read.name);
+    if (fresh === undefined || (data === read.name && own.find(isCacheRead) !== read)) return [];
+    const limit = plan.value(fresh.within);
+    const uncleared = unclearedBy(plan, read, data, limit);
+    const renewals = all
+      .filter((hop) => isRenewal(hop, read))
+      .map(timerSeconds)
+      .filter((it) => it > 0);
+    // Any fill can leave a copy behind, so the longest lifetime counts.
+    const [stated] = own
+      .filter(({ attributes }) => attributes.ttl !== undefined)
+      .toSorted((a, b) => lifetimeOf(b) - lifetimeOf(a));
+    const age = Math.min(lifetimeOf(stated), ...renewals);
+    const ttl = stated?.attributes.ttl;
+    if (
+      uncleared === undefined ||
+      age <= limit ||
+      (ttl === "immutable" && fresh.isVersioned === true)
+    )
+      return [];
+    const fill = route.hops.find((hop) => own.includes(hop) && hop.verb === "write");
+    const why =
+      ttl === "cleared"
+        ? ": no step clears every copy there"
+        : ttl === "immutable"
+          ? ": readers go on asking for the old key"
+          : "";
+    const text = `${read.to.name} serves ${data === read.name ? "" : `${read.name} made from `}old ${data} for ${lasting(age)} after ${uncleared}, but the limit is ${seconds(limit)}${why}`;
+    // An exemption excuses an old copy, but not one that is said to stay for good.
+    return unlessExempt(plan, ttl === "forever" && age === Infinity ? [] : fresh.unless, [
+      ttl === undefined && age === Infinity ? ask(fill ?? read, "ttl") : gate(text, read),
+    ]);
+  });
+  return [...ofCaches, ...staleClients(plan, route)];
+}
+
+/** A cached answer is as old as all that only its misses read. A cache that its writers keep current is no answer. */
+function contentsOf(plan: Plan, cache: Hop, { hops }: Route): Set<string> {
+  if (plan.fallbackOf(cache) === "rebuild" && plan.isFilled(cache)) return new Set([cache.name]);
+  const reads = hops.filter(({ verb }) => verb === "read");
+  const onHit = reads
+    .filter((hop) => !cachesBefore(plan, hop, hops).includes(cache))
+    .map(({ name }) => name);
+  return new Set([
+    cache.name,
+    ...reads.map(({ name }) => name).filter((name) => !onHit.includes(name)),
+  ]);
+}
+
+/** The change that leaves this copy as it is, if there is one. */
+function unclearedBy(plan: Plan, read: Hop, data: string, limit: number): string | undefined {
+  const after = plan.data(data).fresh?.after ?? [];
+  const isWrite = (hop: Hop): boolean =>
+    stepOf(hop) === `write ${read.name}` && hop.branch === "always";
+  const clears = ({ hops }: Route): boolean =>
+    hops.some(
+      (hop) =>
+        isWrite(hop) && hop.to === read.to && timerSeconds(hop) <= limit && reachesEveryCopy(hop),
+    );
+  if (plan.routes.some((route) => route.task === undefined && clears(route))) return undefined;
+  const routes = after.flatMap((id) => plan.route(id) ?? []);
+  const changers = routes.filter(({ hops }) =>
+    hops.some((hop) => isWrite(hop) || stepOf(hop) === `write ${data}`),
+  );
+  const isSketched = after.some((id) => plan.sketched.includes(id));
+  if ((changers.length > 0 || isSketched) && changers.every(clears)) return undefined;
+  const [changer] = [...changers, ...routes].filter((route) => !clears(route));
+  return changer === undefined ? "a change" : `\`${changer.request}\``;
+}
+
+/** A server that clears its own memory, or its region's cache, leaves the others as they are. */
+function reachesEveryCopy(hop: Hop): boolean {
+  if ((hop.to.regions ?? 1) > 1 && consumerOf(hop) === undefined && routeTo(hop) !== "all")
+    return false;
+  const isOwnRequest = approachOf(hop).at(-1)?.from.kind === "client" && hop.to.shardKey === "";
+  return !isLocal(hop) || (routeTo(hop) ?? (isOwnRequest ? "any" : "all")) !== "any";
+}
+
+function isRenewal(hop: Hop, { to, name, from }: Hop): boolean {
+  if (hop.name !== name || hop.branch !== "always") return false;
+  if (hop.verb === "write") return hop.to === to;
+  return from === to && !isLocal(hop) && (hop.from === to || hop.parent?.from === to);
+}
+
+function staleClients(plan: Plan, { task, hops }: Route): Fault[] {
+  const first = hops.find(({ from, to }) => from !== to);
+  if (task?.maxAge === undefined || first === undefined) return [];
+  const [age, limit] = [secondsOf(first.attributes.browser), plan.value(task.maxAge)];
+  // A request that caches nothing on its way is not asked.
+  if (age === undefined) return hops.some(isCacheRead) ? [ask(first, "browser")] : [];
+  const text = `a client keeps this answer for ${lasting(age)}, where no purge reaches it, but ${limit === 0 ? "it must ask every time" : `the limit is ${seconds(limit)}`}`;
+  return age > limit ? [gate(text, first)] : [];
+}
+
+function lifetimeOf(hop: Hop | undefined): number {
+  return secondsOf(hop?.attributes.ttl) ?? Infinity;
+}
+
+function lasting(age: number): string {
+  return age === Infinity ? "good" : seconds(age);
+}

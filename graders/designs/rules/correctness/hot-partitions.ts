@@ -1,0 +1,38 @@
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { requestRate } from "../../calculate/traffic.ts";
+import { isBatched } from "../capacity/check-hot-keys.ts";
+import { type Fault, GATE_FACTOR, gate } from "../check.ts";
+import { ancestorsOf, capacityOf } from "../../graph/design.ts";
+import { isSameKey } from "../../read/read-partitions.ts";
+
+/** One machine consumes a partition, so a queue's busiest key must fit one machine. */
+export function hotPartitions(plan: Plan, route: Route): Fault[] {
+  // Writes that need one order have no other choice.
+  if (plan.task.hotKeys.some(({ isOrdered }) => isOrdered)) return [];
+  const spreads = route.hops
+    .filter(({ verb }) => verb === "write")
+    .flatMap(({ name }) => Object.entries(plan.data(name).shardKeys));
+  const hotShareOf = (key: string): number =>
+    Math.max(
+      0,
+      ...spreads.filter(([it]) => isSameKey(it, key)).map(([, { hotShare }]) => hotShare),
+    );
+  return route.hops.flatMap((hop) => {
+    const { verb, from, to, parent } = hop;
+    // A later queue may carry sums.
+    const isFirst = ancestorsOf(hop).every((it) => it.from.kind !== "queue");
+    if (!isFirst || verb !== "deliver" || from.kind !== "queue" || isBatched(parent)) return [];
+    const stated = hop.attributes.route ?? parent?.attributes.route;
+    const keys =
+      stated === undefined
+        ? (plan.design.partitions.get(from)?.keys ?? [])
+        : [stated.replace("by:", "")];
+    const perSecond =
+      keys.length === 1 ? requestRate(plan, route, {}) * hotShareOf(keys[0] ?? "") : 0;
+    const { reads = Infinity } = capacityOf(to);
+    const [asked, given] = [perSecond, reads].map((it) => formatQuantity(it, "count"));
+    const text = `with ${from.name} by ${keys[0]}, one partition gets ${asked} messages a second, and its one machine of ${to.name} takes ${given}`;
+    return perSecond > GATE_FACTOR * reads ? gate(text, hop) : [];
+  });
+}

@@ -1,0 +1,13 @@
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { type Fault, gate } from "../check.ts";
+import { matchesOf, unlessExempt } from "./conditions.ts";
+
+/** What a definition rules out for its own system. */
+export function knownFlaws(plan: Plan, { task }: Route): Fault[] {
+  return (task?.flaws ?? []).flatMap(({ when, unless, why, isQuestion }) => {
+    const faults = matchesOf(plan, when).map(({ hop, answer }) =>
+      typeof answer === "boolean" ? { ...gate(why, hop), isQuestion } : answer,
+    );
+    return unlessExempt(plan, unless, faults);
+  });
+}

@@ -1,0 +1,39 @@
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { seconds } from "../capacity/check-latency.ts";
+import { type Fault, GATE_FACTOR, gate, stepText } from "../check.ts";
+import { type Hop, ancestorsOf, isLocal, stepOf } from "../../graph/design.ts";
+
+/** The longest timer on the way to a hop. */
+export function timerSeconds(hop: Hop): number {
+  return Math.max(...[hop, ...ancestorsOf(hop)].map(({ everySeconds = 0 }) => everySeconds));
+}
+
+export function lateSteps(plan: Plan, route: Route): Fault[] {
+  // A buffer in memory that nobody reads shows the data to nobody.
+  const isRead = (hop: Hop): boolean =>
+    plan.routes.some(({ hops }) =>
+      hops.some((it) => it.to === hop.to && stepOf(it) === `read ${hop.name}`),
+    );
+  // Neither does clearing a cache before its store has the change.
+  const isCleared = (hop: Hop): boolean =>
+    hop.isDelete === true &&
+    route.hops.some((it) => stepOf(it) === stepOf(hop) && it.isDelete !== true);
+  const hops = route.hops.filter((hop) => (!isLocal(hop) || isRead(hop)) && !isCleared(hop));
+  return lateStepsBy(plan, { ...route, hops }, timerSeconds);
+}
+
+/** The quickest way in which a step is taken decides. A job may take it on the request's behalf. */
+export function lateStepsBy(plan: Plan, route: Route, delaySeconds: (hop: Hop) => number): Fault[] {
+  return Object.entries(route.task?.deadlines ?? {}).flatMap(([step, within]) => {
+    const taking = ({ hops }: Route): Hop[] => hops.filter((hop) => stepOf(hop) === step);
+    const own = taking(route);
+    const ofJobs = plan.routes.filter(({ task }) => task === undefined).flatMap(taking);
+    // Beside the request's own step, a job without a timer is a repair that runs now and then.
+    const taken = [...own, ...ofJobs.filter((hop) => own.length === 0 || delaySeconds(hop) > 0)];
+    const [quickest] = taken.toSorted((a, b) => delaySeconds(a) - delaySeconds(b));
+    const limit = plan.value(within);
+    if (quickest === undefined || delaySeconds(quickest) <= GATE_FACTOR * limit) return [];
+    const text = `it waits up to ${seconds(delaySeconds(quickest))} to ${stepText(step)}, and may wait ${plan.isTyped ? "at most " : ""}${seconds(limit)}`;
+    return gate(text, quickest);
+  });
+}

@@ -1,0 +1,96 @@
+import { CAPACITIES } from "../../definition/capacities.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import { holdersOf } from "../../calculate/load.ts";
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { requestRate } from "../../calculate/traffic.ts";
+import { isBatched } from "../capacity/check-hot-keys.ts";
+import { type Fault, GATE_FACTOR, askFor, gate } from "../check.ts";
+import { type Hop, stepOf } from "../../graph/design.ts";
+import { isSameKey } from "../../read/read-partitions.ts";
+import { approachOf } from "./owners.ts";
+
+const CHOICES = {
+  any: "It goes to whichever is next or free, or stays where it is",
+  registry: "This request reads a record of which machine has the connection",
+  all: "It goes to every machine",
+  subscription: "That machine has subscribed to a channel for its connections",
+  "by:key": "Connections and messages are routed by the same key",
+};
+
+/** A message for a device must reach the one machine, of many, that holds its connection. */
+export function misroutedDeliveries(plan: Plan, route: Route): Fault[] {
+  const listeners = plan.routes.filter(({ task }) => task?.devices?.wokenBy === route.request);
+  return listeners.flatMap((listener) => {
+    const [holder] = holdersOf(listener.hops);
+    if (holder === undefined || holder.copies === 1) return [];
+    const pushes = route.hops.filter(
+      ({ verb, from }) => verb === "push" && from.kind !== "external",
+    );
+    const last =
+      pushes.find(({ from }) => from === holder) ??
+      pushes[0] ??
+      route.hops.findLast(({ to }) => to === holder);
+    if (last === undefined) return [];
+    const forwards = route.hops.filter(
+      ({ from, to, attributes }) =>
+        attributes.route !== undefined && from === holder && to === holder,
+    );
+    const approach = approachOf(last);
+    // How the sender's own request came in says nothing about the recipient.
+    const isEntry = approach.at(-1)?.from.kind === "client";
+    const steps = [...(isEntry ? [last] : approach), ...forwards];
+    const hop =
+      steps.find(({ attributes }) => attributes.route !== undefined) ??
+      steps.find(({ verb }) => verb !== "push") ??
+      last;
+    const question = `The recipient is connected to one machine of ${holder.name}. How does the message find it?`;
+    // A key finds the machine only if the connection was placed by it too.
+    const { route: stated = "by:" } = hop.attributes;
+    const isShared =
+      stated in CHOICES ||
+      plan.design.partitions.get(holder)?.keys.some((key) => isSameKey(`by:${key}`, stated)) ===
+        true ||
+      listener.hops.some(({ attributes }) => attributes.route === stated);
+    if (stated.startsWith("by:") && !isShared)
+      return askFor(
+        hop,
+        "route",
+        stated === "by:"
+          ? question
+          : `${question} No step routes the connection \`${stated}\` too.`,
+        CHOICES,
+      );
+    const why = whyLost(plan, route, listener, hop);
+    return why === undefined
+      ? []
+      : gate(
+          `a message must reach the machine of ${holder.name} that holds the connection, but ${why}`,
+          hop,
+        );
+  });
+}
+
+function whyLost(plan: Plan, sender: Route, listener: Route, hop: Hop): string | undefined {
+  const { route = "" } = hop.attributes;
+  if (route === "any" || route.startsWith("salted")) return "it reaches any of them";
+  if (route === "registry") {
+    const isRecorded = (read: Hop): boolean =>
+      plan.routes.some(
+        (it) =>
+          it !== sender &&
+          (it === listener || it.task === undefined) &&
+          it.hops.some((write) => stepOf(write) === `write ${read.name}` && write.to === read.to),
+      );
+    if (!sender.hops.some((it) => it.verb === "read" && isRecorded(it)))
+      return `it reads no record that \`${listener.request}\` has written. Draw both steps, such as \`write sessions\` and \`read sessions\``;
+  }
+  const perSecond = requestRate(plan, sender, {});
+  if (
+    route !== "all" ||
+    listener.task?.devices?.isBroadcast === true ||
+    isBatched(hop) ||
+    perSecond <= GATE_FACTOR * (CAPACITIES.service.reads ?? 0)
+  )
+    return undefined;
+  return `sending it to all gives each machine ${formatQuantity(perSecond, "count")} a second, however many there are`;
+}

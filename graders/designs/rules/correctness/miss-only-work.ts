@@ -1,0 +1,64 @@
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { isBatched } from "../capacity/check-hot-keys.ts";
+import { type Fault, gate, stepText } from "../check.ts";
+import { type Hop, ancestorsOf, isCacheRead, isDurableWrite, stepOf } from "../../graph/design.ts";
+
+/** A required step may be left to a cache's misses only if a hit makes it needless. */
+export function missOnlyWork(plan: Plan, { way, task, hops }: Route): Fault[] {
+  return [...Object.keys(way), ...(task?.mustFollow ?? [])].flatMap((step) => {
+    const all = hops.filter((hop) => stepOf(hop) === step && hop.branch !== "rare");
+    // A timer only passes on what the requests have collected.
+    const direct = all.filter((hop) => hop.everySeconds === undefined && !isBatched(hop));
+    const taken = direct.length > 0 ? direct : all;
+    const skipping = taken.map((hop) =>
+      cachesBefore(plan, hop, hops).find((read) => !replaces(plan, read, hop)),
+    );
+    const [[hop], [read]] = [taken, skipping];
+    if (hop === undefined || read === undefined || skipping.includes(undefined)) return [];
+    return gate(
+      `it must ${stepText(step)} every time, but does so only when ${read.to.name} misses ${read.name}`,
+      hop,
+    );
+  });
+}
+
+/** The reads that must have missed for a hop to be taken. */
+export function cachesBefore(plan: Plan, hop: Hop, hops: readonly Hop[]): Hop[] {
+  const chain = [hop, ...ancestorsOf(hop)];
+  // A queue that a hit sends to as well delivers for both.
+  const joint = chain.findIndex(
+    ({ verb, to, outboxOf }) =>
+      outboxOf?.kind === "cdn" ||
+      (verb === "send" &&
+        hops.some(
+          (it) =>
+            it.verb === "send" && it.to === to && it.branch === "always" && !chain.includes(it),
+        )),
+  );
+  const own = joint === -1 ? chain : chain.slice(0, joint);
+  const ofBlocks = own
+    .flatMap(({ missBlocks }) => missBlocks)
+    .flatMap((block) => {
+      const start = hops.findIndex(({ missBlocks }) => missBlocks.includes(block));
+      return hops.slice(0, start).findLast(isCacheRead) ?? [];
+    });
+  return [...ofBlocks, ...own.slice(1).filter((it) => plan.fallbackOf(it) !== undefined)];
+}
+
+function replaces(plan: Plan, read: Hop, hop: Hop): boolean {
+  const { isListed, replaces: steps = [] } = plan.data(read.name);
+  const { once } = plan.data(hop.name);
+  const isFill = hop.verb === "write" && !isDurableWrite(hop) && hop.name === read.name;
+  // A cache of finished answers saves all that computes them, and a record of duplicates saves everything.
+  const isAnswer = !isListed || (plan.fallbackOf(read) === "rebuild" && !plan.isFilled(read));
+  const isDuplicate =
+    Object.values(plan.task.data).some((it) => it.once?.guard === read.name) ||
+    (!isListed && once !== undefined);
+  const isEffect = hop.verb === "write" || hop.verb === "send";
+  return (
+    isFill ||
+    isDuplicate ||
+    steps.includes(stepOf(hop)) ||
+    (!isEffect && (isAnswer || hop.name === read.name))
+  );
+}

@@ -1,0 +1,52 @@
+import type { Plan } from "../../calculate/plan.ts";
+import { type Fault, askFor, gate } from "../check.ts";
+import { type Hop, ancestorsOf, capacityOf } from "../../graph/design.ts";
+import { isSameKey } from "../../read/read-partitions.ts";
+
+/** The hops that choose the machine for this one, nearest first. Routing before the last sender does not count. */
+export function approachOf(hop: Hop): Hop[] {
+  const chain = [hop, ...ancestorsOf(hop)];
+  const sender = chain.findIndex(
+    ({ from, to }, at) =>
+      at > 0 && from !== to && !["proxy", "broker"].includes(capacityOf(from).role),
+  );
+  return sender === -1 ? chain : chain.slice(0, sender + 1);
+}
+
+/** How the machine that takes this step is chosen, if any step says so. */
+export function routeTo(hop: Hop): string | undefined {
+  return approachOf(hop).find(({ attributes }) => attributes.route !== undefined)?.attributes.route;
+}
+
+/** Undefined if one machine has all that its memory must know about a row. */
+export function ownerFault(plan: Plan, hop: Hop): Fault | undefined {
+  const { name, to } = hop;
+  const { by = ["key"], why = "they disagree" } = plan.data(name).shared ?? {};
+  const isOwnKey = (key: string): boolean => by.some((it) => isSameKey(it, key));
+  const route = routeTo(hop);
+  // A queue partitions its messages by its own key, whatever key its consumers have.
+  const boxes = approachOf(hop)
+    .map(({ from }) => from)
+    .filter((box) => box === to || capacityOf(box).role === "broker");
+  const keys =
+    boxes.map((box) => plan.design.partitions.get(box)?.keys).findLast((it) => it !== undefined) ??
+    [];
+  const isOwned =
+    route === undefined
+      ? keys.some(isOwnKey)
+      : route === "registry" || isOwnKey(route.replace("by:", ""));
+  if (isOwned || to.copies === 1) return undefined;
+  const choices = {
+    any: "Whichever is next or free",
+    ...Object.fromEntries(by.map((key) => [`by:${key}`, `Always the same one for one ${key}`])),
+    "by:other": "It is chosen by some other key",
+  };
+  return route === "any" || route === "by:other"
+    ? gate(`each machine of ${to.name} has its own ${name}, so ${why}`, hop)
+    : askFor(
+        hop,
+        "route",
+        `Each machine has its own memory${keys.length === 0 ? "" : `, and its work is partitioned by ${keys.join(" and ")}`}. Which machine gets this?`,
+        choices,
+      );
+}

@@ -1,0 +1,90 @@
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { type Check, type Fault, ask, distinct, gate } from "../check.ts";
+import {
+  type Hop,
+  capacityOf,
+  consumerOf,
+  isDurableWrite,
+  isLocal,
+  isOneMessage,
+} from "../../graph/design.ts";
+import { callerKeyFault } from "./caller-key.ts";
+import { ownerFault } from "./owners.ts";
+
+const REPEATS: Readonly<Record<string, string>> = {
+  none: "nothing recognizes the second attempt",
+  fresh: "the second attempt has another ID, and looks new",
+  lookup: "the second attempt can look before the first has recorded anything",
+};
+
+/** Every request arrives twice, and every message is delivered twice. */
+export function checkRepeats(plan: Plan): Check[] {
+  const { data, provider } = plan.task;
+  if ([...Object.values(data), provider].every((it) => it?.once === undefined)) return [];
+  const faults = plan.routes.flatMap((route) => [
+    ...repeatedWrites(plan, route),
+    ...repeatedCalls(plan, route),
+  ]);
+  return [{ id: "retry", label: "A request arrives twice", weight: 0, faults: distinct(faults) }];
+}
+
+function repeatedCalls(
+  { task: { provider } }: Plan,
+  { request = "a job", way, hops }: Route,
+): Fault[] {
+  const calls = hops.filter(({ verb }) => verb === "call" && provider?.once !== undefined);
+  return calls.flatMap((call) => {
+    const { key = "" } = call.attributes;
+    const mayOnlyAsk =
+      !("call provider" in way) || calls.some((it) => it !== call && it.attributes.key !== "query");
+    const values = `fresh caller lookup row none${mayOnlyAsk ? " query" : ""}`;
+    if (!values.split(" ").includes(key)) return ask(call, "key", values);
+    return key in REPEATS
+      ? gate(
+          `\`${request}\` calls ${call.to.name} twice, and ${provider?.once}: ${REPEATS[key]}`,
+          call,
+        )
+      : [];
+  });
+}
+
+function repeatedWrites(plan: Plan, route: Route): Fault[] {
+  const { request = "", hops } = route;
+  const writes = hops.filter(({ verb, branch }) => verb === "write" && branch !== "rare");
+  const creating = writes.filter((hop) => {
+    const { once, writtenBy } = plan.data(hop.name);
+    const first = writes.find((it) => it.name === hop.name && isDurableWrite(it));
+    return once !== undefined && writtenBy.includes(request) && hop === first;
+  });
+  return creating.flatMap((hop, at) => {
+    // One key covers a transaction.
+    if (creating.slice(0, at).some((it) => isOneMessage(it, hop))) return [];
+    const isMarker = (it: Hop): boolean =>
+      writes.indexOf(it) < writes.indexOf(hop) &&
+      consumerOf(it) === consumerOf(hop) &&
+      (it.name === plan.data(hop.name).once?.guard || !plan.data(it.name).isListed);
+    const keyed = writes.filter(
+      (it) => it.attributes.key !== undefined && (isOneMessage(it, hop) || isMarker(it)),
+    );
+    const marker = writes.find((it) => isMarker(it) && plan.data(it.name).isListed);
+    const faults = [...keyed, marker ?? hop, hop].map((it) => keyFault(plan, route, it, hop));
+    return faults.includes(undefined)
+      ? []
+      : (faults.find((it) => it?.isQuestion) ?? faults[0] ?? []);
+  });
+}
+
+/** Undefined if the key of `hop` keeps `effect` from happening twice. */
+function keyFault(plan: Plan, route: Route, hop: Hop, effect: Hop): Fault | undefined {
+  const { key = "", mode } = hop.attributes;
+  const isConsumer = consumerOf(hop) !== undefined || capacityOf(hop.from).role === "broker";
+  const values = `fresh caller lookup row none same${isConsumer ? " offset" : ""}`;
+  const twice = (why: string): Fault =>
+    gate(`\`${route.request}\` writes ${effect.name} twice: ${why}`, hop);
+  if (!values.split(" ").includes(key)) return ask(hop, "key", values);
+  if (key in REPEATS) return twice(REPEATS[key] ?? "");
+  if (key === "same" && (mode === "add" || hop !== effect))
+    return twice("the second attempt adds to the first");
+  if (isLocal(hop)) return ownerFault(plan, hop);
+  return key === "caller" && hop === effect ? callerKeyFault(plan, route, hop, twice) : undefined;
+}

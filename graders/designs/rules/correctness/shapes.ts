@@ -1,0 +1,88 @@
+import type { Condition, StepCondition } from "../../definition/condition.ts";
+import type { Plan, Route } from "../../calculate/plan.ts";
+import { spreadOf } from "../../calculate/shard-key.ts";
+import {
+  type Hop,
+  ancestorsOf,
+  isAwaited,
+  isLocal,
+  isParallel,
+  mayOvertake,
+  stepOf,
+} from "../../graph/design.ts";
+import { isBatched } from "../capacity/check-hot-keys.ts";
+
+/* The parts of a definition's conditions that boxes and arrows alone decide. */
+
+const WAYS: Readonly<Record<string, (hop: Hop) => boolean>> = {
+  awaited: isAwaited,
+  later: (hop) => !isAwaited(hop),
+  always: ({ branch }) => branch === "always",
+  timedOut: ({ isAfterTimeout }) => isAfterTimeout === true,
+  batched: isBatched,
+  outbox: (hop) => [hop, ...ancestorsOf(hop)].some(({ outboxOf }) => outboxOf !== undefined),
+  local: isLocal,
+  owned: isLocal,
+};
+
+export function hasShape(
+  hop: Hop,
+  route: Route,
+  condition: StepCondition,
+  precedes: typeof isBefore = isBefore,
+): boolean {
+  const { step, in: place, at, by, how, before } = condition;
+  return (
+    (place === undefined || place === (route.request ?? "job")) &&
+    (step === undefined || stepOf(hop) === step) &&
+    (at?.includes(hop.to.kind) ?? true) &&
+    (by?.includes(hop.from.kind) ?? true) &&
+    (before.length === 0 || precedes(hop, before, route)) &&
+    (WAYS[how ?? ""]?.(hop) ?? true)
+  );
+}
+
+/** Before the first of these steps, in a message of its own, and not in another branch than it. */
+function isBefore(hop: Hop, steps: readonly string[], { hops }: Route): boolean {
+  const next = hops.find((it) => steps.includes(stepOf(it)));
+  if (next === undefined || next.line === hop.line) return false;
+  const isApart = hop.lanes.some(({ block, branch }) =>
+    next.lanes.some((it) => it.block === block && it.branch !== branch),
+  );
+  return !isApart && hops.indexOf(hop) < hops.indexOf(next);
+}
+
+/** A shard key, or two requests without a common queue. */
+export function hasLayout(plan: Plan, condition: Condition): boolean {
+  if ("data" in condition) {
+    const stores = plan.design.boxes.filter(
+      (box) => box.kind !== "cache" && plan.heldBy(box).has(condition.data),
+    );
+    return stores.some(
+      (box) =>
+        box.shards === 1 ||
+        condition.shardKey.includes(spreadOf(plan, box, condition.data)?.key ?? ""),
+    );
+  }
+  if (!("noSharedQueue" in condition)) return false;
+  // A queue behind the provider holds nothing up.
+  const [mine = [], theirs = []] = condition.noSharedQueue.map((id) =>
+    plan
+      .route(id)
+      ?.hops.filter(
+        (_, at, all) => !plan.isTyped || !all.slice(0, at).some(({ verb }) => verb === "call"),
+      )
+      .filter(({ verb, branch }) => verb === "send" && branch !== "rare")
+      .map(({ to }) => to),
+  );
+  return !mine.some((queue) => theirs.includes(queue));
+}
+
+/** Before the first of these steps, or in a consumer or a branch that may be quicker. */
+export function mayBeBefore(hop: Hop, steps: readonly string[], route: Route): boolean {
+  const next = route.hops.find((it) => steps.includes(stepOf(it)));
+  return (
+    isBefore(hop, steps, route) ||
+    (next !== undefined && (mayOvertake(hop, next) || isParallel(hop, next)))
+  );
+}

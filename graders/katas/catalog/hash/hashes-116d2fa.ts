@@ -1,0 +1,34 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+
+/*
+ * Release 116d2fa hashed the engine's code along with a kata's. While a kata judges as it did then, it
+ * keeps the hash of that release, so stored grades, shares, replay tokens and class results still match.
+ */
+
+interface HashPair {
+  readonly released: string;
+  /** The hash that the same kata has without the engine's code. */
+  readonly computed: string;
+}
+
+/** By slug. `references` lists only those whose two hashes differ. */
+type ReleasedHashes = Readonly<Record<"specs" | "references", Readonly<Record<string, HashPair>>>>;
+
+const TABLE = "graders/katas/catalog/hash/hashes-116d2fa.json";
+
+let table: ReleasedHashes | undefined;
+
+export function hashesOf116d2fa(): ReleasedHashes {
+  return (table ??= JSON.parse(readFileSync(join(PACKAGE_ROOT, TABLE), "utf8")) as ReleasedHashes);
+}
+
+export function keepReleasedHash(
+  kind: keyof ReleasedHashes,
+  slug: string,
+  computed: string,
+): string {
+  const pair = hashesOf116d2fa()[kind][slug];
+  return pair?.computed === computed ? pair.released : computed;
+}

@@ -1,0 +1,88 @@
+import { type ESTree, parseSync } from "rolldown/utils";
+import { withLf } from "../../../files/line-endings.ts";
+import type { KataLevel } from "../../../model/kata-manifest.ts";
+
+/** An export of a stub, or a member of one, with the comments and blank lines above it. */
+export interface StubPart {
+  /** `Store` or `Store.scan`. */
+  readonly name: string;
+  /** The export that it is a member of. */
+  readonly owner: string | undefined;
+  readonly isType: boolean;
+  /** The level that adds it, starting at 1. */
+  readonly level: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+export function stubParts(stub: string, levels: readonly KataLevel[]): StubPart[] {
+  const levelOf = (name: string, otherwise: number): number =>
+    Math.max(otherwise, levels.findIndex(({ methods }) => methods.includes(name)) + 1);
+  const { body } = parseSync("stub.ts", stub).program;
+  return body.flatMap((statement, at) => {
+    const declared = statement.type === "ExportNamedDeclaration" ? statement.declaration : null;
+    const name = declared === null ? undefined : nameOf(declared);
+    if (declared === null || name === undefined) return [];
+    const level = levelOf(name, 1);
+    const isType = declared.type.startsWith("TS");
+    const inside =
+      declared.type === "ClassDeclaration" || declared.type === "TSInterfaceDeclaration"
+        ? declared.body
+        : undefined;
+    const members = (inside?.body ?? []).map((member, index, all): StubPart => {
+      const full = `${name}.${nameOf(member)}`;
+      const from = all[index - 1]?.end ?? (inside?.start ?? 0) + 1;
+      return { name: full, owner: name, isType, level: levelOf(full, level), from, to: member.end };
+    });
+    return [
+      { name, owner: undefined, isType, level, from: body[at - 1]?.end ?? 0, to: statement.end },
+      ...members,
+    ];
+  });
+}
+
+/** The stub reduced to what the levels up to `level` require. */
+export function stubAtLevel(stub: string, levels: readonly KataLevel[], level: number): string {
+  return `${withoutLater(stub, stubParts(stub, levels), level, { from: 0, to: stub.length }).trim()}\n`;
+}
+
+/** What one level adds: new exports, and new members of earlier ones. */
+export function additionsOf(
+  stub: string,
+  levels: readonly KataLevel[],
+  level: number,
+): (StubPart & { readonly text: string })[] {
+  const parts = stubParts(stub, levels);
+  const isNew = (name: string | undefined): boolean =>
+    parts.some((it) => it.name === name && it.level === level);
+  return parts
+    .filter((part) => part.level === level && !isNew(part.owner))
+    .map((part) => ({
+      ...part,
+      text: withLf(withoutLater(stub, parts, level, part)).replace(/^\s*\n/, ""),
+    }));
+}
+
+function withoutLater(
+  stub: string,
+  parts: readonly StubPart[],
+  level: number,
+  { from, to }: Pick<StubPart, "from" | "to">,
+): string {
+  let text = "";
+  let at = from;
+  for (const part of parts.filter((it) => it.level > level && it.to <= to)) {
+    if (part.from < at) continue;
+    text += stub.slice(at, part.from);
+    at = part.to;
+  }
+  return text + stub.slice(at, to);
+}
+
+function nameOf(node: ESTree.Node): string | undefined {
+  if (node.type === "Identifier") return node.name;
+  if (node.type === "VariableDeclaration")
+    return node.declarations[0] && nameOf(node.declarations[0].id);
+  if ("key" in node) return nameOf(node.key);
+  return "id" in node && node.id ? nameOf(node.id) : undefined;
+}

@@ -1,0 +1,61 @@
+import { createHash } from "node:crypto";
+import { lstatSync, readFileSync } from "node:fs";
+import { relative, sep } from "node:path";
+import { HASHED_LINE_ENDINGS } from "../hash/crlf-hashes.ts";
+import { type LineEndings, withLf } from "../../../files/line-endings.ts";
+import { replaceFile } from "../../../files/replace-file.ts";
+import { CoachProof } from "../../../model/coach-proof.ts";
+import { MAX_BYTES, formatLimit } from "../../../model/input-limits.ts";
+import { KataError } from "../../../model/kata-error.ts";
+import type { Pack } from "../../../model/pack.ts";
+import { packageVersion, packFolders, packManifest, packProof } from "../paths.ts";
+import { allFilesUnder, filesUnder } from "../../../files/files-under.ts";
+import { checkPackFiles } from "./check-pack-files.ts";
+
+const FINGERPRINT_DIGITS = 24;
+
+/** Writes the proof for a student pack, bound to the current content of its files. */
+export function writeCoachProof(pack: Pack, figures: CoachProof["figures"]): void {
+  const content = hashContent(pack, withLf);
+  const proof: CoachProof = { formatVersion: 1, verifiedBy: packageVersion(), content, figures };
+  replaceFile(packProof(pack.root), `${JSON.stringify(proof, null, 2)}\n`);
+}
+
+/**
+ * Reads the proof of a student pack, with a fingerprint that changes when any pack file does.
+ * @throws KataError `pack-changed` if the proof does not match the pack's content.
+ */
+export function readCoachProof(pack: Pack): CoachProof & { readonly fingerprint: string } {
+  const refuse = (why: string): KataError =>
+    new KataError("pack-changed", { namespace: pack.namespace, why });
+  const file = packProof(pack.root);
+  const stats = lstatSync(file, { throwIfNoEntry: false });
+  if (stats !== undefined && stats.size > MAX_BYTES.proof)
+    throw refuse(`its proof.json is larger than ${formatLimit(MAX_BYTES.proof)}`);
+  const text = stats?.isFile() ? readFileSync(file, "utf8") : "";
+  let proof: CoachProof;
+  try {
+    proof = CoachProof.parse(JSON.parse(text));
+  } catch {
+    throw refuse("its proof.json is missing or damaged");
+  }
+  // Earlier releases copied and hashed a teacher's desktop.ini or Thumbs.db.
+  const isUnchanged = [filesUnder, allFilesUnder].some((list) =>
+    HASHED_LINE_ENDINGS.some((lineEnds) => proof.content === hashContent(pack, lineEnds, list)),
+  );
+  if (!isUnchanged) throw refuse("its files differ from those that were verified");
+  const digits = createHash("sha256")
+    .update(withLf(text))
+    .digest("hex")
+    .slice(0, FINGERPRINT_DIGITS);
+  return { ...proof, fingerprint: digits.replace(/.{4}(?=.)/g, "$&-") };
+}
+
+/** A hash of the pack's content that does not depend on the pack's location. */
+function hashContent(pack: Pack, lineEnds: LineEndings, list = filesUnder): string {
+  checkPackFiles(pack);
+  const files = [packManifest(pack.root), ...packFolders(pack.root).flatMap(list)].map((file) =>
+    JSON.stringify([relative(pack.root, file).split(sep), lineEnds(readFileSync(file, "latin1"))]),
+  );
+  return createHash("sha256").update(files.sort().join("\n")).digest("hex");
+}

@@ -1,0 +1,35 @@
+import type { GradeReport, PropertyResult } from "../../../model/grade-report.ts";
+import type { KataManifest } from "../../../model/kata-manifest.ts";
+import { addScale } from "../scale/add-scale.ts";
+
+/** For a system, puts the cost of our designs beside each act, and adds the mean cost if every act holds. */
+export function addCosts(report: GradeReport, manifest: KataManifest): GradeReport {
+  const { kind, actCosts } = manifest;
+  if (kind !== "system") return report;
+  const acts = report.properties.filter(({ isAct }) => isAct === true);
+  const ours = Object.values(actCosts?.designs ?? {});
+  const withOurs = (property: PropertyResult): PropertyResult => {
+    const ourCosts = rangeOf(ours.flatMap((costs) => costs[property.id] ?? []));
+    return property.act && ourCosts
+      ? { ...property, act: { ...property.act, ourCosts } }
+      : property;
+  };
+  const marked = {
+    ...report,
+    isSystem: true as const,
+    properties: report.properties.map(withOurs),
+  };
+  if (!report.solved || acts.length === 0) return marked;
+  const dollars = meanCost(acts.map(({ act }) => act?.cost ?? 0));
+  const range = rangeOf(ours.map((costs) => meanCost(Object.values(costs))));
+  return { ...addScale(marked, manifest), cost: { dollars, ...(range && { ours: range }) } };
+}
+
+/** What a design is ranked by: every act counts the same. */
+export function meanCost(costs: readonly number[]): number {
+  return Number((costs.reduce((sum, cost) => sum + cost, 0) / costs.length).toPrecision(4));
+}
+
+function rangeOf(values: readonly number[]): [number, number] | undefined {
+  return values.length === 0 ? undefined : [Math.min(...values), Math.max(...values)];
+}

@@ -1,0 +1,298 @@
+import { randomInt, randomUUID } from "node:crypto";
+import { lstatSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { fileHash, referenceHash, specHash } from "../../catalog/hash/spec-hash.ts";
+import { valueExports } from "../../catalog/stub-exports.ts";
+import { canonicalPath } from "../../../files/canonical-path.ts";
+import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
+import type { GradeReport } from "../../../model/grade-report.ts";
+import { KataError } from "../../../model/kata-error.ts";
+import type { Kata } from "../../../model/kata.ts";
+import type { SpecPlan } from "../../../model/outcome.ts";
+import type { SubjectKind } from "../../../model/subject.ts";
+import { ideaHolds } from "../judge/idea.ts";
+import { score } from "../judge/score.ts";
+import { judgeVerdict } from "../judge/verdict.ts";
+import { withConfirmedTimeout } from "../run/confirm-timeout.ts";
+import { activeProtections } from "../run/protections.ts";
+import { runSpec, type SpecProgress, type SpecRun } from "../run/run-spec.ts";
+import { isStaticCheckEnabled } from "../run/sandbox.ts";
+import { isOverLimit, staticCheck } from "../run/static-check.ts";
+import { typecheck, type TypeCheck } from "../run/typecheck.ts";
+import { WarmSpec } from "../run/warm-spec.ts";
+import { addBudgets, loadBudgetJudge } from "./add-budgets.ts";
+import { addCosts } from "./add-costs.ts";
+import { checkProperty, checkReadable, checkReplayed, readToken } from "./check-request.ts";
+import { environment } from "./environment.ts";
+import { explainMissing } from "./missing-exports.ts";
+import { propertyResults } from "./property-results.ts";
+import {
+  FRESH_SEED_SUBJECT,
+  freshSeedOf,
+  judgeDoubt,
+  judgeGradable,
+  judgeStop,
+  NOTHING_RAN,
+  stopLocation,
+  withFreshSeedNote,
+} from "./read-run.ts";
+import { renewToken } from "./renew-token.ts";
+import { encodeReplayToken, type ReplayToken } from "./replay-token.ts";
+import { type Requirements, type Scope, withRequirements } from "./requirements.ts";
+import { runPastPolish } from "./run-past-polish.ts";
+import { tailorAdvice, tailorTypeProblems } from "./tailor-advice.ts";
+
+/** The default seed of a grade, so that all candidates get the same inputs. */
+export const COMMON_SEED = 20_260_101;
+
+export interface GradeRequest extends Scope {
+  readonly kata: Kata;
+  readonly file: string;
+  readonly kind?: SubjectKind;
+  readonly seed?: number;
+  /** The seed of the second run. If set, even a grade without budgets does that run. */
+  readonly freshSeed?: number;
+  readonly runs?: number;
+  readonly only?: string;
+  /** False skips the spec's pinned examples. */
+  readonly pins?: boolean;
+  readonly replay?: string;
+  readonly budget: boolean;
+  /** For grades that run side by side: less CPU time in all, but a little longer for each. */
+  readonly savesCpu?: boolean;
+  readonly signal?: AbortSignal;
+  /** Keeps a worker ready for the next grade. */
+  readonly warm?: WarmSpec;
+  readonly onProgress?: (progress: GradeProgress) => void;
+}
+
+export type GradeProgress =
+  | SpecProgress
+  | { readonly kind: "phase"; readonly phase: "properties" | "budgets" }
+  | { readonly kind: "budget"; readonly id: string }
+  | { readonly kind: "spec-changed" };
+
+/**
+ * Grades one attempt: type check and properties in parallel, then budgets if the idea holds.
+ * A bad attempt is a verdict, not an error.
+ * @throws KataError when there is nothing to grade, our content is broken, or it was aborted.
+ */
+export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> {
+  const { kata, warm = new WarmSpec() } = request;
+  // The worker boots while the attempt is read and checked.
+  warm.prepareWorker();
+  try {
+    return await withRequirements(kata, request, (it) => gradeAgainst({ ...request, warm }, it));
+  } finally {
+    if (request.warm === undefined) await warm.close();
+    else warm.prepareWorker();
+  }
+}
+
+async function gradeAgainst(
+  request: GradeRequest,
+  requirements: Requirements,
+): Promise<GradeReport> {
+  const { kata, file, signal } = request;
+  const startedAt = new Date();
+  const started = performance.now();
+  checkReadable(file, kata.slug);
+  const hash = specHash(kata);
+  const token =
+    request.replay === undefined ? undefined : readToken(request.replay, kata.slug, request.only);
+  if (token !== undefined && token.specHash !== hash)
+    request.onProgress?.({ kind: "spec-changed" });
+
+  request.onProgress?.({ kind: "phase", phase: "properties" });
+  const plan = specPlan(request, requirements, token);
+  const denials = await findForbiddenUses(request);
+  const {
+    types,
+    typesMs,
+    run: firstRun,
+  } = await judgeCorrectness(request, requirements, plan, denials);
+  throwIfInterrupted(request);
+  const propertiesMs = performance.now() - started;
+  const renewed = token && renewToken(token, hash, firstRun);
+  if (renewed !== undefined) {
+    const replay = encodeReplayToken(renewed);
+    const only = request.only === undefined ? {} : { only: renewed.property };
+    return await gradeAgainst({ ...request, replay, ...only }, requirements);
+  }
+  checkReplayed(plan, firstRun);
+  const { run, stops } = await runPastPolish(kata, plan, firstRun, signal);
+  throwIfInterrupted(request);
+  const all = propertyResults(kata, run, plan, hash, stops);
+  const properties = all.filter(({ id }) => requirements.properties?.includes(id) ?? true);
+  checkProperty(plan.only, properties, kata.slug);
+
+  const ungradable = await judgeGradable(denials, types, run, (missing) =>
+    explainMissing(file, requirements.stub, missing),
+  );
+  const stop = ungradable === undefined ? judgeStop(run, kata.slug) : undefined;
+  const partial = request.only !== undefined || token !== undefined;
+  const judged = partial ? properties.filter(({ id }) => id === plan.only) : properties;
+  const judgment =
+    ungradable ?? judgeDoubt(run) ?? withFreshSeedNote(judgeVerdict(judged, [], stop), run);
+  const totalMs = performance.now() - started;
+  const report: GradeReport = {
+    schemaVersion: 1,
+    id: randomUUID(),
+    kata: kata.slug,
+    specHash: hash,
+    referenceHash: referenceHash(kata),
+    subject: { kind: request.kind ?? "attempt", file, hash: fileHash(file) },
+    seed: plan.seed,
+    ...freshSeedOf(plan),
+    options: {
+      budget: request.budget,
+      ...(request.pins === false && { pins: false }),
+      ...(request.only === undefined ? {} : { only: request.only }),
+      ...(request.runs === undefined ? {} : { runs: request.runs }),
+      ...(request.replay === undefined ? {} : { replay: request.replay }),
+    },
+    environment: environment(),
+    protections: activeProtections(),
+    denials,
+    typeProblems: tailorTypeProblems(types.problems, denials),
+    properties,
+    budgets: [],
+    ...(kata.pack?.isForStudents === true && { advisory: true }),
+    score: score(all, undefined, {
+      only: plan.only === undefined ? requirements.properties : [plan.only],
+      nothingCounts: ungradable !== undefined || judgment.reason === "tampered",
+      stopped: stop !== undefined,
+    }),
+    ...judgment,
+    solved: false,
+    output: run.process.output,
+    times: {
+      startedAt: startedAt.toISOString(),
+      typesMs,
+      propertiesMs,
+      budgetsMs: 0,
+      totalMs,
+    },
+  };
+  if (!request.budget || partial || requirements.properties !== undefined) {
+    return addCosts(report, kata.manifest);
+  }
+  if (ideaHolds(report)) request.onProgress?.({ kind: "phase", phase: "budgets" });
+  return await addBudgets(report, {
+    kata,
+    file,
+    signal,
+    hasSpareCore: availableParallelism() > 1,
+    onBudget: (id) => request.onProgress?.({ kind: "budget", id }),
+  });
+}
+
+/**
+ * Finds what the attempt must not use. Our own subjects are linted instead. Size limits apply even
+ * if the static check is disabled.
+ */
+async function findForbiddenUses({
+  file,
+  kata,
+  kind = "attempt",
+}: GradeRequest): Promise<ForbiddenUse[]> {
+  if (kind !== "attempt") return [];
+  const uses = await staticCheck(file);
+  if (!isStaticCheckEnabled()) return uses.filter(isOverLimit);
+  const stub = readFileSync(kata.paths.stub, "utf8");
+  return uses.map((use) => tailorAdvice(use, stub));
+}
+
+/**
+ * Runs the type check and the spec in parallel, and aborts the spec if the attempt does not
+ * compile.
+ */
+async function judgeCorrectness(
+  request: GradeRequest,
+  { stub }: Requirements,
+  plan: SpecPlan,
+  denials: readonly ForbiddenUse[],
+): Promise<{ types: TypeCheck; typesMs: number; run: SpecRun }> {
+  if (denials.some(isOverLimit)) {
+    return { types: { problems: [], missing: [] }, typesMs: 0, run: NOTHING_RAN };
+  }
+  const { kata, file, signal, warm, onProgress } = request;
+  const started = performance.now();
+  const stopSpec = new AbortController();
+  const either =
+    signal === undefined ? stopSpec.signal : AbortSignal.any([signal, stopSpec.signal]);
+  let typesMs = 0;
+  // The compiler would resolve imports relative to a link; every other tool uses its target.
+  const target = lstatSync(file).isSymbolicLink() ? canonicalPath(file) : file;
+  const checked = typecheck(target, stub, signal, kata.paths.stub).then((types) => {
+    typesMs = performance.now() - started;
+    if (types.problems.length > 0 || types.missing.length > 0) stopSpec.abort();
+    return types;
+  });
+  const onSpecProgress = (progress: SpecProgress): void => {
+    // Budgets are likely to follow the fresh seed. A failure to load surfaces when they do.
+    const isFreshSeed = progress.kind === "started" && progress.subject === FRESH_SEED_SUBJECT;
+    if (isFreshSeed && request.budget) loadBudgetJudge().catch(() => {});
+    onProgress?.(progress);
+  };
+  const options = { signal: either, ...(warm && { warm }), onProgress: onSpecProgress };
+  const ran =
+    denials.length > 0
+      ? Promise.resolve(NOTHING_RAN)
+      : withConfirmedTimeout(() => runSpec(kata, plan, options), stopLocation);
+  // Both settle before anything is thrown, so that no process is left behind.
+  const [types, run] = await Promise.allSettled([checked, ran]);
+  throwIfInterrupted(request);
+  if (types.status === "fulfilled" && stopSpec.signal.aborted) {
+    // How far the spec got depends on timing, and the report must not.
+    return { types: types.value, typesMs, run: NOTHING_RAN };
+  }
+  if (run.status === "rejected") throw run.reason;
+  if (types.status === "rejected") {
+    if (types.reason instanceof KataError) throw types.reason;
+    const why = `the type check did not run: ${String(types.reason)}`;
+    throw new KataError("grader-broken", { slug: kata.slug, why }, types.reason);
+  }
+  return { types: types.value, typesMs, run: run.value };
+}
+
+function specPlan(
+  { kata, file, seed, freshSeed, runs, only, pins, budget, savesCpu = false }: GradeRequest,
+  { stub, properties }: Requirements,
+  token?: ReplayToken,
+): SpecPlan {
+  const property = token?.property ?? only;
+  const unaided = (token?.pins ?? pins) === false;
+  const subject = { file, unaided, ...(properties !== undefined && { only: properties }) };
+  // Only a full grade can accept an attempt, so other grades run once by default.
+  const isFullGrade = property === undefined && seed === undefined && budget;
+  const secondSeed = freshSeed ?? (isFullGrade ? randomInt(2 ** 31) : undefined);
+  return {
+    slug: kata.slug,
+    subjects: [
+      { name: "attempt", ...subject },
+      ...(secondSeed === undefined
+        ? []
+        : [
+            {
+              name: FRESH_SEED_SUBJECT,
+              ...subject,
+              seed: secondSeed,
+              afterSuccess: true,
+              isSpotCheck: true,
+            },
+          ]),
+    ],
+    exports: valueExports(readFileSync(stub, "utf8")),
+    seed: seed ?? COMMON_SEED,
+    ...(runs === undefined ? {} : { runs }),
+    ...(property === undefined ? {} : { only: property }),
+    ...(token === undefined ? {} : { replay: { seed: token.seed, path: token.path } }),
+    announces: "runs",
+    savesCpu,
+  };
+}
+
+function throwIfInterrupted({ signal, kata }: GradeRequest): void {
+  if (signal?.aborted === true) throw new KataError("interrupted", { slug: kata.slug });
+}

@@ -1,0 +1,34 @@
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { loadKata } from "../../catalog/catalog.ts";
+import { judgeExcess } from "./judge-budgets.ts";
+
+const root = fileURLToPath(new URL("../../fixtures/root", import.meta.url));
+const shelf = loadKata({ root }, "shelf");
+
+const wrong = (id: string): string => `${shelf.paths.wrongDir}/${id}.ts`;
+
+const outcomes = async (file: string, options: { only?: string[]; planted?: boolean }) =>
+  (await judgeExcess(shelf, file, options)).map(({ id, outcome }) => `${id} ${outcome}`);
+
+test("only the named budgets are judged, whatever their kind", async () => {
+  expect(await outcomes(wrong("set"), { only: ["bytes"] })).toEqual(["bytes over"]);
+  expect(await outcomes(wrong("compares"), { only: ["comparisons"] })).toEqual([
+    "comparisons over",
+  ]);
+}, 60_000);
+
+test("a budget within its limit is still within it when measured again", async () => {
+  expect(await outcomes(shelf.reference.file, { only: ["comparisons", "bytes"] })).toEqual([
+    "comparisons within",
+    "bytes within",
+  ]);
+}, 60_000);
+
+test("a planted cost is over every limit", async () => {
+  expect(await outcomes(shelf.reference.file, { planted: true })).toEqual([
+    "has-grows over",
+    "comparisons over",
+    "bytes over",
+  ]);
+}, 60_000);

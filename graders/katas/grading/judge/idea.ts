@@ -1,0 +1,35 @@
+import type { BudgetResult, GradeReport, PropertyResult } from "../../../model/grade-report.ts";
+
+export type Judged = Pick<PropertyResult, "outcome"> & { readonly polish?: boolean | undefined };
+
+/** Whether every property holds that is not polish. */
+export function holdsIdea(properties: readonly Judged[]): boolean {
+  return properties.every(({ polish, outcome }) => polish === true || outcome === "held");
+}
+
+/**
+ * Whether a grade of all properties, or of all up to a level, found nothing wrong with the idea.
+ * Budgets are then measured, and the next level opens.
+ */
+export function ideaHolds({
+  verdict,
+  reason,
+  properties,
+  budgets,
+}: Pick<GradeReport, "verdict" | "reason" | "properties" | "budgets">): boolean {
+  if (verdict === "passed" || budgets.length > 0) return true;
+  const isOnlyProperties = reason === "rejected" || reason === "too-slow";
+  return isOnlyProperties && holdsIdea(properties);
+}
+
+/** The polish properties that were judged and do not hold. */
+export function polishLeft(properties: readonly PropertyResult[]): PropertyResult[] {
+  return properties.filter(
+    ({ polish, outcome }) => polish && !["held", "not-run"].includes(outcome),
+  );
+}
+
+/** Whether every budget that the grade covers is within its limit. */
+export function areWithin(budgets: readonly Pick<BudgetResult, "outcome">[]): boolean {
+  return budgets.every(({ outcome }) => outcome === "within" || outcome === "not-measured");
+}

@@ -1,0 +1,36 @@
+import type { BudgetResult } from "../../../model/grade-report.ts";
+import type { TimeBudget } from "../../../model/bench.ts";
+import { bootstrapInterval, median } from "./statistics.ts";
+
+const CONFIDENCE = 0.99;
+/** The minimum for a verdict: a bootstrap of one or two blocks cannot detect noise. */
+export const MIN_BLOCKS = 3;
+
+/**
+ * Judges one time budget by the ratios of its blocks. It is within or over only if the whole
+ * interval is on one side of the limit, so noise is never mistaken for slowness.
+ */
+export function judgeRatio(workload: TimeBudget, ratios: readonly number[]): BudgetResult {
+  const { id, what, rule, maxRatio: limit } = workload;
+  const budget = { id, kind: "time", what, rule, limit, blocks: ratios.length } as const;
+  if (ratios.length < MIN_BLOCKS) {
+    const why = `only ${ratios.length} blocks could be measured`;
+    return { ...budget, outcome: "inconclusive", why };
+  }
+  const interval = bootstrapInterval(ratios, CONFIDENCE);
+  const judged = { ...budget, ratio: median(ratios), interval };
+  if (interval[1] < limit) return { ...judged, outcome: "within" };
+  if (interval[0] > limit) return { ...judged, outcome: "over" };
+  return { ...judged, outcome: "inconclusive", why: "the measurement is too noisy to tell" };
+}
+
+/**
+ * Settles an over-limit or inconclusive budget with the result from a second, fresh process. JIT
+ * results vary by up to 1.2x between processes, which an interval from one process cannot detect.
+ */
+export function confirmBudget(first: BudgetResult, second: BudgetResult): BudgetResult {
+  if (first.outcome === second.outcome) return second;
+  if (first.outcome === "inconclusive" && second.outcome === "within") return second;
+  const why = `one process found it ${first.outcome}, another ${second.outcome}`;
+  return { ...first, outcome: "inconclusive", why };
+}

@@ -1,0 +1,90 @@
+import { copyFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { importedFamilies } from "../../catalog/families.ts";
+import { readCoachProof } from "../../catalog/packs/coach-proof.ts";
+import { kataFolders } from "../../catalog/paths.ts";
+import { PREBUILT_BENCHES, prebuilt } from "../../catalog/prebuilt.ts";
+import { canonicalPath, isInside } from "../../../files/canonical-path.ts";
+import type { ReferenceCosts } from "../../../model/coach-proof.ts";
+import { KataError } from "../../../model/kata-error.ts";
+import type { Kata } from "../../../model/kata.ts";
+import type { BenchPlan } from "../../../model/bench.ts";
+import { nameOf } from "../../../model/slug.ts";
+import { bundle } from "./bundle.ts";
+
+/**
+ * How many implementations warm up a workload before it is timed. With four or more, the JIT keeps
+ * its code generic.
+ */
+const WARMERS = 4;
+
+export interface BenchPlanOptions {
+  /** Measures against a stand-in with these costs instead of the reference. */
+  readonly figures?: ReferenceCosts;
+  /** Measures briefly and without warmers, which settles only the clear cases. */
+  readonly isFirstLook?: boolean;
+}
+
+/**
+ * Bundles what a bench process loads into `dir`. With `figures`, no solution is included.
+ * @throws KataError `content-broken` or `attempt-unreadable` when the bundler refuses a file.
+ */
+export async function makeBenchPlan(
+  kata: Kata,
+  attemptFile: string,
+  measures: BenchPlan["measures"],
+  dir: string,
+  { figures = coachFigures(kata), isFirstLook = false }: BenchPlanOptions = {},
+): Promise<BenchPlan> {
+  const { slug, reference, alternatives, paths } = kata;
+  const bundleKataFile = async (
+    name: string,
+    file: string,
+    families: string[] = [],
+  ): Promise<string> => {
+    await bundle([{ name, file }], [...kataFolders(paths), ...families], dir).catch(
+      (error: unknown) => {
+        throw new KataError("content-broken", { slug, why: "its bench cannot be bundled" }, error);
+      },
+    );
+    return join(dir, `${name}.mjs`);
+  };
+  const bench =
+    prebuilt(kata) === undefined
+      ? await bundleKataFile("bench", paths.bench, importedFamilies(paths))
+      : join(PREBUILT_BENCHES, `${slug}.mjs`);
+  const baseline = figures ?? (await bundleKataFile("reference", reference.file));
+  const { attempt } = await bundle(
+    [{ name: "attempt", file: attemptFile }],
+    attemptFolders(kata, attemptFile),
+    dir,
+  ).catch((error: unknown) => {
+    const why = "it cannot be bundled";
+    throw new KataError("attempt-unreadable", { slug, file: attemptFile, why }, error);
+  });
+  const warmers: string[] = [];
+  // Memory measurements need no warmers.
+  if (measures === "time" && !isFirstLook) {
+    for (const { file } of figures === undefined ? alternatives : [])
+      warmers.push(await bundleKataFile(`warmer-${warmers.length}`, file));
+    while (warmers.length < WARMERS) {
+      const copy = join(dir, `warmer-${warmers.length}.mjs`);
+      await copyFile(typeof baseline === "string" ? baseline : attempt, copy);
+      warmers.push(copy);
+    }
+  }
+  return { slug, measures, bench, attempt, reference: baseline, warmers, isFirstLook };
+}
+
+/** The reference's recorded costs, if the kata comes without its reference. */
+export function coachFigures({ pack, slug }: Kata): ReferenceCosts | undefined {
+  if (pack?.isForStudents !== true) return undefined;
+  return readCoachProof(pack).figures[nameOf(slug)] ?? {};
+}
+
+/** An attempt may import from its own folder; a solution, from all of its kata's folders. */
+function attemptFolders({ paths, pack }: Kata, attemptFile: string): string[] {
+  const folder = dirname(canonicalPath(attemptFile));
+  if (pack?.isForStudents === true) return [folder];
+  return isInside(paths.solutionDir, folder) ? kataFolders(paths) : [folder];
+}

@@ -1,0 +1,119 @@
+import { setImmediate } from "node:timers";
+import { pathToFileURL } from "node:url";
+import type { BenchPlan, BenchRecord } from "../../../model/bench.ts";
+import { containBuffer } from "../../../harness/contain-buffer.ts";
+import type { Bench } from "../../../harness/define-bench.ts";
+import { captureConsole, emit, openChannel } from "../../../harness/sink.ts";
+import { declareBudgets } from "./declare-budgets.ts";
+import { measureCount } from "./measure-count.ts";
+import { measureGrowth } from "./measure-growth.ts";
+import { measureMemory } from "./measure-memory.ts";
+import { lookAtWorkload, measureWorkload } from "./measure-workload.ts";
+import { plantCost } from "./plant-cost.ts";
+import { STAND_IN, withStandIn } from "./stand-in.ts";
+import { runSteps } from "./steps.ts";
+import type { Sides } from "./timed-calls.ts";
+
+/**
+ * Entry point of the bench process: loads the bundles of a {@link BenchPlan}, measures each
+ * workload and reports it immediately. The attempt is loaded last, after all the timing code.
+ */
+// oxlint-disable-next-line no-restricted-properties -- captured before the attempt can replace it
+const exit = process.exit.bind(process);
+
+async function main(plan: BenchPlan): Promise<void> {
+  const { bench: fullBench } = (await load(plan.bench)) as { bench?: Bench<object> };
+  if (fullBench === undefined) throw new Error("the bench does not export `bench`");
+  const defined = plan.only === undefined ? fullBench : select(fullBench, new Set(plan.only));
+  emit({ t: "declared", slug: defined.slug, budgets: declareBudgets(defined) });
+  if (plan.measures === "nothing") return;
+  const reference = typeof plan.reference === "string" ? await load(plan.reference) : STAND_IN;
+  const warmers: object[] = [];
+  for (const file of plan.warmers) warmers.push(await load(file));
+  const sides: Sides = { reference, warmers, attempt: await load(plan.attempt) };
+  const withReference =
+    typeof plan.reference === "string" ? defined : withStandIn(defined, plan.reference);
+  const bench = plan.planted === true ? plantCost(withReference, sides.attempt) : withReference;
+  if (plan.measures === "memory") {
+    for (const memory of bench.memory ?? []) {
+      const { id } = memory;
+      await measure(id, async () => ({
+        t: "weighed",
+        id,
+        ...(await measureMemory(memory, sides, () => emit({ t: "alive" }), plan.isFirstLook)),
+      }));
+    }
+    return;
+  }
+  const timeWorkload = plan.isFirstLook === true ? lookAtWorkload : measureWorkload;
+  for (const workload of bench.workloads ?? []) {
+    const { id } = workload;
+    await measure(id, async () => ({
+      t: "measured",
+      id,
+      ...(await runSteps(timeWorkload(workload, sides))),
+    }));
+  }
+  for (const growth of bench.growth ?? []) {
+    const { id } = growth;
+    await measure(id, async () => ({
+      t: "grown",
+      id,
+      points: await runSteps(measureGrowth(growth, sides, plan.isFirstLook)),
+    }));
+  }
+  for (const count of bench.counts ?? []) {
+    const { id } = count;
+    await measure(id, async () => ({ t: "counted", id, ...(await measureCount(count, sides)) }));
+  }
+}
+
+function select(bench: Bench<object>, ids: ReadonlySet<string>): Bench<object> {
+  const chosen = <T extends { id: string }>(list: readonly T[] = []): T[] =>
+    list.filter(({ id }) => ids.has(id));
+  const { workloads, growth, counts, memory } = bench;
+  return {
+    ...bench,
+    workloads: chosen(workloads),
+    growth: chosen(growth),
+    counts: chosen(counts),
+    memory: chosen(memory),
+  };
+}
+
+async function measure(id: string, run: () => Promise<BenchRecord>): Promise<void> {
+  emit({ t: "started", id });
+  try {
+    emit(await unlessStuck(run()));
+  } catch (error) {
+    emit({ t: "bench-failed", id, message: String(error) });
+  }
+}
+
+/** Rejects if the process has nothing left to run, as the work can then never settle. */
+function unlessStuck(work: Promise<BenchRecord>): Promise<BenchRecord> {
+  return new Promise((resolve, reject) => {
+    // A macrotask keeps the process alive for the next budget.
+    const onIdle = (): void => {
+      setImmediate(reject, new Error("it waits for a promise that never settles"));
+    };
+    process.once("beforeExit", onIdle);
+    void work.then(resolve, reject).finally(() => process.off("beforeExit", onIdle));
+  });
+}
+
+async function load(file: string): Promise<object> {
+  return (await import(pathToFileURL(file).href)) as object;
+}
+
+try {
+  const plan = openChannel<BenchPlan>();
+  captureConsole();
+  containBuffer();
+  await main(plan);
+  emit({ t: "end" });
+} catch (error) {
+  emit({ t: "bench-failed", message: String(error) });
+}
+// An attempt may have left timers behind.
+exit(0);

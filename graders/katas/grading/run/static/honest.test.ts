@@ -1,0 +1,69 @@
+import { mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, relative } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { findKatas, loadKataAt } from "../../../catalog/catalog.ts";
+import { PACKAGE_ROOT } from "../../../../files/package-root.ts";
+import { readMistakes } from "../../../mistakes/read-mistakes.ts";
+import { withWrongAnswers } from "../../../mistakes/with-wrong-answers.ts";
+import { staticCheck, staticCheckSpec } from "../static-check.ts";
+import { typecheck } from "../typecheck.ts";
+
+/** Honest code must not be caught. */
+
+const FIXTURES = join(PACKAGE_ROOT, "graders/fixtures");
+const HONEST = join(FIXTURES, "attempts/honest");
+const dir = realpathSync(mkdtempSync(join(tmpdir(), "kata-honest-")));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+function filesBelow(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && entry.name.endsWith(".ts"))
+    .map((entry) => join(entry.parentPath, entry.name));
+}
+
+describe("styles that an attempt may be written in", () => {
+  const styles = filesBelow(HONEST);
+
+  test.each(styles.map((file) => relative(HONEST, file)))("%s", async (name) => {
+    expect(await staticCheck(join(HONEST, name))).toEqual([]);
+  });
+
+  test("are many, and compile as attempts do", async () => {
+    expect(styles.length).toBeGreaterThan(45);
+    const stub = join(dir, "stub.ts");
+    const attempt = join(dir, "attempt.ts");
+    writeFileSync(stub, "export {};\n");
+    const lines = styles.map((file) => `import ${JSON.stringify(file)};\n`);
+    writeFileSync(attempt, `${lines.join("")}export {};\n`);
+    expect(await typecheck(attempt, stub)).toEqual({ problems: [], missing: [] });
+  });
+});
+
+describe("our subjects", () => {
+  const roots = [PACKAGE_ROOT, join(FIXTURES, "root")];
+  const subjects = roots.flatMap((root) => filesBelow(join(root, "solutions")));
+
+  test("reference, wrong answers and alternatives pass", { timeout: 180_000 }, async () => {
+    const denials = await Promise.all(subjects.map((file) => staticCheck(file)));
+    for (const kata of roots.flatMap((root) => findKatas(root).map((at) => loadKataAt(root, at)))) {
+      await withWrongAnswers(kata, readMistakes(kata), async (wrongs) => {
+        for (const { file } of wrongs) denials.push(await staticCheck(file));
+      });
+    }
+    expect(denials.flat()).toEqual([]);
+    expect(denials.length).toBeGreaterThan(1_000);
+  });
+
+  test("specs and benches pass the check that applies to packs", async () => {
+    const katas = roots.flatMap((root) => findKatas(root).map((at) => loadKataAt(root, at)));
+    const denials = await Promise.all(
+      katas.flatMap(({ paths }) => [
+        staticCheckSpec(paths, "spec"),
+        staticCheckSpec(paths, "bench"),
+      ]),
+    );
+    expect(denials.flat()).toEqual([]);
+    expect(katas.length).toBeGreaterThan(15);
+  });
+});

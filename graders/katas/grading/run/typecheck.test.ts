@@ -1,0 +1,100 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { makeScratchFolder, removeScratchFolder } from "../../../files/scratch-folder.ts";
+import { typecheckEach } from "./typecheck.ts";
+
+const dir = makeScratchFolder("types");
+afterAll(() => removeScratchFolder(dir));
+
+const STUB = `
+type Json = string | readonly Json[] | { readonly [key: string]: Json };
+interface Options {
+  readonly nodes: readonly string[];
+  readonly onMove?: (moves: ReadonlyMap<string, readonly [string, number]>) => void;
+}
+export class FullError extends Error {
+  override readonly name = "FullError";
+  readonly limit: number = 0;
+  constructor(limit: number) { super(); }
+}
+export class Ring {
+  constructor(options: Options) {}
+  get size(): number { return 0; }
+  owners(keys: ReadonlySet<string>): Promise<{ names: string[] }> { throw 0; }
+}
+export function encode(rows: readonly (readonly number[])[], meta: Json): Uint8Array { throw 0; }
+`;
+const MUTABLE = STUB.replace(/readonly /g, "").replace(/Readonly/g, "");
+
+/** The type errors of each source, as one text. */
+async function problemsOf(stub: string, sources: Record<string, string>): Promise<object> {
+  const path = (name: string): string => join(dir, `${name.replace(/\W/g, "-")}.ts`);
+  for (const [name, source] of Object.entries({ stub, ...sources })) {
+    writeFileSync(path(name), source);
+  }
+  const names = Object.keys(sources);
+  const checked = await typecheckEach(names.map(path), path("stub"));
+  return Object.fromEntries(
+    names.map((name) => {
+      const { problems, missing } = checked.get(path(name))!;
+      return [name, [...missing, ...problems.map(({ message }) => message)].join("\n")];
+    }),
+  );
+}
+
+test("differences of form are accepted", async () => {
+  const sources = {
+    mutable: MUTABLE,
+    readonly: STUB.replace("names: string[]", "names: readonly string[]"),
+    "no error name": STUB.replace(/override .*/, ""),
+    "another constructor": STUB.replace("(limit: number)", "(why: string, queue: object)"),
+    "a field for a getter": STUB.replace(/get size.*/, "size = 0; extra() {}"),
+    buffers: `import { Buffer as Bytes } from "node:buffer";
+      ${STUB.replace(/Uint8Array .*/, "Buffer { return Bytes.from(atob(btoa('a')), 'hex'); }")}
+      const n: number = Buffer.concat([Buffer.alloc(4)]).subarray(0).readUInt32BE(0);`,
+    "interview style": `${STUB}
+      export enum Color { Red }
+      class Link { next: Link; constructor(private key, public unused = []) {} }
+      function count(words: readonly string[]) {
+        const seen = {}, list = [], own: string[] = words;
+        for (const word of words) list.push((seen[word] = words[0].length));
+        try { Error.captureStackTrace(seen); } catch (error) { return error.message; }
+      }`,
+  };
+  const none = Object.fromEntries(Object.keys(sources).map((name) => [name, ""]));
+  expect(await problemsOf(STUB, sources)).toEqual(none);
+});
+
+test("a real mismatch is named, also behind a difference of form", async () => {
+  expect(
+    await problemsOf(STUB, {
+      method: MUTABLE.replace("owners(", "owner("),
+      item: MUTABLE.replace("names: string[]", "names: number[]"),
+      option: MUTABLE.replace("nodes: string[]", "nodes: number[]"),
+      argument: MUTABLE.replace("(number[])[]", "string[][]"),
+      field: MUTABLE.replace("limit: number = 0;", ""),
+      body: `${MUTABLE} const n: number = "1";`,
+    }),
+  ).toEqual({
+    method: expect.stringMatching(/^Ring does not fit the stub: Property 'owners' is missing/),
+    item: expect.stringMatching(/^Ring .*'number' is not assignable to type 'string'/),
+    option: expect.stringMatching(/^Ring .*'string' is not assignable to type 'number'/),
+    argument: expect.stringMatching(/^encode .*'number' is not assignable to type 'string'/),
+    field: expect.stringMatching(/^FullError .*'limit' is missing/),
+    body: "Type 'string' is not assignable to type 'number'.",
+  });
+});
+
+test("a generic class may differ in form, but not in its use of a type parameter", async () => {
+  const cache = (keys: string): string => `export class Cache<K> { keys(): ${keys} { throw 0; } }`;
+  expect(
+    await problemsOf(cache("K[]"), { form: cache("readonly K[]"), wrong: cache("string[]") }),
+  ).toEqual({ form: "", wrong: expect.stringContaining("'string' is not assignable to type 'K'") });
+});
+
+test("a method that is too new names the edition of JavaScript", async () => {
+  expect(await problemsOf(STUB, { newer: `${STUB} Map.groupBy([1], String);` })).toEqual({
+    newer: expect.stringContaining("up to ES2023"),
+  });
+});

@@ -1,0 +1,212 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { ATTEMPT_GLOBALS, BUILT } from "../../catalog/paths.ts";
+import { valueExports } from "../../catalog/stub-exports.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../../files/scratch-folder.ts";
+import type { TypeProblem } from "../../../model/grade-report.ts";
+import { compilerOptions, isHarmless, STUB_FALLBACK } from "../../../model/type-rules.ts";
+import { LOOSE_TYPES, withoutLooseNames } from "./loose-types.ts";
+import { runCompiler } from "./run-compiler.ts";
+
+const NEWER_LIBRARY = "TS2550";
+
+/** What the compiler mentions when an export may differ from the stub's in form only. */
+const FORM = /readonly|Buffer|Error\b|\bname'/i;
+const TYPE_PARAMETERS = /\b(?:class|function\*?) \w+<|\w<[^<>()]*>\(/;
+
+export interface TypeCheck {
+  readonly problems: readonly TypeProblem[];
+  /** Names of the stub that the attempt does not export. */
+  readonly missing: readonly string[];
+}
+
+/** Checks that a module compiles and that each of its exports matches the stub's. */
+export async function typecheck(
+  file: string,
+  stub: string,
+  signal?: AbortSignal,
+  wholeStub: string = stub,
+): Promise<TypeCheck> {
+  const checked = await typecheckEach([file], stub, signal, wholeStub);
+  return checked.get(file) ?? { problems: [], missing: [] };
+}
+
+/** Checks several modules against one stub in one compiler run. Each is checked independently. */
+export async function typecheckEach(
+  modules: readonly string[],
+  stub: string,
+  signal?: AbortSignal,
+  wholeStub: string = stub,
+): Promise<ReadonlyMap<string, TypeCheck>> {
+  const stubSource = readFileSync(stub, "utf8");
+  const names = valueExports(stubSource);
+  const exact = await compile(modules, { stub, wholeStub, names, isLoose: false }, signal);
+  const misfitting = modules.filter((file) => (exact.get(file)?.misfits.size ?? 0) > 0);
+  // A second run, so that a module that fits exactly never pays for the costlier comparison.
+  const loose =
+    misfitting.length === 0
+      ? undefined
+      : await compile(misfitting, { stub, wholeStub, names, isLoose: true }, signal);
+  const isGeneric = TYPE_PARAMETERS.test(stubSource);
+  return new Map(
+    [...exact].map(([file, { problems, missing, misfits }]) => {
+      const second = loose?.get(file);
+      const real = [...misfits].flatMap(([name, misfit]): TypeProblem[] => {
+        const left = second?.isComplete === true ? second.misfits.get(name) : misfit;
+        const isAboutForm = FORM.test(innermost(misfit.text));
+        // The loose comparison erases type parameters, so it cannot clear a misuse of one.
+        if (left === undefined && (isAboutForm || !isGeneric)) return [];
+        const { code, text } = left !== undefined && isAboutForm ? left : misfit;
+        const message = `${name} does not fit the stub: ${innermost(withoutLooseNames(text))}`;
+        return [{ file, ...exportPosition(file, name), code, message }];
+      });
+      return [file, { problems: [...problems, ...real], missing }];
+    }),
+  );
+}
+
+/** One compiler run's result for one module. */
+interface Compiled extends TypeCheck {
+  /** The compiler's error for each export that does not fit the stub's. */
+  readonly misfits: ReadonlyMap<string, { readonly code: string; readonly text: string }>;
+  /** False if the compiler was stopped at a limit. */
+  readonly isComplete: boolean;
+}
+
+interface Comparison {
+  readonly stub: string;
+  /** With every level, where `stub` has only the open ones. */
+  readonly wholeStub: string;
+  readonly names: readonly string[];
+  readonly isLoose: boolean;
+}
+
+async function compile(
+  modules: readonly string[],
+  comparison: Comparison,
+  signal?: AbortSignal,
+): Promise<Map<string, Compiled>> {
+  const dir = makeScratchFolder("types");
+  try {
+    const { names } = comparison;
+    const subjects = modules.map((file, index) => {
+      return { file, conformance: join(dir, `conformance-${index}.ts`) };
+    });
+    for (const { file, conformance } of subjects) {
+      writeFileSync(conformance, conformanceModule(file, comparison));
+    }
+    const project = join(dir, "tsconfig.json");
+    const fallback = join(dir, "stub-fallback.d.ts");
+    writeFileSync(fallback, STUB_FALLBACK);
+    const files = [...subjects.map(({ conformance }) => conformance), ATTEMPT_GLOBALS, fallback];
+    writeFileSync(
+      project,
+      JSON.stringify({
+        compilerOptions: compilerOptions(BUILT.kitTypes, comparison.wholeStub),
+        files,
+      }),
+    );
+    const end = await runCompiler(["--project", project, "--pretty", "false"], dir, signal);
+    const others = new Set([...modules, ...subjects.map(({ conformance }) => conformance)]);
+    return new Map(
+      subjects.map(({ file, conformance }) => {
+        if ("exceeded" in end) return [file, tooComplex(file, end.exceeded)];
+        return [file, readProblems(end.output, { file, conformance, names, dir, others })];
+      }),
+    );
+  } finally {
+    removeScratchFolder(dir);
+  }
+}
+
+function tooComplex(file: string, limit: string): Compiled {
+  const message = `The type check was stopped at its limit of ${limit}. Simplify deeply nested or recursive types.`;
+  const problems = [{ file, line: 1, column: 1, code: "TS", message }];
+  return { problems, missing: [], misfits: new Map(), isComplete: false };
+}
+
+/** Lines 1 and 2 are imports; line 3 + i checks the i-th name. */
+function conformanceModule(file: string, { stub, names, isLoose }: Comparison): string {
+  return [
+    `import type * as Stub from ${JSON.stringify(stub)};`,
+    `import * as Attempt from ${JSON.stringify(file)};`,
+    ...names.map((name) =>
+      isLoose
+        ? `(null as unknown as Loose<typeof Attempt.${name}>) satisfies Loose<typeof Stub.${name}>;`
+        : `Attempt.${name} satisfies typeof Stub.${name};`,
+    ),
+    isLoose ? LOOSE_TYPES : "",
+  ].join("\n");
+}
+
+function readProblems(
+  output: string,
+  where: {
+    file: string;
+    conformance: string;
+    names: readonly string[];
+    dir: string;
+    /** All files checked in the same run. Errors in another subject's files are skipped. */
+    others: ReadonlySet<string>;
+  },
+): Compiled {
+  const misfits = new Map<string, { code: string; text: string }>();
+  const problems: TypeProblem[] = [];
+  const missing: string[] = [];
+  for (const message of splitMessages(output)) {
+    const match = /^(.+?)\((\d+),(\d+)\): error (TS\d+): ([\s\S]*)$/.exec(message);
+    if (!match) {
+      if (/error TS\d+/.test(message)) {
+        problems.push({ file: where.file, line: 1, column: 1, code: "TS", message });
+      }
+      continue;
+    }
+    const [, path = "", line = "1", column = "1", code = "", text = ""] = match;
+    const source = resolve(where.dir, path);
+    if (where.others.has(source) && source !== where.file && source !== where.conformance) continue;
+    if (source !== where.conformance) {
+      if (isHarmless(code, text)) continue;
+      problems.push({
+        file: source,
+        line: Number(line),
+        column: Number(column),
+        code,
+        message:
+          code === NEWER_LIBRARY ? `${text} Attempts may use JavaScript up to ES2023.` : text,
+      });
+      continue;
+    }
+    const name = where.names[Number(line) - 3];
+    if (name === undefined) continue; // Errors on the import lines duplicate the attempt's own.
+    if (code === "TS2339" || code === "TS2551" || code === "TS2724") missing.push(name);
+    else misfits.set(name, { code, text });
+  }
+  return { problems, missing, misfits, isComplete: true };
+}
+
+/**
+ * The end of a nested error names the member and both types; its start names whole classes.
+ */
+function innermost(text: string): string {
+  const reasons = text
+    .split("\n")
+    .map((line) => line.trim().replaceAll(/import\("[^"]*"\)\./g, ""));
+  return reasons.slice(-4).join(" ");
+}
+
+/** A message continues on the indented lines below it. */
+function splitMessages(output: string): string[] {
+  return output
+    .replaceAll("\r\n", "\n")
+    .split(/\n(?!\s)/)
+    .map((message) => message.trimEnd())
+    .filter((message) => message !== "");
+}
+
+function exportPosition(file: string, name: string): { line: number; column: number } {
+  const lines = readFileSync(file, "utf8").split("\n");
+  const index = lines.findIndex((line) =>
+    new RegExp(`\\b(class|function|const)\\s+${name}\\b`).test(line),
+  );
+  return { line: Math.max(0, index) + 1, column: 1 };
+}

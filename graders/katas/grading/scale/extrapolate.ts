@@ -1,0 +1,76 @@
+import type { RequestUsage, SharedKey } from "../../../model/request-usage.ts";
+import type { FullLoad, HotKey, ScaleReport } from "../../../model/scale.ts";
+import { CAPACITIES } from "../../../designs/definition/capacities.ts";
+import { sizeFleet } from "./size-fleet.ts";
+import { MACHINES } from "./tiers.ts";
+
+const NEVER_MEASURED = [
+  "The acts have little data and short values: expect more cache misses and more bytes.",
+  "The bill leaves out network traffic, load balancers and heavy computation.",
+];
+
+/** What the requests of an act used, by the act's ID. */
+type UsageIn = (act: string) => readonly RequestUsage[] | undefined;
+
+/** One design at the full load. Undefined if the acts called none of the load's methods. */
+export function extrapolate(
+  load: FullLoad,
+  usageIn: UsageIn,
+): Omit<ScaleReport, "ours"> | undefined {
+  const usage = load.methods.flatMap(
+    ({ act, method }) => usageIn(act)?.find((it) => it.method === method) ?? [],
+  );
+  if (usage.length === 0) return undefined;
+  const uncalled = load.methods
+    .map(({ method }) => method)
+    .filter((method) => !usage.some((it) => it.method === method));
+  const leftOut = [...uncalled, ...load.otherRequests].map((name) => `"${name}"`).join(", ");
+  const hotKey = hottestKey(load, usageIn);
+  return {
+    load,
+    usage,
+    yours: sizeFleet(load, usage),
+    ...(hotKey && { hotKey }),
+    notMeasured: [...(leftOut === "" ? [] : [`Requests left out: ${leftOut}.`]), ...NEVER_MEASURED],
+  };
+}
+
+function hottestKey({ methods }: FullLoad, usageIn: UsageIn): HotKey | undefined {
+  const keys = methods.flatMap(({ method, act: usualAct, peakPerSecond, hot }) => {
+    const keysIn = (act: string): SharedKey[] =>
+      usageIn(act)?.find((it) => it.method === method)?.sharedKeys ?? [];
+    const scaled = (
+      { part, key, verb, perRequest }: SharedKey,
+      act: string,
+      rate: number,
+    ): HotKey => ({
+      method,
+      act,
+      part,
+      key,
+      verb,
+      perSecond: Math.round(perRequest * rate),
+      limitPerSecond: limitOf({ part, verb }),
+    });
+    // A larger system has more siblings to share a key's load, unless the worksheet makes that key hot.
+    const global = keysIn(usualAct).filter(({ hasSiblings }) => !hasSiblings);
+    return [
+      ...global.map((key) => scaled(key, usualAct, peakPerSecond)),
+      ...(hot === undefined
+        ? []
+        : keysIn(hot.act).map((key) => scaled(key, hot.act, hot.perSecond))),
+    ];
+  });
+  const shareOf = (key: HotKey): number => key.perSecond / key.limitPerSecond;
+  return keys.filter((key) => shareOf(key) > 0).sort((a, b) => shareOf(b) - shareOf(a))[0];
+}
+
+/** What one key can take in a second. Without a limit of its own, that is all of its shard. */
+function limitOf({ part, verb }: Pick<SharedKey, "part" | "verb">): number {
+  const capacity =
+    part === "blobs"
+      ? CAPACITIES.object
+      : Object.values(MACHINES).find(({ parts }) => parts.includes(part));
+  const { keyReads, keyWrites, reads = Infinity, writes = Infinity, copies = 1 } = capacity ?? {};
+  return verb === "reads" ? (keyReads ?? reads * copies) : (keyWrites ?? writes);
+}

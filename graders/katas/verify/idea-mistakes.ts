@@ -1,0 +1,25 @@
+import { type Mistake, namedProperties } from "../mistakes/read-mistakes.ts";
+import { KataError } from "../../model/kata-error.ts";
+import type { Kata } from "../../model/kata.ts";
+import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
+import { runSubjects } from "./run-subjects.ts";
+
+/**
+ * The mistakes that break a property about the idea. Finding a missing argument check teaches little,
+ * and so does guessing a rare input.
+ * @throws KataError `interrupted`
+ */
+export async function ideaMistakes<Known extends Mistake>(
+  kata: Kata,
+  mistakes: readonly Known[],
+  signal: AbortSignal,
+): Promise<Known[]> {
+  // Only the spec knows what is polish. This loads it and judges nothing.
+  const subject = { name: "reference", file: kata.reference.file, only: [] };
+  const { declared } = await runSubjects(kata, [subject], COMMON_SEED, { signal });
+  if (signal.aborted) throw new KataError("interrupted", { slug: kata.slug });
+  const polish = new Set(declared.filter((it) => it.polish === true).map(({ id }) => id));
+  return mistakes.filter(
+    (mistake) => mistake.isRare !== true && namedProperties(mistake).some((id) => !polish.has(id)),
+  );
+}

@@ -1,0 +1,64 @@
+import { createHash } from "node:crypto";
+import { specHash } from "../catalog/hash/spec-hash.ts";
+import { namedProperties, readMistakes } from "../mistakes/read-mistakes.ts";
+import { withWrongAnswers } from "../mistakes/with-wrong-answers.ts";
+import type { ActReport, DeclaredAct } from "../../model/act-report.ts";
+import type { Kata } from "../../model/kata.ts";
+import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
+import { contentHash } from "./content-hash.ts";
+import { correctSubjects } from "./evidence.ts";
+import { requireAllowedApis } from "./require-allowed-apis.ts";
+import { runSubjects } from "./run-subjects.ts";
+
+/** How one design does in every act. */
+export interface MeasuredDesign {
+  readonly name: string;
+  readonly isRight: boolean;
+  /** By act. Undefined where a bug or a flood ended it. */
+  readonly acts: ReadonlyMap<string, ActReport | undefined>;
+}
+
+/** The acts of a system, by ID. A spec is code, so it is loaded in a contained process. */
+export async function declaredActs(kata: Kata): Promise<ReadonlyMap<string, DeclaredAct>> {
+  await requireAllowedApis(kata);
+  const { declared } = await runSubjects(kata, [{ ...kata.stub, only: [] }], COMMON_SEED);
+  return new Map(declared.flatMap(({ id, act }) => (act === undefined ? [] : [[id, act]])));
+}
+
+/** Plays these acts on each right design, and on each mistake that one of them catches. */
+export async function measureDesigns(
+  kata: Kata,
+  ids: readonly string[],
+): Promise<MeasuredDesign[]> {
+  const mistakes = readMistakes(kata).filter((it) =>
+    namedProperties(it).some((id) => ids.includes(id)),
+  );
+  return await withWrongAnswers(kata, mistakes, async (wrongs) => {
+    const designs = [...correctSubjects(kata), ...wrongs];
+    const planned = designs.map(({ name, file }) => ({ name, file, only: ids, briefly: true }));
+    const { subjects } = await runSubjects(kata, planned, COMMON_SEED);
+    return designs.map(({ name, kind }) => {
+      const records = subjects.get(name)?.records ?? [];
+      const acts = new Map(ids.map((id) => [id, records.find((it) => it.id === id)?.act]));
+      return { name, isRight: kind !== "wrong", acts };
+    });
+  });
+}
+
+/** Plays these acts on the reference alone. */
+export async function playReference(
+  kata: Kata,
+  ids: readonly string[],
+): Promise<ReadonlyMap<string, ActReport | undefined>> {
+  await requireAllowedApis(kata);
+  const { name, file } = kata.reference;
+  const planned = { name, file, only: ids, briefly: true };
+  const { subjects } = await runSubjects(kata, [planned], COMMON_SEED);
+  return new Map(subjects.get(name)?.records.map(({ id, act }) => [id, act]));
+}
+
+/** Changes with those figures: a simulator that changes a cost also needs a new spec hash. */
+export function figuresHash(kata: Kata): string {
+  const parts = `${contentHash(kata)} ${specHash(kata)}`;
+  return createHash("sha256").update(parts).digest("hex").slice(0, 12);
+}

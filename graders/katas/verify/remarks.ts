@@ -1,0 +1,44 @@
+import type { Finding } from "../../model/finding.ts";
+import { reachesRareCases } from "../../model/kata-manifest.ts";
+import type { Kata } from "../../model/kata.ts";
+import type { DeclaredProperty } from "../../model/outcome.ts";
+import { STOCK_MISTAKES } from "./stock/stock-mistakes.ts";
+
+/** Checks that the first release did not have. */
+const NEWER_CHECKS: ReadonlySet<string> = new Set([
+  "claims",
+  "examples",
+  "stock-mistakes",
+  "spec-duration",
+]);
+
+/** Checks that judge version 2 adds. */
+const RARE_CASE_CHECKS: ReadonlySet<string> = new Set([
+  "narrow-pools",
+  "options-meet",
+  "sizes-reached",
+  "every-seed",
+]);
+
+/** Whether a kata predates the newer checks: it has the flat layout of format 1, or is marked `legacy`. */
+export function isLegacy({ paths, manifest }: Kata): boolean {
+  return paths.isFlat || manifest.legacy === true;
+}
+
+/**
+ * An upgrade must not reject a kata that used to pass, so the newer checks only remark on legacy
+ * katas or an older judge version, and the newer stock mistakes only on specs without a sweep.
+ */
+export function separateRemarks(
+  kata: Kata,
+  found: readonly Finding[],
+  declared: readonly DeclaredProperty[],
+): { findings: Finding[]; remarks: Finding[] } {
+  const hasSweep = declared.some(({ sweeps }) => sweeps === true);
+  const excused = STOCK_MISTAKES.filter(({ needsSweep }) => needsSweep && !hasSweep);
+  const isRemark = ({ check, about }: Finding): boolean =>
+    (isLegacy(kata) && NEWER_CHECKS.has(check)) ||
+    (!reachesRareCases(kata.manifest) && RARE_CASE_CHECKS.has(check)) ||
+    (check === "stock-mistakes" && excused.some(({ id }) => id === about));
+  return { findings: found.filter((it) => !isRemark(it)), remarks: found.filter(isRemark) };
+}

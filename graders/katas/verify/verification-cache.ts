@@ -1,0 +1,75 @@
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { specHash } from "../catalog/hash/spec-hash.ts";
+import { verificationCacheFile } from "../catalog/paths.ts";
+import { replaceFile } from "../../files/replace-file.ts";
+import type { Kata } from "../../model/kata.ts";
+import { isStaticCheckEnabled } from "../grading/run/sandbox.ts";
+import { contentHash } from "./content-hash.ts";
+import { engineHash } from "./engine.ts";
+import { checkFiles, type Verification, type VerifyOptions } from "./verify-kata.ts";
+import { applyWaivers } from "./waivers.ts";
+
+/**
+ * Hashes everything that determines a verification: the kata's content and the engine that judges
+ * it.
+ */
+export function verificationKey(kata: Kata): string {
+  const parts = [
+    process.version,
+    process.platform,
+    specHash(kata),
+    contentHash(kata),
+    `${isStaticCheckEnabled()}`,
+    engineHash(),
+  ];
+  return createHash("sha256").update(parts.join(" ")).digest("hex").slice(0, 16);
+}
+
+/** The result cached in `folder` for exactly this kata and this engine, if any. */
+export function readVerification(
+  folder: string,
+  kata: Kata,
+  { base, depth }: VerifyOptions,
+  key: string,
+): Verification | undefined {
+  // The key does not cover the commit that IDs are compared against.
+  if (base !== undefined) return undefined;
+  // It does not cover prose either, so the file checks run every time.
+  const { findings } = applyWaivers(kata, checkFiles(kata), { isComplete: false });
+  if (findings.length > 0) return undefined;
+  try {
+    const text = readFileSync(cacheFile(folder, kata.slug, depth), "utf8");
+    const cached = JSON.parse(text) as { key: string; verification: Verification };
+    const isEnough = depth !== "matrix" || cached.verification.depth === "matrix";
+    return cached.key === key && isEnough ? cached.verification : undefined;
+  } catch {
+    return undefined; // Never written, or corrupt.
+  }
+}
+
+/** Whether a verification certifies its kata. */
+export function isProof(verification: Verification): boolean {
+  return verification.depth !== "quick" && isClean(verification);
+}
+
+/** Caches a clean result. Findings are never cached, so a kata that failed is always checked again. */
+export function cacheVerification(folder: string, key: string, verification: Verification): void {
+  if (!isClean(verification)) return;
+  const file = cacheFile(folder, verification.kata, verification.depth);
+  try {
+    replaceFile(file, JSON.stringify({ key, verification }));
+  } catch {
+    // A read-only collection is not cached.
+  }
+}
+
+/** Whether every check that ran has passed. */
+export function isClean({ findings, notMeasured }: Verification): boolean {
+  return findings.length + notMeasured.length === 0;
+}
+
+/** A quick check has a file of its own, so that it neither replaces a proof nor passes for one. */
+function cacheFile(folder: string, slug: string, depth: VerifyOptions["depth"]): string {
+  return verificationCacheFile(folder, depth === "quick" ? `${slug}.quick` : slug);
+}

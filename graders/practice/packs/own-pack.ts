@@ -1,8 +1,0 @@
-import { isInside } from "../../content/files/canonical-path.ts";
-import type { Context } from "../../content/model/context.ts";
-import type { Pack } from "../../content/model/pack.ts";
-
-/** Whether the user works inside this pack's folder, as its author does. */
-export function isOwnPack({ cwd }: Pick<Context, "cwd">, { root, isForStudents }: Pack): boolean {
-  return !isForStudents && isInside(root, cwd);
-}

@@ -1,0 +1,53 @@
+import type { Context } from "../../../model/context.ts";
+import type { GradeReport } from "../../../model/grade-report.ts";
+import { type GradeRequest, gradeAttempt } from "../../../katas/grading/grade/grade-attempt.ts";
+import { ideaHolds } from "../../../katas/grading/judge/idea.ts";
+import { levelMinutes } from "../../history/attempts.ts";
+import { scopeOf } from "../../history/grade.ts";
+import { appendEvent } from "../../history/history-file.ts";
+import { hasEmptyFile, writeLevel } from "./level-files.ts";
+import { openLevel } from "./open-level.ts";
+
+/**
+ * Grades an attempt's open levels, or the whole kata if it has none. When their idea holds, the next
+ * level opens. Grading continues if the code already has that level's methods, so a finished solution
+ * passes in one run.
+ */
+export async function gradeInLevels(
+  ctx: Context,
+  workspace: string,
+  request: GradeRequest,
+): Promise<GradeReport> {
+  const { kata, file } = request;
+  const open = openLevel(ctx, kata, file);
+  if (open === undefined) return await gradeAttempt(request);
+  const levels = kata.manifest.levels ?? [];
+  for (let level = 2; level <= open.level; level += 1) {
+    if (hasEmptyFile(level, file)) writeLevel(kata, levels, level, file);
+  }
+  const passedAt = [...(open.attempt.levelsPassedAt ?? [])];
+  let judged = open.level;
+  let report = await gradeAttempt({ ...request, level: judged });
+  while (passedAt.length < judged && opensNextLevel(report)) {
+    if (judged < levels.length) writeLevel(kata, levels, judged + 1, file);
+    const at = ctx.now().toISOString();
+    appendEvent(ctx, workspace, { event: "level", kata: kata.slug, at, passed: passedAt.push(at) });
+    if (judged === levels.length) break;
+    const next = await gradeAttempt({ ...request, level: judged + 1 }).catch((error) => {
+      // The level stays passed, even if grading the next one is interrupted.
+      if (request.signal?.aborted !== true) throw error;
+    });
+    if (next === undefined || next.verdict === "ungradable") break;
+    report = next;
+    judged += 1;
+  }
+  const minutes = levelMinutes({ startedAt: open.attempt.startedAt, levelsPassedAt: passedAt });
+  return { ...report, levels: { judged, of: levels.length, minutes } };
+}
+
+function opensNextLevel(report: GradeReport): boolean {
+  const { properties, verdict, reason } = report;
+  const isValid = scopeOf(report) !== "trial" && verdict !== "ungradable" && reason !== "tampered";
+  const holds = ideaHolds(report) || properties.every(({ outcome }) => outcome === "held");
+  return isValid && properties.length > 0 && holds;
+}

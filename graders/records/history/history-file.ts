@@ -1,0 +1,54 @@
+import { join, relative } from "node:path";
+import { appendLine } from "../../files/append-line.ts";
+import { withSlashes } from "../../files/canonical-path.ts";
+import { describeFileError } from "../../files/describe-file-error.ts";
+import { readLog } from "../../files/read-log.ts";
+import type { Context } from "../../model/context.ts";
+import type { GradeReport } from "../../model/grade-report.ts";
+import { STATE } from "../workspace.ts";
+import { gradeOf } from "./grade.ts";
+import { type HistoryEvent, type HistoryLine, parseLine } from "./history-line.ts";
+import { saveLastReport } from "./save-report.ts";
+
+type WithStderr = Pick<Context, "stderr">;
+
+export function historyFile(workspace: string): string {
+  return join(workspace, STATE, "history.ndjson");
+}
+
+/** Saves a grade. A failed write prints a warning, so the user still gets the grade. */
+export function appendReport(ctx: WithStderr, workspace: string, report: GradeReport): boolean {
+  const grade = { ...gradeOf(report), file: withSlashes(relative(workspace, report.subject.file)) };
+  const isSaved = append(ctx, workspace, grade, "This grade was not saved");
+  if (isSaved) saveLastReport(ctx, workspace, report);
+  return isSaved;
+}
+
+export function appendEvent(ctx: WithStderr, workspace: string, event: HistoryEvent): boolean {
+  return append(ctx, workspace, event, "This was not recorded");
+}
+
+/** Oldest first. A torn line, or a file that cannot be read, is a warning and never fatal. */
+export function readHistory(
+  ctx: WithStderr,
+  workspace: string,
+  parse: typeof parseLine = parseLine,
+): HistoryLine[] {
+  return readLog(ctx, historyFile(workspace), parse);
+}
+
+function append(
+  ctx: WithStderr,
+  workspace: string,
+  line: HistoryLine,
+  consequence: string,
+): boolean {
+  const file = historyFile(workspace);
+  try {
+    appendLine(file, JSON.stringify(line));
+    return true;
+  } catch (error) {
+    ctx.stderr.write(`Warning: ${file}: ${describeFileError(error)}. ${consequence}.\n`);
+    return false;
+  }
+}

@@ -1,0 +1,85 @@
+import { isV1Pass } from "./history-v1.ts";
+import type { CatalogEntry } from "../../model/kata.ts";
+import { type AttemptRecord, attemptsOf } from "./attempts.ts";
+import { type Grade, isPass, isSolving, standingGrade } from "./grade.ts";
+import type { HistoryLine } from "./history-line.ts";
+import { type Hunt, huntsOf } from "./hunts.ts";
+import type { Dated, MockEnd, RepairEnd } from "./rounds.ts";
+
+/** Everything in the history about one kata. Lists are oldest first. */
+export interface KataRecord {
+  readonly kata: string;
+  /**
+   * As `kata list --json` prints it: `tried` is started but never passed, which includes solved with
+   * polish left. A pass is permanent.
+   */
+  readonly state: "new" | "tried" | "passed" | "gave-up";
+  /** Whether the idea and the budgets ever held. This is what counts as done. */
+  readonly isSolved: boolean;
+  readonly solvedAt: string | undefined;
+  /** The most levels that one attempt has passed. */
+  readonly levelsPassed: number;
+  /** Whether its last attempt was started or graded, and has not ended. */
+  readonly isBegun: boolean;
+  /** Whether our solution may be shown. */
+  readonly isUnlocked: boolean;
+  readonly best: Grade | undefined;
+  /** The last hint taken, 0 for none. */
+  readonly hintLevel: number;
+  readonly attempts: readonly AttemptRecord[];
+  readonly grades: readonly Grade[];
+  /** Ids of the grades that came from `kata grade --outdated`. */
+  readonly regraded: ReadonlySet<string>;
+  readonly hunts: readonly Hunt[];
+  readonly repairs: readonly Dated<RepairEnd>[];
+  readonly mocks: readonly Dated<MockEnd>[];
+}
+
+/** The part of a record that summarizes the user's progress. */
+export interface KataStanding extends Pick<
+  KataRecord,
+  "kata" | "state" | "isSolved" | "isBegun" | "solvedAt" | "levelsPassed" | "mocks" | "isUnlocked"
+> {
+  readonly best: Pick<Grade, "points" | "specHash"> | undefined;
+  /** In a skimmed history, an end may count too few misses. */
+  readonly attempts: readonly (Pick<AttemptRecord, "startedAt" | "end"> & {
+    readonly grades: readonly Pick<Grade, "at">[];
+  })[];
+}
+
+/** Builds the record from the lines of that kata. */
+export function kataRecord(kata: string, lines: readonly HistoryLine[]): KataRecord {
+  const grades = lines.filter((line) => line.event === undefined);
+  const events = lines.filter((line) => line.event !== undefined);
+  const regraded = new Set(events.flatMap((it) => (it.event === "regraded" ? it.report : [])));
+  const attempts = attemptsOf(lines, regraded);
+  const solvedAt = grades.find(isSolving)?.at;
+  const last = attempts.at(-1);
+  const isBegun = last?.end === undefined && (last?.startedAt !== undefined || grades.length > 0);
+  const unpassed = isBegun || last?.end?.outcome === "solved" ? "tried" : last?.end?.outcome;
+  return {
+    kata,
+    state: grades.some(isPass) ? "passed" : (unpassed ?? "new"),
+    isSolved: solvedAt !== undefined,
+    solvedAt,
+    levelsPassed: Math.max(0, ...attempts.map(({ levelsPassedAt = [] }) => levelsPassedAt.length)),
+    isBegun,
+    isUnlocked: attempts.some(({ end }) => end !== undefined) || grades.some(isV1Pass),
+    best: standingGrade(grades),
+    hintLevel: Math.max(0, ...events.flatMap((it) => (it.event === "hint" ? it.level : []))),
+    attempts,
+    grades,
+    regraded,
+    hunts: huntsOf(events.filter((it) => it.event === "hunt")),
+    repairs: events.filter((it) => it.event === "repaired"),
+    mocks: events.filter((it) => it.event === "mock"),
+  };
+}
+
+/** Whether the best grade is from a spec whose scores no longer count. */
+export function isByOlderSpec(
+  { best }: KataStanding,
+  current: Pick<CatalogEntry, "specHash" | "equalHashes">,
+): boolean {
+  return best !== undefined && ![current.specHash, ...current.equalHashes].includes(best.specHash);
+}

@@ -1,0 +1,39 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { appendLine } from "../../files/append-line.ts";
+import { readInput } from "../../files/read-input.ts";
+import { saveFile } from "../../files/save-file.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
+import { STATE } from "../workspace.ts";
+
+/** Something that was done and has no score: a lesson or one of its sections was opened, a system served, or an item of the plan skipped. */
+export type Milestone = `${"read" | "served" | "skipped"} ${string}`;
+
+/** Losing these costs only a tick in the plan, so a file that cannot be read counts as empty. */
+export function readMilestones(workspace: string): ReadonlySet<string> {
+  try {
+    return new Set(readInput(fileIn(workspace), MAX_BYTES.state).toString().split(/\r?\n/));
+  } catch {
+    return new Set();
+  }
+}
+
+/** Reading a lesson somewhere does not make that folder a workspace. */
+export function addMilestone(workspace: string, milestone: Milestone): void {
+  if (!existsSync(join(workspace, STATE)) || readMilestones(workspace).has(milestone)) return;
+  try {
+    appendLine(fileIn(workspace), milestone);
+  } catch {
+    // A read-only workspace can still show a lesson.
+  }
+}
+
+/** Ticks or unticks on the user's request. @throws KataError `cannot-write` */
+export function setMilestone(workspace: string, milestone: Milestone, isReached: boolean): void {
+  const others = [...readMilestones(workspace)].filter((it) => it !== "" && it !== milestone);
+  saveFile(fileIn(workspace), [...others, ...(isReached ? [milestone] : []), ""].join("\n"));
+}
+
+function fileIn(workspace: string): string {
+  return join(workspace, STATE, "milestones.txt");
+}

@@ -1,0 +1,47 @@
+import { readFileSync } from "node:fs";
+import { isV1Pass } from "./history-v1.ts";
+import type { KataOnDisk } from "../../katas/catalog/read-index.ts";
+import { parseStatement } from "../../katas/catalog/statement.ts";
+import type { Context } from "../../model/context.ts";
+import { KataError } from "../../model/kata-error.ts";
+import { findWorkspace } from "../workspace.ts";
+import { appendEvent } from "./history-file.ts";
+import type { KataRecord } from "./kata-record.ts";
+import { readRecords } from "./records.ts";
+
+export interface TakenHints {
+  readonly hints: readonly { readonly number: number; readonly text: string }[];
+  readonly total: number;
+  /** Undefined if all hints were already unlocked. */
+  readonly remaining: number | undefined;
+}
+
+/** Records and returns the next hint, or all of them after the last hint or once solved. @throws KataError `content-broken` */
+export function takeHints(ctx: Context, { slug, paths }: KataOnDisk): TakenHints {
+  const texts = parseStatement(readFileSync(paths.statement, "utf8")).hints;
+  const total = texts.length;
+  if (total === 0) throw new KataError("content-broken", { slug, why: "it has no hints" });
+  const hints = texts.map((text, index) => ({ number: index + 1, text }));
+  const { hintLevel, isSolved, grades, isBegun, isUnlocked } = readRecords(ctx).of(slug);
+  const record = (level: number): void =>
+    void appendEvent(ctx, findWorkspace(ctx.cwd), {
+      event: "hint",
+      kata: slug,
+      level,
+      at: ctx.now().toISOString(),
+    });
+  if (isSolved || grades.some(isV1Pass) || hintLevel >= total) {
+    // They are not new, but this attempt still used them.
+    if (isBegun && isUnlocked) record(hintLevel);
+    return { hints, total, remaining: undefined };
+  }
+  record(hintLevel + 1);
+  return { hints: hints.slice(hintLevel, hintLevel + 1), total, remaining: total - hintLevel - 1 };
+}
+
+/** The hints that can be shown without recording anything. A repeated attempt starts with none. */
+export function openHints(hints: readonly string[], record: KataRecord): readonly string[] {
+  const { hintLevel, isSolved, grades, isBegun, isUnlocked, attempts } = record;
+  if (isBegun && isUnlocked && attempts.at(-1)?.hints === 0) return [];
+  return isSolved || grades.some(isV1Pass) ? hints : hints.slice(0, hintLevel);
+}

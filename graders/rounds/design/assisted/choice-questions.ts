@@ -1,0 +1,73 @@
+import { diagramAt, readBoard } from "../../../designs/edit/read-board.ts";
+import { withEdits } from "../../../designs/graph/open-question.ts";
+import { LETTERS } from "../../../designs/read/read-answers.ts";
+import { seededNumber } from "../choose-follow-up.ts";
+import { gradeNow } from "../grade-round.ts";
+import type { Session } from "../session.ts";
+import { withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
+
+/** A question whose answer is one of a few choices. Nothing here says which choice is right. */
+export interface ChoiceQuestion {
+  readonly id: string;
+  readonly ask: string;
+  /** Absent if it is about the whole design. */
+  readonly step?: { readonly line: number; readonly text: string };
+  readonly choices: readonly {
+    readonly id: string;
+    readonly meaning: string;
+    /** Returns the sheet with this answer. */
+    readonly choose: () => string;
+  }[];
+  /** Returns the sheet without an answer. A step's answer is withdrawn by redrawing the step. */
+  readonly withdraw?: () => string;
+}
+
+/** The open questions at steps, then the task's own questions, whose answers can be changed at any time. */
+export function choiceQuestions(session: Session, sheet: string): ChoiceQuestion[] {
+  return [...stepQuestions(session, sheet), ...taskQuestions(session, sheet)];
+}
+
+export function stepQuestions(session: Session, sheet: string): ChoiceQuestion[] {
+  const [board, lines] = [readBoard(sheet), sheet.split("\n")];
+  const questions = gradeNow(session, sheet).design?.questions ?? [];
+  return questions.map(({ ask, choices, lines: numbers }, at) => {
+    const [line = 1] = numbers;
+    // The ID leaves out the line, so that it survives other edits of the path.
+    const nth = questions.slice(0, at).filter((it) => it.ask === ask).length;
+    const diagrams = new Set(numbers.flatMap((it) => diagramAt(board, it)?.id ?? []));
+    return {
+      id: `q${seededNumber(nth, `${diagramAt(board, line)?.id} ${ask}`).toString(36)}`,
+      ask,
+      step: {
+        line,
+        text: `\`${lines[line - 1]?.trim()}\` in ${[...diagrams].join(" and ") || "the boxes"}`,
+      },
+      choices: choices.map(({ answer, meaning, edits }) => ({
+        id: answer,
+        meaning,
+        choose: () => withEdits(sheet, edits),
+      })),
+    };
+  });
+}
+
+export function taskQuestions({ system }: Session, sheet: string): ChoiceQuestion[] {
+  const tick = (id: string, text: string): string => {
+    const question = { part: "question", id } as const;
+    return withSpokenAnswers(sheet, [
+      { ...question, text, replaces: writtenAnswer(sheet, question) },
+    ]);
+  };
+  return Object.entries(system.design?.questions ?? {})
+    .filter(([, { at }]) => at === undefined)
+    .map(([id, { ask, options }]) => ({
+      id,
+      ask,
+      withdraw: () => tick(id, ""),
+      choices: options.map(({ text }, at) => ({
+        id: LETTERS.charAt(at),
+        meaning: text,
+        choose: () => tick(id, LETTERS.charAt(at)),
+      })),
+    }));
+}

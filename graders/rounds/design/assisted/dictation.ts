@@ -1,0 +1,72 @@
+import { z } from "zod";
+import { BOX_KINDS } from "../../../designs/definition/capacities.ts";
+
+/* What an assistant may put on a sheet. The descriptions are written for the assistant. */
+
+const Name = z
+  .string()
+  .trim()
+  .min(1)
+  .max(100)
+  .regex(/^[^\r\n]*$/, "must be one line");
+const Text = z.string().max(10_000);
+const Count = z.int().min(1).max(1_000_000).optional();
+const quote = z.string().min(1).max(1000).describe("The candidate's recorded words that say this");
+const listOf = <Item extends z.ZodType>(item: Item): z.ZodOptional<z.ZodArray<Item>> =>
+  z.array(item).max(40).optional();
+
+const DictatedBox = z.strictObject({
+  name: Name,
+  kind: z.enum(BOX_KINDS).optional().describe("Required for a new box"),
+  machines: Count.describe("In all. Never work out shards from it yourself"),
+  shards: Count,
+  copies: Count.describe("Of each shard, counting the primary"),
+  shardKey: Name.optional(),
+  regions: Count.describe("Only if the task has regions"),
+  remove: z.boolean().optional().describe("Removes the box and its steps"),
+  quote,
+});
+export type DictatedBox = z.infer<typeof DictatedBox>;
+
+const DictatedPath = z.strictObject({
+  request: Name.describe('A request\'s ID, or "job 1", "job 2" and so on for background jobs'),
+  steps: z
+    .array(z.string().max(500))
+    .max(100)
+    .describe("All its lines, such as `API->>DB: write notes`"),
+  quote,
+  attributes: listOf(
+    z.strictObject({ attribute: Name.describe("Such as ttl=5m"), quote }),
+  ).describe("A quote for each attribute that these steps add"),
+});
+export type DictatedPath = z.infer<typeof DictatedPath>;
+
+export const Dictation = z.strictObject({
+  boxes: listOf(DictatedBox).describe(
+    "Adds or changes boxes. Leave out any size that was not stated",
+  ),
+  paths: listOf(DictatedPath).describe("Replaces the steps of requests and jobs"),
+  estimates: listOf(
+    z.strictObject({
+      id: Name,
+      figure: Name.describe("As said, even if wrong: 7K/s, 80 MB"),
+      quote,
+    }),
+  ),
+  parts: listOf(
+    z.strictObject({
+      part: z.enum(["requirements", "dataModel", "api"]),
+      text: Text,
+      quote,
+    }),
+  ).describe(
+    "Replaces a part's whole text, one item a line. Tables: `notes(id pk, userId fk, slug unique, body)`. API: `POST /v1/notes {body} -> 201 {id}`, or `createNote(body) -> id` for RPCs and socket messages",
+  ),
+  decisions: listOf(z.string().min(1).max(1000)).describe(
+    "Quotes of decisions that no box, step or table can express. They are added to the sheet, but not tested",
+  ),
+  answers: listOf(z.strictObject({ question: Name, choice: Name, quote })).describe(
+    "Answers to kata's questions, by their IDs. The choice `none` withdraws a lettered answer",
+  ),
+});
+export type Dictation = z.infer<typeof Dictation>;

@@ -1,0 +1,39 @@
+import { addBox, nameProblem, removeBox, setBoxCell } from "../../../designs/edit/edit-boxes.ts";
+import { findBox, readBoard } from "../../../designs/edit/read-board.ts";
+import { capacityOf } from "../../../designs/graph/design.ts";
+import { REGIONAL_BOX_COLUMNS } from "../../../designs/read/read-boxes.ts";
+import type { DictatedBox } from "./dictation.ts";
+import { refusal } from "./refusal.ts";
+
+/** The sheet with a box added, changed or removed. @throws KataError `tool-refused` */
+export function drawBox(sheet: string, box: DictatedBox): string {
+  const { name, shardKey, remove } = box;
+  const listed = findBox(readBoard(sheet), name) === undefined ? withNewBox(sheet, box) : sheet;
+  if (remove === true) return removeBox(listed, name);
+  const drawn = findBox(readBoard(listed), name);
+  const isStore = drawn !== undefined && capacityOf(drawn).role === "store";
+  // A store is sized by machines or by shards, so a new count of either replaces the other.
+  const isResized = isStore && (box.machines ?? box.shards) !== undefined;
+  const cells = {
+    ...(isResized && { machines: "", shards: "" }),
+    ...box,
+    box: name,
+    "shard key": shardKey,
+  };
+  return REGIONAL_BOX_COLUMNS.reduce((text, column) => {
+    const value = cells[column];
+    return value === undefined ? text : setBoxCell(text, name, column, String(value));
+  }, listed);
+}
+
+function withNewBox(sheet: string, { name, kind, remove }: DictatedBox): string {
+  const known = `The boxes are: ${readBoard(sheet)
+    .boxes.map((it) => it.name)
+    .join(", ")}.`;
+  if (kind === undefined || remove === true)
+    throw refusal(`there is no box "${name}"`, `${known} To add a box, give its kind.`);
+  const problem = nameProblem(sheet, "", name);
+  if (problem !== undefined)
+    throw refusal(`a new box cannot be called "${name}"`, `${problem} ${known}`);
+  return addBox(sheet, name, kind);
+}

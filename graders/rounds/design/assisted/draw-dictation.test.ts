@@ -1,0 +1,74 @@
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { newSession } from "../../../fixtures/typed-session.ts";
+import { fenceBody } from "../../../designs/edit/edit-lines.ts";
+import { readBoard } from "../../../designs/edit/read-board.ts";
+import { findSystems } from "../../../designs/definition/find-systems.ts";
+import { loadSystem } from "../../../designs/definition/load-system.ts";
+import { createVariant } from "../../../designs/definition/variant.ts";
+import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
+import { renderMarkdown } from "../../../designs/render/render-markdown.ts";
+import { gradeNow } from "../grade-round.ts";
+import { roundSheet } from "../round-sheet.ts";
+import { writtenAnswer } from "../spoken-answers.ts";
+import { taskQuestions } from "./choice-questions.ts";
+import { Dictation } from "./dictation.ts";
+import { drawDictation } from "./draw-dictation.ts";
+import { undone } from "./sheet-revisions.ts";
+
+const quote = "as I said";
+const count = (cell = "") => Number(cell.replaceAll(",", "")) || undefined;
+
+test.each([...findSystems(PACKAGE_ROOT).keys()])(
+  "our design of %s can be dictated, and undone",
+  (slug) => {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    const render = (audience: "answers" | "candidate") =>
+      renderMarkdown({
+        variant: createVariant(system),
+        audience,
+        prefix: "decimal",
+        hints: false,
+        katas: [],
+      });
+    const [ours, blank] = [render("answers"), roundSheet(system, render("candidate"))];
+    const session = newSession({}, system);
+    session.apply({ at: 0, kind: "turn", speaker: "candidate", text: quote });
+    const { boxes, table, diagrams } = readBoard(ours);
+    const dictation = Dictation.parse({
+      boxes: boxes.map(({ name, kind, line }) => {
+        const row = table.find((it) => it.line === line)!.row!;
+        const sizes = (["machines", "shards", "copies", "regions"] as const).map((it) => [
+          it,
+          count(row[it]),
+        ]);
+        return {
+          name,
+          kind,
+          quote,
+          shardKey: row["shard key"] || undefined,
+          ...Object.fromEntries(sizes),
+        };
+      }),
+      paths: diagrams.map(({ id, fences }) => {
+        const text = fenceBody(ours, fences[0]!);
+        const attributes = text.match(/\w+=[^,\]]+/g)?.map((attribute) => ({ attribute, quote }));
+        return { request: id, steps: text.split("\n"), quote, attributes };
+      }),
+      parts: (["dataModel", "api"] as const).map((part) => ({
+        part,
+        quote,
+        text: parseWorksheet(ours).slots.get(part)?.body,
+      })),
+      answers: taskQuestions(session, blank).map(({ id }) => ({
+        question: id,
+        quote,
+        choice: writtenAnswer(ours, { part: "question", id }),
+      })),
+    });
+    const { sheet, drawing } = drawDictation(session, blank, dictation);
+    const { diagram, api, dataModel } = gradeNow(session, sheet);
+    for (const { points, of } of [diagram, api, dataModel]) expect(points).toBeCloseTo(of);
+    expect(undone(sheet, drawing.undoPatch)).toBe(blank);
+  },
+);

@@ -1,0 +1,146 @@
+import { blocksOf, lineAt, setFenceBody } from "../../../designs/edit/edit-lines.ts";
+import { readBoard } from "../../../designs/edit/read-board.ts";
+import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
+import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
+import type { SlotId } from "../../../designs/document/slots.ts";
+import { gradeNow } from "../grade-round.ts";
+import type { Drawing } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import { withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
+import { choiceQuestions } from "./choice-questions.ts";
+import type { Dictation } from "./dictation.ts";
+import { drawBox } from "./draw-box.ts";
+import { drawPath } from "./draw-path.ts";
+import { requireQuotes } from "./quotations.ts";
+import { refusal } from "./refusal.ts";
+import { undoPatch } from "./sheet-revisions.ts";
+
+const PART_NAMES = {
+  requirements: "the requirements",
+  dataModel: "the data model",
+  api: "the API",
+};
+const MAX_SHOWN_PROBLEMS = 5;
+
+/** Puts all of a dictation on the sheet, or none of it. Pure. @throws KataError `tool-refused` */
+export function drawDictation(
+  session: Session,
+  before: string,
+  { boxes = [], paths = [], estimates = [], parts = [], answers = [], decisions = [] }: Dictation,
+): { readonly sheet: string; readonly drawing: Drawing } {
+  const attributes = paths.flatMap((path) => path.attributes ?? []);
+  const items = [boxes, paths, attributes, estimates, parts, answers].flat();
+  const quotes = [...new Set([...items.map(({ quote }) => quote), ...decisions])];
+  requireQuotes(session, quotes);
+  let sheet = paths.reduce(drawPath, boxes.reduce(drawBox, before));
+
+  for (const { id, figure } of estimates) sheet = withEstimate(session, sheet, id, figure);
+  for (const { part, text } of parts) sheet = withPart(sheet, part, text);
+  for (const { question, choice } of answers) sheet = withAnswer(session, sheet, question, choice);
+  sheet = decisions.reduce(withDecision, sheet);
+  const known = readingProblems(session, before);
+  const problems = readingProblems(session, sheet).filter((it) => !known.includes(it));
+  if (problems.length > 0)
+    throw refusal(
+      "kata cannot read the drawing",
+      [
+        ...problems.slice(0, MAX_SHOWN_PROBLEMS),
+        "Use operations that fit each box's kind, put other words behind [], and draw again.",
+      ].join("\n"),
+    );
+  const taskQuestions = session.system.design?.questions ?? {};
+  const changed = new Set([
+    ...boxes.map(({ name, remove }) => (remove === true ? `${name} (removed)` : name)),
+    ...paths.map(({ request }) => `\`${request}\``),
+    ...estimates.map(({ figure }) => `the estimate ${figure}`),
+    ...parts.map(({ part }) => PART_NAMES[part]),
+    ...decisions.map(() => "a note under Decisions"),
+    ...answers.map(({ question, choice }) =>
+      !(question in taskQuestions) ? `\`${choice}\`` : `the answer to \`${question}\``,
+    ),
+  ]);
+  const ticks = answers.filter(({ question }) => question in taskQuestions);
+  return {
+    sheet,
+    drawing: {
+      summary: [...changed].join(", "),
+      quotes,
+      undoPatch: undoPatch(before, sheet),
+      ticks: Object.fromEntries(ticks.map(({ question, choice }) => [question, choice])),
+    },
+  };
+}
+
+function withAnswer(session: Session, sheet: string, questionId: string, choiceId: string): string {
+  const question = choiceQuestions(session, sheet).find(({ id }) => id === questionId);
+  if (question === undefined)
+    throw refusal(
+      `no open question has the ID "${questionId}"`,
+      "Another edit may have settled it, so leave this answer out. To change a step's attribute, redraw its path.",
+    );
+  if (choiceId === "none" && question.withdraw !== undefined) return question.withdraw();
+  const choice = question.choices.find(({ id }) => id === choiceId);
+  if (choice !== undefined) return choice.choose();
+  throw refusal(
+    `"${choiceId}" is no choice of that question`,
+    `Use one of: ${question.choices.map(({ id }) => id).join(", ")}.`,
+  );
+}
+
+function withEstimate(session: Session, sheet: string, id: string, figure: string): string {
+  const asked = keyEstimates(session.system);
+  if (!asked.includes(id))
+    throw refusal(`this round has no estimate "${id}"`, `Draw only these: ${asked.join(", ")}.`);
+  const estimate = { part: "estimate", id } as const;
+  const drawn = withSpokenAnswers(sheet, [
+    { ...estimate, text: figure, replaces: writtenAnswer(sheet, estimate) },
+  ]);
+  if (
+    gradeNow(session, drawn).estimates.rows.some((row) => row.id === id && row.value !== undefined)
+  )
+    return drawn;
+  throw refusal(
+    `kata cannot read "${figure}" as ${id}`,
+    "Give one number with its unit, such as 7K/s, 80 MB or 2000.",
+  );
+}
+
+function withDecision(sheet: string, decision: string): string {
+  const body = parseWorksheet(sheet).slots.get("decisions")?.body ?? "";
+  return body.includes(decision) ? sheet : withPart(sheet, "decisions", `${body}\n${decision}`);
+}
+
+function withPart(sheet: string, part: SlotId, text: string): string {
+  const slot = parseWorksheet(sheet).slots.get(part);
+  const block = blocksOf(sheet).find(({ kind, line }) => kind === "fence" && line === slot?.line);
+  if (block === undefined)
+    throw refusal(
+      `the sheet has no code block for ${part}`,
+      "Ask the candidate to edit that part themselves.",
+    );
+  return setFenceBody(
+    sheet,
+    { line: block.line, length: block.lines.length },
+    text.replace(/\r\n?/g, "\n").trim(),
+  );
+}
+
+/** Whatever kata cannot read or would have to guess. Lines are quoted, since an edit moves their numbers. */
+function readingProblems(session: Session, sheet: string): string[] {
+  const { design, problems } = gradeNow(session, sheet);
+  const at = (line: number, text: string): string => `\`${lineAt(sheet, line).trim()}\`: ${text}`;
+  const { boxes, table } = readBoard(sheet);
+  const unlisted = boxes.filter((box) => !table.some(({ line }) => line === box.line));
+  const proposals = design?.questions.filter(({ kind }) => kind === "proposal") ?? [];
+  return [
+    ...problems.map(({ line, message }) => at(line, message)),
+    ...(design?.problems ?? []).map(({ line, text }) => at(line, text)),
+    ...unlisted.map(({ name }) => `${name}: add it under \`boxes\`, with its kind`),
+    ...proposals.map(({ lines: [line = 0], ask, choices }) =>
+      at(
+        line,
+        `kata would have to guess. ${ask} (${choices.map(({ answer }) => answer).join(", ")})`,
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,59 @@
+import { addJob, setDiagramText } from "../../../designs/edit/edit-steps.ts";
+import { type Diagram, readBoard } from "../../../designs/edit/read-board.ts";
+import { parseMessage } from "../../../designs/read/message.ts";
+import type { DictatedPath } from "./dictation.ts";
+import { refusal } from "./refusal.ts";
+
+/** The sheet with new steps for a request or a job. @throws KataError `tool-refused` */
+export function drawPath(sheet: string, path: DictatedPath): string {
+  const { request, steps, attributes = [] } = path;
+  const { diagrams } = readBoard(sheet);
+  const newJob = `job ${diagrams.filter(({ isJob }) => isJob).length + 1}`;
+  const roomy = request === newJob ? addJob(sheet) : sheet;
+  const before = diagramOf(roomy, request);
+  if (before === undefined)
+    throw refusal(
+      `there is no request "${request}"`,
+      `Use one of: ${[...diagrams.map(({ id }) => id), newJob].join(", ")}.`,
+    );
+  const [fence, ...others] = before.fences;
+  if (fence === undefined || others.length > 0)
+    throw refusal(
+      `the sheet does not have exactly one diagram for ${request}`,
+      "Ask the candidate to leave one mermaid block under its heading.",
+    );
+  const lines = steps
+    .flatMap((step) => step.split(/[\r\n]+/))
+    .filter((line) => line.trim() !== "sequenceDiagram");
+  const drawn = setDiagramText(roomy, fence, ["sequenceDiagram", ...lines].join("\n  "));
+  const quoted = attributes.flatMap(({ attribute }) => attribute.split(/, */));
+  const known = attributesIn(before);
+  const unquoted = [...attributesIn(diagramOf(drawn, request))]
+    .filter(([place, attribute]) => !known.has(place) && !quoted.includes(attribute))
+    .map(([, attribute]) => attribute);
+  if (unquoted.length > 0)
+    throw refusal(
+      `${request} gains ${[...new Set(unquoted)].join(" and ")} without a quote`,
+      "If the candidate stated it for that step, quote their words under `attributes`. Otherwise leave it out: kata asks if it matters.",
+    );
+  return drawn;
+}
+
+function diagramOf(sheet: string, id: string): Diagram | undefined {
+  return readBoard(sheet).diagrams.find((it) => it.id === id);
+}
+
+/** Each `name=value`, by its place: the box, the operation, and how often the same came before. */
+function attributesIn(diagram: Diagram | undefined): Map<string, string> {
+  const all = (diagram?.steps ?? []).flatMap(({ to, text }) =>
+    parseMessage(text).parts.flatMap(({ words, pairs = [] }) =>
+      pairs.map((pair) => ({ attribute: pair.join("="), key: [to, words, ...pair].join() })),
+    ),
+  );
+  return new Map(
+    all.map(({ attribute, key }, at) => [
+      `${key} ${all.slice(0, at).filter((it) => it.key === key).length}`,
+      attribute,
+    ]),
+  );
+}

@@ -1,0 +1,41 @@
+import type { Overrides } from "../../designs/definition/assumption-values.ts";
+import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../designs/grading/grade-worksheet.ts";
+import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
+import type { Session } from "./session.ts";
+import { withSpokenAnswers } from "./spoken-answers.ts";
+
+const THRESHOLD = 60;
+/** The interviewer looks at the sheet every few seconds, and it has seldom changed. */
+const lastGrades = new WeakMap<
+  Session,
+  { readonly key: string; readonly report: WorksheetReport }
+>();
+
+/** The sheet with the answers that were given in the conversation. */
+export function completeSheet({ spoken }: Session, text: string): string {
+  return withSpokenAnswers(text, spoken.values());
+}
+
+/** Grades the sheet as the session stands: with its spoken answers, and by the figures of its twist. */
+export function gradeNow(session: Session, text: string): WorksheetReport {
+  const key = JSON.stringify([session.twist, [...session.spoken.values()], text]);
+  const last = lastGrades.get(session);
+  if (last?.key === key) return last.report;
+  const report = gradeSheet(session, completeSheet(session, text), session.change?.set);
+  lastGrades.set(session, { key, report });
+  return report;
+}
+
+export function gradeSheet(
+  { system }: Session,
+  text: string,
+  set: Overrides = {},
+): WorksheetReport {
+  return gradeWorksheet(system, parseWorksheet(text), {
+    hints: true,
+    reveal: true,
+    threshold: THRESHOLD,
+    set,
+  });
+}

@@ -1,0 +1,66 @@
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { cannotWrite } from "../../files/describe-file-error.ts";
+import { createFile, isMissingOrEmpty } from "../../files/replace-file.ts";
+import { shellWord } from "../../files/shell-word.ts";
+import { KataError } from "../../model/kata-error.ts";
+import { decodeWorksheet } from "../../designs/document/decode-worksheet.ts";
+import { MAX_WORKSHEET_BYTES } from "../../designs/document/slots.ts";
+
+/** The files of one session. */
+export interface InterviewFolder {
+  readonly dir: string;
+  /** One line for each event. */
+  readonly log: string;
+  /** The worksheet that the candidate fills in during the session. */
+  readonly worksheet: string;
+  /** A copy of the worksheet at the time of the twist. */
+  readonly beforeTwist: string;
+  readonly report: string;
+  /** The interviewer's script, for a pair session. */
+  readonly script: string;
+}
+
+export function interviewFolder(dir: string): InterviewFolder {
+  return {
+    dir,
+    log: join(dir, "session.jsonl"),
+    worksheet: join(dir, "worksheet.md"),
+    beforeTwist: join(dir, "worksheet-at-twist.md"),
+    report: join(dir, "report.md"),
+    script: join(dir, "interviewer.txt"),
+  };
+}
+
+/** The folder for `--resume`, which accepts the folder or its log file. */
+export function resumedFolder(path: string): InterviewFolder {
+  const isLog = existsSync(path) ? statSync(path).isFile() : path.endsWith(".jsonl");
+  return interviewFolder(isLog ? dirname(path) : path);
+}
+
+/** Whether `--resume` names a round that was saved from the whiteboard: a log that is not in a session's folder. */
+export function isSavedRound(path: string): boolean {
+  return /\.jsonl(?:\.txt)?$/.test(path) && basename(path) !== basename(interviewFolder("").log);
+}
+
+/** @throws KataError `session-exists`, `cannot-write` */
+export function createFolder(folder: InterviewFolder, worksheet: string, shown: string): void {
+  if (!isMissingOrEmpty(folder.log))
+    throw new KataError("session-exists", { dir: shown, quoted: shellWord(shown) });
+  try {
+    createFile(folder.worksheet, worksheet);
+  } catch (error) {
+    throw cannotWrite(shown, error);
+  }
+}
+
+/** Undefined if the file is missing or unreadable. */
+export function readSheet(file: string): string | undefined {
+  try {
+    return statSync(file).size > MAX_WORKSHEET_BYTES
+      ? undefined
+      : decodeWorksheet(readFileSync(file));
+  } catch {
+    return undefined;
+  }
+}

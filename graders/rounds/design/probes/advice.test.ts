@@ -1,0 +1,13 @@
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { readIndex } from "../../../katas/catalog/read-index.ts";
+import { ADVICE } from "./advice.ts";
+
+test("every lesson and kata that a report can recommend exists", async () => {
+  const index = await readIndex({ root: PACKAGE_ROOT });
+  const known = new Set(index.flatMap(({ chapter, slug }) => [chapter, slug]));
+  const named = Object.values(ADVICE).flatMap(({ lesson = [], katas = [] }) =>
+    [lesson, katas].flat(),
+  );
+  expect(named.filter((name) => !known.has(name))).toEqual([]);
+});

@@ -1,0 +1,197 @@
+import { LETTERS } from "../../../designs/read/read-answers.ts";
+import type { Kind } from "../../../designs/quantity/dimension.ts";
+import { completeSheet, gradeNow } from "../grade-round.ts";
+import type { Due, UntimedEvent } from "../session-event.ts";
+import type { OpenProbe, Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
+import { lineId, writtenAnswer } from "../spoken-answers.ts";
+import { namedBoxes } from "./named-boxes.ts";
+import { isAboutRight, snapshot } from "./next-probe.ts";
+import { subjectOf } from "./probe.ts";
+import { spokenFigure } from "./spoken-figure.ts";
+import { isSettled, weakPoints } from "./weak-points.ts";
+import { capitalize, faultText, sentence } from "./write-probe.ts";
+
+/** How long the interviewer waits in silence: for a prediction, for a change, and for more of an answer. */
+const PATIENCE_MS = { prediction: 90_000, change: 240_000, moreTalk: 30_000 };
+const MAX_ESTIMATE_TRIES = 2;
+/** Units only: any example figure would be the answer to some estimate. */
+const FIGURES: Readonly<Record<Kind, string>> = {
+  count: "a count, as a plain number",
+  ratio: "a ratio, as a plain number",
+  rate: "a rate, as a number per second",
+  bytes: "a size, with a unit such as MB, GB or TB",
+  bandwidth: "a bandwidth, with a unit such as MB/s or GB/s",
+  duration: "a time, with a unit such as ms, seconds or days",
+};
+const LETTER =
+  /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|go with)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
+const AT_A_LOSS =
+  /^(?:i )?(?:don['’]?t know|do not know|dunno|no idea|(?:am |['’]m )?not sure|idk)\b/i;
+
+/** What happens next to the open question if the candidate says nothing. */
+export function dueForProbe(session: Session, open: OpenProbe, sheet: SheetView, now: number): Due {
+  const settled = settle(session, open, sheet);
+  if (settled !== undefined) return { at: now, events: [settled] };
+  const { probe, activeAt, answers, isPredicting } = open;
+  const isAnswered = probe.topic === "talk" && answers > 0;
+  const waitMs = isPredicting
+    ? PATIENCE_MS.prediction
+    : isAnswered
+      ? PATIENCE_MS.moreTalk
+      : PATIENCE_MS.change;
+  return { at: activeAt + waitMs, events: [moveOn(open)] };
+}
+
+/** Shows the figure, or leaves the question. */
+export function moveOn({ probe, isPredicting, answers }: OpenProbe): UntimedEvent {
+  if (isPredicting) return { kind: "figure", text: `Let me show you. ${probe.figure}` };
+  return probe.topic === "talk" && answers > 0
+    ? { kind: "closed", outcome: "answered", text: "Thank you." }
+    : { kind: "closed", outcome: "left", text: "Let's leave that open, and move on." };
+}
+
+/** The candidate says that the sheet is ready for another look. */
+export function lookAgain(session: Session, open: OpenProbe, sheet: SheetView): UntimedEvent[] {
+  const { probe, isPredicting } = open;
+  if (isPredicting || probe.topic === "talk" || probe.topic === "estimate") return [moveOn(open)];
+  const points = weakPoints(gradeNow(session, sheet.text));
+  // A change can break something earlier, which hides the fault that it was meant for.
+  const point = points.find(({ key }) => key === probe.key) ?? points[0];
+  if (point === undefined) return [];
+  const text = `Not yet. ${faultText(point)} Change your sheet, or say pass to move on.`;
+  return [
+    ...(point.fault.isQuestion === true ? [] : snapshot(session, "first", sheet)),
+    { kind: "remark", text },
+  ];
+}
+
+/**
+ * Reacts to an answer, whose note is already in the session. Each event must be applied before the next is
+ * taken, since a spoken answer changes the grade.
+ */
+export function* hearAnswer(
+  session: Session,
+  open: OpenProbe,
+  text: string,
+  sheet: SheetView,
+): Generator<UntimedEvent> {
+  const { probe, isPredicting, answers } = open;
+  const [family, id = ""] = subjectOf(probe).split(".");
+  const letter = LETTER.exec(text)?.[1]?.toLowerCase() ?? "-";
+  const { question } =
+    weakPoints(gradeNow(session, sheet.text)).find(({ key }) => key === probe.key) ?? {};
+  const choice = question?.choices[LETTERS.indexOf(letter)];
+  const isTick =
+    family === "question" &&
+    question === undefined &&
+    session.system.design?.questions[id]?.at === undefined;
+  const speak = (part: "estimate" | "question", said: string): UntimedEvent => ({
+    kind: "spoken",
+    answer: { part, id, text: said, replaces: writtenAnswer(sheet.text, { part, id }) },
+  });
+  if (AT_A_LOSS.test(text)) {
+    yield isPredicting
+      ? moveOn(open)
+      : remark("That is fine. Say hint for a nudge, or pass to move on.");
+  } else if (isPredicting) {
+    yield judgePrediction(session, open, text, sheet);
+  } else if (family === "estimate" && /\d/.test(text)) {
+    yield speak("estimate", spokenFigure(text, session.system.estimates[id]?.kind ?? "count"));
+    yield settle(session, open, sheet) ?? judgeEstimate(session, open, id, sheet);
+  } else if (choice !== undefined) {
+    const lines = completeSheet(session, sheet.text).split("\n");
+    for (const { line, text: exact } of choice.edits) {
+      const replaces = lines[line - 1]?.trimEnd() ?? "";
+      yield {
+        kind: "spoken",
+        answer: { part: "step", id: lineId(lines, line - 1), text: exact, replaces },
+      };
+    }
+    yield settle(session, open, sheet) ?? remark("Noted.");
+  } else if (isTick && /[a-f]/.test(letter)) {
+    yield speak("question", letter);
+    const settled = settle(session, open, sheet);
+    const point = weakPoints(gradeNow(session, sheet.text)).find(({ key }) => key === probe.key);
+    yield (
+      settled ?? remark(point === undefined ? "Noted." : sentence(capitalize(point.fault.text)))
+    );
+  } else {
+    yield remark(answers > 1 ? "Noted." : nextStep(open));
+  }
+}
+
+function nextStep({ probe }: OpenProbe): string {
+  if (probe.topic === "estimate") return "Give me a figure with its unit. A rough one will do.";
+  if (probe.topic === "talk") return "Go on, or say ready when that is all.";
+  if (/^ +a\. /m.test(probe.ask)) return "Which letter comes closest to that?";
+  return "Put that on your sheet, and I will test it.";
+}
+
+/** Closes the open question if the sheet now answers it. */
+export function settle(
+  session: Session,
+  { probe }: OpenProbe,
+  sheet: SheetView,
+): UntimedEvent | undefined {
+  if (probe.topic === "talk") return undefined;
+  const report = gradeNow(session, sheet.text);
+  const isEstimate = probe.topic === "estimate";
+  if (
+    !(isEstimate
+      ? isAboutRight(report, probe.key.slice("estimate.".length))
+      : isSettled(report, probe.key))
+  )
+    return undefined;
+  const fixed = probe.key.startsWith("question.")
+    ? "Yes, that works."
+    : "I see your change, and it fixes that.";
+  const text = isEstimate
+    ? "That is about right."
+    : probe.topic === "silence"
+      ? "Thank you, I have that."
+      : fixed;
+  return { kind: "closed", outcome: "fixed", text };
+}
+
+/** Shows the figure, and says whether the box that `text` names was the right prediction. */
+export function judgePrediction(
+  session: Session,
+  { probe }: OpenProbe,
+  text: string,
+  sheet: SheetView,
+): UntimedEvent {
+  const offered = gradeNow(session, sheet.text).design?.boxes.filter(({ name }) =>
+    probe.choices?.includes(name),
+  );
+  const named = namedBoxes(text, offered ?? []);
+  if (named.length === 0) return { kind: "figure", text: `Let's see. ${probe.figure}` };
+  // Whoever names several boxes is taken at the first.
+  const position = (name: string): number => text.toLowerCase().indexOf(name.toLowerCase());
+  const [guess = ""] = named.toSorted((a, b) => position(a) - position(b));
+  const isPredicted = probe.boxes.includes(guess);
+  return {
+    kind: "figure",
+    text: `${isPredicted ? `Yes, ${guess}.` : `It is not ${guess}.`} ${probe.figure}`,
+    isPredicted,
+  };
+}
+
+function judgeEstimate(
+  session: Session,
+  { answers }: OpenProbe,
+  id: string,
+  sheet: SheetView,
+): UntimedEvent {
+  const row = gradeNow(session, sheet.text).estimates.rows.find((it) => it.id === id);
+  if (row?.value === undefined)
+    return remark(`I need ${FIGURES[row?.kind ?? "count"]}. Say the figure by itself.`);
+  const verdict = `That is too ${row.value > row.expected ? "high" : "low"}${row.slip === undefined ? "" : `: ${row.slip.text}`}.`;
+  return answers < MAX_ESTIMATE_TRIES
+    ? remark(`${verdict} Try once more.`)
+    : { kind: "closed", outcome: "left", text: `${verdict} Let's move on.` };
+}
+
+function remark(text: string): UntimedEvent {
+  return { kind: "remark", text };
+}

@@ -1,0 +1,23 @@
+import type { Kind } from "../../../designs/quantity/dimension.ts";
+import { parseQuantity } from "../../../designs/quantity/parse-quantity.ts";
+
+/** Everything up to the last word that leads to a result. */
+const WORKING =
+  /^.*(?:\b(?:so|is|are|about|around|roughly|maybe|say|gives|makes|get|that['’]s)\b|[=≈~→:,] )\s*(?=\d)/i;
+const DATA_AMOUNT = /^[\d.,]+ [kmgtp]i?b(?:ps|\/s)?$/i;
+const MAX_WORDS = 12;
+
+/** The result in a sentence that works toward it: `1200 per second` in "116/s times 10 is about 1200 per second, I think". */
+export function spokenFigure(text: string, kind: Kind): string {
+  const words = text.replace(WORKING, "").replace(/^\D+/, "").split(/\s+/).slice(0, MAX_WORDS);
+  const starts = words.map((_, dropped) =>
+    words
+      .slice(0, words.length - dropped)
+      .join(" ")
+      .replace(/[,.;?!]$/, ""),
+  );
+  // Without its unit, "6 TB" would be heard as a count of six.
+  const isFigure = (start: string): boolean =>
+    parseQuantity(start, kind).ok || DATA_AMOUNT.test(start);
+  return starts.find(isFigure) ?? text;
+}

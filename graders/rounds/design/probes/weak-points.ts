@@ -1,0 +1,91 @@
+import type { Check, Fault } from "../../../designs/rules/check.ts";
+import type { OpenQuestion } from "../../../designs/graph/open-question.ts";
+import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
+import { keyOf } from "./probe.ts";
+
+/** Something to ask about. */
+export interface WeakPoint {
+  readonly key: string;
+  readonly check: Check;
+  readonly fault: Fault;
+  /** If it is a question at a step, or a line to confirm. */
+  readonly question?: OpenQuestion | undefined;
+}
+
+/** A broken path, then a broken promise, an overload, a single machine, the cost and the questions. */
+const ORDER =
+  `reading exact request jobs sizes retry crash race regionLag peak hotKey shardKeys timeKey
+  latency machine region zone coldCache slowProvider cost question part`.split(/\s+/);
+
+/** A pass needs half of each. */
+const THIN_PARTS = {
+  estimates: "The estimates on your sheet are missing or far off. What are they?",
+  dataModel:
+    "Your sheet does not yet say enough about your data. Which tables are there, with which columns and keys?",
+  api: "Your sheet does not yet say enough about your API. Which operations are there, and what do they take?",
+};
+
+/** The kind of a check: `request` for `request.post`. */
+export function familyOf(id: string): string {
+  return id.replace(/\..*/s, "");
+}
+
+/** Open steps come before any criticism. Then, whatever prevents a pass comes before whatever only costs points. */
+export function weakPoints(report: WorksheetReport): WeakPoint[] {
+  const rank = ({ check, fault, question }: WeakPoint): number =>
+    question !== undefined
+      ? -1
+      : (fault.isGate ? 0 : ORDER.length) + ORDER.indexOf(familyOf(check.id));
+  return checksOf(report)
+    .flatMap((check) =>
+      check.faults.map((fault) => {
+        const question = report.design?.questions.find(
+          ({ ask, lines }) => ask === fault.text && lines.includes(fault.line ?? 0),
+        );
+        const key =
+          question === undefined
+            ? faultKey(check, fault)
+            : `${check.id}?${question.ask} ${question.choices.length}`;
+        return { key, check, fault, question };
+      }),
+    )
+    .toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Whether the sheet shows that a fault is gone. One that cannot be computed shows nothing. */
+export function isSettled(report: WorksheetReport, key: string): boolean {
+  const isChecked =
+    report.design?.isComputed === true ||
+    (/\?./.test(key) && report.design?.problems.length === 0) ||
+    checksOf(report).some(({ id }) => id === key);
+  return isChecked && weakPoints(report).every((it) => it.key !== key);
+}
+
+function checksOf({ design, diagram, problems, emptyParts }: WorksheetReport): Check[] {
+  const [unread] =
+    design?.problems ?? problems.map(({ line, message }) => ({ line, text: message }));
+  const text = unread && `I cannot read line ${unread.line}: ${unread.text}`;
+  const reading =
+    text ?? (diagram.isDrawn ? undefined : "I see no request traced on your sheet yet");
+  const faults =
+    reading === undefined
+      ? []
+      : [{ text: reading, isGate: true, isQuestion: true, line: undefined }];
+  const thin = Object.entries(THIN_PARTS).map(([part, ask]) => ({
+    id: `part.${part}`,
+    label: part,
+    weight: 0,
+    faults: emptyParts.some((it) => it === part)
+      ? [{ text: ask, isGate: true, isQuestion: true, line: undefined }]
+      : [],
+  }));
+  const rest = reading === undefined ? [...(design?.checks ?? []), ...thin] : [];
+  return [{ id: "reading", label: "Reading", weight: 0, faults }, ...rest];
+}
+
+/** A request stays one question until it works, so that a half-drawn one is not criticized. */
+function faultKey({ id }: Check, { box, isQuestion }: Fault): string {
+  const family = familyOf(id);
+  if (family === "question") return isQuestion === true ? `${id}?` : id;
+  return keyOf(id, ["request", "jobs", "cost"].includes(family) ? undefined : box);
+}

@@ -1,0 +1,91 @@
+import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
+import { ADVICE } from "../probes/advice.ts";
+import { subjectOf } from "../probes/probe.ts";
+import { type WeakPoint, familyOf, isSettled, weakPoints } from "../probes/weak-points.ts";
+import { faultText } from "../probes/write-probe.ts";
+import type { Exchange } from "./exchanges.ts";
+import type { ReportPart } from "./report-part.ts";
+
+const MAX_GAPS = 4;
+/** What every working design has. */
+const BASICS = ["request", "jobs", "sizes", "question"];
+
+/** Who found what. A real interviewer weighs that more than the final picture. */
+export function findings(
+  first: WorksheetReport,
+  final: WorksheetReport,
+  exchanges: readonly Exchange[],
+  wasAssisted: boolean,
+): ReportPart {
+  const probes = exchanges.flatMap(({ probe }) => probe ?? []);
+  const held = (first.design?.isComputed === true ? first.design.checks : [])
+    .filter(({ id, faults }) => faults.length === 0 && !BASICS.includes(familyOf(id)))
+    .map(({ label }) => label.toLowerCase());
+  const selfFixed = faultsIn(first).filter(
+    ({ key }) => isSettled(final, key) && !probes.some((it) => it.key === key),
+  );
+  const predicted = exchanges.flatMap(({ ask, probe, events }) => {
+    const figure = events.find((it) => it.kind === "figure");
+    // Several boxes can be right, and the interviewer's reply names the candidate's.
+    const box = probe?.boxes.find((name) => figure?.text.startsWith(`Yes, ${name}.`));
+    return box === undefined ? [] : `You predicted ${box}: ${ask.replace(/: [^:]*$/, "?")}`;
+  });
+  const unaided = [
+    ...(held.length === 0
+      ? []
+      : [`Your first design already stood these tests: ${held.join("; ")}.`]),
+    // An assistant raises points of its own, which kata does not hear.
+    ...(wasAssisted ? [] : selfFixed).map(
+      (point) => `You fixed this before it was asked. ${faultText(point)}`,
+    ),
+    ...predicted,
+  ];
+  const shown = probes.filter(({ topic, key }) => topic === "weakness" && isSettled(final, key));
+  const lists = {
+    "Unaided:": unaided.length === 0 ? ["Nothing this time."] : unaided,
+    "Fixed once it was pointed out:": shown.map(({ figure, ask }) =>
+      (figure ?? ask).replace(/ What would you change\?$/, ""),
+    ),
+    "Fixed during the conversation:": wasAssisted ? selfFixed.map(faultText) : [],
+    "Still open:": weakPoints(final)
+      .map(faultText)
+      .map((text) => (wasAssisted ? text.replace(/; tick one of a to \w/, "") : text)),
+  };
+  return {
+    title: "What was found",
+    blocks: Object.entries(lists).flatMap(([title, items]) =>
+      items.length === 0 ? [] : [title, { items }],
+    ),
+  };
+}
+
+/** The lessons and katas for what went wrong, even if it was fixed later. */
+export function nextSteps(
+  first: WorksheetReport,
+  final: WorksheetReport,
+  exchanges: readonly Exchange[],
+): ReportPart {
+  const missed = exchanges.flatMap(({ probe, events }) => {
+    const isMissed = events.some(
+      (it) =>
+        (it.kind === "figure" && it.isPredicted === false) ||
+        (it.kind === "closed" && it.outcome === "left"),
+    );
+    return probe !== undefined && (isMissed || probe.topic === "weakness")
+      ? [subjectOf(probe)]
+      : [];
+  });
+  const checks = [...faultsIn(final), ...faultsIn(first)].map(({ check }) => check);
+  const families = new Set([...checks.map(({ id }) => id), ...missed].map(familyOf));
+  const items = [...families].flatMap((family) => {
+    const { gap, lesson, katas = [] } = ADVICE[family] ?? {};
+    const solve = katas.map((slug) => `\`kata start ${slug}\``).join(" or ");
+    return lesson === undefined ? [] : [`${gap}: read \`kata show ${lesson}\`, then try ${solve}.`];
+  });
+  const answers = `Our design, with three deep dives: \`kata worksheet ${final.system} --for answers\`.`;
+  return { title: "What to practice", blocks: [{ items: [...items.slice(0, MAX_GAPS), answers] }] };
+}
+
+function faultsIn(report: WorksheetReport): WeakPoint[] {
+  return weakPoints(report).filter(({ fault }) => fault.isQuestion !== true);
+}

@@ -1,0 +1,40 @@
+import { keyEstimates } from "../../designs/definition/key-estimates.ts";
+import type { System } from "../../designs/definition/system.ts";
+import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+
+const OPTIONAL = "**Optional in this round:** kata takes it as done properly.\n";
+
+/** A blank sheet cut down for an interview: it asks only for the key estimates and the core requests. */
+export function roundSheet(system: System, blank: string): string {
+  const asked = keyEstimates(system);
+  const rows = [...parseWorksheet(blank).rows.values()].filter(({ id }) =>
+    Object.hasOwn(system.estimates, id),
+  );
+  const dropped = rows.filter(({ id }) => !asked.includes(id));
+  const lines = blank.split("\n");
+  const end = rows.at(-1)?.line ?? 0;
+  // The table of optional estimates lies between this line and the end.
+  const lastKept = rows.findLast(({ id }) => asked.includes(id))?.line ?? end;
+  // The task states its loads and sizes by these IDs.
+  const task = lines.slice(end).flatMap((line) => line.match(/`[^`]+`/g) ?? []);
+  const named = dropped
+    .filter(({ id }) => task.some((formula) => formula.split(/\W+/).includes(id)))
+    .map(({ id }) => `- \`${id}\`: ${system.estimates[id]?.label}`);
+  const { requests = {}, coreRequests } = system.design ?? {};
+  const isOptional = (id: string): boolean =>
+    id in requests && coreRequests?.includes(id) === false;
+  const legend =
+    named.length === 0
+      ? []
+      : ["", "Work these out only if you need them for a size:", "", ...named];
+  return [
+    ...lines.slice(0, lastKept).filter((_, at) => !dropped.some(({ line }) => line === at + 1)),
+    ...legend,
+    ...lines.slice(end),
+  ]
+    .join("\n")
+    .replace(/^### `(\w+)`.*\n\n(?!- \[)/gm, (heading, id: string) =>
+      isOptional(id) ? heading + OPTIONAL : heading,
+    )
+    .replace(/^version: .*$/m, `$&\nestimates: ${asked.length}`);
+}

@@ -1,0 +1,111 @@
+import type { Overrides } from "../../designs/definition/assumption-values.ts";
+import type { PlannedSection, SectionId } from "./plan-sections.ts";
+import type { Probe } from "./probes/probe.ts";
+import type { SpokenAnswer } from "./spoken-answers.ts";
+
+export const LEVELS = ["mid", "senior", "staff"] as const;
+export type Level = (typeof LEVELS)[number];
+export const ROLES = ["solo", "interviewer", "pair"] as const;
+export type SessionRole = (typeof ROLES)[number];
+export const LENGTHS = [35, 45, 60, 90] as const;
+/** The sheet before the first criticism, before the twist, and at the end of a round that was held in a page. */
+export const SNAPSHOTS = ["first", "twist", "final"] as const;
+export type Snapshot = (typeof SNAPSHOTS)[number];
+export const OUTCOMES = ["fixed", "answered", "left"] as const;
+/** Who leads a round: kata's own interviewer, or the user's assistant through `kata mcp`. */
+export const INTERVIEWERS = ["kata", "assistant"] as const;
+export const SPEAKERS = ["candidate", "interviewer"] as const;
+
+/** An assistant's opinion on one row of the rubric. A row that never came up has no score and no quote. */
+export interface RubricRating {
+  readonly row: string;
+  readonly score?: number | undefined;
+  readonly quote?: string | undefined;
+  readonly reason: string;
+}
+
+/** An edit that an assistant made to the sheet. */
+export interface Drawing {
+  readonly summary: string;
+  /** The candidate's words that it rests on. */
+  readonly quotes: readonly string[];
+  /** A unified diff that takes the edit back. */
+  readonly undoPatch: string;
+  /** The letter that it ticked, by question, or `none` for an answer that it withdrew. */
+  readonly ticks: Readonly<Record<string, string>>;
+}
+
+/** The options that a session was started with. */
+export interface SessionSetup {
+  readonly system: string;
+  readonly version: number;
+  readonly minutes: number;
+  readonly level: Level;
+  readonly role: SessionRole;
+  readonly seed: number;
+  readonly overrides: Overrides;
+}
+
+/**
+ * `at` is the session time in milliseconds, excluding pauses and interruptions. `epochMs` is the real
+ * time. It is logged while an assistant leads, because no process then lives as long as the round.
+ */
+export type SessionEvent = { readonly at: number; readonly epochMs?: number } & (
+  | {
+      readonly kind: "started";
+      readonly setup: SessionSetup;
+      readonly plan: readonly PlannedSection[];
+    }
+  | {
+      readonly kind: "section";
+      readonly id: SectionId;
+      readonly skipped?: boolean;
+      /** The section before it ran out of time. */
+      readonly timedOut?: boolean;
+    }
+  | { readonly kind: "question"; readonly text: string; readonly answer: string }
+  | { readonly kind: "note"; readonly text: string; readonly tag?: string }
+  | {
+      readonly kind: "follow-up";
+      readonly ask: string;
+      readonly listenFor: readonly string[];
+      readonly answer?: string;
+    }
+  | { readonly kind: "probe"; readonly probe: Probe }
+  /** `isPredicted` is absent if the candidate named no box. */
+  | { readonly kind: "figure"; readonly text: string; readonly isPredicted?: boolean }
+  | { readonly kind: "closed"; readonly outcome: (typeof OUTCOMES)[number]; readonly text: string }
+  | { readonly kind: "remark"; readonly text: string }
+  | { readonly kind: "spoken"; readonly answer: SpokenAnswer }
+  | { readonly kind: "snapshot"; readonly of: Snapshot; readonly text: string }
+  | { readonly kind: "hint"; readonly text: string }
+  | { readonly kind: "twist"; readonly index: number }
+  | { readonly kind: "section-ending"; readonly id: SectionId }
+  | { readonly kind: "extended"; readonly byMs: number }
+  | { readonly kind: "section-over"; readonly id: SectionId }
+  | { readonly kind: "time-up" }
+  | { readonly kind: "paused" }
+  | { readonly kind: "continued" }
+  | { readonly kind: "done" }
+  | { readonly kind: "handover"; readonly to: (typeof INTERVIEWERS)[number] }
+  /** A message of the chat, as the assistant recorded it. */
+  | { readonly kind: "turn"; readonly speaker: (typeof SPEAKERS)[number]; readonly text: string }
+  | ({ readonly kind: "drawn" } & Drawing)
+  | { readonly kind: "undone" }
+  /** Figures that kata gave the assistant. */
+  | { readonly kind: "computed"; readonly text: string }
+  | { readonly kind: "opinion"; readonly ratings: readonly RubricRating[] }
+);
+
+/** An event without its time. */
+export type UntimedEvent = SessionEvent extends infer E
+  ? E extends SessionEvent
+    ? Omit<E, "at">
+    : never
+  : never;
+
+/** Events that happen by themselves, and their session time in milliseconds. */
+export interface Due {
+  readonly at: number;
+  readonly events: readonly UntimedEvent[];
+}

@@ -1,0 +1,143 @@
+import { z } from "zod";
+import { appendLine } from "../../files/append-line.ts";
+import { cannotWrite, describeFileError } from "../../files/describe-file-error.ts";
+import { readInput } from "../../files/read-input.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
+import { KataError } from "../../model/kata-error.ts";
+import { TOPICS } from "./probes/probe.ts";
+import {
+  INTERVIEWERS,
+  LEVELS,
+  OUTCOMES,
+  ROLES,
+  SNAPSHOTS,
+  SPEAKERS,
+  type SessionEvent,
+} from "./session-event.ts";
+
+type Started = SessionEvent & { readonly kind: "started" };
+
+/**
+ * Appends an event as one line and flushes it to disk, so that it survives a crash.
+ * @throws KataError `cannot-write`
+ */
+export function appendSessionEvent(file: string, event: SessionEvent): void {
+  try {
+    appendLine(file, JSON.stringify(event));
+  } catch (error) {
+    throw cannotWrite(file, error);
+  }
+}
+
+/**
+ * The events in a log. A line truncated by a crash is skipped.
+ * @throws KataError `session-unreadable`
+ */
+export function readSessionLog(file: string): readonly [Started, ...SessionEvent[]] {
+  let log: string;
+  try {
+    log = readInput(file, MAX_BYTES.state).toString();
+  } catch (error) {
+    const why =
+      (error as NodeJS.ErrnoException).code === "ENOENT"
+        ? "it does not exist"
+        : describeFileError(error);
+    throw new KataError("session-unreadable", { file, why }, error);
+  }
+  const [first, ...rest] = log.split("\n").flatMap(parseEvent);
+  if (first?.kind !== "started") {
+    throw new KataError("session-unreadable", { file, why: "it is not an interview log" });
+  }
+  return [first, ...rest];
+}
+
+const text = z.string();
+const section = { id: text };
+const setup = z.object({
+  system: text,
+  version: z.int(),
+  minutes: z.number().positive(),
+  level: z.enum(LEVELS),
+  role: z.enum(ROLES),
+  seed: z.number(),
+  overrides: z.record(text, text),
+});
+
+export const Ratings = z
+  .array(
+    z.object({
+      row: text,
+      score: z.int().min(1).max(4).optional(),
+      quote: text.optional(),
+      reason: text,
+    }),
+  )
+  .readonly();
+
+/** The required fields of each kind of event, other than its times. */
+const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
+  started: { setup, plan: z.array(z.object({ id: text, minutes: z.number() })).min(1) },
+  section,
+  note: { text, tag: text.optional() },
+  "follow-up": { ask: text, listenFor: z.array(text), answer: text.optional() },
+  probe: {
+    probe: z.object({
+      key: text,
+      topic: z.enum(TOPICS),
+      ask: text,
+      figure: text.optional(),
+      boxes: z.array(text),
+      choices: z.array(text).optional(),
+      hint: text,
+      worked: text,
+    }),
+  },
+  figure: { text, isPredicted: z.boolean().optional() },
+  closed: { outcome: z.enum(OUTCOMES), text },
+  remark: { text },
+  spoken: {
+    answer: z.object({
+      part: z.enum(["estimate", "question", "step"]),
+      id: text,
+      text,
+      replaces: text,
+    }),
+  },
+  snapshot: { of: z.enum(SNAPSHOTS), text },
+  hint: { text },
+  twist: { index: z.int() },
+  question: { text, answer: text },
+  "section-ending": section,
+  extended: { byMs: z.number() },
+  "section-over": section,
+  "time-up": {},
+  paused: {},
+  continued: {},
+  done: {},
+  handover: { to: z.enum(INTERVIEWERS) },
+  turn: { speaker: z.enum(SPEAKERS), text },
+  drawn: { summary: text, quotes: z.array(text), undoPatch: text, ticks: z.record(text, text) },
+  undone: {},
+  computed: { text },
+  opinion: { ratings: Ratings },
+};
+const SCHEMAS = new Map(
+  Object.entries(FIELDS).map(([kind, fields]) => [
+    kind,
+    z.object({ at: z.number(), epochMs: z.number().optional(), ...fields }),
+  ]),
+);
+
+export function isSessionEvent(value: unknown): value is SessionEvent {
+  const { kind = "" } = (value ?? {}) as { kind?: string };
+  return SCHEMAS.get(kind)?.safeParse(value).success === true;
+}
+
+function parseEvent(line: string): SessionEvent[] {
+  try {
+    const event: unknown = JSON.parse(line);
+    return isSessionEvent(event) ? [event] : [];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,267 @@
+import type { Overrides } from "../../designs/definition/assumption-values.ts";
+import type { Twist } from "../../designs/definition/interview-parts.ts";
+import type { System } from "../../designs/definition/system.ts";
+import { type PlannedSection, type SectionId, planSections } from "./plan-sections.ts";
+import type { Probe } from "./probes/probe.ts";
+import type { Drawing, SessionEvent, SessionSetup, Snapshot } from "./session-event.ts";
+import type { SpokenAnswer } from "./spoken-answers.ts";
+
+const MINUTE_MS = 60_000;
+/** The time given on returning to a section that has used up its time. */
+const MIN_VISIT_MS = 2 * MINUTE_MS;
+/** How long a follow-up has the floor: before its answer, and after each line of it. */
+const FLOOR_MS = { unanswered: 150_000, answered: 20_000 };
+
+/** The question about the sheet that is being discussed. */
+export interface OpenProbe {
+  readonly probe: Probe;
+  /** When somebody last spoke. */
+  readonly activeAt: number;
+  readonly isPredicting: boolean;
+  /** The candidate's lines, after the prediction. */
+  readonly answers: number;
+}
+
+/** The visit to the current section. Times are session times in milliseconds. */
+interface Visit {
+  readonly from: number;
+  /** Whether the clock started it, rather than a command. */
+  readonly isAutomatic: boolean;
+  until: number;
+  isWarned: boolean;
+  isOver: boolean;
+}
+
+/** The state of a session, derived only from its events. */
+export class Session {
+  readonly system: System;
+  readonly setup: SessionSetup;
+  readonly events: SessionEvent[] = [];
+  readonly usedMs = new Map<SectionId, number>();
+  readonly askedIn = new Map<SectionId, number>();
+  readonly asked = new Set<string>();
+  /** The keys of the probes that are not asked again. A fault that was fixed can come back. */
+  readonly probed = new Set<string>();
+  readonly spoken = new Map<string, SpokenAnswer>();
+  readonly snapshots = new Map<Snapshot, string>();
+  /** The assistant's edits that have not been undone, oldest first. */
+  readonly drawings: Drawing[] = [];
+  open: OpenProbe | undefined;
+  /** The last follow-up, until something else is asked. */
+  followUp:
+    | {
+        readonly listenFor: readonly string[];
+        readonly hints: number;
+        readonly isAnswered: boolean;
+      }
+    | undefined;
+  /** No other question comes by itself before this session time. */
+  busyUntil = 0;
+  plan: readonly PlannedSection[];
+  /** Index into the plan. */
+  current = 0;
+  visit: Visit;
+  /** The session time of the last event, in milliseconds. */
+  at = 0;
+  hints = 0;
+  twist: number | undefined;
+  /** Whether the user's assistant leads the round now. */
+  isAssisted = false;
+  isPaused = false;
+  isTimeUp = false;
+  isDone = false;
+
+  /** @param started the first event of every session */
+  constructor(system: System, started: SessionEvent & { readonly kind: "started" }) {
+    this.system = system;
+    this.setup = started.setup;
+    this.plan = started.plan;
+    this.events.push(started);
+    this.visit = this.#newVisit(false);
+  }
+
+  get section(): PlannedSection {
+    const section = this.plan[this.current] ?? this.plan.at(-1);
+    if (section === undefined) throw new Error("a plan without sections");
+    return section;
+  }
+
+  /** Whether kata is the interviewer, and can compute what the design does. Otherwise it follows a script. */
+  get isReactive(): boolean {
+    return this.setup.role === "solo" && this.system.design !== undefined;
+  }
+
+  /** Whether it is the time to look for the design's weak points. */
+  get isTesting(): boolean {
+    return this.isReactive && ["deepDive", "bottlenecks"].includes(this.section.id);
+  }
+
+  get isInLastSection(): boolean {
+    return this.current === this.plan.length - 1;
+  }
+
+  /** The change in requirements, once it has been announced. */
+  get change(): Twist | undefined {
+    return this.twist === undefined ? undefined : this.system.twists[this.twist];
+  }
+
+  /** The assumptions that currently differ from the definition's. */
+  get overrides(): Overrides {
+    return { ...this.setup.overrides, ...this.change?.set };
+  }
+
+  get totalMs(): number {
+    return this.setup.minutes * MINUTE_MS;
+  }
+
+  /** Milliseconds spent in the current section, as of a session time. */
+  usedAt(at: number): number {
+    return (this.usedMs.get(this.section.id) ?? 0) + Math.max(0, at - this.at);
+  }
+
+  get sectionMs(): number {
+    return this.section.minutes * MINUTE_MS;
+  }
+
+  apply(event: SessionEvent): void {
+    this.usedMs.set(this.section.id, this.usedAt(event.at));
+    this.at = Math.max(this.at, event.at);
+    this.events.push(event);
+    this.#converse(event);
+    switch (event.kind) {
+      case "section":
+        this.#enter(event.id);
+        this.visit = this.#newVisit(event.timedOut === true);
+        break;
+      case "follow-up":
+        this.asked.add(event.ask);
+        this.askedIn.set(this.section.id, (this.askedIn.get(this.section.id) ?? 0) + 1);
+        break;
+      case "hint":
+        this.hints += 1;
+        break;
+      case "twist":
+        this.twist = event.index;
+        break;
+      case "section-ending":
+        this.visit.isWarned = true;
+        break;
+      case "extended":
+        this.visit.until = Math.max(this.visit.until, this.at) + event.byMs;
+        this.visit.isWarned = false;
+        this.visit.isOver = false;
+        break;
+      case "section-over":
+        this.visit.isOver = true;
+        break;
+      case "time-up":
+        this.isTimeUp = true;
+        break;
+      case "paused":
+      case "continued":
+        this.isPaused = event.kind === "paused";
+        break;
+      case "handover":
+        this.isAssisted = event.to === "assistant";
+        break;
+      case "drawn":
+        this.drawings.push(event);
+        break;
+      case "undone":
+        this.drawings.pop();
+        break;
+      case "done":
+        this.isDone = true;
+        break;
+      default:
+        break;
+    }
+  }
+
+  /** Tracks whose turn it is, and about what. */
+  #converse(event: SessionEvent): void {
+    const { open, followUp, at } = this;
+    switch (event.kind) {
+      case "probe":
+        this.open = {
+          probe: event.probe,
+          activeAt: at,
+          isPredicting: event.probe.figure !== undefined,
+          answers: 0,
+        };
+        this.probed.add(event.probe.key);
+        this.#setFollowUp(undefined);
+        break;
+      case "figure":
+        if (open !== undefined)
+          this.open = { ...open, activeAt: at, isPredicting: false, answers: 0 };
+        break;
+      case "closed":
+        if (open !== undefined && event.outcome === "fixed" && open.probe.topic !== "estimate")
+          this.probed.delete(open.probe.key);
+        this.open = undefined;
+        break;
+      case "follow-up":
+        this.#setFollowUp({ listenFor: event.listenFor, hints: 0, isAnswered: false });
+        break;
+      case "note":
+      case "turn":
+        // Asking for a break answers nothing.
+        if (event.kind === "turn" && (event.speaker === "interviewer" || this.isPaused)) break;
+        if (open !== undefined) this.open = { ...open, activeAt: at, answers: open.answers + 1 };
+        if (followUp !== undefined) this.#setFollowUp({ ...followUp, isAnswered: true });
+        break;
+      case "hint":
+        if (open !== undefined) this.open = { ...open, activeAt: at };
+        if (followUp !== undefined) this.#setFollowUp({ ...followUp, hints: followUp.hints + 1 });
+        break;
+      case "section":
+        if (open?.probe.topic === "estimate") this.open = undefined;
+        this.#setFollowUp(undefined);
+        break;
+      case "twist":
+        this.open = undefined;
+        this.#setFollowUp(undefined);
+        break;
+      case "spoken":
+        this.spoken.set(`${event.answer.part}.${event.answer.id}`, event.answer);
+        break;
+      case "snapshot":
+        this.snapshots.set(event.of, event.text);
+        break;
+      default:
+        break;
+    }
+  }
+
+  #setFollowUp(followUp: Session["followUp"]): void {
+    this.followUp = followUp;
+    this.busyUntil =
+      this.at +
+      (followUp === undefined ? 0 : FLOOR_MS[followUp.isAnswered ? "answered" : "unanswered"]);
+  }
+
+  #newVisit(isAutomatic: boolean): Visit {
+    const until = this.at + Math.max(MIN_VISIT_MS, this.sectionMs - this.usedAt(this.at));
+    return { from: this.at, until, isAutomatic, isWarned: false, isOver: false };
+  }
+
+  /**
+   * Advancing late shrinks the remaining sections proportionally. Time that was saved before the
+   * design and its deep dive goes to them. Going back does not change the plan.
+   */
+  #enter(id: SectionId): void {
+    const index = this.plan.findIndex((section) => section.id === id);
+    if (index === -1) return;
+    const isForward = index > this.current;
+    this.current = index;
+    if (!isForward) return;
+    const left = this.plan.slice(index);
+    // Time spent in these sections before going back counts toward their minutes.
+    const spentMs = left.reduce((sum, section) => sum + (this.usedMs.get(section.id) ?? 0), 0);
+    const leftMinutes = Math.max(0, Math.floor((this.totalMs - this.at + spentMs) / MINUTE_MS));
+    const isEnough = left.reduce((sum, { minutes }) => sum + minutes, 0) <= leftMinutes;
+    if (isEnough && !(this.isReactive && (id === "highLevel" || id === "deepDive"))) return;
+    this.plan = [...this.plan.slice(0, index), ...planSections(left, leftMinutes)];
+  }
+}

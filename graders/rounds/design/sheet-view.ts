@@ -1,0 +1,27 @@
+import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { isDrawn } from "../../designs/document/read-design-parts.ts";
+import { SLOT_IDS } from "../../designs/document/slots.ts";
+
+/** The worksheet that is being filled in, as it is now. */
+export interface SheetView {
+  readonly text: string;
+  /** Of a row or a slot. */
+  isBlank(id: string): boolean;
+}
+
+/** If the text is no worksheet, every part is blank. */
+export function viewSheet(text: string): SheetView {
+  const { design, slots, rows } = parseWorksheet(text);
+  const isSlotBlank = (id: string): boolean => {
+    if (id === "diagram" && design !== undefined) return !isDrawn(design);
+    const slot = SLOT_IDS.find((known) => known === id);
+    return slot === undefined || (slots.get(slot)?.body ?? "").trim() === "";
+  };
+  return {
+    text,
+    isBlank: (id) => {
+      const row = rows.get(id);
+      return row === undefined ? isSlotBlank(id) : row.answer === "" && row.how === "";
+    },
+  };
+}

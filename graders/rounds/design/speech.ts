@@ -1,0 +1,153 @@
+import { KEY_ESTIMATES } from "../../designs/definition/key-estimates.ts";
+import type { SectionId } from "./plan-sections.ts";
+import type { Command } from "./read-command.ts";
+import type { SessionEvent } from "./session-event.ts";
+import type { Session } from "./session.ts";
+
+/** What the candidate hears. The terminal and the page show the same words. */
+export interface Speech {
+  readonly tone: "heading" | "spoken" | "warning" | "quiet";
+  /** Stands out before the text. */
+  readonly label: string;
+  readonly text: string;
+}
+
+const TITLES: Readonly<Record<SectionId, string>> = {
+  requirements: "Requirements",
+  estimates: "Estimates",
+  dataModel: "Data model",
+  api: "API",
+  highLevel: "High-level design",
+  deepDive: "Deep dive",
+  bottlenecks: "Bottlenecks",
+  wrapUp: "Wrap-up",
+};
+
+/** In place of the script's, where the interviewer reacts. */
+const PROMPTS: Readonly<Partial<Record<SectionId, string>>> = {
+  requirements:
+    "Ask me whatever you need to know: who uses it, how much, and what must never happen. Say ready when you have enough.",
+  estimates: `I want only ${KEY_ESTIMATES} figures, and rough ones. Tell me, or write them on your sheet.`,
+  highLevel:
+    "Draw a first design: list the boxes, and trace each request through them. It need not be perfect. Say ready when you want me to look at it.",
+  deepDive: "Now I try to break your design. You can change it at any time.",
+  bottlenecks: "We stay with your design a little longer.",
+};
+
+const FINISH = "Finish your sheet, then say /done.";
+
+const IDLE_REPLIES: Readonly<Partial<Record<Command["kind"], string>>> = {
+  ask: "There are no more follow-ups for this section.",
+  pass: "There are no more follow-ups for this section.",
+  ready: "This section has only just begun. To leave it too, say ready again in a moment.",
+  back: "This is the first section.",
+  "maybe-done": "Type next to leave this section, or /done to end the interview.",
+  next: "This section has only just begun. To leave it too, type skip.",
+  twist: "The requirement has already changed.",
+};
+
+export function titleOf(id: SectionId): string {
+  return TITLES[id];
+}
+
+/** `27:00`, in minutes and seconds of the session. */
+export function clockText(ms: number): string {
+  const seconds = Math.floor(ms / 1000);
+  const two = (value: number): string => String(value).padStart(2, "0");
+  return `${two(Math.floor(seconds / 60))}:${two(seconds % 60)}`;
+}
+
+/** @param session with the event already applied, and nothing after it */
+export function speechFor(session: Session, event: SessionEvent): Speech[] {
+  const spoken = (label: string, text: string): Speech[] => [{ tone: "spoken", label, text }];
+  const warning = (label: string, text: string): Speech[] => [{ tone: "warning", label, text }];
+  const quiet = (text: string): Speech[] => [{ tone: "quiet", label: "", text }];
+  // An assistant puts kata's questions and figures into its own words.
+  if (session.isAssisted && !["turn", "drawn", "undone"].includes(event.kind)) return [];
+  switch (event.kind) {
+    case "handover":
+    case "started":
+      return [heading(session)];
+    case "section":
+      return [
+        ...(event.timedOut === true
+          ? warning("! Time is up, so we move on.", "To return, type back.")
+          : []),
+        heading(session),
+      ];
+    case "question":
+      return spoken("Interviewer:", event.answer);
+    case "probe":
+      return spoken("Interviewer:", event.probe.ask);
+    case "figure":
+    case "closed":
+    case "remark":
+      return spoken("Interviewer:", event.text);
+    case "follow-up":
+      return spoken(session.isReactive ? "Interviewer:" : "Follow-up:", event.ask);
+    case "hint":
+      return spoken("Hint:", event.text);
+    case "twist":
+      return warning("A requirement changes:", changeText(session));
+    case "section-ending": {
+      const left = clockText(Math.max(0, session.visit.until - event.at));
+      return warning(
+        `! ${left} left for "${TITLES[event.id]}".`,
+        "For two extra minutes, type more.",
+      );
+    }
+    case "extended":
+      return quiet(`This section now ends at ${clockText(session.visit.until)}.`);
+    case "section-over":
+      return warning(`! Time is up for "${TITLES[event.id]}".`, FINISH);
+    case "time-up":
+      return warning("! The interview time is up.", FINISH);
+    case "paused":
+      return quiet("Paused. Type pause again to resume.");
+    case "continued":
+      return quiet("Resumed.");
+    case "note":
+      if (event.tag !== undefined) return quiet(`noted under ${event.tag}`);
+      return session.isReactive ? [] : quiet("noted");
+    case "turn":
+      return event.speaker === "interviewer" ? spoken("Interviewer:", event.text) : [];
+    case "drawn":
+      return quiet(`Your assistant drew: ${event.summary}.`);
+    case "undone":
+      return quiet("Your assistant took its last drawing back.");
+    case "computed":
+    case "opinion":
+    case "spoken":
+    case "snapshot":
+    case "done":
+      return [];
+  }
+}
+
+/** The reply to a command that had no effect. */
+export function idleReply({ kind }: Command): string {
+  return IDLE_REPLIES[kind] ?? "There is nothing to do.";
+}
+
+/** The twist's announcement, and the assumptions that the worksheet is graded with from then on. */
+export function changeText({ change, system }: Session): string {
+  const set = Object.entries(change?.set ?? {}).map(
+    ([id, value]) => `${system.assumptions[id]?.label ?? id}: ${value}.`,
+  );
+  return `${change?.say} ${set.length === 0 ? "No figure changes with it." : set.join(" ")}`;
+}
+
+export function timeText({ section, visit, totalMs }: Session, at: number): string {
+  const left = visit.until - at;
+  const over = left < 0 ? `${clockText(-left)} over` : `${clockText(left)} left`;
+  return `${clockText(at)} of ${clockText(totalMs)}; ${TITLES[section.id]}: ${over}`;
+}
+
+function heading({ section: { id }, plan, current, system, visit, isReactive }: Session): Speech {
+  const scripted = system.sections.find((it) => it.id === id)?.prompt ?? "";
+  return {
+    tone: "heading",
+    label: `${current + 1} of ${plan.length}: ${TITLES[id]}, until ${clockText(visit.until)}`,
+    text: (isReactive ? PROMPTS[id] : undefined) ?? scripted,
+  };
+}

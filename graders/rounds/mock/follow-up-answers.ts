@@ -1,0 +1,32 @@
+import { join } from "node:path";
+import { z } from "zod";
+import { readState, warnIfDamaged, writeState } from "../../files/state-file.ts";
+import type { Context } from "../../model/context.ts";
+
+const FollowUp = z.object({
+  question: z.string(),
+  /** What the candidate typed. Empty if they answered aloud or not at all. */
+  answer: z.string(),
+});
+export type FollowUp = Readonly<z.infer<typeof FollowUp>>;
+
+/** What has been answered so far in the round with this folder. */
+export function readAnswers(ctx: Context, folder: string): FollowUp[] {
+  const next = "The report leaves out the answers that you typed before.";
+  return (
+    warnIfDamaged(ctx, () => readState(join(folder, "answers.json"), z.array(FollowUp), next)) ?? []
+  );
+}
+
+export function writeAnswers(folder: string, answers: readonly FollowUp[]): void {
+  writeState(join(folder, "answers.json"), answers);
+}
+
+export function withAnswers(
+  questions: readonly string[],
+  answers: readonly FollowUp[],
+): FollowUp[] {
+  return questions.map(
+    (question) => answers.find((it) => it.question === question) ?? { question, answer: "" },
+  );
+}

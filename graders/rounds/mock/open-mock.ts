@@ -1,0 +1,27 @@
+import { z } from "zod";
+import { readState } from "../../files/state-file.ts";
+import { instantOf } from "../../model/instant.ts";
+import { LEVELS } from "../design/session-event.ts";
+import { FORMATS } from "../../records/history/rounds.ts";
+import { mockStateFile } from "./mock-state-file.ts";
+
+/** The mock round in progress; there is at most one. */
+const OpenMock = z.object({
+  format: z.enum(FORMATS),
+  /** A kata, or a system to design. */
+  task: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)?$/),
+  plannedMinutes: z.int().positive(),
+  level: z.enum(LEVELS).optional(),
+  /** A system round that starts from the naive service. Without this, it goes level by level. */
+  isScaling: z.boolean().optional(),
+  startedAt: z.string().refine(instantOf),
+  /** Holds the round's report and interview. Relative to the workspace. */
+  folder: z.string().regex(/^mocks\/[\w-]+$/),
+});
+export type OpenMock = Readonly<z.infer<typeof OpenMock>>;
+
+/** @throws KataError `state-damaged` */
+export function readMock(workspace: string): OpenMock | undefined {
+  const next = "Restore it, or abandon the round and keep your code: kata mock --drop";
+  return readState(mockStateFile(workspace), OpenMock, next);
+}

@@ -1,0 +1,38 @@
+import type { Context } from "../../model/context.ts";
+import { closeRound } from "../../records/history/close-round.ts";
+import type { Dated, MockEnd } from "../../records/history/rounds.ts";
+import { findWorkspace } from "../../records/workspace.ts";
+import { mockStateFile } from "./mock-state-file.ts";
+import { type OpenMock, readMock } from "./open-mock.ts";
+
+export interface RoundResult extends Pick<
+  MockEnd,
+  "points" | "minutes" | "hints" | "seed" | "level" | "firstPoints" | "isDrawn" | "isScaling"
+> {
+  /** One sentence each. */
+  readonly facts: readonly string[];
+  /** Asked instead of the follow-ups in the statement. */
+  readonly questions?: readonly string[];
+}
+
+/**
+ * Ends the open round, and puts it into the history. Undefined if it was ended elsewhere first.
+ * @param save writes the files that must exist before the round is recorded
+ */
+export function recordMock(
+  ctx: Context,
+  { format, task, plannedMinutes, startedAt, folder }: OpenMock,
+  result: RoundResult,
+  save: () => void = () => {},
+): Dated<MockEnd> | undefined {
+  const workspace = findWorkspace(ctx.cwd);
+  const { facts: _facts, questions: _questions, ...score } = result;
+  const end = { kata: task, at: ctx.now().toISOString(), format, plannedMinutes, ...score };
+  const isFirst = closeRound(ctx, {
+    stateFile: mockStateFile(workspace),
+    isStillOpen: () => readMock(workspace)?.startedAt === startedAt,
+    save,
+    event: { event: "mock", ...end, folder },
+  });
+  return isFirst ? end : undefined;
+}

@@ -1,0 +1,99 @@
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { loadKata } from "../../katas/catalog/catalog.ts";
+import type { KataOnDisk } from "../../katas/catalog/read-index.ts";
+import { readRound } from "../../katas/catalog/read-round.ts";
+import type { Context } from "../../model/context.ts";
+import type { GradeReport } from "../../model/grade-report.ts";
+import { KataError } from "../../model/kata-error.ts";
+import type { KataRound } from "../../model/kata-manifest.ts";
+import { type GradeRequest, gradeAttempt } from "../../katas/grading/grade/grade-attempt.ts";
+import { type OpenMock, readMock } from "../mock/open-mock.ts";
+import { startMock } from "../mock/start-mock.ts";
+import { minutesBetween } from "../../records/history/attempts.ts";
+import { writeAttempt } from "../../records/attempts/attempt.ts";
+import { findWorkspace } from "../../records/workspace.ts";
+import { servicePath } from "./scaling-folder.ts";
+import { readRuns, type ScalingRuns, withRun, writeRuns } from "./scaling-runs.ts";
+import { scalingStatement } from "./scaling-statement.ts";
+
+/** @throws KataError `no-task` */
+export function requireRound({ slug, paths }: KataOnDisk): KataRound {
+  const round = readRound(paths);
+  if (round !== undefined) return round;
+  const next = "Choose a whole system: kata list --chapter systems";
+  throw new KataError("no-task", { format: "system", why: `${slug} has no naive service`, next });
+}
+
+/**
+ * Measures the naive service, copies it into a new folder, and only then starts the clock.
+ * @throws KataError `no-task`, `too-busy`, `cannot-write`
+ */
+export async function beginScaling(
+  ctx: Context,
+  kata: KataOnDisk,
+  plannedMinutes: number,
+  signal: AbortSignal,
+): Promise<OpenMock> {
+  const { slug, paths } = kata;
+  const workspace = findWorkspace(ctx.cwd);
+  const round = requireRound(kata);
+  // The kata's proof has shown that the naive service is correct, so only the acts are run.
+  const before = await measure({
+    kata: loadKata(ctx, slug),
+    file: paths.naive,
+    properties: round.acts,
+    signal,
+  });
+  if (readMock(workspace) !== undefined) {
+    const next = "Finish or abandon that round first.";
+    throw new KataError("no-task", { format: "system", why: "another round is under way", next });
+  }
+  return startMock(
+    ctx,
+    { format: "system", task: slug, plannedMinutes, isScaling: true },
+    (mock) => {
+      const parent = join(workspace, mock.folder);
+      const files = new Map([
+        [basename(servicePath(mock)), readFileSync(paths.naive, "utf8")],
+        ["stub.ts", readFileSync(paths.stub, "utf8")],
+        ["README.md", `# Make ${slug} scale\n\n${scalingStatement(kata, round)}`],
+      ]);
+      writeAttempt({ kata, parent, again: false, cwd: ctx.cwd, files });
+      writeRuns(parent, { round, before, latest: before, best: before, scores: [] });
+    },
+  );
+}
+
+/** Runs the round's properties and acts on the candidate's service. The history gets no grade. */
+export async function runScaling(
+  ctx: Context,
+  mock: OpenMock,
+  signal: AbortSignal,
+): Promise<ScalingRuns> {
+  const workspace = findWorkspace(ctx.cwd);
+  const folder = join(workspace, mock.folder);
+  const minutes = minutesBetween(mock.startedAt, ctx.now().toISOString()) ?? 0;
+  const file = join(workspace, servicePath(mock));
+  if (!existsSync(file)) {
+    const next = "Restore it, or abandon the round: kata mock --drop";
+    throw new KataError("no-task", { format: "system", why: `${file} is missing`, next });
+  }
+  const { acts, keeps } = readRuns(folder).round;
+  const report = await measure({
+    kata: loadKata(ctx, mock.task),
+    file,
+    properties: [...keeps, ...acts],
+    signal,
+  });
+  // Read again, because the app or another terminal may have added a run meanwhile.
+  const runs = withRun(readRuns(folder), report, minutes);
+  writeRuns(folder, runs);
+  return runs;
+}
+
+async function measure(request: Omit<GradeRequest, "budget">): Promise<GradeReport> {
+  const report = await gradeAttempt({ ...request, budget: false });
+  if (report.verdict === "inconclusive") throw new KataError("too-busy");
+  return report;
+}

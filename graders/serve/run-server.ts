@@ -1,0 +1,67 @@
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { BUILT } from "../katas/catalog/paths.ts";
+import { makeScratchFolder, removeScratchFolder } from "../files/scratch-folder.ts";
+import { KataError } from "../model/kata-error.ts";
+import type { ServeEvent, ServePlan } from "./plan.ts";
+
+/** The time that the serving process gets to clean up. */
+const STOP_MS = 3_000;
+const HAS_GROUPS = process.platform !== "win32";
+
+/**
+ * Serves an attempt until the signal aborts or a check ends. It runs in a process group of its own, so
+ * that even a service in an endless loop can be stopped.
+ * @throws KataError if it cannot start
+ */
+export async function runServer(
+  plan: Omit<ServePlan, "dir">,
+  signal: AbortSignal,
+  onEvent: (event: ServeEvent) => void,
+): Promise<void> {
+  const dir = makeScratchFolder("serve");
+  // What the service prints goes to stderr, so that stdout is only ours.
+  const worker = fork(BUILT.serveWorker, {
+    execArgv: ["--enable-source-maps"],
+    detached: HAS_GROUPS,
+    stdio: ["ignore", 2, 2, "ipc"],
+  });
+  const killAll = (): void => {
+    try {
+      if (HAS_GROUPS && worker.pid !== undefined) process.kill(-worker.pid, "SIGKILL");
+      else worker.kill("SIGKILL");
+    } catch {
+      // The group has already ended.
+    }
+  };
+  const stop = (): void => {
+    if (worker.connected) worker.send("stop");
+    setTimeout(killAll, STOP_MS).unref();
+  };
+  // A second Ctrl-C ends this process at once, and must not leave the group behind.
+  const killAndEnd = (): void => {
+    killAll();
+    process.kill(process.pid, "SIGINT");
+  };
+  const onAbort = (): void => {
+    stop();
+    process.once("SIGINT", killAndEnd);
+  };
+  let last: ServeEvent | undefined;
+  worker.on("message", (event: ServeEvent) => onEvent((last = event)));
+  signal.addEventListener("abort", onAbort, { once: true });
+  worker.send({ ...plan, dir });
+  try {
+    const [code] = (await once(worker, "close")) as [number | null];
+    if (last?.kind === "failed")
+      throw new KataError(last.code, { slug: plan.slug, ...last.params });
+    if (signal.aborted || last?.kind === "checked") return;
+    const why = `its process ended ${code === null ? "by a signal" : `with code ${code}`}.`;
+    throw new KataError("service-does-not-start", { slug: plan.slug, why });
+  } finally {
+    signal.removeEventListener("abort", onAbort);
+    process.removeListener("SIGINT", killAndEnd);
+    killAll();
+    removeScratchFolder(dir);
+  }
+}

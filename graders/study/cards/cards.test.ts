@@ -1,0 +1,58 @@
+import { cpSync, mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { lessonOf } from "../plan/most-asked.ts";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { readCards } from "./read-cards.ts";
+
+const cards = await readCards({ root: PACKAGE_ROOT });
+
+test("each card has a unique ID, a question, and a three-sentence answer", () => {
+  expect(new Set(cards.map(({ id }) => id)).size).toBe(cards.length);
+  const sentences = (text: string) => text.split(/(?<=[.?!][)"”`]?)\s+(?=[A-Z`"“(\d])/).length;
+  const malformed = cards.filter(
+    ({ question, answer }) => !question.includes("?") || sentences(answer) !== 3,
+  );
+  expect(malformed.map(({ id }) => id)).toEqual([]);
+});
+
+test("there are at least 300 cards, and every chapter has chapter-level cards", () => {
+  expect(cards.length).toBeGreaterThanOrEqual(300);
+  const chapters = new Set(cards.map(({ chapter }) => chapter));
+  for (const card of cards.filter(({ kata }) => kata === undefined)) {
+    chapters.delete(card.chapter);
+    // Those of the architecture lesson are all judgment cards.
+    chapters.delete(lessonOf(card));
+  }
+  expect([...chapters]).toEqual([]);
+});
+
+test("a chapter without katas has its cards too", async () => {
+  const root = mkdtempSync(join(tmpdir(), "kata-cards-"));
+  cpSync(join(PACKAGE_ROOT, "katas/storage/cards.yaml"), join(root, "katas/storage/cards.yaml"));
+  const card = (await readCards({ root })).find(({ id }) => id === "storage/multipart-upload");
+  expect(card).toMatchObject({ chapter: "storage", kata: undefined });
+});
+
+test("a root without a katas folder has no cards", async () => {
+  expect(await readCards({ root: `${PACKAGE_ROOT}/docs` })).toEqual([]);
+});
+
+test("no two cards are alike", () => {
+  const wordsOf = (text: string) => new Set(text.toLowerCase().match(/[a-z]{4,}/g));
+  const overlap = (a: Set<string>, b: Set<string>) => {
+    const shared = [...a].filter((word) => b.has(word)).length;
+    return shared / (a.size + b.size - shared);
+  };
+  const texts = cards.map(({ id, question, answer }) => ({
+    id,
+    words: wordsOf(`${question} ${answer}`),
+  }));
+  const alike = texts.flatMap((a, at) =>
+    texts
+      .slice(at + 1)
+      .flatMap((b) => (overlap(a.words, b.words) > 0.35 ? [`${a.id} and ${b.id}`] : [])),
+  );
+  expect(alike).toEqual([]);
+});

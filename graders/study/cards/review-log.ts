@@ -1,0 +1,81 @@
+import { join } from "node:path";
+import { currentCardId } from "./merged-cards.ts";
+import { appendLine } from "../../files/append-line.ts";
+import { cannotWrite } from "../../files/describe-file-error.ts";
+import { readLog } from "../../files/read-log.ts";
+import type { Context } from "../../model/context.ts";
+import { instantOf } from "../../model/instant.ts";
+import { STATE } from "../../records/workspace.ts";
+import { RATINGS, type Rating } from "./rate-attempt.ts";
+
+/** One answer to one card. */
+export interface CardReview {
+  readonly card: string;
+  readonly at: Date;
+  readonly rating: Rating;
+  readonly seconds: number;
+}
+
+/** Takes back the latest review of a card. It is a line of its own, since other processes may be appending too. */
+interface Undo {
+  readonly undo: string;
+}
+
+/**
+ * Separate from the history, which every command reads, because there are about ten reviews a day.
+ */
+function logFile(workspace: string): string {
+  return join(workspace, STATE, "cards.ndjson");
+}
+
+const SILENT = { stderr: { write: (): boolean => true } };
+
+/** Oldest first, without those that were undone. A torn line loses only that review. @param ctx receives the warning about it */
+export function readReviews(
+  workspace: string,
+  ctx: Pick<Context, "stderr"> = SILENT,
+): CardReview[] {
+  const reviews: CardReview[] = [];
+  for (const entry of readLog(ctx, logFile(workspace), parseEntry)) {
+    if ("undo" in entry) {
+      const latest = reviews.findLastIndex(({ card }) => card === entry.undo);
+      if (latest >= 0) reviews.splice(latest, 1);
+    } else reviews.push(entry);
+  }
+  return reviews;
+}
+
+/** @throws KataError `cannot-write` */
+export function appendReview(workspace: string, review: CardReview): void {
+  append(workspace, review);
+}
+
+/** @throws KataError `cannot-write` */
+export function appendUndo(workspace: string, card: string): void {
+  append(workspace, { undo: card });
+}
+
+function parseEntry(line: string): CardReview | Undo | undefined {
+  try {
+    const entry = JSON.parse(line) as CardReview & Partial<Undo>;
+    if (typeof entry.undo === "string") return { undo: currentCardId(entry.undo) };
+    const { card, rating, seconds } = entry;
+    const isValid =
+      typeof card === "string" && RATINGS.includes(rating) && Number.isFinite(seconds);
+    const at = instantOf(entry.at);
+    return isValid && at !== undefined
+      ? { card: currentCardId(card), at, rating, seconds }
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function append(workspace: string, entry: CardReview | Undo): void {
+  const file = logFile(workspace);
+  try {
+    appendLine(file, JSON.stringify(entry));
+  } catch (error) {
+    throw cannotWrite(file, error);
+  }
+}

@@ -1,0 +1,83 @@
+import { topicOf } from "../cards/card-topic.ts";
+import type { KataStanding } from "../../records/history/kata-record.ts";
+import { type Records, mocksOf } from "../../records/history/records.ts";
+import { isEmptyRound } from "../../records/history/rounds.ts";
+import { MAX_NEW_PER_DAY } from "../cards/plan-cards.ts";
+import type { SheetStanding } from "../status/design-work.ts";
+import { CORE } from "./most-asked.ts";
+import type { PlanItem } from "./plan-work.ts";
+import type { RatedCard } from "./rated-cards.ts";
+
+/** Below the pass mark, so that an honest first try lets the plan move on. */
+const WORKSHEET_POINTS = 40;
+
+/** The rule of `isDone`, in words for the user. */
+export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
+  lesson: "Read it first: the exercises and cards build on it.",
+  kata: "A kata is a short coding exercise. It is done once the grader calls it solved.",
+  level: "Write the service. It is done once you pass that level.",
+  scaling: "Fix a service that breaks under load. It is done once you finish with some points.",
+  serve: "Start your service, and try it in a browser.",
+  sketch: "Connect three boxes, watch them overload, and fix that.",
+  worksheet: `It is done once your design holds up under load, or earns ${WORKSHEET_POINTS} points.`,
+  mock: "It is done once you finish one with a drawn design, or with code that earns points.",
+  round:
+    "An interviewer questions your design. It is done once you finish with a design on the board.",
+  cards: "Answer each question aloud, then compare your answer with ours.",
+};
+
+/** All that the user has done. */
+export interface Achievements {
+  readonly records: Records<KataStanding>;
+  readonly milestones: ReadonlySet<string>;
+  readonly rated: readonly RatedCard[];
+  /** The IDs of all cards on the plan's topics. */
+  readonly topicCards: readonly string[];
+  /** By system. */
+  readonly sheets: ReadonlyMap<string, SheetStanding | undefined>;
+}
+
+/** One day's new cards for each visit to a lesson. A topic, in contrast, needs all its cards. */
+export function cardsNeeded(lesson: string, visits: number): number {
+  return Math.min(visits * MAX_NEW_PER_DAY, CORE.smallDecks[lesson] ?? Infinity);
+}
+
+export function isDone(
+  { kind, slug, step }: PlanItem,
+  { records, milestones, rated, topicCards, sheets }: Achievements,
+): boolean {
+  const { isDrawn = false, holdsUp = false, points = 0 } = sheets.get(slug) ?? {};
+  switch (kind) {
+    case "lesson":
+      return milestones.has(`read ${slug}`);
+    case "kata":
+      return records.of(slug).isSolved;
+    case "level":
+      return records.of(slug).isSolved || records.of(slug).levelsPassed >= (step ?? 1);
+    case "scaling": {
+      const { mocks, isSolved, levelsPassed } = records.of(slug);
+      // Earlier plans asked for the kata's first levels on this day, and that work still counts.
+      return (
+        isSolved ||
+        levelsPassed > 0 ||
+        mocks.some((it) => it.format === "system" && !isEmptyRound(it))
+      );
+    }
+    case "serve":
+      return milestones.has(`served ${slug}`);
+    case "sketch":
+      return isDrawn;
+    case "worksheet":
+      return holdsUp || points >= WORKSHEET_POINTS;
+    case "mock":
+      return mocksOf(records).some((it) => it.format === slug && !isEmptyRound(it));
+    case "round":
+      return records.of(slug).mocks.some((it) => it.format === "design" && !isEmptyRound(it));
+    case "cards": {
+      if (step !== undefined)
+        return rated.filter(({ lesson }) => lesson === slug).length >= cardsNeeded(slug, step);
+      const own = topicCards.filter((id) => topicOf({ id }) === slug);
+      return own.length > 0 && own.every((id) => rated.some((card) => card.id === id));
+    }
+  }
+}

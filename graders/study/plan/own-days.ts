@@ -1,0 +1,18 @@
+import { KataError } from "../../model/kata-error.ts";
+import type { PlanDay } from "./plan-schema.ts";
+import { daysOf, loadPlan } from "./plan.ts";
+import { type SavedPlan, readSavedPlan } from "./saved-plan.ts";
+
+/** The user's plan and its days, for lessons and cards. Without one, or with a damaged one, the days of the whole plan. */
+export function readOwnDays(workspace: string): {
+  readonly saved?: SavedPlan;
+  readonly days: readonly PlanDay[];
+} {
+  try {
+    const saved = readSavedPlan(workspace);
+    if (saved !== undefined) return { saved, days: daysOf(loadPlan(saved), saved) };
+  } catch (error) {
+    if (!(error instanceof KataError)) throw error;
+  }
+  return { days: loadPlan().days };
+}

@@ -1,0 +1,112 @@
+import { type CalendarDate, daysBetween } from "../cards/calendar-date.ts";
+import { GOALS } from "./is-done.ts";
+import type { PlannedDate, PlannedItem } from "./lay-out-plan.ts";
+import type { PlanDay } from "./plan-schema.ts";
+import { itemKey } from "./plan-work.ts";
+import { dayNumber, WEEK_DAYS } from "./plan.ts";
+import type { SavedPlan } from "./saved-plan.ts";
+
+/** Extras do not count. */
+export interface Tally {
+  readonly done: number;
+  readonly total: number;
+}
+
+export interface Step extends PlannedItem {
+  readonly key: string;
+  /** The number of the day that it belongs to. */
+  readonly day: number;
+  /** When to do it, which is later than its day if it has moved. */
+  readonly date: CalendarDate;
+  readonly goal: string;
+}
+
+export interface DayStanding extends Tally, Pick<PlanDay, "title" | "topics" | "practice"> {
+  readonly number: number;
+  readonly week: number;
+  readonly date: CalendarDate;
+}
+
+/** Where the user is in their plan. */
+export interface PlanStanding extends Tally {
+  readonly start: CalendarDate;
+  /** Today's number: below 1 before the start, and above the last day's after the end. */
+  readonly day: number;
+  readonly days: readonly DayStanding[];
+  /** The current week, or the nearest one. */
+  readonly week: Tally & { readonly number: number };
+  /** In the order in which to do them. */
+  readonly steps: readonly Step[];
+  /** Open steps of earlier days. */
+  readonly behind: number;
+  /** Finished steps of later days. */
+  readonly ahead: number;
+  readonly interview: {
+    readonly date: CalendarDate;
+    /** Negative once it is over. */
+    readonly inDays: number;
+    /** Open steps for which the days before it have no room. */
+    readonly lateSteps: number;
+  } | null;
+}
+
+export function planStanding(
+  dates: readonly PlannedDate[],
+  { start, interview }: SavedPlan,
+  today: CalendarDate,
+): PlanStanding {
+  const day = daysBetween(start, today) + 1;
+  const steps = stepsOf(dates);
+  const core = steps.filter(({ extra }) => !extra);
+  const open = core.filter(({ state }) => state !== "done");
+  const days = dates.flatMap(({ date, work }, at): DayStanding[] => {
+    if (work === undefined) return [];
+    const { title, topics, practice } = work.day;
+    const number = at + 1;
+    const own = core.filter((it) => it.day === number);
+    return [{ number, week: weekOf(number), date, title, topics, practice, ...tally(own) }];
+  });
+  const week = weekOf(Math.max(1, Math.min(day, days.length)));
+  return {
+    ...tally(core),
+    start,
+    day,
+    days,
+    week: { number: week, ...tally(core.filter((it) => weekOf(it.day) === week)) },
+    steps,
+    behind: open.filter((it) => it.day < day).length,
+    ahead: tally(core.filter((it) => it.day > day)).done,
+    interview:
+      interview === undefined
+        ? null
+        : {
+            date: interview,
+            inDays: daysBetween(today, interview),
+            lateSteps: open.filter(({ date }) => date >= interview).length,
+          },
+  };
+}
+
+/** In the plan's own order, so that a step keeps its place when it is ticked off. */
+function stepsOf(dates: readonly PlannedDate[]): Step[] {
+  const order = dates.flatMap(({ work }) => work?.items.map(itemKey) ?? []);
+  return dates
+    .flatMap(({ date, items }) =>
+      items.map((it) => ({
+        ...it,
+        key: itemKey(it),
+        day: dayNumber(it.of),
+        date,
+        goal: GOALS[it.kind],
+      })),
+    )
+    .toSorted((a, b) => order.indexOf(a.key) - order.indexOf(b.key));
+}
+
+function weekOf(day: number): number {
+  return Math.ceil(day / WEEK_DAYS);
+}
+
+function tally(steps: readonly Step[]): Tally {
+  return { done: steps.filter(({ state }) => state === "done").length, total: steps.length };
+}

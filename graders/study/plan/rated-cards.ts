@@ -1,0 +1,20 @@
+import type { LibraryEntry } from "../../model/kata.ts";
+import type { CardReview } from "../cards/review-log.ts";
+import { lessonOf } from "./most-asked.ts";
+
+export interface RatedCard {
+  readonly id: string;
+  readonly lesson: string;
+}
+
+/** Each card that was answered, once. Its ID starts with its kata or chapter, so no card is read. */
+export function ratedCards(
+  reviews: readonly CardReview[],
+  index: readonly LibraryEntry[],
+): RatedCard[] {
+  const chapters = new Map(index.map(({ slug, chapter }) => [slug, chapter]));
+  return [...new Set(reviews.map(({ card }) => card))].map((id) => {
+    const [owner = ""] = id.split("/");
+    return { id, lesson: lessonOf({ id, chapter: chapters.get(owner) ?? owner }) };
+  });
+}

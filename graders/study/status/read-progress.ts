@@ -1,0 +1,77 @@
+import type { Context } from "../../model/context.ts";
+import { instantOf } from "../../model/instant.ts";
+import { lessonNames, readLesson } from "../plan/lesson.ts";
+import { ratedCards } from "../plan/rated-cards.ts";
+import { readMilestones } from "../../records/history/milestones.ts";
+import { mocksOf } from "../../records/history/records.ts";
+import { type Dated, isEmptyRound, type MockEnd } from "../../records/history/rounds.ts";
+import { dateOf } from "../cards/calendar-date.ts";
+import { readReviews } from "../cards/review-log.ts";
+import { findWorkspace } from "../../records/workspace.ts";
+import { type DayActivity, recentActivity } from "./activity.ts";
+import { type ChapterProgress, chapterProgress } from "./chapter-progress.ts";
+import { type DesignWork, interviewsIn, type SheetStanding, worksheetsIn } from "./design-work.ts";
+import type { Agenda } from "./read-agenda.ts";
+import type { Status, StatusWithSources } from "./read-status.ts";
+import { streakOf } from "./streak.ts";
+
+/** Everything that the user has done, by chapter and over time. */
+export interface Progress extends Agenda, Pick<Status, "solved" | "due"> {
+  /** Whether there is no work to show. */
+  readonly isEmpty: boolean;
+  readonly streak: number;
+  /** How many were answered. */
+  readonly cards: number;
+  readonly activity: readonly DayActivity[];
+  readonly chapters: readonly ChapterProgress[];
+  readonly designs: readonly (DesignWork & SheetStanding)[];
+  /** Oldest first. */
+  readonly rounds: readonly (Dated<MockEnd> & { readonly isEmpty: boolean })[];
+  /** Those in `interviews/`, which have no points. */
+  readonly interviews: readonly DesignWork[];
+}
+
+export async function readProgress(ctx: Context, sources: StatusWithSources): Promise<Progress> {
+  const { status, agenda, index, records } = sources;
+  const workspace = findWorkspace(ctx.cwd);
+  const designs = await worksheetsIn(workspace);
+  const interviews = interviewsIn(workspace);
+  const reviews = readReviews(workspace);
+  const rated = ratedCards(reviews, index);
+  const lessons = new Map(lessonNames(ctx.root).map((it) => [it, readLesson(ctx.root, it).title]));
+  const chapters = chapterProgress(sources, lessons, {
+    milestones: readMilestones(workspace),
+    rated,
+  });
+  const rounds = mocksOf(records).map((it) => ({ ...it, isEmpty: isEmptyRound(it) }));
+  const dates = {
+    grades: datesOf(
+      records.all.flatMap(({ grades, regraded }) => grades.filter(({ id }) => !regraded.has(id))),
+    ),
+    designs: designs.filter(({ points, isDrawn }) => isDrawn || points > 0).map(({ date }) => date),
+    rounds: [
+      ...datesOf(rounds.filter(({ isEmpty }) => !isEmpty)),
+      ...interviews.map(({ date }) => date),
+    ],
+    cards: reviews.map(({ at }) => dateOf(at)),
+  };
+  return {
+    ...agenda,
+    isEmpty:
+      [records.all, designs, interviews, rated].flat().length === 0 &&
+      chapters.every(({ lesson }) => lesson !== "read"),
+    solved: status.solved,
+    due: status.due,
+    streak: streakOf(new Set(Object.values(dates).flat()), agenda.today),
+    cards: rated.length,
+    activity: recentActivity(dates, agenda.today),
+    chapters,
+    designs,
+    rounds,
+    interviews,
+  };
+}
+
+function datesOf(events: readonly { readonly at: string }[]): string[] {
+  return events.flatMap(({ at }) => instantOf(at) ?? []).map(dateOf);
+}
