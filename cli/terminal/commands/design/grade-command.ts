@@ -22,6 +22,7 @@ import {
 } from "../../../../graders/designs/grading/rulings-file.ts";
 import { type Ruling, findRuling, linesFor } from "../../../../graders/designs/grading/rulings.ts";
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
+import { withTexts } from "../../../../graders/designs/messages/with-texts.ts";
 import type { Remark } from "../../../../graders/designs/scoring/remark.ts";
 import type { CliContext } from "../../../context.ts";
 import { writePage } from "../../../ui/page/write-page.ts";
@@ -95,7 +96,7 @@ export async function run(
     report = grade();
   }
   const json = (): string =>
-    `${JSON.stringify({ kataVersion: packageVersion(), file, ...report }, null, 2)}\n`;
+    `${JSON.stringify({ kataVersion: packageVersion(), file, ...report }, withTexts, 2)}\n`;
   ctx.stdout.write(args.json === true ? json() : worksheetText(report, shown, ctx));
   const isOlder =
     worksheet.front.format === ENGLISH_FORMAT && system.design?.typedSince !== undefined;

@@ -1,0 +1,18 @@
+import type { CATALOG } from "./catalog.ts";
+
+export type Rule = keyof typeof CATALOG;
+
+export type ParamsOf<R extends Rule> =
+  Parameters<(typeof CATALOG)[R]> extends [infer Params] ? Params : undefined;
+
+/** What kata has found, as data: a rule and its parameters. Only the catalog puts it into words. */
+export type Diagnostic<R extends Rule = Rule> = {
+  [Each in R]: ParamsOf<Each> extends undefined
+    ? { readonly rule: Each; readonly params?: undefined }
+    : { readonly rule: Each; readonly params: ParamsOf<Each> };
+}[R];
+
+/** Equal for two diagnostics exactly if they have the same rule and parameters. */
+export function diagnosticKey({ rule, params }: Diagnostic): string {
+  return JSON.stringify([rule, params]);
+}

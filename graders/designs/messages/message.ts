@@ -1,0 +1,20 @@
+import type { Lesson } from "./lessons.ts";
+
+/** Where a user reads a message. */
+export type Face = "terminal" | "app" | "assistant";
+
+/** The wording of one rule. Each part consists of whole sentences, and may have `code` in it. */
+export interface Message {
+  /** What happens, or the question that kata asks. */
+  readonly what: string;
+  /** Why it matters. */
+  readonly why?: string | undefined;
+  /** The idea that fixes it. */
+  readonly hint?: string | undefined;
+  readonly lesson?: Lesson | undefined;
+  /** What to type, click or ask. This is the only part that differs between the faces. */
+  readonly action?: Readonly<Partial<Record<Face, string | undefined>>> | undefined;
+}
+
+/** Messages by the ID of their rule. Parameters are plain JSON: names and numbers, never kata's own wording. */
+export type Messages = Readonly<Record<string, (params: never) => Message>>;

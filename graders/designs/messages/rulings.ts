@@ -1,0 +1,5 @@
+import type { Message, Messages } from "./message.ts";
+
+export const RULINGS = {
+  "rejected-by-ruling": (): Message => ({ what: "A ruling has rejected this." }),
+} satisfies Messages;

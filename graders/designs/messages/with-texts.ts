@@ -1,0 +1,28 @@
+import { CATALOG } from "./catalog.ts";
+import type { Diagnostic } from "./diagnostic.ts";
+import { textOf } from "./word.ts";
+
+/**
+ * A replacer for `JSON.stringify` that gives every diagnostic its `text`. Released reports have the
+ * same words as `ask` in a question, and as `message` in a problem.
+ */
+export function withTexts(_key: string, value: unknown): unknown {
+  if (!isDiagnostic(value)) return value;
+  const text = textOf(value, "terminal");
+  return {
+    ...value,
+    text,
+    ...("choices" in value && { ask: text }),
+    ...("severity" in value && { message: text }),
+  };
+}
+
+function isDiagnostic(value: unknown): value is Diagnostic {
+  return (
+    typeof value === "object" &&
+    value !== null &&
+    "rule" in value &&
+    typeof value.rule === "string" &&
+    Object.hasOwn(CATALOG, value.rule)
+  );
+}
