@@ -1,7 +1,7 @@
 import { type Scheduling, startDeadline } from "../../../../graders/katas/grading/run/deadline.ts";
 import { coreShare } from "../core-share.ts";
 import { sendToPage } from "../engine-messages.ts";
-import type { SandboxMessage } from "../sandbox/sandbox-job.ts";
+import type { SandboxMessage } from "../sandbox-job.ts";
 import { download } from "./download.ts";
 
 const PROBE_MS = 100;

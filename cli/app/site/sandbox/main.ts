@@ -3,7 +3,7 @@ import { runOnClock } from "../../../../graders/katas/grading/run/run-on-clock.t
 import { openChannel } from "../../../../graders/harness/sink.ts";
 import { installBuffer } from "../install-buffer.ts";
 import { connectChannel, usedMs } from "../stand-ins/host.ts";
-import type { BenchJob } from "./sandbox-job.ts";
+import type { BenchJob } from "../sandbox-job.ts";
 
 /* Entry point of the worker in which an attempt runs. It loads the harness, then waits for its job. */
 

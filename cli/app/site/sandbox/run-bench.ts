@@ -11,7 +11,7 @@ import type { Bench } from "../../../../graders/harness/define-bench.ts";
 import { captureConsole, emit } from "../../../../graders/harness/sink.ts";
 import { coreShare } from "../core-share.ts";
 import { ModuleLoader } from "../stand-ins/module-loader.ts";
-import { type BenchJob, TOO_BUSY } from "./sandbox-job.ts";
+import { type BenchJob, TOO_BUSY } from "../sandbox-job.ts";
 
 const PROBE_MS = 100;
 

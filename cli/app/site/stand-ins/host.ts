@@ -1,6 +1,6 @@
 import { format } from "node-inspect-extracted";
 import { busyClock } from "../core-share.ts";
-import type { SandboxMessage } from "../sandbox/sandbox-job.ts";
+import type { SandboxMessage } from "../sandbox-job.ts";
 
 /* Everything that the harness takes from a Web Worker. Node's version is graders/harness/host.ts. */
 

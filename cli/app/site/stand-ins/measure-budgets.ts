@@ -9,7 +9,7 @@ import { compileSpec } from "../../../../graders/katas/grading/run/compile-spec.
 import { withConfirmedTimeout } from "../../../../graders/katas/grading/run/confirm-timeout.ts";
 import type { MeasureOptions } from "../../../../graders/katas/grading/run/measure-budgets.ts";
 import { WarmSpec } from "../../../../graders/katas/grading/run/warm-spec.ts";
-import { type BenchJob, TOO_BUSY } from "../sandbox/sandbox-job.ts";
+import { type BenchJob, TOO_BUSY } from "../sandbox-job.ts";
 import { startWorker } from "./start-worker.ts";
 
 // A grade loads this module when its fresh seed starts, so the worker boots meanwhile.

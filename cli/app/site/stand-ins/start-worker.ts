@@ -6,7 +6,7 @@ import { startDeadline } from "../../../../graders/katas/grading/run/deadline.ts
 import { LIMITS } from "../../../../graders/katas/grading/run/limits.ts";
 import type { SpecWorker } from "../../../../graders/katas/grading/run/worker-port.ts";
 import { ESTIMATED, Sandbox } from "../engine/sandbox.ts";
-import { LINE_PREFIX, type SandboxMessage } from "../sandbox/sandbox-job.ts";
+import { LINE_PREFIX, type SandboxMessage } from "../sandbox-job.ts";
 
 const RETAINED_OUTPUT_LENGTH = 8_192;
 

@@ -2,7 +2,7 @@ import { type Edge, EdgeLabelRenderer, type EdgeProps } from "@xyflow/react";
 import type { ReactElement } from "react";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Point } from "../../../../graders/designs/edit/positions.ts";
-import type { ArrowShape } from "./arrow-shape.ts";
+import type { ArrowShape } from "../layout/arrow-shape.ts";
 import type { StepLabel } from "./step-labels.ts";
 import { MARKS } from "./marks.ts";
 

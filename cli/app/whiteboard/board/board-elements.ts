@@ -7,12 +7,12 @@ import type { PathOutcome } from "../../../../graders/designs/judge/what-if.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
-import { arrowShape } from "./arrow-shape.ts";
-import type { Arrow } from "./board-links.ts";
+import { arrowShape } from "../layout/arrow-shape.ts";
+import type { Arrow } from "../layout/board-links.ts";
 import type { BoxNodeType } from "./box-node.tsx";
-import { type Layout, linkKey } from "./lay-out.ts";
+import { type Layout, linkKey } from "../layout/lay-out.ts";
 import { markOf } from "./marks.ts";
-import { placeLabels } from "./place-labels.ts";
+import { placeLabels } from "../layout/place-labels.ts";
 import { labelsOn } from "./step-labels.ts";
 
 export function outcomeOf(

@@ -7,7 +7,7 @@ import type { BoxOutcome } from "../../../../graders/designs/judge/what-if.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { gaugeOf } from "./gauge.ts";
 import { MARKS, type Mark } from "./marks.ts";
-import { KINDS, countsOf } from "./kinds.ts";
+import { KINDS, countsOf } from "../layout/kinds.ts";
 
 export type BoxNodeType = Node<
   {

@@ -11,13 +11,13 @@ import { type Point, writePositions } from "../../../../graders/designs/edit/pos
 import { ArrowEdge } from "./arrow-edge.tsx";
 import { boxLook, edgesOf } from "./board-elements.ts";
 import { BoxNode, type BoxNodeType } from "./box-node.tsx";
-import { BOX, routed } from "./lay-out.ts";
+import { BOX, routed } from "../layout/lay-out.ts";
 import { KIND_TYPE, useAddBox } from "./palette.tsx";
 import { useFit } from "./use-fit.ts";
-import { useLayout } from "./use-layout.ts";
+import { useLayout } from "../state/use-layout.ts";
 import { EventBar } from "./event-bar.tsx";
 import { Invitation } from "./invitation.tsx";
-import { keepingPlaces } from "./keep-places.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
 
 const NODE_TYPES = { box: BoxNode };
 const EDGE_TYPES = { arrow: ArrowEdge };

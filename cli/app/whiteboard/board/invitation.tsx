@@ -2,8 +2,8 @@ import type { ReactNode } from "react";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { addOpening, openingsFor } from "../text/openings.ts";
-import { keepingPlaces } from "./keep-places.ts";
-import { unfinishedRequest } from "./unfinished-request.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
+import { unfinishedRequest } from "../state/unfinished-request.ts";
 
 const MAX_OPENINGS = 2;
 

@@ -4,8 +4,8 @@ import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { addBox, freeName } from "../../../../graders/designs/edit/edit-boxes.ts";
 import { type Positions, writePositions } from "../../../../graders/designs/edit/positions.ts";
-import { KINDS } from "./kinds.ts";
-import { keepingPlaces } from "./keep-places.ts";
+import { KINDS } from "../layout/kinds.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
 
 /** The type of what is dragged from the palette. */
 export const KIND_TYPE = "application/x-box-kind";

@@ -8,7 +8,7 @@ import { questionsIn } from "../steps/place-questions.ts";
 import { gistOf } from "../text/edit-message.ts";
 import { outcomeOf } from "./board-elements.ts";
 import { needsOf, undrawnSteps } from "../../../../graders/designs/advice/request-needs.ts";
-import { unfinishedRequest } from "./unfinished-request.ts";
+import { unfinishedRequest } from "../state/unfinished-request.ts";
 import { TracePrompt } from "./trace-prompt.tsx";
 import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 

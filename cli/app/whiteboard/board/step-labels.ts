@@ -1,9 +1,9 @@
 import { duration } from "../../../../graders/designs/rules/capacity/check-latency.ts";
 import type { UiState, Whiteboard } from "../state/whiteboard.ts";
 import { questionsAt } from "../steps/place-questions.ts";
-import { typedParts } from "../steps/typed-parts.ts";
+import { typedParts } from "../text/typed-parts.ts";
 import { gistOf } from "../text/edit-message.ts";
-import { type Link, linkKey } from "./lay-out.ts";
+import { type Link, linkKey } from "../layout/lay-out.ts";
 import { type Mark, markOf } from "./marks.ts";
 
 export interface StepLabel {

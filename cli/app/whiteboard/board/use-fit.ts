@@ -1,7 +1,7 @@
 import { useReactFlow } from "@xyflow/react";
 import { type RefObject, useEffect, useEffectEvent } from "react";
-import { startingArea } from "./free-place.ts";
-import { type Area, type Layout, boundsOf } from "./lay-out.ts";
+import { startingArea } from "../layout/free-place.ts";
+import { type Area, type Layout, boundsOf } from "../layout/lay-out.ts";
 
 const MARGIN = 18;
 const MAX_ZOOM = 1.1;

@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import { withCode } from "../side/findings.tsx";
+import { withCode } from "../findings/findings.tsx";
 import type { Idea } from "../words/idea.ts";
 import { termsIn } from "../words/term-words.ts";
 import { Confirmation } from "./confirmation.tsx";

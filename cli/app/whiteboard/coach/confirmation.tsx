@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { acceptedAnswer } from "../../../../graders/designs/advice/accepted-answer.ts";
-import { withCode } from "../side/findings.tsx";
+import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** Says that the last answer holds, and why, until the next edit. */

@@ -1,6 +1,6 @@
 import { type ReactNode, createContext, use } from "react";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
-import { withCode } from "../side/findings.tsx";
+import { withCode } from "../findings/findings.tsx";
 import { type Idea, LESSONS } from "../words/idea.ts";
 
 /** The single-file page has no lessons to link to. */

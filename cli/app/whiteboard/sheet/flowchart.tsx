@@ -1,7 +1,7 @@
 import { type ReactElement, useDeferredValue, useMemo } from "react";
 import { parseDiagram } from "../../../../graders/compat/keywords/diagram/parse-diagram.ts";
-import { layOut } from "../board/lay-out.ts";
-import { Picture } from "../board/picture.tsx";
+import { layOut } from "../layout/lay-out.ts";
+import { Picture } from "../layout/picture.tsx";
 
 /** By the brackets of a Mermaid shape. */
 const FAMILIES: Readonly<Record<string, string>> = {

@@ -12,9 +12,9 @@ import {
 import { setDiagramText } from "../../../../graders/designs/edit/edit-steps.ts";
 import { Flowchart } from "./flowchart.tsx";
 import { Prose, renderTokens } from "./prose.tsx";
-import type { Part } from "./read-parts.ts";
+import type { Part } from "../text/read-parts.ts";
 import { SheetTable } from "./sheet-table.tsx";
-import { TextArea } from "./text-field.tsx";
+import { TextArea } from "../../controls/text-field.tsx";
 import { EXAMPLES, forThePage } from "../words/sheet-words.ts";
 
 interface PartProps {

@@ -1,10 +1,10 @@
 import type { ReactElement, ReactNode } from "react";
 import { toTenth } from "../../../../graders/designs/grading/mark.ts";
 import { practiceLines } from "../../../ui/worksheet/estimate-lines.ts";
-import { ReportLines } from "../side/report-lines.tsx";
+import { ReportLines } from "../findings/report-lines.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { GRADED_PARTS } from "./graded-parts.ts";
-import type { Part } from "./read-parts.ts";
+import { GRADED_PARTS } from "../state/graded-parts.ts";
+import type { Part } from "../text/read-parts.ts";
 import { MissingColumns } from "./missing-columns.tsx";
 
 /** What earns no points, or is made on the board. */

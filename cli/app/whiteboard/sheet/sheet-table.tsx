@@ -4,8 +4,8 @@ import { COLUMNS, splitRow } from "../../../../graders/designs/document/slots.ts
 import type { Sheet } from "../state/use-sheet.ts";
 import { setCell } from "../../../../graders/designs/edit/edit-lines.ts";
 import { renderTokens } from "./prose.tsx";
-import type { Part } from "./read-parts.ts";
-import { TextArea } from "./text-field.tsx";
+import type { Part } from "../text/read-parts.ts";
+import { TextArea } from "../../controls/text-field.tsx";
 import { usePage } from "../state/page.ts";
 
 const FIELDS: readonly string[] = [COLUMNS.yours, COLUMNS.answer, COLUMNS.how];

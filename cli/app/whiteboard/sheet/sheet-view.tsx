@@ -1,12 +1,12 @@
 import { Fragment, type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { KINDS } from "../board/kinds.ts";
-import { Picture } from "../board/picture.tsx";
-import { useLayout } from "../board/use-layout.ts";
+import { KINDS } from "../layout/kinds.ts";
+import { Picture } from "../layout/picture.tsx";
+import { useLayout } from "../state/use-layout.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { usePage } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { type Part, readParts } from "./read-parts.ts";
+import { type Part, readParts } from "../text/read-parts.ts";
 import { SheetPart, isNoteText } from "./sheet-part.tsx";
 import { SheetSection } from "./sheet-section.tsx";
 

@@ -9,17 +9,17 @@ import {
   capacityCells,
 } from "../../../../graders/designs/render/capacity-table.ts";
 import { shownVerdict } from "../board/board-elements.ts";
-import { KINDS, countsOf } from "../board/kinds.ts";
-import { TextInput } from "../sheet/text-field.tsx";
+import { KINDS, countsOf } from "../layout/kinds.ts";
+import { TextInput } from "../../controls/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { QuestionCard } from "../steps/question-card.tsx";
 import { removeBox, setBoxCell } from "../../../../graders/designs/edit/edit-boxes.ts";
 import { findBox } from "../../../../graders/designs/edit/read-board.ts";
-import { Problems } from "./findings.tsx";
+import { Problems } from "../findings/findings.tsx";
 import { ShardKey } from "./shard-key.tsx";
-import { keepingPlaces } from "../board/keep-places.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
 import { BoxEvents } from "../board/event-bar.tsx";
-import { FindingList } from "./finding-list.tsx";
+import { FindingList } from "../findings/finding-list.tsx";
 import { NameField } from "./name-field.tsx";
 import { BoxLoad } from "./box-load.tsx";
 import { CountField } from "./count-field.tsx";

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { Icon } from "../../controls/icon.tsx";
-import { TextInput } from "../sheet/text-field.tsx";
+import { TextInput } from "../../controls/text-field.tsx";
 
 const LABELS = { machines: "Machines", shards: "Shards", copies: "Copies" } as const;
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { readParts } from "../sheet/read-parts.ts";
+import { readParts } from "../text/read-parts.ts";
 import { SheetPart } from "../sheet/sheet-part.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { ConfirmAll, QuestionCard } from "../steps/question-card.tsx";

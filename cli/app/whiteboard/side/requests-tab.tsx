@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { capacityOf } from "../../../../graders/designs/graph/design.ts";
 import { Prose } from "../sheet/prose.tsx";
-import { TextArea } from "../sheet/text-field.tsx";
+import { TextArea } from "../../controls/text-field.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { questionsIn } from "../steps/place-questions.ts";
@@ -10,11 +10,11 @@ import { StepRow } from "../steps/step-row.tsx";
 import { fenceBody } from "../../../../graders/designs/edit/edit-lines.ts";
 import { addJob, setDiagramText } from "../../../../graders/designs/edit/edit-steps.ts";
 import { type Diagram, diagramAt, findBox } from "../../../../graders/designs/edit/read-board.ts";
-import { Problems } from "./findings.tsx";
-import { keepingPlaces } from "../board/keep-places.ts";
+import { Problems } from "../findings/findings.tsx";
+import { keepingPlaces } from "../layout/keep-places.ts";
 import { NeedsList } from "../steps/needs-list.tsx";
-import { FindingList } from "./finding-list.tsx";
-import { showRequest } from "../steps/keep-in-view.ts";
+import { FindingList } from "../findings/finding-list.tsx";
+import { showRequest } from "../state/keep-in-view.ts";
 
 /** The task, and the steps of the selected request. */
 export function RequestsTab(): ReactElement {

@@ -7,10 +7,10 @@ import { scoreRows, verdictText } from "../../../ui/worksheet/report-summary.ts"
 import { useShow } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { OpenCount } from "../steps/open-count.tsx";
-import { FindingList } from "./finding-list.tsx";
-import { ReportLines } from "./report-lines.tsx";
+import { FindingList } from "../findings/finding-list.tsx";
+import { ReportLines } from "../findings/report-lines.tsx";
 import { MissingColumns } from "../sheet/missing-columns.tsx";
-import { Marked, withCode } from "./findings.tsx";
+import { Marked, withCode } from "../findings/findings.tsx";
 
 /** The sections of the terminal's report that the board shows as findings, or at their steps. */
 const ON_THE_BOARD = /^(?:Events|Your requests|Questions|Lines to confirm)/;

@@ -1,6 +1,6 @@
 import { type ReactElement, useEffect, useRef } from "react";
 import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { TextInput } from "../sheet/text-field.tsx";
+import { TextInput } from "../../controls/text-field.tsx";
 import { keysOf } from "../steps/attribute-words.ts";
 
 interface ShardKeyProps {

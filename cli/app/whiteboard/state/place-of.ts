@@ -1,4 +1,4 @@
-import { readParts } from "../sheet/read-parts.ts";
+import { readParts } from "../text/read-parts.ts";
 import { type Board, diagramAt } from "../../../../graders/designs/edit/read-board.ts";
 import type { UiState } from "./whiteboard.ts";
 

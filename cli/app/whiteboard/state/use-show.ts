@@ -2,7 +2,7 @@ import { flushSync } from "react-dom";
 import { placeOf } from "./place-of.ts";
 import { useWhiteboard } from "./whiteboard.ts";
 import type { Finding } from "../../../../graders/designs/advice/findings.ts";
-import { placeOfPart } from "../sheet/graded-parts.ts";
+import { placeOfPart } from "./graded-parts.ts";
 import { useTracing } from "./use-tracing.ts";
 
 /** Goes to where the page shows a line of the sheet, and to what there is to do. Without a line, to the questions. */

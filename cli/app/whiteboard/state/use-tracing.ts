@@ -10,8 +10,8 @@ import {
   traceCall,
 } from "../text/trace-click.ts";
 import { useWhiteboard } from "./whiteboard.ts";
-import { keepingPlaces } from "../board/keep-places.ts";
-import { unfinishedRequest } from "../board/unfinished-request.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
+import { unfinishedRequest } from "./unfinished-request.ts";
 
 export interface Tracing {
   readonly isTracing: boolean;

@@ -8,10 +8,10 @@ import { setAttribute } from "../text/edit-message.ts";
 import { changeStep } from "../../../../graders/designs/edit/edit-steps.ts";
 import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 import { choicesOf, isDuration } from "./attribute-words.ts";
-import { keepInView } from "./keep-in-view.ts";
+import { keepInView } from "../state/keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
-import { typedParts } from "./typed-parts.ts";
-import { withCode } from "../side/findings.tsx";
+import { typedParts } from "../text/typed-parts.ts";
+import { withCode } from "../findings/findings.tsx";
 import { ChoiceSource } from "./choice-source.tsx";
 
 interface EditorProps {

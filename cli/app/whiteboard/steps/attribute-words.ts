@@ -7,7 +7,7 @@ import {
 import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
 import type { TypedStep } from "../../../../graders/designs/read/typed-steps.ts";
 import type { Ends } from "../text/trace-click.ts";
-import { isWrite } from "./typed-parts.ts";
+import { isWrite } from "../text/typed-parts.ts";
 
 const TOPICS: Readonly<Record<AttributeName, string>> = {
   mode: "If the row exists",

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { placeOfPart } from "../sheet/graded-parts.ts";
+import { placeOfPart } from "../state/graded-parts.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** Two questions offer only what the user has written elsewhere, which may be nothing yet. */

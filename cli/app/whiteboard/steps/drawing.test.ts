@@ -10,7 +10,7 @@ import { swapSteps } from "../text/move-step.ts";
 import { addOpening, openingsFor } from "../text/openings.ts";
 import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
 import { canFollowMiss, neededSteps, wrongBoxNote } from "./step-offers.ts";
-import { endsOf, typedParts } from "./typed-parts.ts";
+import { endsOf, typedParts } from "../text/typed-parts.ts";
 
 const task = loadSystem(PACKAGE_ROOT, "twitter").design!;
 const KINDS = "client cdn balancer service cache sql search object".split(" ");

@@ -1,5 +1,5 @@
 import { type ReactElement, useRef } from "react";
-import { keepingPlaces } from "../board/keep-places.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";

@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { type Need, needsOf } from "../../../../graders/designs/advice/request-needs.ts";
 import { stepText } from "../../../../graders/designs/rules/check.ts";
-import { withCode } from "../side/findings.tsx";
+import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** What the selected request must read and write, ticked off as it is drawn. */

@@ -4,10 +4,10 @@ import {
   type OpenQuestion,
   withEdits,
 } from "../../../../graders/designs/graph/open-question.ts";
-import { withCode } from "../side/findings.tsx";
+import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Step } from "../../../../graders/designs/edit/read-board.ts";
-import { keepFocus } from "./keep-in-view.ts";
+import { keepFocus } from "../state/keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
 import { ChoiceSource } from "./choice-source.tsx";
 import { termsIn } from "../words/term-words.ts";

@@ -9,8 +9,8 @@ import { changeStep } from "../../../../graders/designs/edit/edit-steps.ts";
 import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 import { AttributeEditor } from "./attribute-editor.tsx";
 import { attributesFor, meaningOf, topicOf } from "./attribute-words.ts";
-import { keepFocus } from "./keep-in-view.ts";
-import { endsOf, typedParts } from "./typed-parts.ts";
+import { keepFocus } from "../state/keep-in-view.ts";
+import { endsOf, typedParts } from "../text/typed-parts.ts";
 
 interface DetailsProps {
   readonly task: DesignTask;

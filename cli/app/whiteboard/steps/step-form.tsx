@@ -1,15 +1,15 @@
 import type { ReactElement } from "react";
-import { TextInput } from "../sheet/text-field.tsx";
+import { TextInput } from "../../controls/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { canSet, setMiss, setTimer } from "../text/edit-frames.ts";
 import { unescaped } from "../text/edit-message.ts";
 import { type NewStep, changeStep } from "../../../../graders/designs/edit/edit-steps.ts";
 import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
-import { keepInView } from "./keep-in-view.ts";
-import { keepingPlaces } from "../board/keep-places.ts";
+import { keepInView } from "../state/keep-in-view.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
 import { canFollowMiss } from "./step-offers.ts";
-import { endsOf } from "./typed-parts.ts";
+import { endsOf } from "../text/typed-parts.ts";
 
 export interface StepProps {
   readonly diagram: Diagram;

@@ -11,8 +11,8 @@ import { MoveButtons } from "./move-buttons.tsx";
 import { QuestionCard } from "./question-card.tsx";
 import { StepDetails } from "./step-details.tsx";
 import { ARROWS, MISS, StepForm, type StepProps } from "./step-form.tsx";
-import { keepingPlaces } from "../board/keep-places.ts";
-import { FindingList } from "../side/finding-list.tsx";
+import { keepingPlaces } from "../layout/keep-places.ts";
+import { FindingList } from "../findings/finding-list.tsx";
 
 /** One step, with kata's questions about it. The selected one can be changed. */
 export function StepRow({ diagram, step, index }: StepProps): ReactElement {

@@ -1,6 +1,6 @@
 import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
 import { capacityOf } from "../../../../graders/designs/graph/design.ts";
-import { endsOf, typedParts } from "../steps/typed-parts.ts";
+import { endsOf, typedParts } from "./typed-parts.ts";
 import {
   type Board,
   type Diagram,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { BLANK_ROUND } from "../../../../graders/fixtures/round-sheets.ts";
 import { SAVED_FORMS } from "../../../../graders/fixtures/saved-sheets.ts";
-import { readParts } from "../sheet/read-parts.ts";
+import { readParts } from "./read-parts.ts";
 import { appendToSection, setTick } from "../../../../graders/designs/edit/edit-lines.ts";
 import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
 

@@ -1,5 +1,5 @@
 import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { KINDS } from "../board/kinds.ts";
+import { KINDS } from "../layout/kinds.ts";
 
 const BY_VERB: Readonly<Record<string, string>> = {
   call: "Add a Provider from the palette, and click it.",

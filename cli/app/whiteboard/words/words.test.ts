@@ -5,8 +5,8 @@ import { loadSystem } from "../../../../graders/designs/definition/load-system.t
 import { createVariant } from "../../../../graders/designs/definition/variant.ts";
 import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
 import { renderMarkdown } from "../../../../graders/designs/render/render-markdown.ts";
-import { readParts } from "../sheet/read-parts.ts";
-import { GRADED_PARTS } from "../sheet/graded-parts.ts";
+import { readParts } from "../text/read-parts.ts";
+import { GRADED_PARTS } from "../state/graded-parts.ts";
 import { runSheet, subjectOf } from "../state/run-sheet.ts";
 import { formulaWords } from "./formula-words.ts";
 import { reportText } from "./report-words.ts";

@@ -9,7 +9,7 @@ import {
 } from "react";
 import { IconButton } from "../../controls/icon.tsx";
 import type { Point } from "../../../../graders/designs/edit/positions.ts";
-import { BOX } from "./lay-out.ts";
+import { BOX } from "../layout/lay-out.ts";
 
 interface ArrowDialogProps {
   readonly title: string;

@@ -1,5 +1,5 @@
-import type { ReferenceCosts } from "../../../../graders/model/coach-proof.ts";
-import type { SpecJob } from "../../../../graders/model/spec-job.ts";
+import type { ReferenceCosts } from "../../../graders/model/coach-proof.ts";
+import type { SpecJob } from "../../../graders/model/spec-job.ts";
 
 /** Measures a kata's budgets. `code.spec` is the bench. */
 export interface BenchJob extends SpecJob {

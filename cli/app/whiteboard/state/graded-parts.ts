@@ -2,8 +2,8 @@ import type { Part } from "../../../../graders/designs/grading/mark.ts";
 import { apiLines } from "../../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { estimateLines } from "../../../ui/worksheet/estimate-lines.ts";
-import type { UiState } from "../state/whiteboard.ts";
-import { readParts } from "./read-parts.ts";
+import type { UiState } from "./whiteboard.ts";
+import { readParts } from "../text/read-parts.ts";
 
 /** What earns points beside the design. */
 export const GRADED_PARTS = [

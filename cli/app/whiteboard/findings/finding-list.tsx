@@ -1,9 +1,9 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
 import type { Finding } from "../../../../graders/designs/advice/findings.ts";
-import { keepingPlaces } from "../board/keep-places.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
 import { useShowFinding } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { keepFocus } from "../steps/keep-in-view.ts";
+import { keepFocus } from "../state/keep-in-view.ts";
 import { findingText, findingTitle } from "../words/finding-words.ts";
 import { Marked, withCode } from "./findings.tsx";
 

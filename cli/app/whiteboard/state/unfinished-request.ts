@@ -1,6 +1,6 @@
 import { GUIDED } from "../../../../graders/designs/advice/guided-start.ts";
 import { needsOf, undrawnSteps } from "../../../../graders/designs/advice/request-needs.ts";
-import type { Whiteboard } from "../state/whiteboard.ts";
+import type { Whiteboard } from "./whiteboard.ts";
 import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 
 /** The first request that lacks steps. In a round, nothing is graded, so that is the first empty one. */

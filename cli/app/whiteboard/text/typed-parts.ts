@@ -1,9 +1,9 @@
 import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
 import { parseMessage } from "../../../../graders/designs/read/message.ts";
 import { type TypedStep, typedSteps } from "../../../../graders/designs/read/typed-steps.ts";
-import type { Link } from "../board/lay-out.ts";
+import type { Link } from "../layout/lay-out.ts";
 import { type Board, type Step, findBox } from "../../../../graders/designs/edit/read-board.ts";
-import type { Ends } from "../text/trace-click.ts";
+import type { Ends } from "./trace-click.ts";
 
 export function endsOf(board: Board, link: Link | undefined): Ends | undefined {
   const [from, to] = [findBox(board, link?.from), findBox(board, link?.to)];

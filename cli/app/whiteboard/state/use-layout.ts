@@ -1,9 +1,9 @@
 import { useMemo } from "react";
-import { useWhiteboard } from "../state/whiteboard.ts";
+import { useWhiteboard } from "./whiteboard.ts";
 import { type Positions, readPositions } from "../../../../graders/designs/edit/positions.ts";
-import { type Arrow, arrowsOf } from "./board-links.ts";
-import { layoutOf } from "./keep-places.ts";
-import type { Layout } from "./lay-out.ts";
+import { type Arrow, arrowsOf } from "../layout/board-links.ts";
+import { layoutOf } from "../layout/keep-places.ts";
+import type { Layout } from "../layout/lay-out.ts";
 
 export interface BoardLayout {
   readonly arrows: readonly Arrow[];
