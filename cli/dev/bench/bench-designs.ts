@@ -8,6 +8,7 @@ import { createVariant } from "../../../graders/designs/definition/variant.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../../graders/designs/grading/grade-worksheet.ts";
 import { renderMarkdown } from "../../../graders/designs/render/render-markdown.ts";
+import { PASS_MARK_PERCENT } from "../../../graders/designs/grading/pass-mark.ts";
 
 /* `npm run bench:designs`: the time to read and grade each answer sheet, and ever larger designs. */
 const RUNS = 21;
@@ -29,7 +30,7 @@ function gradeMs(system: System, text: string): number {
     const startMs = performance.now();
     const { design } = gradeWorksheet(system, parseWorksheet(text), {
       hints: false,
-      threshold: 60,
+      threshold: PASS_MARK_PERCENT,
     });
     if (design?.isComputed !== true) throw new Error(JSON.stringify(design?.problems));
     return performance.now() - startMs;

@@ -12,6 +12,7 @@ import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
 import { WhatIf, whatIfText } from "../what-if-text.ts";
+import { PASS_MARK_PERCENT } from "../../../graders/designs/grading/pass-mark.ts";
 
 export const COMPUTE = defineTool({
   name: "compute",
@@ -29,7 +30,7 @@ export const COMPUTE = defineTool({
     if (whatIf !== undefined) return whatIfText(own.system, own.text, whatIf).text;
     const report = gradeWorksheet(own.definition, parseWorksheet(own.text), {
       hints: true,
-      threshold: 60,
+      threshold: PASS_MARK_PERCENT,
     });
     return worksheetText(report, own.path, { columns: 100, color: false });
   },

@@ -12,6 +12,7 @@ import { formatQuantity } from "../../../graders/designs/quantity/format-quantit
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 import { partsMarkdown } from "./report-markdown.ts";
 import { setFlags, setPairs } from "./set-flags.ts";
+import { PASS_MARK_PERCENT } from "../../../graders/designs/grading/pass-mark.ts";
 
 /** The worksheet at the twist and at the end. */
 export interface Sheets {
@@ -76,7 +77,7 @@ function grade(
   return gradeWorksheet(system, parseWorksheet(sheet), {
     hints: true,
     reveal: true,
-    threshold: 60,
+    threshold: PASS_MARK_PERCENT,
     set,
     isReady,
   });

@@ -10,6 +10,7 @@ import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import { attackDesigns } from "./attack-designs.ts";
 import { type DesignSheet, planOf, unsizedAnswer, withChanges, withSizes } from "./design-file.ts";
 import type { Problem } from "./problem.ts";
+import { PASS_MARK_PERCENT } from "../grading/pass-mark.ts";
 
 const MIN_WRONG = 6;
 /** Steps that go to another kind of box, or that are waited for in only one of two designs. */
@@ -31,7 +32,7 @@ export function checkDesigns(
 ): { problems: Problem[]; wrong: number } {
   const answer = unsizedAnswer(answerSheet, task);
   const grade = (sheet: Worksheet): WorksheetReport =>
-    gradeWorksheet(system, sheet, { hints: false, threshold: 60 });
+    gradeWorksheet(system, sheet, { hints: false, threshold: PASS_MARK_PERCENT });
   const [right = [], wrong = []] = ["right", "wrong-designs"].map((name) =>
     filesIn(join(folder, name)).map((file) => {
       const text = readDefinitionFile(join(folder, name, file), system.slug);

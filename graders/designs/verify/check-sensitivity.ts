@@ -17,6 +17,7 @@ import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
 import type { Problem } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
+import { PASS_MARK_PERCENT } from "../grading/pass-mark.ts";
 
 /** The largest share of the coverage points that keyword stuffing may earn. */
 const MAX_STUFFING_SHARE = 0.25;
@@ -82,7 +83,7 @@ function render(system: System, audience: Audience): string {
 }
 
 function grade(system: System, worksheet: Worksheet, hints = true): WorksheetReport {
-  return gradeWorksheet(system, worksheet, { hints, threshold: 60 });
+  return gradeWorksheet(system, worksheet, { hints, threshold: PASS_MARK_PERCENT });
 }
 
 function checkBlank(report: WorksheetReport): Problem[] {

@@ -4,8 +4,8 @@ import { gradeWorksheet } from "../../designs/grading/grade-worksheet.ts";
 import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
 import type { Session } from "./session.ts";
 import { withSpokenAnswers } from "./spoken-answers.ts";
+import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
 
-const THRESHOLD = 60;
 /** The interviewer looks at the sheet every few seconds, and it has seldom changed. */
 const lastGrades = new WeakMap<
   Session,
@@ -35,7 +35,7 @@ export function gradeSheet(
   return gradeWorksheet(system, parseWorksheet(text), {
     hints: true,
     reveal: true,
-    threshold: THRESHOLD,
+    threshold: PASS_MARK_PERCENT,
     set,
   });
 }

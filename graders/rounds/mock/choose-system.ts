@@ -1,10 +1,9 @@
 import type { System } from "../../designs/definition/system.ts";
 import { LEVELS, type Level } from "../design/session-event.ts";
 import { type Records, mocksOf } from "../../records/history/records.ts";
+import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
 
 const SYSTEM_LEVELS = ["beginner", "intermediate", "advanced"] as const;
-/** A design that passes has at least this many points. */
-const PASSING_POINTS = 60;
 const PASSES_TO_ADVANCE = 2;
 
 /** A system that a round can use. */
@@ -16,7 +15,7 @@ export interface Offer extends Pick<System, "slug" | "level" | "katas"> {
 export function designLevel(records: Records): Level {
   const passed = mocksOf(records).filter(
     ({ format, points, firstPoints = points }) =>
-      format === "design" && firstPoints >= PASSING_POINTS,
+      format === "design" && firstPoints >= PASS_MARK_PERCENT,
   );
   // Rounds without a level are from when senior was the default.
   const passesFrom = (rank: number): number =>

@@ -8,6 +8,7 @@ import { interviewFolder, readSheet } from "../../rounds/design/interview-folder
 import { pointsOf } from "../../rounds/design/report/score-round.ts";
 import { readSessionLog } from "../../rounds/design/session-log.ts";
 import { type CalendarDate, dateOf } from "../cards/calendar-date.ts";
+import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
 
 /** A worksheet or an interview. The history does not record them, so their files are read. */
 export interface DesignWork {
@@ -54,7 +55,7 @@ export async function sheetStanding(
   try {
     const report = gradeWorksheet(await openSystem(workspace, system), sheet, {
       hints: false,
-      threshold: 60,
+      threshold: PASS_MARK_PERCENT,
     });
     const { design } = report;
     const points = pointsOf(report);

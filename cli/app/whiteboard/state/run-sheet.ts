@@ -15,6 +15,7 @@ import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksh
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
 import { type Finding, findingsOf } from "../../../../graders/designs/advice/findings.ts";
 import { type Repair, repairsFor } from "../../../../graders/designs/advice/repairs.ts";
+import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 
 export interface Run {
   readonly report: WorksheetReport;
@@ -27,7 +28,11 @@ export interface Run {
 /** Grades a sheet as `kata worksheet grade` does by default. */
 export function runSheet(definition: System, text: string, reveal: boolean): Run {
   const sheet = parseWorksheet(text);
-  const report = gradeWorksheet(definition, sheet, { hints: true, threshold: 60, reveal });
+  const report = gradeWorksheet(definition, sheet, {
+    hints: true,
+    threshold: PASS_MARK_PERCENT,
+    reveal,
+  });
   const subject = subjectOf(definition, sheet);
   if (subject === undefined || report.design === null)
     return { report, calculation: undefined, findings: [], repairOf: () => undefined };

@@ -32,8 +32,8 @@ import type { ArgsOf } from "../args-of.ts";
 import { locateSheet } from "./locate-sheet.ts";
 import { rulingsFromOptions } from "./rulings-from-options.ts";
 import type { WORKSHEET_GRADE } from "./usage.ts";
+import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 
-const DEFAULT_THRESHOLD = 60;
 const UPGRADE_OFFER =
   "This older sheet is read as English, which kata can misread. For a copy with typed steps and stricter rules, add --upgrade";
 
@@ -67,7 +67,7 @@ export async function run(
     const graded = gradeWorksheet(system, sheet, {
       hints: args.hints !== false,
       reveal: args.reveal === true,
-      threshold: args.threshold ?? DEFAULT_THRESHOLD,
+      threshold: args.threshold ?? PASS_MARK_PERCENT,
       set: readOverrides(system, { cwd: ctx.cwd, set: args.set ?? [] }),
       // The coach has the last word.
       rulings: [...own, ...ofGroup.filter((ruling) => ruling.system === system.slug)],

@@ -12,6 +12,7 @@ import type { CliContext } from "../../../context.ts";
 import { openSession } from "../../../workspace/rounds/open-session.ts";
 import { partsMarkdown } from "../../../workspace/rounds/report-markdown.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
+import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 
 const SPOKEN_PARTS = [
   "Twist",
@@ -39,7 +40,7 @@ export async function reviewerText(
       : undefined;
   const report = gradeWorksheet(definition, worksheet, {
     hints: false,
-    threshold: 60,
+    threshold: PASS_MARK_PERCENT,
     reveal: true,
     set: session?.change?.set ?? {},
   });

@@ -1,5 +1,6 @@
 import { integerFrom } from "../integer-from.ts";
 import { collect, JSON_OPTION, SET_OPTION, type Usage } from "../usage.ts";
+import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 
 export const WORKSHEET = {
   name: "worksheet",
@@ -47,7 +48,7 @@ export const WORKSHEET_GRADE = {
     { flags: "--no-hints", help: "on a sheet with one diagram, skip the checklist for prose" },
     {
       flags: "--threshold <percent>",
-      help: "the percentage of the points that a pass needs (default: 60)",
+      help: `the percentage of the points that a pass needs (default: ${PASS_MARK_PERCENT})`,
       parse: integerFrom("worksheet grade", "--threshold", { min: 0, max: 100 }),
     },
     SET_OPTION,
