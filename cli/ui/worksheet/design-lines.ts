@@ -43,11 +43,12 @@ export function requestLines({ paths, checks }: DesignVerdict): ReportLine[] {
           text: name + timeOf(path),
           steps,
         };
-      const where = fault.line === undefined ? "" : ` (line ${fault.line})`;
       return {
         id: `design.${check?.id}`,
         mark: fault.isQuestion === true ? "warning" : "bad",
-        text: `${name}: ${fault.text}${where}`,
+        line: fault.line,
+        subject: name,
+        text: fault.text,
         more: others.map(({ text, line }) => `Also: ${text} (line ${line}).`).join(" "),
         steps,
       };
@@ -167,6 +168,8 @@ function faultLines({ id, faults }: Check, name: string): ReportLine[] {
   return shown.map(({ text, isGate, isQuestion, line }) => ({
     id: `design.${id}`,
     mark: isQuestion === true ? "warning" : isGate ? "bad" : "part",
-    text: `${name}: ${text}${line === undefined ? "" : ` (line ${line})`}`,
+    line,
+    subject: name,
+    text,
   }));
 }

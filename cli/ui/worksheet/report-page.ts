@@ -10,7 +10,7 @@ import { renderPage } from "../page/render-page.ts";
 import { TRACE_CSS } from "../page/trace-css.ts";
 import { PAGE_MARK } from "../page/write-page.ts";
 import { MARKS } from "../text/marks.ts";
-import type { ReportLine } from "./report-line.ts";
+import { type ReportLine, headline } from "./report-line.ts";
 import { reportSections } from "./report-sections.ts";
 import { scoreRows, verdictText } from "./report-summary.ts";
 
@@ -55,9 +55,14 @@ export function reportPage(
     points: (claimed ?? total).points,
     of: total.of,
     command: `kata worksheet grade ${[file, ...options].map(shellWord).join(" ")}`,
-    sections: reportSections(report).map(({ title, lines }) => ({
+    sections: reportSections(report, "terminal").map(({ title, lines }) => ({
       title,
-      lines: lines.map((line) => ({ ...line, sign: MARKS[line.mark], claim: claimOf(line) })),
+      lines: lines.map((line) => ({
+        ...line,
+        text: headline(line, "terminal"),
+        sign: MARKS[line.mark],
+        claim: claimOf(line),
+      })),
     })),
   });
 }

@@ -1,6 +1,7 @@
 import { claimedPoints } from "../../../graders/designs/grading/expectations.ts";
 import { toTenth } from "../../../graders/designs/grading/mark.ts";
 import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
+import type { Face } from "../../../graders/designs/messages/message.ts";
 import { apiLines } from "./api-lines.ts";
 import { checklistLines } from "./checklist-lines.ts";
 import { dataModelLines } from "./data-model-lines.ts";
@@ -10,62 +11,90 @@ import { estimateLines, practiceLines } from "./estimate-lines.ts";
 import { proposalLines, ruleQuestionLines } from "./open-question-lines.ts";
 import { type ReportLine, quoted } from "./report-line.ts";
 
+export type SectionId =
+  | "problems"
+  | "estimates"
+  | "practice"
+  | "dataModel"
+  | "api"
+  | "diagram"
+  | "requests"
+  | "boxes"
+  | "tests"
+  | "questions"
+  | "prose"
+  | "checklist"
+  | "claims"
+  | "remarks"
+  | "proposals"
+  | "stepQuestions";
+
 export interface ReportSection {
+  readonly id: SectionId;
   readonly title: string;
   readonly lines: readonly ReportLine[];
 }
 
 const NOT_DRAWN: ReportLine = { mark: "warning", text: "no request has any steps yet" };
 
-/** The body of a report, for the terminal and for the page. */
-export function reportSections(report: WorksheetReport): ReportSection[] {
+/** The body of a report, worded for one face. */
+export function reportSections(report: WorksheetReport, face: Face): ReportSection[] {
   const { design } = report;
-  const problems = { title: "Problems reading the sheet", lines: problemLines(report) };
+  const problems = section("problems", "Problems reading the sheet", problemLines(report, face));
   const sections = [
     ...(design === null ? [problems] : []),
-    { title: "Estimates", lines: estimateLines(report) },
-    { title: "Estimates for practice (no points)", lines: practiceLines(report) },
-    { title: "Data model", lines: dataModelLines(report) },
-    { title: "API", lines: apiLines(report) },
+    section("estimates", "Estimates", estimateLines(report)),
+    section("practice", "Estimates for practice (no points)", practiceLines(report)),
+    section("dataModel", "Data model", dataModelLines(report)),
+    section("api", "API", apiLines(report)),
     ...(design === null
-      ? [{ title: "Diagram", lines: diagramLines(report) }]
+      ? [section("diagram", "Diagram", diagramLines(report))]
       : [
-          {
-            title: "Your requests, as kata has read them",
-            lines: report.diagram.isDrawn ? requestLines(design) : [NOT_DRAWN],
-          },
-          {
-            title: design.isComputed
+          section(
+            "requests",
+            "Your requests, as kata has read them",
+            report.diagram.isDrawn ? requestLines(design) : [NOT_DRAWN],
+          ),
+          section(
+            "boxes",
+            design.isComputed
               ? "Boxes at peak (a load over 100% costs points; over 200%, the design fails)"
               : `Boxes at peak: a partial load until every request works (${design.requests.traced} of ${design.requests.asked} traced)`,
-            lines: boxLines(design),
-          },
-          { title: "Tests under load and failures", lines: eventLines(design) },
-          { title: "Questions", lines: questionLines(design) },
-          { title: "Your written answers beside ours (not scored)", lines: proseLines(report) },
+            boxLines(design),
+          ),
+          section("tests", "Tests under load and failures", eventLines(design)),
+          section("questions", "Questions", questionLines(design)),
+          section("prose", "Your written answers beside ours (not scored)", proseLines(report)),
         ]),
-    {
-      title: "Checklist for the prose (keyword matches, may be wrong)",
-      lines: checklistLines(report),
-    },
-    { title: "Claims", lines: claimLines(report) },
-    { title: "Notes (no points lost)", lines: remarkLines(report) },
+    section(
+      "checklist",
+      "Checklist for the prose (keyword matches, may be wrong)",
+      checklistLines(report),
+    ),
+    section("claims", "Claims", claimLines(report)),
+    section("remarks", "Notes (no points lost)", remarkLines(report)),
     // The report on a design is long, and a terminal shows its end.
     ...(design === null
       ? []
       : [
-          {
-            title: "Lines to confirm (each counts once you replace it with an exact one)",
-            lines: proposalLines(design),
-          },
-          {
-            title: "Questions about your steps (write each answer into its line)",
-            lines: ruleQuestionLines(design),
-          },
+          section(
+            "proposals",
+            "Lines to confirm (each counts once you replace it with an exact one)",
+            proposalLines(design),
+          ),
+          section(
+            "stepQuestions",
+            "Questions about your steps (write each answer into its line)",
+            ruleQuestionLines(design),
+          ),
           problems,
         ]),
   ];
   return sections.filter(({ lines }) => lines.length > 0);
+}
+
+function section(id: SectionId, title: string, lines: readonly ReportLine[]): ReportSection {
+  return { id, title, lines };
 }
 
 function proseLines({ prose }: WorksheetReport): ReportLine[] {
@@ -101,12 +130,12 @@ function remarkLines({ remarks, design }: WorksheetReport): ReportLine[] {
 
 const MAX_PROBLEMS = 12;
 
-function problemLines({ problems, diagram, design }: WorksheetReport): ReportLine[] {
+function problemLines({ problems, diagram, design }: WorksheetReport, face: Face): ReportLine[] {
   const all = [
     ...problems.map(({ line, message, severity }) => ({ line, message, severity })),
     ...diagram.unreadable.map(({ line, text }) => ({
       line,
-      message: design === null ? `diagram: ${text}` : text,
+      message: design === null && face !== "app" ? `diagram: ${text}` : text,
       severity: design === null ? "warning" : "error",
     })),
   ].toSorted((a, b) => a.line - b.line);
@@ -114,7 +143,8 @@ function problemLines({ problems, diagram, design }: WorksheetReport): ReportLin
   return [
     ...all.slice(0, MAX_PROBLEMS).map(({ line, message, severity }): ReportLine => ({
       mark: severity === "error" ? "bad" : "warning",
-      text: `line ${line}: ${message}`,
+      line,
+      text: message,
     })),
     ...(more > 0 ? [{ mark: "none" as const, text: `… and ${more} more` }] : []),
   ];

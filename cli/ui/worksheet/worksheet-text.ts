@@ -4,6 +4,7 @@ import type { CliContext } from "../../context.ts";
 import { MARKS } from "../text/marks.ts";
 import { type Style, createStyle } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
+import { headline } from "./report-line.ts";
 import { type ReportSection, reportSections } from "./report-sections.ts";
 import { scoreRows, verdictText } from "./report-summary.ts";
 
@@ -20,7 +21,7 @@ export function worksheetText(report: WorksheetReport, file: string, ctx: TextCo
   const blocks = [
     headLines(report, file, width, style),
     scoreLines(report, width, style),
-    ...reportSections(report).map((section) => block(section, width, style)),
+    ...reportSections(report, "terminal").map((section) => block(section, width, style)),
     verdictLines(report, width, style),
   ];
   return `${blocks.join("\n\n")}\n`;
@@ -59,10 +60,11 @@ function scoreLines(report: WorksheetReport, width: number, style: Style): strin
 
 function block({ title, lines }: ReportSection, width: number, style: Style): string {
   const colors = { good: style.green, bad: style.red, warning: style.yellow, part: style.yellow };
-  const shown = lines.flatMap(({ mark, text, more, steps = [], code = [] }) => {
+  const shown = lines.flatMap((item) => {
+    const { mark, more, steps = [], code = [] } = item;
     const color = mark === "none" ? (it: string) => it : colors[mark];
     return [
-      wrap(withoutControls(text), width, `  ${color(MARKS[mark])} `, "    "),
+      wrap(withoutControls(headline(item, "terminal")), width, `  ${color(MARKS[mark])} `, "    "),
       ...steps.map((step) => wrap(withoutControls(step), width, "      ", "         ")),
       ...code.map((line) => `      ${style.bold(withoutControls(line))}`),
       ...(more === undefined || more === "" ? [] : [wrap(withoutControls(more), width, "      ")]),

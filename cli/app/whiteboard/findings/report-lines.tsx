@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
+import { type ReportLine, headline } from "../../../ui/worksheet/report-line.ts";
 import { usePage } from "../state/page.ts";
 import { lineIn, reportText } from "../words/report-words.ts";
 import { Marked, withCode } from "./findings.tsx";
@@ -14,11 +14,11 @@ export function ReportLines({ lines, show }: Props): ReactElement {
   const { system } = usePage();
   return (
     <ul className="findings">
-      {lines.map(({ mark, text, steps = [], more = "" }, index) => (
+      {lines.map(({ mark, subject, text, line = lineIn(text), steps = [], more = "" }, index) => (
         <Marked key={index} mark={mark}>
-          {withCode(reportText(system, text))}{" "}
-          {show !== undefined && lineIn(text) > 1 && (
-            <button type="button" className="link" onClick={() => show(lineIn(text))}>
+          {withCode(reportText(system, headline({ mark, subject, text }, "app")))}{" "}
+          {show !== undefined && line > 1 && (
+            <button type="button" className="link" onClick={() => show(line)}>
               Show
             </button>
           )}

@@ -2,7 +2,7 @@ import type { ReactElement, ReactNode } from "react";
 import { toTenth } from "../../../../graders/designs/grading/mark.ts";
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
 import { withstoodEvents } from "../../../../graders/designs/advice/withstood-events.ts";
-import { reportSections } from "../../../ui/worksheet/report-sections.ts";
+import { type SectionId, reportSections } from "../../../ui/worksheet/report-sections.ts";
 import { scoreRows, verdictText } from "../../../ui/worksheet/report-summary.ts";
 import { useShow } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -13,7 +13,13 @@ import { MissingColumns } from "../sheet/missing-columns.tsx";
 import { Marked, withCode } from "../findings/findings.tsx";
 
 /** The sections of the terminal's report that the board shows as findings, or at their steps. */
-const ON_THE_BOARD = /^(?:Events|Your requests|Questions|Lines to confirm)/;
+const ON_THE_BOARD = new Set<string>([
+  "requests",
+  "tests",
+  "questions",
+  "proposals",
+  "stepQuestions",
+] satisfies SectionId[]);
 
 /** The grade. It waits until every request works, since what is not drawn yet is no failure. */
 export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNode {
@@ -27,13 +33,13 @@ export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNo
   const isGraded = design?.isComputed !== false;
   const sections = [
     {
+      id: "withstood",
       title: "What it withstands",
       lines: design ? withstoodEvents(design).map((text) => ({ mark: "good" as const, text })) : [],
     },
-    ...reportSections(report),
+    ...reportSections(report, "app"),
   ].filter(
-    ({ title, lines }) =>
-      lines.length > 0 && (isGraded ? !ON_THE_BOARD.test(title) : title.startsWith("Problems")),
+    ({ id, lines }) => lines.length > 0 && (isGraded ? !ON_THE_BOARD.has(id) : id === "problems"),
   );
   return (
     <>
@@ -58,15 +64,15 @@ export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNo
           </Marked>
         ))}
       </ul>
-      {sections.map(({ title, lines }) => (
-        <section key={title}>
+      {sections.map(({ id, title, lines }) => (
+        <section key={id}>
           <h2>{title}</h2>
           {/* Only what counts as an open question gets a question mark. */}
           <ReportLines
             lines={lines.map((it) => (it.mark === "warning" ? { ...it, mark: "none" } : it))}
             show={show}
           />
-          {title.startsWith("Data model") && <MissingColumns />}
+          {id === "dataModel" && <MissingColumns />}
         </section>
       ))}
       {design !== null && (
