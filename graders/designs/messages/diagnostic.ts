@@ -10,9 +10,21 @@ export type Diagnostic<R extends Rule = Rule> = {
   [Each in R]: ParamsOf<Each> extends undefined
     ? { readonly rule: Each; readonly params?: undefined }
     : { readonly rule: Each; readonly params: ParamsOf<Each> };
-}[R];
+}[R] & {
+  /** A second diagnostic that qualifies this one, such as a doubt about how a line was read. */
+  readonly note?: Diagnostic;
+};
 
 /** Equal for two diagnostics exactly if they have the same rule and parameters. */
-export function diagnosticKey({ rule, params }: Diagnostic): string {
-  return JSON.stringify([rule, params]);
+export function diagnosticKey({ rule, params, note }: Diagnostic): string {
+  return JSON.stringify([rule, params]) + (note === undefined ? "" : diagnosticKey(note));
+}
+
+/** The names and the task's own words among the parameters. */
+export function stringParams({ params }: Diagnostic): string[] {
+  const collect = (value: unknown): string[] => {
+    if (typeof value === "string") return [value];
+    return typeof value === "object" && value !== null ? Object.values(value).flatMap(collect) : [];
+  };
+  return collect(params);
 }

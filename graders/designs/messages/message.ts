@@ -5,6 +5,8 @@ export type Face = "terminal" | "app" | "assistant";
 
 /** The wording of one rule. Each part consists of whole sentences, and may have `code` in it. */
 export interface Message {
+  /** The step that a question is about. A page that shows the question at that step leaves this out. */
+  readonly where?: string | undefined;
   /** What happens, or the question that kata asks. */
   readonly what: string;
   /** Why it matters. */
@@ -18,3 +20,8 @@ export interface Message {
 
 /** Messages by the ID of their rule. Parameters are plain JSON: names and numbers, never kata's own wording. */
 export type Messages = Readonly<Record<string, (params: never) => Message>>;
+
+/** An action for the faces that write the sheet's notation, rather than click. */
+export function inNotation(action: string): Readonly<Record<"terminal" | "assistant", string>> {
+  return { terminal: action, assistant: action };
+}

@@ -7,8 +7,28 @@ export function messageOf({ rule, params }: Diagnostic): Message {
   return (CATALOG[rule] as (params: unknown) => Message)(params);
 }
 
-/** What happens, why it matters, and how to act on it in this face. */
+/** What happens, and why it matters. It is the same in every face. */
+export function statementOf(diagnostic: Diagnostic): string {
+  const { where, what, why } = messageOf(diagnostic);
+  const { note } = diagnostic;
+  return joined(where === undefined ? what : `${where}: ${what}`, why, note && statementOf(note));
+}
+
+/** The statement, and how to act on it in this face. */
 export function textOf(diagnostic: Diagnostic, face: Face): string {
-  const { what, why, action } = messageOf(diagnostic);
-  return [what, why, action?.[face]].filter((part) => part !== undefined).join(" ");
+  return joined(statementOf(diagnostic), actionOf(diagnostic, face));
+}
+
+/** The hint, and how to act on it in this face. It is empty if the rule has neither. */
+export function adviceOf(diagnostic: Diagnostic, face: Face): string {
+  return joined(messageOf(diagnostic).hint, actionOf(diagnostic, face));
+}
+
+function actionOf(diagnostic: Diagnostic, face: Face): string {
+  const { note } = diagnostic;
+  return joined(messageOf(diagnostic).action?.[face], note && actionOf(note, face));
+}
+
+function joined(...sentences: readonly (string | undefined)[]): string {
+  return sentences.filter(Boolean).join(" ");
 }
