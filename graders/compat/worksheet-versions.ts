@@ -6,12 +6,22 @@ interface Part {
   readonly since?: number | undefined;
 }
 
+/** Calculations are cached by the identity of their system, so each version is built once. */
+const olderSystems = new WeakMap<System, Map<number, System>>();
+
 /**
  * A definition without the parts that were added after a version, so that a stored sheet or
  * interview never loses points for a question that it did not ask.
  */
 export function atVersion(system: System, version: number): System {
   if (version >= system.version || version < 1) return system;
+  const known = olderSystems.get(system) ?? new Map<number, System>();
+  const older = known.get(version) ?? withoutLaterParts(system, version);
+  olderSystems.set(system, known.set(version, older));
+  return older;
+}
+
+function withoutLaterParts(system: System, version: number): System {
   const { design, ...withoutDesign } = system;
   if (design?.typedSince !== undefined && version < design.typedSince) {
     const ours = format2System(system.slug);

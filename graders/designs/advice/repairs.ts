@@ -1,15 +1,15 @@
-import { type Calculation, calculate } from "../calculate/calculation.ts";
+import type { Calculation } from "../calculate/calculation.ts";
 import type { Plan } from "../calculate/plan.ts";
 import { type Box, type Hop, ancestorsOf, capacityOf, isDurableWrite } from "../graph/design.ts";
 import { judgeDesign } from "../judge/judge-design.ts";
 import { withEdits } from "../graph/open-question.ts";
-import { planFor } from "../judge/plan-for.ts";
 import type { Subject } from "../judge/subject.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { memoized } from "../text/memoized.ts";
 import { type Finding, findingsOf } from "./findings.ts";
 import { resizeBox, sizeInWords } from "./resize-box.ts";
 import { withAttribute } from "../read/message.ts";
+import { calculateSheet } from "../judge/calculate-sheet.ts";
 
 export interface Repair {
   readonly label: string;
@@ -26,11 +26,10 @@ export function repairsFor(
   text: string,
   plan: Plan,
 ): (finding: Finding) => Repair | undefined {
-  const calculationOf = memoized((it): Calculation =>
-    calculate(planFor(subject, parseWorksheet(it))),
-  );
+  const sheetOf = memoized(parseWorksheet);
+  const calculationOf = (changed: string): Calculation => calculateSheet(subject, sheetOf(changed));
   const findingsIn = memoized((changed): Finding[] | undefined => {
-    const design = judgeDesign(subject, parseWorksheet(changed));
+    const design = judgeDesign(subject, sheetOf(changed));
     return design.problems.length > 0 ? undefined : findingsOf(design, calculationOf(changed));
   });
   const neededSize = (box: Box): Repair | undefined => {

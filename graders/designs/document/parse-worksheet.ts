@@ -11,7 +11,7 @@ import {
   SLOT_IDS,
   type SlotId,
 } from "./slots.ts";
-import { splitBlocks } from "./split-blocks.ts";
+import { type Block, splitBlocks } from "./split-blocks.ts";
 import type { Report, WorksheetProblem } from "./worksheet-problem.ts";
 
 export interface Worksheet {
@@ -33,6 +33,11 @@ const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
 
 /** Reads a worksheet, blank or filled, as it was rendered or as editors and formatters leave it. */
 export function parseWorksheet(text: string): Worksheet {
+  return parseWithBlocks(text).worksheet;
+}
+
+/** Also returns the blocks below the front matter, so that an editor need not split the text again. */
+export function parseWithBlocks(text: string): { worksheet: Worksheet; blocks: readonly Block[] } {
   const problems: WorksheetProblem[] = [];
   const report: Report = (line, message, severity = "error") => {
     if (problems.length < MAX_PROBLEMS) problems.push({ line, severity, message });
@@ -42,7 +47,10 @@ export function parseWorksheet(text: string): Worksheet {
   const unreadable = otherFormat(text) ?? (isTooLarge ? tooLarge : undefined);
   if (unreadable !== undefined) {
     report(1, unreadable);
-    return { front: undefined, rows: new Map(), slots: new Map(), problems };
+    return {
+      worksheet: { front: undefined, rows: new Map(), slots: new Map(), problems },
+      blocks: [],
+    };
   }
   const lines = linesOf(text);
   const { front, next } = readFrontMatter(lines, report);
@@ -59,7 +67,8 @@ export function parseWorksheet(text: string): Worksheet {
     if (design?.[name].length === 0)
       report(lines.length, `no heading says "${name}", so none were read: restore it`, "warning");
   problems.sort((a, b) => a.line - b.line);
-  return { front, rows, slots, problems, ...(design !== undefined && { design }) };
+  const worksheet = { front, rows, slots, problems, ...(design !== undefined && { design }) };
+  return { worksheet, blocks: all };
 }
 
 /** Reads an author's file, which has only some sections of a sheet. */

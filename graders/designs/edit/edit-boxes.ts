@@ -1,11 +1,14 @@
 import type { BoxKind } from "../definition/capacities.ts";
-import { BOX_COLUMNS, type BoxColumn } from "../read/read-boxes.ts";
+import { BOX_COLUMNS, type BoxColumn, type Notes, readBoxes } from "../read/read-boxes.ts";
 import { STATEMENT_END, readSequences } from "../read/read-sequence.ts";
 import { tableRow } from "../document/slots.ts";
 import { appendToSection, lineAt, setCell, spliceLines } from "./edit-lines.ts";
 import { removeStep } from "./edit-steps.ts";
 import { readPositions, writePositions } from "./positions.ts";
 import { type Board, type Diagram, findBox, readBoard } from "./read-board.ts";
+import { BoxFinder } from "../read/box-finder.ts";
+import { numberLines } from "../text/numbered-line.ts";
+import type { Box } from "../graph/design.ts";
 
 const MAX_NAME_LENGTH = 60;
 
@@ -29,7 +32,7 @@ export function addBox(text: string, name: string, kind: BoxKind): string {
 export function freeName(text: string, wanted: string): string {
   for (let count = 1; ; count += 1) {
     const name = count === 1 ? wanted : `${wanted} ${count}`;
-    if (!isTaken(text, name)) return name;
+    if (!isTaken(readBoard(text).boxes, name)) return name;
   }
 }
 
@@ -61,7 +64,8 @@ export function nameProblem(text: string, from: string, to: string): string | un
       ?.messages ?? [];
   if (message?.from !== to || message.to !== to)
     return "A diagram would misread this name. Start it with a capital letter, or choose another.";
-  return isTaken(removeBox(text, from), to) ? "Another box has this name." : undefined;
+  const others = readBoard(text).boxes.filter(({ name }) => name !== from);
+  return isTaken(others, to) ? "Another box has this name." : undefined;
 }
 
 /** Also in every diagram, where an alias keeps its short form. */
@@ -120,11 +124,12 @@ export function removeBox(text: string, name: string): string {
 }
 
 /** To the grader, "Caches" is the same name as "cache". */
-function isTaken(text: string, name: string): boolean {
-  const { boxes } = readBoard(text);
+function isTaken(boxes: readonly Box[], name: string): boolean {
   const rows = [...boxes.map((box) => box.name), name].map((it) => tableRow([it, "service"]));
-  const { problems } = readBoard(["## Boxes", ...rows].join("\n"));
-  return problems.some(({ line }) => line === rows.length + 1);
+  const notes: Notes = { problems: [], remarks: [] };
+  // The finder reports each name that is in the table twice.
+  void new BoxFinder(readBoxes(numberLines(rows.join("\n"), 1), notes), notes);
+  return notes.problems.some(({ line }) => line === rows.length);
 }
 
 type Rewrite = (written: string, id: string, isAlias: boolean, line: number) => string;

@@ -2,11 +2,12 @@ import type { Box, DesignNote } from "../graph/design.ts";
 import { BoxFinder } from "../read/box-finder.ts";
 import { type Notes, type TableLine, readBoxes, readTableLines } from "../read/read-boxes.ts";
 import { type Message, readSequences } from "../read/read-sequence.ts";
-import { parseDesignFile } from "../document/parse-worksheet.ts";
+import { parseDesignFile, type Worksheet, parseWithBlocks } from "../document/parse-worksheet.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
 import { type Block, textOf } from "../document/split-blocks.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import { type Fence, blocksOf } from "./edit-lines.ts";
+import { memoized } from "../text/memoized.ts";
 
 /** A message between boxes. `from` and `to` are their names, or what is written if no box fits. */
 export interface Step extends Message {
@@ -39,11 +40,33 @@ export interface Board {
   readonly problems: readonly DesignNote[];
 }
 
+/** One text, as the grader and as the board see it. */
+export interface Reading {
+  readonly worksheet: Worksheet;
+  readonly board: Board;
+}
+
+/** An edit passes the text before it and the text after it to many functions. */
+const MAX_CACHED_TEXTS = 16;
+
+/** Parses a text once, however often it is asked for. */
+export const readSheet: (text: string) => Reading = memoized((text) => {
+  const { worksheet, blocks } = parseWithBlocks(text);
+  // An author's file has a design, but no front matter.
+  const board =
+    worksheet.design === undefined
+      ? boardOf(parseDesignFile(text), blocksOf(text))
+      : boardOf(worksheet, blocks);
+  return { worksheet, board };
+}, MAX_CACHED_TEXTS);
+
 export function readBoard(text: string): Board {
-  const { design = NO_DESIGN } = parseDesignFile(text);
+  return readSheet(text).board;
+}
+
+function boardOf({ design = NO_DESIGN }: Worksheet, blocks: readonly Block[]): Board {
   const notes: Notes = { problems: [], remarks: [] };
   const finder = new BoxFinder(readBoxes(design.boxes, notes), notes);
-  const blocks = blocksOf(text);
   const below = (line: number, next: RegExp): { own: Block[]; endLine: number } => {
     const later = blocks.filter((block) => block.line > line);
     const endLine = later.find((block) => next.test(textOf(block)))?.line ?? Infinity;

@@ -54,7 +54,7 @@ export function gradeWorksheet(
     task === undefined
       ? gradeKeywords(worksheet, read, { system, hints, threshold, rulings })
       : gradeDesign(worksheet, read, {
-          system,
+          system: whole,
           task,
           assumptions: assumptions.values,
           threshold,

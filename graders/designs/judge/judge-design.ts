@@ -1,7 +1,7 @@
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
 import { sum } from "../scoring/score.ts";
-import { type Calculation, calculate } from "../calculate/calculation.ts";
+import type { Calculation } from "../calculate/calculation.ts";
 import type { Latency } from "../calculate/latency.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { checkCost } from "../rules/capacity/check-cost.ts";
@@ -14,10 +14,10 @@ import { checkQuestions } from "../rules/correctness/check-questions.ts";
 import { checkRegionLag, checkRegionLoss } from "../rules/capacity/check-regions.ts";
 import { checkShardKeys, checkSizes } from "../rules/capacity/check-sizes.ts";
 import { type Check, distinct } from "../rules/check.ts";
+import { calculateSheet } from "./calculate-sheet.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 import { figuresOf, identityOf, pathsOf } from "./figures.ts";
 import { calculateOurs } from "./our-design.ts";
-import { planFor } from "./plan-for.ts";
 import { ruleQuestions } from "./rule-questions.ts";
 import type { Subject } from "./subject.ts";
 
@@ -34,7 +34,8 @@ export function judgeDesign(
   overruled: Overruled = new Map(),
 ): DesignVerdict {
   const { format } = subject;
-  const plan = planFor(subject, sheet);
+  const calculation = calculateSheet(subject, sheet);
+  const { plan } = calculation;
   const { problems, remarks, proposals } = plan.design;
   const ruled = (checks: readonly Check[]): Check[] =>
     checks.map((check) => withRuling(check, overruled));
@@ -42,7 +43,6 @@ export function judgeDesign(
   const hasUnconfirmed = proposals.some(({ kind }) => kind === "proposal");
   const isComputed =
     problems.length === 0 && missedGatesOf(ruled(paths)).length === 0 && !hasUnconfirmed;
-  const calculation = calculate(plan);
   const latencies = latenciesOf(calculation);
   const withPromises = (check: Check): Check => {
     const route = plan.routes.find(({ request }) => `request.${request}` === check.id);

@@ -6,11 +6,14 @@ import type { Design } from "../graph/design.ts";
 import type { Subject } from "./subject.ts";
 
 const read = new WeakMap<DesignTask, Design>();
+const calculated = new WeakMap<Subject, Calculation>();
 
 /** The design of the answer sheet. Its file states few sizes, so that it fits any assumptions. */
 export function calculateOurs(subject: Subject): Calculation {
   const { task, amounts } = subject;
   const design = read.get(task) ?? subject.format.read(subject, parseDesignFile(task.answer));
   read.set(task, design);
-  return calculate(new Plan(task, design, amounts));
+  const calculation = calculated.get(subject) ?? calculate(new Plan(task, design, amounts));
+  calculated.set(subject, calculation);
+  return calculation;
 }

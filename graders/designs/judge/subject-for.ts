@@ -44,12 +44,22 @@ const FORMAT_3: StepFormat = {
   holds,
 };
 
-/** A task under these assumptions, with the reader and the rules of its format. */
+const latest = new WeakMap<System, { key: string; subject: Subject }>();
+
+/**
+ * A task under these assumptions, with the reader and the rules of its format.
+ * The same arguments twice in a row give the same object, by which calculations are cached.
+ */
 export function subjectFor(
   system: System,
   task: DesignTask,
   assumptions: ReadonlyMap<string, Quantity>,
 ): Subject {
+  const key = JSON.stringify([...assumptions]);
+  const known = latest.get(system);
+  if (known?.key === key && known.subject.task === task) return known.subject;
   const format = task.typedSince === undefined ? FORMAT_2 : FORMAT_3;
-  return { system, task, amounts: amountsOf(system, assumptions), format };
+  const subject = { system, task, amounts: amountsOf(system, assumptions), format };
+  latest.set(system, { key, subject });
+  return subject;
 }

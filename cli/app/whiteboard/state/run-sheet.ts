@@ -1,21 +1,19 @@
 import { atVersion, versionOf } from "../../../../graders/compat/worksheet-versions.ts";
 import type { System } from "../../../../graders/designs/definition/system.ts";
-import { type Calculation, calculate } from "../../../../graders/designs/calculate/calculation.ts";
+import type { Calculation } from "../../../../graders/designs/calculate/calculation.ts";
 import { judgeDesign } from "../../../../graders/designs/judge/judge-design.ts";
 import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
-import { planFor } from "../../../../graders/designs/judge/plan-for.ts";
 import { subjectFor } from "../../../../graders/designs/judge/subject-for.ts";
 import type { Subject } from "../../../../graders/designs/judge/subject.ts";
-import {
-  type Worksheet,
-  parseWorksheet,
-} from "../../../../graders/designs/document/parse-worksheet.ts";
+import type { Worksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
 import { readAssumptions } from "../../../../graders/designs/grading/estimates/own-assumptions.ts";
 import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
 import { type Finding, findingsOf } from "../../../../graders/designs/advice/findings.ts";
 import { type Repair, repairsFor } from "../../../../graders/designs/advice/repairs.ts";
 import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
+import { readSheet } from "../../../../graders/designs/edit/read-board.ts";
+import { calculateSheet } from "../../../../graders/designs/judge/calculate-sheet.ts";
 
 export interface Run {
   readonly report: WorksheetReport;
@@ -27,7 +25,7 @@ export interface Run {
 
 /** Grades a sheet as `kata worksheet grade` does by default. */
 export function runSheet(definition: System, text: string, reveal: boolean): Run {
-  const sheet = parseWorksheet(text);
+  const sheet = readSheet(text).worksheet;
   const report = gradeWorksheet(definition, sheet, {
     hints: true,
     threshold: PASS_MARK_PERCENT,
@@ -36,7 +34,7 @@ export function runSheet(definition: System, text: string, reveal: boolean): Run
   const subject = subjectOf(definition, sheet);
   if (subject === undefined || report.design === null)
     return { report, calculation: undefined, findings: [], repairOf: () => undefined };
-  const calculation = calculate(planFor(subject, sheet));
+  const calculation = calculateSheet(subject, sheet);
   return {
     report,
     calculation,
@@ -47,7 +45,7 @@ export function runSheet(definition: System, text: string, reveal: boolean): Run
 
 /** What kata asks about a sheet's steps. That gives no grade away, so a round asks it too. */
 export function questionsOn(definition: System, text: string): readonly OpenQuestion[] {
-  const sheet = parseWorksheet(text);
+  const sheet = readSheet(text).worksheet;
   const subject = subjectOf(definition, sheet);
   return subject?.task.typedSince === undefined ? [] : judgeDesign(subject, sheet).questions;
 }
