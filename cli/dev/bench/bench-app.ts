@@ -16,7 +16,7 @@ import {
 import { findChromium } from "../find-chromium.ts";
 import { timeExamples } from "./time-examples.ts";
 
-/* `npm run bench:app`: the three waits of `kata open` in Chromium, in a workspace with a plan. */
+/* `npm run bench:app`: the waits of `kata open` in Chromium, in a workspace with a plan. */
 const RUNS = 11;
 /** A user reads or types between two actions. */
 const PAUSE_MS = 1_500;
@@ -110,25 +110,6 @@ function timeFirstFailure(): Promise<number> {
   );
 }
 
-/** Each edit is a number of machines that the board has not computed before. */
-function timeBoardEdit(): Promise<number> {
-  kata("worksheet", "twitter", "--for", "answers", "--out", "worksheets/twitter.md");
-  return withApp("twitter", async (page) => {
-    const box = "[data-box='Fan-out']";
-    await page.locator(box).click();
-    return await medianOf(async (run) => {
-      await page.getByLabel("Machines", { exact: true }).selectText();
-      await setTimeout(PAUSE_MS);
-      const use = `$("${box} .use").textContent`;
-      return await timeInPage(
-        page,
-        `const old = ${use}; document.execCommand("insertText", false, "${20 + 5 * run}")`,
-        `${use} !== old`,
-      );
-    });
-  });
-}
-
 function report(what: string, ms: number, unit: string, unitMs: number): void {
   process.stdout.write(`${what}: ${ms} ms, ${(ms / unitMs).toFixed(2)}x ${unit} (${unitMs} ms)\n`);
 }
@@ -145,7 +126,6 @@ try {
     "vitest run",
     await medianOf(timeExamples),
   );
-  process.stdout.write(`from an edit of the board to new figures: ${await timeBoardEdit()} ms\n`);
 } finally {
   await browser.close();
   removeScratchFolder(cwd);

@@ -1,0 +1,129 @@
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { chromium, type Page } from "playwright-core";
+import { addBox, setBoxCell } from "../../../graders/designs/edit/edit-boxes.ts";
+import { addStep } from "../../../graders/designs/edit/edit-steps.ts";
+import { readBoard } from "../../../graders/designs/edit/read-board.ts";
+import { median } from "../../../graders/katas/grading/judge/statistics.ts";
+import { BUILT, makeScratchFolder, removeScratchFolder } from "../../../graders/katas/index.ts";
+import { findChromium } from "../find-chromium.ts";
+
+/*
+ * `npm run bench:board [-- <another built checkout>]`: the time from an edit of the board to its
+ * new figures, in Chromium. The two builds take turns, so that a busy machine slows both.
+ */
+const EDITS = 21;
+/** A user reads or types between two edits. */
+const PAUSE_MS = 500;
+const LARGE_BOARD_BOXES = 60;
+const BOX = "[data-box='Fan-out']";
+
+interface Timing {
+  /** Until the figure is in the document, and the page is laid out. */
+  readonly layoutMs: number;
+  /** Until the frame that shows it has been painted. */
+  readonly paintMs: number;
+}
+
+const builds = [
+  BUILT.main,
+  ...process.argv.slice(2, 3).map((it) => resolve(it, "dist/cli/main.js")),
+];
+const scratch = makeScratchFolder("bench");
+const servers: ChildProcess[] = [];
+const browser = await chromium.launch({
+  executablePath: findChromium() ?? "chromium",
+  args: ["--disable-gpu"],
+});
+
+/** Adds services, each of which one request calls. */
+function enlarged(sheet: string): string {
+  let text = sheet;
+  for (let count = readBoard(sheet).boxes.length; count < LARGE_BOARD_BOXES; count += 1) {
+    const name = `Service ${count}`;
+    text = setBoxCell(addBox(text, name, "service"), name, "machines", "30");
+    const requests = readBoard(text).diagrams.filter(({ isJob }) => !isJob);
+    const request = requests[count % requests.length];
+    if (request === undefined) throw new Error("the sheet has no requests");
+    const step = { from: "Gateway", to: name, arrow: "open", text: request.id } as const;
+    text = addStep(text, request, step, request.steps[0]);
+  }
+  return text;
+}
+
+/** Runs `kata open` on a workspace with this sheet, and selects the box. */
+async function openBoard(main: string, sheet: string): Promise<Page> {
+  const cwd = join(scratch, String(servers.length));
+  mkdirSync(join(cwd, "worksheets"), { recursive: true });
+  writeFileSync(join(cwd, "worksheets/twitter.md"), sheet);
+  const args = ["open", "twitter", "--no-browser", "--json", "--port", "0"];
+  const server = spawn(process.execPath, [main, ...args], { cwd });
+  servers.push(server);
+  const { url } = JSON.parse(String(await once(server.stdout, "data"))) as { url: string };
+  // The dashes that flow along the arrows would take the processor from the other build's page.
+  const page = await browser.newPage({ reducedMotion: "reduce" });
+  await page.goto(url);
+  await page.locator(BOX).press("Enter");
+  return page;
+}
+
+async function timeEdit(page: Page, machines: number): Promise<Timing> {
+  await page.getByLabel("Machines", { exact: true }).selectText();
+  await setTimeout(PAUSE_MS);
+  return await page.evaluate(`new Promise((resolve) => {
+    const figure = () => document.querySelector("${BOX} .use").textContent;
+    const old = figure();
+    const observer = new MutationObserver(() => {
+      if (figure() === old) return;
+      observer.disconnect();
+      document.body.getBoundingClientRect();
+      const layoutMs = performance.now() - startedMs;
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => resolve({ layoutMs, paintMs: performance.now() - startedMs });
+      requestAnimationFrame(() => port2.postMessage(null));
+    });
+    observer.observe(document, { subtree: true, childList: true, characterData: true });
+    const startedMs = performance.now();
+    document.execCommand("insertText", false, "${machines}");
+  })`);
+}
+
+async function compare(sheet: string): Promise<void> {
+  const runs: { page: Page; timings: Timing[] }[] = [];
+  for (const main of builds) runs.push({ page: await openBoard(main, sheet), timings: [] });
+  for (let edit = 0; edit < EDITS; edit += 1) {
+    // No number comes twice, so that no cache knows the result.
+    for (const { page, timings } of edit % 2 === 0 ? runs : runs.toReversed())
+      timings.push(await timeEdit(page, 20 + 3 * edit));
+  }
+  const boxes = readBoard(sheet).boxes.length;
+  for (const [key, what] of [
+    ["layoutMs", "laid out"],
+    ["paintMs", "painted"],
+  ] as const) {
+    const [ownMs = NaN, otherMs] = runs.map(({ timings }) => median(timings.map((it) => it[key])));
+    const ratio =
+      otherMs === undefined
+        ? ""
+        : `, ${(ownMs / otherMs).toFixed(2)}x the other build (${otherMs.toFixed(1)} ms)`;
+    process.stdout.write(`${boxes} boxes, new figures ${what}: ${ownMs.toFixed(1)} ms${ratio}\n`);
+  }
+  for (const { page } of runs) await page.close();
+}
+
+try {
+  const args = ["worksheet", "twitter", "--for", "answers", "--out", "-"];
+  const answer = execFileSync(process.execPath, [BUILT.main, ...args], {
+    cwd: scratch,
+    encoding: "utf8",
+  });
+  await compare(answer);
+  await compare(enlarged(answer));
+} finally {
+  await browser.close();
+  for (const server of servers) server.kill();
+  removeScratchFolder(scratch);
+}
