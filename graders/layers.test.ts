@@ -58,7 +58,7 @@ const MAY_IMPORT = {
   "graders/compat/*": `${FILES} ${engine("designs")}`,
   "graders/serve/*": `${CATALOG} ${engine("kit", "harness")} rolldown rolldown/utils postgres ioredis ws`,
   "graders/records/*": `${BELOW_USERS} zod`,
-  "graders/rounds/*": `${BELOW_USERS} ${engine("designs", "compat", "records", "study")} zod diff`,
+  "graders/rounds/*": `${BELOW_USERS} ${engine("designs", "compat", "records")} zod diff`,
   "graders/study/*": `${BELOW_USERS} ${engine("designs", "compat", "records", "rounds")} zod yaml ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} ${engine("designs", "compat")} graders/records/workspace.ts zod yaml yauzl csv-parse/sync`,
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check yazl",

@@ -2,7 +2,7 @@ import { atVersion } from "../../graders/compat/worksheet-versions.ts";
 import { assistedTime } from "../../graders/rounds/design/assisted/assisted-time.ts";
 import { refusal } from "../../graders/rounds/design/assisted/refusal.ts";
 import { completeSheet } from "../../graders/rounds/design/grade-round.ts";
-import { stamp } from "../../graders/rounds/design/interviewer.ts";
+import { stamp } from "../../graders/rounds/design/interviewer/interviewer.ts";
 import type { SessionEvent, UntimedEvent } from "../../graders/rounds/design/session-event.ts";
 import { Session } from "../../graders/rounds/design/session.ts";
 import { type SheetView, viewSheet } from "../../graders/rounds/design/sheet-view.ts";

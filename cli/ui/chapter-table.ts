@@ -1,4 +1,4 @@
-import { isCoreKata } from "../../graders/study/plan/most-asked.ts";
+import { isCoreKata } from "../../graders/study/syllabus/most-asked.ts";
 import type { ListRow } from "../../graders/study/status/kata-list.ts";
 import type { NextKata } from "../../graders/study/status/next-kata.ts";
 import type { CliContext } from "../context.ts";

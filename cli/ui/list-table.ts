@@ -1,5 +1,5 @@
 import { type Pack, plural } from "../../graders/katas/index.ts";
-import { isCoreKata } from "../../graders/study/plan/most-asked.ts";
+import { isCoreKata } from "../../graders/study/syllabus/most-asked.ts";
 import { isByOlderSpec } from "../../graders/records/history/kata-record.ts";
 import type { ListRow } from "../../graders/study/status/kata-list.ts";
 import { type NextKata, nextCommand } from "../../graders/study/status/next-kata.ts";

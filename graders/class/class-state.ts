@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { isZone } from "./gradebook/time-zone.ts";
+import { isZone } from "./roster/time-zone.ts";
 
 /** A student, as identified by the submissions. */
 const Identity = z.object({

@@ -2,7 +2,7 @@ import type { WebSocket } from "ws";
 import { z } from "zod";
 import type { AppMessage, ServerMessage } from "../../workspace/api/messages.ts";
 import type { Workspace } from "../../workspace/api/workspace.ts";
-import { CallAnswerer, operationsByName } from "../../workspace/local/answer-calls.ts";
+import { CallAnswerer, operationsByName } from "../../workspace/adapter/answer-calls.ts";
 
 const Message: z.ZodType<AppMessage> = z.union([
   z.object({

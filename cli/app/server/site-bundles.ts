@@ -19,8 +19,8 @@ import {
 import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
 import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
 import { type Bundle, COMPUTED, MOUNTS } from "../../workspace/api/site-contents.ts";
-import { describeSystem } from "../../workspace/local/describe-system.ts";
-import { manualFiles } from "../../workspace/local/manual-files.ts";
+import { describeSystem } from "../../workspace/adapter/designs/describe-system.ts";
+import { manualFiles } from "../../workspace/adapter/reading/manual-files.ts";
 
 /** What the engine reads of this package, besides its katas and the manual: files, and the matching files of folders. */
 const PACKAGE_FILES = [

@@ -30,7 +30,7 @@ import type * as FrozenSystems from "../../../graders/compat/frozen-systems.ts";
 import type * as FrozenSystemsStandIn from "./stand-ins/frozen-systems.ts";
 import type * as RequireProof from "../../workspace/katas/require-proof.ts";
 import type * as RequireProofStandIn from "./stand-ins/require-proof.ts";
-import type * as DescribeSystem from "../../workspace/local/describe-system.ts";
+import type * as DescribeSystem from "../../workspace/adapter/designs/describe-system.ts";
 import type * as DescribeSystemStandIn from "./stand-ins/describe-system.ts";
 import type * as RegisterPack from "../../../graders/records/packs/register-pack.ts";
 import type * as RegisterPackStandIn from "./stand-ins/register-pack.ts";

@@ -29,7 +29,7 @@ const REPLACED_MODULES: readonly string[] = [
   "graders/katas/catalog/packs/pack-index.ts",
   "graders/compat/frozen-systems.ts",
   "cli/workspace/katas/require-proof.ts",
-  "cli/workspace/local/describe-system.ts",
+  "cli/workspace/adapter/designs/describe-system.ts",
   // Files that name paths on a machine.
   "graders/records/packs/register-pack.ts",
   "graders/records/attempts/editor-settings.ts",

@@ -1,6 +1,6 @@
 import { parse } from "csv-parse/sync";
 import { beforeEach, expect, test } from "vitest";
-import { lessonOf } from "../../../graders/study/plan/most-asked.ts";
+import { lessonOf } from "../../../graders/study/syllabus/most-asked.ts";
 import type { Rating } from "../../../graders/study/cards/rate-attempt.ts";
 import { rateCard, undoRating } from "../../../graders/study/cards/rate-card.ts";
 import { readReviews } from "../../../graders/study/cards/review-log.ts";

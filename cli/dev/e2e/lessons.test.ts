@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { CORE } from "../../../graders/study/plan/most-asked.ts";
+import { CORE } from "../../../graders/study/syllabus/most-asked.ts";
 import { Candidate } from "./candidate.ts";
 import { runCli } from "./run-cli.ts";
 

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from "vitest";
 import { findPage } from "../../terminal/commands/open/find-page.ts";
 import { stepAddress } from "../../app/pages/today/step-address.ts";
 import type { PlanApi } from "../../workspace/api/plan.ts";
-import { localPlan } from "../../workspace/local/plan.ts";
+import { localPlan } from "../../workspace/adapter/plan.ts";
 import { Candidate } from "./candidate.ts";
 
 const ASKING = [[], ["status"], ["list"], ["list", "--all"], ["plan"], ["next"], ["--help"]];

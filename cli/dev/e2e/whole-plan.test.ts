@@ -4,10 +4,10 @@ import { readCards } from "../../../graders/study/cards/read-cards.ts";
 import { cardsNeeded } from "../../../graders/study/plan/is-done.ts";
 import type { PlannedItem } from "../../../graders/study/plan/lay-out-plan.ts";
 import { findWork } from "../../../graders/study/plan/plan-work.ts";
-import { lessonOf } from "../../../graders/study/plan/most-asked.ts";
+import { lessonOf } from "../../../graders/study/syllabus/most-asked.ts";
 import { daysOf, loadPlan } from "../../../graders/study/plan/plan.ts";
 import { addMilestone } from "../../../graders/records/history/milestones.ts";
-import { addDays } from "../../../graders/study/cards/calendar-date.ts";
+import { addDays } from "../../../graders/study/calendar-date.ts";
 import { appendReview } from "../../../graders/study/cards/review-log.ts";
 import { Candidate } from "./candidate.ts";
 

@@ -8,7 +8,7 @@ import { unaskedSilence } from "../../../graders/rounds/design/probes/next-probe
 import { roundReport } from "../../../graders/rounds/design/report/round-report.ts";
 import { scoreRound } from "../../../graders/rounds/design/report/score-round.ts";
 import type { Session } from "../../../graders/rounds/design/session.ts";
-import { partsMarkdown } from "../../workspace/rounds/report-markdown.ts";
+import { partsMarkdown } from "../../workspace/rounds/design/report-markdown.ts";
 import { apiLines } from "../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";

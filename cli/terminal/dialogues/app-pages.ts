@@ -1,5 +1,5 @@
 import type { LibraryEntry } from "../../../graders/katas/index.ts";
-import { SYSTEMS_CHAPTER } from "../../../graders/rounds/mock/choose-task.ts";
+import { SYSTEMS_CHAPTER } from "../../../graders/rounds/coding/choose-kata.ts";
 import { lessonNames } from "../../../graders/study/plan/lesson.ts";
 import { findWorkspace } from "../../../graders/records/workspace.ts";
 import { findSystems } from "../../../graders/designs/definition/find-systems.ts";

@@ -1,4 +1,4 @@
-import { type CalendarDate, weekdayOf } from "../../../graders/study/cards/calendar-date.ts";
+import { type CalendarDate, weekdayOf } from "../../../graders/study/calendar-date.ts";
 
 const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { PropertyResult } from "../../../graders/katas/index.ts";
-import { ActDetails } from "../act/act-details.tsx";
+import { ActDetails } from "./act-details.tsx";
 import { thrownAt } from "./code-place.ts";
 import { Counterexample } from "./counterexample.tsx";
 import { OutcomePill } from "./outcome-pill.tsx";

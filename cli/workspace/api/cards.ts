@@ -1,5 +1,5 @@
 import type { Card } from "../../../graders/study/cards/card.ts";
-import type { CalendarDate } from "../../../graders/study/cards/calendar-date.ts";
+import type { CalendarDate } from "../../../graders/study/calendar-date.ts";
 import type { Rating } from "../../../graders/study/cards/rate-attempt.ts";
 import type { CardTurn, RatingChoice } from "../../../graders/study/cards/rate-card.ts";
 import type { Operation } from "./operation.ts";

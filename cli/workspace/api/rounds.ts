@@ -1,4 +1,4 @@
-import type { OpenMock } from "../../../graders/rounds/mock/open-mock.ts";
+import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
 import type {
   Level,
   RubricRating,

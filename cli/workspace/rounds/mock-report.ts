@@ -1,7 +1,7 @@
 import { plural } from "../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../graders/rounds/mock/open-mock.ts";
-import type { FollowUp } from "../../../graders/rounds/mock/follow-up-answers.ts";
-import type { RoundResult } from "../../../graders/rounds/mock/record-mock.ts";
+import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
+import type { FollowUp } from "../../../graders/rounds/lifecycle/follow-up-answers.ts";
+import type { RoundResult } from "../../../graders/rounds/lifecycle/record-mock.ts";
 
 /** The report of a round as Markdown. @param isUnlocked whether answers to the follow-ups may be shown */
 export function mockReport(

@@ -1,5 +1,5 @@
 import { instantOf } from "../../model/instant.ts";
-import { offsetMsIn } from "./time-zone.ts";
+import { offsetMsIn } from "../roster/time-zone.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 const MINUTE_MS = 60_000;

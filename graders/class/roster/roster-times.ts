@@ -1,5 +1,5 @@
 import type { RosterLine } from "../class-state.ts";
-import { localZone } from "../gradebook/time-zone.ts";
+import { localZone } from "./time-zone.ts";
 import { type Columns, isKnownHeading } from "./columns.ts";
 import type { Row, Table } from "./read-table.ts";
 import { dateOrderOf, hasZone, readTime } from "./read-time.ts";

@@ -1,6 +1,6 @@
 import { KEY_ESTIMATES } from "../../designs/definition/key-estimates.ts";
 import type { SectionId } from "./plan-sections.ts";
-import type { Command } from "./read-command.ts";
+import type { Command } from "./interviewer/read-command.ts";
 import type { SessionEvent } from "./session-event.ts";
 import type { Session } from "./session.ts";
 

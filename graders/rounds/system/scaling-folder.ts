@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { isInside } from "../../files/canonical-path.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { nameOf } from "../../model/slug.ts";
-import type { OpenMock } from "../mock/open-mock.ts";
+import type { OpenMock } from "../lifecycle/open-mock.ts";
 import type { Attempt } from "../../records/attempts/locate-attempt.ts";
 
 /** The file that the candidate edits, relative to the workspace. Every round has a new folder. */

@@ -2,10 +2,10 @@ import type { Card } from "./card.ts";
 import { readCards } from "./read-cards.ts";
 import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Context } from "../../model/context.ts";
-import { lessonOf } from "../plan/most-asked.ts";
+import { lessonOf } from "../syllabus/most-asked.ts";
 import { readMilestones } from "../../records/history/milestones.ts";
 import { readRecords } from "../../records/history/records.ts";
-import { touchedChapters } from "../status/coverage.ts";
+import { touchedChapters } from "../syllabus/coverage.ts";
 import { findWorkspace } from "../../records/workspace.ts";
 import { type CardReview, readReviews } from "./review-log.ts";
 

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { lessonOf } from "../plan/most-asked.ts";
+import { lessonOf } from "../syllabus/most-asked.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { readCards } from "./read-cards.ts";
 

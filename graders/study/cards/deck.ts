@@ -1,6 +1,6 @@
-import { topicOf } from "./card-topic.ts";
+import { topicOf } from "../syllabus/card-topic.ts";
 import type { Card } from "./card.ts";
-import { lessonOf } from "../plan/most-asked.ts";
+import { lessonOf } from "../syllabus/most-asked.ts";
 
 /** Which cards to practice. The first field that is set counts, and with none it is all cards. */
 export interface Deck {

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { JUDGMENT } from "./card-topic.ts";
+import { JUDGMENT } from "../syllabus/card-topic.ts";
 import type { Card } from "./card.ts";
-import { isCoreCard, lessonOf } from "../plan/most-asked.ts";
-import { type CalendarDate, dateOf } from "./calendar-date.ts";
+import { isCoreCard, lessonOf } from "../syllabus/most-asked.ts";
+import { type CalendarDate, dateOf } from "../calendar-date.ts";
 import type { CardCollection } from "./card-collection.ts";
 import { type Deck, isInDeck } from "./deck.ts";
 import type { CardReview } from "./review-log.ts";

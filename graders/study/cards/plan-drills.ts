@@ -2,7 +2,7 @@ import { instantOf } from "../../model/instant.ts";
 import type { LibraryEntry } from "../../model/kata.ts";
 import type { KataStanding } from "../../records/history/kata-record.ts";
 import type { Records } from "../../records/history/records.ts";
-import { dateOf, daysBetween, type CalendarDate } from "./calendar-date.ts";
+import { dateOf, daysBetween, type CalendarDate } from "../calendar-date.ts";
 import { rateAttempt, type Rating } from "./rate-attempt.ts";
 import { openScheduler } from "./scheduler.ts";
 

@@ -1,4 +1,4 @@
-import { dateOf, daysBetween } from "./calendar-date.ts";
+import { dateOf, daysBetween } from "../calendar-date.ts";
 import { RATINGS, type Rating } from "./rate-attempt.ts";
 import { type CardReview, appendReview, appendUndo, readReviews } from "./review-log.ts";
 import { openScheduler } from "./scheduler.ts";

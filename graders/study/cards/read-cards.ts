@@ -8,7 +8,7 @@ import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Library } from "../../model/pack.ts";
-import { JUDGMENT } from "./card-topic.ts";
+import { JUDGMENT } from "../syllabus/card-topic.ts";
 import { type Card, CardEntry } from "./card.ts";
 
 /** By the text of their file. Parsing the YAML takes most of the time of reading cards again. */

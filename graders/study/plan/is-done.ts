@@ -1,10 +1,10 @@
-import { topicOf } from "../cards/card-topic.ts";
+import { topicOf } from "../syllabus/card-topic.ts";
 import type { KataStanding } from "../../records/history/kata-record.ts";
 import { type Records, mocksOf } from "../../records/history/records.ts";
 import { isEmptyRound } from "../../records/history/rounds.ts";
 import { MAX_NEW_PER_DAY } from "../cards/plan-cards.ts";
-import type { SheetStanding } from "../status/design-work.ts";
-import { CORE } from "./most-asked.ts";
+import type { SheetStanding } from "../worksheets/design-work.ts";
+import { CORE } from "../syllabus/most-asked.ts";
 import type { PlanItem } from "./plan-work.ts";
 import type { RatedCard } from "./rated-cards.ts";
 

@@ -1,4 +1,4 @@
-import { addDays, type CalendarDate } from "../cards/calendar-date.ts";
+import { addDays, type CalendarDate } from "../calendar-date.ts";
 import type { PlanItem, WorkDay } from "./plan-work.ts";
 
 export interface PlannedItem extends PlanItem {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { addDays } from "../cards/calendar-date.ts";
+import { addDays } from "../calendar-date.ts";
 import { planForInterview } from "./plan-for-interview.ts";
 
 const TODAY = "2026-12-28";

@@ -1,4 +1,4 @@
-import { type CalendarDate, daysBetween } from "../cards/calendar-date.ts";
+import { type CalendarDate, daysBetween } from "../calendar-date.ts";
 import { daysOf, FULL_DAYS, loadPlan } from "./plan.ts";
 import type { SavedPlan } from "./saved-plan.ts";
 

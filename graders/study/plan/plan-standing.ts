@@ -1,4 +1,4 @@
-import { type CalendarDate, daysBetween } from "../cards/calendar-date.ts";
+import { type CalendarDate, daysBetween } from "../calendar-date.ts";
 import { GOALS } from "./is-done.ts";
 import type { PlannedDate, PlannedItem } from "./lay-out-plan.ts";
 import type { PlanDay } from "./plan-schema.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { readIndex } from "../../katas/catalog/read-index.ts";
 import { readCards } from "../cards/read-cards.ts";
-import { CORE } from "./most-asked.ts";
+import { CORE } from "../syllabus/most-asked.ts";
 import { findSection, lessonNames, readLesson } from "./lesson.ts";
 import { Plan } from "./plan-schema.ts";
 import { findWork } from "./plan-work.ts";

@@ -1,6 +1,6 @@
 import type { LibraryEntry } from "../../model/kata.ts";
 import type { CardReview } from "../cards/review-log.ts";
-import { lessonOf } from "./most-asked.ts";
+import { lessonOf } from "../syllabus/most-asked.ts";
 
 export interface RatedCard {
   readonly id: string;

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { LEVEL_ORDER } from "../../katas/catalog/read-index.ts";
 import { readState, writeState } from "../../files/state-file.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { type CalendarDate, isCalendarDate } from "../cards/calendar-date.ts";
+import { type CalendarDate, isCalendarDate } from "../calendar-date.ts";
 import { STATE } from "../../records/workspace.ts";
 
 /** The user's choices, saved in the workspace. */

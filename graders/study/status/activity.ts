@@ -1,4 +1,4 @@
-import { addDays, type CalendarDate } from "../cards/calendar-date.ts";
+import { addDays, type CalendarDate } from "../calendar-date.ts";
 
 const SHOWN_DAYS = 28;
 

@@ -1,5 +1,5 @@
 import type { Achievements } from "../plan/is-done.ts";
-import { isCoreKata } from "../plan/most-asked.ts";
+import { isCoreKata } from "../syllabus/most-asked.ts";
 import { isByOlderSpec } from "../../records/history/kata-record.ts";
 import type { StatusWithSources } from "./read-status.ts";
 

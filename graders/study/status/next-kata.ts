@@ -1,5 +1,5 @@
 import type { LibraryEntry } from "../../model/kata.ts";
-import { isCoreKata } from "../plan/most-asked.ts";
+import { isCoreKata } from "../syllabus/most-asked.ts";
 import type { KataStanding } from "../../records/history/kata-record.ts";
 import type { Records } from "../../records/history/records.ts";
 

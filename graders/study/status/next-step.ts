@@ -1,8 +1,8 @@
-import type { OpenMock } from "../../rounds/mock/open-mock.ts";
+import type { OpenMock } from "../../rounds/lifecycle/open-mock.ts";
 import type { PlanStanding, Step } from "../plan/plan-standing.ts";
 import type { PlanItem } from "../plan/plan-work.ts";
 import type { Katas } from "../plan/read-schedule.ts";
-import type { CalendarDate } from "../cards/calendar-date.ts";
+import type { CalendarDate } from "../calendar-date.ts";
 import type { Drill } from "../cards/plan-drills.ts";
 import { chooseNext, nextCommand, type NextKata } from "./next-kata.ts";
 

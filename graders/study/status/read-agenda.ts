@@ -2,12 +2,12 @@ import { existsSync } from "node:fs";
 import { readIndex } from "../../katas/catalog/read-index.ts";
 import { warnIfDamaged } from "../../files/state-file.ts";
 import type { Context } from "../../model/context.ts";
-import { mockOffer } from "../../rounds/mock/mock-offer.ts";
-import { mockStateFile } from "../../rounds/mock/mock-state-file.ts";
+import { mockOffer } from "./mock-offer.ts";
+import { mockStateFile } from "../../rounds/lifecycle/mock-state-file.ts";
 import type { Katas, Schedule } from "../plan/read-schedule.ts";
 import { readSavedPlan } from "../plan/saved-plan.ts";
 import { readRecords, skimRecords } from "../../records/history/records.ts";
-import { dateOf } from "../cards/calendar-date.ts";
+import { dateOf } from "../calendar-date.ts";
 import { planDrills } from "../cards/plan-drills.ts";
 import { findWorkspace } from "../../records/workspace.ts";
 import type { NextKata } from "./next-kata.ts";
@@ -67,7 +67,7 @@ async function readOwnSchedule(ctx: Context, katas: Katas): Promise<Schedule | u
 
 async function readOpenRound(workspace: string): Promise<Situation["openRound"]> {
   if (!existsSync(mockStateFile(workspace))) return undefined;
-  const { readMock } = await import("../../rounds/mock/open-mock.ts");
+  const { readMock } = await import("../../rounds/lifecycle/open-mock.ts");
   // The step is `kata mock`, which explains any damage.
   return warnIfDamaged(SILENT, () => readMock(workspace)) ?? {};
 }

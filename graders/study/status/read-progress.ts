@@ -5,12 +5,17 @@ import { ratedCards } from "../plan/rated-cards.ts";
 import { readMilestones } from "../../records/history/milestones.ts";
 import { mocksOf } from "../../records/history/records.ts";
 import { type Dated, isEmptyRound, type MockEnd } from "../../records/history/rounds.ts";
-import { dateOf } from "../cards/calendar-date.ts";
+import { dateOf } from "../calendar-date.ts";
 import { readReviews } from "../cards/review-log.ts";
 import { findWorkspace } from "../../records/workspace.ts";
 import { type DayActivity, recentActivity } from "./activity.ts";
 import { type ChapterProgress, chapterProgress } from "./chapter-progress.ts";
-import { type DesignWork, interviewsIn, type SheetStanding, worksheetsIn } from "./design-work.ts";
+import {
+  type DesignWork,
+  interviewsIn,
+  type SheetStanding,
+  worksheetsIn,
+} from "../worksheets/design-work.ts";
 import type { Agenda } from "./read-agenda.ts";
 import type { Status, StatusWithSources } from "./read-status.ts";
 import { streakOf } from "./streak.ts";

@@ -1,11 +1,11 @@
 import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Context } from "../../model/context.ts";
 import type { LibraryEntry } from "../../model/kata.ts";
-import { mockOffer } from "../../rounds/mock/mock-offer.ts";
+import { mockOffer } from "./mock-offer.ts";
 import { isByOlderSpec } from "../../records/history/kata-record.ts";
 import { lessonNames } from "../plan/lesson.ts";
 import { readMilestones } from "../../records/history/milestones.ts";
-import { strongChapters, touchedChapters } from "./coverage.ts";
+import { strongChapters, touchedChapters } from "../syllabus/coverage.ts";
 import { mocksOf, readRecords, type Records } from "../../records/history/records.ts";
 import { planDrills } from "../cards/plan-drills.ts";
 import { findWorkspace } from "../../records/workspace.ts";

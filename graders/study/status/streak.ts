@@ -1,4 +1,4 @@
-import { addDays, type CalendarDate } from "../cards/calendar-date.ts";
+import { addDays, type CalendarDate } from "../calendar-date.ts";
 
 /** Consecutive days with practice. Today cannot break the streak until it is over. */
 export function streakOf(practiced: ReadonlySet<CalendarDate>, today: CalendarDate): number {

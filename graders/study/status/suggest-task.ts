@@ -11,8 +11,9 @@ import { readRecords } from "../../records/history/records.ts";
 import type { Format } from "../../records/history/rounds.ts";
 import { planDrills } from "../cards/plan-drills.ts";
 import { findWorkspace } from "../../records/workspace.ts";
-import { chooseSystem } from "../../rounds/mock/choose-system.ts";
-import { chooseKata, type Task } from "../../rounds/mock/choose-task.ts";
+import { chooseSystem } from "../../rounds/design/choose-system.ts";
+import { chooseKata, type Task } from "../../rounds/coding/choose-kata.ts";
+import { isCoreKata } from "../syllabus/most-asked.ts";
 
 const DIFFICULTY: Readonly<Record<Level, number>> = { mid: 2, senior: 3, staff: 4 };
 const PLAN_DAYS = 35;
@@ -44,6 +45,7 @@ export async function suggestTask(
     const paths = kataPaths(ctx.root, entry.chapter, entry.slug);
     return {
       ...entry,
+      isCore: isCoreKata(entry),
       hasLevels: readLevels(paths).length > 0,
       hasScalingRound: existsSync(paths.naive),
       lateness: (7 * (week - 1) + day) / PLAN_DAYS || 0,

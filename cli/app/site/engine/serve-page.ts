@@ -5,8 +5,8 @@ import {
   type AnyOperation,
   CallAnswerer,
   operationsByName,
-} from "../../../workspace/local/answer-calls.ts";
-import { localWorkspace } from "../../../workspace/local/local-workspace.ts";
+} from "../../../workspace/adapter/answer-calls.ts";
+import { localWorkspace } from "../../../workspace/adapter/local-workspace.ts";
 import { sendToPage } from "../engine-messages.ts";
 import { withDownloads } from "./download.ts";
 import { browserStorage } from "./storage.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { ownSystemsFolder } from "../../../../graders/designs/definition/find-systems.ts";
 import { COMPUTED, type SystemDescription } from "../../../workspace/api/site-contents.ts";
-import { describeSystem as openAndDescribe } from "../../../workspace/local/describe-system.ts";
+import { describeSystem as openAndDescribe } from "../../../workspace/adapter/designs/describe-system.ts";
 import { readComputed } from "../engine/read-computed.ts";
 
 /** The export has described our systems, so listing them downloads none. */

@@ -2,7 +2,7 @@ import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
 import type { System } from "../../../../graders/designs/definition/system.ts";
 import { assistedTime } from "../../../../graders/rounds/design/assisted/assisted-time.ts";
 import { candidateText } from "../../../../graders/rounds/design/assisted/quotations.ts";
-import { conductSession } from "../../../../graders/rounds/design/conduct-session.ts";
+import { conductSession } from "../../../../graders/rounds/design/interviewer/conduct-session.ts";
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
 import { Session } from "../../../../graders/rounds/design/session.ts";
 import { type SheetView, viewSheet } from "../../../../graders/rounds/design/sheet-view.ts";

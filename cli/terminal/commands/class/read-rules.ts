@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import type { Rules } from "../../../../graders/class/class-state.ts";
 import { isEncoding } from "../../../../graders/class/decode-text.ts";
-import { isWrittenIn, localZone } from "../../../../graders/class/gradebook/time-zone.ts";
+import { isWrittenIn, localZone } from "../../../../graders/class/roster/time-zone.ts";
 import { readRoster } from "../../../../graders/class/roster/read-roster.ts";
 import { hasZone, toIso } from "../../../../graders/class/roster/read-time.ts";
 import { KataError } from "../../../../graders/katas/index.ts";

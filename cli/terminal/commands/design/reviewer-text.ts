@@ -9,8 +9,8 @@ import { interviewFolder, readSheet } from "../../../../graders/rounds/design/in
 import { roundReport } from "../../../../graders/rounds/design/report/round-report.ts";
 import { fillTemplate } from "../../../../graders/designs/render/fill-template.ts";
 import type { CliContext } from "../../../context.ts";
-import { openSession } from "../../../workspace/rounds/open-session.ts";
-import { partsMarkdown } from "../../../workspace/rounds/report-markdown.ts";
+import { openSession } from "../../../workspace/rounds/design/open-session.ts";
+import { partsMarkdown } from "../../../workspace/rounds/design/report-markdown.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 

@@ -7,7 +7,7 @@ import { resolvePacks } from "../../../../graders/records/packs/resolve-packs.ts
 import type { CliContext } from "../../../context.ts";
 import { createServer } from "../../../mcp/create-server.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
-import { localWorkspace } from "../../../workspace/local/local-workspace.ts";
+import { localWorkspace } from "../../../workspace/adapter/local-workspace.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { clientSetup } from "./client-setup.ts";
 import type { MCP } from "./usage.ts";

@@ -4,7 +4,7 @@ import type { CliContext } from "../../../context.ts";
 import { openBrowser } from "../../dialogues/open-browser.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
-import { localWorkspace } from "../../../workspace/local/local-workspace.ts";
+import { localWorkspace } from "../../../workspace/adapter/local-workspace.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { serveApp } from "../../../app/server/app-server.ts";
 import { findPage } from "./find-page.ts";

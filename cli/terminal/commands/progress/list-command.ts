@@ -1,5 +1,5 @@
 import { EXIT, type ExitCode, LEVEL_ORDER } from "../../../../graders/katas/index.ts";
-import { isCoreKata } from "../../../../graders/study/plan/most-asked.ts";
+import { isCoreKata } from "../../../../graders/study/syllabus/most-asked.ts";
 import { isByOlderSpec } from "../../../../graders/records/history/kata-record.ts";
 import { readKataList } from "../../../../graders/study/status/kata-list.ts";
 import { chooseNext } from "../../../../graders/study/status/next-kata.ts";

@@ -9,7 +9,7 @@ import { budgetedRules } from "../../../../graders/records/attempts/levels/budge
 import { gradeInLevels } from "../../../../graders/records/attempts/levels/grade-in-levels.ts";
 import { openLevel } from "../../../../graders/records/attempts/levels/open-level.ts";
 import { appendReport } from "../../../../graders/records/history/history-file.ts";
-import { refuseInRepair } from "../../../../graders/study/repair/repair-folder.ts";
+import { refuseInRepair } from "../../../../graders/rounds/repair/repair-folder.ts";
 import { refuseInRound } from "../../../../graders/rounds/system/scaling-folder.ts";
 import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
 import type { CliContext } from "../../../context.ts";

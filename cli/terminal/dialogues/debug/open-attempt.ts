@@ -7,7 +7,7 @@ import {
   type LocalRun,
 } from "../../../../graders/katas/index.ts";
 import { skimRecords } from "../../../../graders/records/history/records.ts";
-import { refuseInRepair } from "../../../../graders/study/repair/repair-folder.ts";
+import { refuseInRepair } from "../../../../graders/rounds/repair/repair-folder.ts";
 import {
   locateAttempt,
   type Attempt,

@@ -9,23 +9,27 @@ import {
   type ExitCode,
 } from "../../../../graders/katas/index.ts";
 import { assistedTime } from "../../../../graders/rounds/design/assisted/assisted-time.ts";
-import { conductSession } from "../../../../graders/rounds/design/conduct-session.ts";
+import { conductSession } from "../../../../graders/rounds/design/interviewer/conduct-session.ts";
 import { readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
 import { type SheetView, viewSheet } from "../../../../graders/rounds/design/sheet-view.ts";
 import { clockText, idleReply, timeText } from "../../../../graders/rounds/design/speech.ts";
-import type { Command } from "../../../../graders/rounds/design/read-command.ts";
+import type { Command } from "../../../../graders/rounds/design/interviewer/read-command.ts";
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
 import type { CliContext } from "../../../context.ts";
 import type { LineSource } from "../../io/line-source.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
-import { gradeCommand } from "../../../workspace/rounds/interview-report.ts";
+import { gradeCommand } from "../../../workspace/rounds/design/interview-report.ts";
 import {
   openSession,
   type InterviewOptions,
   type OpenSession,
-} from "../../../workspace/rounds/open-session.ts";
-import { createRoundFiles, keepEvent, writeReport } from "../../../workspace/rounds/round-files.ts";
+} from "../../../workspace/rounds/design/open-session.ts";
+import {
+  createRoundFiles,
+  keepEvent,
+  writeReport,
+} from "../../../workspace/rounds/design/round-files.ts";
 import {
   type Page,
   commandsText,
@@ -34,7 +38,7 @@ import {
   openingText,
   scheduleText,
 } from "./session-text.ts";
-import { setFlags } from "../../../workspace/rounds/set-flags.ts";
+import { setFlags } from "../../../workspace/rounds/design/set-flags.ts";
 
 /**
  * Runs a mock interview on a terminal, or prints its schedule.

@@ -3,7 +3,7 @@ import { findWorkspace } from "../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../context.ts";
 import { readLines } from "../../io/line-source.ts";
 import { holdInterview } from "./hold-interview.ts";
-import type { InterviewOptions } from "../../../workspace/rounds/open-session.ts";
+import type { InterviewOptions } from "../../../workspace/rounds/design/open-session.ts";
 
 /** Holds a timed mock interview; without a terminal, prints its schedule. */
 export async function runInterview(ctx: CliContext, args: InterviewOptions): Promise<ExitCode> {

@@ -1,5 +1,5 @@
 import { withoutControls } from "../../../../graders/katas/index.ts";
-import { TAGS } from "../../../../graders/rounds/design/read-command.ts";
+import { TAGS } from "../../../../graders/rounds/design/interviewer/read-command.ts";
 import type { SessionEvent, SessionRole } from "../../../../graders/rounds/design/session-event.ts";
 import type { Session } from "../../../../graders/rounds/design/session.ts";
 import { clockText, speechFor, titleOf } from "../../../../graders/rounds/design/speech.ts";

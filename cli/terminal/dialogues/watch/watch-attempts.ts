@@ -8,7 +8,7 @@ import {
 import { gradeInLevels } from "../../../../graders/records/attempts/levels/grade-in-levels.ts";
 import { appendReport } from "../../../../graders/records/history/history-file.ts";
 import { readRecords } from "../../../../graders/records/history/records.ts";
-import { refuseInRepair } from "../../../../graders/study/repair/repair-folder.ts";
+import { refuseInRepair } from "../../../../graders/rounds/repair/repair-folder.ts";
 import { refuseInRound } from "../../../../graders/rounds/system/scaling-folder.ts";
 import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
 import type { CliContext } from "../../../context.ts";

@@ -1,5 +1,5 @@
 import { gradeNow } from "../grade-round.ts";
-import { followUp } from "../next-follow-up.ts";
+import { followUp } from "../interviewer/next-follow-up.ts";
 import { judgePrediction, moveOn, settle } from "../probes/follow-probe.ts";
 import { nextEstimate, nextWeakPoint, snapshot } from "../probes/next-probe.ts";
 import { type WeakPoint, weakPoints } from "../probes/weak-points.ts";

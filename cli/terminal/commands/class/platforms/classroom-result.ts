@@ -5,7 +5,7 @@ import {
 } from "../../../../../graders/class/gradebook/gradebook.ts";
 import { withoutControls } from "../../../../../graders/katas/index.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";
-import { notesFor } from "../report/feedback.tsx";
+import { notesFor } from "../feedback.tsx";
 import { totalPoints } from "./total-points.ts";
 
 /** The result is passed as base64 in one environment variable, which Linux limits to 128 KB. */

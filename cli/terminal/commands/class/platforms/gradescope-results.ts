@@ -4,7 +4,7 @@ import { measurementText } from "../../../../ui/grade/budget-text.ts";
 import { failureBlock, replayLines } from "../../../../ui/grade/failure-text.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
-import { notesFor } from "../report/feedback.tsx";
+import { notesFor } from "../feedback.tsx";
 import { detailOf } from "../../../../ui/grade/standing.ts";
 import { totalPoints } from "./total-points.ts";
 

@@ -5,7 +5,7 @@ import { join, relative } from "node:path";
 import { buffer } from "node:stream/consumers";
 import yazl from "yazl";
 import type { Rules } from "../../../../../graders/class/class-state.ts";
-import { localZone } from "../../../../../graders/class/gradebook/time-zone.ts";
+import { localZone } from "../../../../../graders/class/roster/time-zone.ts";
 import {
   render,
   pathFrom,

@@ -28,7 +28,7 @@ import { platformFiles } from "../platforms/platform-files.ts";
 import { classHtml, polishNote } from "./class-html.ts";
 import { gradesCsv, itemsCsv, similarCsv } from "./class-tables.ts";
 import { classWarnings } from "./class-warnings.ts";
-import { feedbackHtml, notesFor } from "./feedback.tsx";
+import { feedbackHtml, notesFor } from "../feedback.tsx";
 import { warningText, warnThat } from "./warning.ts";
 
 /** The per-student folders, each with the pattern of the files that kata writes there. */

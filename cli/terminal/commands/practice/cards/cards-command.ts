@@ -6,17 +6,17 @@ import {
   findKata,
 } from "../../../../../graders/katas/index.ts";
 import { readCards } from "../../../../../graders/study/cards/read-cards.ts";
-import { topicOf } from "../../../../../graders/study/cards/card-topic.ts";
+import { topicOf } from "../../../../../graders/study/syllabus/card-topic.ts";
 import { lessonsInPlanOrder } from "../../../../../graders/study/plan/lesson-order.ts";
-import { lessonOf } from "../../../../../graders/study/plan/most-asked.ts";
+import { lessonOf } from "../../../../../graders/study/syllabus/most-asked.ts";
 import { readRecords } from "../../../../../graders/records/history/records.ts";
 import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
-import { defaultAheadDate } from "../../../../../graders/study/cards/ahead-date.ts";
+import { defaultAheadDate } from "../../../../../graders/study/plan/ahead-date.ts";
 import {
   type CalendarDate,
   dateOf,
   isCalendarDate,
-} from "../../../../../graders/study/cards/calendar-date.ts";
+} from "../../../../../graders/study/calendar-date.ts";
 import {
   type CardCollection,
   readCardCollection,

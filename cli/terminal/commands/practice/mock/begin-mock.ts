@@ -1,20 +1,20 @@
 import { KataError, findKata, readLevels, readRound } from "../../../../../graders/katas/index.ts";
-import { startMock } from "../../../../../graders/rounds/mock/start-mock.ts";
-import type { OpenMock } from "../../../../../graders/rounds/mock/open-mock.ts";
-import { designLevel } from "../../../../../graders/rounds/mock/choose-system.ts";
+import { startMock } from "../../../../../graders/rounds/lifecycle/start-mock.ts";
+import type { OpenMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
+import { designLevel } from "../../../../../graders/rounds/design/choose-system.ts";
 import { readRecords } from "../../../../../graders/records/history/records.ts";
 import { LEVELS } from "../../../../../graders/rounds/design/session-event.ts";
 import {
   SYSTEMS_CHAPTER,
   WHOLE_SYSTEM_MINUTES,
-} from "../../../../../graders/rounds/mock/choose-task.ts";
+} from "../../../../../graders/rounds/coding/choose-kata.ts";
 import { suggestTask } from "../../../../../graders/study/status/suggest-task.ts";
 import { FORMATS, type Format } from "../../../../../graders/records/history/rounds.ts";
 import { beginScaling } from "../../../../../graders/rounds/system/play-scaling.ts";
 import { startAttempt } from "../../../../../graders/records/attempts/start-attempt.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";
-import { openSession } from "../../../../workspace/rounds/open-session.ts";
+import { openSession } from "../../../../workspace/rounds/design/open-session.ts";
 import { requireProof } from "../../../../workspace/katas/require-proof.ts";
 import { requireOneOf } from "../../../../../graders/model/require-one-of.ts";
 import { withProgress } from "../../../dialogues/with-progress.ts";

@@ -5,8 +5,8 @@ import {
   KataError,
   isMissingOrEmpty,
 } from "../../../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../../../graders/rounds/mock/open-mock.ts";
-import { recordMock } from "../../../../../graders/rounds/mock/record-mock.ts";
+import type { OpenMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
+import { recordMock } from "../../../../../graders/rounds/lifecycle/record-mock.ts";
 import { readRecords } from "../../../../../graders/records/history/records.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";

@@ -5,7 +5,7 @@ import {
   readAnswers,
   withAnswers,
   writeAnswers,
-} from "../../../../../graders/rounds/mock/follow-up-answers.ts";
+} from "../../../../../graders/rounds/lifecycle/follow-up-answers.ts";
 import type { CliContext } from "../../../../context.ts";
 import type { LineSource } from "../../../io/line-source.ts";
 import { ask } from "../cards/ask-cards.ts";

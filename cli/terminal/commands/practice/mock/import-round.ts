@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { KataError, pathFrom, saveFile, writeState } from "../../../../../graders/katas/index.ts";
-import { mockStateFile } from "../../../../../graders/rounds/mock/mock-state-file.ts";
-import { type OpenMock, readMock } from "../../../../../graders/rounds/mock/open-mock.ts";
+import { mockStateFile } from "../../../../../graders/rounds/lifecycle/mock-state-file.ts";
+import { type OpenMock, readMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import {
   interviewFolder,

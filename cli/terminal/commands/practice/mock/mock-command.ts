@@ -12,10 +12,10 @@ import {
   nameOf,
   type ExitCode,
 } from "../../../../../graders/katas/index.ts";
-import { mockStateFile } from "../../../../../graders/rounds/mock/mock-state-file.ts";
-import { type OpenMock, readMock } from "../../../../../graders/rounds/mock/open-mock.ts";
-import { readRepair } from "../../../../../graders/study/repair/read-repair.ts";
-import { repairFile } from "../../../../../graders/study/repair/repair-folder.ts";
+import { mockStateFile } from "../../../../../graders/rounds/lifecycle/mock-state-file.ts";
+import { type OpenMock, readMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
+import { readRepair } from "../../../../../graders/rounds/repair/read-repair.ts";
+import { repairFile } from "../../../../../graders/rounds/repair/repair-folder.ts";
 import { ATTEMPTS, findWorkspace } from "../../../../../graders/records/workspace.ts";
 import {
   interviewFolder,
@@ -23,8 +23,8 @@ import {
   resumedFolder,
 } from "../../../../../graders/rounds/design/interview-folder.ts";
 import type { CliContext } from "../../../../context.ts";
-import { openSession } from "../../../../workspace/rounds/open-session.ts";
-import { writeReport } from "../../../../workspace/rounds/round-files.ts";
+import { openSession } from "../../../../workspace/rounds/design/open-session.ts";
+import { writeReport } from "../../../../workspace/rounds/design/round-files.ts";
 import { runInterview } from "../../../dialogues/interview/run-interview.ts";
 import { clockText } from "../../../dialogues/watch/watch-screen.ts";
 import { readKey } from "../../../io/read-key.ts";

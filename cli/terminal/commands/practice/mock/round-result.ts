@@ -1,6 +1,6 @@
 import { KataError, loadKata } from "../../../../../graders/katas/index.ts";
 import { gradeInLevels } from "../../../../../graders/records/attempts/levels/grade-in-levels.ts";
-import type { OpenMock } from "../../../../../graders/rounds/mock/open-mock.ts";
+import type { OpenMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
 import { levelMinutes, minutesBetween } from "../../../../../graders/records/history/attempts.ts";
 import {
   bestOf,
@@ -10,13 +10,13 @@ import {
 } from "../../../../../graders/records/history/grade.ts";
 import { appendReport } from "../../../../../graders/records/history/history-file.ts";
 import { readRecords } from "../../../../../graders/records/history/records.ts";
-import type { RoundResult } from "../../../../../graders/rounds/mock/record-mock.ts";
-import { readRepair } from "../../../../../graders/study/repair/read-repair.ts";
+import type { RoundResult } from "../../../../../graders/rounds/lifecycle/record-mock.ts";
+import { readRepair } from "../../../../../graders/rounds/repair/read-repair.ts";
 import { locateAttempt } from "../../../../../graders/records/attempts/locate-attempt.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";
-import { designResult } from "../../../../workspace/rounds/design-result.ts";
-import { scalingResult } from "../../../../workspace/rounds/scaling-result.ts";
+import { designResult } from "../../../../workspace/rounds/design/design-result.ts";
+import { scalingResult } from "../../../../workspace/rounds/system/scaling-result.ts";
 import { GradeProgressLine } from "../../../io/grade-progress.ts";
 import { levelMinutesText } from "../../../../ui/grade/level-minutes.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";

@@ -5,7 +5,7 @@ import {
   pathFrom,
   withoutControls,
 } from "../../../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../../../graders/rounds/mock/open-mock.ts";
+import type { OpenMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
 import { runScaling } from "../../../../../graders/rounds/system/play-scaling.ts";
 import { servicePath } from "../../../../../graders/rounds/system/scaling-folder.ts";
 import { readRuns, type ScalingRuns } from "../../../../../graders/rounds/system/scaling-runs.ts";

@@ -18,7 +18,7 @@ import {
   type Repair,
   repairFile,
   repairStateFile,
-} from "../../../../../graders/study/repair/repair-folder.ts";
+} from "../../../../../graders/rounds/repair/repair-folder.ts";
 import { writeAttempt } from "../../../../../graders/records/attempts/attempt.ts";
 import { EXAMPLE_TESTS, findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";

@@ -9,12 +9,12 @@ import {
 import { minutesBetween } from "../../../../../graders/records/history/attempts.ts";
 import { closeRound } from "../../../../../graders/records/history/close-round.ts";
 import type { RepairEnd } from "../../../../../graders/records/history/rounds.ts";
-import { readRepair } from "../../../../../graders/study/repair/read-repair.ts";
+import { readRepair } from "../../../../../graders/rounds/repair/read-repair.ts";
 import {
   type Repair,
   repairFile,
   repairStateFile,
-} from "../../../../../graders/study/repair/repair-folder.ts";
+} from "../../../../../graders/rounds/repair/repair-folder.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";
 import { withProgress } from "../../../dialogues/with-progress.ts";

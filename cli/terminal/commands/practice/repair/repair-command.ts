@@ -8,8 +8,8 @@ import {
   findKata,
   requireSolutions,
 } from "../../../../../graders/katas/index.ts";
-import { readRepair } from "../../../../../graders/study/repair/read-repair.ts";
-import { type Repair, repairFile } from "../../../../../graders/study/repair/repair-folder.ts";
+import { readRepair } from "../../../../../graders/rounds/repair/read-repair.ts";
+import { type Repair, repairFile } from "../../../../../graders/rounds/repair/repair-folder.ts";
 import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";

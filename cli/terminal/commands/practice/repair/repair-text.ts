@@ -8,7 +8,7 @@ import {
   plural,
 } from "../../../../../graders/katas/index.ts";
 import type { RepairEnd } from "../../../../../graders/records/history/rounds.ts";
-import type { Repair } from "../../../../../graders/study/repair/repair-folder.ts";
+import type { Repair } from "../../../../../graders/rounds/repair/repair-folder.ts";
 import type { CliContext } from "../../../../context.ts";
 import { failureBlock } from "../../../../ui/grade/failure-text.ts";
 import { MARKS } from "../../../../ui/text/marks.ts";

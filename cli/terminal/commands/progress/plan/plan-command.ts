@@ -10,7 +10,7 @@ import {
   readIndex,
   readInput,
 } from "../../../../../graders/katas/index.ts";
-import { mockOffer } from "../../../../../graders/rounds/mock/mock-offer.ts";
+import { mockOffer } from "../../../../../graders/study/status/mock-offer.ts";
 import type { PlannedDate } from "../../../../../graders/study/plan/lay-out-plan.ts";
 import { readOwnDays } from "../../../../../graders/study/plan/own-days.ts";
 import { planForInterview } from "../../../../../graders/study/plan/plan-for-interview.ts";
@@ -27,7 +27,7 @@ import {
   type CalendarDate,
   dateOf,
   isCalendarDate,
-} from "../../../../../graders/study/cards/calendar-date.ts";
+} from "../../../../../graders/study/calendar-date.ts";
 import { readAgenda } from "../../../../../graders/study/status/read-agenda.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";

@@ -8,7 +8,7 @@ import {
   type CalendarDate,
   daysBetween,
   weekdayOf,
-} from "../../../../../graders/study/cards/calendar-date.ts";
+} from "../../../../../graders/study/calendar-date.ts";
 import type { NextStep } from "../../../../../graders/study/status/next-step.ts";
 import type { CliContext } from "../../../../context.ts";
 import { interviewPhrase } from "../../../../ui/progress/plan-phrases.ts";

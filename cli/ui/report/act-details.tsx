@@ -1,0 +1,92 @@
+import type { ReactNode } from "react";
+import { shareOfLimit } from "../../../graders/model/measure.ts";
+import type { ActReport, Failure } from "../../../graders/katas/index.ts";
+import { LineChart } from "../chart/line-chart.tsx";
+import { withCodePoints } from "../grade/look-alikes.ts";
+import { Fact } from "./fact.tsx";
+import { actCharts, eventsOf } from "../act/act-charts.ts";
+import {
+  backlogText,
+  causesOf,
+  culpritsOf,
+  holdsAtText,
+  measureText,
+  percentText,
+  slowRequestText,
+  spanText,
+  unlistedText,
+} from "../act/act-facts.ts";
+import { SystemDiagram } from "../act/system-diagram.tsx";
+
+interface Props {
+  readonly id: string;
+  readonly act: ActReport;
+  readonly failure: Failure | undefined;
+}
+
+/** A system under load: where the load went, the limits, one slow request, and charts over time. */
+export function ActDetails({ id, act, failure: found }: Props): ReactNode {
+  const failure = found && withCodePoints(found);
+  const { story, measures, wrongAnswers, slowRequest } = act;
+  const { of, flows } = culpritsOf(act);
+  const causes = causesOf(act);
+  return (
+    <>
+      <p>{story}</p>
+      <div className="system-diagram scrolls" tabIndex={0}>
+        <SystemDiagram id={id} act={act} />
+      </div>
+      <dl>
+        {measures.map((measure, at) => {
+          const isOver = shareOfLimit(measure) > 1;
+          return (
+            <Fact key={at} name={measure.label} tone={isOver ? "bad" : "good"}>
+              {isOver ? "✗" : "✓"} {measureText(measure)}
+            </Fact>
+          );
+        })}
+        {wrongAnswers > 0 && (
+          <Fact name="wrong answers" tone="bad">
+            ✗ {wrongAnswers.toLocaleString("en")}, such as <code>{failure?.what}</code>: expected{" "}
+            {failure?.expected}, got {failure?.actual}
+          </Fact>
+        )}
+        <Fact name="queue">{backlogText(act)}</Fact>
+        {causes.length + flows.length > 0 && (
+          <Fact name="caused by">
+            {causes.map((text, at) => (
+              <div key={at}>{text}</div>
+            ))}
+            {flows.map(({ share, text }, at) => (
+              <div key={at}>
+                {percentText(share)} of {of}: <code>{text}</code>
+              </div>
+            ))}
+          </Fact>
+        )}
+        {slowRequest && (
+          <Fact name="a slow request">
+            <pre>
+              {slowRequestText(slowRequest)}
+              {slowRequest.spans.map((span) => `\n+${span.atMs} ms ${spanText(span)}`)}
+            </pre>
+            {unlistedText(slowRequest)}
+          </Fact>
+        )}
+        <Fact name="would pass at">{holdsAtText(act)}</Fact>
+      </dl>
+      <div className="charts">
+        {actCharts(id, act).map((chart) => (
+          <LineChart key={chart.title} {...chart} />
+        ))}
+      </div>
+      <ol className="soft">
+        {eventsOf(act).map(({ atMs, text }, at) => (
+          <li key={at}>
+            {text}, at {atMs / 1_000} s
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,14 @@
+import { KataError } from "../../../../graders/katas/index.ts";
+import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
+import type { SystemDescription } from "../../api/site-contents.ts";
+
+/** What the list of designs says about a system, or why its definition cannot be read. */
+export async function describeSystem(workspace: string, slug: string): Promise<SystemDescription> {
+  try {
+    const { title, level, prompt } = await openSystem(workspace, slug);
+    return { title, level, prompt };
+  } catch (error) {
+    if (!(error instanceof KataError)) throw error;
+    return { title: slug, level: "unreadable", prompt: error.message };
+  }
+}

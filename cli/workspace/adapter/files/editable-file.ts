@@ -1,0 +1,35 @@
+import { join } from "node:path";
+import { canonicalPath, isInside, KataError, MAX_BYTES } from "../../../../graders/katas/index.ts";
+
+/** No dot at the start, and nothing that Windows reads as a drive, a stream or a separator. */
+const NAME = String.raw`[\p{L}\p{N}_][\p{L}\p{M}\p{N}_. -]{0,100}`;
+
+const EDITABLE = [
+  {
+    pattern: new RegExp(`^(attempts|mocks/${NAME})(/${NAME}){2,6}\\.ts$`, "u"),
+    maxBytes: MAX_BYTES.attempt,
+  },
+  { pattern: new RegExp(`^worksheets/${NAME}\\.md$`, "u"), maxBytes: MAX_BYTES.worksheet },
+  { pattern: new RegExp(`^mocks/${NAME}/worksheet\\.md$`, "u"), maxBytes: MAX_BYTES.worksheet },
+];
+
+export interface EditableFile {
+  readonly file: string;
+  readonly maxBytes: number;
+}
+
+/** The file behind a path that the app has named. @throws KataError `not-editable` */
+export function editableFile(workspace: string, path: string): EditableFile {
+  const kind = EDITABLE.find(({ pattern }) => pattern.test(path));
+  if (kind === undefined)
+    throw new KataError("not-editable", { path, why: "it is neither an attempt nor a worksheet" });
+  return { file: confined(workspace, path), maxBytes: kind.maxBytes };
+}
+
+/** The real path, if no link leads out of the path's top folder or the workspace. @throws KataError `not-editable` */
+export function confined(workspace: string, path: string): string {
+  const [top = ""] = path.split("/");
+  const file = canonicalPath(join(workspace, path));
+  if (isInside(workspace, file) && isInside(join(workspace, top), file)) return file;
+  throw new KataError("not-editable", { path, why: `a link leads out of ${top}/` });
+}

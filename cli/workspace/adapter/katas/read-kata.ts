@@ -1,0 +1,94 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import {
+  catalogEntry,
+  type Context,
+  fullStatement,
+  isOversized,
+  type KataOnDisk,
+  loadKata,
+  nameOf,
+  parseStatement,
+  readIndex,
+  readLevels,
+  readRound,
+  stubAtLevel,
+  taskOf,
+  withLf,
+} from "../../../../graders/katas/index.ts";
+import { budgetedRules } from "../../../../graders/records/attempts/levels/budgeted-rules.ts";
+import { statementUpTo } from "../../../../graders/records/attempts/levels/level-statement.ts";
+import { shownLevel } from "../../../../graders/records/attempts/levels/shown-levels.ts";
+import { lessonBefore } from "../../../../graders/study/plan/kata-lesson.ts";
+import { isGradedSource } from "../../../../graders/records/history/graded-file.ts";
+import type { KataRecord } from "../../../../graders/records/history/kata-record.ts";
+import { readLastReport } from "../../../../graders/records/history/last-report.ts";
+import { readRecords } from "../../../../graders/records/history/records.ts";
+import { openHints } from "../../../../graders/records/history/take-hints.ts";
+import { isSolutionOpen } from "../../../../graders/records/history/unlock-solution.ts";
+import { planDrills } from "../../../../graders/study/cards/plan-drills.ts";
+import type { LastGrade, OpenKata } from "../../api/katas.ts";
+import { prepareMarkdown } from "../reading/prepare-markdown.ts";
+import { attemptFiles } from "./attempt-files.ts";
+import { chapterOf, listedKata } from "./list-katas.ts";
+import { openExamples } from "./open-examples.ts";
+
+export async function readKata(ctx: Context, kata: KataOnDisk): Promise<OpenKata> {
+  const { slug, paths, pack } = kata;
+  const entry =
+    (await readIndex(ctx)).find((it) => it.slug === slug) ?? catalogEntry(loadKata(ctx, slug));
+  const files = await attemptFiles(ctx, slug);
+  const records = readRecords(ctx);
+  const record = records.of(slug);
+  const drills = await planDrills(records, [entry], ctx.now());
+  const [level, levels] = [shownLevel(ctx, kata), readLevels(paths)];
+  const markdown = readFileSync(paths.statement, "utf8");
+  const task =
+    level === undefined
+      ? taskOf(fullStatement(markdown, slug))
+      : statementUpTo(kata, levels, level);
+  const stub = readFileSync(paths.stub, "utf8");
+  const { hints } = parseStatement(markdown);
+  return {
+    ...listedKata({ ...entry, record }),
+    chapter: chapterOf(
+      ctx,
+      kata.pack === undefined ? { ...entry, chapter: lessonBefore(ctx.root, entry) } : entry,
+    ),
+    statement: prepareMarkdown(task.replace(/^# .*/, ""), paths.statement, pack?.namespace),
+    stub: level === undefined ? stub : stubAtLevel(stub, levels, level),
+    examples: openExamples(kata, level, `./${nameOf(slug)}.ts`),
+    openLevel:
+      level === undefined
+        ? undefined
+        : {
+            number: level,
+            of: levels.length,
+            title: levels[level - 1]?.title ?? "",
+            budgetedRules: budgetedRules(paths, level),
+          },
+    hasScalingRound: readRound(paths) !== undefined,
+    hints: { open: openHints(hints, record), total: hints.length },
+    review: pack?.isForStudents === true ? "none" : isSolutionOpen(record) ? "open" : "locked",
+    isDrillDue: drills.some(({ inDays, isOpen }) => inDays <= 0 && !isOpen),
+    attempts: record.attempts.length,
+    files,
+    lastGrade: lastGrade(ctx.cwd, record, files[0]),
+  };
+}
+
+/** The stored report, unless it is about an earlier attempt or another file. */
+function lastGrade(
+  workspace: string,
+  { kata, attempts }: KataRecord,
+  path: string | undefined,
+): LastGrade | undefined {
+  const report = readLastReport(workspace, kata);
+  const grade = attempts.at(-1)?.grades.find(({ id, file }) => id === report?.id && file === path);
+  if (report === undefined || grade === undefined) return undefined;
+  const file = join(workspace, grade.file);
+  const bytes = isOversized(file) ? Buffer.of() : readFileSync(file);
+  // The decoder drops a byte order mark, which the editor does not show either.
+  const code = withLf(new TextDecoder().decode(bytes));
+  return { report, code: isGradedSource(bytes, grade.attemptHash) ? code : undefined };
+}

@@ -1,0 +1,41 @@
+import { findWorkspace } from "../../../graders/records/workspace.ts";
+import type { CliContext } from "../../context.ts";
+import type { Workspace } from "../api/workspace.ts";
+import { ChangeWatch } from "./files/change-watch.ts";
+import { localCards } from "./cards.ts";
+import { localDesigns } from "./designs.ts";
+import { localFiles } from "./files.ts";
+import { localKatas } from "./katas.ts";
+import { localLessons } from "./lessons.ts";
+import { localManual } from "./manual.ts";
+import { localPlan } from "./plan.ts";
+import { localProgress } from "./progress.ts";
+import { localRounds } from "./rounds.ts";
+import { localScaling } from "./scaling.ts";
+
+/** The workspace on disk that the terminal's commands use too. */
+export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace {
+  const ctx = {
+    ...cli,
+    cwd: findWorkspace(cli.cwd),
+    isTty: false,
+    stderrIsTty: false,
+    color: false,
+    closed,
+  };
+  const changes = new ChangeWatch(ctx.cwd, closed);
+  return {
+    name: ctx.cwd,
+    subscribe: (listener) => changes.subscribe(listener),
+    cards: localCards(ctx),
+    designs: localDesigns(ctx),
+    files: localFiles(ctx, changes),
+    katas: localKatas(ctx),
+    lessons: localLessons(ctx),
+    manual: localManual(),
+    plan: localPlan(ctx),
+    progress: localProgress(ctx),
+    rounds: localRounds(ctx, changes),
+    scaling: localScaling(ctx),
+  };
+}

@@ -1,0 +1,51 @@
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT, readIndex } from "../../../../graders/katas/index.ts";
+import { ownReadings } from "../../../../graders/study/plan/lesson-order.ts";
+import { Candidate } from "../../../dev/e2e/candidate.ts";
+import { ADDRESS } from "../../api/addresses.ts";
+import { listLessons, readPassages, readWholeLesson } from "./read-lessons.ts";
+
+const ctx = { root: PACKAGE_ROOT, cwd: new Candidate().dir };
+
+test("lessons come in the order of the user's plan, and a damaged plan hides none", () => {
+  const user = new Candidate();
+  const list = () => listLessons({ ...ctx, cwd: user.dir });
+  user.write(".kata/plan.json", JSON.stringify({ start: user.today, days: 14, edition: 2 }));
+  expect(list()[0]?.name).toBe("interview");
+  user.write(".kata/plan.json", "{");
+  expect(list()).toEqual(listLessons(ctx));
+});
+
+test("every link between lessons and katas has a page, and every picture is drawn", async () => {
+  const pages = new Set([
+    ...readPassages(ctx).map(({ address }) => address),
+    ...(await readIndex({ root: PACKAGE_ROOT })).map(({ slug }) => ADDRESS.kata(slug)),
+  ]);
+  const markable: unknown[] = [];
+  for (const { name } of listLessons(ctx)) {
+    const { introduction = { text: "" }, sections = [] } = (await readWholeLesson(ctx, name)) ?? {};
+    markable.push(name, ...sections.map(({ planName }) => planName));
+    for (const { text, links = [], pictures = [] } of [
+      introduction,
+      ...sections.map(({ document }) => document),
+    ]) {
+      for (const href of text.match(/(?<=\]\()[^):]*(?<!\.svg)(?=\))/g) ?? [])
+        expect(
+          links.map((link) => link.href),
+          name,
+        ).toContain(href);
+      expect(text, name).not.toMatch(/(?<!In a terminal, )`kata |^kata /m);
+      const working = links.filter(({ address }) => pages.has(address)).map(({ href }) => href);
+      expect(working, name).toEqual(text.match(/(?<=\]\()[^):]*README\.md[^)]*/g) ?? []);
+      expect(
+        pictures.filter(({ width }) => width > 0),
+        name,
+      ).toHaveLength(text.match(/```mermaid|!\[/g)?.length ?? 0);
+    }
+  }
+  expect(markable).toEqual(expect.arrayContaining(["caching/stale", ...ownReadings(ctx.cwd)]));
+});
+
+test("a path is not a lesson", async () => {
+  expect(await readWholeLesson(ctx, "caching/lru-cache")).toBeNull();
+});

@@ -1,0 +1,43 @@
+import { z } from "zod";
+import { LEVELS } from "../../../graders/rounds/design/session-event.ts";
+import { Ratings } from "../../../graders/rounds/design/session-log.ts";
+import type { RoundsApi } from "../api/rounds.ts";
+import type { ChangeWatch } from "./files/change-watch.ts";
+import { checked } from "./checked.ts";
+import type { LocalContext } from "./local-context.ts";
+import type * as StoredRounds from "./rounds/stored-rounds.ts";
+
+const ById = z.object({ id: z.string().regex(/^[\w-]{1,150}$/) });
+const Setup = z.object({ system: z.string().max(100), level: z.enum(LEVELS), minutes: z.int() });
+const Entries = ById.extend({
+  position: z.int().positive(),
+  events: z.array(z.unknown()).max(10_000).readonly(),
+});
+
+export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi {
+  let last: Promise<unknown> = Promise.resolve();
+  /** One at a time, so that two tabs cannot both extend or finish a round. */
+  const inTurn = <Result>(
+    task: (rounds: typeof StoredRounds) => Result | Promise<Result>,
+  ): Promise<Result> => {
+    const result = last.then(() => import("./rounds/stored-rounds.ts")).then(task);
+    last = result.catch(() => {});
+    return result;
+  };
+  return {
+    overview: () => inTurn(({ roundsOverview }) => roundsOverview(ctx)),
+    suggest: checked(Setup.omit({ system: true }), (setup) =>
+      inTurn(({ suggestSystem }) => suggestSystem(ctx, setup)),
+    ),
+    start: checked(Setup, (setup) => inTurn(({ startRound }) => startRound(ctx, setup))),
+    read: checked(ById, ({ id }) => inTurn(({ readRound }) => readRound(ctx, id, changes))),
+    log: checked(Entries, ({ id, position, events }) =>
+      inTurn(({ logEvents }) => logEvents(ctx, id, position, events)),
+    ),
+    finish: checked(ById, ({ id }) => inTurn(({ finishRound }) => finishRound(ctx, id))),
+    addOpinion: checked(ById.extend({ ratings: Ratings }), ({ id, ratings }) =>
+      inTurn(({ addOpinion }) => addOpinion(ctx, id, ratings)),
+    ),
+    drop: checked(ById, ({ id }) => inTurn(({ dropRound }) => dropRound(ctx, id))),
+  };
+}

@@ -1,0 +1,159 @@
+import { basename, join } from "node:path";
+import { KataError, removeState } from "../../../../graders/katas/index.ts";
+import { designLevel } from "../../../../graders/rounds/design/choose-system.ts";
+import { mockStateFile } from "../../../../graders/rounds/lifecycle/mock-state-file.ts";
+import { type OpenMock, readMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
+import { recordMock } from "../../../../graders/rounds/lifecycle/record-mock.ts";
+import { startMock } from "../../../../graders/rounds/lifecycle/start-mock.ts";
+import { suggestTask } from "../../../../graders/study/status/suggest-task.ts";
+import { mocksOf, readRecords } from "../../../../graders/records/history/records.ts";
+import { isEmptyRound } from "../../../../graders/records/history/rounds.ts";
+import { checkOpinion } from "../../../../graders/rounds/design/assisted/check-opinion.ts";
+import {
+  type InterviewFolder,
+  interviewFolder,
+} from "../../../../graders/rounds/design/interview-folder.ts";
+import type {
+  RubricRating,
+  SessionSetup,
+} from "../../../../graders/rounds/design/session-event.ts";
+import { isSessionEvent, readSessionLog } from "../../../../graders/rounds/design/session-log.ts";
+import { designResult } from "../../rounds/design/design-result.ts";
+import { openSession } from "../../rounds/design/open-session.ts";
+import {
+  appendOpinion,
+  createRoundFiles,
+  keepEvent,
+  writeReport,
+} from "../../rounds/design/round-files.ts";
+import type { RoundsOverview, StoredRound } from "../../api/rounds.ts";
+import type { ChangeWatch } from "../files/change-watch.ts";
+import { confined } from "../files/editable-file.ts";
+import type { LocalContext } from "../local-context.ts";
+
+export function roundsOverview(ctx: LocalContext): RoundsOverview {
+  const open = readMock(ctx.cwd);
+  const records = readRecords(ctx);
+  const past = mocksOf(records).flatMap(({ format, folder, kata, at, points }) =>
+    format === "design" && folder !== undefined
+      ? { id: basename(folder), system: kata, at, points }
+      : [],
+  );
+  return {
+    open: open && {
+      id: basename(open.folder),
+      format: open.format,
+      task: open.task,
+      isScaling: open.isScaling,
+    },
+    suggestedLevel: designLevel(records),
+    past: past.toReversed(),
+  };
+}
+
+export async function suggestSystem(
+  ctx: LocalContext,
+  { level, minutes }: Pick<SessionSetup, "level" | "minutes">,
+): Promise<string> {
+  return (await suggestTask(ctx, "design", minutes, level)).task;
+}
+
+/** @throws KataError `no-task`, `unknown-system`, `bad-option` */
+export async function startRound(
+  ctx: LocalContext,
+  setup: Pick<SessionSetup, "system" | "level" | "minutes">,
+): Promise<{ id: string }> {
+  const opened = await openSession(ctx, ctx.cwd, setup);
+  if (readMock(ctx.cwd) !== undefined)
+    throw new KataError("no-task", {
+      format: "design",
+      why: "another round is under way",
+      next: "Finish or abandon that round first.",
+    });
+  confined(ctx.cwd, "mocks");
+  const { system: task, level, minutes: plannedMinutes } = setup;
+  const id = basename(startMock(ctx, { format: "design", task, level, plannedMinutes }).folder);
+  await createRoundFiles(ctx, { ...opened, folder: folderOf(ctx, id) });
+  return { id };
+}
+
+/** @throws KataError `session-unreadable` */
+export function readRound(ctx: LocalContext, id: string, changes: ChangeWatch): StoredRound {
+  const logPath = `mocks/${id}/session.jsonl`;
+  changes.add(logPath);
+  return {
+    id,
+    events: readSessionLog(folderOf(ctx, id).log),
+    sheetPath: `mocks/${id}/worksheet.md`,
+    logPath,
+    state: stateOf(ctx, id),
+  };
+}
+
+/** @throws KataError `round-moved-on`, `bad-request` */
+export async function logEvents(
+  ctx: LocalContext,
+  id: string,
+  position: number,
+  events: readonly unknown[],
+): Promise<void> {
+  if (!events.every(isSessionEvent))
+    throw new KataError("bad-request", { why: "these are not events of a round" });
+  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
+  const logged = opened.session.events.slice(position);
+  const continuesLog =
+    position <= opened.session.events.length &&
+    JSON.stringify(logged) === JSON.stringify(events.slice(0, logged.length));
+  if (!continuesLog || ifOpen(ctx, id) === undefined) throw new KataError("round-moved-on");
+  for (const event of events.slice(logged.length)) {
+    opened.session.apply(event);
+    keepEvent(opened, event);
+  }
+}
+
+export async function finishRound(ctx: LocalContext, id: string): Promise<void> {
+  const mock = ifOpen(ctx, id);
+  if (mock === undefined) return;
+  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
+  if (!opened.session.isDone)
+    throw new KataError("bad-request", { why: "the interview has not ended" });
+  await writeReport(ctx, opened);
+  recordMock(ctx, mock, await designResult(ctx, mock));
+}
+
+/** @throws KataError `tool-refused` */
+export async function addOpinion(
+  ctx: LocalContext,
+  id: string,
+  ratings: readonly RubricRating[],
+): Promise<void> {
+  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
+  checkOpinion(opened.session, ratings);
+  const opinion = { kind: "opinion", at: opened.session.at, ratings } as const;
+  keepEvent(opened, opinion);
+  opened.session.apply(opinion);
+  appendOpinion(opened);
+}
+
+export function dropRound(ctx: LocalContext, id: string): void {
+  if (ifOpen(ctx, id) !== undefined) removeState(mockStateFile(ctx.cwd));
+}
+
+function stateOf(ctx: LocalContext, id: string): StoredRound["state"] {
+  if (ifOpen(ctx, id) !== undefined) return "open";
+  const end = mocksOf(readRecords(ctx)).find(({ folder }) => folder === `mocks/${id}`);
+  if (end === undefined) return "dropped";
+  return isEmptyRound(end) ? "empty" : "recorded";
+}
+
+function ifOpen({ cwd }: LocalContext, id: string): OpenMock | undefined {
+  const mock = readMock(cwd);
+  return mock?.folder === `mocks/${id}` ? mock : undefined;
+}
+
+function folderOf({ cwd }: LocalContext, id: string): InterviewFolder {
+  const folder = interviewFolder(join(cwd, "mocks", id));
+  for (const file of [folder.log, folder.worksheet, folder.beforeTwist, folder.report])
+    confined(cwd, `mocks/${id}/${basename(file)}`);
+  return folder;
+}

@@ -1,0 +1,28 @@
+import { z } from "zod";
+import type { ScalingApi } from "../api/scaling.ts";
+import { checked } from "./checked.ts";
+import type { LocalContext } from "./local-context.ts";
+import type * as StoredScaling from "./rounds/stored-scaling.ts";
+
+const Slug = z.object({ slug: z.string().max(200) });
+const Answer = Slug.extend({ question: z.string().max(2_000), answer: z.string().max(10_000) });
+
+const load = (): Promise<typeof StoredScaling> => import("./rounds/stored-scaling.ts");
+
+export function localScaling(ctx: LocalContext): ScalingApi {
+  const orClosed = (signal: AbortSignal = ctx.closed): AbortSignal =>
+    AbortSignal.any([ctx.closed, signal]);
+  return {
+    read: checked(Slug, async ({ slug }) => (await load()).read(ctx, slug)),
+    start: checked(Slug, async ({ slug }, { signal }) =>
+      (await load()).start(ctx, slug, orClosed(signal)),
+    ),
+    run: checked(Slug, async ({ slug }, { signal }) =>
+      (await load()).run(ctx, slug, orClosed(signal)),
+    ),
+    answer: checked(Answer, async ({ slug, ...followUp }) =>
+      (await load()).answer(ctx, slug, followUp),
+    ),
+    finish: checked(Slug, async ({ slug }) => (await load()).finish(ctx, slug)),
+  };
+}

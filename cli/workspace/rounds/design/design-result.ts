@@ -1,0 +1,41 @@
+import { join } from "node:path";
+import { isMissingOrEmpty } from "../../../../graders/katas/index.ts";
+import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
+import type { RoundResult } from "../../../../graders/rounds/lifecycle/record-mock.ts";
+import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import {
+  firstDesignFacts,
+  pointsOf,
+  scoreRound,
+} from "../../../../graders/rounds/design/report/score-round.ts";
+import { interviewFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
+import type { CliContext } from "../../../context.ts";
+import { verdictText } from "../../../ui/worksheet/report-summary.ts";
+import { openSession } from "./open-session.ts";
+
+/** Scores a design round from its files. */
+export async function designResult(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
+  const workspace = findWorkspace(ctx.cwd);
+  const dir = join(workspace, mock.folder);
+  if (isMissingOrEmpty(interviewFolder(dir).log))
+    return { points: 0, minutes: 0, hints: 0, facts: ["The interview did not take place."] };
+  const { session, folder } = await openSession(ctx, workspace, { resume: dir });
+  const time = {
+    minutes: Math.round(session.at / 60_000),
+    hints: session.hints,
+    level: session.setup.level,
+  };
+  const sheet = readSheet(folder.worksheet);
+  if (sheet === undefined)
+    return { ...time, points: 0, facts: ["The worksheet could not be read."] };
+  const score = scoreRound(session, sheet);
+  const { points, first, best } = score;
+  const { isDrawn } = best.diagram;
+  if (first === undefined) return { ...time, points, isDrawn, facts: [verdictText(best)] };
+  const firstPoints = pointsOf(first);
+  const facts = [
+    verdictText(best).replace(/ Answer the .* grade again\./, ""),
+    ...firstDesignFacts(score),
+  ];
+  return { ...time, points, firstPoints, isDrawn, facts };
+}

@@ -1,0 +1,143 @@
+import { shellWord } from "../../../../graders/katas/index.ts";
+import type { Overrides } from "../../../../graders/designs/definition/assumption-values.ts";
+import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
+import type {
+  Score,
+  WorksheetReport,
+} from "../../../../graders/designs/grading/worksheet-report.ts";
+import { opinionParts } from "../../../../graders/rounds/design/report/assistant-parts.ts";
+import { roundReport } from "../../../../graders/rounds/design/report/round-report.ts";
+import { scoreRound } from "../../../../graders/rounds/design/report/score-round.ts";
+import type { Session } from "../../../../graders/rounds/design/session.ts";
+import { clockText } from "../../../../graders/rounds/design/speech.ts";
+import { formatQuantity } from "../../../../graders/designs/quantity/format-quantity.ts";
+import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
+import { partsMarkdown } from "./report-markdown.ts";
+import { setFlags, setPairs } from "./set-flags.ts";
+import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
+
+/** The worksheet at the twist and at the end. */
+export interface Sheets {
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+  /** The file name to show in messages. */
+  readonly file: string;
+  /** The katas that the report may recommend. */
+  readonly katas?: readonly { readonly slug: string }[];
+}
+
+/** A session's report as Markdown, with the whole grade of its worksheet and a rubric to fill in. */
+export function interviewReport(session: Session, sheets: Sheets): string {
+  const { setup, system } = session;
+  const set = setPairs(setup.overrides);
+  return `${[
+    `# Interview: ${system.title}`,
+    `${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}${set.length === 0 ? "" : `, with ${set.join(", ")}`}.`,
+    ...partsMarkdown(
+      roundReport(
+        session,
+        sheets.after === undefined ? undefined : scoreRound(session, sheets.after),
+      ),
+    ),
+    ...sheetPart(session, sheets),
+    "## Rubric",
+    rubricForm(session),
+    ...partsMarkdown(opinionParts(session)),
+  ].join("\n\n")}\n`;
+}
+
+/** The command that gives a worksheet the same points as the report does. */
+export function gradeCommand({ change }: Session, file: string): string {
+  return `kata worksheet grade ${shellWord(file)}${setFlags(change?.set ?? {})}`;
+}
+
+function sheetPart(session: Session, { before, after, file, katas }: Sheets): string[] {
+  if (after === undefined) return [];
+  const changed = session.change?.set ?? {};
+  const graded = grade(session, after, changed, katas);
+  const parts =
+    before === undefined ? [] : [comparison(grade(session, before, {}), graded, changed)];
+  const moved = changedEstimates(session, graded);
+  return [
+    "## Worksheet",
+    ...parts,
+    ...(moved === "" ? [] : [moved]),
+    "```text",
+    worksheetText(graded, file, { columns: 80, color: false }).trimEnd(),
+    "```",
+    `To grade it again: \`${gradeCommand(session, file)}\``,
+  ];
+}
+
+function grade(
+  { system }: Session,
+  sheet: string,
+  set: Overrides,
+  katas: Sheets["katas"] = [],
+): WorksheetReport {
+  const isReady = (slug: string): boolean => katas.some((kata) => kata.slug === slug);
+  return gradeWorksheet(system, parseWorksheet(sheet), {
+    hints: true,
+    reveal: true,
+    threshold: PASS_MARK_PERCENT,
+    set,
+    isReady,
+  });
+}
+
+function comparison(before: WorksheetReport, after: WorksheetReport, changed: Overrides): string {
+  const row = (label: string, score: (report: WorksheetReport) => Score): string =>
+    `| ${label} | ${points(score(before))} | ${points(score(after))} |`;
+  const title = Object.keys(changed).length === 0 ? "at the end" : "at the end, by the new figures";
+  return [
+    `| points | at the twist | ${title} |`,
+    "| --- | --- | --- |",
+    row("estimates", ({ estimates }) => estimates),
+    row(after.design === null ? "diagram" : "design", ({ diagram }) => diagram),
+    row("API", ({ api }) => api),
+    row("data model", ({ dataModel }) => dataModel),
+  ].join("\n");
+}
+
+/** Shows whether the candidate updated each estimate that the twist changes. */
+function changedEstimates({ change }: Session, report: WorksheetReport): string {
+  const changes = change?.changes ?? [];
+  const rows = report.estimates.rows.filter(({ id }) => changes.includes(id));
+  if (rows.length === 0) return "";
+  const lines = rows.map(({ id, answer, expected, kind, credit }) => {
+    const followed = credit >= 0.8 ? "yes" : "no";
+    return `| ${id} | ${answer === "" ? "blank" : answer} | ${formatQuantity(expected, kind)} | ${followed} |`;
+  });
+  const head = [
+    "| moved by the twist | yours | expected now | followed |",
+    "| --- | --- | --- | --- |",
+  ];
+  return [...head, ...lines].join("\n");
+}
+
+function points({ points: earned, of }: Score): string {
+  return `${Math.round(earned * 10) / 10}/${of}`;
+}
+
+/** A form to fill in by hand right after the session, evidence first. It is never computed. */
+function rubricForm({ system, setup, events }: Session): string {
+  const tagged = (row: string): string[] =>
+    events.flatMap((event) =>
+      event.kind === "note" && event.tag === row ? [`${clockText(event.at)} ${event.text}`] : [],
+    );
+  const rows = system.rubric.map(({ id, label, anchors, expect }) =>
+    [
+      `### ${label} (expected of ${setup.level}: ${expect[setup.level]})`,
+      "",
+      ...anchors.map((anchor, index) => `- [ ] ${index + 1}: ${anchor}`),
+      "",
+      `Evidence, in their words: ${tagged(id).join("; ") || "______"}`,
+      "",
+      "Self: __  Peer: __  Coach: __",
+    ].join("\n"),
+  );
+  return ["Write down one line of evidence for each row first, then the number.", ...rows].join(
+    "\n\n",
+  );
+}

@@ -1,0 +1,93 @@
+import { join, resolve } from "node:path";
+import { KataError } from "../../../../graders/katas/index.ts";
+import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
+import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
+import { readOverrides } from "../../../../graders/designs/definition/read-overrides.ts";
+import { seededNumber } from "../../../../graders/rounds/design/choose-follow-up.ts";
+import {
+  type InterviewFolder,
+  interviewFolder,
+  resumedFolder,
+} from "../../../../graders/rounds/design/interview-folder.ts";
+import { LENGTHS, LEVELS, ROLES } from "../../../../graders/rounds/design/session-event.ts";
+import { readSessionLog } from "../../../../graders/rounds/design/session-log.ts";
+import { Session } from "../../../../graders/rounds/design/session.ts";
+import { startSession } from "../../../../graders/rounds/design/start-session.ts";
+import type { CliContext } from "../../../context.ts";
+import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
+
+export interface InterviewOptions {
+  readonly system?: string | undefined;
+  readonly minutes?: number | undefined;
+  readonly level?: string | undefined;
+  readonly role?: string;
+  readonly set?: readonly string[];
+  readonly seed?: number;
+  /** The session's folder, in place of one in interviews/. */
+  readonly out?: string;
+  /** Only prints the schedule. */
+  readonly plan?: boolean;
+  readonly resume?: string;
+}
+
+/** A session that is ready to run, and its folder. */
+export interface OpenSession {
+  readonly session: Session;
+  readonly folder: InterviewFolder;
+  readonly isNew: boolean;
+}
+
+/** @throws KataError `unknown-system`, `bad-option`, `unknown-assumption`, `session-unreadable` */
+export async function openSession(
+  ctx: CliContext,
+  workspace: string,
+  args: InterviewOptions,
+): Promise<OpenSession> {
+  return args.resume === undefined
+    ? begin(ctx, workspace, args)
+    : resume(workspace, resolve(ctx.cwd, args.resume));
+}
+
+async function begin(
+  ctx: CliContext,
+  workspace: string,
+  {
+    system: slug,
+    minutes = 45,
+    level = "senior",
+    role = "solo",
+    set = [],
+    seed,
+    out,
+  }: InterviewOptions,
+): Promise<OpenSession> {
+  if (slug === undefined)
+    throw new KataError("missing-argument", {
+      command: "mock",
+      what: "a system",
+      example: "--format design --task twitter",
+    });
+  const system = await openSystem(workspace, slug);
+  const now = ctx.now();
+  const session = startSession(system, {
+    minutes: requireOneOf("mock", "--minutes", minutes, LENGTHS),
+    level: requireOneOf("mock", "--level", level, LEVELS),
+    role: requireOneOf("mock", "--role", role, ROLES),
+    // Any seed works as long as it is recorded, so that the questions can be reproduced.
+    seed: seed ?? seededNumber(now.getTime(), slug) % 100_000,
+    overrides: readOverrides(system, { cwd: ctx.cwd, set }),
+  });
+  const minute = now.toISOString().slice(0, 16).replace(/[-:]/g, "").replace("T", "-");
+  const dir =
+    out === undefined ? join(workspace, "interviews", `${slug}-${minute}`) : resolve(ctx.cwd, out);
+  return { session, folder: interviewFolder(dir), isNew: true };
+}
+
+async function resume(workspace: string, path: string): Promise<OpenSession> {
+  const folder = resumedFolder(path);
+  const [started, ...rest] = readSessionLog(folder.log);
+  const { system, version } = started.setup;
+  const session = new Session(atVersion(await openSystem(workspace, system), version), started);
+  for (const event of rest) session.apply(event);
+  return { session, folder, isNew: false };
+}

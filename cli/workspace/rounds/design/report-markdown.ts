@@ -1,0 +1,27 @@
+import { withoutControls } from "../../../../graders/katas/index.ts";
+import type { Block, ReportPart } from "../../../../graders/rounds/design/report/report-part.ts";
+
+export function partsMarkdown(parts: readonly ReportPart[]): string[] {
+  return parts.flatMap(({ title, blocks }) => [`## ${title}`, ...blocks.map(blockMarkdown)]);
+}
+
+function blockMarkdown(block: Block): string {
+  if (typeof block === "string") return escape(block).replace(/\n */g, "  \n");
+  if ("items" in block) return block.items.map((item) => `- ${escape(item)}`).join("\n");
+  const row = (cells: readonly string[]): string =>
+    `| ${cells
+      .map((cell) =>
+        escape(cell)
+          .replaceAll("|", String.raw`\|`)
+          .replaceAll("\n", "<br>"),
+      )
+      .join(" | ")} |`;
+  return [block.head, block.head.map(() => "---"), ...block.rows].map(row).join("\n");
+}
+
+/** What the candidate typed stays text: no HTML, links or emphasis come of it. */
+function escape(text: string): string {
+  return withoutControls(text).replace(/`[\w .*/+()-]+`|[<*`[\\]/g, (it) =>
+    it.length > 1 ? it : `\\${it}`,
+  );
+}

@@ -1,0 +1,59 @@
+import { appendLine, cannotWrite, pathFrom, saveFile } from "../../../../graders/katas/index.ts";
+import { completeSheet } from "../../../../graders/rounds/design/grade-round.ts";
+import { createFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
+import { opinionParts } from "../../../../graders/rounds/design/report/assistant-parts.ts";
+import { roundSheet } from "../../../../graders/rounds/design/round-sheet.ts";
+import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
+import { appendSessionEvent } from "../../../../graders/rounds/design/session-log.ts";
+import { kataRows } from "../../../../graders/designs/render/kata-rows.ts";
+import type { CliContext } from "../../../context.ts";
+import { defaultSheet } from "../../designs/default-sheet.ts";
+import { interviewReport } from "./interview-report.ts";
+import type { OpenSession } from "./open-session.ts";
+import { partsMarkdown } from "./report-markdown.ts";
+
+/** Writes a new round's blank sheet, and begins its log. @throws KataError `session-exists`, `cannot-write` */
+export async function createRoundFiles(
+  ctx: CliContext,
+  { session, folder }: OpenSession,
+): Promise<void> {
+  const { system, setup, isReactive } = session;
+  const blank = await defaultSheet(ctx, system, "candidate", setup.overrides);
+  createFolder(
+    folder,
+    isReactive ? roundSheet(system, blank) : blank,
+    pathFrom(ctx.cwd, folder.dir),
+  );
+  for (const event of session.events) appendSessionEvent(folder.log, event);
+}
+
+/** Logs an event. Before a twist, it also keeps a copy of the worksheet. */
+export function keepEvent({ session, folder }: OpenSession, event: SessionEvent): void {
+  if (event.kind === "twist") {
+    const sheet = session.snapshots.get("twist") ?? readSheet(folder.worksheet);
+    if (sheet !== undefined) saveFile(folder.beforeTwist, sheet);
+  }
+  appendSessionEvent(folder.log, event);
+}
+
+/** Spoken answers go into the worksheet first, so that grading it again gives the report's points. */
+export async function writeReport(
+  ctx: CliContext,
+  { session, folder }: OpenSession,
+): Promise<void> {
+  const written = readSheet(folder.worksheet);
+  const after = written === undefined ? undefined : completeSheet(session, written);
+  if (after !== undefined && after !== written) saveFile(folder.worksheet, after);
+  const katas = await kataRows(ctx, session.system);
+  const sheets = { before: readSheet(folder.beforeTwist), after, file: "worksheet.md", katas };
+  saveFile(folder.report, interviewReport(session, sheets));
+}
+
+/** Appends, because the user may have begun to fill in the report's own rubric. */
+export function appendOpinion({ session, folder }: OpenSession): void {
+  try {
+    appendLine(folder.report, `\n${partsMarkdown(opinionParts(session)).join("\n\n")}`);
+  } catch (error) {
+    throw cannotWrite(folder.report, error);
+  }
+}

@@ -1,0 +1,57 @@
+import type { System } from "../../designs/definition/system.ts";
+import { LEVELS, type Level } from "./session-event.ts";
+import { type Records, mocksOf } from "../../records/history/records.ts";
+import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
+
+const SYSTEM_LEVELS = ["beginner", "intermediate", "advanced"] as const;
+const PASSES_TO_ADVANCE = 2;
+
+/** A system that a round can use. */
+export interface Offer extends Pick<System, "slug" | "level" | "katas"> {
+  readonly hasWorksheet: boolean;
+}
+
+/** Mid, and one level up after two rounds at a level whose first design passed. */
+export function designLevel(records: Records): Level {
+  const passed = mocksOf(records).filter(
+    ({ format, points, firstPoints = points }) =>
+      format === "design" && firstPoints >= PASS_MARK_PERCENT,
+  );
+  // Rounds without a level are from when senior was the default.
+  const passesFrom = (rank: number): number =>
+    passed.filter(({ level = "senior" }) => LEVELS.findIndex((it) => it === level) >= rank).length;
+  return LEVELS.find((_, rank) => passesFrom(rank) < PASSES_TO_ADVANCE) ?? "staff";
+}
+
+/** A system at the candidate's level, whose katas they have solved, and which they have not designed yet. */
+export function chooseSystem(
+  offers: readonly Offer[],
+  level: Level,
+  records: Records,
+): { task: string; why: string } {
+  const rounds = mocksOf(records).filter(({ format }) => format === "design");
+  const solvedFor = ({ katas }: Offer): string[] =>
+    katas.map(({ slug }) => slug).filter((slug) => records.of(slug).isSolved);
+  const penalty = (offer: Offer): number => {
+    const above = SYSTEM_LEVELS.indexOf(offer.level) - LEVELS.indexOf(level);
+    const practice =
+      rounds.filter(({ kata }) => kata === offer.slug).length + Number(offer.hasWorksheet) / 2;
+    // Each step beyond the level weighs more, so that repeating a system comes before one that is far too hard.
+    return (
+      (above > 0 ? above ** 2 : -above) +
+      3 * practice -
+      (3 * solvedFor(offer).length) / Math.max(1, offer.katas.length)
+    );
+  };
+  const [best] = offers.toSorted((a, b) => penalty(a) - penalty(b));
+  const solved = best === undefined ? [] : solvedFor(best).slice(0, 3);
+  const reason =
+    solved.length === 0
+      ? "it is the closest to that level that is new to you"
+      : `you have solved ${solved.join(", ")}`;
+  const isRepeat = best?.hasWorksheet === true || rounds.some(({ kata }) => kata === best?.slug);
+  return {
+    task: best?.slug ?? "",
+    why: `At ${level} level, your task is ${best?.slug}${isRepeat ? "" : `, because ${reason}`}. To choose for yourself, add --level or --task.`,
+  };
+}

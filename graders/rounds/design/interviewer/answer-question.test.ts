@@ -1,0 +1,96 @@
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { findSystems } from "../../../designs/definition/find-systems.ts";
+import { loadSystem } from "../../../designs/definition/load-system.ts";
+import { NO_ANSWER, answerQuestion } from "./answer-question.ts";
+
+const ask = (slug: string, question: string, more = {}) =>
+  answerQuestion(question, { system: loadSystem(PACKAGE_ROOT, slug), overrides: {}, ...more });
+
+test.each([
+  ["twitter", "how many users?", "Daily active users: 200M."],
+  ["twitter", "DAU?", "Daily active users: 200M."],
+  ["twitter", "what's the scale?", "Daily active users: 200M."],
+  ["twitter", "how many tweets does a user post per day?", "Tweets per user per day: 5."],
+  ["twitter", "how big is a tweet?", "100 B"],
+  ["twitter", "how long can a tweet be?", "280 characters"],
+  ["twitter", "how long do we keep tweets?", "10 years"],
+  ["twitter", "what percentage of tweets have media?", "10%"],
+  ["twitter", "is search in scope?", "In scope: Search tweets."],
+  ["twitter", "what about retweets and likes?", "Nice to have: Retweet"],
+  ["twitter", "what latency do we need?", "p99 below 300 ms"],
+  ["twitter", "can users edit tweets?", "Tweets cannot be edited."],
+  ["twitter", "what are the main features?", "In scope: Follow and unfollow"],
+  ["twitter", "what are the non-functional requirements?", "Required: Always available."],
+  ["url-shortener", "what's the read to write ratio?", "Reads per write: 100."],
+  ["url-shortener", "how many URLs are shortened per day?", "closest figure I have: New links"],
+  ["whatsapp", "video calls?", "out of scope"],
+  ["whatsapp", "can users send videos?", "In scope: Send pictures"],
+  ["netflix", "can users share videos?", "Nice to have: Share"],
+  ["uber", "how many drivers?", "Active drivers: 1M."],
+  ["uber", "how often do drivers send their location?", "4 s"],
+])("%s: %s", (slug, question, answer) => {
+  expect(ask(slug, question)).toContain(answer);
+});
+
+test.each([
+  ["twitter", "can users schedule tweets?"],
+  ["twitter", "how many engineers do we have?"],
+  ["twitter", "should I use Kafka?"],
+  ["twitter", "why?"],
+  ["twitter", "???"],
+  ["url-shortener", "do we need QR codes?"],
+  ["uber", "can riders tip?"],
+])("%s has no answer to: %s", (slug, question) => {
+  expect(ask(slug, question)).toBe(NO_ANSWER);
+});
+
+test("a number of another kind is not passed off as the answer", () => {
+  expect(ask("netflix", "how many titles are in the catalog?")).toContain("state an assumption");
+});
+
+test("an estimate is not given away", () => {
+  expect(ask("twitter", "how many tweets per day?")).toMatch(/^\D*yours to estimate\D*$/);
+});
+
+test("answers follow --set and the twist", () => {
+  expect(ask("twitter", "how many users?", { overrides: { dau: "1M" } })).toContain(": 1M.");
+  const twist = "Accounts can be private.";
+  expect(ask("twitter", "any private accounts?", { twist })).toContain(twist);
+  expect(ask("twitter", "can users edit tweets?", { twist })).not.toContain(twist);
+});
+
+test.each([...findSystems(PACKAGE_ROOT).keys()])(
+  "%s answers each of its clarifications",
+  (slug) => {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    for (const { ask: question, answer } of system.clarifications) {
+      expect(answerQuestion(question, { system, overrides: {} }), question).toBe(answer);
+    }
+  },
+);
+
+test.each([...findSystems(PACKAGE_ROOT).keys()])(
+  "%s answers what the interviewer invites",
+  (slug) => {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    const answer = (question: string) => answerQuestion(question, { system, overrides: {} });
+    const first = (kind: string) => system.requirements.find((it) => it.kind === kind)!.text;
+    const figures = Object.values(system.assumptions);
+    for (const [question, expected] of Object.entries({
+      "Who uses it?": first("functional"),
+      "How much?": figures[0]!.label,
+      "What must never happen?": first("nonFunctional"),
+    })) {
+      expect(answer(question)).toContain(expected);
+      expect(answer("Who uses it, how much, and what must never happen?")).toContain(expected);
+    }
+    for (const question of [
+      "How many users?",
+      "What is out of scope?",
+      ...["latency", "availability", "consistency"].map((it) => `What ${it} do we need?`),
+      ...figures.map(({ label }) => `${label}?`),
+    ])
+      expect(answer(question), question).not.toBe(NO_ANSWER);
+  },
+);

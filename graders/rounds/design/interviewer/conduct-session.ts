@@ -1,0 +1,82 @@
+import { nextDue, eventsFor, stamp } from "./interviewer.ts";
+import { type Command, readCommand } from "./read-command.ts";
+import type { Due, UntimedEvent, SessionEvent } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
+
+/** An interview's clock, input and output. */
+export interface SessionPorts {
+  /** Milliseconds since any origin; may go backward. */
+  now(): number;
+  /** The next line within `ms`, undefined when the time is up, null at the end of input. */
+  nextLine(ms: number): Promise<string | undefined | null>;
+  /** The worksheet as it is now. */
+  sheet(): SheetView;
+  /** Saves an event. Called before the event is shown. */
+  keep(event: SessionEvent): void;
+  show(event: SessionEvent): void;
+  /** Responds to a command that changes nothing: /time, /help and unknown words. */
+  answer(command: Command, at: number): void;
+  /** Called when a command had no effect. */
+  idle(command: Command): void;
+}
+
+const MAX_WAIT_MS = 60_000;
+/** How soon an interviewer who reacts notices a change on the sheet. */
+const LOOK_EVERY_MS = 2000;
+
+/**
+ * Runs a session until it is done or the input ends. Session time stops during a pause, and does
+ * not go backward when the clock does.
+ */
+export async function conductSession(session: Session, ports: SessionPorts): Promise<void> {
+  let elapsedMs = session.at;
+  let lastNow = ports.now();
+  const advance = (): number => {
+    const now = ports.now();
+    if (!session.isPaused) elapsedMs += Math.max(0, now - lastNow);
+    lastNow = now;
+    return elapsedMs;
+  };
+  const emit = (untimed: UntimedEvent, at: number): void => {
+    const event = stamp(untimed, at);
+    ports.keep(event);
+    session.apply(event);
+    ports.show(event);
+  };
+  /** Emits the timed events that are due, each with its scheduled time, and returns what comes next. */
+  const catchUp = (): Due | undefined => {
+    for (;;) {
+      const due = nextDue(session, ports.sheet(), elapsedMs);
+      if (due === undefined || due.at > elapsedMs) return due;
+      for (const event of due.events) emit(event, Math.max(session.at, due.at));
+    }
+  };
+  while (!session.isDone) {
+    advance();
+    const due = catchUp();
+    const waitMs = due === undefined ? Infinity : due.at - elapsedMs;
+    const maxWaitMs = session.isReactive ? LOOK_EVERY_MS : MAX_WAIT_MS;
+    const line = await ports.nextLine(Math.min(maxWaitMs, Math.max(0, waitMs)));
+    if (line === null) return;
+    const command = line === undefined ? undefined : readCommand(line);
+    if (command === undefined) continue;
+    const at = advance();
+    const { open } = session;
+    catchUp();
+    // The change that `ready` announces has just been noticed.
+    if (
+      ["ready", "maybe-done"].includes(command.kind) &&
+      open !== undefined &&
+      session.open?.probe !== open.probe
+    )
+      continue;
+    if (["time", "help", "unknown"].includes(command.kind)) {
+      ports.answer(command, at);
+      continue;
+    }
+    const before = session.events.length;
+    for (const event of eventsFor(session, command, ports.sheet(), at)) emit(event, at);
+    if (session.events.length === before) ports.idle(command);
+  }
+}

@@ -1,0 +1,24 @@
+import { isPractice } from "../../../designs/definition/key-estimates.ts";
+import { ADVICE } from "../probes/advice.ts";
+import { estimateProbe } from "../probes/write-probe.ts";
+import type { Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
+
+/** A hint at the current question, or else at the section. */
+export function hintFor(session: Session, sheet: SheetView): string {
+  const { system, section, hints, open, followUp, isReactive } = session;
+  if (open !== undefined) return open.probe.hint;
+  if (followUp !== undefined)
+    return `Think about this: ${followUp.listenFor[followUp.hints % followUp.listenFor.length]}.`;
+  const blank = Object.entries(system.estimates).find(
+    ([id, { asked }]) => asked && !isPractice(system, id) && sheet.isBlank(id),
+  );
+  if (section.id === "estimates" && !isReactive && blank !== undefined)
+    return `${blank[1].label}. ${estimateProbe(session, blank[0]).hint}`;
+  if (section.id === "highLevel" && sheet.isBlank("diagram")) return ADVICE["reading"]?.hint ?? "";
+  const watch = system.sections.find(({ id }) => id === section.id)?.watch ?? [];
+  const hint = watch[hints % Math.max(1, watch.length)];
+  return hint === undefined
+    ? "There is no hint for this section."
+    : `The interviewer is looking for: ${hint}.`;
+}

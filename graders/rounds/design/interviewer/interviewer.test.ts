@@ -1,0 +1,236 @@
+import { describe, expect, test } from "vitest";
+import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
+import { type Line, MINUTE, newSession, type } from "../../../fixtures/typed-session.ts";
+import { completeSheet, gradeSheet } from "../grade-round.ts";
+import { roundReport } from "../report/round-report.ts";
+import { scoreRound } from "../report/score-round.ts";
+import type { SessionEvent } from "../session-event.ts";
+import { Session } from "../session.ts";
+import { speechFor } from "../speech.ts";
+
+const TO_DRAWING = ["next", "next", "next", "next"].map((text): Line => [0, text]);
+const ONE_COPY = shortenerSheet({ copies: "1" });
+const SOUND = shortenerSheet();
+
+/** All that the interviewer says from the first line on, one string for each turn. */
+async function hold(lines: readonly Line[], sheet: string, before: readonly Line[] = TO_DRAWING) {
+  const session = newSession({ level: "mid" }, SHORTENER);
+  await type(session, before, { sheet });
+  const events = await type(session, lines, { sheet });
+  const said = events
+    .flatMap((event) => speechFor(session, event))
+    .filter(({ tone }) => tone === "spoken")
+    .map(({ text }) => text);
+  return { session, events, said };
+}
+
+describe("about a design", () => {
+  const MEND: readonly Line[] = [
+    [1, "ready"],
+    [2, "the database?"],
+    [3, "add two replicas"],
+    [4, { sheet: SOUND }],
+  ];
+
+  test("it asks for a prediction, shows the fault, and notices the change", async () => {
+    const { said } = await hold(MEND, ONE_COPY);
+    expect(said.slice(0, 4)).toEqual([
+      "I pull the plug on one machine of my choice. In which box does that hurt: Web, Redis, MySQL, Kafka or Counter?",
+      "Yes, MySQL. A machine dies: MySQL has no second copy, so links are lost. What would you change?",
+      "Put that on your sheet, and I will test it.",
+      "I see your change, and it fixes that.",
+    ]);
+  });
+
+  test("ready without a change gets the fault again, and pass leaves it for good", async () => {
+    const { said, session } = await hold(
+      [
+        [1, "ready"],
+        [2, "Redis"],
+        [3, "ready"],
+        [4, "pass"],
+        [25, "time"],
+      ],
+      ONE_COPY,
+    );
+    expect(said[1]).toMatch(/^It is not Redis\. /);
+    expect(said[2]).toMatch(/^Not yet\. A machine dies: MySQL/);
+    expect(said.filter((text) => text.includes("pull the plug"))).toHaveLength(1);
+    expect(session.twist).toBeUndefined();
+  });
+
+  test("a sheet that cannot be read for a moment fixes nothing", async () => {
+    const broken = ONE_COPY.replace("| Web | service |", "| Web | zzz |");
+    const { said } = await hold(
+      [
+        [1, "ready"],
+        [2, "MySQL"],
+        [3, { sheet: broken }],
+        [4, "ready"],
+      ],
+      ONE_COPY,
+    );
+    expect(said.at(-1)).toMatch(/^Not yet\. I cannot read line \d+: Web has the kind "zzz"/);
+  });
+
+  test("with nothing left to break, it asks about growth, and then brings the twist", async () => {
+    const { said, events } = await hold(
+      [
+        [1, "ready"],
+        [2, "web"],
+        [3, "more servers"],
+        [4, "time"],
+      ],
+      SOUND,
+    );
+    expect(said[0]).toBe("What gives way first at ten times the load: Web, Redis or MySQL?");
+    expect(said[1]).toMatch(/is full at [\d.]+ times today's peak/);
+    expect(events.find(({ kind }) => kind === "twist")?.at).toBe(3.5 * MINUTE);
+    expect(said.at(-1)).toMatch(/^What does that change in your design\?/);
+  });
+
+  test("it asks for a missing size before it judges, and the first design has that size", async () => {
+    const { said, session } = await hold(
+      [
+        [1, "ready"],
+        [2, { sheet: SOUND }],
+        [3, "time"],
+      ],
+      shortenerSheet({ copies: "" }),
+    );
+    expect(said[0]).toBe("How many shards does MySQL have, and how many copies of each?");
+    expect(scoreRound(session, SOUND).first?.design?.missedGates).toEqual([]);
+  });
+
+  test("it asks before an unanswered question costs the pass, and takes a spoken letter", async () => {
+    const sheet = shortenerSheet({ isTicked: false });
+    const { said, session } = await hold(
+      [
+        [1, "/done"],
+        [2, "c, a temporary redirect"],
+        [2.5, "/done"],
+        [2.6, "a"],
+        [3, "/done"],
+      ],
+      sheet,
+    );
+    expect(said[1]).toContain("What does the redirect answer?\n  a. 301");
+    expect(session.isDone).toBe(true);
+    expect(completeSheet(session, sheet)).toContain("- [x] c. 302");
+    expect(scoreRound(session, sheet).final.design?.missedGates).toEqual([]);
+  });
+
+  test("a hint is about the open question", async () => {
+    const { said } = await hold(
+      [
+        [1, "ready"],
+        [2, "hint"],
+      ],
+      ONE_COPY,
+    );
+    expect(said.at(-1)).toBe("Look for a box with one machine, or one copy.");
+  });
+
+  test("the report has both designs, who found what, worked answers and what to practice", async () => {
+    const { session } = await hold([...MEND, [5, "/done"]], ONE_COPY);
+    const score = scoreRound(session, SOUND);
+    const part = (title: string) =>
+      JSON.stringify(roundReport(session, score).find((it) => it.title === title));
+    expect(score.first!.total.points).toBeLessThan(score.points);
+    expect(part("First and final design")).toMatch(/"MySQL","sql 1 × 1, \d+% at peak","sql 1 × 3/);
+    expect(part("What was found")).toMatch(
+      /You predicted MySQL.*pointed out.*MySQL has no second copy/,
+    );
+    expect(part("Questions and answers")).toMatch(
+      /add two replicas.*","Run at least two of everything/,
+    );
+    expect(part("What to practice")).toContain("kata show replication");
+  });
+
+  test("the log alone restores the conversation", async () => {
+    const { session } = await hold(MEND.slice(0, 2), ONE_COPY);
+    const [started, ...rest] = JSON.parse(JSON.stringify(session.events)) as SessionEvent[];
+    const resumed = new Session(SHORTENER, started as SessionEvent & { kind: "started" });
+    for (const event of rest) resumed.apply(event);
+    const [next] = await type(resumed, [[1, "time"]], { sheet: SOUND });
+    expect(next).toMatchObject({ kind: "closed", outcome: "fixed" });
+  });
+
+  test("a twist costs no points", async () => {
+    const { session } = await hold([[1, "twist"]], SOUND);
+    const { points, final } = scoreRound(session, ONE_COPY);
+    expect(points).toBe(Math.round(gradeSheet(session, SOUND).total.points));
+    expect(final.total.points).toBeLessThan(points);
+  });
+});
+
+test("time that is saved before the design goes to the design", async () => {
+  const { session } = await hold([], BLANK_ROUND);
+  // 10 of the 27 minutes that are planned from here on, and all 45 are left.
+  expect(session.section).toEqual({ id: "highLevel", minutes: 17 });
+  await type(session, [[0, "next"]]);
+  expect(session.section).toEqual({ id: "deepDive", minutes: 27 });
+});
+
+test("a note gets a reply, and a risky one a question", async () => {
+  const { said } = await hold(
+    [
+      [1, "links are tiny"],
+      [2, "I would store everything in one MySQL box with no backups"],
+      [3, "hint"],
+    ],
+    BLANK_ROUND,
+  );
+  expect(said).toEqual([
+    "Noted. Put it on your sheet, so that I can test it.",
+    `You said "one MySQL box". That machine's disk dies tonight. What is lost, and for how long are you down?`,
+    "Think about this: where else the data is.",
+  ]);
+});
+
+describe("estimates", () => {
+  test("it asks for three, and those that were spoken count", async () => {
+    // 100M links a month, read 100 times each, kept for 10 years at 500 B. A fifth of a day's reads is cached.
+    const answers = ["0.4/s", "about 40/s", "6 TB?", "35 GB"].map((text): Line => [1, text]);
+    const { said, session } = await hold([[0, "ready"], ...answers], BLANK_ROUND, []);
+    expect(said.filter((text) => text.startsWith("Estimate"))).toHaveLength(3);
+    expect(said[1]).toMatch(/^That is too low.*Try once more\.$/);
+    const { estimates } = gradeSheet(session, completeSheet(session, BLANK_ROUND));
+    expect(estimates.rows.map(({ id, credit }) => [id, credit])).toEqual([
+      ["writeRps", 1],
+      ["storage", 1],
+      ["cache", 1],
+    ]);
+    expect(estimates.points).toBe(estimates.of);
+  });
+
+  test("a size is no answer where a rate is asked for", async () => {
+    const { said } = await hold(
+      [
+        [0, "ready"],
+        [1, "6 TB"],
+      ],
+      BLANK_ROUND,
+      [],
+    );
+    expect(said.at(-1)).toMatch(/^I need a rate\D+$/);
+  });
+
+  test("a later figure on the sheet replaces a spoken one", async () => {
+    const { session } = await hold(
+      [
+        [0, "ready"],
+        [1, "4K/s"],
+      ],
+      BLANK_ROUND,
+      [],
+    );
+    const edited = BLANK_ROUND.replace("| per second | | |", "| per second | 39/s | |");
+    expect(completeSheet(session, edited)).toBe(edited);
+  });
+
+  test("the sheet explains the IDs that its task uses", () => {
+    expect(BLANK_ROUND).toContain("- `readRps`: Redirects per second");
+    expect(BLANK_ROUND).not.toContain("kgsStorage");
+  });
+});

@@ -1,0 +1,180 @@
+import { answerQuestion } from "./answer-question.ts";
+import { hintFor } from "./give-hint.ts";
+import { dueFollowUp, followUp } from "./next-follow-up.ts";
+import { dueForProbe, hearAnswer, lookAgain, moveOn } from "../probes/follow-probe.ts";
+import { bringTwist, nextProbe, unaskedSilence } from "../probes/next-probe.ts";
+import { pushbackOn } from "../probes/pushback.ts";
+import { type Command, opensQuestion } from "./read-command.ts";
+import type { Due, SessionEvent, UntimedEvent } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
+
+const WARNING_MS = 60_000;
+const EXTENSION_MS = 120_000;
+/** A `next` this soon after an automatic section change was meant for the previous section. */
+const LATE_NEXT_MS = 5000;
+
+/** What happens next by itself; undefined if the session is paused or done, or nothing is left. */
+export function nextDue(session: Session, sheet: SheetView, now: number): Due | undefined {
+  if (session.isPaused || session.isDone) return undefined;
+  const timeUp: Due = { at: session.totalMs, events: [{ kind: "time-up" }] };
+  const candidates = [
+    session.isReactive ? undefined : scheduledTwist(session, sheet),
+    session.isTimeUp ? undefined : timeUp,
+    sectionEnd(session),
+    dueQuestion(session, sheet, now),
+  ].filter((due) => due !== undefined);
+  // Ties keep the order above.
+  return candidates.toSorted((a, b) => a.at - b.at)[0];
+}
+
+/** The events that a command causes at a given session time. Each must be applied before the next is taken. */
+export function* eventsFor(
+  session: Session,
+  command: Command,
+  sheet: SheetView,
+  at: number,
+): Generator<UntimedEvent> {
+  const { open } = session;
+  switch (command.kind) {
+    case "note":
+      return yield* hearNote(session, command, sheet);
+    case "question":
+      return yield* hearQuestion(session, command.text, sheet);
+    case "ready":
+      return yield* hearReady(session, sheet, at);
+    case "next":
+      return yield* isLateNext(session, at) ? [] : move(session, "next", sheet);
+    case "skip":
+    case "back":
+      return yield* move(session, command.kind, sheet);
+    case "more":
+      return yield { kind: "extended", byMs: EXTENSION_MS };
+    case "pause":
+      return yield { kind: session.isPaused ? "continued" : "paused" };
+    case "ask":
+    case "pass":
+      return yield* open === undefined ? askNow(session, sheet) : [moveOn(open)];
+    case "hint":
+      return yield { kind: "hint", text: hintFor(session, sheet) };
+    case "twist":
+      return yield* bringTwist(session, sheet);
+    case "done":
+      return yield* finish(session, sheet);
+    case "maybe-done":
+      if (session.isInLastSection) return yield* finish(session, sheet);
+      return yield* session.isTesting ? hearReady(session, sheet, at) : [];
+    case "time":
+    case "help":
+    case "unknown":
+      return;
+  }
+}
+
+export function stamp(event: UntimedEvent, at: number): SessionEvent {
+  return { at: Math.round(at), ...event } as SessionEvent;
+}
+
+/** One question at a time, and those about the candidate's own sheet before those of the script. */
+function dueQuestion(session: Session, sheet: SheetView, now: number): Due | undefined {
+  const { open, isReactive } = session;
+  if (open !== undefined) return dueForProbe(session, open, sheet, now);
+  const events = isReactive ? nextProbe(session, sheet) : [];
+  return events.length === 0
+    ? dueFollowUp(session, sheet)
+    : { at: Math.max(now, session.busyUntil), events };
+}
+
+function askNow(session: Session, sheet: SheetView): UntimedEvent[] {
+  const events = session.isReactive ? nextProbe(session, sheet) : [];
+  return events.length === 0 ? followUp(session, sheet) : events;
+}
+
+function scheduledTwist(session: Session, sheet: SheetView): Due | undefined {
+  const [twist] = bringTwist(session, sheet);
+  if (twist?.kind !== "twist") return undefined;
+  return { at: session.totalMs * (session.system.twists[twist.index]?.at ?? 1), events: [twist] };
+}
+
+/** A warning, then the next section. The last one waits: the worksheet may not be saved yet. */
+function sectionEnd({ visit, section, plan, current, totalMs }: Session): Due | undefined {
+  const { until, isWarned, isOver } = visit;
+  const { id } = section;
+  if (!isWarned && !isOver)
+    return { at: until - WARNING_MS, events: [{ kind: "section-ending", id }] };
+  const next = plan[current + 1];
+  if (next !== undefined)
+    return { at: until, events: [{ kind: "section", id: next.id, timedOut: true }] };
+  if (isOver || until === totalMs) return undefined;
+  return { at: until, events: [{ kind: "section-over", id }] };
+}
+
+function* hearNote(
+  session: Session,
+  { text, tag }: { readonly text: string; readonly tag?: string },
+  sheet: SheetView,
+): Generator<UntimedEvent> {
+  const isAnswer = session.followUp?.isAnswered === false;
+  yield { kind: "note", text, ...(tag === undefined ? {} : { tag }) };
+  if (!session.isReactive) return;
+  if (session.open !== undefined) return yield* hearAnswer(session, session.open, text, sheet);
+  const given = session.events.flatMap((it) => (it.kind === "follow-up" ? (it.answer ?? []) : []));
+  const pushback = pushbackOn(text, new Set(given));
+  if (pushback !== undefined) return yield { kind: "follow-up", ...pushback };
+  const isBoardEmpty = session.section.id === "highLevel" && sheet.isBlank("diagram");
+  const other = isBoardEmpty ? "Noted. Put it on your sheet, so that I can test it." : "Noted.";
+  yield {
+    kind: "remark",
+    text: isAnswer ? "Thank you. The report has a worked answer to compare." : other,
+  };
+}
+
+/** A human interviewer answers questions personally, and "Redis?" is a hesitant answer. */
+function* hearQuestion(session: Session, text: string, sheet: SheetView): Generator<UntimedEvent> {
+  const { setup, system, overrides, change, open } = session;
+  const isGuess =
+    open !== undefined && !opensQuestion(text) && (open.isPredicting || /\d|^[a-f]\?/i.test(text));
+  if (setup.role !== "solo" || isGuess) return yield* hearNote(session, { text }, sheet);
+  yield {
+    kind: "question",
+    text,
+    answer: answerQuestion(text, { system, overrides, twist: change?.say }),
+  };
+}
+
+function hearReady(session: Session, sheet: SheetView, at: number): UntimedEvent[] {
+  const { open, isReactive, isTesting, section } = session;
+  if (open !== undefined) return lookAgain(session, open, sheet);
+  const question = isTesting ? askNow(session, sheet) : [];
+  if (question.length > 0) return question;
+  if (isReactive && section.id === "highLevel" && sheet.isBlank("diagram"))
+    return [
+      {
+        kind: "remark",
+        text: "I see no request traced yet. If you work in an editor, save the file.",
+      },
+    ];
+  return isLateNext(session, at) ? [] : move(session, "next", sheet);
+}
+
+function isLateNext({ visit }: Session, at: number): boolean {
+  return visit.isAutomatic && at - visit.from < LATE_NEXT_MS;
+}
+
+/** Moving past the last section ends the session. */
+function move(session: Session, kind: "next" | "skip" | "back", sheet: SheetView): UntimedEvent[] {
+  const target = session.plan[session.current + (kind === "back" ? -1 : 1)];
+  if (target === undefined) return kind === "back" ? [] : finish(session, sheet);
+  return [{ kind: "section", id: target.id, ...(kind === "skip" ? { skipped: true } : {}) }];
+}
+
+/** Silence that alone would cost the pass is asked about first, unless the candidate insists. */
+function finish(session: Session, sheet: SheetView): UntimedEvent[] {
+  const probe =
+    session.isReactive && session.open === undefined ? unaskedSilence(session, sheet) : undefined;
+  if (probe === undefined) return [{ kind: "done" }];
+  return [
+    { kind: "remark", text: "One thing before we stop. To end anyway, say /done again." },
+    { kind: "probe", probe },
+  ];
+}

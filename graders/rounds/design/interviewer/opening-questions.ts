@@ -1,0 +1,80 @@
+import type { Clarification } from "../../../designs/definition/interview-parts.ts";
+import type { Requirement, System } from "../../../designs/definition/system.ts";
+import { scopeAnswer } from "../../../designs/render/scope-answer.ts";
+
+/**
+ * The broad questions that open any interview, answered from a definition.
+ *
+ * @param scaleAnswer the assumption that sets the scale, as a sentence
+ */
+export function openingQuestions({ requirements }: System, scaleAnswer: string): Clarification[] {
+  return [
+    {
+      ask: "What are the functional requirements?",
+      any: [
+        ...["main", "core", "key", "what", "which", "the"].map((word) => `${word} features`),
+        "the requirements",
+        "functional requirements",
+        "use cases",
+        "what is in scope",
+        "what's in scope",
+      ],
+      answer: allOf(requirements, "functional"),
+    },
+    {
+      ask: "What are the non-functional requirements?",
+      any: ["non-functional", "nonfunctional", "nfr*"],
+      answer: allOf(requirements, "nonFunctional"),
+    },
+    {
+      ask: "What scale do we expect?",
+      any: ["what scale", "the scale", "expected traffic", "much traffic", "expected load"],
+      answer: `${scaleAnswer} Ask me for any other figure that you need.`,
+    },
+    {
+      ask: "Who uses it?",
+      any: [
+        "who uses",
+        "who will use",
+        "who is using",
+        "who are the users",
+        "who are our users",
+        "who is it for",
+      ],
+      answer: `Think of its users by what they need from it:\n${allOf(requirements, "functional")}`,
+    },
+    {
+      ask: "What must never happen?",
+      any: ["never happen", "not happen", "never go wrong", "what guarantees", "which guarantees"],
+      answer: `We must never break these promises:\n${allOf(requirements, "nonFunctional")}`,
+    },
+  ].filter(({ answer }) => answer !== "");
+}
+
+/** Questions that the interviewer invites, for a definition that has no answer of its own to them. */
+export function fallbackQuestions({ requirements }: System, scaleAnswer: string): Clarification[] {
+  return [
+    {
+      ask: "How many users are there?",
+      any: ["how many users"],
+      answer: `I measure the scale differently. ${scaleAnswer}`,
+    },
+    {
+      ask: "What is out of scope?",
+      any: ["what is out of scope", "what's out of scope"],
+      answer: `You may leave out everything but this:\n${allOf(requirements, "functional")}`,
+    },
+    {
+      ask: "What latency, availability and consistency do we need?",
+      any: ["latency", "availability", "consistency"],
+      answer: `Beyond these, state an assumption:\n${allOf(requirements, "nonFunctional")}`,
+    },
+  ];
+}
+
+function allOf(requirements: readonly Requirement[], kind: Requirement["kind"]): string {
+  return requirements
+    .filter((requirement) => requirement.kind === kind)
+    .map(scopeAnswer)
+    .join("\n");
+}

@@ -1,0 +1,36 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { topicOf } from "./card-topic.ts";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+
+/** What interviews ask most often. It is read without zod, which would slow down `kata list`. */
+export interface Core {
+  readonly katas: readonly string[];
+  /** By the lesson that teaches them. */
+  readonly cards: Readonly<Record<string, readonly string[]>>;
+  /** How many cards a lesson has before any kata is solved, if fewer than the plan would ask for. */
+  readonly smallDecks: Readonly<Record<string, number>>;
+  /** The lesson of each topic of the judgment cards. */
+  readonly topics: Readonly<Record<string, string>>;
+}
+
+export const CORE: Core = JSON.parse(
+  readFileSync(join(PACKAGE_ROOT, "templates/plan/most-asked.json"), "utf8"),
+) as Core;
+
+const LESSONS_OF_CORE_CARDS = new Map(
+  Object.entries(CORE.cards).flatMap(([lesson, ids]) => ids.map((id) => [id, lesson])),
+);
+
+export function isCoreKata({ slug }: { readonly slug: string }): boolean {
+  return CORE.katas.includes(slug);
+}
+
+export function isCoreCard({ id }: { readonly id: string }): boolean {
+  return LESSONS_OF_CORE_CARDS.has(id);
+}
+
+/** The lesson that comes before a card. */
+export function lessonOf(card: { readonly id: string; readonly chapter: string }): string {
+  return LESSONS_OF_CORE_CARDS.get(card.id) ?? CORE.topics[topicOf(card) ?? ""] ?? card.chapter;
+}

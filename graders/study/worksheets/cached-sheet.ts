@@ -1,0 +1,33 @@
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { packageVersion } from "../../katas/catalog/paths.ts";
+import { readCache, writeState } from "../../files/state-file.ts";
+import type { SheetStanding } from "./design-work.ts";
+import { STATE } from "../../records/workspace.ts";
+
+interface Cached {
+  readonly stamp?: string;
+  readonly standing?: SheetStanding;
+}
+
+/** How far a system's worksheet is. It is graded once per edit, since that is too slow for each `kata list`. */
+export async function cachedSheet(
+  workspace: string,
+  system: string,
+): Promise<SheetStanding | undefined> {
+  const file = join(workspace, "worksheets", `${system}.md`);
+  if (!existsSync(file)) return undefined;
+  const { mtimeMs, size } = statSync(file);
+  const stamp = `${packageVersion()} ${mtimeMs} ${size}`;
+  const cacheFile = join(workspace, STATE, "cache/worksheets", `${system}.json`);
+  const cached = readCache(cacheFile, { parse: (json) => json as Cached | null });
+  if (cached?.stamp === stamp) return cached.standing;
+  const { sheetStanding } = await import("./design-work.ts");
+  const standing = await sheetStanding(workspace, file);
+  try {
+    if (existsSync(join(workspace, STATE))) writeState(cacheFile, { stamp, standing });
+  } catch {
+    // A read-only workspace grades it each time.
+  }
+  return standing;
+}
