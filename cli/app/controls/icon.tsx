@@ -40,7 +40,9 @@ const PATHS = {
   fit: "M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5",
 } as const;
 
-export function Icon({ name }: { readonly name: keyof typeof PATHS }): ReactElement {
+export type IconName = keyof typeof PATHS;
+
+export function Icon({ name }: { readonly name: IconName }): ReactElement {
   return (
     <svg className="icon" viewBox="0 0 24 24" aria-hidden="true">
       <path d={PATHS[name]} />
@@ -49,7 +51,7 @@ export function Icon({ name }: { readonly name: keyof typeof PATHS }): ReactElem
 }
 
 interface IconButtonProps {
-  readonly icon: keyof typeof PATHS;
+  readonly icon: IconName;
   readonly label: string;
   /** Without it, the button is disabled, but keeps the focus. */
   readonly onClick: (() => void) | undefined;

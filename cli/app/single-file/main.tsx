@@ -1,4 +1,4 @@
-import type { ReactElement } from "react";
+import { type ReactElement, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { provideFrozenSystems } from "../stand-ins/frozen-systems.ts";
 import { useSheet } from "../whiteboard/state/use-sheet.ts";
@@ -8,6 +8,7 @@ import { FileCommands } from "./file-commands.tsx";
 import { InterviewPanel } from "./interview-panel.tsx";
 import { PAGE } from "./page.ts";
 import { useKeptRound } from "./use-kept-round.ts";
+import { useFileActions } from "./use-file-actions.ts";
 
 const FIRST_TEXT = readDrafts().own ?? PAGE.markdown;
 
@@ -15,19 +16,25 @@ const FIRST_TEXT = readDrafts().own ?? PAGE.markdown;
 function SingleFilePage(): ReactElement {
   const sheet = useSheet(FIRST_TEXT);
   const { live, ...commands } = useKeptRound(sheet);
+  const files = useFileActions(sheet);
   return (
     <main>
       <WhiteboardView
         page={PAGE}
         sheet={sheet}
         live={live}
+        actions={Object.values(files.actions)}
         interviewTab={PAGE.audience === "candidate" ? <InterviewPanel {...commands} /> : undefined}
       >
-        <FileCommands />
+        <FileCommands {...files} />
       </WhiteboardView>
     </main>
   );
 }
 
 provideFrozenSystems(PAGE);
-createRoot(document.getElementById("root") ?? document.body).render(<SingleFilePage />);
+createRoot(document.getElementById("root") ?? document.body).render(
+  <StrictMode>
+    <SingleFilePage />
+  </StrictMode>,
+);

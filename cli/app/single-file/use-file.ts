@@ -3,7 +3,7 @@ import { PAGE } from "./page.ts";
 import { type SheetFile, downloadSheet, readSheetFile, writeSheetFile } from "./sheet-file.ts";
 import type { Sheet } from "../whiteboard/state/use-sheet.ts";
 
-export interface FileActions {
+export interface OpenFile {
   readonly isSaved: boolean;
   /** What the last action has to say. */
   readonly status: string;
@@ -20,7 +20,7 @@ const BLANK: SheetFile = {
   handle: undefined,
 };
 
-export function useFile(sheet: Sheet): FileActions {
+export function useFile(sheet: Sheet): OpenFile {
   const [file, setFile] = useState(BLANK);
   const [status, say] = useState(sheet.text === PAGE.markdown ? "" : "Restored your draft.");
   const { text } = sheet;

@@ -1,4 +1,4 @@
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
 import { roundSheet } from "../../../graders/rounds/design/round-sheet.ts";
 import type { SessionEvent } from "../../../graders/rounds/design/session-event.ts";
@@ -8,6 +8,7 @@ import type { Choices } from "../whiteboard/interview/round-choices.tsx";
 import type { Sheet } from "../whiteboard/state/use-sheet.ts";
 import { PAGE } from "./page.ts";
 import { keepRound, readRound } from "./round-store.ts";
+import { readSheet } from "../../../graders/designs/edit/read-board.ts";
 
 const SEEDS = 100_000;
 
@@ -20,7 +21,7 @@ export interface KeptRound {
 
 /** The round that the browser keeps for this page. */
 export function useKeptRound(sheet: Sheet): KeptRound {
-  const stated = useMemo(() => parseWorksheet(sheet.text).front?.version, [sheet.text]);
+  const stated = readSheet(sheet.text).worksheet.front?.version;
   const version = stated ?? PAGE.system.version;
   const stored = (): LiveRound | undefined =>
     PAGE.audience === "candidate" ? roundFrom(version, readRound(version)) : undefined;

@@ -1,37 +1,20 @@
 import type { ReactElement, ReactNode } from "react";
-import { Icon, IconButton } from "../controls/icon.tsx";
-import { useWindowEvent } from "../controls/use-window-event.ts";
+import { Icon } from "../controls/icon.tsx";
 import { usePage } from "./state/page.ts";
 import { useWhiteboard } from "./state/whiteboard.ts";
+import { useDispatch } from "./state/use-ui.ts";
+import { ActionButton } from "./actions/action-button.tsx";
+import { pageActions } from "./actions/page-actions.ts";
 
 const VIEWS = { board: "Board", sheet: "Sheet" } as const;
 
-/** The commands for the whole page, with their keys. */
+/** The title, the switch between board and sheet, and the buttons for the whole page. */
 export function Toolbar({ children }: { readonly children: ReactNode }): ReactElement {
-  const { sheet, ui, setUi, hasBoard, run } = useWhiteboard();
+  const whiteboard = useWhiteboard();
+  const { ui, hasBoard, isRunnable } = whiteboard;
+  const dispatch = useDispatch();
   const page = usePage();
-  const canRun = !hasBoard && page.audience === "candidate";
-  const toggleRun = (): void => {
-    if (!canRun || ui.isRunLocked) return;
-    if (run !== undefined) return setUi({ isRunning: false });
-    setUi({ isRunning: true, tab: "result" });
-  };
-  useWindowEvent("keydown", (event) => {
-    if (!event.ctrlKey && !event.metaKey) return;
-    // A field that is no part of the sheet has its own undo.
-    const isForeign = (event.target as Element).matches(
-      "textarea:not(.bound), input[type=text]:not(.bound)",
-    );
-    const commands: Record<string, (() => unknown) | undefined | false> = {
-      enter: !isForeign && toggleRun,
-      z: !isForeign && (() => (event.shiftKey ? sheet.redo : sheet.undo)?.()),
-      y: !isForeign && (() => sheet.redo?.()),
-    };
-    const command = commands[event.key.toLowerCase()];
-    if (typeof command !== "function") return;
-    event.preventDefault();
-    command();
-  });
+  const actions = pageActions(whiteboard, dispatch);
   return (
     <header className="toolbar">
       <h1>
@@ -45,7 +28,7 @@ export function Toolbar({ children }: { readonly children: ReactNode }): ReactEl
               key={view}
               type="button"
               aria-pressed={ui.view === view}
-              onClick={() => setUi({ view })}
+              onClick={() => dispatch.showView(view)}
             >
               {VIEWS[view]}
             </button>
@@ -54,22 +37,14 @@ export function Toolbar({ children }: { readonly children: ReactNode }): ReactEl
       )}
       {children}
       <div className="commands">
-        <IconButton icon="undo" label="Undo" onClick={sheet.undo} />
-        <IconButton icon="redo" label="Redo" onClick={sheet.redo} />
-        <button type="button" onClick={() => print()}>
-          Print
-        </button>
+        <ActionButton action={actions.undo} />
+        <ActionButton action={actions.redo} />
+        <ActionButton action={actions.print} />
       </div>
-      {canRun && (
-        <button
-          type="button"
-          className={run === undefined ? "run primary" : "run"}
-          disabled={ui.isRunLocked}
-          onClick={toggleRun}
-        >
-          <Icon name={run === undefined ? "run" : "stop"} />
-          {run === undefined ? "Run" : "Stop"}
-        </button>
+      {isRunnable && (
+        <ActionButton action={actions.toggleRun} className={ui.isRunning ? "run" : "run primary"}>
+          <Icon name={ui.isRunning ? "stop" : "run"} />
+        </ActionButton>
       )}
     </header>
   );

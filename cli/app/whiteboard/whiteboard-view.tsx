@@ -11,6 +11,10 @@ import { WhiteboardContext, useWhiteboardState } from "./state/whiteboard.ts";
 import { Toolbar } from "./toolbar.tsx";
 import { Coach } from "./coach/coach.tsx";
 import { HasLessons } from "./coach/idea-text.tsx";
+import { DispatchContext, useUi } from "./state/use-ui.ts";
+import { INITIAL_UI } from "./state/ui-state.ts";
+import { useShortcuts } from "./actions/use-shortcuts.ts";
+import type { Action } from "./actions/action.ts";
 
 interface Props extends RoundProps {
   readonly page: PageData;
@@ -18,6 +22,8 @@ interface Props extends RoundProps {
   readonly hasLessons?: boolean;
   /** False for somebody else's design. */
   readonly offersGuide?: boolean;
+  /** More actions whose keys are to work, such as Save. */
+  readonly actions?: readonly Action[];
   /** The part of the toolbar that depends on where the sheet is stored. */
   readonly children: ReactNode;
 }
@@ -28,36 +34,41 @@ export function WhiteboardView({
   sheet,
   hasLessons = false,
   offersGuide = true,
+  actions = [],
   children,
   ...interview
 }: Props): ReactElement {
-  const whiteboard = useWhiteboardState(page, sheet);
-  const round = useRound(whiteboard, interview);
+  const [ui, dispatch] = useUi(sheet, { ...INITIAL_UI, isRunning: page.audience === "answers" });
+  const whiteboard = useWhiteboardState(page, sheet, ui);
+  const round = useRound(sheet, dispatch, interview);
+  useShortcuts(whiteboard, dispatch, actions);
 
-  const { hasBoard, ui } = whiteboard;
+  const { hasBoard } = whiteboard;
   const isOnBoard = hasBoard && ui.view === "board";
   const hasSide = hasBoard || (page.audience === "candidate" && ui.isRunning);
   return (
     <PageContext value={page}>
-      <WhiteboardContext value={whiteboard}>
-        <RoundContext value={round}>
-          <div className={isOnBoard ? "whiteboard on-board" : "whiteboard"}>
-            <Toolbar>{children}</Toolbar>
-            <HasLessons value={hasLessons}>
-              <Coach offersGuide={offersGuide} />
-            </HasLessons>
-            <div className="stage">
-              {isOnBoard && (
-                <ReactFlowProvider key={sheet.openCount}>
-                  <BoardView />
-                </ReactFlowProvider>
-              )}
-              <SheetView isShown={!isOnBoard} />
+      <DispatchContext value={dispatch}>
+        <WhiteboardContext value={whiteboard}>
+          <RoundContext value={round}>
+            <div className={isOnBoard ? "whiteboard on-board" : "whiteboard"}>
+              <Toolbar>{children}</Toolbar>
+              <HasLessons value={hasLessons}>
+                <Coach offersGuide={offersGuide} />
+              </HasLessons>
+              <div className="stage">
+                {isOnBoard && (
+                  <ReactFlowProvider key={sheet.openCount}>
+                    <BoardView />
+                  </ReactFlowProvider>
+                )}
+                <SheetView isShown={!isOnBoard} />
+              </div>
+              <SideColumn isShown={hasSide} />
             </div>
-            <SideColumn isShown={hasSide} />
-          </div>
-        </RoundContext>
-      </WhiteboardContext>
+          </RoundContext>
+        </WhiteboardContext>
+      </DispatchContext>
     </PageContext>
   );
 }

@@ -1,6 +1,5 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
-import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
@@ -9,6 +8,7 @@ import { ShareButton } from "./share-button.tsx";
 import { UnusableSheet } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useSystem } from "./use-system.ts";
+import { readSheet } from "../../../../graders/designs/edit/read-board.ts";
 
 /** The user's own design of a system. */
 export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
@@ -16,7 +16,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
   const sheet = useFileSheet(file);
   const startOver = (): void => void file.startOver(page.markdown);
-  const { front, problems } = parseWorksheet(sheet.text);
+  const { front, problems } = readSheet(sheet.text).worksheet;
   if (front?.system !== slug) {
     const why = front
       ? `it is a design of ${front.system}`

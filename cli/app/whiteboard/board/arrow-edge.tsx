@@ -1,10 +1,10 @@
 import { type Edge, EdgeLabelRenderer, type EdgeProps } from "@xyflow/react";
 import type { ReactElement } from "react";
-import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Point } from "../../../../graders/designs/edit/positions.ts";
 import type { ArrowShape } from "../layout/arrow-shape.ts";
 import type { StepLabel } from "./step-labels.ts";
 import { MARKS } from "./marks.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 export type ArrowEdgeType = Edge<
   {
@@ -50,13 +50,13 @@ export function ArrowEdge({ data }: EdgeProps<ArrowEdgeType>): ReactElement | un
 
 /** A shortcut for the pointer. The keyboard finds the same steps in the list beside the board. */
 function Hop({ number, text, time, mark, place }: StepLabel): ReactElement {
-  const { setUi } = useWhiteboard();
+  const dispatch = useDispatch();
   const badge = mark === undefined ? number : `${number} ${MARKS[mark].sign}`;
   return (
     <span
       className={`hop ${mark ?? ""}`}
       title={text}
-      onClick={() => setUi({ ...place, tab: "requests", caller: undefined })}
+      onClick={() => dispatch.selectStepOf(place.diagram, place.step)}
     >
       {badge !== "" && <b>{badge}</b>}
       <span className="text">{text}</span>

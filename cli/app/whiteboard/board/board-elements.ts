@@ -1,7 +1,3 @@
-import type {
-  BoxVerdict,
-  DesignVerdict,
-} from "../../../../graders/designs/judge/design-verdict.ts";
 import type { Box } from "../../../../graders/designs/graph/design.ts";
 import type { PathOutcome } from "../../../../graders/designs/judge/what-if.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
@@ -9,7 +5,6 @@ import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
 import { arrowShape } from "../layout/arrow-shape.ts";
 import type { Arrow } from "../layout/board-links.ts";
-import type { BoxNodeType } from "./box-node.tsx";
 import { type Layout, linkKey } from "../layout/lay-out.ts";
 import { markOf } from "./marks.ts";
 import { placeLabels } from "../layout/place-labels.ts";
@@ -28,50 +23,6 @@ export function outcomeOf(
 /** A name may be any text, and React Flow puts its IDs into selectors. */
 function nodeId(boxes: readonly Box[], name: string): string {
   return String(boxes.findIndex((box) => box.name === name));
-}
-
-/** A size that kata has chosen for part of the load would mislead. */
-export function shownVerdict(
-  design: DesignVerdict | null | undefined,
-  name: string,
-): BoxVerdict | undefined {
-  const verdict = design?.boxes.find((it) => it.name === name);
-  if (design?.isComputed === true || verdict?.size?.isStated !== false) return verdict;
-  const { size: _size, use: _use, dollars: _dollars, ...rest } = verdict;
-  return rest;
-}
-
-/** What a box shows of the grade, the scenario and the selection. */
-export function boxLook(
-  { ui, run, outcome, questions }: Whiteboard,
-  box: Box,
-  active: { caller: string | undefined; reached: string | undefined },
-): Omit<BoxNodeType["data"], "onClick" | "onKeyDown"> {
-  const { name } = box;
-  const design = run?.report.design;
-  const faults = run?.findings.filter((it) => it.box === name) ?? [];
-  const isAsked = questions.some(
-    ({ kind, lines }) => kind === "rule" && !box.isGuessed && lines.includes(box.line),
-  );
-  const verdict = shownVerdict(design, name);
-  const { trafficTimes = 1, emptyCache, deadBoxes = [], isRegionLost = false } = ui.scenario;
-  // The report counts the requests of an ordinary peak, and these events send them elsewhere.
-  const isDiverted = emptyCache !== undefined || deadBoxes.length > 0 || isRegionLost;
-  const states = { ...active, highlighted: ui.highlight };
-  return {
-    box,
-    verdict,
-    rate:
-      isDiverted || box.kind === "client" ? 0 : trafficTimes * (verdict?.requestsPerSecond ?? 0),
-    outcome: outcome?.boxes.find((it) => it.name === name),
-    mark: markOf(faults, isAsked),
-    events: [
-      ...(ui.scenario.lostMachines?.includes(name) === true ? ["one machine lost"] : []),
-      ...(ui.scenario.emptyCache === name ? ["empty"] : []),
-    ],
-    isSelected: ui.box === name,
-    states: Object.entries(states).flatMap(([state, it]) => (it === name ? state : [])),
-  };
 }
 
 /** The arrows, with the selected request lit. */

@@ -2,6 +2,7 @@ import type { ReactElement, ReactNode } from "react";
 import type { Box } from "../../../../graders/designs/graph/design.ts";
 import type { Scenario } from "../../../../graders/designs/judge/what-if.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 /** The stops of the dial, as multiples of the peak. */
 const TIMES = [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 7, 10, 15, 20, 30, 50, 100];
@@ -10,10 +11,10 @@ const TIMES = [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 7, 10, 15,
 export function EventBar(): ReactNode {
   const {
     ui: { scenario },
-    setUi,
     run,
     outcome,
   } = useWhiteboard();
+  const dispatch = useDispatch();
   if (run?.calculation === undefined) return undefined;
   const { lostRegion, slowProvider } = run.calculation.loads;
   const { trafficTimes = 1 } = scenario;
@@ -34,7 +35,7 @@ export function EventBar(): ReactNode {
           value={TIMES.indexOf(trafficTimes)}
           aria-valuetext={`${trafficTimes} times the peak`}
           onChange={({ target }) =>
-            setUi({ scenario: { ...scenario, trafficTimes: TIMES[target.valueAsNumber] ?? 1 } })
+            dispatch.changeScenario({ trafficTimes: TIMES[target.valueAsNumber] ?? 1 })
           }
         />
         <b aria-hidden="true">{trafficTimes}× peak</b>
@@ -42,7 +43,7 @@ export function EventBar(): ReactNode {
       {event("Lose a zone", "isZoneLost")}
       {lostRegion && event("Lose a region", "isRegionLost")}
       {slowProvider && event("Slow provider", "isProviderSlow")}
-      <button type="button" className="link" onClick={() => setUi({ scenario: {} })}>
+      <button type="button" className="link" onClick={dispatch.resetScenario}>
         Reset
       </button>
     </fieldset>
@@ -98,13 +99,13 @@ interface SwitchProps {
 }
 
 function Switch({ label, isOn, next }: SwitchProps): ReactElement {
-  const { ui, setUi } = useWhiteboard();
+  const dispatch = useDispatch();
   return (
     <button
       type="button"
       className="event"
       aria-pressed={isOn}
-      onClick={() => setUi({ scenario: { ...ui.scenario, ...next } })}
+      onClick={() => dispatch.changeScenario(next)}
     >
       {label}
     </button>

@@ -4,14 +4,16 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { addOpening, openingsFor } from "../text/openings.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { unfinishedRequest } from "../state/unfinished-request.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 const MAX_OPENINGS = 2;
 
 /** In a corner of the canvas: how to draw the first arrow of the board or of a request, and why a drag drew none. */
 export function Invitation({ refusal }: { readonly refusal: string | undefined }): ReactNode {
   const whiteboard = useWhiteboard();
-  const { sheet, board, diagram, subject, ui, setUi } = whiteboard;
-  const { isTracing, caller, resume } = useTracing();
+  const { sheet, board, diagram, subject, ui } = whiteboard;
+  const dispatch = useDispatch();
+  const { isTracing, caller } = useTracing();
   if (subject === undefined || board.boxes.length < 2 || ui.menu !== undefined) return undefined;
   const { task } = subject;
   const isBlank = board.diagrams.every(({ steps }) => steps.length === 0);
@@ -24,7 +26,7 @@ export function Invitation({ refusal }: { readonly refusal: string | undefined }
       {first && (
         <>
           <span>Drag from a box's dot to another box, or:</span>
-          <button type="button" className="primary" onClick={() => resume(first.id)}>
+          <button type="button" className="primary" onClick={() => dispatch.traceRequest(first.id)}>
             Draw the first arrow
           </button>
         </>
@@ -40,7 +42,7 @@ export function Invitation({ refusal }: { readonly refusal: string | undefined }
               onClick={({ currentTarget }) => {
                 currentTarget.closest<HTMLElement>(".canvas")?.focus();
                 sheet.edit(keepingPlaces((text) => addOpening(text, task, begun.id, opening)));
-                setUi({ caller: undefined, step: undefined });
+                dispatch.selectStep(undefined);
               }}
             >
               <b>Begin like {opening.request}</b> <small>{opening.path}</small>

@@ -11,15 +11,17 @@ import { needsOf, undrawnSteps } from "../../../../graders/designs/advice/reques
 import { unfinishedRequest } from "../state/unfinished-request.ts";
 import { TracePrompt } from "./trace-prompt.tsx";
 import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
+import { useDispatch } from "../state/use-ui.ts";
+import { ActionButton } from "../actions/action-button.tsx";
+import { pageActions } from "../actions/page-actions.ts";
 
 /** Above the board: each request with its time, and one line on what to do or what is happening. */
 export function RequestBar({ playing }: { readonly playing: number | undefined }): ReactElement {
   const whiteboard = useWhiteboard();
-  const { board, diagram, optional, questions, setUi } = whiteboard;
-  const tracing = useTracing();
-  const { isTracing } = tracing;
+  const { board, diagram, optional, questions } = whiteboard;
+  const dispatch = useDispatch();
+  const { isTracing } = useTracing();
   const step = diagram?.steps[playing ?? -1];
-  const after = whiteboard.ui.step;
   const isBroken =
     whiteboard.outcome?.boxes.some(({ isDown, use = 0 }) => isDown || use > 1) === true;
   return (
@@ -37,7 +39,9 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
                 className={`chip ${isBad ? "bad" : ""} ${it.steps.length === 0 ? "empty" : ""}`}
                 aria-pressed={it === diagram}
                 onClick={() =>
-                  it === diagram && !isTracing ? setUi({ diagram: undefined }) : tracing.select(it)
+                  it === diagram && !isTracing
+                    ? dispatch.deselectRequest()
+                    : dispatch.selectRequest(it)
                 }
               >
                 {it.id}
@@ -74,11 +78,7 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
         </p>
         {whiteboard.ui.isRunLocked && <OpenCount />}
         {diagram !== undefined && (
-          <button type="button" onClick={isTracing ? tracing.stop : tracing.start}>
-            {isTracing
-              ? "Done"
-              : `Add steps${after === undefined ? "" : ` after step ${after + 1}`}`}
-          </button>
+          <ActionButton action={pageActions(whiteboard, dispatch).toggleTracing} />
         )}
       </div>
     </div>

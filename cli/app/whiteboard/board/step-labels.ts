@@ -1,5 +1,5 @@
 import { duration } from "../../../../graders/designs/rules/capacity/check-latency.ts";
-import type { UiState, Whiteboard } from "../state/whiteboard.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
 import { questionsAt } from "../steps/place-questions.ts";
 import { typedParts } from "../text/typed-parts.ts";
 import { gistOf } from "../text/edit-message.ts";
@@ -13,7 +13,7 @@ export interface StepLabel {
   readonly time: string;
   readonly mark: Mark | undefined;
   /** What a click selects. */
-  readonly place: Partial<UiState>;
+  readonly place: { readonly diagram: string; readonly step: number };
 }
 
 /** The selected request's steps along an arrow. With none selected, each operation of any request, once. */

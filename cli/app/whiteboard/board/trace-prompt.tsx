@@ -2,10 +2,12 @@ import type { ReactNode } from "react";
 import { capacityOf } from "../../../../graders/designs/graph/design.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 /** Says where the next arrow starts, which can be any box that the request has reached. */
 export function TracePrompt(): ReactNode {
-  const { board, setUi } = useWhiteboard();
+  const { board } = useWhiteboard();
+  const dispatch = useDispatch();
   const { caller, place } = useTracing();
   if (caller === undefined) return `Click the box where ${place?.diagram.id} starts.`;
   const reached = place?.diagram.steps.slice(0, place.count).flatMap(({ from, to }) => [from, to]);
@@ -20,7 +22,7 @@ export function TracePrompt(): ReactNode {
       <b>Drawing {place?.diagram.id}.</b>{" "}
       <label>
         Next arrow from{" "}
-        <select value={caller.name} onChange={({ target }) => setUi({ caller: target.value })}>
+        <select value={caller.name} onChange={({ target }) => dispatch.chooseCaller(target.value)}>
           {callers.map(({ name, line }) => (
             <option key={`${line} ${name}`}>{name}</option>
           ))}

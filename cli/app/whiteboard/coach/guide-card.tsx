@@ -3,12 +3,13 @@ import { GUIDED, type GuideStage } from "../../../../graders/designs/advice/guid
 import { CAPACITIES } from "../../../../graders/designs/definition/capacities.ts";
 import { percent } from "../../../../graders/designs/calculate/use.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
-import { useAddBox } from "../board/palette.tsx";
+import { useAddBox } from "../actions/use-add-box.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { setBoxCell } from "../../../../graders/designs/edit/edit-boxes.ts";
 import { type Advice, Card } from "./card.tsx";
 import { HasLessons } from "./idea-text.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 
 const ORDER: readonly GuideStage["name"][] = [
   "addService",
@@ -59,8 +60,9 @@ export function GuideCard(props: Props): ReactElement {
 }
 
 function useLesson({ stage, onLeave }: Props): Advice {
-  const { sheet, ui, setUi, outcome } = useWhiteboard();
-  const { isTracing, resume } = useTracing();
+  const { sheet, ui, outcome } = useWhiteboard();
+  const dispatch = useDispatch();
+  const { isTracing } = useTracing();
   const addBox = useAddBox();
   if (stage.name === "addService")
     return {
@@ -77,10 +79,11 @@ function useLesson({ stage, onLeave }: Props): Advice {
   const { service, database, use } = stage;
   const machines = service.copies ?? 0;
   const isDrawing = isTracing && ui.diagram === GUIDED.request && ui.view === "board";
-  const draw = !isDrawing && (["Draw the request", () => resume(GUIDED.request)] as const);
+  const draw =
+    !isDrawing && (["Draw the request", () => dispatch.traceRequest(GUIDED.request)] as const);
   const addMachine = (): void => {
     sheet.edit((text) => setBoxCell(text, service.name, "machines", String(machines + 1)));
-    setUi({ isTracing: false, box: service.name, tab: "box" });
+    dispatch.showBox(service.name);
   };
   const lessons: Record<typeof stage.name, Advice> = {
     callService: {
@@ -113,7 +116,7 @@ function useLesson({ stage, onLeave }: Props): Advice {
       action: [
         "Go on with the design",
         () => {
-          setUi({ scenario: {} });
+          dispatch.resetScenario();
           onLeave();
         },
       ],

@@ -4,8 +4,8 @@ import { stepText } from "../../../../graders/designs/rules/check.ts";
 import { toTenth } from "../../../../graders/designs/grading/mark.ts";
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
 import { partsInWords } from "../../../ui/worksheet/report-summary.ts";
-import { useAddBox } from "../board/palette.tsx";
-import { placeOfPart } from "../state/graded-parts.ts";
+import { useAddBox } from "../actions/use-add-box.ts";
+import { firstLineOf } from "../state/graded-parts.ts";
 import { RepairButton } from "../findings/finding-list.tsx";
 import { useShow, useShowFinding } from "../state/use-show.ts";
 import { useTracing } from "../state/use-tracing.ts";
@@ -16,6 +16,7 @@ import { howToDraw } from "../words/step-words.ts";
 import { type Advice, Card } from "./card.tsx";
 import { useFollowBox } from "./use-follow-box.ts";
 import { useIdea } from "./use-idea.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 interface Props {
   readonly move: Move;
@@ -37,8 +38,9 @@ export function MoveCard(props: Props): ReactElement {
 }
 
 function useAdvice({ move, report }: Props): Advice {
-  const { sheet, ui, setUi, subject } = useWhiteboard();
-  const { isTracing, resume } = useTracing();
+  const { sheet, ui, subject } = useWhiteboard();
+  const dispatch = useDispatch();
+  const { isTracing } = useTracing();
   const show = useShow();
   const showFinding = useShowFinding();
   const addBox = useAddBox();
@@ -63,7 +65,7 @@ function useAdvice({ move, report }: Props): Advice {
         title: `Draw “${subject?.task.requests[request]?.label}”`,
         text: `Click the boxes that this request passes through, in order.${steps.length === 0 ? "" : ` Still missing: ${steps.map(stepText).join(", ")}.`}`,
         idea: isDrawing ? subject && howToDraw(subject.task, request, steps[0]) : undefined,
-        action: !isDrawing && ["Draw this request", () => resume(request)],
+        action: !isDrawing && ["Draw this request", () => dispatch.traceRequest(request)],
       };
     }
     case "answer": {
@@ -92,7 +94,7 @@ function useAdvice({ move, report }: Props): Advice {
         lesson: "retries",
         action: [
           isTable ? "Open the data model" : "Open the API",
-          () => setUi(placeOfPart(sheet.text, part)),
+          () => dispatch.showSheetLine(firstLineOf(sheet.text, part)),
         ],
       };
     }
@@ -112,7 +114,10 @@ function useAdvice({ move, report }: Props): Advice {
         text: `To pass, you still need at least half of the points for ${partsInWords(move.parts)}.`,
         action: [
           `Fill in ${partsInWords([first])}`,
-          () => setUi({ ...placeOfPart(sheet.text, first), tab: "result" }),
+          () => {
+            dispatch.showSheetLine(firstLineOf(sheet.text, first));
+            dispatch.showTab("result");
+          },
         ],
         tone: "good",
       };
@@ -121,7 +126,7 @@ function useAdvice({ move, report }: Props): Advice {
       return {
         title: "This design holds up",
         text: `You pass with ${toTenth(report.total.points)} of ${report.total.of} points. Now turn up the traffic, and see which box overloads first.`,
-        action: ["See the result", () => setUi({ view: "board", tab: "result", isTracing: false })],
+        action: ["See the result", dispatch.showResult],
         tone: "good",
       };
   }

@@ -1,19 +1,24 @@
-import { useEffect } from "react";
+import { useEffect, useEffectEvent } from "react";
 import type { Finding } from "../../../../graders/designs/advice/findings.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 /** Opens the Box tab on the box that the card has turned to, unless the user is at work elsewhere. */
 export function useFollowBox(finding: Finding | undefined): void {
-  const { board, ui, setUi } = useWhiteboard();
+  const { sheet, board, ui } = useWhiteboard();
+  const dispatch = useDispatch();
   const box = board.boxes.find(
     ({ name, line }) => name === finding?.box && line === finding.line,
   )?.name;
-  useEffect(() => {
+  const follow = useEffectEvent(() => {
     const isEditing =
       document.activeElement?.matches(
         ".side :is(input, select, textarea, .count *), [data-tab=result]",
       ) === true;
     if (box !== undefined && !isEditing && !ui.isTracing && ui.view === "board")
-      setUi({ box, tab: "box" });
-  }, [box, finding?.check]);
+      dispatch.selectBox(box);
+  });
+  // By its ID, a renamed box is not a new one to turn to.
+  const id = sheet.boxIds.get(box ?? "");
+  useEffect(() => follow(), [id, finding?.check]);
 }

@@ -6,6 +6,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { keepFocus } from "../state/keep-in-view.ts";
 import { findingText, findingTitle } from "../words/finding-words.ts";
 import { Marked, withCode } from "./findings.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 
 /** The findings of one box or step. Without `isOwn`, all of them, each with the way to its place. */
 export function FindingList({
@@ -41,7 +42,8 @@ export function FindingList({
 }
 
 export function RepairButton({ finding }: { readonly finding: Finding }): ReactNode {
-  const { sheet, run, setUi } = useWhiteboard();
+  const { sheet, run } = useWhiteboard();
+  const dispatch = useDispatch();
   // Trying a repair grades the sheet again, which the new figures need not wait for.
   const isSettled = useDeferredValue<Finding | null>(finding, null) === finding;
   const repair = useMemo(
@@ -56,7 +58,7 @@ export function RepairButton({ finding }: { readonly finding: Finding }): ReactN
         onClick={({ currentTarget }) => {
           keepFocus(currentTarget);
           sheet.edit(keepingPlaces(() => repair.text));
-          setUi({ isTracing: false });
+          dispatch.setTracing(false);
         }}
       >
         {repair.label}

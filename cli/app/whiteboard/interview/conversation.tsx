@@ -1,8 +1,9 @@
-import { type ReactElement, useEffect, useReducer, useRef, useState } from "react";
+import { type ReactElement, useEffect, useReducer, useRef, useState, useEffectEvent } from "react";
 import { clockText, titleOf } from "../../../../graders/rounds/design/speech.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { LiveRound } from "./live-round.ts";
 import { withCode } from "./with-code.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 
 const TICK_MS = 1000;
 
@@ -15,7 +16,8 @@ interface Props {
 export function Conversation({ live, say }: Props): ReactElement {
   const { turns, session } = live;
   const log = useRef<HTMLDivElement>(null);
-  const { ui, setUi, board } = useWhiteboard();
+  const { ui, board } = useWhiteboard();
+  const dispatch = useDispatch();
   const isTimeToTalk = session.section.id !== "highLevel" && !ui.isTracing;
   const [isTall, setTall] = useState(isTimeToTalk);
   // Work on the board needs the panels that a tall conversation covers.
@@ -23,14 +25,14 @@ export function Conversation({ live, say }: Props): ReactElement {
   useEffect(() => {
     if (ui.box !== undefined) setTall(false);
   }, [ui.box]);
-  useEffect(
-    () => setTall(isTimeToTalk && (isTall || !session.visit.isAutomatic)),
-    [session.section.id],
+  const onNewSection = useEffectEvent(() =>
+    setTall(isTimeToTalk && (isTall || !session.visit.isAutomatic)),
   );
+  useEffect(() => onNewSection(), [session.section.id]);
   useEffect(() => {
     // Otherwise a click on the selected box would not bring its panel back.
-    if (isTall) setUi({ box: undefined });
-  }, [isTall]);
+    if (isTall) dispatch.deselectBox();
+  }, [isTall, dispatch]);
   useEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
   }, [turns.length, isTall]);

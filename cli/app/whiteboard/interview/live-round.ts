@@ -74,18 +74,22 @@ export class LiveRound {
     this.#onFollow();
   }
 
-  /** Runs until the interview ends or `stop` is called. While an assistant leads, it only reports changes. */
-  async run(onChange: (event?: SessionEvent) => void): Promise<void> {
+  /**
+   * Runs until the interview ends, `stop` is called or `signal` aborts. After an abort, it can run again.
+   * While an assistant leads, it only reports changes.
+   */
+  async run(onChange: (event?: SessionEvent) => void, signal: AbortSignal): Promise<void> {
     const { session } = this;
     this.#onFollow = onChange;
     if (session.isAssisted) return;
+    signal.addEventListener("abort", () => this.#wake());
     const reply = (text: string): void => {
       this.#add("quiet", text);
       onChange();
     };
     await conductSession(session, {
       now,
-      nextLine: (ms) => this.#nextLine(ms),
+      nextLine: (ms) => this.#nextLine(ms, signal),
       sheet: () => this.#look(),
       keep: (event) => this.#keep([...session.events, event]),
       show: (event) => {
@@ -127,14 +131,14 @@ export class LiveRound {
     return this.#view;
   }
 
-  async #nextLine(ms: number): Promise<string | undefined | null> {
+  async #nextLine(ms: number, signal: AbortSignal): Promise<string | undefined | null> {
     if (this.#typed.length === 0) {
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
         setTimeout(resolve, ms);
       });
     }
-    return this.#isStopped ? null : this.#typed.shift();
+    return this.#isStopped || signal.aborted ? null : this.#typed.shift();
   }
 
   #add(tone: Turn["tone"], text: string): void {

@@ -3,6 +3,7 @@ import {
   type Positions,
   readPositions,
   writePositions,
+  type Point,
 } from "../../../../graders/designs/edit/positions.ts";
 import { type Board, readBoard } from "../../../../graders/designs/edit/read-board.ts";
 import { arrowsOf, layoutLinks } from "./board-links.ts";
@@ -28,11 +29,22 @@ export function layoutOf(board: Board, pinned: Positions): Layout {
 export function keepingPlaces(change: Change): Change {
   return (text) => {
     const changed = change(text);
-    const [before, after] = [readBoard(text), readBoard(changed)];
-    if (graphOf(before) === graphOf(after)) return changed;
-    const { positions } = layoutOf(before, readPositions(text));
-    return writePositions(changed, layoutOf(after, positions).positions);
+    const after = readBoard(changed);
+    if (graphOf(readBoard(text)) === graphOf(after)) return changed;
+    return writePositions(changed, layoutOf(after, positionsIn(text)).positions);
   };
+}
+
+/** Moves one box, and pins all the others, which would otherwise rearrange themselves around it. */
+export function placeBox(text: string, name: string, move: (corner: Point) => Point): string {
+  const positions = positionsIn(text);
+  const corner = positions.get(name);
+  return corner ? writePositions(text, new Map(positions).set(name, move(corner))) : text;
+}
+
+/** Where the board shows each box of this sheet. */
+export function positionsIn(text: string): Positions {
+  return layoutOf(readBoard(text), readPositions(text)).positions;
 }
 
 /** All that a tidy layout depends on. */

@@ -9,6 +9,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { type Part, readParts } from "../text/read-parts.ts";
 import { SheetPart, isNoteText } from "./sheet-part.tsx";
 import { SheetSection } from "./sheet-section.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 
 /** The whole sheet as a form. It is also what gets printed, from either view. */
 export function SheetView({ isShown }: { readonly isShown: boolean }): ReactElement | false {
@@ -19,7 +20,8 @@ export function SheetView({ isShown }: { readonly isShown: boolean }): ReactElem
 }
 
 function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElement {
-  const { sheet, ui, setUi, hasBoard } = useWhiteboard();
+  const { sheet, ui, hasBoard } = useWhiteboard();
+  const dispatch = useDispatch();
   const { audience } = usePage();
   const parts = useMemo(() => readParts(sheet.text), [sheet.text]);
   const root = useRef<HTMLElement>(null);
@@ -34,8 +36,8 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
     place?.closest("details")?.setAttribute("open", "");
     (place?.querySelector<HTMLElement>("textarea, input") ?? place)?.focus();
     place?.scrollIntoView({ block: "center" });
-    setUi({ goal: undefined });
-  }, [goal, setUi]);
+    dispatch.arriveAtLine();
+  }, [goal, dispatch]);
   const picturePlace = parts.findLast(({ section }) => section === "boxes");
   const render = (part: Part): ReactElement | undefined => {
     const index = parts.indexOf(part);

@@ -8,21 +8,22 @@ import {
   CAPACITY_COLUMNS,
   capacityCells,
 } from "../../../../graders/designs/render/capacity-table.ts";
-import { shownVerdict } from "../board/board-elements.ts";
+import { shownVerdict } from "../board/box-look.ts";
 import { KINDS, countsOf } from "../layout/kinds.ts";
 import { TextInput } from "../../controls/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { QuestionCard } from "../steps/question-card.tsx";
-import { removeBox, setBoxCell } from "../../../../graders/designs/edit/edit-boxes.ts";
+import { setBoxCell } from "../../../../graders/designs/edit/edit-boxes.ts";
 import { findBox } from "../../../../graders/designs/edit/read-board.ts";
 import { Problems } from "../findings/findings.tsx";
 import { ShardKey } from "./shard-key.tsx";
-import { keepingPlaces } from "../layout/keep-places.ts";
 import { BoxEvents } from "../board/event-bar.tsx";
 import { FindingList } from "../findings/finding-list.tsx";
 import { NameField } from "./name-field.tsx";
 import { BoxLoad } from "./box-load.tsx";
 import { CountField } from "./count-field.tsx";
+import { boxActions } from "../actions/box-actions.ts";
+import { ActionButton } from "../actions/action-button.tsx";
 
 export function BoxTab({ isActive }: { readonly isActive: boolean }): ReactElement {
   const { sheet, board, subject, ui, run, questions } = useWhiteboard();
@@ -106,13 +107,7 @@ export function BoxTab({ isActive }: { readonly isActive: boolean }): ReactEleme
       <p className="soft">{KINDS[kind].purpose}.</p>
       <BoxEvents box={box} />
       {capacityOf(box).role !== "outside" && <Capacity box={box} />}
-      <button
-        type="button"
-        className="danger"
-        onClick={() => sheet.edit(keepingPlaces((it) => removeBox(it, name)))}
-      >
-        Delete this box and its steps
-      </button>
+      <ActionButton action={boxActions(sheet, name).delete} className="danger" />
     </div>
   );
 }

@@ -12,7 +12,7 @@ interface Typing {
 
 /** Renames a box with each key, as long as the name is a possible one. */
 export function NameField({ name }: { readonly name: string }): ReactElement {
-  const { sheet, setUi } = useWhiteboard();
+  const { sheet } = useWhiteboard();
   const [last, setLast] = useState<Typing>();
   const typing = last?.result === sheet.text ? last : undefined;
   const start = typing?.start ?? { text: sheet.text, name };
@@ -23,7 +23,6 @@ export function NameField({ name }: { readonly name: string }): ReactElement {
     const result = box === start.name ? start.text : renameBox(start.text, start.name, box);
     setLast({ typed, problem, start, result });
     sheet.edit(() => result, `rename ${start.name}`);
-    setUi({ box });
   };
   return (
     <>

@@ -15,17 +15,20 @@ import { keepingPlaces } from "../layout/keep-places.ts";
 import { NeedsList } from "../steps/needs-list.tsx";
 import { FindingList } from "../findings/finding-list.tsx";
 import { showRequest } from "../state/keep-in-view.ts";
+import { useDispatch } from "../state/use-ui.ts";
+import { ActionButton } from "../actions/action-button.tsx";
+import { pageActions } from "../actions/page-actions.ts";
 
 /** The task, and the steps of the selected request. */
 export function RequestsTab(): ReactElement {
-  const { sheet, board, diagram, subject, optional, setUi } = useWhiteboard();
-  const { select } = useTracing();
+  const { sheet, board, diagram, subject, optional } = useWhiteboard();
+  const dispatch = useDispatch();
   const jobs = board.diagrams.filter(({ isJob }) => isJob);
   const emptyJob = jobs.find(({ steps }) => steps.length === 0);
   const startJob = (): void => {
     if (emptyJob === undefined) sheet.edit(addJob);
     const id = emptyJob?.id ?? `job ${jobs.length + 1}`;
-    setUi({ diagram: id, isTracing: true, step: undefined, caller: undefined, view: "board" });
+    dispatch.traceRequest(id);
   };
   return (
     <>
@@ -39,7 +42,7 @@ export function RequestsTab(): ReactElement {
                 type="button"
                 aria-expanded={it === diagram}
                 onClick={() =>
-                  it === diagram ? setUi({ diagram: undefined, isTracing: false }) : select(it)
+                  it === diagram ? dispatch.deselectRequest() : dispatch.selectRequest(it)
                 }
               >
                 <code>{it.id}</code>
@@ -69,8 +72,10 @@ export function RequestsTab(): ReactElement {
 }
 
 function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
-  const { sheet, board, run, ui, setUi, questions } = useWhiteboard();
-  const { start, stop, isTracing, caller, place, call } = useTracing();
+  const whiteboard = useWhiteboard();
+  const { sheet, board, run, questions } = whiteboard;
+  const dispatch = useDispatch();
+  const { isTracing, caller, place, call } = useTracing();
   const last = findBox(board, diagram.steps[(place?.count ?? 0) - 1]?.to);
   const design = run?.report.design;
   const isInside = (line = 0): boolean => diagramAt(board, line) === diagram;
@@ -91,13 +96,7 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
         isOwn={({ line }) => isInside(line) && diagram.steps.every((it) => it.line !== line)}
       />
       <div className="row">
-        <button type="button" onClick={isTracing ? stop : start}>
-          {isTracing
-            ? "Done"
-            : ui.step === undefined
-              ? "Add steps"
-              : `Add steps after step ${ui.step + 1}`}
-        </button>
+        <ActionButton action={pageActions(whiteboard, dispatch).toggleTracing} />
         {isTracing &&
           caller !== undefined &&
           ["service", "worker", "gpu"].includes(caller.kind) && (
@@ -110,7 +109,7 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
           last !== undefined &&
           last !== caller &&
           capacityOf(last).role === "store" && (
-            <button type="button" onClick={() => setUi({ caller: last.name })}>
+            <button type="button" onClick={() => dispatch.chooseCaller(last.name)}>
               Go on from {last.name}
             </button>
           )}

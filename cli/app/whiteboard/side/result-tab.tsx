@@ -11,6 +11,7 @@ import { FindingList } from "../findings/finding-list.tsx";
 import { ReportLines } from "../findings/report-lines.tsx";
 import { MissingColumns } from "../sheet/missing-columns.tsx";
 import { Marked, withCode } from "../findings/findings.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 
 /** The sections of the terminal's report that the board shows as findings, or at their steps. */
 const ON_THE_BOARD = new Set<string>([
@@ -23,7 +24,8 @@ const ON_THE_BOARD = new Set<string>([
 
 /** The grade. It waits until every request works, since what is not drawn yet is no failure. */
 export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNode {
-  const { run, ui, setUi, questions } = useWhiteboard();
+  const { run, ui, questions } = useWhiteboard();
+  const dispatch = useDispatch();
   const show = useShow();
   if (!isActive) return undefined;
   if (run === undefined)
@@ -80,7 +82,7 @@ export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNo
           <input
             type="checkbox"
             checked={ui.isRevealed}
-            onChange={() => setUi({ isRevealed: !ui.isRevealed })}
+            onChange={() => dispatch.setRevealed(!ui.isRevealed)}
           />
           Reveal the expected answers
         </label>

@@ -4,9 +4,12 @@ import { Conversation } from "../interview/conversation.tsx";
 import { RoundContext } from "../interview/use-round.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { TABS } from "./tabs.ts";
+import type { TabId } from "../state/ui-state.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 export function SideColumn({ isShown }: { readonly isShown: boolean }): ReactElement {
-  const { ui, setUi, hasBoard } = useWhiteboard();
+  const { ui, hasBoard } = useWhiteboard();
+  const dispatch = useDispatch();
   const round = use(RoundContext);
   const tabs = TABS.filter(
     ({ id, worksWithoutBoard = false }) =>
@@ -18,7 +21,7 @@ export function SideColumn({ isShown }: { readonly isShown: boolean }): ReactEle
   useEffect(() => {
     // On a phone, the result comes after the whole sheet.
     if (isBelowSheet) root.current?.scrollIntoView({ block: "nearest" });
-  }, [ui.isRunning]);
+  }, [isBelowSheet]);
   useLayoutEffect(() => {
     root.current?.querySelector("[data-tab=box]")?.scrollTo(0, 0);
   }, [ui.box]);
@@ -28,7 +31,7 @@ export function SideColumn({ isShown }: { readonly isShown: boolean }): ReactEle
       className="side"
       hidden={!isShown}
       value={active?.id}
-      onValueChange={(tab: string) => setUi({ tab })}
+      onValueChange={(tab: TabId) => dispatch.showTab(tab)}
     >
       <Tabs.List aria-label="Details" activateOnFocus>
         {tabs.map(({ id, label }) => (

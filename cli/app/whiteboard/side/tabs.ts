@@ -4,9 +4,10 @@ import { BoxTab } from "./box-tab.tsx";
 import { QuestionsTab } from "./questions-tab.tsx";
 import { RequestsTab } from "./requests-tab.tsx";
 import { ResultTab } from "./result-tab.tsx";
+import type { TabId } from "../state/ui-state.ts";
 
 export interface Tab {
-  readonly id: string;
+  readonly id: TabId;
   readonly label: string;
   readonly Panel: ComponentType<{ readonly isActive: boolean }>;
   /** Whether a sheet with one drawn diagram has it too. */

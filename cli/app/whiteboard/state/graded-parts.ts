@@ -2,7 +2,6 @@ import type { Part } from "../../../../graders/designs/grading/mark.ts";
 import { apiLines } from "../../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { estimateLines } from "../../../ui/worksheet/estimate-lines.ts";
-import type { UiState } from "./whiteboard.ts";
 import { readParts } from "../text/read-parts.ts";
 
 /** What earns points beside the design. */
@@ -12,12 +11,12 @@ export const GRADED_PARTS = [
   { id: "api", section: "api", linesOf: apiLines },
 ] as const;
 
-/** The first field of one of them. */
-export function placeOfPart(text: string, id: Part): Partial<UiState> {
+/** The line of the first field of one of them. */
+export function firstLineOf(text: string, id: Part): number | undefined {
   const { section } = GRADED_PARTS.find((it) => it.id === id) ?? {};
   const field = readParts(text).find(
     (it) => it.section === section && (it.token === undefined || it.token.type === "table"),
   );
   // A table's first row comes after its heading and the rule below that.
-  return { view: "sheet", goal: field && field.line + (field.token === undefined ? 0 : 2) };
+  return field && field.line + (field.token === undefined ? 0 : 2);
 }

@@ -1,11 +1,20 @@
 import { useCallback, useRef, useState } from "react";
+import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
+import { useStableCallback } from "../../controls/use-stable-callback.ts";
+import { type BoxIds, identifyBoxes } from "../text/box-ids.ts";
 import { type History, record, redo, startHistory, undo } from "../text/history.ts";
 
-/** The Markdown, which is all that the page stores. */
-export interface Sheet {
+interface Revision {
+  /** The Markdown, which is all that the page stores. */
   readonly text: string;
+  readonly boxIds: BoxIds;
+}
+
+export interface Sheet extends Revision {
   /** Changes with the same `source` in a row are undone together. */
   readonly edit: (change: (text: string) => string, source?: string) => void;
+  /** Includes the edits that have not been rendered yet. */
+  readonly latestBoxIds: () => BoxIds;
   /** Undefined where there is nothing to undo or redo. */
   readonly undo: (() => void) | undefined;
   readonly redo: (() => void) | undefined;
@@ -14,30 +23,46 @@ export interface Sheet {
   readonly openCount: number;
 }
 
-/** @param onChange hears of each change before it is drawn, so that a slow redraw never saves an old text */
+/** @param onChange is called before a change is rendered, so that a slow render never saves an old text */
 export function useSheet(initial: string, onChange?: (text: string) => void): Sheet {
-  const [history, show] = useState(() => startHistory(initial));
-  const latest = useRef(history);
-  const setHistory = (change: (history: History) => History): void => {
-    latest.current = change(latest.current);
-    onChange?.(latest.current.text);
-    show(latest.current);
-  };
+  const [history, setRendered] = useState(() => historyOf(initial));
   const [openCount, setOpenCount] = useState(0);
-  const { text, past, future } = history;
+  const latest = useRef(history);
+  const setHistory = useStableCallback((next: History<Revision>): void => {
+    latest.current = next;
+    onChange?.(next.present.text);
+    setRendered(next);
+  });
   const edit = useCallback<Sheet["edit"]>(
-    (change, source) => setHistory((it) => record(it, change(it.text), source)),
-    [],
+    (change, source) => {
+      const { present } = latest.current;
+      setHistory(record(latest.current, revised(present, change(present.text)), source));
+    },
+    [setHistory],
   );
+  const latestBoxIds = useCallback(() => latest.current.present.boxIds, []);
   return {
-    text,
+    ...history.present,
     edit,
-    undo: past.length === 0 ? undefined : () => setHistory(undo),
-    redo: future.length === 0 ? undefined : () => setHistory(redo),
-    open(opened) {
-      setHistory(() => startHistory(opened));
+    latestBoxIds,
+    undo: history.past.length === 0 ? undefined : () => setHistory(undo(latest.current)),
+    redo: history.future.length === 0 ? undefined : () => setHistory(redo(latest.current)),
+    open(text) {
+      setHistory(historyOf(text));
       setOpenCount((count) => count + 1);
     },
     openCount,
+  };
+}
+
+function historyOf(text: string): History<Revision> {
+  return startHistory({ text, boxIds: identifyBoxes(readBoard(text).boxes) });
+}
+
+function revised(old: Revision, text: string): Revision {
+  if (text === old.text) return old;
+  return {
+    text,
+    boxIds: identifyBoxes(readBoard(text).boxes, readBoard(old.text).boxes, old.boxIds),
   };
 }

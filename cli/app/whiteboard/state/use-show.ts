@@ -1,18 +1,36 @@
 import { flushSync } from "react-dom";
-import { placeOf } from "./place-of.ts";
 import { useWhiteboard } from "./whiteboard.ts";
 import type { Finding } from "../../../../graders/designs/advice/findings.ts";
-import { placeOfPart } from "./graded-parts.ts";
-import { useTracing } from "./use-tracing.ts";
+import { firstLineOf } from "./graded-parts.ts";
+import { type Board, diagramAt } from "../../../../graders/designs/edit/read-board.ts";
+import { readParts } from "../text/read-parts.ts";
+import type { TabId } from "./ui-state.ts";
+import { useDispatch } from "./use-ui.ts";
 
 /** Goes to where the page shows a line of the sheet, and to what there is to do. Without a line, to the questions. */
 export function useShow(): (line: number | undefined) => void {
-  const { sheet, board, setUi } = useWhiteboard();
+  const { sheet, board } = useWhiteboard();
+  const dispatch = useDispatch();
+  /** Returns the tab that it opens, if any. */
+  const goTo = (line: number | undefined): TabId | undefined => {
+    if (line === undefined || isQuestionLine(sheet.text, line)) {
+      dispatch.showQuestions();
+      return "questions";
+    }
+    const diagram = diagramAt(board, line);
+    if (diagram !== undefined) {
+      dispatch.showRequest(diagram, stepAt(board, line));
+      return "requests";
+    }
+    const box = board.boxes.find((it) => it.line === line);
+    if (box === undefined) dispatch.showSheetLine(line);
+    else dispatch.showBox(box.name);
+    return box && "box";
+  };
   return (line) => {
-    const place = line === undefined ? { tab: "questions" } : placeOf(sheet.text, board, line);
-    flushSync(() => setUi(place));
-    if (place.tab === undefined) return;
-    const panel = document.querySelector<HTMLElement>(`[data-tab=${place.tab}]`);
+    const tab = flushSync(() => goTo(line));
+    if (tab === undefined) return;
+    const panel = document.querySelector<HTMLElement>(`[data-tab=${tab}]`);
     const all = (selector: string): HTMLElement[] => [
       ...(panel?.querySelectorAll<HTMLElement>(selector) ?? []),
     ];
@@ -34,20 +52,33 @@ export function useShow(): (line: number | undefined) => void {
 
 /** Goes to where a finding can be settled. */
 export function useShowFinding(): (finding: Finding) => void {
-  const { sheet, board, subject, setUi } = useWhiteboard();
+  const { sheet, board, subject } = useWhiteboard();
+  const dispatch = useDispatch();
   const show = useShow();
-  const { resume } = useTracing();
+
   return ({ line, lacksFieldOf, lacksStep }) => {
     if (lacksStep !== undefined) {
       const { request, before } = lacksStep;
-      resume(request);
+      dispatch.traceRequest(request);
       // New steps go after the selected one.
-      const { step = 0 } = before ? placeOf(sheet.text, board, before.line) : {};
-      if (step > 0) setUi({ step: step - 1, caller: before?.from.name });
+      const step = (before && stepAt(board, before.line)) ?? 0;
+      if (before === undefined || step === 0) return;
+      dispatch.selectStep(step - 1);
+      dispatch.chooseCaller(before.from.name);
       return;
     }
     if (lacksFieldOf === undefined) return show(line);
     const isOperation = subject?.system.operations.some(({ id }) => id === lacksFieldOf) === true;
-    setUi(placeOfPart(sheet.text, isOperation ? "api" : "dataModel"));
+    dispatch.showSheetLine(firstLineOf(sheet.text, isOperation ? "api" : "dataModel"));
   };
+}
+
+/** The index of the step in this line, within its diagram. */
+function stepAt(board: Board, line: number): number | undefined {
+  const index = diagramAt(board, line)?.steps.findIndex((it) => it.line === line);
+  return index === -1 ? undefined : index;
+}
+
+function isQuestionLine(text: string, line: number): boolean {
+  return readParts(text).findLast((it) => it.line <= line)?.section === "questions";
 }

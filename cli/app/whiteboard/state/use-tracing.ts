@@ -12,19 +12,14 @@ import {
 import { useWhiteboard } from "./whiteboard.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { unfinishedRequest } from "./unfinished-request.ts";
+import { useDispatch } from "./use-ui.ts";
 
 export interface Tracing {
   readonly isTracing: boolean;
   /** Who makes the next call. Undefined until the user has said where a job starts. */
   readonly caller: Box | undefined;
-  /** Selects a diagram and plays it. An empty one is traced at once. */
-  readonly select: (diagram: Diagram) => void;
-  readonly start: () => void;
-  /** Goes on tracing a request, behind its last step. */
-  readonly resume: (id: string) => void;
-  readonly stop: () => void;
   readonly click: (box: Box) => void;
-  /** Behind the selected step. */
+  /** After the selected step. */
   readonly place: Place | undefined;
   /** Adds a call there, or first asks what it does. */
   readonly call: (from: Box, to: Box) => void;
@@ -35,7 +30,8 @@ export interface Tracing {
 
 export function useTracing(): Tracing {
   const whiteboard = useWhiteboard();
-  const { sheet, ui, setUi, board, diagram, subject } = whiteboard;
+  const { sheet, ui, board, diagram, subject } = whiteboard;
+  const dispatch = useDispatch();
   const length = diagram?.steps.length ?? 0;
   const place = diagram && { board, diagram, count: Math.min(length, (ui.step ?? length) + 1) };
   const clientOf = ({ id }: Diagram): Box | undefined =>
@@ -47,51 +43,28 @@ export function useTracing(): Tracing {
   const add = (ends: Ends, meaning: Meaning, at = place): void => {
     if (at === undefined || subject === undefined) return;
     sheet.edit(keepingPlaces((text) => traceCall(text, subject.task, at, ends, meaning)));
-    setUi({ step: at.count < at.diagram.steps.length ? at.count : undefined, caller: undefined });
+    dispatch.selectStep(at.count < at.diagram.steps.length ? at.count : undefined);
   };
   const call = (from: Box, to: Box, at = place): void => {
     if (at === undefined || subject === undefined) return;
     const [step = "", ...others] = meaningsOf(subject.task, at, { from, to });
     if (others.length === 0) add({ from, to }, { step }, at);
-    else setUi({ menu: { from: from.name, to: to.name }, caller: from.name });
+    else dispatch.askAboutNewArrow(from.name, to.name);
   };
-  const resume = (id: string): void =>
-    setUi({
-      diagram: id,
-      isTracing: true,
-      view: "board",
-      tab: "requests",
-      box: undefined,
-      step: undefined,
-      caller: undefined,
-    });
   return {
     isTracing: ui.isTracing && diagram !== undefined,
     caller,
-    select: ({ id, steps }) =>
-      setUi({
-        diagram: id,
-        step: undefined,
-        caller: undefined,
-        isTracing: steps.length === 0,
-        plays: ui.plays + 1,
-        box: undefined,
-        tab: "requests",
-      }),
-    start: () => setUi({ isTracing: true, view: "board", box: undefined, caller: undefined }),
-    resume,
-    stop: () => setUi({ isTracing: false, step: undefined, caller: undefined }),
     click(box) {
       if (place === undefined) return;
-      if (caller === undefined || isGoingBack(place, caller, box)) setUi({ caller: box.name });
+      if (caller === undefined || isGoingBack(place, caller, box)) dispatch.chooseCaller(box.name);
       else call(caller, box);
     },
     drag(from, to) {
       const target = diagram ?? unfinishedRequest(whiteboard);
       if (target === undefined)
         return "Each arrow belongs to a request. Pick one above, and drag again.";
-      if (diagram === undefined) resume(target.id);
-      else setUi({ isTracing: true });
+      if (diagram === undefined) dispatch.traceRequest(target.id);
+      else dispatch.setTracing(true);
       const start = target.steps.length === 0 ? clientOf(target) : undefined;
       if (start !== undefined && from.kind !== "client" && from !== caller)
         return `${from.name} → ${to.name} comes later: “${target.id}” starts at ${start.name}.`;

@@ -80,7 +80,7 @@ export function ArrowDialog({
       onClick={({ target, currentTarget }) =>
         target === currentTarget && (isPending ? setReminding(true) : onClose())
       }
-      onKeyDown={onKeyDown}
+      onKeyDown={moveFocus}
     >
       <div>
         <h2>{title}</h2>
@@ -104,9 +104,8 @@ export function ArrowDialog({
   );
 }
 
-function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
-  // Esc must not end the tracing too, and an undo must not take the arrow's boxes away.
-  if (/^(?:escape|z|y)$/i.test(event.key)) event.stopPropagation();
+/** The arrow keys go from control to control, as in a menu. */
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const [move, target] = [MOVES[event.key], event.target as HTMLElement];
   if (move === undefined || (target.matches("[type=text]") && /Left|Right/.test(event.key))) return;
   event.preventDefault();

@@ -46,7 +46,7 @@ export function AttributeEditor({
       ({ lines, choices }) =>
         lines.includes(step.line) && choices[0]?.answer.startsWith(`${name}=`),
     );
-  }, [sheet.text, diagram, step, part, name]);
+  }, [page.system, sheet.text, diagram, step, part, name]);
   const choices =
     question?.choices.map(
       ({ answer, meaning }) => [answer.slice(name.length + 1), meaning] as const,

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
-import { placeOfPart } from "../state/graded-parts.ts";
+import { firstLineOf } from "../state/graded-parts.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 /** Two questions offer only what the user has written elsewhere, which may be nothing yet. */
 export function ChoiceSource({
@@ -10,7 +11,8 @@ export function ChoiceSource({
   readonly isUnwritten?: boolean;
   readonly attribute: string | undefined;
 }): ReactNode {
-  const { sheet, setUi } = useWhiteboard();
+  const { sheet } = useWhiteboard();
+  const dispatch = useDispatch();
   if (attribute !== "column" && attribute !== "param") return undefined;
   const isColumn = attribute === "column";
   return (
@@ -20,7 +22,9 @@ export function ChoiceSource({
       <button
         type="button"
         className="link"
-        onClick={() => setUi(placeOfPart(sheet.text, isColumn ? "dataModel" : "api"))}
+        onClick={() =>
+          dispatch.showSheetLine(firstLineOf(sheet.text, isColumn ? "dataModel" : "api"))
+        }
       >
         {isColumn ? "your data model" : "your API"}
       </button>

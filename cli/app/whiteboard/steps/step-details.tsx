@@ -11,6 +11,7 @@ import { AttributeEditor } from "./attribute-editor.tsx";
 import { attributesFor, meaningOf, topicOf } from "./attribute-words.ts";
 import { keepFocus } from "../state/keep-in-view.ts";
 import { endsOf, typedParts } from "../text/typed-parts.ts";
+import { useDispatch } from "../state/use-ui.ts";
 
 interface DetailsProps {
   readonly task: DesignTask;
@@ -22,7 +23,8 @@ interface DetailsProps {
 /** What a typed step says, in plain words. The selected step can be given more. */
 export function StepDetails(props: DetailsProps): ReactElement {
   const { task, step, isSelected } = props;
-  const { board, setUi } = useWhiteboard();
+  const { board } = useWhiteboard();
+  const dispatch = useDispatch();
   const { parts } = parseMessage(step.text);
   const menu = { from: step.from, to: step.to, part: parts.length };
   return (
@@ -31,7 +33,7 @@ export function StepDetails(props: DetailsProps): ReactElement {
         <Part key={`${at} ${part.words}`} {...props} {...part} part={at} />
       ))}
       {isSelected && isAccess(typedParts(board, task, step)[0]?.operation) && (
-        <button type="button" className="link" onClick={() => setUi({ menu, view: "board" })}>
+        <button type="button" className="link" onClick={() => dispatch.askAboutStep(menu)}>
           Add a write to the same transaction
         </button>
       )}
@@ -46,7 +48,8 @@ function Part({
   ...place
 }: DetailsProps & MessagePart & { readonly part: number }): ReactNode {
   const { task, diagram, step, part } = place;
-  const { sheet, board, setUi } = useWhiteboard();
+  const { sheet, board } = useWhiteboard();
+  const dispatch = useDispatch();
   const [open, setOpen] = useState<string>();
   const root = useRef<HTMLDivElement>(null);
   const [ends, all] = [endsOf(board, step), typedParts(board, task, step)];
@@ -101,7 +104,7 @@ function Part({
           )}
           <button
             type="button"
-            onClick={() => setUi({ menu: { from: step.from, to: step.to, part }, view: "board" })}
+            onClick={() => dispatch.askAboutStep({ from: step.from, to: step.to, part })}
           >
             Change step
           </button>

@@ -13,6 +13,7 @@ import { StepPicker } from "./step-picker.tsx";
 import { endsOf, isWrite, typedParts } from "../text/typed-parts.ts";
 import { canFollowMiss, neededSteps } from "./step-offers.ts";
 import { ARROWS, MISS } from "./step-form.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 
 interface MenuProps {
   readonly task: DesignTask;
@@ -23,7 +24,8 @@ interface MenuProps {
 
 /** Asks what an arrow does. The sheet stays as it is until the user has said. */
 export function StepMenu({ layout }: { readonly layout: Layout }): ReactNode {
-  const { board, subject, ui, setUi } = useWhiteboard();
+  const { board, subject, ui } = useWhiteboard();
+  const dispatch = useDispatch();
   const { place } = useTracing();
   const { menu } = ui;
   const [ends, corner] = [endsOf(board, menu), menu && layout.positions.get(menu.to)];
@@ -32,7 +34,7 @@ export function StepMenu({ layout }: { readonly layout: Layout }): ReactNode {
     task: subject.task,
     place,
     ends,
-    close: () => setUi({ menu: undefined, caller: undefined }),
+    close: dispatch.finishMenu,
   };
   const where = menu.from === menu.to ? `Inside ${menu.to}` : `${menu.from} → ${menu.to}`;
   return (
@@ -40,7 +42,7 @@ export function StepMenu({ layout }: { readonly layout: Layout }): ReactNode {
       title={where}
       corner={corner}
       isPending={menu.part === undefined}
-      onClose={() => setUi({ menu: undefined })}
+      onClose={dispatch.cancelMenu}
     >
       {menu.part === undefined ? (
         <NewStep {...props} />

@@ -13,10 +13,12 @@ import { StepDetails } from "./step-details.tsx";
 import { ARROWS, MISS, StepForm, type StepProps } from "./step-form.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { FindingList } from "../findings/finding-list.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 
 /** One step, with kata's questions about it. The selected one can be changed. */
 export function StepRow({ diagram, step, index }: StepProps): ReactElement {
-  const { sheet, ui, setUi, subject, questions } = useWhiteboard();
+  const { sheet, ui, subject, questions } = useWhiteboard();
+  const dispatch = useDispatch();
   const task = subject?.task.typedSince === undefined ? undefined : subject.task;
   const gist = task ? gistOf(step.text) : unescaped(step.text);
   const comment = task ? unescaped(parseMessage(step.text).comment) : "";
@@ -27,7 +29,7 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
   ];
   const remove = (): void => {
     sheet.edit(keepingPlaces((text) => removeStep(text, step)));
-    setUi({ step: undefined, caller: undefined });
+    dispatch.selectStep(undefined);
   };
   const cards = (kind: OpenQuestion["kind"]): ReactElement[] =>
     questionsAt(questions, diagram, step)
@@ -39,7 +41,7 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
         type="button"
         className="step"
         aria-expanded={isSelected}
-        onClick={() => setUi({ step: isSelected ? undefined : index, caller: undefined })}
+        onClick={() => dispatch.selectStep(isSelected ? undefined : index)}
       >
         <b>{index + 1}</b>
         <span>

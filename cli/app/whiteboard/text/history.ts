@@ -1,36 +1,40 @@
-/** The texts that undo and redo lead to. */
-export interface History {
-  readonly past: readonly string[];
-  readonly text: string;
-  readonly future: readonly string[];
+/** The states that undo and redo lead to. */
+export interface History<State> {
+  readonly past: readonly State[];
+  readonly present: State;
+  readonly future: readonly State[];
   /** What made the last change. More changes by the same, such as keystrokes in a field, are one step. */
   readonly source?: string | undefined;
 }
 
 const MAX_STEPS = 200;
 
-export function startHistory(text: string): History {
-  return { past: [], text, future: [] };
+export function startHistory<State>(present: State): History<State> {
+  return { past: [], present, future: [] };
 }
 
-export function record(history: History, text: string, source?: string): History {
-  if (text === history.text) return history;
+export function record<State>(
+  history: History<State>,
+  present: State,
+  source?: string,
+): History<State> {
+  if (present === history.present) return history;
   const isContinued = source !== undefined && source === history.source;
-  const past = isContinued ? history.past : [...history.past, history.text].slice(-MAX_STEPS);
-  return { past, text, future: [], source };
+  const past = isContinued ? history.past : [...history.past, history.present].slice(-MAX_STEPS);
+  return { past, present, future: [], source };
 }
 
-export function undo(history: History): History {
-  const { past, text, future } = history;
+export function undo<State>(history: History<State>): History<State> {
+  const { past, present, future } = history;
   const last = past.at(-1);
   return last === undefined
     ? history
-    : { past: past.slice(0, -1), text: last, future: [text, ...future] };
+    : { past: past.slice(0, -1), present: last, future: [present, ...future] };
 }
 
-export function redo(history: History): History {
+export function redo<State>(history: History<State>): History<State> {
   const [next, ...future] = history.future;
   return next === undefined
     ? history
-    : { past: [...history.past, history.text], text: next, future };
+    : { past: [...history.past, history.present], present: next, future };
 }

@@ -1,0 +1,71 @@
+import { type RefObject, useEffect, useEffectEvent, useRef } from "react";
+import { useWindowEvent } from "../controls/use-window-event.ts";
+import type { Action } from "../whiteboard/actions/action.ts";
+import type { Sheet } from "../whiteboard/state/use-sheet.ts";
+import { PAGE } from "./page.ts";
+import { MARKDOWN_FILES } from "./sheet-file.ts";
+import { useDraft } from "./use-draft.ts";
+import { type OpenFile, useFile } from "./use-file.ts";
+
+const CAN_OPEN = PAGE.audience === "candidate";
+const CAN_SAVE = PAGE.audience !== "answers";
+
+export interface FileActions {
+  readonly file: OpenFile;
+  /** Those that this page's audience has. */
+  readonly actions: Partial<Record<"startOver" | "open" | "save", Action>>;
+  /** For a browser without a file picker of its own. */
+  readonly input: RefObject<HTMLInputElement | null>;
+}
+
+/** New, Open and Save. A file that is dropped on the page is opened too. */
+export function useFileActions(sheet: Sheet): FileActions {
+  const isDraftKept = useDraft(sheet);
+  const file = useFile(sheet);
+  const input = useRef<HTMLInputElement>(null);
+  const pick = async (): Promise<void> => {
+    if (window.showOpenFilePicker === undefined) return input.current?.click();
+    const [handle] = await window.showOpenFilePicker(MARKDOWN_FILES).catch(() => []);
+    if (handle !== undefined) await file.open(await handle.getFile(), handle);
+  };
+
+  useWindowEvent("dragover", (event) => {
+    if (event.dataTransfer?.types.includes("Files") === true) event.preventDefault();
+  });
+  useWindowEvent("drop", (event) => {
+    const item = [...(event.dataTransfer?.items ?? [])].find(({ kind }) => kind === "file");
+    const dropped = item?.getAsFile() ?? undefined;
+    if (dropped === undefined) return;
+    event.preventDefault();
+    if (!CAN_OPEN) return;
+    void Promise.resolve(item?.getAsFileSystemHandle?.())
+      .catch(() => undefined)
+      .then((it) =>
+        file.open(dropped, it?.kind === "file" ? (it as FileSystemFileHandle) : undefined),
+      );
+  });
+  useWindowEvent("beforeunload", (event) => {
+    if (!file.isSaved && !isDraftKept) event.preventDefault();
+  });
+  const onEdit = useEffectEvent(() => sheet.undo !== undefined && file.say(""));
+  useEffect(() => void onEdit(), [sheet.text]);
+
+  const startOver: Action = { label: "New", perform: file.startOver };
+  const open: Action = {
+    label: "Open",
+    shortcuts: [{ mod: true, key: "o" }],
+    isGlobal: true,
+    perform: () => void pick(),
+  };
+  const save: Action = {
+    label: "Save",
+    shortcuts: [{ mod: true, key: "s" }],
+    isGlobal: true,
+    perform: () => void file.save(),
+  };
+  return {
+    file,
+    input,
+    actions: { ...(CAN_SAVE && { startOver, save }), ...(CAN_OPEN && { open }) },
+  };
+}

@@ -1,0 +1,54 @@
+import { writePositions, readPositions } from "../../../../graders/designs/edit/positions.ts";
+import type { Dispatch } from "../state/use-ui.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
+import type { Action } from "./action.ts";
+
+type Name = "undo" | "redo" | "print" | "toggleRun" | "tidyUp" | "toggleTracing" | "escape";
+
+/** The actions that need no box. */
+export function pageActions(
+  { sheet, ui, diagram, hasBoard, isRunnable }: Whiteboard,
+  dispatch: Dispatch,
+): Record<Name, Action> {
+  const isTracing = ui.isTracing && diagram !== undefined;
+  const addSteps = ui.step === undefined ? "Add steps" : `Add steps after step ${ui.step + 1}`;
+  const toggleRun = ui.isRunning ? dispatch.stopRunning : dispatch.startRunning;
+  const escape = isTracing ? dispatch.stopTracing : dispatch.clearSelection;
+  const tidyUp = (): void => sheet.edit((text) => writePositions(text, new Map()));
+  return {
+    undo: {
+      label: "Undo",
+      icon: "undo",
+      shortcuts: [{ mod: true, key: "z", shift: false }],
+      perform: sheet.undo,
+    },
+    redo: {
+      label: "Redo",
+      icon: "redo",
+      shortcuts: [
+        { mod: true, key: "z", shift: true },
+        { mod: true, key: "y" },
+      ],
+      perform: sheet.redo,
+    },
+    print: { label: "Print", perform: () => print() },
+    toggleRun: {
+      label: ui.isRunning ? "Stop" : "Run",
+      shortcuts: [{ mod: true, key: "enter" }],
+      perform: isRunnable && !ui.isRunLocked ? toggleRun : undefined,
+    },
+    tidyUp: {
+      label: "Tidy up",
+      perform: readPositions(sheet.text).size > 0 ? tidyUp : undefined,
+    },
+    toggleTracing: {
+      label: isTracing ? "Done" : addSteps,
+      perform: isTracing ? dispatch.stopTracing : dispatch.startTracing,
+    },
+    escape: {
+      label: "Stop tracing, or clear the selection",
+      shortcuts: [{ key: "escape" }],
+      perform: hasBoard && ui.view === "board" ? escape : undefined,
+    },
+  };
+}

@@ -1,0 +1,24 @@
+import type { BoxKind } from "../../../../graders/designs/definition/capacities.ts";
+import { addBox, freeName } from "../../../../graders/designs/edit/edit-boxes.ts";
+import { type Point, writePositions } from "../../../../graders/designs/edit/positions.ts";
+import { useStableCallback } from "../../controls/use-stable-callback.ts";
+import { freePlace } from "../layout/free-place.ts";
+import { positionsIn } from "../layout/keep-places.ts";
+import { KINDS } from "../layout/kinds.ts";
+import { useDispatch } from "../state/use-ui.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+/** Adds a box, by default in a free place, and selects it unless a request is being traced. */
+export function useAddBox(): (kind: BoxKind, corner?: Point) => void {
+  const { sheet, ui } = useWhiteboard();
+  const dispatch = useDispatch();
+  return useStableCallback((kind, corner) => {
+    const name = freeName(sheet.text, KINDS[kind].name);
+    sheet.edit((text) => {
+      const others = positionsIn(text);
+      const all = new Map(others).set(name, corner ?? freePlace(kind, others));
+      return writePositions(addBox(text, name, kind), all);
+    });
+    if (!ui.isTracing) dispatch.showBox(name);
+  });
+}

@@ -1,0 +1,90 @@
+import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
+import type { Scenario } from "../../../../graders/designs/judge/what-if.ts";
+import type { ArrowMenu, TabId, UiState } from "./ui-state.ts";
+
+/** The fields that change, or a function that computes them from the current state. */
+export type UiChange = Partial<UiState> | ((ui: UiState) => Partial<UiState>);
+
+const NO_STEP = { step: undefined, caller: undefined } as const;
+const REQUESTS = { tab: "requests", box: undefined, ...NO_STEP } as const;
+
+/** Every way in which the UI state changes. A component calls one as `useDispatch().selectBox(name)`. */
+export const TRANSITIONS = {
+  // Views and tabs
+  showView: (view: UiState["view"]): UiChange => ({ view }),
+  showTab: (tab: TabId): UiChange => ({ tab }),
+  showQuestions: (): UiChange => ({ tab: "questions", isTracing: false }),
+  showResult: (): UiChange => ({ view: "board", tab: "result", isTracing: false }),
+  showSheetLine: (line: number | undefined): UiChange => ({ view: "sheet", goal: line }),
+  arriveAtLine: (): UiChange => ({ goal: undefined }),
+
+  // Selection
+  selectBox: (box: string): UiChange => ({ box, tab: "box" }),
+  showBox: (box: string): UiChange => ({ box, tab: "box", view: "board", isTracing: false }),
+  deselectBox: (): UiChange => ({ box: undefined }),
+  clearSelection: (): UiChange => ({ box: undefined, diagram: undefined }),
+  /** Plays a request, or starts to trace it if it is empty. */
+  selectRequest:
+    ({ id, steps }: Diagram): UiChange =>
+    ({ plays }) => ({ ...REQUESTS, diagram: id, isTracing: steps.length === 0, plays: plays + 1 }),
+  showRequest: ({ id, steps }: Diagram, step: number | undefined): UiChange => ({
+    ...REQUESTS,
+    view: "board",
+    diagram: id,
+    step,
+    isTracing: steps.length === 0,
+  }),
+  deselectRequest: (): UiChange => ({ diagram: undefined, isTracing: false }),
+  /** New steps go after the selected one, or else to the end. */
+  selectStep: (step: number | undefined): UiChange => ({ ...NO_STEP, step }),
+  selectStepOf: (diagram: string, step: number): UiChange => ({
+    ...NO_STEP,
+    diagram,
+    step,
+    tab: "requests",
+  }),
+
+  // Tracing
+  /** Goes on after the request's last step. */
+  traceRequest: (diagram: string): UiChange => ({
+    ...REQUESTS,
+    diagram,
+    isTracing: true,
+    view: "board",
+  }),
+  /** Goes on after the selected step. */
+  startTracing: (): UiChange => ({
+    isTracing: true,
+    view: "board",
+    box: undefined,
+    caller: undefined,
+  }),
+  stopTracing: (): UiChange => ({ ...NO_STEP, isTracing: false }),
+  /** Unlike starting and stopping, this keeps the selection. */
+  setTracing: (isTracing: boolean): UiChange => ({ isTracing }),
+  chooseCaller: (caller: string): UiChange => ({ caller }),
+  askAboutNewArrow: (from: string, to: string): UiChange => ({ menu: { from, to }, caller: from }),
+  askAboutStep: (menu: Required<ArrowMenu>): UiChange => ({ menu, view: "board" }),
+  cancelMenu: (): UiChange => ({ menu: undefined }),
+  finishMenu: (): UiChange => ({ menu: undefined, caller: undefined }),
+
+  // The grade, and what-if events
+  startRunning: (): UiChange => ({ isRunning: true, tab: "result" }),
+  stopRunning: (): UiChange => ({ isRunning: false }),
+  setRevealed: (isRevealed: boolean): UiChange => ({ isRevealed }),
+  changeScenario:
+    (change: Scenario): UiChange =>
+    ({ scenario }) => ({ scenario: { ...scenario, ...change } }),
+  resetScenario: (): UiChange => ({ scenario: {} }),
+
+  // Interviews
+  startRound: (): UiChange => ({
+    isRunLocked: true,
+    isRunning: false,
+    isRevealed: false,
+    scenario: {},
+    tab: "requests",
+  }),
+  highlightBox: (highlight: string | undefined): UiChange => ({ highlight }),
+  endRound: (): UiChange => ({ isRunLocked: false }),
+};

@@ -1,0 +1,77 @@
+import type { Scenario } from "../../../../graders/designs/judge/what-if.ts";
+
+export type TabId = "requests" | "box" | "questions" | "result" | "interview";
+
+/** The arrow whose meaning is being chosen: a new one, or this part of the selected step. */
+export interface ArrowMenu {
+  readonly from: string;
+  readonly to: string;
+  readonly part?: number;
+}
+
+/** What the user is looking at and doing. None of it is saved. `transitions.ts` has every change to it. */
+export interface UiState {
+  readonly view: "board" | "sheet";
+  readonly tab: TabId;
+  /** The selected box, diagram and step, by name, ID and index. */
+  readonly box?: string | undefined;
+  readonly diagram?: string | undefined;
+  readonly step?: number | undefined;
+  /** Whether a click on a box adds a step. */
+  readonly isTracing: boolean;
+  /** The box that makes the next call, if the user has chosen one. */
+  readonly caller?: string | undefined;
+  readonly menu?: ArrowMenu | undefined;
+  /** Whether a sheet without a board is graded after each edit. A board always is, outside a round. */
+  readonly isRunning: boolean;
+  readonly isRevealed: boolean;
+  readonly scenario: Scenario;
+  /** Goes up each time that the selected diagram is to be played. */
+  readonly plays: number;
+  /** A line of the sheet to scroll to. */
+  readonly goal?: number | undefined;
+  /** The box that the interviewer points at. */
+  readonly highlight?: string | undefined;
+  /** Whether an interview has switched the load and the grade off. */
+  readonly isRunLocked: boolean;
+}
+
+export const INITIAL_UI: UiState = {
+  view: "board",
+  tab: "requests",
+  isTracing: false,
+  isRunning: false,
+  isRevealed: false,
+  scenario: {},
+  plays: 0,
+  isRunLocked: false,
+};
+
+/** Turns a box's name into its ID, or the other way. Undefined for a box that is gone. */
+type BoxMapping = (box: string) => string | undefined;
+
+/** Maps every field that refers to a box. A new such field belongs here, or a rename will break it. */
+export function mapBoxes<Ui extends Partial<UiState>>(ui: Ui, map: BoxMapping): Ui {
+  const { box, caller, highlight, menu, scenario } = ui;
+  const [from, to] = menu ? [map(menu.from), map(menu.to)] : [];
+  return {
+    ...ui,
+    ...(box !== undefined && { box: map(box) }),
+    ...(caller !== undefined && { caller: map(caller) }),
+    ...(highlight !== undefined && { highlight: map(highlight) }),
+    ...(menu && {
+      menu: from === undefined || to === undefined ? undefined : { ...menu, from, to },
+    }),
+    ...(scenario && { scenario: mapScenario(scenario, map) }),
+  };
+}
+
+export function mapScenario(scenario: Scenario, map: BoxMapping): Scenario {
+  const { lostMachines = [], deadBoxes = [], emptyCache } = scenario;
+  return {
+    ...scenario,
+    lostMachines: lostMachines.flatMap((box) => map(box) ?? []),
+    deadBoxes: deadBoxes.flatMap((box) => map(box) ?? []),
+    emptyCache: emptyCache === undefined ? undefined : map(emptyCache),
+  };
+}
