@@ -1,3 +1,4 @@
+import { Mutex } from "../../../graders/model/mutex.ts";
 import type { FilesApi } from "../../workspace/api/files.ts";
 import { WorkspaceError } from "../../workspace/api/operation.ts";
 
@@ -39,7 +40,7 @@ export class SyncedFile {
   #state: FileState;
   #base: string | null;
   #label: string;
-  #queue: Promise<void> = Promise.resolve();
+  readonly #mutex = new Mutex();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param blank the text of a file that does not exist yet */
@@ -80,7 +81,7 @@ export class SyncedFile {
   sync(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    return this.#inTurn(() => (this.#state.isSaved ? this.#read() : this.#write()));
+    return this.#runExclusive(() => (this.#state.isSaved ? this.#read() : this.#write()));
   }
 
   /** Resolves once the file holds what is on the screen. */
@@ -98,7 +99,7 @@ export class SyncedFile {
 
   /** Ends a conflict. The other version is kept as a copy. */
   choose(version: "mine" | "theirs"): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#runExclusive(async () => {
       const { conflict, text } = this.#state;
       if (conflict === undefined) return;
       const { theirs } = conflict;
@@ -115,7 +116,7 @@ export class SyncedFile {
 
   /** Replaces the text, and keeps the old one as a copy. */
   startOver(blank: string): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#runExclusive(async () => {
       const { text } = this.#state;
       const setAside = await this.#keepCopy(text);
       if (text !== this.#state.text) return;
@@ -154,11 +155,13 @@ export class SyncedFile {
     for (const editor of this.#editors) editor(text);
   }
 
-  #inTurn(task: () => Promise<void>): Promise<void> {
-    return (this.#queue = this.#queue.then(task).then(
-      () => this.#state.error && this.#set({ error: undefined }),
-      (error: unknown) => this.#set({ error: error as Error }),
-    ));
+  #runExclusive(task: () => Promise<void>): Promise<void> {
+    return this.#mutex.runExclusive(() =>
+      task().then(
+        () => this.#state.error && this.#set({ error: undefined }),
+        (error: unknown) => this.#set({ error: error as Error }),
+      ),
+    );
   }
 
   #set(change: Partial<FileState>): void {

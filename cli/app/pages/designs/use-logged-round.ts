@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import type { System } from "../../../../graders/designs/definition/system.ts";
+import { Mutex } from "../../../../graders/model/mutex.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import type { SyncedFile } from "../../data/synced-file.ts";
 import { useWorkspace } from "../../data/use-workspace.ts";
@@ -18,7 +19,7 @@ export function useLoggedRound(id: string, system: System, sheet: SyncedFile): L
   useEffect(() => {
     let round: LiveRound | undefined;
     let position = 0;
-    let queue = Promise.resolve();
+    const mutex = new Mutex();
     const catchUp = async (): Promise<void> => {
       if (round === undefined) {
         const { events } = await rounds.read({ id });
@@ -38,7 +39,7 @@ export function useLoggedRound(id: string, system: System, sheet: SyncedFile): L
       // These two have their own notices, and the subscription below tries again.
       if (code !== "offline" && code !== "conflict") setError(failure as Error);
     };
-    const schedule = (): void => void (queue = queue.then(catchUp).catch(onError));
+    const schedule = (): void => void mutex.runExclusive(() => catchUp().catch(onError));
     schedule();
     return subscribe(schedule);
   }, [id]);

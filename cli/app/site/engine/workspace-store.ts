@@ -1,5 +1,6 @@
 import { type IDBPDatabase, openDB } from "idb";
 import { KataError } from "../../../../graders/model/kata-error.ts";
+import { Mutex } from "../../../../graders/model/mutex.ts";
 import { DISK, newFile, type StoredFile } from "./memory-disk.ts";
 
 export const WORKSPACE = "/workspace";
@@ -26,7 +27,7 @@ export class WorkspaceStore {
   /** Each file as it is in the database. */
   readonly #stored = new Map<string, StoredFile>();
   #revision = 0;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #mutex = new Mutex();
 
   private constructor(database: IDBPDatabase<Schema> | undefined) {
     this.#database = database;
@@ -58,11 +59,9 @@ export class WorkspaceStore {
    * @throws KataError `storage-full`
    */
   sync(): Promise<boolean> {
-    const result = this.#queue.then(
+    return this.#mutex.runExclusive(
       () => this.#database !== undefined && this.#sync(this.#database),
     );
-    this.#queue = result.catch(() => {});
-    return result;
   }
 
   async #sync(database: IDBPDatabase<Schema>): Promise<boolean> {

@@ -1,4 +1,5 @@
 import { emitKeypressEvents, type Key } from "node:readline";
+import { Mutex } from "../../../../graders/model/mutex.ts";
 import type { WatchExit } from "./handle-key.ts";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
@@ -14,13 +15,21 @@ export async function readKeys(
   const { stdin } = process;
   let stopListening = (): void => {};
   return await new Promise<WatchExit>((resolve, reject) => {
-    let pending: Promise<WatchExit | undefined> = Promise.resolve(undefined);
+    const mutex = new Mutex();
+    let hasEnded = false;
+    const handle = async (key: string): Promise<void> => {
+      if (hasEnded) return;
+      // Stays set if the key fails, so that no later key is handled.
+      hasEnded = true;
+      const exit = await onKey(key);
+      if (exit === undefined) hasEnded = false;
+      else resolve(exit);
+    };
     const quit = (): void => resolve({ kind: "quit" });
     const onKeypress = (text: string | undefined, { name, ctrl, meta }: Key): void => {
       if (ctrl === true && (name === "c" || name === "d")) return quit();
       const key = ctrl === true || meta === true ? "" : (name ?? text ?? "");
-      pending = pending.then((exit) => exit ?? onKey(key));
-      pending.then((exit) => exit && resolve(exit), reject);
+      mutex.runExclusive(() => handle(key)).catch(reject);
     };
     stopListening = () => {
       for (const name of SIGNALS) process.off(name, quit);

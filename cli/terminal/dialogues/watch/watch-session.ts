@@ -1,4 +1,5 @@
 import { type GradeReport, ideaHolds } from "../../../../graders/katas/index.ts";
+import { Mutex } from "../../../../graders/model/mutex.ts";
 import { firstFailure } from "./first-failure.ts";
 
 export interface GradeOptions {
@@ -32,12 +33,12 @@ export interface WatchView {
  */
 export class WatchSession {
   readonly #ports: WatchPorts;
+  readonly #mutex = new Mutex();
   #report: GradeReport | undefined;
   #focus: string | undefined;
   #note: string | undefined;
   #state: WatchView["state"] = "grading";
   #running: AbortController | undefined;
-  #pending: Promise<void> = Promise.resolve();
   #recordedScore: number | undefined;
   #grades = 0;
 
@@ -47,7 +48,7 @@ export class WatchSession {
 
   /** Settles when nothing is being graded. */
   get idle(): Promise<void> {
-    return this.#pending;
+    return this.#mutex.idle;
   }
 
   /** The token of the failure on screen. */
@@ -97,14 +98,14 @@ export class WatchSession {
 
   async stop(): Promise<void> {
     this.#running?.abort();
-    await this.#pending;
+    await this.#mutex.idle;
   }
 
   #begin(work: (signal: AbortSignal) => Promise<void>): void {
     this.#running?.abort();
     const controller = new AbortController();
     this.#running = controller;
-    this.#pending = this.#pending.then(async () => {
+    void this.#mutex.runExclusive(async () => {
       // Superseded by a later save.
       if (controller.signal.aborted) return;
       try {
