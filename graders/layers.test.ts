@@ -72,7 +72,8 @@ const MAY_IMPORT = {
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6 minisearch
     @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width wrap-ansi`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
-  "cli/workspace/*": `${UI} cli/terminal/dialogues/packs/prove-for-use.ts zod marked`,
+  "cli/workspace/adapter/*": `${FACE} zod marked`,
+  "cli/workspace/(face.ts|(designs|katas|packs|rounds)/*)": UI,
   "cli/mcp/*": `${FACE} @modelcontextprotocol/server zod`,
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
@@ -103,6 +104,23 @@ test("every file imports only what its layer may", () => {
 
 test("no file of the CLI or the engine is part of an import cycle, types included", () => {
   expect(cyclesIn(IMPORTS).filter((cycle) => /^(cli|graders)/.test(cycle))).toEqual([]);
+});
+
+test("no folders import each other, directly or around a loop", () => {
+  const tree =
+    /^(cli\/(mcp|terminal|ui|workspace|app\/server)|graders\/(class|records|rounds|study))[/ ]/;
+  expect(cyclesIn(siblingImports(IMPORTS)).filter((cycle) => tree.test(cycle))).toEqual([]);
+});
+
+test("a loop of three folders is found, though their files form none", () => {
+  const imports = new Map(
+    Object.entries({
+      "x/a/one.ts": "x/b/two.ts",
+      "x/b/deep/one.ts": "x/c/two.ts",
+      "x/c/one.ts": "x/a/two.ts",
+    }).map(([file, target]) => [file, [{ target, isType: true }]]),
+  );
+  expect(cyclesIn(siblingImports(imports))).toEqual(["x/a > x/b > x/c > x/a"]);
 });
 
 test("a cycle through a type and a dynamic import is found", () => {
@@ -158,6 +176,9 @@ test.each([
   ["cli/terminal/commands/solve/one.ts", 'import type { COMMANDS } from "../table.ts"'],
   ["cli/terminal/dialogues/one.ts", 'import "../commands/solve/usage.ts"'],
   ["cli/ui/one.ts", 'import "../terminal/dialogues/consent.ts"'],
+  ["cli/workspace/katas/one.ts", 'import "../../terminal/io/interrupt.ts"'],
+  ["cli/workspace/rounds/one.ts", 'import "../adapter/checked.ts"'],
+  ["graders/rounds/one.ts", 'import "../study/plan/plan.ts"'],
   ["cli/app/one.tsx", 'import "node:fs"'],
   ["cli/ui/one.ts", 'import "../app/main.tsx"'],
   ["cli/terminal/program.ts", 'import "../dev/demo.ts"'],
@@ -198,6 +219,27 @@ function withFamilies(path: string): string {
   const [tree, chapter, name] = path.split("/");
   const isFamily = tree === "spec" && !existsSync(`${PACKAGE_ROOT}/katas/${chapter}/${name}`);
   return isFamily ? path.replace("spec", "families") : path;
+}
+
+/** Which folders each folder imports from, among those that have the same parent. Tests do not count. */
+function siblingImports(imports: Map<string, Import[]>): Map<string, Import[]> {
+  const folders = new Map<string, Import[]>();
+  for (const [file, ofFile] of imports) {
+    if (file.endsWith(".test.ts")) continue;
+    for (const { target, isType } of ofFile) {
+      const [from, to] = [posix.dirname(file).split("/"), posix.dirname(target).split("/")];
+      const fork = from.findIndex((name, depth) => name !== to[depth]);
+      if (fork < 1 || fork >= to.length) continue;
+      const [folder, sibling] = [
+        from.slice(0, fork + 1).join("/"),
+        to.slice(0, fork + 1).join("/"),
+      ];
+      const known = folders.get(folder) ?? [];
+      if (!known.some((it) => it.target === sibling))
+        folders.set(folder, [...known, { target: sibling, isType }]);
+    }
+  }
+  return folders;
 }
 
 function cyclesIn(imports: Map<string, Import[]>): string[] {

@@ -82,7 +82,11 @@ export type { ChartPanel, ChartSeries } from "../model/time-chart.ts";
 export type { Trace } from "../model/trace.ts";
 export { withoutControls } from "../model/without-controls.ts";
 export { debugPlan } from "./grading/grade/debug-plan.ts";
-export { gradeAttempt, type GradeProgress } from "./grading/grade/grade-attempt.ts";
+export {
+  gradeAttempt,
+  type GradeProgress,
+  type GradeRequest,
+} from "./grading/grade/grade-attempt.ts";
 export { traceExample } from "./grading/grade/trace-example.ts";
 export { tryExamples, type ExampleRun } from "./grading/grade/try-examples.ts";
 export type { RequestUsage } from "../model/request-usage.ts";

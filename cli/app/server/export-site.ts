@@ -19,6 +19,7 @@ import {
   shellWord,
 } from "../../../graders/katas/index.ts";
 import type { CliContext } from "../../context.ts";
+import type { Face } from "../../workspace/face.ts";
 import { requireProof } from "../../workspace/katas/require-proof.ts";
 import type { SiteLibrary } from "./site-bundles.ts";
 import { siteFiles } from "./site-files.ts";
@@ -31,11 +32,16 @@ const ExportRecord = z.object({ files: z.array(z.string().regex(/^(contents\/)?[
  * Writes the app as static files, with the packs that are in use.
  * @throws KataError `site-folder-taken`, `cannot-write`, or the error of a pack that cannot be used
  */
-export async function exportSite(ctx: CliContext, folder: string, asJson: boolean): Promise<void> {
+export async function exportSite(
+  ctx: CliContext,
+  face: Face,
+  folder: string,
+  asJson: boolean,
+): Promise<void> {
   const dir = resolve(ctx.cwd, folder);
   const shown = pathFrom(ctx.cwd, dir);
   const earlier = earlierFiles(dir, shown);
-  const library = await verifiedLibrary(ctx);
+  const library = await verifiedLibrary(ctx, face);
   const files = await siteFiles(library);
   const record = (names: Iterable<string>): void =>
     replaceFile(join(dir, RECORD_FILE), `${JSON.stringify({ files: [...new Set(names)] })}\n`);
@@ -74,14 +80,14 @@ function earlierFiles(dir: string, shown: string): readonly string[] {
 }
 
 /** A browser cannot verify a pack's kata before its first use, so that happens now. */
-async function verifiedLibrary(ctx: CliContext): Promise<SiteLibrary> {
+async function verifiedLibrary(ctx: CliContext, face: Face): Promise<SiteLibrary> {
   const packs = ctx.packs.map(openPack);
   const isReady = ({ manifest }: Kata): boolean => manifest.status !== "draft";
   const ofPacks = packs.flatMap((pack) => checkPack(pack)).filter(isReady);
   for (const kata of ofPacks) {
     // Its coach has verified it, and hashing it for the site fails if it has changed since.
     if (kata.pack?.isForStudents === true) await requireAllowedApis(kata);
-    else await requireProof(ctx, kata);
+    else await requireProof(ctx, face, kata);
   }
   const own = findKatas(ctx.root).map((place) => loadKataAt(ctx.root, place));
   return { root: ctx.root, packs, katas: [...own, ...ofPacks] };

@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
+import { readAnswers } from "../../../graders/rounds/lifecycle/follow-up-answers.ts";
 import { askFollowUps } from "../../terminal/commands/practice/mock/follow-ups.ts";
 import type { CliContext } from "../../context.ts";
 import type { LineSource } from "../../terminal/io/line-source.ts";
@@ -117,5 +118,9 @@ test("a typed answer survives a crash at the next question, and is not asked for
   const answer = (...typed: string[]) =>
     askFollowUps(ctx, ["Why?", "How?", "When?"], user.dir, typing(...typed));
   await expect(answer("one")).rejects.toThrow("killed");
-  expect((await answer("two", "q")).map((it) => it.answer)).toEqual(["one", "two", ""]);
+  await answer("two", "q");
+  expect(readAnswers(ctx, user.dir)).toEqual([
+    { question: "Why?", answer: "one" },
+    { question: "How?", answer: "two" },
+  ]);
 });

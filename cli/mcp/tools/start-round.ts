@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { System } from "../../../graders/designs/definition/system.ts";
+import { DEFAULT_MINUTES } from "../../../graders/records/history/rounds.ts";
 import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
 import { revisionOf } from "../../../graders/rounds/design/assisted/sheet-revisions.ts";
 import { LENGTHS, LEVELS } from "../../../graders/rounds/design/session-event.ts";
@@ -21,7 +22,7 @@ const Input = z.strictObject({
     .int()
     .refine((it) => LENGTHS.some((length) => length === it), `use one of ${LENGTHS.join(", ")}`)
     .optional()
-    .describe(`One of ${LENGTHS.join(", ")}. By default, 45`),
+    .describe(`One of ${LENGTHS.join(", ")}. By default, ${DEFAULT_MINUTES.design}`),
 });
 
 export const START_ROUND = defineTool({
@@ -75,7 +76,7 @@ async function findOrStart(
       `${open.format === "design" ? "To resume it, call start_round without arguments." : "The user ends it with `kata mock --done`."} Only the user can abandon it: kata mock --drop`,
     );
   }
-  const { level = suggestedLevel, minutes = 45 } = input;
+  const { level = suggestedLevel, minutes = DEFAULT_MINUTES.design } = input;
   const system = input.system || (await rounds.suggest({ level, minutes }));
   const known = (await designs.list()).map(({ slug }) => slug);
   if (!known.includes(system))

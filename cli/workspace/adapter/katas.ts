@@ -1,9 +1,8 @@
 import { z } from "zod";
-import { findKata, type KataOnDisk, requireSolutions } from "../../../graders/katas/index.ts";
-import { readRecords } from "../../../graders/records/history/records.ts";
+import { findKata, type KataOnDisk } from "../../../graders/katas/index.ts";
 import { takeHints } from "../../../graders/records/history/take-hints.ts";
-import { unlockSolution } from "../../../graders/records/history/unlock-solution.ts";
 import type { KatasApi } from "../api/katas.ts";
+import { openSolution } from "../katas/open-solution.ts";
 import { checked } from "./checked.ts";
 import { refuseLinks } from "./katas/attempt-files.ts";
 import type { AttemptRunner } from "./katas/attempt-runner.ts";
@@ -40,10 +39,9 @@ export function localKatas(ctx: LocalContext): KatasApi {
       (await runner()).grade(await find(slug), options),
     ),
     takeHint: checked(Slug, async ({ slug }) => void takeHints(ctx, await find(slug))),
-    giveUp: checked(Slug, async ({ slug }) => {
-      requireSolutions(await find(slug));
-      unlockSolution(ctx, readRecords(ctx).of(slug), true);
-    }),
+    giveUp: checked(Slug, async ({ slug }) =>
+      openSolution(ctx, await find(slug), { givesUp: true }),
+    ),
     review: checked(Slug, async ({ slug }) => {
       const { readReview } = await import("./katas/read-review.ts");
       return await readReview(ctx, await find(slug));

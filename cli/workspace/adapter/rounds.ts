@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { Mutex } from "../../../graders/model/mutex.ts";
 import { LEVELS } from "../../../graders/rounds/design/session-event.ts";
 import { Ratings } from "../../../graders/rounds/design/session-log.ts";
 import type { RoundsApi } from "../api/rounds.ts";
@@ -15,29 +16,26 @@ const Entries = ById.extend({
 });
 
 export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi {
-  let last: Promise<unknown> = Promise.resolve();
+  const mutex = new Mutex();
   /** One at a time, so that two tabs cannot both extend or finish a round. */
-  const inTurn = <Result>(
+  const exclusively = <Result>(
     task: (rounds: typeof StoredRounds) => Result | Promise<Result>,
-  ): Promise<Result> => {
-    const result = last.then(() => import("./rounds/stored-rounds.ts")).then(task);
-    last = result.catch(() => {});
-    return result;
-  };
+  ): Promise<Result> =>
+    mutex.runExclusive(async () => task(await import("./rounds/stored-rounds.ts")));
   return {
-    overview: () => inTurn(({ roundsOverview }) => roundsOverview(ctx)),
+    overview: () => exclusively(({ roundsOverview }) => roundsOverview(ctx)),
     suggest: checked(Setup.omit({ system: true }), (setup) =>
-      inTurn(({ suggestSystem }) => suggestSystem(ctx, setup)),
+      exclusively(({ suggestSystem }) => suggestSystem(ctx, setup)),
     ),
-    start: checked(Setup, (setup) => inTurn(({ startRound }) => startRound(ctx, setup))),
-    read: checked(ById, ({ id }) => inTurn(({ readRound }) => readRound(ctx, id, changes))),
+    start: checked(Setup, (setup) => exclusively(({ startRound }) => startRound(ctx, setup))),
+    read: checked(ById, ({ id }) => exclusively(({ readRound }) => readRound(ctx, id, changes))),
     log: checked(Entries, ({ id, position, events }) =>
-      inTurn(({ logEvents }) => logEvents(ctx, id, position, events)),
+      exclusively(({ logEvents }) => logEvents(ctx, id, position, events)),
     ),
-    finish: checked(ById, ({ id }) => inTurn(({ finishRound }) => finishRound(ctx, id))),
+    finish: checked(ById, ({ id }) => exclusively(({ finishRound }) => finishRound(ctx, id))),
     addOpinion: checked(ById.extend({ ratings: Ratings }), ({ id, ratings }) =>
-      inTurn(({ addOpinion }) => addOpinion(ctx, id, ratings)),
+      exclusively(({ addOpinion }) => addOpinion(ctx, id, ratings)),
     ),
-    drop: checked(ById, ({ id }) => inTurn(({ dropRound }) => dropRound(ctx, id))),
+    drop: checked(ById, ({ id }) => exclusively(({ dropIfOpen }) => dropIfOpen(ctx, id))),
   };
 }

@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { ScalingApi } from "../api/scaling.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
+import { remoteFace } from "./remote-face.ts";
 import type * as StoredScaling from "./rounds/stored-scaling.ts";
 
 const Slug = z.object({ slug: z.string().max(200) });
@@ -10,15 +11,13 @@ const Answer = Slug.extend({ question: z.string().max(2_000), answer: z.string()
 const load = (): Promise<typeof StoredScaling> => import("./rounds/stored-scaling.ts");
 
 export function localScaling(ctx: LocalContext): ScalingApi {
-  const orClosed = (signal: AbortSignal = ctx.closed): AbortSignal =>
-    AbortSignal.any([ctx.closed, signal]);
   return {
     read: checked(Slug, async ({ slug }) => (await load()).read(ctx, slug)),
     start: checked(Slug, async ({ slug }, { signal }) =>
-      (await load()).start(ctx, slug, orClosed(signal)),
+      (await load()).start(ctx, remoteFace(ctx, signal), slug),
     ),
     run: checked(Slug, async ({ slug }, { signal }) =>
-      (await load()).run(ctx, slug, orClosed(signal)),
+      (await load()).run(ctx, remoteFace(ctx, signal), slug),
     ),
     answer: checked(Answer, async ({ slug, ...followUp }) =>
       (await load()).answer(ctx, slug, followUp),

@@ -1,6 +1,7 @@
 import type { KataOnDisk } from "../../../graders/katas/index.ts";
 import { isOwnPack } from "../../../graders/records/packs/own-pack.ts";
 import type { CliContext } from "../../context.ts";
+import type { Face } from "../face.ts";
 
 /**
  * Requires a pack's kata to pass `kata author verify`, now or earlier with the same content.
@@ -10,13 +11,13 @@ import type { CliContext } from "../../context.ts";
  */
 export async function requireProof(
   ctx: CliContext,
+  face: Face,
   { slug, pack }: Pick<KataOnDisk, "slug" | "pack">,
   { isTrial = false }: { readonly isTrial?: boolean } = {},
 ): Promise<void> {
   if (pack === undefined) return;
   // Imported on demand, so that `kata start` does not load the grader for built-in katas.
-  const { proveForUse, screenForUse } =
-    await import("../../terminal/dialogues/packs/prove-for-use.ts");
+  const { proveForUse, screenForUse } = await import("../packs/prove-for-use.ts");
   if (isTrial && isOwnPack(ctx, pack)) await screenForUse(ctx, slug);
-  else await proveForUse(ctx, slug, pack);
+  else await proveForUse(ctx, face, slug, pack);
 }

@@ -5,15 +5,17 @@ import {
   type StartOptions,
 } from "../../../graders/records/attempts/start-attempt.ts";
 import type { CliContext } from "../../context.ts";
+import type { Face } from "../face.ts";
 import { requireProof } from "./require-proof.ts";
 
 /** Starts an attempt, after verifying the kata if it comes from a pack. */
 export async function startKata(
   ctx: CliContext,
+  face: Face,
   slug: string,
   options?: StartOptions,
 ): Promise<StartedAttempt> {
   const kata = await findKata(ctx, slug);
-  await requireProof(ctx, kata);
+  await requireProof(ctx, face, kata);
   return await startAttempt(ctx, kata, options);
 }

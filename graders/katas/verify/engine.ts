@@ -9,7 +9,7 @@ import { withSlashes } from "../../files/canonical-path.ts";
 const ENGINE = [
   "cli/terminal/commands/author/verify",
   "cli/dev/build",
-  "cli/terminal/dialogues/prove-katas.ts",
+  "cli/workspace/packs/prove-katas.ts",
   "graders/files",
   "graders/harness",
   "graders/katas",

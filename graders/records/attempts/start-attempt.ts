@@ -20,7 +20,9 @@ export interface StartOptions {
 export interface StartedAttempt {
   readonly kata: KataOnDisk;
   readonly file: string;
-  /** False when the file was still the untouched stub, so nothing was written or recorded. */
+  /** False when the file was still the untouched stub. */
+  readonly isWritten: boolean;
+  /** False when the attempt under way simply goes on, because nothing was done in it yet. */
   readonly isNew: boolean;
   /** The folder that now holds the previous attempt. */
   readonly backup: string | undefined;
@@ -43,9 +45,12 @@ export async function startAttempt(
       ? undefined
       : (await import("./levels/first-level.ts")).firstLevelFiles(kata, levels);
   const started = { kata, file, levels: levels.length };
-  if (again && timedMinutes === undefined && isUntouched(kata, file, files))
-    return { ...started, isNew: false, backup: undefined };
-  const { keptIn } = writeAttempt({ kata, parent, again, cwd: ctx.cwd, files });
+  const isWritten = !again || timedMinutes !== undefined || !isUntouched(kata, file, files);
+  if (!isWritten && (await isBegun(ctx, parent, kata.slug)))
+    return { ...started, isWritten, isNew: false, backup: undefined };
+  const backup = isWritten
+    ? writeAttempt({ kata, parent, again, cwd: ctx.cwd, files }).keptIn
+    : undefined;
   if (dir !== undefined) claimWorkspace(parent);
   if (kata.pack !== undefined) registerPack(findWorkspace(parent), kata.pack);
   appendEvent(ctx, findWorkspace(parent), {
@@ -55,7 +60,13 @@ export async function startAttempt(
     ...(timedMinutes !== undefined && { timedMinutes }),
     ...(files !== undefined && { inLevels: true }),
   });
-  return { ...started, isNew: true, backup: keptIn };
+  return { ...started, isWritten, isNew: true, backup };
+}
+
+async function isBegun({ stderr }: Context, folder: string, slug: string): Promise<boolean> {
+  // Imported on demand, so that a first start does not load the history's schema.
+  const { readRecords } = await import("../history/records.ts");
+  return readRecords({ cwd: folder, stderr }).of(slug).isBegun;
 }
 
 export function attemptsFolder({ cwd }: Context, dir?: string): string {

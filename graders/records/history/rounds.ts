@@ -1,6 +1,15 @@
 export const FORMATS = ["coding", "levels", "repair", "design", "system"] as const;
 export type Format = (typeof FORMATS)[number];
 
+/** How long a round is planned to take, unless the user says otherwise. */
+export const DEFAULT_MINUTES: Readonly<Record<Format, number>> = {
+  coding: 45,
+  levels: 90,
+  repair: 45,
+  design: 45,
+  system: 45,
+};
+
 /** How a repair ended. */
 export interface RepairEnd {
   readonly seed: number;

@@ -18,8 +18,10 @@ export function readAnswers(ctx: Context, folder: string): FollowUp[] {
   );
 }
 
-export function writeAnswers(folder: string, answers: readonly FollowUp[]): void {
-  writeState(join(folder, "answers.json"), answers);
+/** Replaces any earlier answer to the same question. */
+export function saveAnswer(ctx: Context, folder: string, followUp: FollowUp): void {
+  const others = readAnswers(ctx, folder).filter(({ question }) => question !== followUp.question);
+  writeState(join(folder, "answers.json"), [...others, followUp]);
 }
 
 export function withAnswers(

@@ -11,7 +11,7 @@ export interface RoundResult extends Pick<
 > {
   /** One sentence each. */
   readonly facts: readonly string[];
-  /** Asked instead of the follow-ups in the statement. */
+  /** The follow-ups to ask before the round is recorded. */
   readonly questions?: readonly string[];
 }
 

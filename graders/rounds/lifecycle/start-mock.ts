@@ -4,11 +4,13 @@ import { writeState } from "../../files/state-file.ts";
 import type { Context } from "../../model/context.ts";
 import { findWorkspace } from "../../records/workspace.ts";
 import { mockStateFile } from "./mock-state-file.ts";
-import type { OpenMock } from "./open-mock.ts";
+import { type OpenMock, readMock } from "./open-mock.ts";
+import { KataError } from "../../model/kata-error.ts";
 
 /**
  * Starts a round's clock, and chooses a new folder for it.
  * @param save writes the files that must exist before the round is open
+ * @throws KataError `no-task`
  */
 export function startMock(
   ctx: Context,
@@ -16,6 +18,7 @@ export function startMock(
   save: (mock: OpenMock) => void = () => {},
 ): OpenMock {
   const workspace = findWorkspace(ctx.cwd);
+  refuseIfOpen(workspace, round.format);
   const startedAt = ctx.now().toISOString();
   const name = `mocks/${startedAt.slice(0, 16).replace(/[-:]/g, "").replace("T", "-")}-${round.format}`;
   let folder = name;
@@ -25,4 +28,11 @@ export function startMock(
   save(mock);
   writeState(mockStateFile(workspace), mock);
   return mock;
+}
+
+/** A workspace has one round at a time. @throws KataError `no-task` */
+export function refuseIfOpen(workspace: string, format: OpenMock["format"]): void {
+  if (readMock(workspace) === undefined) return;
+  const next = "Finish or abandon that round first.";
+  throw new KataError("no-task", { format, why: "another round is under way", next });
 }

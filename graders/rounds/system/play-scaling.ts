@@ -8,7 +8,7 @@ import type { GradeReport } from "../../model/grade-report.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { KataRound } from "../../model/kata-manifest.ts";
 import { type GradeRequest, gradeAttempt } from "../../katas/grading/grade/grade-attempt.ts";
-import { type OpenMock, readMock } from "../lifecycle/open-mock.ts";
+import type { OpenMock } from "../lifecycle/open-mock.ts";
 import { startMock } from "../lifecycle/start-mock.ts";
 import { minutesBetween } from "../../records/history/attempts.ts";
 import { writeAttempt } from "../../records/attempts/attempt.ts";
@@ -45,10 +45,6 @@ export async function beginScaling(
     properties: round.acts,
     signal,
   });
-  if (readMock(workspace) !== undefined) {
-    const next = "Finish or abandon that round first.";
-    throw new KataError("no-task", { format: "system", why: "another round is under way", next });
-  }
   return startMock(
     ctx,
     { format: "system", task: slug, plannedMinutes, isScaling: true },

@@ -27,8 +27,9 @@ import {
   plural,
 } from "../../../../graders/katas/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { screenForUse } from "../../dialogues/packs/prove-for-use.ts";
+import { screenForUse } from "../../../workspace/packs/prove-for-use.ts";
 import { requireProof } from "../../../workspace/katas/require-proof.ts";
+import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { classKatas } from "./class-katas.ts";
@@ -58,7 +59,9 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const { submissions, ignored, notes } = await read();
   await requireSandbox(ctx, katas, results.path, args.withoutBubblewrap === true);
   for (const kata of katas)
-    await (args.verify === false ? screenForUse(ctx, kata.slug) : requireProof(ctx, kata));
+    await (args.verify === false
+      ? screenForUse(ctx, kata.slug)
+      : requireProof(ctx, terminalFace(ctx), kata));
 
   const freshSeed =
     args.freshSeed ??

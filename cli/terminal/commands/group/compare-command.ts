@@ -19,6 +19,7 @@ import {
 import { installedSpecs } from "../../../../graders/records/history/installed-specs.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireProof } from "../../../workspace/katas/require-proof.ts";
+import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { LiveLine } from "../../io/live-line.ts";
 import type { ArgsOf } from "../args-of.ts";
@@ -73,7 +74,7 @@ function regrade(ctx: CliContext, claimed: Comparison): Promise<readonly Regrade
   return untilInterrupted((signal) =>
     regradeShares(ctx, claimed, {
       signal,
-      prepare: (kata) => requireProof(ctx, kata),
+      prepare: (kata) => requireProof(ctx, terminalFace(ctx), kata),
       onStart: ({ kata, member }) => line.show(`Grading ${kata} of ${member} again…`),
     }),
   ).finally(() => line.clear());

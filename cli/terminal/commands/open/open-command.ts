@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { EXIT, type ExitCode, KataError } from "../../../../graders/katas/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { openBrowser } from "../../dialogues/open-browser.ts";
+import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { localWorkspace } from "../../../workspace/adapter/local-workspace.ts";
@@ -28,7 +29,7 @@ export async function run(
     }
     await (
       await import("../../../app/server/export-site.ts")
-    ).exportSite(ctx, folder, json === true);
+    ).exportSite(ctx, terminalFace(ctx), folder, json === true);
     return EXIT.ok;
   }
   const page = name === undefined ? ADDRESS.today : await findPage(ctx, name);

@@ -14,7 +14,7 @@ import {
 import { addPackRecord, readPackRecords } from "../../../../graders/records/packs/pack-records.ts";
 import { findWorkspace } from "../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../context.ts";
-import { acceptFingerprint } from "../../dialogues/packs/accept-fingerprint.ts";
+import { acceptFingerprint } from "../../../workspace/packs/accept-fingerprint.ts";
 import { describePack } from "./describe-pack.ts";
 
 /**

@@ -3,6 +3,7 @@ import { readAgenda } from "../../../../graders/study/status/read-agenda.ts";
 import { readStatus } from "../../../../graders/study/status/read-status.ts";
 import type { CliContext } from "../../../context.ts";
 import { startText } from "../../../ui/start-text.ts";
+import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { readKey } from "../../io/read-key.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
@@ -39,7 +40,8 @@ export async function welcome(ctx: CliContext): Promise<ExitCode> {
   // Imported on demand: they load the grader.
   const { startKata } = await import("../../../workspace/katas/start-kata.ts");
   const { watchAttempts } = await import("../../dialogues/watch/watch-attempts.ts");
-  if (kata.verb === "start") ctx.stdout.write(startText(await startKata(ctx, kata.slug), ctx));
+  if (kata.verb === "start")
+    ctx.stdout.write(startText(await startKata(ctx, terminalFace(ctx), kata.slug), ctx));
   await watchAttempts(ctx, kata.slug);
   return EXIT.ok;
 }

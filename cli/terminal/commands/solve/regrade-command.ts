@@ -3,6 +3,7 @@ import { attemptsToRegrade } from "../../../../graders/study/regrade/choose-atte
 import { regradeAttempts } from "../../../../graders/study/regrade/regrade-attempts.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireProof } from "../../../workspace/katas/require-proof.ts";
+import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { BatchProgress } from "../../io/batch-progress.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import type { ArgsOf } from "../args-of.ts";
@@ -45,7 +46,7 @@ export async function run(
   const done = await untilInterrupted((signal) =>
     regradeAttempts(ctx, attempts, {
       signal,
-      prepare: (kata) => requireProof(ctx, kata),
+      prepare: (kata) => requireProof(ctx, terminalFace(ctx), kata),
       onStep: (slug, step) => progress.step(slug, step),
       onDone: (regraded) => {
         progress.finished(regraded.kata);

@@ -8,15 +8,12 @@ import {
   type ExitCode,
 } from "../../../../graders/katas/index.ts";
 import { writeVsCodeSettings } from "../../../../graders/records/attempts/editor-settings.ts";
-import {
-  attemptFile,
-  attemptsFolder,
-  startAttempt,
-} from "../../../../graders/records/attempts/start-attempt.ts";
+import { attemptFile, attemptsFolder } from "../../../../graders/records/attempts/start-attempt.ts";
 import { findWorkspace } from "../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../context.ts";
-import { requireProof } from "../../../workspace/katas/require-proof.ts";
 import { firstStepsText, writtenLines } from "../../../ui/start-text.ts";
+import { startKata } from "../../../workspace/katas/start-kata.ts";
+import { terminalFace } from "../../dialogues/terminal-face.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { START } from "./usage.ts";
 
@@ -26,7 +23,6 @@ export async function run(
   { slug, again, timed, vscode, allLevels, ...args }: ArgsOf<typeof START>,
 ): Promise<ExitCode> {
   const kata = await findKata(ctx, slug);
-  await requireProof(ctx, kata);
   const dir = resolveDir(ctx, args.dir);
   const parent = attemptsFolder(ctx, dir);
   const file = attemptFile(parent, slug);
@@ -34,7 +30,12 @@ export async function run(
     vscode === true && again !== true && existsSync(file)
       ? [`Kept your ${pathFrom(ctx.cwd, file)}`]
       : writtenLines(
-          await startAttempt(ctx, kata, { dir, again, timedMinutes: timed, allLevels }),
+          await startKata(ctx, terminalFace(ctx), slug, {
+            dir,
+            again,
+            timedMinutes: timed,
+            allLevels,
+          }),
           ctx,
         );
   ctx.stdout.write(`${lines.join("\n")}\n\n`);

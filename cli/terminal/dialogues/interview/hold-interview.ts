@@ -1,12 +1,9 @@
-import { existsSync } from "node:fs";
 import {
   appendLine,
   pathFrom,
   shellWord,
   cannotWrite,
   withoutControls,
-  EXIT,
-  type ExitCode,
 } from "../../../../graders/katas/index.ts";
 import { assistedTime } from "../../../../graders/rounds/design/assisted/assisted-time.ts";
 import { conductSession } from "../../../../graders/rounds/design/interviewer/conduct-session.ts";
@@ -16,19 +13,15 @@ import { clockText, idleReply, timeText } from "../../../../graders/rounds/desig
 import type { Command } from "../../../../graders/rounds/design/interviewer/read-command.ts";
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
 import type { CliContext } from "../../../context.ts";
-import type { LineSource } from "../../io/line-source.ts";
+import { type LineSource, readLines } from "../../io/line-source.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { gradeCommand } from "../../../workspace/rounds/design/interview-report.ts";
+import type { OpenSession } from "../../../workspace/rounds/design/open-session.ts";
 import {
-  openSession,
-  type InterviewOptions,
-  type OpenSession,
-} from "../../../workspace/rounds/design/open-session.ts";
-import {
-  createRoundFiles,
   keepEvent,
   writeReport,
+  ensureReport,
 } from "../../../workspace/rounds/design/round-files.ts";
 import {
   type Page,
@@ -40,35 +33,15 @@ import {
 } from "./session-text.ts";
 import { setFlags } from "../../../workspace/rounds/design/set-flags.ts";
 
-/**
- * Runs a mock interview on a terminal, or prints its schedule.
- * @param lines undefined without a terminal, in which case only the schedule is printed
- * @throws KataError `unknown-system`, `bad-option`, `session-exists`, `session-unreadable`,
- * `cannot-write`
- */
-export async function holdInterview(
-  ctx: CliContext,
-  workspace: string,
-  args: InterviewOptions,
-  lines: (() => LineSource) | undefined,
-): Promise<ExitCode> {
-  const open = await openSession(ctx, workspace, args);
-  const { session, folder, isNew } = open;
-  if (args.plan === true || lines === undefined) {
-    ctx.stdout.write(`${scheduleText(session)}\n`);
-    if (args.plan !== true) {
-      ctx.stderr.write("An interview needs a terminal, so this is only the schedule.\n");
-    }
-    return EXIT.ok;
+/** Holds an interview on the terminal, until it is done or the user stops it. @throws KataError `cannot-write` */
+export async function holdInterview(ctx: CliContext, open: OpenSession): Promise<void> {
+  const { session } = open;
+  if (session.isDone) await ensureReport(ctx, open);
+  else {
+    await runSession(ctx, open, readLines(process.stdin, process.stdout));
+    if (session.isDone) await writeReport(ctx, open);
   }
-  if (isNew) await createRoundFiles(ctx, open);
-  // The report of a finished session may hold a rubric that somebody has filled in.
-  const hasReport = session.isDone && existsSync(folder.report);
-  if (!session.isDone) await runSession(ctx, open, lines());
-  if (session.isDone && !hasReport) await writeReport(ctx, open);
-  const closingText = session.isDone ? finishedText(ctx, open) : stoppedText(ctx, open);
-  ctx.stdout.write(closingText);
-  return EXIT.ok;
+  ctx.stdout.write(session.isDone ? finishedText(ctx, open) : stoppedText(ctx, open));
 }
 
 async function runSession(ctx: CliContext, open: OpenSession, source: LineSource): Promise<void> {

@@ -1,14 +1,27 @@
-import type { ExitCode } from "../../../../graders/katas/index.ts";
+import { type ExitCode, EXIT } from "../../../../graders/katas/index.ts";
 import { findWorkspace } from "../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../context.ts";
-import { readLines } from "../../io/line-source.ts";
+import { createRoundFiles } from "../../../workspace/rounds/design/round-files.ts";
 import { holdInterview } from "./hold-interview.ts";
-import type { InterviewOptions } from "../../../workspace/rounds/design/open-session.ts";
+import {
+  type InterviewOptions,
+  openSession,
+} from "../../../workspace/rounds/design/open-session.ts";
+import { scheduleText } from "./session-text.ts";
 
-/** Holds a timed mock interview; without a terminal, prints its schedule. */
+/**
+ * Holds an interview that is not recorded as a round. Without a terminal, prints its schedule.
+ * @throws KataError `unknown-system`, `bad-option`, `session-exists`, `session-unreadable`
+ */
 export async function runInterview(ctx: CliContext, args: InterviewOptions): Promise<ExitCode> {
-  const { stdin, stdout } = process;
-  const isInteractive = stdin.isTTY === true && ctx.isTty;
-  const lines = isInteractive ? () => readLines(stdin, stdout) : undefined;
-  return holdInterview(ctx, findWorkspace(ctx.cwd), args, lines);
+  const open = await openSession(ctx, findWorkspace(ctx.cwd), args);
+  if (args.plan === true || !process.stdin.isTTY || !ctx.isTty) {
+    ctx.stdout.write(`${scheduleText(open.session)}\n`);
+    if (args.plan !== true)
+      ctx.stderr.write("An interview needs a terminal, so this is only the schedule.\n");
+    return EXIT.ok;
+  }
+  if (open.isNew) await createRoundFiles(ctx, open);
+  await holdInterview(ctx, open);
+  return EXIT.ok;
 }

@@ -27,8 +27,9 @@ import {
 } from "../../../../graders/katas/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
-import { isFullyVerified, isUsable } from "../prove-katas.ts";
+import { isFullyVerified, isUsable } from "../../../workspace/packs/prove-katas.ts";
 import { requireProof } from "../../../workspace/katas/require-proof.ts";
+import { terminalFace } from "../terminal-face.ts";
 
 /**
  * Verifies these katas of a pack and writes them to `dir` without their solutions.
@@ -48,7 +49,7 @@ export async function buildForStudents(
     throw refuse(`${shown} holds something else`, "Name a new or empty folder with --out.");
   const costs: Record<string, ReferenceCosts> = {};
   for (const kata of katas) {
-    await requireProof(ctx, kata);
+    await requireProof(ctx, terminalFace(ctx), kata);
     if (!isUsable(ctx, kata))
       throw refuse(
         `this machine was too busy to verify ${kata.slug}`,

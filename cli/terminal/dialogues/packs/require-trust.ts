@@ -5,7 +5,8 @@ import {
   packHash,
 } from "../../../../graders/katas/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { hasConsent, hasSavedConsent } from "../consent.ts";
+import { hasSavedConsent } from "../../../workspace/packs/consent-store.ts";
+import { hasConsent } from "../consent.ts";
 
 /**
  * Asks before the code of a pack runs outside the sandbox, and again when the pack has changed.

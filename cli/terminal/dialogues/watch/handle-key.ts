@@ -1,8 +1,6 @@
 import { readFileSync } from "node:fs";
-import { fullStatement, findKata, loadKata } from "../../../../graders/katas/index.ts";
-import { gradeInLevels } from "../../../../graders/records/attempts/levels/grade-in-levels.ts";
+import { fullStatement, findKata } from "../../../../graders/katas/index.ts";
 import { shownLevels } from "../../../../graders/records/attempts/levels/shown-levels.ts";
-import { appendReport } from "../../../../graders/records/history/history-file.ts";
 import { takeHints } from "../../../../graders/records/history/take-hints.ts";
 import { readKataList } from "../../../../graders/study/status/kata-list.ts";
 import { chooseNext } from "../../../../graders/study/status/next-kata.ts";
@@ -13,9 +11,10 @@ import { gradeText } from "../../../ui/grade/grade-text.ts";
 import { hintsText } from "../../../ui/hints-text.ts";
 import { listTable } from "../../../ui/list-table.ts";
 import { writtenLines } from "../../../ui/start-text.ts";
-import { untilInterrupted } from "../../io/interrupt.ts";
+import { AttemptGrader } from "../../../workspace/katas/attempt-grader.ts";
 import { renderMarkdown } from "../../../ui/text/markdown.ts";
 import { startKata } from "../../../workspace/katas/start-kata.ts";
+import { terminalFace } from "../terminal-face.ts";
 import { keyHelp } from "./keys.ts";
 import type { WatchSession } from "./watch-session.ts";
 
@@ -48,7 +47,10 @@ export async function handleKey(
   const isConfirmed = isResetPending && key === "y";
   isResetPending = false;
   if (isConfirmed) {
-    const [headline] = writtenLines(await startKata(ctx, slug, { again: true }), ctx);
+    const [headline] = writtenLines(
+      await startKata(ctx, terminalFace(ctx), slug, { again: true }),
+      ctx,
+    );
     session.run(headline);
     return STAY;
   }
@@ -114,16 +116,11 @@ async function switchToNext(
     session.remark("There is no other kata left.");
     return STAY;
   }
-  if (next.verb === "start") await startKata(ctx, next.slug);
+  if (next.verb === "start") await startKata(ctx, terminalFace(ctx), next.slug);
   return { kind: "switch", slug: next.slug };
 }
 
 async function replayText(ctx: CliContext, slug: string, replay: string): Promise<string> {
-  const { file, workspace } = await locateAttempt(ctx, slug);
-  const request = { kata: loadKata(ctx, slug), file, replay, budget: true };
-  const report = await untilInterrupted((signal) =>
-    gradeInLevels(ctx, workspace, { ...request, signal }),
-  );
-  appendReport(ctx, workspace, report);
-  return gradeText(report, ctx);
+  const grader = await AttemptGrader.open(ctx, terminalFace(ctx), await locateAttempt(ctx, slug));
+  return gradeText(await grader.gradeAndRecord({ replay, budget: true }), ctx);
 }

@@ -2,20 +2,16 @@ import {
   instantOf,
   withoutControls,
   KataError,
-  loadKata,
   WarmSpec,
 } from "../../../../graders/katas/index.ts";
-import { gradeInLevels } from "../../../../graders/records/attempts/levels/grade-in-levels.ts";
-import { appendReport } from "../../../../graders/records/history/history-file.ts";
 import { readRecords } from "../../../../graders/records/history/records.ts";
-import { refuseInRepair } from "../../../../graders/rounds/repair/repair-folder.ts";
-import { refuseInRound } from "../../../../graders/rounds/system/scaling-folder.ts";
 import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
 import type { CliContext } from "../../../context.ts";
 import { isPlain } from "../../../ui/text/marks.ts";
+import { AttemptGrader } from "../../../workspace/katas/attempt-grader.ts";
 import { readKey } from "../../io/read-key.ts";
 import type { DebugOptions } from "../debug/debug-attempt.ts";
-import { requireProof } from "../../../workspace/katas/require-proof.ts";
+import { terminalFace } from "../terminal-face.ts";
 import { handleKey, type WatchExit } from "./handle-key.ts";
 import { readKeys } from "./read-keys.ts";
 import { FileWatch } from "./watch-file.ts";
@@ -57,11 +53,9 @@ async function watchOne(
   wanted: string | undefined,
   polls: boolean,
 ): Promise<WatchExit> {
-  const { slug, file, workspace } = await locateAttempt(ctx, wanted, undefined, "watch");
-  refuseInRepair({ slug, file, workspace }, "watch");
-  refuseInRound({ slug, file, workspace }, "watch");
-  const kata = loadKata(ctx, slug);
-  await requireProof(ctx, kata);
+  const located = await locateAttempt(ctx, wanted, undefined, "watch");
+  const { slug, file } = located;
+  const grader = await AttemptGrader.open(ctx, terminalFace(ctx), located, { command: "watch" });
   const attempt = readRecords(ctx).of(slug).attempts.at(-1);
   const [startedAt, timedMinutes] = [instantOf(attempt?.startedAt), attempt?.timedMinutes];
   const warm = new WarmSpec();
@@ -81,21 +75,17 @@ async function watchOne(
         : clockText(startedAt, timedMinutes, ctx.now());
     const columns = process.stdout.columns || ctx.columns;
     const scene = { slug, file, clock, hasKeys, rows: process.stdout.rows || Infinity };
-    const text = watchScreen(view, { ...scene, levels: kata.manifest.levels }, { ...ctx, columns });
+    const text = watchScreen(
+      view,
+      { ...scene, levels: grader.kata.manifest.levels },
+      { ...ctx, columns },
+    );
     ctx.stdout.write(hasKeys ? `${clear}${text}` : `${text}\n`);
   };
   const session = new WatchSession({
     show,
-    record: (report) => appendReport(ctx, workspace, report),
-    grade: ({ budget, only }, signal) =>
-      gradeInLevels(ctx, workspace, {
-        kata,
-        file,
-        budget,
-        signal,
-        warm,
-        ...(only === undefined ? {} : { only }),
-      }),
+    record: (report) => grader.record(report),
+    grade: (options, signal) => grader.grade({ ...options, signal, warm }),
   });
   const files = new FileWatch(
     file,

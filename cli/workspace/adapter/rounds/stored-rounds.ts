@@ -1,10 +1,7 @@
 import { basename, join } from "node:path";
-import { KataError, removeState } from "../../../../graders/katas/index.ts";
+import { KataError } from "../../../../graders/katas/index.ts";
 import { designLevel } from "../../../../graders/rounds/design/choose-system.ts";
-import { mockStateFile } from "../../../../graders/rounds/lifecycle/mock-state-file.ts";
 import { type OpenMock, readMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import { recordMock } from "../../../../graders/rounds/lifecycle/record-mock.ts";
-import { startMock } from "../../../../graders/rounds/lifecycle/start-mock.ts";
 import { suggestTask } from "../../../../graders/study/status/suggest-task.ts";
 import { mocksOf, readRecords } from "../../../../graders/records/history/records.ts";
 import { isEmptyRound } from "../../../../graders/records/history/rounds.ts";
@@ -19,14 +16,11 @@ import type {
 } from "../../../../graders/rounds/design/session-event.ts";
 import { isSessionEvent, readSessionLog } from "../../../../graders/rounds/design/session-log.ts";
 import { designResult } from "../../rounds/design/design-result.ts";
+import { beginDesignRound } from "../../rounds/design/design-round.ts";
 import { openSession } from "../../rounds/design/open-session.ts";
-import {
-  appendOpinion,
-  createRoundFiles,
-  keepEvent,
-  writeReport,
-} from "../../rounds/design/round-files.ts";
+import { appendOpinion, keepEvent } from "../../rounds/design/round-files.ts";
 import type { RoundsOverview, StoredRound } from "../../api/rounds.ts";
+import { endRound, dropRound } from "../../rounds/end-round.ts";
 import type { ChangeWatch } from "../files/change-watch.ts";
 import { confined } from "../files/editable-file.ts";
 import type { LocalContext } from "../local-context.ts";
@@ -63,18 +57,9 @@ export async function startRound(
   ctx: LocalContext,
   setup: Pick<SessionSetup, "system" | "level" | "minutes">,
 ): Promise<{ id: string }> {
-  const opened = await openSession(ctx, ctx.cwd, setup);
-  if (readMock(ctx.cwd) !== undefined)
-    throw new KataError("no-task", {
-      format: "design",
-      why: "another round is under way",
-      next: "Finish or abandon that round first.",
-    });
   confined(ctx.cwd, "mocks");
-  const { system: task, level, minutes: plannedMinutes } = setup;
-  const id = basename(startMock(ctx, { format: "design", task, level, plannedMinutes }).folder);
-  await createRoundFiles(ctx, { ...opened, folder: folderOf(ctx, id) });
-  return { id };
+  const { mock } = await beginDesignRound(ctx, setup);
+  return { id: basename(mock.folder) };
 }
 
 /** @throws KataError `session-unreadable` */
@@ -117,8 +102,7 @@ export async function finishRound(ctx: LocalContext, id: string): Promise<void> 
   const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
   if (!opened.session.isDone)
     throw new KataError("bad-request", { why: "the interview has not ended" });
-  await writeReport(ctx, opened);
-  recordMock(ctx, mock, await designResult(ctx, mock));
+  endRound(ctx, mock, await designResult(ctx, mock));
 }
 
 /** @throws KataError `tool-refused` */
@@ -135,8 +119,8 @@ export async function addOpinion(
   appendOpinion(opened);
 }
 
-export function dropRound(ctx: LocalContext, id: string): void {
-  if (ifOpen(ctx, id) !== undefined) removeState(mockStateFile(ctx.cwd));
+export function dropIfOpen(ctx: LocalContext, id: string): void {
+  if (ifOpen(ctx, id) !== undefined) dropRound(ctx);
 }
 
 function stateOf(ctx: LocalContext, id: string): StoredRound["state"] {

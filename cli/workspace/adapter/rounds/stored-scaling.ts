@@ -4,38 +4,32 @@ import {
   isMissingOrEmpty,
   KataError,
   type KataOnDisk,
-  saveFile,
 } from "../../../../graders/katas/index.ts";
+import { DEFAULT_MINUTES } from "../../../../graders/records/history/rounds.ts";
 import {
   type FollowUp,
   readAnswers,
   withAnswers,
-  writeAnswers,
+  saveAnswer,
 } from "../../../../graders/rounds/lifecycle/follow-up-answers.ts";
 import { type OpenMock, readMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import { recordMock } from "../../../../graders/rounds/lifecycle/record-mock.ts";
 import { minutesBetween } from "../../../../graders/records/history/attempts.ts";
 import { readRecords } from "../../../../graders/records/history/records.ts";
-import {
-  beginScaling,
-  requireRound,
-  runScaling,
-} from "../../../../graders/rounds/system/play-scaling.ts";
+import { requireRound } from "../../../../graders/rounds/system/play-scaling.ts";
 import { servicePath } from "../../../../graders/rounds/system/scaling-folder.ts";
 import { readRuns } from "../../../../graders/rounds/system/scaling-runs.ts";
 import {
   scalingStatement,
   scalingTask,
 } from "../../../../graders/rounds/system/scaling-statement.ts";
-import { mockReport } from "../../rounds/mock-report.ts";
+import type { Face } from "../../face.ts";
+import { endRound } from "../../rounds/end-round.ts";
 import { scalingResult } from "../../rounds/system/scaling-result.ts";
-import { requireProof } from "../../katas/require-proof.ts";
 import type { OpenScaling, ScalingOverview } from "../../api/scaling.ts";
+import { beginScalingRound, runLoad } from "../../rounds/system/scaling-round.ts";
 import { confined } from "../files/editable-file.ts";
 import type { LocalContext } from "../local-context.ts";
 import { prepareLesson, prepareMarkdown } from "../reading/prepare-markdown.ts";
-
-const ROUND_MINUTES = 45;
 
 export async function read(ctx: LocalContext, slug: string): Promise<ScalingOverview> {
   const kata = await findKata(ctx, slug);
@@ -51,33 +45,25 @@ export async function read(ctx: LocalContext, slug: string): Promise<ScalingOver
   };
 }
 
-export async function start(ctx: LocalContext, slug: string, signal: AbortSignal): Promise<void> {
+export async function start(ctx: LocalContext, face: Face, slug: string): Promise<void> {
   const kata = await findKata(ctx, slug);
   confined(ctx.cwd, "mocks");
-  await requireProof(ctx, kata);
-  await beginScaling(ctx, kata, ROUND_MINUTES, signal);
+  await beginScalingRound(ctx, face, kata, DEFAULT_MINUTES.system);
 }
 
-export async function run(ctx: LocalContext, slug: string, signal: AbortSignal): Promise<void> {
-  await requireProof(ctx, await findKata(ctx, slug));
-  await runScaling(ctx, requireOpen(ctx, slug), signal);
+export async function run(ctx: LocalContext, face: Face, slug: string): Promise<void> {
+  await runLoad(ctx, face, requireOpen(ctx, slug));
 }
 
 export function answer(ctx: LocalContext, slug: string, followUp: FollowUp): void {
-  const folder = confined(ctx.cwd, requireOpen(ctx, slug).folder);
-  const others = readAnswers(ctx, folder).filter(({ question }) => question !== followUp.question);
-  writeAnswers(folder, [...others, followUp]);
+  saveAnswer(ctx, confined(ctx.cwd, requireOpen(ctx, slug).folder), followUp);
 }
 
+/** The page runs the load once more before it asks the follow-ups, so the stored runs are current. */
 export function finish(ctx: LocalContext, slug: string): void {
   const mock = requireOpen(ctx, slug);
-  const folder = confined(ctx.cwd, mock.folder);
-  const result = scalingResult(mock, readRuns(folder));
-  const followUps = withAnswers(result.questions ?? [], readAnswers(ctx, folder));
-  const report = mockReport(mock, result, followUps, readRecords(ctx).of(slug).isUnlocked);
-  recordMock(ctx, mock, result, () =>
-    saveFile(confined(ctx.cwd, `${mock.folder}/report.md`), report),
-  );
+  confined(ctx.cwd, `${mock.folder}/report.md`);
+  endRound(ctx, mock, scalingResult(mock, readRuns(confined(ctx.cwd, mock.folder))));
 }
 
 function describeOpen(ctx: LocalContext, kata: KataOnDisk, mock: OpenMock): OpenScaling {

@@ -12,14 +12,17 @@ import { interviewFolder, readSheet } from "../../../../graders/rounds/design/in
 import type { CliContext } from "../../../context.ts";
 import { verdictText } from "../../../ui/worksheet/report-summary.ts";
 import { openSession } from "./open-session.ts";
+import { ensureReport } from "./round-files.ts";
 
-/** Scores a design round from its files. */
+/** Scores a design round from its files, after writing the interview's report if that is still missing. */
 export async function designResult(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
   const workspace = findWorkspace(ctx.cwd);
   const dir = join(workspace, mock.folder);
   if (isMissingOrEmpty(interviewFolder(dir).log))
     return { points: 0, minutes: 0, hints: 0, facts: ["The interview did not take place."] };
-  const { session, folder } = await openSession(ctx, workspace, { resume: dir });
+  const interview = await openSession(ctx, workspace, { resume: dir });
+  await ensureReport(ctx, interview);
+  const { session, folder } = interview;
   const time = {
     minutes: Math.round(session.at / 60_000),
     hints: session.hints,

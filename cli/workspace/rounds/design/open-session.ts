@@ -3,6 +3,7 @@ import { KataError } from "../../../../graders/katas/index.ts";
 import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
 import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
 import { readOverrides } from "../../../../graders/designs/definition/read-overrides.ts";
+import { DEFAULT_MINUTES } from "../../../../graders/records/history/rounds.ts";
 import { seededNumber } from "../../../../graders/rounds/design/choose-follow-up.ts";
 import {
   type InterviewFolder,
@@ -53,7 +54,7 @@ async function begin(
   workspace: string,
   {
     system: slug,
-    minutes = 45,
+    minutes = DEFAULT_MINUTES.design,
     level = "senior",
     role = "solo",
     set = [],

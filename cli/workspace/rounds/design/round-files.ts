@@ -1,4 +1,10 @@
-import { appendLine, cannotWrite, pathFrom, saveFile } from "../../../../graders/katas/index.ts";
+import {
+  appendLine,
+  cannotWrite,
+  pathFrom,
+  saveFile,
+  isMissingOrEmpty,
+} from "../../../../graders/katas/index.ts";
 import { completeSheet } from "../../../../graders/rounds/design/grade-round.ts";
 import { createFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
 import { opinionParts } from "../../../../graders/rounds/design/report/assistant-parts.ts";
@@ -47,6 +53,11 @@ export async function writeReport(
   const katas = await kataRows(ctx, session.system);
   const sheets = { before: readSheet(folder.beforeTwist), after, file: "worksheet.md", katas };
   saveFile(folder.report, interviewReport(session, sheets));
+}
+
+/** Writes the report of a finished session unless it has one, whose rubric somebody may have filled in. */
+export async function ensureReport(ctx: CliContext, open: OpenSession): Promise<void> {
+  if (open.session.isDone && isMissingOrEmpty(open.folder.report)) await writeReport(ctx, open);
 }
 
 /** Appends, because the user may have begun to fill in the report's own rubric. */

@@ -11,7 +11,8 @@ import {
   KataError,
 } from "../../../../../graders/katas/index.ts";
 import type { CliContext } from "../../../../context.ts";
-import { proveKatas } from "../../../dialogues/prove-katas.ts";
+import { proveKatas } from "../../../../workspace/packs/prove-katas.ts";
+import { BatchProgress } from "../../../io/batch-progress.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";
 import { MARKS } from "../../../../ui/text/marks.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
@@ -48,6 +49,7 @@ export async function showSameAs(
         signal,
         depth: isRewritten ? "full" : "quick",
         fresh: true,
+        progress: new BatchProgress(ctx, 1),
         onProof: ({ result }) => {
           const comparison = carryScores(kata, commit, result);
           results.push(comparison);

@@ -13,7 +13,8 @@ import {
 } from "../../../../../graders/katas/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { chooseKatas } from "../../../dialogues/choose-katas.ts";
-import { proveKatas } from "../../../dialogues/prove-katas.ts";
+import { proveKatas } from "../../../../workspace/packs/prove-katas.ts";
+import { BatchProgress } from "../../../io/batch-progress.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { VERIFY } from "../usage.ts";
@@ -57,6 +58,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof VERIFY>): Promise
       ...args,
       depth,
       signal,
+      progress: new BatchProgress(ctx, katas.length),
       onProof: ({ result, isCached }) => {
         output?.write(verificationText(result, isCached, ctx));
       },

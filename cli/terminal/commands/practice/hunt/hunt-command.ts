@@ -25,6 +25,7 @@ import { currentSlug } from "../../../../../graders/records/attempts/locate-atte
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";
 import { requireProof } from "../../../../workspace/katas/require-proof.ts";
+import { terminalFace } from "../../../dialogues/terminal-face.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";
 import { LiveLine } from "../../../io/live-line.ts";
 import type { ArgsOf } from "../../args-of.ts";
@@ -45,7 +46,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof HUNT>): Promise<E
   const slug = args.slug ?? (await currentSlug(ctx, "practice hunt", { mayGuess: false }));
   const kata = loadKata(ctx, slug);
   requireSolutions(kata);
-  await requireProof(ctx, kata);
+  await requireProof(ctx, terminalFace(ctx), kata);
   const wrongs = huntableWrongs(kata);
   if (wrongs.length === 0) throw new KataError("nothing-to-hunt", { slug });
   const workspace = findWorkspace(ctx.cwd);

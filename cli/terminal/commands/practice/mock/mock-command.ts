@@ -1,51 +1,51 @@
-import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import {
   pathFrom,
-  removeState,
-  warnIfDamaged,
   instantOf,
   EXIT,
   isSamePath,
-  isMissingOrEmpty,
   KataError,
   nameOf,
   type ExitCode,
 } from "../../../../../graders/katas/index.ts";
-import { mockStateFile } from "../../../../../graders/rounds/lifecycle/mock-state-file.ts";
 import { type OpenMock, readMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
 import { readRepair } from "../../../../../graders/rounds/repair/read-repair.ts";
 import { repairFile } from "../../../../../graders/rounds/repair/repair-folder.ts";
 import { ATTEMPTS, findWorkspace } from "../../../../../graders/records/workspace.ts";
 import {
-  interviewFolder,
   isSavedRound,
   resumedFolder,
 } from "../../../../../graders/rounds/design/interview-folder.ts";
 import type { CliContext } from "../../../../context.ts";
+import { backupLine } from "../../../../ui/start-text.ts";
+import { wrap } from "../../../../ui/text/wrap.ts";
+import { beginRound, type BegunRound } from "../../../../workspace/rounds/begin-round.ts";
+import { chooseRound } from "../../../../workspace/rounds/choose-round.ts";
+import { resumeDesignRound } from "../../../../workspace/rounds/design/design-round.ts";
 import { openSession } from "../../../../workspace/rounds/design/open-session.ts";
-import { writeReport } from "../../../../workspace/rounds/design/round-files.ts";
+import { dropRound } from "../../../../workspace/rounds/end-round.ts";
+import { holdInterview } from "../../../dialogues/interview/hold-interview.ts";
 import { runInterview } from "../../../dialogues/interview/run-interview.ts";
+import { terminalFace } from "../../../dialogues/terminal-face.ts";
 import { clockText } from "../../../dialogues/watch/watch-screen.ts";
 import { readKey } from "../../../io/read-key.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import { taskText } from "../repair/repair-text.ts";
 import type { MOCK } from "../usage.ts";
-import { beginMock, chooseRound } from "./begin-mock.ts";
 import { endMock } from "./end-mock.ts";
-import { importRound } from "./import-round.ts";
+import { importRound } from "../../../../workspace/rounds/design/import-round.ts";
 import { showScaling } from "./scaling-round.ts";
 
 /** Starts a round or continues the open one. Running out of time never ends a round. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<ExitCode> {
   const workspace = findWorkspace(ctx.cwd);
   const json = args.json === true;
-  if (args.drop === true && args.done !== true) return drop(ctx, workspace, json);
+  if (args.drop === true && args.done !== true) return drop(ctx, json);
   checkDesignOptions(args);
   if (args.plan === true || args.role === "interviewer") return await runUnrecorded(ctx, args);
   if (args.resume !== undefined && isSavedRound(args.resume))
-    return await takeIn(ctx, args, resolve(ctx.cwd, args.resume));
+    return await runImported(ctx, args, resolve(ctx.cwd, args.resume));
   const open = readMock(workspace);
   if (args.resume !== undefined && !isFolderOf(open, workspace, resolve(ctx.cwd, args.resume)))
     return await runUnrecorded(ctx, args);
@@ -66,7 +66,11 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
   const isRerun = open?.isScaling === true && (args.format ?? args.task) === undefined;
   if (open !== undefined && !isRerun)
     ctx.stderr.write("This round is still under way. To start another: kata mock --drop\n");
-  const mock = open ?? (await beginMock(ctx, args));
+  const round: BegunRound =
+    open === undefined ? await beginRound(ctx, terminalFace(ctx), args) : { mock: open };
+  const { mock, why, backup } = round;
+  if (backup !== undefined) ctx.stderr.write(`${backupLine(backup, ctx)}\n`);
+  if (why !== undefined) ctx.stderr.write(`${wrap(why, ctx.columns)}\n`);
   if (mock.isScaling === true) {
     await showScaling(ctx, mock, { isRerun, json });
     return EXIT.ok;
@@ -76,7 +80,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
       ? `${JSON.stringify({ schemaVersion: 1, state: "open", ...mock }, null, 2)}\n`
       : briefing(ctx, mock),
   );
-  if (isInteractive && (await runInteractively(ctx, mock, args))) await endMock(ctx, mock, false);
+  if (isInteractive && (await runInteractively(ctx, round, args))) await endMock(ctx, mock, false);
   return EXIT.ok;
 }
 
@@ -98,12 +102,15 @@ function checkDesignOptions(args: ArgsOf<typeof MOCK>): void {
 }
 
 /** Records a round from the whiteboard, or continues it if it has not ended. */
-async function takeIn(ctx: CliContext, args: ArgsOf<typeof MOCK>, file: string): Promise<ExitCode> {
+async function runImported(
+  ctx: CliContext,
+  args: ArgsOf<typeof MOCK>,
+  file: string,
+): Promise<ExitCode> {
   const mock = await importRound(ctx, file);
   const workspace = findWorkspace(ctx.cwd);
   const open = await openSession(ctx, workspace, { resume: join(workspace, mock.folder) });
   if (!open.session.isDone) return await run(ctx, { ...args, resume: open.folder.dir });
-  await writeReport(ctx, open);
   await endMock(ctx, mock, args.json === true);
   return EXIT.ok;
 }
@@ -123,12 +130,8 @@ function isFolderOf(mock: OpenMock | undefined, workspace: string, path: string)
   return mock !== undefined && isSamePath(resumedFolder(path).dir, join(workspace, mock.folder));
 }
 
-/** Also works on a damaged round, because this is how the user recovers from one. */
-function drop(ctx: CliContext, workspace: string, json: boolean): ExitCode {
-  const file = mockStateFile(workspace);
-  if (!existsSync(file)) throw new KataError("no-mock", {});
-  const mock = warnIfDamaged(ctx, () => readMock(workspace), "Removing it.");
-  removeState(file);
+function drop(ctx: CliContext, json: boolean): ExitCode {
+  const mock = dropRound(ctx);
   const work = mock === undefined ? "Your work" : `Your work on ${mock.task}`;
   ctx.stdout.write(
     json
@@ -163,26 +166,15 @@ function briefing(ctx: CliContext, { format, task, startedAt, plannedMinutes }: 
  */
 async function runInteractively(
   ctx: CliContext,
-  { format, task, plannedMinutes, folder, level }: OpenMock,
+  { mock, interview }: BegunRound,
   args: ArgsOf<typeof MOCK>,
 ): Promise<boolean> {
-  if (format === "repair") return false;
-  if (format === "design") {
+  if (mock.format === "repair") return false;
+  if (mock.format === "design") {
     const { resume: _, ...options } = args;
-    const { dir, log, report } = interviewFolder(join(findWorkspace(ctx.cwd), folder));
-    await runInterview(
-      ctx,
-      isMissingOrEmpty(log)
-        ? {
-            ...options,
-            system: task,
-            minutes: plannedMinutes,
-            level: level ?? args.level,
-            out: dir,
-          }
-        : { resume: dir },
-    );
-    return existsSync(report);
+    const open = interview ?? (await resumeDesignRound(ctx, mock, options));
+    await holdInterview(ctx, open);
+    return open.session.isDone;
   }
   if (
     !(await confirm(
@@ -192,7 +184,7 @@ async function runInteractively(
   )
     return false;
   const { watchAttempts } = await import("../../../dialogues/watch/watch-attempts.ts");
-  await watchAttempts(ctx, task);
+  await watchAttempts(ctx, mock.task);
   return await confirm(ctx, "Enter ends the round; any other key keeps the clock running.");
 }
 

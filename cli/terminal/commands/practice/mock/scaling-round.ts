@@ -1,21 +1,15 @@
 import { dirname, join } from "node:path";
-import {
-  findKata,
-  instantOf,
-  pathFrom,
-  withoutControls,
-} from "../../../../../graders/katas/index.ts";
+import { instantOf, pathFrom, withoutControls } from "../../../../../graders/katas/index.ts";
 import type { OpenMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
-import { runScaling } from "../../../../../graders/rounds/system/play-scaling.ts";
 import { servicePath } from "../../../../../graders/rounds/system/scaling-folder.ts";
-import { readRuns, type ScalingRuns } from "../../../../../graders/rounds/system/scaling-runs.ts";
+import { readRuns } from "../../../../../graders/rounds/system/scaling-runs.ts";
 import { scalingTask } from "../../../../../graders/rounds/system/scaling-statement.ts";
 import { scoreScaling } from "../../../../../graders/rounds/system/score-scaling.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";
-import { requireProof } from "../../../../workspace/katas/require-proof.ts";
+import { runLoad } from "../../../../workspace/rounds/system/scaling-round.ts";
+import { terminalFace } from "../../../dialogues/terminal-face.ts";
 import { clockText } from "../../../dialogues/watch/watch-screen.ts";
-import { withProgress } from "../../../dialogues/with-progress.ts";
 import { actsTable } from "../../../../ui/act/acts-table.ts";
 import { failureBlock } from "../../../../ui/grade/failure-text.ts";
 import { problemsBlock } from "../../../../ui/grade/problems-text.ts";
@@ -27,13 +21,6 @@ import { wrap } from "../../../../ui/text/wrap.ts";
 
 const MAX_PROBLEMS = 5;
 
-export async function runLoad(ctx: CliContext, mock: OpenMock): Promise<ScalingRuns> {
-  await requireProof(ctx, await findKata(ctx, mock.task));
-  return await withProgress(ctx, "Putting your service under load…", (signal) =>
-    runScaling(ctx, mock, signal),
-  );
-}
-
 /** Shows what breaks next: in a new run, or in the latest run together with the task. */
 export async function showScaling(
   ctx: CliContext,
@@ -41,7 +28,9 @@ export async function showScaling(
   { isRerun, json }: { readonly isRerun: boolean; readonly json: boolean },
 ): Promise<void> {
   const workspace = findWorkspace(ctx.cwd);
-  const runs = isRerun ? await runLoad(ctx, mock) : readRuns(join(workspace, mock.folder));
+  const runs = isRerun
+    ? await runLoad(ctx, terminalFace(ctx), mock)
+    : readRuns(join(workspace, mock.folder));
   const { round, latest: report } = runs;
   const file = join(workspace, servicePath(mock));
   if (json) {

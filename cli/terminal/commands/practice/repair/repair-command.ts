@@ -13,12 +13,12 @@ import { type Repair, repairFile } from "../../../../../graders/rounds/repair/re
 import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
 import { findWorkspace } from "../../../../../graders/records/workspace.ts";
 import type { CliContext } from "../../../../context.ts";
-import { requireProof } from "../../../../workspace/katas/require-proof.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";
+import { terminalFace } from "../../../dialogues/terminal-face.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { REPAIR } from "../usage.ts";
-import { beginRepair } from "./begin-repair.ts";
-import { checkRepair, endRepair } from "./end-repair.ts";
+import { beginRepair } from "../../../../workspace/rounds/repair/begin-repair.ts";
+import { checkRepair, endRepair } from "../../../../workspace/rounds/repair/end-repair.ts";
 import { failingText, resultText, taskText } from "./repair-text.ts";
 
 /**
@@ -31,7 +31,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REPAIR>): Promise
     args.slug ?? (await currentSlug(ctx, "practice repair", { mayGuess: false })),
   );
   requireSolutions(kata);
-  await requireProof(ctx, kata);
+  const face = terminalFace(ctx);
   const { slug } = kata;
   const workspace = findWorkspace(ctx.cwd);
   const file = repairFile(workspace, slug);
@@ -54,14 +54,13 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REPAIR>): Promise
   const repair = canReplace ? warnIfDamaged(ctx, read, "Starting another repair.") : read();
   if (repair === undefined && args.done === true) throw new KataError("no-repair", { slug });
   if (repair === undefined || (args.done !== true && asksForAnother(args, repair))) {
-    const begun = await beginRepair(ctx, slug, args);
+    const begun = await beginRepair(ctx, face, slug, args);
     if (begun.keptIn !== undefined)
       ctx.stderr.write(`Your last repair is kept in ${pathFrom(ctx.cwd, begun.keptIn)}\n`);
     return showTask(begun.repair);
   }
   if (repair.blind && args.done !== true) return showTask(repair);
-  const report = await checkRepair(ctx, slug);
-  if (report.verdict === "inconclusive") throw new KataError("too-busy");
+  const report = await checkRepair(ctx, face, slug);
   // A typo must not end a repair, not even a blind one.
   if (report.verdict === "ungradable") {
     print({ state: "open", report }, gradeText(report, ctx, { retryCommand: "practice repair" }));
@@ -71,7 +70,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REPAIR>): Promise
     print({ state: "open", report }, failingText(report, ctx));
     return EXIT.failed;
   }
-  const { end, result } = await endRepair(ctx, slug, repair, report);
+  const { end, result } = await endRepair(ctx, face, slug, repair, report);
   print(
     { state: "ended", ...end, ...result },
     `${resultText(end, result, ctx)}Another one: kata practice repair ${slug}\n`,

@@ -11,6 +11,7 @@ import type { RepairEnd } from "../../../../../graders/records/history/rounds.ts
 import type { Repair } from "../../../../../graders/rounds/repair/repair-folder.ts";
 import type { CliContext } from "../../../../context.ts";
 import { failureBlock } from "../../../../ui/grade/failure-text.ts";
+import { repairScoreText } from "../../../../ui/repair-score.ts";
 import { MARKS } from "../../../../ui/text/marks.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";
@@ -56,21 +57,6 @@ export function failingText(report: GradeReport, ctx: Screen): string {
   ].join("\n")}\n`;
 }
 
-export function scoreText({
-  points,
-  gone,
-  bugs,
-  broken,
-  minutes,
-  linesChanged,
-}: RepairEnd): string {
-  const rest =
-    broken === 0
-      ? "nothing else broken"
-      : `${broken} other ${plural(broken, "property", "properties")} broken`;
-  return `${points}/100: ${gone} of ${bugs} mistakes gone, ${rest}, ${minutes} min, ${linesChanged} ${plural(linesChanged, "line")} changed`;
-}
-
 /** Describes each mistake, and shows our fix for those that remain. */
 export function resultText(
   end: RepairEnd,
@@ -91,6 +77,6 @@ export function resultText(
     broken.length === 0
       ? []
       : [wrap(`${MARKS.warning} Your changes broke: ${broken.join(", ")}`, ctx.columns)];
-  const score = wrap(`${scoreText(end)} (ours change ${linesNeeded}).`, ctx.columns);
+  const score = wrap(`${repairScoreText(end)} (ours change ${linesNeeded}).`, ctx.columns);
   return `${[...lines, ...others, "", style.bold(score)].join("\n")}\n`;
 }

@@ -1,23 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
-import {
-  requireSolutions,
-  loadKata,
-  readMistakes,
-  type Mistake,
-  EXIT,
-  type ExitCode,
-  KataError,
-  parseStatement,
-} from "../../../../../graders/katas/index.ts";
-import { readRecords } from "../../../../../graders/records/history/records.ts";
-import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
-import { nearestMistakes } from "../../../../../graders/study/review/nearest-mistakes.ts";
-import { readDesigns } from "../../../../../graders/study/review/read-designs.ts";
-import { splitNotes } from "../../../../../graders/study/review/split-notes.ts";
+import { loadKata, type Mistake, EXIT, type ExitCode } from "../../../../../graders/katas/index.ts";
 import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
 import type { CliContext } from "../../../../context.ts";
 import { mistakeJson, mistakeText } from "../../../../ui/grade/mistake-text.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
+import { openSolution } from "../../../../workspace/katas/open-solution.ts";
+import { reviewKata } from "../../../../workspace/katas/review-kata.ts";
 import { readKey } from "../../../io/read-key.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { REVIEW } from "../usage.ts";
@@ -29,23 +16,19 @@ import { designsText } from "./review-text.ts";
 export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
   const slug = args.slug ?? (await currentSlug(ctx, "review", { mayGuess: false }));
   const kata = loadKata(ctx, slug);
-  requireSolutions(kata);
-  const { statement, notes: notesFile, reference } = kata.paths;
-  for (const file of [statement, notesFile, reference]) {
-    if (!existsSync(file)) {
-      throw new KataError("content-broken", { slug, why: `${file} is missing` });
-    }
-  }
-  const record = readRecords(ctx).of(slug);
-  unlockSolution(ctx, record, args.giveUp === true);
-  const { grades } = record;
-  const found = await readDesigns(ctx, kata, grades);
-  const known = readMistakes(kata);
-  const shown = args.mistakes === true ? known : nearestMistakes(known, grades);
-  const { hints, followUps } = parseStatement(readFileSync(statement, "utf8"));
-  const { notes, answers } = splitNotes(readFileSync(notesFile, "utf8"));
+  openSolution(ctx, kata, { givesUp: args.giveUp === true });
+  const {
+    comparison,
+    mistakes: known,
+    nearMistakes,
+    notes,
+    hints,
+    followUps,
+    answers,
+  } = await reviewKata(ctx, kata);
+  const shown = args.mistakes === true ? known : nearMistakes;
   if (args.json === true) {
-    const { designs, budgets } = found;
+    const { designs, budgets } = comparison;
     const mistakes = shown.map(mistakeJson);
     const review = { kata: slug, designs, budgets, mistakes, notes, hints, followUps, answers };
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...review }, null, 2)}\n`);
@@ -55,7 +38,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise
     ctx.stdout.write(mistakesText(`Mistakes in ${slug}`, shown, ctx));
     return EXIT.ok;
   }
-  ctx.stdout.write(`${designsText(found, slug, ctx)}\n`);
+  ctx.stdout.write(`${designsText(comparison, slug, ctx)}\n`);
   if (shown.length > 0) {
     ctx.stdout.write(`${mistakesText("Mistakes that fail where you did", shown, ctx)}\n`);
   }

@@ -1,19 +1,16 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import {
-  requireSolutions,
   pathFrom,
   withoutControls,
   EXIT,
   type ExitCode,
-  KataError,
   findKata,
 } from "../../../../../graders/katas/index.ts";
-import { readRecords } from "../../../../../graders/records/history/records.ts";
-import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
 import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
+import { openSolution } from "../../../../workspace/katas/open-solution.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { REVIEW } from "../usage.ts";
 
@@ -22,13 +19,9 @@ const COMMAND = "review --solution";
 /** Prints the reference and its notes, once the user has solved it or given up. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
   const wanted = args.slug ?? (await currentSlug(ctx, COMMAND, { mayGuess: false }));
-  const { slug, paths, pack } = await findKata(ctx, wanted);
-  requireSolutions({ slug, pack });
-  for (const file of [paths.reference, paths.notes]) {
-    if (!existsSync(file))
-      throw new KataError("content-broken", { slug, why: `${file} is missing` });
-  }
-  unlockSolution(ctx, readRecords(ctx).of(slug), args.giveUp === true, COMMAND);
+  const kata = await findKata(ctx, wanted);
+  openSolution(ctx, kata, { givesUp: args.giveUp === true, command: COMMAND });
+  const { slug, paths } = kata;
   if (args.json === true) {
     const [code, notes] = [paths.reference, paths.notes].map((file) => readFileSync(file, "utf8"));
     const solution = { schemaVersion: 1, kata: slug, file: paths.reference, code, notes };

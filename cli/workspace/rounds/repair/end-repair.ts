@@ -5,43 +5,53 @@ import {
   gradeAttempt,
   judgeRepair,
   loadKata,
-} from "../../../../../graders/katas/index.ts";
-import { minutesBetween } from "../../../../../graders/records/history/attempts.ts";
-import { closeRound } from "../../../../../graders/records/history/close-round.ts";
-import type { RepairEnd } from "../../../../../graders/records/history/rounds.ts";
-import { readRepair } from "../../../../../graders/rounds/repair/read-repair.ts";
+  KataError,
+} from "../../../../graders/katas/index.ts";
+import { minutesBetween } from "../../../../graders/records/history/attempts.ts";
+import { closeRound } from "../../../../graders/records/history/close-round.ts";
+import type { RepairEnd } from "../../../../graders/records/history/rounds.ts";
+import { readRepair } from "../../../../graders/rounds/repair/read-repair.ts";
 import {
   type Repair,
   repairFile,
   repairStateFile,
-} from "../../../../../graders/rounds/repair/repair-folder.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
-import type { CliContext } from "../../../../context.ts";
-import { withProgress } from "../../../dialogues/with-progress.ts";
+} from "../../../../graders/rounds/repair/repair-folder.ts";
+import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../context.ts";
+import type { Face } from "../../face.ts";
+import { requireProof } from "../../katas/require-proof.ts";
 
 /**
  * Checks a repair's properties. Budgets are skipped, because the base solution may be a slow
  * design.
+ * @throws KataError `too-busy`, so that a busy machine lowers no score
  */
-export async function checkRepair(ctx: CliContext, slug: string): Promise<GradeReport> {
+export async function checkRepair(ctx: CliContext, face: Face, slug: string): Promise<GradeReport> {
+  const kata = loadKata(ctx, slug);
+  await requireProof(ctx, face, kata);
   const request = {
-    kata: loadKata(ctx, slug),
+    kata,
     file: repairFile(findWorkspace(ctx.cwd), slug),
     budget: false,
   };
-  return await withProgress(ctx, "Checking…", (signal) => gradeAttempt({ ...request, signal }));
+  const report = await face.run("checking-repair", (signal) =>
+    gradeAttempt({ ...request, signal }),
+  );
+  if (report.verdict === "inconclusive") throw new KataError("too-busy");
+  return report;
 }
 
 /** Scores a repair, records it and closes it. Its folder stays. */
 export async function endRepair(
   ctx: CliContext,
+  face: Face,
   slug: string,
   repair: Repair,
   report: GradeReport,
 ): Promise<{ readonly end: RepairEnd; readonly result: RepairResult }> {
   refuseOversized(report.subject.file);
   const at = ctx.now().toISOString();
-  const result = await withProgress(ctx, "Looking for each mistake…", (signal) =>
+  const result = await face.run("judging-repair", (signal) =>
     judgeRepair(loadKata(ctx, slug), repair, report, signal),
   );
   const end: RepairEnd = {

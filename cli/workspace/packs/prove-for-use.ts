@@ -4,11 +4,11 @@ import {
   type Pack,
   KataError,
   requireAllowedApis,
-} from "../../../../graders/katas/index.ts";
-import { isOwnPack } from "../../../../graders/records/packs/own-pack.ts";
-import type { CliContext } from "../../../context.ts";
-import { untilInterrupted } from "../../io/interrupt.ts";
-import { isUsable, markUsable, proveKatas } from "../prove-katas.ts";
+} from "../../../graders/katas/index.ts";
+import { isOwnPack } from "../../../graders/records/packs/own-pack.ts";
+import type { CliContext } from "../../context.ts";
+import type { Face } from "../face.ts";
+import { isUsable, markUsable, proveKatas } from "./prove-katas.ts";
 import { requireAccepted } from "./accept-fingerprint.ts";
 
 /**
@@ -20,16 +20,20 @@ const REFERENCE = "reference-passes";
 /**
  * Verifies a pack's kata before its first use. A slow spec or a noisy machine does not block it.
  */
-export async function proveForUse(ctx: CliContext, slug: string, pack: Pack): Promise<void> {
+export async function proveForUse(
+  ctx: CliContext,
+  face: Face,
+  slug: string,
+  pack: Pack,
+): Promise<void> {
   const kata = loadKata(ctx, slug);
   if (pack.isForStudents) {
-    await requireAccepted(ctx, pack);
+    await requireAccepted(ctx, face, pack);
     return await requireAllowedApis(kata);
   }
   if (isUsable(ctx, kata)) return;
-  ctx.stderr.write(`Verifying ${slug} before its first use…\n`);
-  const [proof] = await untilInterrupted((signal) =>
-    proveKatas(ctx, [kata], { signal, onProof: () => {} }),
+  const [proof] = await face.verify(slug, (signal, progress) =>
+    proveKatas(ctx, [kata], { signal, progress }),
   );
   if (proof === undefined || isProof(proof.result)) return;
   const findings = proof.result.findings.filter(

@@ -5,9 +5,10 @@ import {
   KataError,
   type Pack,
   readCoachProof,
-} from "../../../../graders/katas/index.ts";
-import type { CliContext } from "../../../context.ts";
-import { hasConsent, saveConsent } from "../consent.ts";
+} from "../../../graders/katas/index.ts";
+import type { CliContext } from "../../context.ts";
+import type { Face } from "../face.ts";
+import { obtainConsent, saveConsent } from "./consent-store.ts";
 
 /**
  * Accepts a student pack if its fingerprint matches the one that the coach gave out.
@@ -39,13 +40,11 @@ export function acceptFingerprint(ctx: CliContext, pack: Pack, given: string): v
  * The coach's proof counts once the student has accepted its fingerprint.
  * @throws KataError `pack-unaccepted` or `pack-changed`
  */
-export async function requireAccepted(ctx: CliContext, pack: Pack): Promise<void> {
-  const { namespace, author, root } = pack;
+export async function requireAccepted(ctx: CliContext, face: Face, pack: Pack): Promise<void> {
+  const { namespace, root } = pack;
   const { fingerprint } = readCoachProof(pack);
-  const question =
-    `The pack ${namespace} (by ${author}) has the fingerprint ${fingerprint}. ` +
-    "Is that the one your teacher gave you?";
-  if (await hasConsent(ctx, topicOf(fingerprint), question, root)) return;
+  const ask = (): Promise<boolean> => face.confirmFingerprint(pack, fingerprint);
+  if (await obtainConsent(ctx, topicOf(fingerprint), root, ask)) return;
   throw new KataError("pack-unaccepted", { namespace, folder: shellWord(pathFrom(ctx.cwd, root)) });
 }
 

@@ -1,19 +1,16 @@
 import { join } from "node:path";
-import { KataError, pathFrom, saveFile, writeState } from "../../../../../graders/katas/index.ts";
-import { mockStateFile } from "../../../../../graders/rounds/lifecycle/mock-state-file.ts";
-import { type OpenMock, readMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
-import {
-  interviewFolder,
-  readSheet,
-} from "../../../../../graders/rounds/design/interview-folder.ts";
-import { seededNumber } from "../../../../../graders/rounds/design/choose-follow-up.ts";
-import { readSessionLog } from "../../../../../graders/rounds/design/session-log.ts";
-import { openSystem } from "../../../../../graders/designs/definition/open-system.ts";
-import type { CliContext } from "../../../../context.ts";
+import { KataError, pathFrom, saveFile, writeState } from "../../../../graders/katas/index.ts";
+import { mockStateFile } from "../../../../graders/rounds/lifecycle/mock-state-file.ts";
+import { type OpenMock, readMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
+import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { interviewFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
+import { seededNumber } from "../../../../graders/rounds/design/choose-follow-up.ts";
+import { readSessionLog } from "../../../../graders/rounds/design/session-log.ts";
+import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
+import type { CliContext } from "../../../context.ts";
 
 /**
- * Takes in a round that was saved from the whiteboard, as the open round.
+ * Imports a round that was saved from the whiteboard, as the open round.
  * @throws KataError `session-unreadable`, `unknown-system`, `no-task`
  */
 export async function importRound(ctx: CliContext, file: string): Promise<OpenMock> {

@@ -15,7 +15,7 @@ import {
 } from "../../../graders/katas/index.ts";
 import { findWorkspace } from "../../../graders/records/workspace.ts";
 import type { CliContext } from "../../context.ts";
-import { BatchProgress } from "../io/batch-progress.ts";
+import type { ProofProgress } from "../face.ts";
 
 export interface Proof {
   readonly result: Verification;
@@ -29,18 +29,18 @@ interface ProveOptions {
   readonly fresh?: boolean;
   readonly depth?: Verification["depth"];
   readonly base?: string;
-  readonly onProof: (proof: Proof) => void;
+  readonly progress?: ProofProgress | undefined;
+  readonly onProof?: (proof: Proof) => void;
 }
 
 /** Verifies katas on all cores. The proofs are in the same order as the katas. */
 export async function proveKatas(
   ctx: CliContext,
   katas: readonly Kata[],
-  { signal: interrupt, fresh, depth = "full", base, onProof }: ProveOptions,
+  { signal: interrupt, fresh, depth = "full", base, progress, onProof }: ProveOptions,
 ): Promise<Proof[]> {
   // A few katas at a time, so that the first results come early.
   const [kataQueue, jobs] = [new JobQueue(), new JobQueue()];
-  const progress = new BatchProgress(ctx, katas.length);
   const failed = new AbortController();
   const signal = AbortSignal.any([interrupt, failed.signal]);
   const prove = async (kata: Kata): Promise<Proof> => {
@@ -50,7 +50,7 @@ export async function proveKatas(
       verificationKey(kata),
       contentHash(kata),
     ];
-    const onStep = (step: string): void => progress.step(kata.slug, step);
+    const onStep = (step: string): void => progress?.step(kata.slug, step);
     const options = { depth, base, jobs, signal, onStep };
     const cached = fresh === true ? undefined : readVerification(folder, kata, options, key);
     const result = cached ?? (await verifyKata(kata, options));
@@ -59,9 +59,9 @@ export async function proveKatas(
     if (isProof(result)) recordProof(kata, content);
     if (isClean(result) && result.verdicts !== undefined) recordVerdicts(kata, result.verdicts);
     const proof = { result, isCached: cached !== undefined };
-    progress.finished(kata.slug);
-    progress.clear();
-    onProof(proof);
+    progress?.finished(kata.slug);
+    progress?.clear();
+    onProof?.(proof);
     return proof;
   };
   const proofs = katas.map((kata) => kataQueue.run(() => prove(kata)));
@@ -72,7 +72,7 @@ export async function proveKatas(
     failed.abort();
     await Promise.allSettled(proofs);
     await jobs.run(() => Promise.resolve(), { alone: true });
-    progress.clear();
+    progress?.clear();
     throw interrupt.aborted ? new KataError("interrupted", { slug: katas[0]?.slug ?? "" }) : error;
   }
 }

@@ -10,19 +10,21 @@ import {
   findKata,
   loadKata,
   plantMistakes,
-} from "../../../../../graders/katas/index.ts";
-import { readRecords } from "../../../../../graders/records/history/records.ts";
-import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
+  requireSolutions,
+} from "../../../../graders/katas/index.ts";
+import { readRecords } from "../../../../graders/records/history/records.ts";
+import { unlockSolution } from "../../../../graders/records/history/unlock-solution.ts";
 import {
   REPAIRS,
   type Repair,
   repairFile,
   repairStateFile,
-} from "../../../../../graders/rounds/repair/repair-folder.ts";
-import { writeAttempt } from "../../../../../graders/records/attempts/attempt.ts";
-import { EXAMPLE_TESTS, findWorkspace } from "../../../../../graders/records/workspace.ts";
-import type { CliContext } from "../../../../context.ts";
-import { withProgress } from "../../../dialogues/with-progress.ts";
+} from "../../../../graders/rounds/repair/repair-folder.ts";
+import { writeAttempt } from "../../../../graders/records/attempts/attempt.ts";
+import { EXAMPLE_TESTS, findWorkspace } from "../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../context.ts";
+import type { Face } from "../../face.ts";
+import { requireProof } from "../../katas/require-proof.ts";
 
 const DEFAULT_BUGS = 3;
 
@@ -35,23 +37,26 @@ export interface RepairOptions {
 
 /**
  * Writes a right answer with planted mistakes, and backs up the folder of any earlier repair.
- * @throws KataError `solution-locked`, `nothing-to-repair`, `cannot-write`
+ * @throws KataError `no-solutions`, `solution-locked`, `nothing-to-repair`, `cannot-write`
  */
 export async function beginRepair(
   ctx: CliContext,
+  face: Face,
   slug: string,
   options: RepairOptions,
 ): Promise<{ readonly repair: Repair; readonly keptIn: string | undefined }> {
+  const kata = await findKata(ctx, slug);
+  requireSolutions(kata);
+  await requireProof(ctx, face, kata);
   const workspace = findWorkspace(ctx.cwd);
   const record = readRecords(ctx).of(slug);
   const giveUp = options.giveUp === true;
   if (!record.isUnlocked && !giveUp)
     throw new KataError("solution-locked", { slug, command: "practice repair" });
   const seed = options.seed ?? record.repairs.length + 1;
-  const planted = await plant(ctx, slug, options.bugs, seed);
+  const planted = await plant(ctx, face, slug, options.bugs, seed);
   // Unlock only after planting, so that a failed setup does not record a give-up.
   unlockSolution(ctx, record, giveUp, "practice repair");
-  const kata = await findKata(ctx, slug);
   const name = basename(repairFile(workspace, slug));
   const blind = options.blind === true;
   const files = new Map([
@@ -79,12 +84,13 @@ export async function beginRepair(
 /** Without `--bugs`, plants fewer mistakes if the kata does not have enough. */
 async function plant(
   ctx: CliContext,
+  face: Face,
   slug: string,
   bugs: number | undefined,
   seed: number,
 ): Promise<Planted> {
   const kata = loadKata(ctx, slug);
-  const planted = await withProgress(ctx, "Planting mistakes…", async (signal) => {
+  const planted = await face.run("planting-mistakes", async (signal) => {
     for (let count = bugs ?? DEFAULT_BUGS; count >= (bugs ?? 1); count -= 1) {
       const found = await plantMistakes(kata, count, seed, signal);
       if (signal.aborted) throw new KataError("interrupted", { slug });

@@ -1,0 +1,34 @@
+import type { GradeProgress, Pack } from "../../graders/katas/index.ts";
+
+/** A slow step of a use case that has no progress of its own to report. */
+export type Activity =
+  | "planting-mistakes"
+  | "checking-repair"
+  | "judging-repair"
+  | "measuring-naive-service"
+  | "measuring-service";
+
+/** Is told how far the verification of some katas is. */
+export interface ProofProgress {
+  step(slug: string, step: string): void;
+  finished(slug: string): void;
+  /** Called before anything else is reported. */
+  clear(): void;
+}
+
+/**
+ * What a use case needs from the terminal, the app or the assistant while it runs. The face shows
+ * that slow work is under way, and aborts the work's signal when the user cancels it.
+ */
+export interface Face {
+  run<Result>(activity: Activity, work: (signal: AbortSignal) => Promise<Result>): Promise<Result>;
+  grade<Result>(
+    work: (signal: AbortSignal, onProgress: (progress: GradeProgress) => void) => Promise<Result>,
+  ): Promise<Result>;
+  verify<Result>(
+    slug: string,
+    work: (signal: AbortSignal, progress?: ProofProgress) => Promise<Result>,
+  ): Promise<Result>;
+  /** Asks whether this is the fingerprint that the teacher gave out. False if the face cannot ask. */
+  confirmFingerprint(pack: Pack, fingerprint: string): Promise<boolean>;
+}

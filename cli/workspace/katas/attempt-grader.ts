@@ -1,0 +1,77 @@
+import {
+  type GradeReport,
+  type GradeRequest,
+  type Kata,
+  loadKata,
+} from "../../../graders/katas/index.ts";
+import { gradeInLevels } from "../../../graders/records/attempts/levels/grade-in-levels.ts";
+import type { Attempt } from "../../../graders/records/attempts/locate-attempt.ts";
+import { appendReport } from "../../../graders/records/history/history-file.ts";
+import { refuseInRepair } from "../../../graders/rounds/repair/repair-folder.ts";
+import { refuseInRound } from "../../../graders/rounds/system/scaling-folder.ts";
+import type { CliContext } from "../../context.ts";
+import type { Face } from "../face.ts";
+import { requireProof } from "./require-proof.ts";
+
+type GradeOptions = Omit<GradeRequest, "kata" | "file">;
+
+interface OpenOptions {
+  /** The command to name in an error. */
+  readonly command?: "grade" | "watch";
+  /** Whether the user named the file, as a pack's author does to try one. */
+  readonly isTrial?: boolean;
+}
+
+/** Grades one attempt at its open level, as often as it is asked to. */
+export class AttemptGrader {
+  readonly kata: Kata;
+  readonly #ctx: CliContext;
+  readonly #face: Face;
+  readonly #attempt: Attempt;
+
+  private constructor(ctx: CliContext, face: Face, attempt: Attempt) {
+    this.kata = loadKata(ctx, attempt.slug);
+    this.#ctx = ctx;
+    this.#face = face;
+    this.#attempt = attempt;
+  }
+
+  /** Makes sure that the attempt may earn a grade. @throws KataError `in-repair`, `in-round`, `pack-unproven` */
+  static async open(
+    ctx: CliContext,
+    face: Face,
+    attempt: Attempt,
+    { command = "grade", isTrial = false }: OpenOptions = {},
+  ): Promise<AttemptGrader> {
+    refuseInRepair(attempt, command);
+    refuseInRound(attempt, command);
+    const grader = new AttemptGrader(ctx, face, attempt);
+    await requireProof(ctx, face, grader.kata, { isTrial });
+    return grader;
+  }
+
+  /** @param handedInAt the time to record the grade under, if not the time at which grading began */
+  async gradeAndRecord(
+    options: Omit<GradeOptions, "signal" | "onProgress">,
+    handedInAt?: string,
+  ): Promise<GradeReport> {
+    const report = await this.#face.grade((signal, onProgress) =>
+      this.grade({ ...options, signal, onProgress }),
+    );
+    this.record({
+      ...report,
+      times: { ...report.times, startedAt: handedInAt ?? report.times.startedAt },
+    });
+    return report;
+  }
+
+  /** For a caller that grades on every save, and records only some of the grades. */
+  grade(options: GradeOptions): Promise<GradeReport> {
+    const { file, workspace } = this.#attempt;
+    return gradeInLevels(this.#ctx, workspace, { ...options, kata: this.kata, file });
+  }
+
+  record(report: GradeReport): void {
+    appendReport(this.#ctx, this.#attempt.workspace, report);
+  }
+}

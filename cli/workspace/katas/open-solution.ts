@@ -1,0 +1,33 @@
+import { existsSync } from "node:fs";
+import {
+  type Context,
+  KataError,
+  type KataOnDisk,
+  requireSolutions,
+} from "../../../graders/katas/index.ts";
+import { readRecords } from "../../../graders/records/history/records.ts";
+import { unlockSolution } from "../../../graders/records/history/unlock-solution.ts";
+
+interface OpenOptions {
+  readonly givesUp: boolean;
+  /** The command that an error suggests with `--give-up`. */
+  readonly command?: string;
+}
+
+/**
+ * Opens our solution, which gives up the attempt unless it is solved. Nothing is recorded if there
+ * is no solution to show.
+ * @throws KataError `no-solutions`, `content-broken`, `solution-locked`
+ */
+export function openSolution(
+  ctx: Context,
+  kata: Pick<KataOnDisk, "slug" | "paths" | "pack">,
+  { givesUp, command }: OpenOptions,
+): void {
+  const { slug, paths } = kata;
+  requireSolutions(kata);
+  const missing = [paths.statement, paths.notes, paths.reference].find((it) => !existsSync(it));
+  if (missing !== undefined)
+    throw new KataError("content-broken", { slug, why: `${missing} is missing` });
+  unlockSolution(ctx, readRecords(ctx).of(slug), givesUp, command);
+}

@@ -1,0 +1,41 @@
+import { readFileSync } from "node:fs";
+import {
+  type Context,
+  type Kata,
+  type Mistake,
+  parseStatement,
+  readMistakes,
+} from "../../../graders/katas/index.ts";
+import { readRecords } from "../../../graders/records/history/records.ts";
+import { nearestMistakes } from "../../../graders/study/review/nearest-mistakes.ts";
+import { readDesigns } from "../../../graders/study/review/read-designs.ts";
+import { splitNotes } from "../../../graders/study/review/split-notes.ts";
+
+/** What there is to learn from a kata once it is solved or given up. Texts are Markdown. */
+export interface Review {
+  /** The user's design next to ours. */
+  readonly comparison: Awaited<ReturnType<typeof readDesigns>>;
+  readonly mistakes: readonly Mistake[];
+  /** The mistakes that fail where the user's code did. */
+  readonly nearMistakes: readonly Mistake[];
+  readonly notes: string;
+  readonly hints: readonly string[];
+  readonly followUps: readonly string[];
+  readonly answers: string;
+}
+
+/** The caller has made sure that the solution is open. */
+export async function reviewKata(ctx: Context, kata: Kata): Promise<Review> {
+  const { grades } = readRecords(ctx).of(kata.slug);
+  const comparison = await readDesigns(ctx, kata, grades);
+  const mistakes = readMistakes(kata);
+  const { hints, followUps } = parseStatement(readFileSync(kata.paths.statement, "utf8"));
+  return {
+    comparison,
+    mistakes,
+    nearMistakes: nearestMistakes(mistakes, grades),
+    hints,
+    followUps,
+    ...splitNotes(readFileSync(kata.paths.notes, "utf8")),
+  };
+}

@@ -1,0 +1,38 @@
+import { existsSync } from "node:fs";
+import { homedir } from "node:os";
+import { join } from "node:path";
+import { replaceFile } from "../../../graders/katas/index.ts";
+import type { CliContext } from "../../context.ts";
+
+/**
+ * Whether the user has consented before, or does when asked now. The answer is stored per user,
+ * because the workspace may be someone else's repository.
+ */
+export async function obtainConsent(
+  ctx: CliContext,
+  topic: string,
+  about: string,
+  ask: () => Promise<boolean>,
+): Promise<boolean> {
+  if (hasSavedConsent(ctx, topic)) return true;
+  if (!(await ask())) return false;
+  try {
+    saveConsent(ctx, topic, about);
+  } catch {
+    // Without a writable home folder, kata asks every time.
+  }
+  return true;
+}
+
+export function hasSavedConsent(ctx: CliContext, topic: string): boolean {
+  return existsSync(consentFile(ctx, topic));
+}
+
+/** Records consent. `about` is a note for anyone who opens the file. */
+export function saveConsent(ctx: CliContext, topic: string, about: string): void {
+  replaceFile(consentFile(ctx, topic), `${about}\n`);
+}
+
+function consentFile({ env }: CliContext, topic: string): string {
+  return join(env["XDG_STATE_HOME"] || join(homedir(), ".local", "state"), "kata", topic);
+}

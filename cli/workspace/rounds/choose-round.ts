@@ -1,0 +1,40 @@
+import type { Context } from "../../../graders/katas/index.ts";
+import { requireOneOf } from "../../../graders/model/require-one-of.ts";
+import { readRecords } from "../../../graders/records/history/records.ts";
+import { FORMATS, DEFAULT_MINUTES } from "../../../graders/records/history/rounds.ts";
+import { designLevel } from "../../../graders/rounds/design/choose-system.ts";
+import { LEVELS } from "../../../graders/rounds/design/session-event.ts";
+import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
+import { suggestTask } from "../../../graders/study/status/suggest-task.ts";
+
+const LENGTHS = [45, 60, 90];
+const DESIGN_LENGTHS = [35, ...LENGTHS];
+/** What the user asked for, not checked yet. */
+export interface RoundWishes {
+  readonly format?: string | undefined;
+  readonly task?: string | undefined;
+  readonly minutes?: number | string | undefined;
+  readonly level?: string | undefined;
+}
+
+export interface ChosenRound extends Pick<
+  OpenMock,
+  "format" | "task" | "plannedMinutes" | "level"
+> {
+  /** Why this task, if kata chose it and has a reason to give. */
+  readonly why?: string;
+}
+
+/** The round that fits the wishes, with defaults filled in. Nothing is written. @throws KataError `bad-option`, `no-task` */
+export async function chooseRound(ctx: Context, wishes: RoundWishes): Promise<ChosenRound> {
+  const format = requireOneOf("mock", "--format", wishes.format ?? "coding", FORMATS);
+  const lengths = format === "design" ? DESIGN_LENGTHS : LENGTHS;
+  const minutes = wishes.minutes ?? DEFAULT_MINUTES[format];
+  const plannedMinutes = requireOneOf("mock", "--minutes", minutes, lengths);
+  const asked =
+    wishes.level === undefined ? undefined : requireOneOf("mock", "--level", wishes.level, LEVELS);
+  const level = format === "design" ? (asked ?? designLevel(readRecords(ctx))) : asked;
+  const round = { format, plannedMinutes, ...(level !== undefined && { level }) };
+  if (wishes.task !== undefined) return { ...round, task: wishes.task };
+  return { ...round, ...(await suggestTask(ctx, format, plannedMinutes, level)) };
+}

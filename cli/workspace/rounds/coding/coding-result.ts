@@ -1,0 +1,64 @@
+import { KataError } from "../../../../graders/katas/index.ts";
+import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
+import { levelMinutes, minutesBetween } from "../../../../graders/records/history/attempts.ts";
+import { bestOf, failingIn, isPass, isSolving } from "../../../../graders/records/history/grade.ts";
+import { readRecords } from "../../../../graders/records/history/records.ts";
+import type { RoundResult } from "../../../../graders/rounds/lifecycle/record-mock.ts";
+import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
+import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import type { CliContext } from "../../../context.ts";
+import type { Face } from "../../face.ts";
+import { AttemptGrader } from "../../katas/attempt-grader.ts";
+import { levelMinutesText } from "../../../ui/grade/level-minutes.ts";
+
+/**
+ * The best grade counts, so that a half-written level does not cost the points of the previous one.
+ */
+export async function codingResult(
+  ctx: CliContext,
+  face: Face,
+  { task, startedAt, plannedMinutes }: OpenMock,
+): Promise<RoundResult> {
+  const endedAt = ctx.now().toISOString();
+  const attemptNow = () => readRecords(ctx).of(task).attempts.at(-1);
+  const before = attemptNow();
+  const isSolved = before?.end?.outcome === "solved";
+  // Polish that was added after the solving grade still earns its points.
+  if (before?.end === undefined || (isSolved && !before.grades.some(isPass))) {
+    const located = await locateAttempt({ ...ctx, cwd: findWorkspace(ctx.cwd) }, task);
+    const grader = await AttemptGrader.open(ctx, face, located);
+    // Grading time does not count against the candidate.
+    const report = await grader.gradeAndRecord({ budget: true }, endedAt);
+    // Keep the round open instead of recording a score that a busy machine lowered.
+    if (report.verdict === "inconclusive" && !isSolved) throw new KataError("too-busy");
+  }
+  const attempt = attemptNow();
+  const { end, hints = 0 } = attempt ?? {};
+  const grades = (attempt?.grades ?? []).filter(
+    ({ at }) => end?.outcome !== "gave-up" || at < end.at,
+  );
+  // The clock stops at the first of the best solving grades.
+  const solving = bestOf(grades.filter(isSolving).toReversed());
+  const best = solving ?? bestOf(grades);
+  const minutes = minutesBetween(startedAt, solving?.at ?? end?.at ?? endedAt) ?? 0;
+  const inTime = bestOf(
+    grades.filter(({ at }) => (minutesBetween(startedAt, at) ?? 0) <= plannedMinutes),
+  );
+  const { idea = [], polish = [] } = best === undefined ? {} : failingIn(best);
+  const over = (best?.budgets ?? [])
+    .filter(([, outcome]) => outcome !== "within")
+    .map(([id]) => id);
+  const levels =
+    attempt?.levelsPassedAt === undefined ? undefined : levelMinutesText(levelMinutes(attempt));
+  const facts = [
+    end?.outcome === "solved" && "Solved: the idea and the budgets hold.",
+    end?.outcome === "gave-up" && "You opened the solution; only the grades before that count.",
+    levels !== undefined && `Levels passed: ${levels.join(", ") || "none"}.`,
+    best?.verdict === "ungradable" && `Your code could not be graded: ${best.reason}.`,
+    best?.verdict === "failed" && idea.length > 0 && `Failing: ${idea.join(", ")}.`,
+    best?.verdict === "failed" && polish.length > 0 && `Left to polish: ${polish.join(", ")}.`,
+    over.length > 0 && `Not within budget: ${over.join(", ")}.`,
+    minutes > plannedMinutes && `When time was up, you had ${inTime?.points ?? 0} points.`,
+  ];
+  return { points: best?.points ?? 0, minutes, hints, facts: facts.filter((it) => it !== false) };
+}

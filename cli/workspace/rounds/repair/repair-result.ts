@@ -1,0 +1,37 @@
+import { KataError } from "../../../../graders/katas/index.ts";
+import { readRecords } from "../../../../graders/records/history/records.ts";
+import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
+import type { RoundResult } from "../../../../graders/rounds/lifecycle/record-mock.ts";
+import { readRepair } from "../../../../graders/rounds/repair/read-repair.ts";
+import type { CliContext } from "../../../context.ts";
+import { repairScoreText } from "../../../ui/repair-score.ts";
+import type { Face } from "../../face.ts";
+import { checkRepair, endRepair } from "./end-repair.ts";
+
+/** Ends the repair of a round, unless it has ended already, and reads its score. */
+export async function repairResult(
+  ctx: CliContext,
+  face: Face,
+  { task, startedAt }: OpenMock,
+): Promise<RoundResult> {
+  const open = readRepair(findWorkspace(ctx.cwd), task);
+  const ended =
+    open === undefined
+      ? undefined
+      : await endRepair(ctx, face, task, open, await checkRepair(ctx, face, task));
+  const end = readRecords(ctx)
+    .of(task)
+    .repairs.find(({ at }) => at >= startedAt);
+  if (end === undefined) throw new KataError("no-repair", { slug: task });
+  const mistakes = (ended?.result.mistakes ?? []).map(
+    ({ bug, isGone }) => `${isGone ? "Fixed" : "Missed"}: ${bug}`,
+  );
+  return {
+    points: end.points,
+    minutes: end.minutes,
+    hints: 0,
+    seed: end.seed,
+    facts: [`${repairScoreText(end)}.`, ...mistakes],
+  };
+}

@@ -1,0 +1,28 @@
+import { readFileSync } from "node:fs";
+import { findKata, parseStatement } from "../../../graders/katas/index.ts";
+import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
+import type { RoundResult } from "../../../graders/rounds/lifecycle/record-mock.ts";
+import type { CliContext } from "../../context.ts";
+import type { Face } from "../face.ts";
+import { codingResult } from "./coding/coding-result.ts";
+import { designResult } from "./design/design-result.ts";
+import { repairResult } from "./repair/repair-result.ts";
+import { scalingResult } from "./system/scaling-result.ts";
+import { runLoad } from "./system/scaling-round.ts";
+
+const MAX_FOLLOW_UPS = 3;
+
+/** Grades a round's work as it is saved now, and chooses the follow-up questions. The round stays open. */
+export async function roundResult(
+  ctx: CliContext,
+  face: Face,
+  mock: OpenMock,
+): Promise<RoundResult> {
+  if (mock.isScaling === true) return scalingResult(mock, await runLoad(ctx, face, mock));
+  // A design interview has asked its follow-ups already.
+  if (mock.format === "design") return await designResult(ctx, mock);
+  const result = await (mock.format === "repair" ? repairResult : codingResult)(ctx, face, mock);
+  const { paths } = await findKata(ctx, mock.task);
+  const { followUps } = parseStatement(readFileSync(paths.statement, "utf8"));
+  return { ...result, questions: followUps.slice(0, MAX_FOLLOW_UPS) };
+}
