@@ -1,3 +1,4 @@
+import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { connectToServer } from "./data/server-workspace.ts";
 import { App } from "./shell/app.tsx";
@@ -5,5 +6,9 @@ import { LockedOut } from "./shell/locked-out.tsx";
 
 const root = createRoot(document.getElementById("root") ?? document.body);
 void connectToServer(() => root.render(<LockedOut />)).then((workspace) =>
-  root.render(<App workspace={workspace} />),
+  root.render(
+    <StrictMode>
+      <App workspace={workspace} />
+    </StrictMode>,
+  ),
 );

@@ -16,5 +16,5 @@ export function useArrival(address: string, content: RefObject<HTMLElement | nul
     const remember = (): void => void scrollPositions.set(entry, scrollY);
     addEventListener("scroll", remember);
     return () => removeEventListener("scroll", remember);
-  }, [address]);
+  }, [address, content]);
 }

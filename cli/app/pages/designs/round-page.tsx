@@ -14,7 +14,7 @@ export function RoundPage({ id }: { readonly id: string }): ReactElement {
     // The log may have grown while the page was loading.
     refresh();
     return subscribe((event) => event.kind === "file" && event.path === round.logPath && refresh());
-  }, [id]);
+  }, [id, round.logPath, queries, subscribe]);
   if (round.state !== "open") return <EndedRound round={round} />;
   const handover = round.events.findLast((event) => event.kind === "handover");
   return handover?.to === "assistant" ? (

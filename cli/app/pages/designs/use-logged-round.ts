@@ -20,9 +20,11 @@ export function useLoggedRound(id: string, system: System, sheet: SyncedFile): L
     let round: LiveRound | undefined;
     let position = 0;
     const mutex = new Mutex();
+    let isMounted = true;
     const catchUp = async (): Promise<void> => {
       if (round === undefined) {
         const { events } = await rounds.read({ id });
+        if (!isMounted) return;
         position = events.length;
         setLive((round = new LiveRound(system, events, schedule)));
       }
@@ -41,7 +43,11 @@ export function useLoggedRound(id: string, system: System, sheet: SyncedFile): L
     };
     const schedule = (): void => void mutex.runExclusive(() => catchUp().catch(onError));
     schedule();
-    return subscribe(schedule);
-  }, [id]);
+    const unsubscribe = subscribe(schedule);
+    return () => {
+      isMounted = false;
+      unsubscribe();
+    };
+  }, [id, system, sheet, rounds, subscribe]);
   return { live, error };
 }

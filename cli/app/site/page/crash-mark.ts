@@ -22,9 +22,9 @@ export function withCrashMark(call: Call): Call {
 }
 
 /** A browser may refuse storage. */
-function withSession<Result>(use: (storage: Storage) => Result): Result | undefined {
+function withSession<Result>(access: (storage: Storage) => Result): Result | undefined {
   try {
-    return use(sessionStorage);
+    return access(sessionStorage);
   } catch {
     return undefined;
   }

@@ -4,8 +4,9 @@ const DELAY_MS = 2_000;
 /**
  * Has the service worker download the whole site. Where a browser refuses that, the site works online.
  * @param onUpdate called when a newer version is ready, with a function that switches all tabs to it
+ * @returns a function that calls the download off, unless it has begun
  */
-export function keepOfflineCopy(onUpdate: (update: () => void) => void): void {
+export function keepOfflineCopy(onUpdate: (update: () => void) => void): () => void {
   const register = async (): Promise<void> => {
     const { serviceWorker } = navigator;
     let isControlled = serviceWorker.controller !== null;
@@ -24,5 +25,6 @@ export function keepOfflineCopy(onUpdate: (update: () => void) => void): void {
     follow();
     offer();
   };
-  setTimeout(() => void register().catch(() => {}), DELAY_MS);
+  const timer = setTimeout(() => void register().catch(() => {}), DELAY_MS);
+  return () => clearTimeout(timer);
 }

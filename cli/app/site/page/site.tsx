@@ -1,4 +1,4 @@
-import type { ReactElement } from "react";
+import { type ReactElement, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { App } from "../../shell/app.tsx";
 import { SiteNotices } from "./site-notices.tsx";
@@ -6,7 +6,9 @@ import { startEngine } from "./start-engine.ts";
 
 /* Entry point of the static site's page. */
 void firstPage().then((page) =>
-  createRoot(document.getElementById("root") ?? document.body).render(page),
+  createRoot(document.getElementById("root") ?? document.body).render(
+    <StrictMode>{page}</StrictMode>,
+  ),
 );
 
 async function firstPage(): Promise<ReactElement> {
