@@ -4,7 +4,7 @@ import { lessonNames } from "../../../graders/study/plan/lesson.ts";
 import { findWorkspace } from "../../../graders/records/workspace.ts";
 import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
 import type { CliContext } from "../../context.ts";
-import { ADDRESS } from "../../workspace/api/addresses.ts";
+import { ADDRESS, NAMED_PAGES } from "../../workspace/api/addresses.ts";
 
 /** Each name that `kata open` takes, with the address of its page. */
 export function appPages(
@@ -21,8 +21,6 @@ export function appPages(
       [`${slug}/round`, ADDRESS.newRound(slug)] as const,
     ]),
     ...lessonNames(ctx.root).map((lesson) => [lesson, ADDRESS.lesson(lesson)] as const),
-    ...(
-      ["today", "plan", "lessons", "katas", "designs", "cards", "progress", "manual"] as const
-    ).map((section) => [section, ADDRESS[section]] as const),
+    ...Object.entries(NAMED_PAGES),
   ];
 }

@@ -1,17 +1,25 @@
-/** The address of each page of the app. A pack's slug has a slash, which stays. */
-export const ADDRESS = {
+/** The pages that `kata open` takes by name. */
+export const NAMED_PAGES = {
   today: "/",
   plan: "/plan",
-  planDay: (day: number): string => `/plan/${day}`,
   lessons: "/lessons",
+  katas: "/katas",
+  designs: "/designs",
+  cards: "/cards",
+  progress: "/progress",
+  manual: "/manual",
+} as const;
+
+/** The address of each page of the app. A pack's slug has a slash, which stays. */
+export const ADDRESS = {
+  ...NAMED_PAGES,
+  planDay: (day: number): string => `/plan/${day}`,
   lesson: (name: string): string => `/lessons/${name}`,
   /** `section` is the anchor of a heading, or a word of it. */
   lessonSection: (name: string, section: string): string => `/lessons/${name}/${section}`,
-  katas: "/katas",
   kata: (slug: string): string => `/katas/${slug}`,
   /** The 45-minute round of a whole system. */
   scaling: (slug: string): string => `/scaling/${slug}`,
-  designs: "/designs",
   design: (system: string): string => `/designs/${system}`,
   ourDesign: (system: string): string => `/designs/${system}/answer`,
   /** `packed` is the whole sheet, so the address needs no server. */
@@ -19,16 +27,13 @@ export const ADDRESS = {
   /** Where a round on this system is started. */
   newRound: (system: string): string => `/designs/${system}/round`,
   round: (id: string): string => `/rounds/${id}`,
-  cards: "/cards",
   chapterCards: (chapter: string): string => `/cards/${chapter}`,
   cardsAhead: (date: string, chapter?: string): string =>
     `/cards${chapter === undefined ? "" : `/${chapter}`}/ahead/${date}`,
-  manual: "/manual",
   /** A page's name may have slashes, so a colon comes before the anchor of a heading. */
   manualPage: (name: string, section?: string): string =>
     `/manual/${name}${section === undefined ? "" : `:${section}`}`,
   storage: "/storage",
-  progress: "/progress",
   history: "/progress/katas",
   kataHistory: (slug: string): string => `/progress/katas/${slug}`,
 } as const;
