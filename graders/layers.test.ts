@@ -62,6 +62,8 @@ const MAY_IMPORT = {
   "graders/study/*": `${BELOW_USERS} ${engine("designs", "compat", "records", "rounds")} zod yaml ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} ${engine("designs", "compat")} graders/records/workspace.ts zod yaml yauzl csv-parse/sync`,
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check yazl",
+  "cli/app/whiteboard/[a-z-]+.test.ts":
+    "cli/app/whiteboard/* graders/* vitest @testing-library/react",
   "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* vitest fast-check react react-dom/server type:playwright-core
     prettier csv-parse/sync yaml yazl fflate string-width rolldown/utils postgres ioredis ws`,
   "cli/app/server/*": `${FACE} ws zod`,
@@ -78,7 +80,7 @@ const MAY_IMPORT = {
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
-    "cli/* graders/* node:* fast-check rolldown rolldown/utils mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
+    "cli/* graders/* node:* fast-check rolldown rolldown/utils vite @vitejs/plugin-react mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
   "cli/ui/*": `${UI} ${engine("katas/grading/judge")} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,

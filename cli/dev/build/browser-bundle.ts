@@ -13,11 +13,19 @@ const STAND_INS = {
   "/frozen-systems.ts": "frozen-systems.ts",
 };
 
+/** The file that a browser gets for an import, if it is not the imported one. */
+export function standInFor(id: string): string | undefined {
+  const file = Object.entries(STAND_INS).find(([ending]) => id.endsWith(ending))?.[1];
+  return file === undefined ? undefined : resolve(SOURCE, "stand-ins", file);
+}
+
+/** React 19 has what this package adds to older versions. */
+export const ALIASES = { "react-compiler-runtime": "react/compiler-runtime" };
+
 /** How the app and the single-file whiteboard are bundled. */
 export const FOR_BROWSERS: InputOptions = {
   platform: "browser",
-  // React 19 has what this package adds to older versions.
-  resolve: { alias: { "react-compiler-runtime": "react/compiler-runtime" } },
+  resolve: { alias: ALIASES },
   tsconfig: `${SOURCE}/tsconfig.json`,
   transform: { define: { "process.env.NODE_ENV": '"production"' } },
   treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
@@ -27,8 +35,8 @@ export const FOR_BROWSERS: InputOptions = {
     {
       name: "stand-ins",
       resolveId(id) {
-        const file = Object.entries(STAND_INS).find(([ending]) => id.endsWith(ending))?.[1];
-        if (file !== undefined) return resolve(SOURCE, "stand-ins", file);
+        const file = standInFor(id);
+        if (file !== undefined) return file;
         return id.startsWith("node:") ? { id, external: true, moduleSideEffects: false } : null;
       },
     },
@@ -37,10 +45,18 @@ export const FOR_BROWSERS: InputOptions = {
 
 export const BOARD_LIBRARY_STYLE = "node_modules/@xyflow/react/dist/base.css";
 
-/** The base style, then the given style sheets and those in the given folders, as one text. */
+export const APP_STYLES: readonly string[] = [BOARD_LIBRARY_STYLE, "cli/ui", SOURCE];
+
 export function joinStyles(...paths: readonly string[]): string {
+  return styleFiles(...paths)
+    .map((file) => readFileSync(file, "utf8"))
+    .join("\n");
+}
+
+/** The base style, then the given style sheets and those in the given folders. */
+export function styleFiles(...paths: readonly string[]): string[] {
   const files = paths.flatMap((path) => (path.endsWith(".css") ? path : stylesIn(path)));
-  return [...new Set([BASE_STYLE, ...files])].map((file) => readFileSync(file, "utf8")).join("\n");
+  return [...new Set([BASE_STYLE, ...files])];
 }
 
 function stylesIn(folder: string): string[] {

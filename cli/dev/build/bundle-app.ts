@@ -1,6 +1,6 @@
 import { copyFileSync, writeFileSync } from "node:fs";
 import { build } from "rolldown";
-import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
+import { FOR_BROWSERS, joinStyles, APP_STYLES } from "./browser-bundle.ts";
 import { bundleTypesWorker } from "./bundle-types-worker.ts";
 import { writeNotices } from "./bundled-packages.ts";
 import { compressFile } from "./compress-file.ts";
@@ -21,6 +21,6 @@ if (missing.length > 0) throw new Error(`the app would need ${missing.join(", ")
 const worker = await bundleTypesWorker(OUT);
 for (const file of ["types-worker.js", "declarations.json"]) compressFile(`${OUT}/${file}`);
 writeNotices(OUT, [...output, ...worker.output]);
-writeFileSync(`${OUT}/app.css`, joinStyles(BOARD_LIBRARY_STYLE, "cli/ui", "cli/app"));
+writeFileSync(`${OUT}/app.css`, joinStyles(...APP_STYLES));
 writeFileSync(`${OUT}/reports.css`, joinStyles("cli/ui"));
 for (const file of ["index.html", "icon.svg"]) copyFileSync(`cli/app/${file}`, `${OUT}/${file}`);
