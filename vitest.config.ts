@@ -36,8 +36,9 @@ const SLOW = [
   "graders/designs/verify/verify-system.test.ts",
 ];
 
-/** These change or weigh their process, or mock a module. */
+/** These change or weigh their process, mock a module, or render components into happy-dom. */
 const ISOLATED = [
+  "cli/app/whiteboard/*.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
   "graders/katas/grading/grade/{busy-machine,slow-type-check}.test.ts",

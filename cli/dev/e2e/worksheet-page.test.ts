@@ -142,16 +142,6 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     },
   );
 
-  test("an interviewer's ticks and notes are saved", async ({ page }) => {
-    await page.emulateMedia({ colorScheme: "dark" });
-    const board = await open(page, "netflix --for interviewer");
-    await board.field("Notes: who and when").fill("Ada, on Monday");
-    await page.getByRole("checkbox", { name: "3: finds the constraints" }).check();
-    const text = await board.save("netflix.interviewer.md");
-    expect(text).toContain("> Ada, on Monday");
-    expect(text.match(/- \[x\] .{9}/g)).toEqual(["- [x] 3: finds "]);
-  });
-
   test("a definition with one diagram is filled, drawn and graded, and its text stays text", async ({
     page,
   }) => {

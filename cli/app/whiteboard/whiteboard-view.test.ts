@@ -1,0 +1,151 @@
+// @vitest-environment happy-dom
+import { screen } from "@testing-library/react";
+import { describe, expect, test } from "vitest";
+import { box, button, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
+
+const textOf = (selector: string) => document.querySelector(selector)?.textContent;
+
+describe("a box keeps its identity", () => {
+  test("it stays killed and selected through a rename, undo and redo, and no ID is saved", () => {
+    const text = renderBoard("url-shortener", "answers");
+    const before = text();
+    click(box("URL store"));
+    click("Kill this box");
+    const expectKilled = (name: string) => {
+      expect(box(name).textContent).toContain("down");
+      expect(box(name).getAttribute("aria-pressed")).toBe("true");
+      expect(textOf(".hint p")).toContain(`fails without ${name}.`);
+    };
+    for (const name of ["URL store 2", "URL store 2:", "URL store 2"]) fill("Name", name);
+    expectKilled("URL store 2");
+    click("Undo");
+    expectKilled("URL store");
+    click("Redo");
+    expectKilled("URL store 2");
+    fill("Name", "URL store");
+    expect(text().replace(/ +/g, " ")).toBe(before.replace(/ +/g, " "));
+  });
+
+  test("a new box does not inherit the events of the box that had its name", () => {
+    renderBoard("url-shortener", "answers");
+    click(box("Redis"));
+    click("Empty this cache", "Kill one machine");
+    fill("Name", "Cache");
+    expect(box("Cache").textContent).toContain("one machine lost, empty");
+    click("Delete this box and its steps", "Cache");
+    expect(box("Cache").textContent).not.toContain("empty");
+    click("Undo", "Undo");
+    expect(box("Cache").textContent).toContain("one machine lost, empty");
+  });
+});
+
+describe("shortcuts", () => {
+  test("undo and redo work on every layout", () => {
+    const text = renderBoard("url-shortener");
+    click("Cache");
+    for (const [layout, keys] of Object.entries({
+      QWERTY: { key: "z", code: "KeyZ", ctrlKey: true },
+      Mac: { key: "z", code: "KeyZ", metaKey: true },
+      Cyrillic: { key: "я", code: "KeyZ", ctrlKey: true },
+      Greek: { key: "ζ", code: "KeyZ", ctrlKey: true },
+      AZERTY: { key: "z", code: "KeyW", ctrlKey: true },
+      Dvorak: { key: "z", code: "Slash", ctrlKey: true },
+    })) {
+      press(keys.key, keys);
+      expect(text(), `undo on ${layout}`).not.toContain("| Cache |");
+      press(keys.key, { ...keys, key: keys.key.toUpperCase(), shiftKey: true });
+      expect(text(), `redo on ${layout}`).toContain("| Cache |");
+    }
+  });
+
+  test("another key in the place of Z, and AltGr+Z, undo nothing", () => {
+    const text = renderBoard("url-shortener");
+    click("Cache");
+    for (const key of ["w", ";", "à"]) press(key, { code: "KeyZ", ctrlKey: true });
+    press("z", { code: "KeyZ", ctrlKey: true, altKey: true });
+    expect(text()).toContain("| Cache |");
+  });
+
+  test("keys move and delete the box that has the focus, and leave a field's text alone", () => {
+    const text = renderBoard("url-shortener");
+    click("Cache");
+    fill("Copies", "2");
+    press("Backspace");
+    press("Escape");
+    expect(box("Cache").getAttribute("aria-pressed")).toBe("true");
+    expect(box("Cache").textContent).toContain("× 2");
+    const left = () => Number(/^(\S+) \S+ Cache$/m.exec(text())?.[1]);
+    const start = left();
+    click(box("Cache"));
+    press("ArrowRight");
+    press("ArrowRight");
+    expect(left()).toBe(start + 40);
+    press("Delete");
+    const deleted = text();
+    expect(deleted).not.toContain("| Cache |");
+    click("Undo", "Delete this box and its steps");
+    expect(text()).toBe(deleted);
+  });
+
+  test("while an arrow's menu is open, undo takes no box away", () => {
+    const text = renderBoard("url-shortener");
+    click("Service", "SQL database", /^shorten/);
+    for (const name of ["Service", "SQL database"]) click(box(name));
+    const drawn = text();
+    press("z", { ctrlKey: true });
+    expect(text()).toBe(drawn);
+    click("write links");
+    press("Escape");
+    expect(button("Add steps").closest(".hint")).not.toBeNull();
+  });
+});
+
+test("the guided start overloads a service and fixes it, and no box moves", () => {
+  renderBoard("url-shortener");
+  const place = () => box("Service").parentElement?.style.transform;
+  click("Add a service");
+  const start = place();
+  expect(start).toContain("translate");
+  click("Add a database", "Draw the request");
+  click(box("Service"));
+  expect(box("Service").textContent).toContain("12K/s");
+  click(box("SQL database"));
+  click("read links", "Try one machine");
+  expect(textOf(".coach h2")).toBe("Service is overloaded, at 243%");
+  click("Add a machine", "Add a machine");
+  expect(textOf(".coach h2")).toBe("Service keeps up, at 81%");
+  expect(place()).toBe(start);
+  click("Go on with the design");
+  expect(textOf(".coach h2")).toBe("Draw “Follow a link”");
+});
+
+test("English is confirmed and given details", () => {
+  const text = renderBoard("url-shortener");
+  click("Service", /^shorten/);
+  fill(
+    /^Mermaid text/,
+    "Client->>Service: go\nService->>MySQL: count it\nService->>MySQL: INSERT the link",
+  );
+  click("Something else", "write clicks", "Show me", "Confirm all 2 proposals");
+  click("Requests");
+  click(/^2 ?Service → MySQL/, "Change step", "read clicks");
+  expect(textOf(".selected .step")).toContain("read clicks");
+  fill("What the step does", "write clicks [fail=skip] # one; soon");
+  expect(textOf(".selected .step")).toContain("# one; soon");
+  click("Remove: If it fails");
+  fill(/^Add a detail/, "route");
+  click(/One key is split/, "Add a write to the same transaction");
+  fill("Your own data", "outbox");
+  click("write outbox");
+  expect(text()).toContain(
+    "write clicks [route=salted] + write outbox [] #35; one#59; soon\nService->>MySQL: write links [] INSERT the link",
+  );
+});
+
+test("an interviewer's ticks and notes go into the sheet", () => {
+  const text = renderBoard("netflix", "interviewer");
+  fill(/^Notes: who and when/, "Ada, on Monday");
+  click(screen.getByLabelText(/^3: finds the constraints/));
+  expect(text()).toContain("> Ada, on Monday");
+  expect(text().match(/- \[x\] .{9}/g)).toEqual(["- [x] 3: finds "]);
+});
