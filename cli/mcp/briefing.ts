@@ -1,6 +1,7 @@
 import { readBoard } from "../../graders/designs/edit/read-board.ts";
 import { type AttributeName, ATTRIBUTES } from "../../graders/designs/definition/attributes.ts";
 import { keyEstimates } from "../../graders/designs/definition/key-estimates.ts";
+import { plainWords } from "../../graders/designs/read/guess-kind.ts";
 import { taskQuestions } from "../../graders/rounds/design/assisted/choice-questions.ts";
 import { openingQuestions } from "../../graders/rounds/design/interviewer/opening-questions.ts";
 import type { Level } from "../../graders/rounds/design/session-event.ts";
@@ -37,6 +38,8 @@ const NOTATION = [
 export function briefing({ session, sheet }: Round): string {
   const { system, setup } = session;
   const requests = readBoard(sheet.text).diagrams.filter(({ isJob }) => !isJob);
+  const tables = system.entities.filter((it) => it.required).map(({ id }) => plainWords(id));
+  const operations = system.operations.filter((it) => it.required).map(({ label }) => label);
   const topics = [
     ...Object.values(system.assumptions).map(({ label }) => label),
     ...[...system.clarifications, ...openingQuestions(system, "")].map(({ ask }) => ask),
@@ -46,7 +49,8 @@ export function briefing({ session, sheet }: Round): string {
     MANNERS[setup.level],
     `The task: ${system.prompt}`,
     `Topics for look_up: ${topics.join(" | ")}`,
-    sheet.text.match(/^(?:Store|Cover) at least .*/gm)?.join("\n"),
+    `Store at least these tables, under these or similar names: ${tables.join(", ")}.`,
+    `Cover at least these operations: ${operations.join("; ")}.`,
     bulletList(
       "Estimates to ask for. A rate is an average unless it says peak:",
       keyEstimates(system).map((id) => `${id}: ${system.estimates[id]?.label}`),

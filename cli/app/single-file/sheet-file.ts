@@ -1,5 +1,6 @@
 import { decodeWorksheet } from "../../../graders/designs/document/decode-worksheet.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { textOf } from "../../../graders/designs/messages/word.ts";
 import { MAX_BYTES } from "../../../graders/model/input-limits.ts";
 import { PAGE } from "./page.ts";
 
@@ -30,13 +31,13 @@ export const MARKDOWN_FILES = {
 
 /** @throws Error if it is no sheet for this page, with what to do instead. */
 export async function readSheetFile(file: File, handle?: FileSystemFileHandle): Promise<SheetFile> {
-  const fail = (why: string): Error => new Error(`Cannot open ${file.name}: ${why}.`);
-  if (file.size > MAX_BYTES.worksheetFile) throw fail("it is too large for a worksheet");
-  const written = await textOf(file);
+  const fail = (why: string): Error => new Error(`Cannot open ${file.name}: ${why}`);
+  if (file.size > MAX_BYTES.worksheetFile) throw fail("It is too large for a worksheet.");
+  const written = await readText(file);
   const { front, problems } = parseWorksheet(written);
-  if (front === undefined) throw fail(problems[0]?.message ?? "it is empty");
+  if (front === undefined) throw fail(problems[0] ? textOf(problems[0], "app") : "It is empty.");
   if (front.system !== PAGE.system.slug)
-    throw fail(`it is for another system. Run: kata worksheet ${front.system} --format html`);
+    throw fail(`It is for another system. Run: kata worksheet ${front.system} --format html`);
   const lineBreak = written.includes("\r\n") ? "\r\n" : "\n";
   return { name: file.name, text: withUnixLines(written), lineBreak, handle };
 }
@@ -48,7 +49,7 @@ export async function writeSheetFile(
 ): Promise<SheetFile | undefined> {
   const content = text.replaceAll("\n", file.lineBreak);
   if (file.handle !== undefined) {
-    const onDisk = withUnixLines(await textOf(await file.handle.getFile()));
+    const onDisk = withUnixLines(await readText(await file.handle.getFile()));
     const question = `${file.name} has changed since this page read it. Overwrite those changes?`;
     if (onDisk !== file.text && !confirm(question)) return undefined;
   }
@@ -75,7 +76,7 @@ export function download(name: string, content: string, type: string): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 1_000);
 }
 
-async function textOf(file: File): Promise<string> {
+async function readText(file: File): Promise<string> {
   return decodeWorksheet(new Uint8Array(await file.arrayBuffer()));
 }
 

@@ -11,6 +11,7 @@ import type { Session } from "../../../graders/rounds/design/session.ts";
 import { partsMarkdown } from "../../workspace/rounds/design/report-markdown.ts";
 import { apiLines } from "../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
+import { headline } from "../../ui/worksheet/report-line.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
 import { designText } from "../design-text.ts";
 import { missingOperations } from "../question-text.ts";
@@ -114,7 +115,7 @@ function lastCheck(round: Round): string {
 function resultText({ session, sheet }: Round): string {
   const score = scoreRound(session, session.snapshots.get("final") ?? sheet.text);
   const { best } = score;
-  const gaps = [...dataModelLines(best), ...apiLines(best)].filter(
+  const gaps = [...dataModelLines(best, "assistant"), ...apiLines(best, "assistant")].filter(
     ({ mark }) => mark === "bad" || mark === "part",
   );
   return paragraphs(
@@ -125,7 +126,7 @@ function resultText({ session, sheet }: Round): string {
       .join(", "),
     bulletList(
       "Gaps in the data model and the API:",
-      gaps.map(({ text, more = "" }) => [text, more].filter(Boolean).join("; ")),
+      gaps.map((gap) => [headline(gap, "assistant"), gap.more].filter(Boolean).join("; ")),
     ),
     ...partsMarkdown(
       roundReport(session, score).filter(({ title }) => SHOWN_PARTS.includes(title)),

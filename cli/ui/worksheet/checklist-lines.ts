@@ -2,7 +2,7 @@ import type {
   RuledHit,
   WorksheetReport,
 } from "../../../graders/designs/grading/worksheet-report.ts";
-import { type ReportLine, markOf, quoted } from "./report-line.ts";
+import { type ReportLine, listLine, markOf, quoted } from "./report-line.ts";
 
 const MAX_UNRECOGNIZED = 8;
 
@@ -20,39 +20,25 @@ export function checklistLines({ hints, emptyParts }: WorksheetReport): ReportLi
   const empty = emptyParts.filter((part) => hits.some(({ id }) => id.startsWith(`${part}.`)));
   const isShown = ({ id, ruling }: RuledHit): boolean =>
     ruling !== undefined || !empty.some((part) => id.startsWith(`${part}.`));
-  const others = hints.unrecognised.slice(0, MAX_UNRECOGNIZED).map(({ line }) => line);
+  const others = hints.unrecognised
+    .slice(0, MAX_UNRECOGNIZED)
+    .map(({ line, text }) => ({ line, text: quoted(text) }));
   return [
     ...hits.filter(isShown).map(hitLine),
     ...(empty.length === 0
       ? []
       : [{ mark: "warning" as const, text: `nothing written: ${empty.join(", ")}` }]),
-    ...(others.length === 0
-      ? []
-      : [
-          {
-            mark: "none" as const,
-            text: `not on the checklist, but may be fine: line ${others.join(", ")}`,
-          },
-        ]),
+    ...listLine("none", "Not on the checklist, but may be fine", others),
   ];
 }
 
 function hitLine({ id, say, line, credit, evidence, note, ruling }: RuledHit): ReportLine {
+  const about = { id, subject: id, mark: markOf(credit) };
   if (ruling !== undefined) {
-    const more = ruling.text === undefined ? "" : `line ${ruling.line} ${quoted(ruling.text)}`;
-    return {
-      id,
-      mark: markOf(credit),
-      text: `${id}: ${ruling.ruling}ed by ${ruling.by} on ${ruling.at.slice(0, 10)}`,
-      more,
-    };
+    const text = `${ruling.ruling}ed by ${ruling.by} on ${ruling.at.slice(0, 10)}`;
+    return { ...about, line: ruling.line, text, more: ruling.text && quoted(ruling.text) };
   }
-  if (line === undefined) return { id, mark: "warning", text: `${id}: ${say} Not found.` };
+  if (line === undefined) return { ...about, mark: "warning", text: `${say} Not found.` };
   const why = note === undefined ? "" : ` (${WHY[note]})`;
-  return {
-    id,
-    mark: markOf(credit),
-    text: `${id}: ${say}`,
-    more: `line ${line} ${evidence.map(quoted).join(", ")}${why}`,
-  };
+  return { ...about, line, text: say, more: evidence.map(quoted).join(", ") + why };
 }

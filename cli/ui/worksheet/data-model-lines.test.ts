@@ -1,15 +1,31 @@
 import { expect, test } from "vitest";
 import { gradeChanged } from "../../../graders/fixtures/design-sheet.ts";
 import { dataModelLines } from "./data-model-lines.ts";
+import { headline } from "./report-line.ts";
 
-function adviceOn(dataModel: string): string | undefined {
-  return dataModelLines(gradeChanged("whatsapp", { dataModel })).find(
-    ({ id }) => id === "dataModel.messages",
-  )?.more;
-}
+const reportOn = (dataModel: string) => gradeChanged("whatsapp", { dataModel });
 
 test("a table without its keys is told what to write, and writing that helps", () => {
-  expect(adviceOn("messages(chatId, text)")).toContain("write `pk` after");
-  expect(adviceOn("messages(id pk, chatId, text)")).toContain("write `index` after");
-  expect(adviceOn("messages(id pk, chatId index, text)")).not.toContain("write");
+  const rulesOn = (dataModel: string) =>
+    reportOn(dataModel)
+      .dataModel.entities.find(({ id }) => id === "messages")
+      ?.diagnostics.map(({ rule }) => rule);
+  expect(rulesOn("messages(chatId, text)")).toContain("table-lacks-primary-key");
+  expect(rulesOn("messages(id pk, chatId, text)")).toEqual([
+    "table-lacks-columns",
+    "table-lacks-index",
+  ]);
+  expect(rulesOn("messages(id pk, chatId index, text)")).toEqual(["table-lacks-columns"]);
+});
+
+test("the terminal names lines, IDs and flags, and the app does not", () => {
+  const report = reportOn("messages(id pk, chatId index, text)\nextras(id pk)");
+  const shownIn = (face: "terminal" | "app"): string =>
+    dataModelLines(report, face)
+      .map((it) => `${headline(it, face)} ${it.more ?? ""}`)
+      .join("\n");
+  expect(shownIn("terminal")).toMatch(/^line \d+ dataModel\.messages: "messages" .* --reveal/m);
+  expect(shownIn("terminal")).toMatch(/"extras" \(line \d+\)/);
+  expect(shownIn("app")).toMatch(/^messages: "messages" /m);
+  expect(shownIn("app")).not.toMatch(/line \d|dataModel|--reveal/);
 });

@@ -3,78 +3,54 @@ import {
   PRIMARY,
 } from "../../../graders/designs/data-model/judge-data-model.ts";
 import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
-import { type ReportLine, markOf, quoted } from "./report-line.ts";
+import type { Diagnostic } from "../../../graders/designs/messages/diagnostic.ts";
+import type { Face } from "../../../graders/designs/messages/message.ts";
+import { textOf } from "../../../graders/designs/messages/word.ts";
+import { plainWords } from "../../../graders/designs/read/guess-kind.ts";
+import { type ReportLine, listLine, markOf, quoted, textsOf } from "./report-line.ts";
 
 const MAX_UNUSED = 8;
 
 /** Each entity with the table that matched it, or the names that were looked for. */
-export function dataModelLines({
-  dataModel: { entities, unused },
-  isRevealed,
-}: WorksheetReport): ReportLine[] {
+export function dataModelLines(
+  { dataModel: { entities, unused }, isRevealed }: WorksheetReport,
+  face: Face,
+): ReportLine[] {
   if (unused.length === 0 && entities.every(({ line }) => line === undefined)) {
+    const tables = entities.filter(({ required }) => required).map(({ id }) => plainWords(id));
     return [
-      {
-        mark: "warning",
-        text: "no table was read; write each on a line of its own, like orders(id pk, userId, total)",
-      },
+      { mark: "warning", text: textOf({ rule: "data-model-empty", params: { tables } }, face) },
     ];
   }
-  const others = unused
-    .slice(0, MAX_UNUSED)
-    .map(({ text, line }) => `${quoted(text)} (line ${line})`);
+  const items = unused.slice(0, MAX_UNUSED).map(({ text, line }) => ({ text: quoted(text), line }));
   return [
     ...entities
       .filter(({ required, line }) => required || line !== undefined)
-      .map((it) => entityLine(it, isRevealed)),
-    ...(others.length === 0
-      ? []
-      : [{ mark: "none" as const, text: `not asked for: ${others.join(", ")}` }]),
+      .map((it) => entityLine(it, isRevealed, face)),
+    ...listLine("none", "Not asked for", items),
   ];
 }
 
-function entityLine(entity: EntityVerdict, isRevealed: boolean): ReportLine {
-  const {
-    required,
-    credit,
-    line,
-    evidence = "",
-    merged,
-    missingColumns,
-    missingKeys,
-    lookedFor,
-  } = entity;
+function entityLine(entity: EntityVerdict, isRevealed: boolean, face: Face): ReportLine {
+  const { required, credit, line, evidence = "", lookedFor, diagnostics } = entity;
   const id = `dataModel.${entity.id}`;
+  const about = { line, subject: id, label: plainWords(entity.id) };
   if (line === undefined) {
-    const why = merged
-      ? "its columns are in another table, but it needs one of its own"
-      : "no table found; add one with this name";
-    return {
-      id,
-      mark: "bad",
-      text: `${id}: ${why}`,
-      more: isRevealed ? `looked for ${lookedFor.join(", ")}` : "",
-    };
+    const more = isRevealed ? `kata looked for ${lookedFor.join(", ")}.` : "";
+    return { ...about, id, mark: "bad", text: textsOf(diagnostics, face), more };
   }
-  const text = `line ${line} ${id}: ${quoted(evidence)}`;
-  if (!required) return { mark: "none", text: `${text} (optional)` };
-  const lacks = [
-    ...(missingColumns.length === 0 ? [] : [`no ${missingColumns.join(", ")}`]),
-    ...(missingKeys.length === 0 ? [] : [`no way to find rows by ${missingKeys.join(", ")}`]),
-  ];
-  const counts = [
-    ...(missingColumns.length === 0
-      ? []
-      : [
-          `lacks ${missingColumns.length === 1 ? "a column" : `${missingColumns.length} columns`} that its requests need (--reveal says which)`,
-        ]),
-    ...new Set(
-      missingKeys.map((key) =>
-        key === PRIMARY
-          ? "write `pk` after the column or columns that identify a row, as in `id pk`"
-          : "write `index` after the column that its rows are looked up by, as in `customerId index`",
-      ),
-    ),
-  ];
-  return { id, mark: markOf(credit), text, more: (isRevealed ? lacks : counts).join("; ") };
+  if (!required) return { ...about, mark: "none", text: `${quoted(evidence)} (optional)` };
+  const more = textsOf(isRevealed ? namedGaps(entity) : diagnostics, face);
+  return { ...about, id, mark: markOf(credit), text: quoted(evidence), more };
+}
+
+function namedGaps({ missingColumns, missingKeys }: EntityVerdict): Diagnostic[] {
+  const unindexed = missingKeys.filter((key) => key !== PRIMARY);
+  const gaps: Diagnostic[] = [];
+  if (missingColumns.length > 0)
+    gaps.push({ rule: "table-lacks-named-columns", params: { columns: missingColumns } });
+  if (missingKeys.includes(PRIMARY)) gaps.push({ rule: "table-lacks-primary-key" });
+  if (unindexed.length > 0)
+    gaps.push({ rule: "table-lacks-named-index", params: { columns: unindexed } });
+  return gaps;
 }

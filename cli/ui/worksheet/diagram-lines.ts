@@ -3,9 +3,11 @@ import type {
   FlowVerdict,
 } from "../../../graders/designs/grading/keyword-verdict.ts";
 import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
+import type { Face } from "../../../graders/designs/messages/message.ts";
+import { textOf } from "../../../graders/designs/messages/word.ts";
 import { type ReportLine, markOf } from "./report-line.ts";
 
-export function diagramLines({ diagram }: WorksheetReport): ReportLine[] {
+export function diagramLines({ diagram }: WorksheetReport, face: Face): ReportLine[] {
   const { verdict, isDrawn } = diagram;
   if (!isDrawn) return [{ mark: "warning", text: "no readable diagram" }];
   const { flows, missingRoles, forbidden, exempt, unknown } = verdict;
@@ -14,9 +16,10 @@ export function diagramLines({ diagram }: WorksheetReport): ReportLine[] {
     ...(missingRoles.length === 0
       ? []
       : [{ mark: "bad" as const, text: `no box for: ${missingRoles.join(", ")}` }]),
-    ...forbidden.map(({ line, text }): ReportLine => ({
+    ...forbidden.map((it): ReportLine => ({
       mark: "bad",
-      text: `line ${line}: ${text}`,
+      line: it.line,
+      text: textOf(it, face),
     })),
     ...singlePointLines(flows),
     ...list("read as", rolesText(verdict.boxes)),
@@ -62,7 +65,8 @@ function singlePointLines(flows: readonly FlowVerdict[]): ReportLine[] {
     const isNamed = point?.isNamed === true;
     return {
       mark: isNamed ? "part" : "bad",
-      text: `line ${point?.line}: losing \`${name}\` breaks every path for ${what} (${point?.path.join(" > ")})`,
+      line: point?.line,
+      text: `Losing \`${name}\` breaks every path for ${what} (${point?.path.join(" > ")})`,
       more: isNamed
         ? "you mention it under bottlenecks: half credit"
         : "draw it twice or label it x3; sharded alone is not enough",

@@ -1,44 +1,61 @@
 import type { EstimateGrade } from "../../../graders/designs/grading/estimates/grade-estimates.ts";
 import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
+import type { Diagnostic } from "../../../graders/designs/messages/diagnostic.ts";
+import type { Face } from "../../../graders/designs/messages/message.ts";
 import { formatQuantity } from "../../../graders/designs/quantity/format-quantity.ts";
-import { type ReportLine, markOf } from "./report-line.ts";
+import { type ReportLine, listLine, markOf, textsOf } from "./report-line.ts";
 
 /** Each answer with the value that it was read as. Blank rows share a line, and do not reveal the answer. */
-export function estimateLines({ estimates: { rows }, isRevealed }: WorksheetReport): ReportLine[] {
-  const having = (status: EstimateGrade["status"]): EstimateGrade[] =>
-    rows.filter((row) => row.status === status);
+export function estimateLines(
+  { estimates: { rows }, isRevealed }: WorksheetReport,
+  face: Face,
+): ReportLine[] {
+  const having = (status: EstimateGrade["status"]): NonNullable<ReportLine["items"]> =>
+    rows
+      .filter((row) => row.status === status)
+      .map(({ id, label, line }) => ({ text: id, label, line }));
   return [
     ...rows
       .filter(({ status }) => status !== "blank" && status !== "missing")
-      .map((row) => answerLine(row, isRevealed)),
-    ...listLine("blank", having("blank")),
-    ...listLine("row missing", having("missing")),
+      .map((row) => scoredLine(row, isRevealed, face)),
+    ...listLine("warning", "Still to estimate", having("blank")),
+    ...listLine("warning", "Missing rows", having("missing")),
   ];
 }
 
 /** These have no points, so there is no share to show and nothing to claim. */
-export function practiceLines({ practice = [], isRevealed }: WorksheetReport): ReportLine[] {
-  return practice.map((row) => ({
-    mark: markOf(row.credit),
-    text: `line ${row.line} ${row.id}: ${reading(row, isRevealed)}`,
-    more: [row.slip?.text ?? [], row.formulaAlone === true ? "write the figure too" : [], row.notes]
-      .flat()
-      .join("; "),
-  }));
+export function practiceLines(
+  { practice = [], isRevealed }: WorksheetReport,
+  face: Face,
+): ReportLine[] {
+  return practice.map((row) =>
+    answerLine(row, { rule: "practice-formula-alone" }, isRevealed, face),
+  );
 }
 
-function answerLine(row: EstimateGrade, isRevealed: boolean): ReportLine {
-  const { id, line, credit, slip, notes, formulaAlone } = row;
-  const alone =
-    formulaAlone === true
-      ? "a formula alone earns half of the points: write the figure too"
-      : undefined;
-  const percent = credit === 1 ? "" : `, ${Math.round(credit * 100)} %`;
+function scoredLine(row: EstimateGrade, isRevealed: boolean, face: Face): ReportLine {
+  const line = answerLine(row, { rule: "estimate-formula-alone" }, isRevealed, face);
+  const share = row.credit === 1 ? "" : ` (${Math.round(row.credit * 100)}% of its points)`;
+  return { ...line, id: `estimates.${row.id}`, text: line.text + share };
+}
+
+function answerLine(
+  row: EstimateGrade,
+  ifFormulaAlone: Diagnostic,
+  isRevealed: boolean,
+  face: Face,
+): ReportLine {
+  const { id, label, line, credit, slip, diagnostics, formulaAlone } = row;
+  const all = [slip, formulaAlone && ifFormulaAlone, ...diagnostics].filter(
+    (it) => it !== undefined,
+  );
   return {
-    id: `estimates.${id}`,
     mark: markOf(credit),
-    text: `line ${line} ${id}: ${reading(row, isRevealed)}${percent}`,
-    more: [slip?.text, alone, ...notes].filter((note) => note !== undefined).join("; "),
+    line,
+    subject: id,
+    label,
+    text: reading(row, isRevealed),
+    more: textsOf(all, face),
   };
 }
 
@@ -54,13 +71,7 @@ function reading(
   const wanted = carried ? (expectedFromOwn ?? expected) : expected;
   if (!isRevealed) return `${yours}, which is too ${value > wanted ? "high" : "low"}`;
   const right = formatQuantity(wanted, kind);
-  return `${yours}, expected ${right}${carried ? " from your earlier answers" : ""} (${times(ratio)})`;
-}
-
-function listLine(what: string, rows: readonly EstimateGrade[]): ReportLine[] {
-  if (rows.length === 0) return [];
-  const named = rows.map(({ id, line }) => (line === undefined ? id : `${id} (line ${line})`));
-  return [{ mark: "warning", text: `${what}: ${named.join(", ")}` }];
+  return `${yours}, expected ${right}${carried ? " from your earlier answers" : ""}, ${times(ratio)}`;
 }
 
 function times(ratio: number | undefined): string {

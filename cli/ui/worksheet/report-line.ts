@@ -1,4 +1,6 @@
+import type { Diagnostic } from "../../../graders/designs/messages/diagnostic.ts";
 import type { Face } from "../../../graders/designs/messages/message.ts";
+import { textOf } from "../../../graders/designs/messages/word.ts";
 import { truncate } from "../text/fit.ts";
 import type { MARKS } from "../text/marks.ts";
 import { textWidth } from "../text/style.ts";
@@ -10,8 +12,12 @@ export interface ReportLine {
   readonly line?: number | undefined;
   /** What it is about, such as an estimate or a request. */
   readonly subject?: string | undefined;
+  /** What the app calls the subject, if that is an ID. */
+  readonly label?: string | undefined;
   /** Worded for the face that the report was built for. */
   readonly text: string;
+  /** The list that the text introduces. */
+  readonly items?: readonly Pick<ReportLine, "line" | "label" | "text">[];
   /** The expectation that it refers to, for a ruling. */
   readonly id?: string;
   /** Lines to copy into the sheet, which are never wrapped. */
@@ -22,11 +28,31 @@ export interface ReportLine {
   readonly more?: string | undefined;
 }
 
-/** The first line of an item, such as `line 12 api.post: …`. The app shows no line numbers. */
-export function headline({ line, subject, text }: ReportLine, face: Face): string {
-  const place = line === undefined || face === "app" ? undefined : `line ${line}`;
-  const prefix = [place, subject].filter((part) => part !== undefined).join(" ");
-  return prefix === "" ? text : `${prefix}: ${text}`;
+/** The first line of an item, such as `line 12 api.post: …`. The app shows labels for IDs, and no line numbers. */
+export function headline({ line, subject, label, text, items }: ReportLine, face: Face): string {
+  const isApp = face === "app";
+  const prefix = isApp ? [label ?? subject] : [line && `line ${line}`, subject];
+  const list = items?.map((it) =>
+    isApp
+      ? (it.label ?? it.text)
+      : it.line === undefined
+        ? it.text
+        : `${it.text} (line ${it.line})`,
+  );
+  return [prefix.filter(Boolean).join(" "), text, list?.join(", ")].filter(Boolean).join(": ");
+}
+
+/** No line for an empty list. */
+export function listLine(
+  mark: ReportLine["mark"],
+  text: string,
+  items: NonNullable<ReportLine["items"]>,
+): ReportLine[] {
+  return items.length === 0 ? [] : [{ mark, text, items }];
+}
+
+export function textsOf(diagnostics: readonly Diagnostic[], face: Face): string {
+  return diagnostics.map((it) => textOf(it, face)).join(" ");
 }
 
 export function markOf(credit: number): ReportLine["mark"] {

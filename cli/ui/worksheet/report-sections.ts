@@ -2,6 +2,8 @@ import { claimedPoints } from "../../../graders/designs/grading/expectations.ts"
 import { toTenth } from "../../../graders/designs/grading/mark.ts";
 import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 import type { Face } from "../../../graders/designs/messages/message.ts";
+import { textOf } from "../../../graders/designs/messages/word.ts";
+import type { Remark } from "../../../graders/designs/scoring/remark.ts";
 import { apiLines } from "./api-lines.ts";
 import { checklistLines } from "./checklist-lines.ts";
 import { dataModelLines } from "./data-model-lines.ts";
@@ -43,12 +45,12 @@ export function reportSections(report: WorksheetReport, face: Face): ReportSecti
   const problems = section("problems", "Problems reading the sheet", problemLines(report, face));
   const sections = [
     ...(design === null ? [problems] : []),
-    section("estimates", "Estimates", estimateLines(report)),
-    section("practice", "Estimates for practice (no points)", practiceLines(report)),
-    section("dataModel", "Data model", dataModelLines(report)),
-    section("api", "API", apiLines(report)),
+    section("estimates", "Estimates", estimateLines(report, face)),
+    section("practice", "Estimates for practice (no points)", practiceLines(report, face)),
+    section("dataModel", "Data model", dataModelLines(report, face)),
+    section("api", "API", apiLines(report, face)),
     ...(design === null
-      ? [section("diagram", "Diagram", diagramLines(report))]
+      ? [section("diagram", "Diagram", diagramLines(report, face))]
       : [
           section(
             "requests",
@@ -72,7 +74,7 @@ export function reportSections(report: WorksheetReport, face: Face): ReportSecti
       checklistLines(report),
     ),
     section("claims", "Claims", claimLines(report)),
-    section("remarks", "Notes (no points lost)", remarkLines(report)),
+    section("remarks", "Notes (no points lost)", remarkLines(report, face)),
     // The report on a design is long, and a terminal shows its end.
     ...(design === null
       ? []
@@ -112,39 +114,51 @@ function claimLines({ expectations }: WorksheetReport): ReportLine[] {
     const { id, ruling } = expectation;
     if (ruling === undefined) return [];
     const points = toTenth(claimedPoints(expectation));
-    const text = `line ${ruling.line} ${id}: ${quoted(ruling.text ?? "")}`;
     const more = `${ruling.ruling}ed by ${ruling.by} on ${ruling.at.slice(0, 10)}${id.startsWith("design.") ? "" : `, ${points < 0 ? "" : "+"}${points} points`}`;
-    return [{ mark: ruling.ruling === "accept" ? "good" : "bad", text, more }];
+    return [
+      {
+        mark: ruling.ruling === "accept" ? "good" : "bad",
+        line: ruling.line,
+        subject: id,
+        text: quoted(ruling.text ?? ""),
+        more,
+      },
+    ];
   });
 }
 
-function remarkLines({ remarks, design }: WorksheetReport): ReportLine[] {
+const SLOT_LABELS = new Map([
+  ["dataModel", "Data model"],
+  ["api", "API"],
+  ["design", "Design"],
+]);
+
+function remarkLines({ remarks, design }: WorksheetReport, face: Face): ReportLine[] {
   const onDesign = (design?.remarks ?? [])
     .slice(0, MAX_PROBLEMS)
-    .map((it) => ({ ...it, slot: "design" }));
-  return [...remarks, ...onDesign].map(({ line, slot, text }) => ({
+    .map((it): Remark => ({ ...it, slot: "design" }));
+  return [...remarks, ...onDesign].map((remark) => ({
     mark: "none",
-    text: `line ${line} ${slot}: ${text}`,
+    line: remark.line,
+    subject: remark.slot,
+    label: remark.label ?? SLOT_LABELS.get(remark.slot),
+    text: textOf(remark, face),
   }));
 }
 
 const MAX_PROBLEMS = 12;
 
 function problemLines({ problems, diagram, design }: WorksheetReport, face: Face): ReportLine[] {
-  const all = [
-    ...problems.map(({ line, message, severity }) => ({ line, message, severity })),
-    ...diagram.unreadable.map(({ line, text }) => ({
-      line,
-      message: design === null && face !== "app" ? `diagram: ${text}` : text,
-      severity: design === null ? "warning" : "error",
-    })),
-  ].toSorted((a, b) => a.line - b.line);
+  const severity = design === null ? "warning" : "error";
+  const all = [...problems, ...diagram.unreadable.map((it) => ({ ...it, severity }))].toSorted(
+    (a, b) => a.line - b.line,
+  );
   const more = all.length - MAX_PROBLEMS;
   return [
-    ...all.slice(0, MAX_PROBLEMS).map(({ line, message, severity }): ReportLine => ({
-      mark: severity === "error" ? "bad" : "warning",
-      line,
-      text: message,
+    ...all.slice(0, MAX_PROBLEMS).map((problem): ReportLine => ({
+      mark: problem.severity === "error" ? "bad" : "warning",
+      line: problem.line,
+      text: textOf(problem, face),
     })),
     ...(more > 0 ? [{ mark: "none" as const, text: `… and ${more} more` }] : []),
   ];

@@ -59,7 +59,9 @@ test("a lost hold is rare, and a window is a batch", () => {
 
 test("a column store is said to be computed as kv", () => {
   const { remarks } = judgeEnglish("twitter", { boxes: "| Stats | ClickHouse |", isUnsized: true });
-  expect(remarks.map(({ text }) => text).join()).toContain("Stats is computed as `kv`");
+  expect(remarks).toContainEqual(
+    expect.objectContaining({ rule: "box-is-column-store", params: { box: "Stats" } }),
+  );
 });
 
 test("a timer does not hide the last name of a write", () => {

@@ -1,4 +1,5 @@
 import { type Box, capacityOf } from "../../designs/graph/design.ts";
+import type { Diagnostic } from "../../designs/messages/diagnostic.ts";
 import { CallChain, type Link } from "../../designs/read/call-chain.ts";
 import { plainWords } from "../../designs/read/guess-kind.ts";
 import type { Notes } from "../../designs/read/read-boxes.ts";
@@ -21,14 +22,14 @@ const DEFAULT_BATCH_SECONDS = 10;
 
 /** Turns the messages of one diagram into hops: who calls whom on whose behalf, and who waits. */
 export class PathTracer extends CallChain<Hop> {
-  readonly #steps: ReadonlyMap<Call, Step[] | string>;
+  readonly #steps: ReadonlyMap<Call, Step[] | Diagnostic>;
   readonly #notes: Notes;
   /** Boxes that have told themselves to collect a batch, and its period. */
   readonly #batching = new Map<Box, number>();
   /** A device's answer to a push is no hop, but the next one may depend on it. */
   #clientReply = "";
 
-  constructor(steps: ReadonlyMap<Call, Step[] | string>, notes: Notes) {
+  constructor(steps: ReadonlyMap<Call, Step[] | Diagnostic>, notes: Notes) {
     super();
     this.#steps = steps;
     this.#notes = notes;
@@ -60,13 +61,11 @@ export class PathTracer extends CallChain<Hop> {
     if (from !== to && (role === "broker" || (from.kind === "cache" && last?.verb === "send")))
       return this.#deliver(call);
     const steps = this.#steps.get(call) ?? [];
-    if (typeof steps === "string") return this.#problem(call, steps);
+    if (!Array.isArray(steps)) return this.#problem(call, steps);
     if (role === "store" && from !== to) return this.#addFromStore(call, steps);
     if (last === undefined && from !== this.origin) return this.#addUncalled(call, steps);
-    if (call.arrow === "dotted" && to.kind !== "client") {
-      const remark = `this dotted arrow answers no call, so it was read as a hand-off, like \`-)\``;
-      this.#notes.remarks.push({ line: call.line, text: remark });
-    }
+    if (call.arrow === "dotted" && to.kind !== "client")
+      this.#notes.remarks.push({ line: call.line, rule: "english-step-read-as-hand-off" });
     const outboxOf =
       OUTBOX.test(text) && capacityOf(to).role === "broker" ? this.outbox() : undefined;
     this.#push(call, steps, { parent: last, isHandOff: call.arrow !== "solid", outboxOf });
@@ -75,7 +74,7 @@ export class PathTracer extends CallChain<Hop> {
   #deliver(call: Call): void {
     const isToBroker = capacityOf(call.to).role === "broker";
     const steps = capacityOf(call.to).role === "store" ? this.#steps.get(call) : undefined;
-    if (typeof steps === "string") return this.#problem(call, steps);
+    if (steps !== undefined && !Array.isArray(steps)) return this.#problem(call, steps);
     const verb = call.to.kind === "client" ? "push" : isToBroker ? "send" : "deliver";
     const parent = this.reached.get(call.from);
     this.#push(call, steps ?? [{ verb, name: "" }], { parent, isHandOff: true, isLater: true });
@@ -99,10 +98,8 @@ export class PathTracer extends CallChain<Hop> {
       return this.#push(call, steps, { parent, isHandOff: call.arrow !== "solid" });
     if (to.kind !== "client" && (from.kind === "object" || OUTBOX.test(text)))
       return this.#push(call, steps, { parent, isHandOff: true, isLater: true, outboxOf: from });
-    const advice = /replic/i.test(text)
-      ? "copies are a column of the table, not a box of their own"
-      : "if it passes on its changes, write `outbox` or `CDC` in the message";
-    this.#problem(call, `${from.name} is a store, and calls nobody; ${advice}`);
+    const rule = /replic/i.test(text) ? "english-step-to-replica" : "english-step-from-store";
+    this.#problem(call, { rule, params: { box: from.name } });
   }
 
   /** A box that nothing has called can be another client, a provider's callback, or a worker that polls. */
@@ -120,8 +117,7 @@ export class PathTracer extends CallChain<Hop> {
       from.kind === "worker"
     )
       return this.#push(call, steps, { parent: undefined, isHandOff: false, isLater: true });
-    const text = `nothing has called ${from.name} in this diagram; add the step that reaches it`;
-    this.#problem(call, text);
+    this.#problem(call, { rule: "step-from-uncalled-box", params: { box: from.name } });
     this.#push(call, steps, { parent: undefined, isHandOff: false, isLater: true });
   }
 
@@ -154,7 +150,7 @@ export class PathTracer extends CallChain<Hop> {
     this.#clientReply = "";
   }
 
-  #problem({ line }: Call, text: string): void {
-    this.#notes.problems.push({ line, text });
+  #problem({ line }: Call, diagnostic: Diagnostic): void {
+    this.#notes.problems.push({ ...diagnostic, line });
   }
 }

@@ -109,37 +109,46 @@ test("a consumer that pulls, or that is drawn as a job, is part of the request",
 test.each([
   [
     "Client->>Frobnicator: a\nFrobnicator->>Follows DB: write follows",
-    /"Frobnicator" is not in the table.*use one of Client, CDN/,
+    {
+      rule: "box-name-unknown",
+      params: { written: "Frobnicator", boxes: expect.arrayContaining(["Client", "CDN"]) },
+    },
   ],
   [
     "Client->>Feed service: a\nFeed service->>DB: write follows",
-    /could be Tweets DB or Follows DB/,
+    { rule: "box-name-ambiguous", params: { boxes: ["Tweets DB", "Follows DB"] } },
   ],
   [
     "Client->>Feed service: a\nFeed service->>Spare DB: query",
-    /`read <data>` or `write <data>`; the data are tweets, follows/,
+    {
+      rule: "english-step-unclear",
+      params: { data: expect.arrayContaining(["tweets", "follows"]) },
+    },
   ],
   [
     "Client->>Gateway: a\nFeed service->>Follows DB: write follows\nFeed service->>Kafka: b",
-    /nothing has called Feed service/,
+    { rule: "step-from-uncalled-box", params: { box: "Feed service" } },
   ],
   [
     "Client->>Feed service: a\nFeed service->>Follows DB: write follows\nFollows DB->>Tweets DB: replicate follows",
-    /copies are a column/,
+    { rule: "english-step-to-replica" },
   ],
-  ["opt miss\nClient->>Feed service: a", /has no `end`/],
-  ["Client->>Feed service->>Follows DB: a", /one arrow/],
-  ["flowchart LR\nClient --> Gateway\nGateway --> DB", /another kind of diagram/],
-  ['{ "type": "excalidraw", "version": 2, "elements": [] }', /Excalidraw/],
-])("one slip gives one message: %j", (steps, message) => {
+  ["opt miss\nClient->>Feed service: a", { rule: "block-unclosed" }],
+  ["Client->>Feed service->>Follows DB: a", { rule: "step-has-several-arrows" }],
+  ["flowchart LR\nClient --> Gateway\nGateway --> DB", { rule: "diagram-of-other-kind" }],
+  [
+    '{ "type": "excalidraw", "version": 2, "elements": [] }',
+    { rule: "diagram-is-drawing", params: { format: "excalidraw" } },
+  ],
+])("one slip gives one message: %j", (steps, problem) => {
   const { problems, checks, missedGates } = follow(steps);
-  expect(problems.map(({ text }) => text)).toEqual([expect.stringMatching(message)]);
+  expect(problems).toMatchObject([problem]);
   expect([checks, missedGates]).toEqual([[], ["reading"]]);
 });
 
 test("a design beyond the limits is refused", () => {
   expect(follow("Client->>Gateway: a\n".repeat(101)).problems).toMatchObject([
-    { text: "a diagram has at most 100 steps" },
+    { rule: "too-many-steps", params: { max: 100 } },
   ]);
 });
 

@@ -10,6 +10,7 @@ import { type SheetTables, sheetKeys } from "../../designs/read/sheet-keys.ts";
 import type { Subject } from "../../designs/judge/subject.ts";
 import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../../designs/document/read-design-parts.ts";
+import type { Diagnostic } from "../../designs/messages/diagnostic.ts";
 import { addWork } from "./add-work.ts";
 import { factsIn } from "./facts-in-words.ts";
 import { PathTracer } from "./path-tracer.ts";
@@ -57,13 +58,15 @@ function partitioningOf({ shardKey }: Box, task: DesignTask): Partitioning {
 /** Only the first problem of a diagram counts, since the later ones may follow from it. */
 function trace(
   calls: readonly Call[],
-  steps: ReadonlyMap<Call, Step[] | string>,
+  steps: ReadonlyMap<Call, Step[] | Diagnostic>,
   { problems, remarks }: Notes,
 ): readonly Hop[] {
   const own: Notes = { problems: [], remarks };
   const tracer = new PathTracer(steps, own);
   for (const call of calls) tracer.add(call);
-  problems.push(...own.problems.filter(({ text }, at) => at === 0 || text.startsWith("say what")));
+  problems.push(
+    ...own.problems.filter(({ rule }, at) => at === 0 || rule === "english-step-unclear"),
+  );
   return tracer.hops;
 }
 

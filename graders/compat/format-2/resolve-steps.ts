@@ -1,4 +1,5 @@
 import { capacityOf } from "../../designs/graph/design.ts";
+import type { Diagnostic } from "../../designs/messages/diagnostic.ts";
 import { nameKey } from "../../designs/read/guess-kind.ts";
 import type { Call } from "../../designs/read/read-drawing.ts";
 import { namesIn } from "./read-access.ts";
@@ -22,7 +23,7 @@ const BOOKKEEPING = /outbox|idem|dedup|session|auth|api key/;
 export function resolveSteps(
   diagrams: readonly CallsFor[],
   words: Vocabulary,
-): Map<Call, Step[] | string> {
+): Map<Call, Step[] | Diagnostic> {
   const read = diagrams.map(({ calls, mayHold }) =>
     calls.map((call) => [call, readSteps(call, mayHold, words)] as const),
   );
@@ -52,7 +53,7 @@ export function resolveSteps(
   );
 }
 
-type Resolved = readonly [Call, Step[] | string];
+type Resolved = readonly [Call, Step[] | Diagnostic];
 
 /** `GET /abc/640.jpg` asks a CDN for the file that it then fetches from its origin. */
 function fileFromEdge(
@@ -61,10 +62,10 @@ function fileFromEdge(
   later: readonly Resolved[],
   { files }: Vocabulary,
 ): Step[] | undefined {
-  if (to.kind !== "cdn" || typeof steps === "string" || steps[0]?.verb !== "pass") return undefined;
+  if (to.kind !== "cdn" || !Array.isArray(steps) || steps[0]?.verb !== "pass") return undefined;
   const isAsked = later[0]?.[0].from === to && branchOf(later[0][0].frames) === "miss";
   const file = later
-    .flatMap(([, its]) => (typeof its === "string" ? [] : its))
+    .flatMap(([, its]) => (Array.isArray(its) ? its : []))
     .find(({ verb, name }) => verb === "read" && files.includes(name));
   return isAsked && file !== undefined ? [file] : undefined;
 }
@@ -117,6 +118,6 @@ function resolve(
   };
 }
 
-function question({ to }: Call, { listed }: Vocabulary): string {
-  return `say what happens in ${to.name}: \`read <data>\` or \`write <data>\`; the data are ${listed.join(", ")}, or a name of your own`;
+function question({ to }: Call, { listed }: Vocabulary): Diagnostic {
+  return { rule: "english-step-unclear", params: { box: to.name, data: listed } };
 }

@@ -137,19 +137,20 @@ describe("remarks", () => {
     const text = ANSWERS.replace(/version: \d+/, "version: 99")
       .replace("set: {}", 'set: { dau: "a lot", nobody: "5" }')
       .replace(/^(\| `tweetsPerUser` \|.*)$/m, (line) => line.replace(/\|\s*\|/, "| 5 GB |"));
-    const remarks = grade(twitter, text).remarks.map(
-      ({ line, slot, text: it }) => `${line} ${slot} ${it}`,
-    );
-    expect(remarks.join("\n")).toContain("1 version written for version 99 of twitter");
-    expect(remarks.join("\n")).toContain('1 set dau: "a lot" was not used: no number in "a lot"');
-    expect(remarks.join("\n")).toContain(
-      '1 set nobody: "5" was not used: there is no such assumption',
-    );
+    expect(grade(twitter, text).remarks.filter(({ line }) => line === 1)).toMatchObject([
+      { slot: "version", rule: "sheet-of-other-version", params: { written: 99 } },
+      {
+        slot: "set",
+        rule: "override-unreadable",
+        note: { rule: "figure-without-number", params: { written: "a lot" } },
+      },
+      { slot: "set", rule: "override-unknown", params: { id: "nobody", written: "5" } },
+    ]);
   });
 
   test("no peak anywhere", () => {
     const warnsOfPeak = (text: string): boolean =>
-      grade(twitter, text).remarks.some(({ text: it }) => it.startsWith("no peak"));
+      grade(twitter, text).remarks.some(({ rule }) => rule === "estimates-without-peak");
     expect(warnsOfPeak(ANSWERS)).toBe(true);
     expect(warnsOfPeak(withSlot(ANSWERS, "bottlenecks", "- The peak is three times that."))).toBe(
       false,

@@ -30,22 +30,12 @@ export function remarkOnEstimates(
     answered.some(({ id }) => /peak/i.test(id)) ||
     [...texts, ...hows].some((it) => /peak/i.test(it));
   const unused = unusedEstimates(system, worksheet, answered);
-  const shown = unused.slice(0, MAX_LISTED).map(({ id }) => id);
-  const more = unused.length > shown.length ? ` and ${unused.length - shown.length} more` : "";
-  return [
-    ...(mentionsPeak
-      ? []
-      : [{ line, slot: SLOT, text: "no peak estimate: size for the peak, not the average" }]),
-    ...(unused.length === 0
-      ? []
-      : [
-          {
-            line,
-            slot: SLOT,
-            text: `figures that no later decision uses: ${shown.join(", ")}${more}`,
-          },
-        ]),
-  ];
+  const labels = unused.slice(0, MAX_LISTED).map(({ label }) => label);
+  const params = { labels, more: unused.length - labels.length };
+  const remarks: Remark[] = [];
+  if (!mentionsPeak) remarks.push({ line, slot: SLOT, rule: "estimates-without-peak" });
+  if (unused.length > 0) remarks.push({ line, slot: SLOT, rule: "estimates-unused", params });
+  return remarks;
 }
 
 /**

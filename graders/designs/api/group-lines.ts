@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import type { Remark } from "../scoring/remark.ts";
 import { readHead } from "./read-head.ts";
@@ -23,7 +24,6 @@ const STRAY_PATH = /^(?:\[?[A-Z]{3,8}\]? )?\/[\w{:]/;
 const MARKER = /^\s*(?:[-+*•]|\d{1,3}[.)])(?= )/;
 /** Headings, comments and table headers, which nobody means as an operation. */
 const NO_CLAIM = /^\s*(?:#|\/\/|\*\*[^*]+\*\*:?\s*$|\|.*\b(?:method|path|endpoint)\b)|:\s*$/i;
-const HOW_TO_WRITE = "write a method and a path, or a call such as name(arguments)";
 
 /** An operation's first line and the lines that describe it. */
 interface Group {
@@ -41,8 +41,8 @@ export function groupLines(source: readonly NumberedLine[]): {
 } {
   const groups: Group[] = [];
   const remarks: Remark[] = [];
-  const remark = (line: number, text: string): void =>
-    void remarks.push({ line, slot: "api", text });
+  const remark = (line: number, diagnostic: Diagnostic): void =>
+    void remarks.push({ ...diagnostic, line, slot: "api" });
   let open: Group | undefined;
   let isAfterBlank = false;
   let isInType = false;
@@ -50,7 +50,7 @@ export function groupLines(source: readonly NumberedLine[]): {
   /** A line that is a title if an operation follows it directly. */
   let title: number | undefined;
   const reportTitle = (): void => {
-    if (title !== undefined) remark(title, `not read as an operation: ${HOW_TO_WRITE}`);
+    if (title !== undefined) remark(title, { rule: "operation-unreadable" });
     title = undefined;
   };
   for (const { text: raw, line } of joinLabeled(source).flatMap(splitOperations)) {
@@ -70,8 +70,8 @@ export function groupLines(source: readonly NumberedLine[]): {
       isInType = true;
     if (head !== undefined) {
       if (groups.length >= MAX_OPERATIONS) {
-        const tooMany = `only the first ${MAX_OPERATIONS} operations are read`;
-        remarks.unshift({ line, slot: "api", text: tooMany });
+        const params = { max: MAX_OPERATIONS };
+        remarks.unshift({ line, slot: "api", rule: "too-many-operations", params });
         break;
       }
       title = undefined;
@@ -82,9 +82,9 @@ export function groupLines(source: readonly NumberedLine[]): {
       open?.texts.push(text);
       const isSibling = open !== undefined && open.marker !== "" && open.marker === markerOf(raw);
       if (STRAY_PATH.test(text)) {
-        remark(line, "a path without a method: put GET, POST, PUT, PATCH or DELETE before it");
+        remark(line, { rule: "operation-without-method" });
       } else if (isSibling && !isDetail) {
-        remark(line, `read as part of line ${open?.line}. For an operation, ${HOW_TO_WRITE}`);
+        remark(line, { rule: "operation-read-as-detail" });
       } else if (open === undefined && !isInType && /\p{L}/u.test(text)) {
         reportTitle();
         if (!NO_CLAIM.test(raw.slice(0, MAX_LINE_LENGTH))) title = line;

@@ -140,22 +140,28 @@ describe("the verdict", () => {
 
 describe("remarks", () => {
   test.each([
-    ["POST /createTweet -> 201, 400", "a verb in the path: createTweet"],
-    ["GET /tweets {body: x} -> 200, 404; limit", "a GET with a body"],
-    ["GET /tweets -> 200, 404", "a list without a limit or a cursor"],
-    ["postTweet(userID, content): id, 401", "the caller says who they are (userID)"],
-    ["GET /{key} -> redirect, 404", "a redirect without its status"],
-    ["postTweet(content): boolean, 401", "returns a boolean"],
+    [
+      "POST /createTweet -> 201, 400",
+      { rule: "operation-verb-in-path", params: { verb: "createTweet" } },
+    ],
+    ["GET /tweets {body: x} -> 200, 404; limit", { rule: "operation-get-with-body" }],
+    ["GET /tweets -> 200, 404", { rule: "operation-without-paging" }],
+    [
+      "postTweet(userID, content): id, 401",
+      { rule: "operation-trusts-caller", params: { field: "userID" } },
+    ],
+    ["GET /{key} -> redirect, 404", { rule: "operation-redirect-without-status" }],
+    ["postTweet(content): boolean, 401", { rule: "operation-returns-boolean" }],
     ["GET /tweets/{id}/likes -> 200 {count}, 404", undefined],
-    ["POST /tweets -> 201", "no error case anywhere"],
+    ["POST /tweets -> 201", { rule: "api-without-errors" }],
     ["POST /tweets {content} -> 201 {id}, 401, 429", undefined],
     ["GET /{key} -> 302 Location, 404, 410", undefined],
     ["GET /feed?cursor= -> 200, 401", undefined],
     ["GET /users/{id}?fields= -> 200, 404", undefined],
   ])("%s", (text, expected) => {
-    const all = judge(text).remarks.map((it) => it.text);
+    const all = judge(text).remarks;
     if (expected === undefined) expect(all).toEqual([]);
-    else expect(all.join()).toContain(expected);
+    else expect(all).toContainEqual(expect.objectContaining(expected));
   });
 });
 

@@ -1,4 +1,5 @@
 import type { Operation } from "../definition/system.ts";
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import { findConcept } from "../prose/find-concept.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import type { Remark } from "../scoring/remark.ts";
@@ -21,6 +22,8 @@ export interface OperationVerdict {
   readonly lacking: readonly string[];
   /** An example of a line that would match. */
   readonly lookedFor: string;
+  /** Why it does not earn all of its points. */
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 export interface ApiVerdict {
@@ -77,8 +80,11 @@ function judge(text: string, firstLine: number, operations: readonly Operation[]
     const { id, label, required, needs, http } = operation;
     const lookedFor = http.replace(/ ?->.*/, "");
     const partner = written[partners[index] ?? -1];
-    if (partner === undefined) return { id, label, required, credit: 0, lacking: [], lookedFor };
-    const lacking = needs.filter((need) => !isMet(partner, need));
+    if (partner === undefined) {
+      const diagnostics = [{ rule: "operation-missing", params: { label } }] as const;
+      return { id, label, required, credit: 0, lacking: [], lookedFor, diagnostics };
+    }
+    const lacking = needs.filter((need) => !isMet(partner, need)).map(({ say }) => say);
     const met = needs.length === 0 ? 1 : 1 - lacking.length / needs.length;
     return {
       id,
@@ -87,8 +93,10 @@ function judge(text: string, firstLine: number, operations: readonly Operation[]
       credit: FOUND_CREDIT + (1 - FOUND_CREDIT) * met,
       evidence: partner.text,
       line: partner.line,
-      lacking: lacking.map(({ say }) => say),
+      lacking,
       lookedFor,
+      diagnostics:
+        lacking.length === 0 ? [] : [{ rule: "operation-incomplete", params: { needs: lacking } }],
     };
   });
   const unused = written.filter((_, at) => !partners.includes(at));

@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { Remark } from "../scoring/remark.ts";
 import type { WrittenOperation } from "./written-operation.ts";
 
@@ -10,35 +11,30 @@ const PAGED = /cursor|limit|page|offset|since|before|after|next|token/i;
 
 /** Issues that an interviewer would ask about. They cost no points. */
 export function lintOperations(operations: readonly WrittenOperation[]): Remark[] {
-  const remarks = operations.flatMap((operation) =>
+  const remarks: Remark[] = operations.flatMap((operation) =>
     CHECKS.flatMap((check) => {
-      const text = check(operation);
-      return text === undefined ? [] : [{ line: operation.line, slot: SLOT, text }];
+      const found = check(operation);
+      return found === undefined ? [] : [{ ...found, line: operation.line, slot: SLOT }];
     }),
   );
   const [first] = operations;
-  if (first !== undefined && !operations.some(namesErrors)) {
-    remarks.push({
-      line: first.line,
-      slot: SLOT,
-      text: "no error case anywhere (401, 404, 409, 429 …)",
-    });
-  }
+  if (first !== undefined && !operations.some(namesErrors))
+    remarks.push({ line: first.line, slot: SLOT, rule: "api-without-errors" });
   return remarks;
 }
 
-type Check = (operation: WrittenOperation) => string | undefined;
+type Check = (operation: WrittenOperation) => Diagnostic | undefined;
 
 const CHECKS: readonly Check[] = [
   function verbInPath({ form, segments }) {
     const verb = segments.find((segment) => form === "http" && VERB_FIRST.test(segment));
-    return verb === undefined
-      ? undefined
-      : `a verb in the path: ${verb}; the method says it already`;
+    return verb === undefined ? undefined : { rule: "operation-verb-in-path", params: { verb } };
   },
   function getWithBody({ form, classes, input }) {
     const isRead = form === "http" && classes.includes("read");
-    return isRead && /\bbody\b|\{[^}]*[:,]/.test(input) ? "a GET with a body" : undefined;
+    return isRead && /\bbody\b|\{[^}]*[:,]/.test(input)
+      ? { rule: "operation-get-with-body" }
+      : undefined;
   },
   function listWithoutPages({ classes, words, segments, all, text, output }) {
     if (/\{\s*(?:count|total)\s*\}/.test(output)) return undefined;
@@ -47,7 +43,7 @@ const CHECKS: readonly Check[] = [
       words.some((word) => /^(?:list|search|feed|timeline|newsfeed|history|all)$/.test(word)) ||
       (/[^s]s$/i.test(last) && !/[{:<]\w+[}>]?(?:\?.*)?$/.test(text.split(/\s/)[1] ?? ""));
     const isUnbounded = classes.includes("read") && isMany && !PAGED.test(all.text);
-    return isUnbounded ? "a list without a limit or a cursor" : undefined;
+    return isUnbounded ? { rule: "operation-without-paging" } : undefined;
   },
   function callerNamed({ classes, form, input }) {
     const changes = classes.some((kind) => kind !== "read");
@@ -58,18 +54,18 @@ const CHECKS: readonly Check[] = [
     const isCaller =
       form === "call" ? named !== undefined && named === fields[0] : fields.length > 1;
     return changes && named !== undefined && isCaller
-      ? `the caller says who they are (${CALLER.exec(named)?.[0]}): take it from the session`
+      ? { rule: "operation-trusts-caller", params: { field: CALLER.exec(named)?.[0] ?? named } }
       : undefined;
   },
   function redirectWithoutStatus({ all, classes }) {
     const redirects = /\bredirect/i.test(all.text) && classes.includes("read");
     return redirects && !/\b30[12378]\b|\b3xx\b/i.test(all.text)
-      ? "a redirect without its status (301, 302, 307)"
+      ? { rule: "operation-redirect-without-status" }
       : undefined;
   },
   function booleanInsteadOfId({ classes, output }) {
     return classes.includes("create") && /\bbool/i.test(output)
-      ? "a creation that returns a boolean: the caller needs an id"
+      ? { rule: "operation-returns-boolean" }
       : undefined;
   },
 ];

@@ -49,8 +49,7 @@ export function readOperations(
   });
   if (text.length === source.length) return { operations, remarks };
   const line = firstLine + text.split("\n").length - 1;
-  const cut = { line, slot: "api", text: "the API is too long: it is read up to this line" };
-  return { operations, remarks: [...remarks, cut] };
+  return { operations, remarks: [...remarks, { line, slot: "api", rule: "api-too-long" }] };
 }
 
 /**

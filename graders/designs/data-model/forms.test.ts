@@ -196,7 +196,9 @@ Table: follows
       { id: "followers", ...complete },
     ]);
     expect(unused).toEqual([]);
-    expect(remarks.filter(({ text: it }) => it.includes("likes"))).toEqual([]);
+    expect(remarks.filter(({ params }) => JSON.stringify(params ?? {}).includes("likes"))).toEqual(
+      [],
+    );
   });
 });
 

@@ -161,18 +161,26 @@ describe("remarks", () => {
     [
       "messages(id INT pk, sentAt)",
       { messagesPerDay: 2e9 },
-      "id INT overflows at 2.15 B after 1.07 d",
+      [
+        {
+          rule: "key-overflows-in-time",
+          params: { column: "id", type: "INT", max: 2 ** 31 - 1, perDay: 2e9 },
+        },
+      ],
     ],
-    ["messages(id SERIAL pk, sentAt)", { records: 1.2e10 }, "overflows at 2.15 B, you expect 12 B"],
-    ["messages(id BIGINT pk, sentAt)", { records: 1.2e10 }, ""],
-    ["messages(id INT pk, sentAt)", { records: 1e6 }, ""],
-    ["messages(id pk, content)", {}, "nothing to sort by"],
-    ["photos(id pk, data BLOB)", {}, "keep media in an object store"],
-    ["users(id pk, followers bigint[])", {}, "grows without bound"],
+    [
+      "messages(id SERIAL pk, sentAt)",
+      { records: 1.2e10 },
+      [{ rule: "key-overflows", params: { rows: 1.2e10 } }],
+    ],
+    ["messages(id BIGINT pk, sentAt)", { records: 1.2e10 }, []],
+    ["messages(id INT pk, sentAt)", { records: 1e6 }, []],
+    ["messages(id pk, content)", {}, [{ rule: "table-unordered" }]],
+    ["photos(id pk, data BLOB)", {}, [{ rule: "column-holds-media" }]],
+    ["users(id pk, followers bigint[])", {}, [{ rule: "column-grows-without-bound" }]],
   ])("%s", (text, counts, expected) => {
     const { remarks } = judge(text, counts as Record<string, number>);
-    if (expected === "") expect(remarks).toEqual([]);
-    else expect(remarks.map((it) => it.text).join()).toContain(expected);
+    expect(remarks).toMatchObject(expected);
     for (const { line } of remarks) expect(line).toBe(5);
   });
 
@@ -184,10 +192,9 @@ describe("remarks", () => {
       columns: [{ name: "hash", type: "VARCHAR(7)", key: "pk" }],
     });
     const context = { counts: new Map<string, number>(), keyLength: 7 };
-    const remarksOn = (text: string): string[] =>
-      judgeDataModel(text, 1, [urls], context).remarks.map((it) => it.text);
-    expect(remarksOn("urls(hash varchar(6) pk)")).toEqual([
-      "hash varchar(6) is too short for keys of 7 characters",
+    const remarksOn = (text: string) => judgeDataModel(text, 1, [urls], context).remarks;
+    expect(remarksOn("urls(hash varchar(6) pk)")).toMatchObject([
+      { rule: "key-too-short", params: { column: "hash", type: "varchar(6)", length: 7 } },
     ]);
     expect(remarksOn("urls(hash varchar(10) pk)")).toEqual([]);
   });

@@ -1,4 +1,5 @@
 import type { Column, Entity } from "../definition/system.ts";
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import type { Remark } from "../scoring/remark.ts";
 import { sum } from "../scoring/score.ts";
@@ -25,6 +26,8 @@ export interface EntityVerdict {
   readonly missingKeys: readonly string[];
   /** Names that would have matched. */
   readonly lookedFor: readonly string[];
+  /** Why it does not earn all of its points. They name no column, which would give the answer away. */
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 export interface DataModelVerdict {
@@ -38,6 +41,7 @@ export interface DataModelVerdict {
 
 export const DATA_MODEL_POINTS = 15;
 const SHARE = { entities: 0.6, columns: 0.25, keys: 0.15 } as const;
+/** Stands for the primary key in `missingKeys`. Scripts see it in `--json`, so it never changes. */
 export const PRIMARY = "a primary key";
 
 /** Matches entities, their columns and keys by name and synonym. Each needs its own table, unless another says that it holds it. */
@@ -111,20 +115,34 @@ function judgeEntity(
     unitPoints.entities * missingEntity +
     unitPoints.columns * missingColumns.length +
     unitPoints.keys * missingKeys.length;
+  const merged =
+    table === undefined && columns.length > 1 && written.some((it) => lacking(it).length === 0);
   return {
     id,
     required,
     worth: required ? worth : 0,
     credit: 1 - lost / worth,
     ...(table === undefined ? {} : { evidence: table.name, line: table.line }),
-    merged:
-      table === undefined && columns.length > 1 && written.some((it) => lacking(it).length === 0),
+    merged,
     missingColumns,
     missingKeys,
     lookedFor: [id, ...synonyms].filter(
       (name, at, all) => all.findIndex((it) => normalizeName(it) === normalizeName(name)) === at,
     ),
+    diagnostics:
+      table === undefined
+        ? [{ rule: merged ? "table-merged" : "table-missing" }]
+        : gapsOf(missingColumns, missingKeys),
   };
+}
+
+function gapsOf(columns: readonly string[], keys: readonly string[]): Diagnostic[] {
+  const gaps: Diagnostic[] = [];
+  if (columns.length > 0)
+    gaps.push({ rule: "table-lacks-columns", params: { count: columns.length } });
+  if (keys.includes(PRIMARY)) gaps.push({ rule: "table-lacks-primary-key" });
+  if (keys.some((key) => key !== PRIMARY)) gaps.push({ rule: "table-lacks-index" });
+  return gaps;
 }
 
 function requiredColumns({ columns }: Entity): Column[] {

@@ -1,5 +1,5 @@
 import type { Entity } from "../definition/system.ts";
-import { formatQuantity } from "../quantity/format-quantity.ts";
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { Remark } from "../scoring/remark.ts";
 import type { WrittenColumn, WrittenEntity } from "./written-entity.ts";
 
@@ -19,7 +19,6 @@ interface Matched {
 const SLOT = "dataModel";
 const MAX_INT32 = 2 ** 31 - 1;
 const IS_INT = /^(?:unsigned\s+)?(?:int|integer|int4|int32|serial|mediumint)\b/i;
-const DAY_SECONDS = 86_400;
 
 /** Schema problems, some of them revealed by the candidate's own numbers. They cost no points. */
 export function lintEntities(
@@ -36,8 +35,8 @@ export function lintEntities(
   ];
 }
 
-function remark({ line }: WrittenEntity, text: string): Remark {
-  return { line, slot: SLOT, text };
+function remark({ line }: WrittenEntity, diagnostic: Diagnostic): Remark {
+  return { ...diagnostic, line, slot: SLOT };
 }
 
 /** Checks a 32-bit key against the row count that the candidate's estimates imply. */
@@ -49,11 +48,15 @@ function overflow({ entity, written }: Matched, { counts }: ModelContext): Remar
     const isPerDay = id === `${stem}sPerDay`;
     const isTotal = id === "records" && !/^(?:user|customer|driver|account)s?$/.test(entity.id);
     if (!isPerDay && !(isTotal && count > MAX_INT32)) continue;
-    const max = formatQuantity(MAX_INT32, "count");
-    const text = isPerDay
-      ? `${key.name} ${key.type} overflows at ${max} after ${formatQuantity((MAX_INT32 / count) * DAY_SECONDS, "duration")} of your ${formatQuantity(count, "count")} a day: 64 bits`
-      : `${key.name} ${key.type} overflows at ${max}, you expect ${formatQuantity(count, "count")}: 64 bits`;
-    return [remark(written, text)];
+    const params = { column: key.name, type: key.type, max: MAX_INT32 };
+    return [
+      remark(
+        written,
+        isPerDay
+          ? { rule: "key-overflows-in-time", params: { ...params, perDay: count } }
+          : { rule: "key-overflows", params: { ...params, rows: count } },
+      ),
+    ];
   }
   return [];
 }
@@ -65,7 +68,10 @@ function shortKey({ entity, written }: Matched, { keyLength }: ModelContext): Re
   const length = Number(/char\w*\s*\((\d+)\)/i.exec(key?.type ?? "")?.[1] ?? Number.NaN);
   if (wanted === undefined || key === undefined || !(length < keyLength)) return [];
   return [
-    remark(written, `${key.name} ${key.type} is too short for keys of ${keyLength} characters`),
+    remark(written, {
+      rule: "key-too-short",
+      params: { column: key.name, type: key.type, length: keyLength },
+    }),
   ];
 }
 
@@ -76,7 +82,7 @@ function unordered({ entity, written }: Matched): Remark[] {
   if (!entity.columns.some(isOrder)) return [];
   return written.columns.some(isOrder) || written.columns.length === 0
     ? []
-    : [remark(written, `${written.name} has nothing to sort by: a time, a sequence or a score`)];
+    : [remark(written, { rule: "table-unordered", params: { table: written.name } })];
 }
 
 function isOrder({ name }: { readonly name: string }): boolean {
@@ -89,14 +95,12 @@ function bytesInTable(entity: WrittenEntity): Remark[] {
   const isMedia = ({ name, type }: WrittenColumn): boolean =>
     /\b(?:blob|bytea|binary|varbinary|longblob|bytes|stream)\b/i.test(type) &&
     !/hash|key|token|id$/i.test(name);
-  return entity.columns
-    .filter(isMedia)
-    .map(({ name, type }) =>
-      remark(
-        entity,
-        `${entity.name}.${name} ${type}: keep media in an object store, and its URL here`,
-      ),
-    );
+  return entity.columns.filter(isMedia).map(({ name, type }) =>
+    remark(entity, {
+      rule: "column-holds-media",
+      params: { table: entity.name, column: name, type },
+    }),
+  );
 }
 
 /** Prisma's `Like[]` is a view of another table. */
@@ -107,12 +111,10 @@ function listInRow(entity: WrittenEntity): Remark[] {
     /\[\]|\b(?:array|list|set)\b/i.test(type) &&
     !/tag|codec|part/i.test(name) &&
     !RELATION.test(type);
-  return entity.columns
-    .filter(isList)
-    .map(({ name }) =>
-      remark(
-        entity,
-        `${entity.name}.${name} grows without bound in one row: give it its own table`,
-      ),
-    );
+  return entity.columns.filter(isList).map(({ name }) =>
+    remark(entity, {
+      rule: "column-grows-without-bound",
+      params: { table: entity.name, column: name },
+    }),
+  );
 }

@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import { type NumberedLine, numberLines } from "../text/numbered-line.ts";
 import type { Remark } from "../scoring/remark.ts";
 import { EntityDraft, MAX_COLUMNS } from "./entity-draft.ts";
@@ -120,12 +121,13 @@ class EntityReader {
   finish(enums: ReadonlyMap<string, string>): WrittenEntity[] {
     this.#endTable();
     for (const { name, line } of this.#drafts.filter(({ isCut }) => isCut))
-      this.#remark(line, `only the first ${MAX_COLUMNS} columns of ${name} are read`);
+      this.#remark(line, { rule: "too-many-columns", params: { table: name, max: MAX_COLUMNS } });
     return this.#drafts.map((draft) => draft.finish(enums));
   }
 
-  #remark(line: number, text: string): void {
-    if (this.remarks.length < MAX_REMARKS) this.remarks.push({ line, slot: "dataModel", text });
+  #remark(line: number, diagnostic: Diagnostic): void {
+    if (this.remarks.length < MAX_REMARKS)
+      this.remarks.push({ ...diagnostic, line, slot: "dataModel" });
   }
 
   #readBlock(code: string, comment: string): void {
@@ -137,7 +139,7 @@ class EntityReader {
     if (statement !== undefined) {
       const draft = this.#find(entityName(statement.table));
       if (draft === undefined)
-        this.#remark(at.line, `no table "${statement.table}" above this line`);
+        this.#remark(at.line, { rule: "key-of-unknown-table", params: { table: statement.table } });
       return draft?.addKeys(statement.keys, "other");
     }
     if (/^[({]/.test(code) && !KEY_LINE.test(code))
@@ -156,8 +158,7 @@ class EntityReader {
     if (last?.markUnique(code) === true) return;
     const isAboutLast = [KEY_LINE, STORE_KEY, STORE_VALUE].some((it) => it.test(code));
     if (!isAboutLast || listed !== undefined) this.#readHead(listed ?? code, comment, at);
-    else if (last === undefined)
-      this.#remark(at.line, "not read: name its table on the line above");
+    else if (last === undefined) this.#remark(at.line, { rule: "key-without-table" });
     else if (STORE_KEY.test(code) || STORE_VALUE.test(code)) last.addColumns(code);
     else last.addKeys(code, "other");
   }
@@ -205,7 +206,7 @@ class EntityReader {
         /\p{L}/u.test(code) &&
         !/^create |:$/i.test(code)
       )
-        this.#remark(line, "not read as a table: write it as name(column, column, …)");
+        this.#remark(line, { rule: "table-unreadable" });
       return;
     }
     const isListed =
@@ -233,7 +234,7 @@ class EntityReader {
     const name = entityName(written);
     if (name === "") return undefined;
     if (this.#drafts.length >= MAX_ENTITIES) {
-      this.#remark(line, `only the first ${MAX_ENTITIES} tables are read`);
+      this.#remark(line, { rule: "too-many-tables", params: { max: MAX_ENTITIES } });
       return undefined;
     }
     const draft = new EntityDraft(name, line, isTypeFirst || this.#isErDiagram);

@@ -1,6 +1,8 @@
 import { KataError } from "../../model/kata-error.ts";
 import { DIMENSIONS, type Quantity } from "../quantity/dimension.ts";
 import { parseQuantity } from "../quantity/parse-quantity.ts";
+import { quantityNoteText } from "../quantity/quantity-notes.ts";
+import { withoutPeriod } from "../text/without-period.ts";
 import type { Assumption, System } from "./system.ts";
 
 /** User-supplied assumption values by name, as typed. */
@@ -45,7 +47,8 @@ export function plausibleRange(
 function readGiven(system: System, at: string, text: string, { kind }: Assumption): number {
   const read = parseQuantity(text, kind);
   if (read.ok) return read.value;
-  throw new KataError("definition-invalid", { slug: system.slug, why: `${at}: ${read.reason}` });
+  const why = `${at}: ${withoutPeriod(quantityNoteText(read.reason))}`;
+  throw new KataError("definition-invalid", { slug: system.slug, why });
 }
 
 function readOverride(id: string, text: string, { kind, value }: Assumption): number {
@@ -54,7 +57,7 @@ function readOverride(id: string, text: string, { kind, value }: Assumption): nu
   throw new KataError("bad-option", {
     option: "--set",
     value: `"${id}=${text}"`,
-    why: `${read.ok ? "the value must be above zero" : read.reason}; write it like ${value}`,
+    why: `${read.ok ? "The value must be above zero." : quantityNoteText(read.reason)} Write it like ${value}`,
     command: "worksheet",
   });
 }

@@ -212,19 +212,6 @@ export function attributeOf(
   return { ask: question.ask, choices };
 }
 
-/** What is wrong with `name=value`, if anything. */
-export function attributeProblem(
-  task: DesignTask,
-  name: string,
-  value: string,
-): string | undefined {
-  const { choices, form } = attributeOf(task, name) ?? {};
-  if (choices === undefined)
-    return `there is no attribute "${name}"; use one of ${Object.keys(ATTRIBUTES).join(", ")}, or move it behind the brackets as a comment`;
-  if (Object.hasOwn(choices, value) || form?.test(value) === true) return undefined;
-  return `\`${name}\` cannot be "${value}"; write ${Object.keys(choices).join(", ")}${name === "route" ? ", by:<key>" : ""}, or leave it out, and kata asks if it matters`;
-}
-
 /** Of `30s`, `5m` or `forever`. */
 export function secondsOf(value = ""): number | undefined {
   const [, count, unit = ""] = DURATION.exec(value) ?? [];

@@ -2,7 +2,8 @@ import { KataError } from "../../model/kata-error.ts";
 import { evaluateFormula } from "../quantity/evaluate-formula.ts";
 import { FormulaError } from "../quantity/formula-error.ts";
 import { type Formula, parseFormula } from "../quantity/parse-formula.ts";
-import { DIMENSIONS, type Quantity, dimensionText, sameDimension } from "../quantity/dimension.ts";
+import { DIMENSIONS, type Quantity, dimensionOf, sameDimension } from "../quantity/dimension.ts";
+import { withoutPeriod } from "../text/without-period.ts";
 import type { System } from "./system.ts";
 
 /**
@@ -55,8 +56,10 @@ export function computeEstimates(
     const result = inFormulaOf(system, id, () => {
       const computed = evaluateFormula(formula, (name) => known.get(name));
       if (sameDimension(computed, dimension)) return computed.value;
-      const found = dimensionText(computed);
-      throw new FormulaError(`the result is ${found}, but ${dimensionText(dimension)} is declared`);
+      throw new FormulaError({
+        rule: "formula-wrong-dimension",
+        params: { declared: dimension, found: dimensionOf(computed) },
+      });
     });
     results.set(id, result);
     known.set(id, { value: answers.get(id) ?? result, ...dimension });
@@ -69,7 +72,7 @@ function inFormulaOf<T>({ slug }: System, id: string, compute: () => T): T {
     return compute();
   } catch (error) {
     if (!(error instanceof FormulaError)) throw error;
-    const why = `estimates.${id}.formula: ${error.message}`;
+    const why = `estimates.${id}.formula: ${withoutPeriod(error.message)}`;
     throw new KataError("definition-invalid", { slug, why }, error);
   }
 }

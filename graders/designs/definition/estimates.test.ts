@@ -67,7 +67,7 @@ describe("a definition is rejected", () => {
     computeEstimates(withFormulas(formulas), assumptionValues(system));
 
   test.each([
-    [{ a: "readWriteRatio * day" }, /the result is a time, but a plain number is declared/],
+    [{ a: "readWriteRatio * day" }, /The result is a time, but a plain number is declared/],
     [{ a: "b", b: "a" }, /are circular: a -> b -> a/],
     [{ a: "a + 1" }, /are circular: a -> a/],
     [{ a: "nobody" }, /no value "nobody"/],

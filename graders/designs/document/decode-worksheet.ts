@@ -1,16 +1,14 @@
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import { drawingFormat } from "./drawing-format.ts";
 
-const OTHER_FORMATS: readonly (readonly [RegExp, string])[] = [
-  [
-    /^\s*<(?:!doctype html|html)/i,
-    "it is a web page, which does not hold your answers. Open it in the browser, press Save, and grade the .md file",
-  ],
+const OTHER_FORMATS: readonly (readonly [RegExp, Diagnostic])[] = [
+  [/^\s*<(?:!doctype html|html)/i, { rule: "file-is-web-page" }],
   [
     /^\s*(?:---\s+(?:title|config):(?![^]*kata-worksheet:)[^]*?\n---\s+)?(?:(?:%%.*|```mermaid)\r?\n\s*)*(?:[a-z]+Diagram|flowchart|graph [A-Z]{2}|C4[A-Z]\w+|\w+-beta)\b/,
-    "it is a Mermaid diagram without a worksheet. List its boxes in the worksheet's table, and put a sequence diagram under each request",
+    { rule: "file-is-mermaid" },
   ],
-  [/^%PDF-/, "it is a PDF. Grade the .md file that it was made from"],
-  [/^(?:PK\p{Cc}|\{\\rtf)/u, "it is a word processor's file. Save it as plain text"],
+  [/^%PDF-/, { rule: "file-is-pdf" }],
+  [/^(?:PK\p{Cc}|\{\\rtf)/u, { rule: "file-is-word-document" }],
 ];
 
 /** Decodes the encodings that editors use: UTF-8, UTF-16 with or without a BOM, or Windows-1252. */
@@ -29,11 +27,9 @@ export function decodeWorksheet(bytes: Uint8Array): string {
   }
 }
 
-/** If the text is in a format that people submit by mistake, says what to do instead. */
-export function otherFormat(text: string): string | undefined {
-  const drawing = drawingFormat(text);
-  if (drawing !== undefined) {
-    return `it is ${drawing}, and kata does not read drawings. List its boxes in the worksheet's table, and trace each request as a Mermaid sequence diagram`;
-  }
+/** If the text is in a format that people submit by mistake, says which. */
+export function otherFormat(text: string): Diagnostic | undefined {
+  const format = drawingFormat(text);
+  if (format !== undefined) return { rule: "file-is-drawing", params: { format } };
   return OTHER_FORMATS.find(([start]) => start.test(text.slice(0, 2000)))?.[1];
 }

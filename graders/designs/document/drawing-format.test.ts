@@ -5,17 +5,17 @@ import { drawingFormat } from "./drawing-format.ts";
 const PNG = decodeWorksheet(Buffer.from("\x89PNG\r\n\x1a\n\0\0tEXtmxfile\0%3Cmxfile", "latin1"));
 
 test.each([
-  ['{\n  "type": "excalidraw",\n  "elements": []\n}', "an Excalidraw drawing"],
-  ['{"type":"excalidraw/clipboard","elements":[]}', "an Excalidraw drawing"],
-  ['<?xml version="1.0"?>\n<mxfile host="app">', "a draw.io drawing"],
-  ["\n%3CmxGraphModel%3E%3Croot%3E", "a draw.io drawing"],
-  ['<!-- note -->\n<!DOCTYPE svg>\n<svg content="&lt;mxfile&gt;">', "a draw.io drawing"],
-  ["' login\r\n@startuml\r\nA -> B: hi", "a PlantUML diagram"],
-  ["---\n\nexcalidraw-plugin: parsed\n---\n# Drawing", "an Excalidraw drawing"],
-  [PNG, "a draw.io drawing"],
-])("%j is %s", (text, name) => {
-  expect(drawingFormat(text)).toBe(name);
-  expect(otherFormat(text)).toContain(`it is ${name}, and kata does not read drawings`);
+  ['{\n  "type": "excalidraw",\n  "elements": []\n}', "excalidraw"],
+  ['{"type":"excalidraw/clipboard","elements":[]}', "excalidraw"],
+  ['<?xml version="1.0"?>\n<mxfile host="app">', "draw.io"],
+  ["\n%3CmxGraphModel%3E%3Croot%3E", "draw.io"],
+  ['<!-- note -->\n<!DOCTYPE svg>\n<svg content="&lt;mxfile&gt;">', "draw.io"],
+  ["' login\r\n@startuml\r\nA -> B: hi", "plantuml"],
+  ["---\n\nexcalidraw-plugin: parsed\n---\n# Drawing", "excalidraw"],
+  [PNG, "draw.io"],
+])("%j is %s", (text, format) => {
+  expect(drawingFormat(text)).toBe(format);
+  expect(otherFormat(text)).toEqual({ rule: "file-is-drawing", params: { format } });
 });
 
 test.each(['---\n---\n{"type": "excalidraw"}\n<mxfile>', "<svg></svg>", '{"type": "send"}'])(
@@ -31,5 +31,5 @@ test.each([
   "---\ntitle: Mine\n---\nflowchart LR",
 ])("%j is Mermaid, which belongs in a sheet", (text) => {
   expect(drawingFormat(text)).toBeUndefined();
-  expect(otherFormat(text)).toContain("it is a Mermaid diagram without a worksheet");
+  expect(otherFormat(text)).toEqual({ rule: "file-is-mermaid" });
 });

@@ -1,5 +1,4 @@
-const EXCALIDRAW = "an Excalidraw drawing";
-const DRAW_IO = "a draw.io drawing";
+import type { DrawingFormat } from "../messages/drawing-names.ts";
 
 /** What may precede the root element: the XML declaration, a doctype and comments. */
 const PROLOG = /^(?:<[?!][^<>]*>\s*)*/;
@@ -11,14 +10,15 @@ const IMAGE = /^(?:.?PNG\r?\n|<svg\b)/;
  * Names the drawing tool that saved or copied a text, if one did. The text must begin as the
  * drawing, so a worksheet that mentions one, or holds one in a block, is still a worksheet.
  */
-export function drawingFormat(text: string): string | undefined {
+export function drawingFormat(text: string): DrawingFormat | undefined {
   const start = text.trimStart().slice(0, MAX_PROLOG_LENGTH).replace(PROLOG, "");
-  if (/^(?:<|%3C)(?:mxfile|mxGraphModel)/.test(start)) return DRAW_IO;
-  if (/^(?:'.*\r?\n\s*)*@start[a-z]+/.test(start)) return "a PlantUML diagram";
+  if (/^(?:<|%3C)(?:mxfile|mxGraphModel)/.test(start)) return "draw.io";
+  if (/^(?:'.*\r?\n\s*)*@start[a-z]+/.test(start)) return "plantuml";
   if (/^---[^]*\nexcalidraw-plugin:/.test(start) && !text.includes("kata-worksheet:"))
-    return EXCALIDRAW;
-  if (start.startsWith("{")) return /"type"\s*:\s*"excalidraw/.test(text) ? EXCALIDRAW : undefined;
+    return "excalidraw";
+  if (start.startsWith("{"))
+    return /"type"\s*:\s*"excalidraw/.test(text) ? "excalidraw" : undefined;
   if (!IMAGE.test(start)) return undefined;
-  if (/mxfile|mxGraphModel/.test(text)) return DRAW_IO;
-  return /svg-source:excalidraw|vnd\.excalidraw/.test(text) ? EXCALIDRAW : undefined;
+  if (/mxfile|mxGraphModel/.test(text)) return "draw.io";
+  return /svg-source:excalidraw|vnd\.excalidraw/.test(text) ? "excalidraw" : undefined;
 }

@@ -4,6 +4,7 @@ import { keywordSystem } from "../../compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
+import { type Diagnostic, diagnosticKey } from "../messages/diagnostic.ts";
 import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
 import { type Worksheet, parseWorksheet } from "./parse-worksheet.ts";
 import { MAX_WORKSHEET_BYTES, SLOT_IDS, writeSlot } from "./slots.ts";
@@ -24,7 +25,7 @@ function content({ front, rows, slots, problems }: Worksheet): object {
     front,
     rows: [...rows.values()].map(({ id, answer, how }) => ({ id, answer, how })),
     slots: [...slots.values()].map(({ id, body }) => ({ id, body })),
-    problems: problems.map(({ message }) => message),
+    problems: problems.map(diagnosticKey),
   };
 }
 
@@ -141,50 +142,62 @@ describe("unreadable input is reported with its line", () => {
   const allSlots = SLOT_IDS.map((id) => writeSlot(id, "")).join("\n");
   const table = "| id | your answer |\n| --- | --- |\n";
 
-  test.each<[name: string, text: string, line: number, message: RegExp]>([
-    ["no front matter", allSlots, 1, /front matter is missing/],
+  test.each<[name: string, text: string, line: number, problem: Diagnostic]>([
+    ["no front matter", allSlots, 1, { rule: "front-matter-missing" }],
     [
       "another format",
       `${head.replace("worksheet: 1", "worksheet: 9")}${allSlots}`,
       1,
-      /"kata-worksheet" .* must be 3, or 1 or 2/,
+      { rule: "front-matter-unknown-format", params: { current: 3, older: [1, 2] } },
     ],
-    ["no system", `${head.replace("system: x\n", "")}${allSlots}`, 1, /no system/],
+    [
+      "no system",
+      `${head.replace("system: x\n", "")}${allSlots}`,
+      1,
+      { rule: "front-matter-without-system" },
+    ],
     [
       "a missing slot",
       head + allSlots.replace("slot: api", "sl: api"),
       30,
-      /slot "api" is missing/,
+      { rule: "slot-missing", params: { slot: "api" } },
     ],
     [
       "a slot twice",
       `${head}${allSlots}\n${writeSlot("api", "x")}`,
       31,
-      /slot "api" appears twice/,
+      { rule: "slot-repeated", params: { slot: "api" } },
     ],
     [
       "an unknown slot",
       `${head}<!-- slot: nope -->\n\`\`\`\n\`\`\`\n${allSlots}`,
       7,
-      /no slot "nope"/,
+      { rule: "slot-unknown", params: { slot: "nope" } },
     ],
     [
       "a slot without a fence",
       `${head}<!-- slot: api -->\ntext\n${allSlots.replace(writeSlot("api", ""), "")}`,
       8,
-      /outside its fenced block/,
+      { rule: "slot-outside-fence", params: { slot: "api" } },
     ],
-    ["an unclosed fence", `${head}${allSlots}\n\`\`\`text\nabc`, 31, /never closed/],
+    ["an unclosed fence", `${head}${allSlots}\n\`\`\`text\nabc`, 31, { rule: "fence-unclosed" }],
     [
       "a row twice",
       `${head}${allSlots}\n${table}| \`a\` | 1 |\n| \`a\` | 2 |`,
       34,
-      /row "a" appears twice/,
+      { rule: "row-repeated", params: { id: "a" } },
     ],
-    ["too large", `${head}${allSlots}${"x".repeat(MAX_WORKSHEET_BYTES)}`, 1, /larger than 1 MB/],
-  ])("%s", (_, text, line, message) => {
+    [
+      "too large",
+      `${head}${allSlots}${"x".repeat(MAX_WORKSHEET_BYTES)}`,
+      1,
+      { rule: "file-too-large", params: { maxBytes: MAX_WORKSHEET_BYTES } },
+    ],
+  ])("%s", (_, text, line, problem) => {
     const { problems } = parseWorksheet(text);
-    expect(problems.filter((problem) => message.test(problem.message))).toMatchObject([{ line }]);
+    expect(problems.filter(({ rule }) => rule === problem.rule)).toMatchObject([
+      { ...problem, line },
+    ]);
     expect(problems.length).toBeLessThanOrEqual(_ === "too large" ? 1 : 2);
   });
 
@@ -192,7 +205,7 @@ describe("unreadable input is reported with its line", () => {
     const rows = Array.from({ length: 2500 }, (_, index) => `| \`r${index}\` | 1 |`).join("\n");
     const { rows: read, problems } = parseWorksheet(`${head}${allSlots}\n${table}${rows}`);
     expect(read.size).toBe(2000);
-    expect(problems.at(-1)?.message).toMatch(/more than 2000 rows/);
+    expect(problems.at(-1)).toMatchObject({ rule: "too-many-rows", params: { max: 2000 } });
   });
 
   test("a fence inside an answer does not end it", () => {

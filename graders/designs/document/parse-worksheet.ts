@@ -1,4 +1,3 @@
-import { formatLimit } from "../../model/input-limits.ts";
 import { otherFormat } from "./decode-worksheet.ts";
 import { type DesignParts, readDesignParts } from "./read-design-parts.ts";
 import { readFrontMatter } from "./read-front-matter.ts";
@@ -39,11 +38,11 @@ export function parseWorksheet(text: string): Worksheet {
 /** Also returns the blocks below the front matter, so that an editor need not split the text again. */
 export function parseWithBlocks(text: string): { worksheet: Worksheet; blocks: readonly Block[] } {
   const problems: WorksheetProblem[] = [];
-  const report: Report = (line, message, severity = "error") => {
-    if (problems.length < MAX_PROBLEMS) problems.push({ line, severity, message });
+  const report: Report = (line, diagnostic, severity = "error") => {
+    if (problems.length < MAX_PROBLEMS) problems.push({ ...diagnostic, line, severity });
   };
   const isTooLarge = new TextEncoder().encode(text).length > MAX_WORKSHEET_BYTES;
-  const tooLarge = `the file is larger than ${formatLimit(MAX_WORKSHEET_BYTES)}`;
+  const tooLarge = { rule: "file-too-large", params: { maxBytes: MAX_WORKSHEET_BYTES } } as const;
   const unreadable = otherFormat(text) ?? (isTooLarge ? tooLarge : undefined);
   if (unreadable !== undefined) {
     report(1, unreadable);
@@ -62,10 +61,11 @@ export function parseWithBlocks(text: string): { worksheet: Worksheet; blocks: r
   const rows = readRows(rest, report);
   const wanted = design === undefined ? SLOT_IDS : (["dataModel", "api"] as const);
   const slots = readSlots(rest, report);
-  for (const id of wanted) if (!slots.has(id)) report(lines.length, `the slot "${id}" is missing`);
+  for (const id of wanted)
+    if (!slots.has(id)) report(lines.length, { rule: "slot-missing", params: { slot: id } });
   for (const name of ["boxes", "requests"] as const)
     if (design?.[name].length === 0)
-      report(lines.length, `no heading says "${name}", so none were read: restore it`, "warning");
+      report(lines.length, { rule: "sheet-heading-missing", params: { heading: name } }, "warning");
   problems.sort((a, b) => a.line - b.line);
   const worksheet = { front, rows, slots, problems, ...(design !== undefined && { design }) };
   return { worksheet, blocks: all };

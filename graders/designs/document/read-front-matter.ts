@@ -14,7 +14,7 @@ export function readFrontMatter(
   const first = lines.findIndex((line) => line.trim() !== "");
   const last = lines.findIndex((line, at) => at > first && line.trim() === "---");
   if (lines[first]?.trim() !== "---" || last === -1) {
-    report(1, "the front matter is missing: the lines between --- that name the system");
+    report(1, { rule: "front-matter-missing" });
     return { front: undefined, next: 0 };
   }
   const block = lines.slice(first + 1, last);
@@ -28,12 +28,12 @@ export function readFrontMatter(
   const system = field("system");
   const version = Number(field("version"));
   if (format !== DIAGRAM_FORMAT && format !== ENGLISH_FORMAT && format !== TYPED_FORMAT) {
-    const formats = `${TYPED_FORMAT}, or ${DIAGRAM_FORMAT} or ${ENGLISH_FORMAT} for an older sheet`;
-    report(first + 1, `"kata-worksheet" in the front matter must be ${formats}`);
+    const params = { current: TYPED_FORMAT, older: [DIAGRAM_FORMAT, ENGLISH_FORMAT] };
+    report(first + 1, { rule: "front-matter-unknown-format", params });
     return { front: undefined, next };
   }
   if (system === undefined || system === "" || !Number.isInteger(version)) {
-    report(first + 1, "the front matter names no system and version");
+    report(first + 1, { rule: "front-matter-without-system" });
     return { front: undefined, next };
   }
   const front = { format, system: unquote(system), version, set: readSet(block) } as const;

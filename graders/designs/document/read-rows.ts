@@ -30,16 +30,16 @@ export function readRows(blocks: readonly Block[], report: Report): Map<string, 
     if (names.includes(COLUMNS.id) && !cells.includes("`id`")) {
       header = names;
       if (names.includes("estimate") && !names.some((name) => ANSWER_HEADER.test(name))) {
-        report(line, `this table has no column "${COLUMNS.answer}": restore that heading`);
+        report(line, { rule: "answer-column-missing", params: { column: COLUMNS.answer } });
       }
       continue;
     }
     const row = readRow(cells, header, line, report);
     if (row === undefined) continue;
-    if (rows.has(row.id)) report(line, `the row "${row.id}" appears twice; the first counts`);
+    if (rows.has(row.id)) report(line, { rule: "row-repeated", params: { id: row.id } });
     else if (rows.size < MAX_ROWS) rows.set(row.id, row);
     else {
-      report(line, `more than ${MAX_ROWS} rows; the rest is not read`);
+      report(line, { rule: "too-many-rows", params: { max: MAX_ROWS } });
       break;
     }
   }
@@ -63,7 +63,7 @@ function readRow(
   if (!header.some((name) => ANSWER_HEADER.test(name))) {
     const stray = header.length === 0 ? /^`(\w+)`$/.exec(cells[0] ?? "")?.[1] : undefined;
     if (stray !== undefined && cells.length > 3 && /\d/.test(cells.slice(3).join())) {
-      report(line, `the row "${stray}" has no table heading above it: restore the heading`);
+      report(line, { rule: "row-without-heading", params: { id: stray } });
     }
     return undefined;
   }
@@ -78,13 +78,9 @@ function readRow(
   );
   if (answer === "" && misplaced !== undefined) {
     answer = misplaced;
-    report(line, `the answer for "${id}" is in the wrong column; it was read anyway`, "warning");
+    report(line, { rule: "row-answer-misplaced", params: { id } }, "warning");
   } else if (extraCells.length > 0) {
-    report(
-      line,
-      `the row "${id}" has too many cells: "${extraCells.join(" | ")}" was not read`,
-      "warning",
-    );
+    report(line, { rule: "row-has-extra-cells", params: { id, cells: extraCells } }, "warning");
   }
   return { id, line, answer: unescaped(answer), how, given };
 }

@@ -33,9 +33,10 @@ export function readSlots(blocks: readonly Block[], report: Report): Map<SlotId,
   for (const section of sections) {
     const id = SLOT_IDS.find((known) => known === section.id);
     if (id === undefined) {
-      if (section.hasMarker) report(section.line, `there is no slot "${section.id}"`, "warning");
+      if (section.hasMarker)
+        report(section.line, { rule: "slot-unknown", params: { slot: section.id } }, "warning");
     } else if (section.hasMarker || !marked.has(id)) {
-      if (slots.has(id)) report(section.line, `the slot "${id}" appears twice; the first counts`);
+      if (slots.has(id)) report(section.line, { rule: "slot-repeated", params: { slot: id } });
       else slots.set(id, readSlot(id, section, report));
     }
   }
@@ -77,11 +78,7 @@ function readSlot(id: SlotId, section: Section, report: Report): WorksheetSlot {
   const typed = [...afterInstructions(section.above), ...own].filter(hasContent);
   const [first] = typed;
   if (first === undefined) return { id, line: fences[0]?.line ?? section.line, body: "" };
-  report(
-    first.line,
-    `the answer for "${id}" is outside its fenced block; it was read anyway`,
-    "warning",
-  );
+  report(first.line, { rule: "slot-outside-fence", params: { slot: id } }, "warning");
   return { id, ...joined(id, typed) };
 }
 

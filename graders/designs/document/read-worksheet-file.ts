@@ -1,6 +1,8 @@
 import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
+import { textOf } from "../messages/word.ts";
+import { withoutPeriod } from "../text/without-period.ts";
 import { decodeWorksheet } from "./decode-worksheet.ts";
 import { type Worksheet, parseWorksheet } from "./parse-worksheet.ts";
 import type { FrontMatter } from "./slots.ts";
@@ -18,10 +20,9 @@ export function readWorksheetFile(file: string, shown: string): NamedWorksheet {
   const worksheet = parseWorksheet(readWorksheetText(file, shown));
   const { front, problems } = worksheet;
   if (front === undefined) {
-    throw unreadable(
-      shown,
-      problems.map(({ line, message }) => `line ${line}: ${message}`)[0] ?? "it is empty",
-    );
+    const [problem] = problems;
+    const why = problem && `line ${problem.line}: ${withoutPeriod(textOf(problem, "terminal"))}`;
+    throw unreadable(shown, why ?? "it is empty");
   }
   return { ...worksheet, front };
 }

@@ -55,7 +55,10 @@ test("an unclosed API block ends where the design starts", () => {
 
 test("a heading that is renamed beyond recognition is asked for", () => {
   const { problems } = grade(FULL.replace("## Requests", "## Flows"));
-  expect(problems[0]?.message).toContain('no heading says "requests"');
+  expect(problems[0]).toMatchObject({
+    rule: "sheet-heading-missing",
+    params: { heading: "requests" },
+  });
 });
 
 test("diagram lines are not tidied", () => {
@@ -74,7 +77,8 @@ test.each([
   expect(design?.problems).toEqual([
     {
       line: text.split("\n").indexOf(long) + 1,
-      text: "shorten this line of the design to 2000 characters",
+      rule: "design-line-too-long",
+      params: { maxLength: 2000 },
     },
   ]);
 });

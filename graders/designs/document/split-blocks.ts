@@ -28,10 +28,10 @@ export function splitBlocks(lines: readonly string[], from: number, report: Repo
   for (let at = from; at < lines.length; at += 1) {
     const text = lines[at] ?? "";
     if (text.length > MAX_LINE_LENGTH) {
-      report(
-        at + 1,
-        `a line of ${text.length} characters is not read (at most ${MAX_LINE_LENGTH})`,
-      );
+      report(at + 1, {
+        rule: "sheet-line-too-long",
+        params: { length: text.length, maxLength: MAX_LINE_LENGTH },
+      });
       blocks.push({ kind: "text", line: at + 1, lines: [], skipped: text });
       continue;
     }
@@ -43,11 +43,7 @@ export function splitBlocks(lines: readonly string[], from: number, report: Repo
     const { body, isClosed } = readFence(lines, at + 1, ticks, unclosed >= MAX_UNCLOSED);
     if (!isClosed) {
       unclosed += 1;
-      report(
-        at + 1,
-        "this fenced block is never closed; it was read up to the next section",
-        "warning",
-      );
+      report(at + 1, { rule: "fence-unclosed" }, "warning");
     }
     blocks.push({ kind: "fence", line: at + 2, lines: body });
     at += body.length + (isClosed ? 1 : 0);

@@ -1,8 +1,8 @@
-/** Content that was lost (an error), or that was misplaced but still read (a warning). */
-export interface WorksheetProblem {
-  readonly line: number;
-  readonly severity: "error" | "warning";
-  readonly message: string;
-}
+import type { Diagnostic } from "../messages/diagnostic.ts";
 
-export type Report = (line: number, message: string, severity?: "error" | "warning") => void;
+/** Content that was lost is an error. Content that was misplaced but still read is a warning. */
+type Severity = "error" | "warning";
+
+export type WorksheetProblem = Diagnostic & { readonly line: number; readonly severity: Severity };
+
+export type Report = (line: number, diagnostic: Diagnostic, severity?: Severity) => void;

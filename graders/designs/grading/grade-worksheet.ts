@@ -131,18 +131,10 @@ function ungradedRemarks(system: System, { rows, slots }: Worksheet): WorksheetR
     ...unknown.slice(0, 10).map(({ id, line }) => ({
       line,
       slot: id,
-      text: "this sheet has no such row, so it was not graded",
+      rule: "row-unknown" as const,
     })),
     ...[...slots.values()].flatMap(({ id, notesLine }) =>
-      notesLine === undefined
-        ? []
-        : [
-            {
-              line: notesLine,
-              slot: id,
-              text: "text outside the block counts as your notes and was not graded",
-            },
-          ],
+      notesLine === undefined ? [] : { line: notesLine, slot: id, rule: "slot-has-notes" as const },
     ),
   ];
 }
@@ -176,8 +168,8 @@ function gradeDataModel(
 
 function versionRemark(system: System, { front }: Worksheet): WorksheetReport["remarks"] {
   if (front === undefined || front.version === system.version) return [];
-  const text = `written for version ${front.version} of ${system.slug}, graded by version ${system.version}`;
-  return [{ line: 1, slot: "version", text }];
+  const params = { system: system.slug, written: front.version, graded: system.version };
+  return [{ line: 1, slot: "version", rule: "sheet-of-other-version", params }];
 }
 
 function creditOf(rows: readonly EstimateGrade[]): number {

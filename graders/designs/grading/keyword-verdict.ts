@@ -1,3 +1,5 @@
+import type { DesignNote } from "../graph/design.ts";
+
 /* The fields of a report on a sheet with one drawn diagram. */
 
 export interface FlowVerdict {
@@ -30,7 +32,7 @@ export interface DiagramVerdict {
   >;
   readonly flows: readonly FlowVerdict[];
   readonly missingRoles: readonly string[];
-  readonly forbidden: readonly { readonly text: string; readonly line: number }[];
+  readonly forbidden: readonly DesignNote[];
   /**
    * Single boxes that are managed externally or have an unknown role: listed, but not penalized.
    */

@@ -18,9 +18,9 @@ const points = (text: string) => {
   const { estimates, diagram, api, dataModel, hints } = grade(text);
   return [estimates, diagram, api, dataModel, hints].map((part) => part?.points);
 };
-const messages = (text: string) => {
+const rules = (text: string) => {
   const { problems, remarks } = grade(text);
-  return [...problems.map(({ message }) => message), ...remarks.map((it) => it.text)].join("\n");
+  return [...problems, ...remarks].map(({ rule }) => rule);
 };
 
 describe("a sheet keeps all its points with", () => {
@@ -60,24 +60,24 @@ describe("a sheet keeps all its points with", () => {
 });
 
 test.each([
-  ["the page itself", "<!doctype html>\n<html>", "press Save"],
-  ["a renamed column", SHEET.replace("your answer |", "result |"), 'no column "your answer"'],
-  ["a misspelled row", SHEET.replace("`tweetRps`", "`tweetsRps`"), "no such row"],
+  ["the page itself", "<!doctype html>\n<html>", "file-is-web-page"],
+  ["a renamed column", SHEET.replace("your answer |", "result |"), "answer-column-missing"],
+  ["a misspelled row", SHEET.replace("`tweetRps`", "`tweetsRps`"), "row-unknown"],
   [
     "text below a filled block",
     SHEET.replace("## Diagram", "GET /likes\n\n## Diagram"),
-    "counts as your notes",
+    "slot-has-notes",
   ],
-  ["text below an empty block", SHEET.replace(FENCE, "```$1\n```\n$2"), "it was read anyway"],
+  ["text below an empty block", SHEET.replace(FENCE, "```$1\n```\n$2"), "slot-outside-fence"],
 ])("the cause is named for %s", (_, text, cause) => {
-  expect(messages(SHEET)).not.toContain(cause);
-  expect(messages(text)).toContain(cause);
+  expect(rules(SHEET)).not.toContain(cause);
+  expect(rules(text)).toContain(cause);
 });
 
 test('an edit in the "given" column is used and reported', () => {
   const edited = SHEET.replace(/(`dau`.*?)200M/, "$1 10M");
   expect(grade(edited).estimates.rows[0]).toMatchObject({ id: "tweetsPerDay", expected: 10e6 * 5 });
-  expect(messages(edited)).toContain('you changed "given" to 10M');
+  expect(rules(edited)).toContain("assumption-edited");
 });
 
 describe("the pass mark", () => {

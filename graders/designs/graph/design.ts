@@ -1,5 +1,6 @@
 import type { Attributes } from "../definition/attributes.ts";
 import { type BoxKind, CAPACITIES, type Capacity } from "../definition/capacities.ts";
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { OpenQuestion } from "./open-question.ts";
 
 /** A row of the table of boxes, or a box that only a diagram names. */
@@ -99,10 +100,7 @@ export interface SheetKeys {
 }
 
 /** Something on the sheet that could not be read, or a remark on how it was. */
-export interface DesignNote {
-  readonly line: number;
-  readonly text: string;
-}
+export type DesignNote = Diagnostic & { readonly line: number };
 
 /** What the shard key of a box says. `time` stands for any key that grows with time. */
 export interface Partitioning {

@@ -70,6 +70,9 @@ test.each([
 });
 
 test("too many regions are a problem, unless the task has none", () => {
-  expect(judged({ db: "9" }).problems[0]!.text).toContain("a number from 1 to 3, or all");
+  expect(judged({ db: "9" }).problems[0]).toMatchObject({
+    rule: "box-regions-unreadable",
+    params: { written: "9", max: 3 },
+  });
   expect(judged({ db: "9" }, null)).toEqual(judged({ db: "" }, null));
 });

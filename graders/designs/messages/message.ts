@@ -25,3 +25,8 @@ export type Messages = Readonly<Record<string, (params: never) => Message>>;
 export function inNotation(action: string): Readonly<Record<"terminal" | "assistant", string>> {
   return { terminal: action, assistant: action };
 }
+
+/** An action that is the same wherever the user reads it. */
+export function inEveryFace(action: string): Readonly<Record<Face, string>> {
+  return { ...inNotation(action), app: action };
+}

@@ -7,6 +7,8 @@ import { textOf } from "./word.ts";
  * same words as `ask` in a question, and as `message` in a problem.
  */
 export function withTexts(_key: string, value: unknown): unknown {
+  if (isEstimate(value))
+    return { ...value, notes: value.diagnostics.map((it) => textOf(it, "terminal")) };
   if (!isDiagnostic(value)) return value;
   const text = textOf(value, "terminal");
   return {
@@ -15,6 +17,11 @@ export function withTexts(_key: string, value: unknown): unknown {
     ...("choices" in value && { ask: text }),
     ...("severity" in value && { message: text }),
   };
+}
+
+/** Released reports have an estimate's diagnostics as plain strings. */
+function isEstimate(value: unknown): value is { readonly diagnostics: readonly Diagnostic[] } {
+  return typeof value === "object" && value !== null && "diagnostics" in value && "answer" in value;
 }
 
 function isDiagnostic(value: unknown): value is Diagnostic {

@@ -1,7 +1,8 @@
 import { evaluateFormula } from "./evaluate-formula.ts";
 import { FormulaError } from "./formula-error.ts";
 import { parseFormula } from "./parse-formula.ts";
-import { DIMENSIONS, type Kind, type Quantity, dimensionText, sameDimension } from "./dimension.ts";
+import { DIMENSIONS, type Kind, type Quantity, dimensionOf, sameDimension } from "./dimension.ts";
+import type { QuantityNote } from "./quantity-notes.ts";
 import type { Expression } from "./read-expression.ts";
 import type { Term } from "./read-term.ts";
 import { UnreadableError } from "./unreadable-error.ts";
@@ -19,9 +20,9 @@ export interface Computed {
   /** In base units. */
   readonly value: number;
   /** What was assumed where the user omitted a unit. */
-  readonly guesses: readonly string[];
+  readonly guesses: readonly QuantityNote[];
   /** A unit error in an answer that can still be read. */
-  readonly slip?: string;
+  readonly slip?: QuantityNote;
 }
 
 const MAX_AMBIGUOUS_TERMS = 6;
@@ -78,16 +79,17 @@ function fit(expression: Expression, asked: Asked): Computed {
     asked,
     asked.kind !== "duration" && convertsByHand(expression),
   );
-  const guesses: string[] = [];
+  const guesses: QuantityNote[] = [];
+  const found = dimensionOf(result);
   const refuse = (): UnreadableError =>
-    new UnreadableError(`expected ${dimensionText(wanted)}, got ${dimensionText(result)}`);
+    new UnreadableError({ rule: "figure-wrong-dimension", params: { wanted, found } });
   if (sameDimension(result, wanted)) return { value: result.value, guesses };
-  if (result.bytes === 0 && wanted.bytes === 1) guesses.push("read as bytes");
+  if (result.bytes === 0 && wanted.bytes === 1) guesses.push({ rule: "figure-assumed-bytes" });
   else if (result.bytes !== wanted.bytes) throw refuse();
   if (result.seconds === wanted.seconds) return { value: result.value, guesses };
   if (result.seconds === 0) {
-    const guess = wanted.seconds === 1 ? "read as seconds" : "read as per second";
-    return { value: result.value, guesses: [...guesses, guess] };
+    const rule = wanted.seconds === 1 ? "figure-assumed-seconds" : "figure-assumed-per-second";
+    return { value: result.value, guesses: [...guesses, { rule }] };
   }
   const period = PERIOD.exec(asked.label ?? "")?.[1]?.toLowerCase();
   if (result.seconds === -1 && wanted.seconds === 0 && period !== undefined) {
@@ -115,7 +117,7 @@ function fitLoosely(expression: Expression, asked: Asked): Omit<Computed, "guess
   if (DIMENSIONS[asked.kind].seconds !== 0) return undefined;
   if (last !== undefined) return expression.includes("/") ? undefined : { value };
   if (first.seconds !== -1 || first.timeScale > 1 / PERIOD_SECONDS.day) return undefined;
-  return { value, slip: "this row asks for an amount, not for an amount per unit of time" };
+  return { value, slip: { rule: "figure-is-rate" } };
 }
 
 const SECONDS_OF_A_PERIOD: ReadonlySet<number> = new Set([3600, 86_400, 2_592_000, 31_536_000]);
@@ -150,8 +152,10 @@ function evaluate(expression: Expression, { scope }: Asked, ignoreTime: boolean)
       (name) => values.get(name) ?? scope?.(name),
     );
   } catch (error) {
-    if (!(error instanceof FormulaError)) throw error;
-    throw new UnreadableError(error.message.replace(/"N\d+"/, "a number"));
+    // The user has written a number there, and has never seen the name that stands for it.
+    const { params } = error instanceof FormulaError ? error.reason : {};
+    const isAtNumber = params !== undefined && "token" in params && values.has(params.token);
+    throw isAtNumber ? new UnreadableError({ rule: "formula-unexpected-number" }) : error;
   }
 }
 

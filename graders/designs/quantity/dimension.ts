@@ -22,6 +22,10 @@ export const DIMENSIONS: Readonly<Record<Kind, Dimension>> = {
   bandwidth: { bytes: 1, seconds: -1 },
 };
 
+export function dimensionOf({ bytes, seconds }: Quantity): Dimension {
+  return { bytes, seconds };
+}
+
 export function sameDimension(a: Dimension, b: Dimension): boolean {
   return a.bytes === b.bytes && a.seconds === b.seconds;
 }

@@ -1,4 +1,4 @@
-import { type Quantity, dimensionText, sameDimension } from "./dimension.ts";
+import { type Quantity, dimensionOf, sameDimension } from "./dimension.ts";
 import { TIME_UNITS } from "./units.ts";
 import { FormulaError } from "./formula-error.ts";
 import type { Formula, FormulaNode, FunctionName } from "./parse-formula.ts";
@@ -19,7 +19,7 @@ export function evaluateFormula(
   scope: (name: string) => Quantity | undefined,
 ): Quantity {
   const result = evaluate(formula.root, scope);
-  if (!Number.isFinite(result.value)) throw new FormulaError("the result is not a finite number");
+  if (!Number.isFinite(result.value)) throw new FormulaError({ rule: "formula-not-finite" });
   return result;
 }
 
@@ -31,7 +31,8 @@ function evaluate(node: FormulaNode, scope: Scope): Quantity {
       return plain(node.value);
     case "name": {
       const value = TIMES.get(node.name) ?? scope(node.name);
-      if (value === undefined) throw new FormulaError(`there is no value "${node.name}"`);
+      if (value === undefined)
+        throw new FormulaError({ rule: "formula-unknown-name", params: { name: node.name } });
       return value;
     }
     case "call":
@@ -78,12 +79,16 @@ function plain(value: number): Quantity {
 
 function requireSame(operator: string, a: Quantity, b: Quantity): void {
   if (sameDimension(a, b)) return;
-  throw new FormulaError(
-    `"${operator}" needs two of one kind, not ${dimensionText(a)} and ${dimensionText(b)}`,
-  );
+  throw new FormulaError({
+    rule: "formula-mixed-dimensions",
+    params: { operator, left: dimensionOf(a), right: dimensionOf(b) },
+  });
 }
 
 function requirePlain(operator: string, value: Quantity): void {
   if (value.bytes === 0 && value.seconds === 0) return;
-  throw new FormulaError(`"${operator}" needs a plain number, not ${dimensionText(value)}`);
+  throw new FormulaError({
+    rule: "formula-needs-plain-number",
+    params: { operator, found: dimensionOf(value) },
+  });
 }

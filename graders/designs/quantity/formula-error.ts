@@ -1,4 +1,6 @@
-/** Why a formula cannot be parsed or evaluated. The message is shown to its author. */
-export class FormulaError extends Error {
+import { UnreadableError } from "./unreadable-error.ts";
+
+/** A formula cannot be parsed or evaluated. */
+export class FormulaError extends UnreadableError {
   override readonly name = "FormulaError";
 }

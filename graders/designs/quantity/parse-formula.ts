@@ -38,7 +38,7 @@ interface Token {
  */
 export function parseFormula(text: string): Formula {
   if (text.length > MAX_FORMULA_LENGTH) {
-    throw new FormulaError(`longer than ${MAX_FORMULA_LENGTH} characters`);
+    throw new FormulaError({ rule: "figure-too-long", params: { maxLength: MAX_FORMULA_LENGTH } });
   }
   const reader = new FormulaReader(tokenize(text));
   const root = reader.readAll();
@@ -52,7 +52,10 @@ function tokenize(text: string): Token[] {
     const at = TOKEN.lastIndex;
     const match = TOKEN.exec(text);
     if (match === null) {
-      throw new FormulaError(`"${text.slice(at).trim().charAt(0)}" has no meaning in a formula`);
+      throw new FormulaError({
+        rule: "formula-stray-character",
+        params: { character: text.slice(at).trim().charAt(0) },
+      });
     }
     const [, number, name, symbol] = match;
     if (number !== undefined) tokens.push({ kind: "number", text: number });
@@ -77,10 +80,11 @@ class FormulaReader {
   }
 
   readAll(): FormulaNode {
-    if (this.#tokens.length === 0) throw new FormulaError("empty");
+    if (this.#tokens.length === 0) throw new FormulaError({ rule: "formula-empty" });
     const root = this.#readSum();
     const rest = this.#tokens[this.#at];
-    if (rest !== undefined) throw new FormulaError(`"${rest.text}" is not expected there`);
+    if (rest !== undefined)
+      throw new FormulaError({ rule: "formula-unexpected-token", params: { token: rest.text } });
     return root;
   }
 
@@ -109,7 +113,8 @@ class FormulaReader {
     if (kind === "number") return { type: "number", value: Number(text), text };
     if (kind === "name")
       return this.#peekSymbol() === "(" ? this.#readCall(text) : this.#readName(text);
-    if (text !== "(") throw new FormulaError(`"${text}" is not expected there`);
+    if (text !== "(")
+      throw new FormulaError({ rule: "formula-unexpected-token", params: { token: text } });
     const inner = this.#nested(() => this.#readSum());
     this.#expect(")");
     return inner;
@@ -122,7 +127,8 @@ class FormulaReader {
 
   #readCall(text: string): FormulaNode {
     const name = FUNCTIONS.find((known) => known === text);
-    if (name === undefined) throw new FormulaError(`there is no function "${text}"`);
+    if (name === undefined)
+      throw new FormulaError({ rule: "formula-unknown-function", params: { token: text } });
     this.#expect("(");
     const args = [this.#nested(() => this.#readSum())];
     while (this.#peekSymbol() === ",") {
@@ -132,14 +138,16 @@ class FormulaReader {
     this.#expect(")");
     const isVariadic = name === "min" || name === "max";
     if (isVariadic ? args.length < 2 : args.length !== 1) {
-      throw new FormulaError(`${name} takes ${isVariadic ? "two numbers or more" : "one number"}`);
+      const rule = isVariadic ? "formula-needs-two-arguments" : "formula-needs-one-argument";
+      throw new FormulaError({ rule, params: { name } });
     }
     return { type: "call", name, args };
   }
 
   #nested<T>(read: () => T): T {
     this.#depth += 1;
-    if (this.#depth > MAX_DEPTH) throw new FormulaError(`nested deeper than ${MAX_DEPTH}`);
+    if (this.#depth > MAX_DEPTH)
+      throw new FormulaError({ rule: "formula-too-deep", params: { maxDepth: MAX_DEPTH } });
     const result = read();
     this.#depth -= 1;
     return result;
@@ -152,13 +160,14 @@ class FormulaReader {
 
   #take(): Token {
     const token = this.#tokens[this.#at];
-    if (token === undefined) throw new FormulaError("it ends too early");
+    if (token === undefined) throw new FormulaError({ rule: "formula-unfinished" });
     this.#at += 1;
     return token;
   }
 
   #expect(symbol: string): void {
-    if (this.#peekSymbol() !== symbol) throw new FormulaError(`a "${symbol}" is missing`);
+    if (this.#peekSymbol() !== symbol)
+      throw new FormulaError({ rule: "formula-missing-symbol", params: { symbol } });
     this.#at += 1;
   }
 }

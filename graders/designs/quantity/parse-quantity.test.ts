@@ -48,42 +48,41 @@ describe("valid quantities", () => {
     expect(read.ok && read.value / value).toBeCloseTo(1, 9);
   });
 
-  test.each<[string, Kind, number, RegExp]>([
-    ["35-40 GB", "bytes", 37.5e9, /midpoint/],
-    ["35 to 40 GB", "bytes", 37.5e9, /midpoint/],
-    ["5 mb/s", "bandwidth", 5e6, /ambiguous: read as bytes/],
-    ["300 Kb", "bytes", 37_500, /ambiguous: read as bits/],
-    ["18.615 TB", "bytes", 18.615e12, /ambiguous: read as a decimal/],
-  ])("%s as %s, with a note", (text, kind, value, note) => {
+  test.each<[string, Kind, number, string]>([
+    ["35-40 GB", "bytes", 37.5e9, "figure-read-as-midpoint"],
+    ["35 to 40 GB", "bytes", 37.5e9, "figure-read-as-midpoint"],
+    ["5 mb/s", "bandwidth", 5e6, "figure-read-as-bytes"],
+    ["300 Kb", "bytes", 37_500, "figure-read-as-bits"],
+    ["18.615 TB", "bytes", 18.615e12, "figure-read-as-decimal"],
+  ])("%s as %s, with a note", (text, kind, value, rule) => {
     const read = parseQuantity(text, kind);
     expect(read.ok && read.value / value).toBeCloseTo(1, 9);
-    expect(read.ok && read.notes.join()).toMatch(note);
+    expect(read.ok && read.notes).toMatchObject([{ rule }]);
   });
 });
 
 describe("invalid quantities", () => {
-  test.each<[string, Kind, RegExp]>([
-    ["35 GB/day", "bytes", /expected an amount of data, got a rate/],
-    ["35 GB", "bandwidth", /which unit\? Expected a data rate/],
-    ["12/s", "count", /expected a plain number/],
-    ["12 TB", "rate", /expected a rate, got an amount of data/],
-    ["500", "bytes", /which unit\?/],
-    ["10", "duration", /which unit\?/],
-    ["5m", "duration", /minutes \(min\), months \(mo\)/],
-    ["a lot", "bytes", /no number in "a lot"/],
-    ["", "bytes", /no number/],
-    ["-5 MB", "bytes", /negative/],
-    ["− 5 MB", "bytes", /negative/],
-    ["NaN", "count", /no number/],
-    ["Infinity", "count", /no number/],
-    ["1e400", "count", /not a finite number/],
-    ["5 foo", "count", /unknown unit "foo"/],
-    ["5 GB 6 MB", "bytes", /two numbers/],
-    ["1.2.3", "count", /not one number/],
-    ["5 constructor", "count", /unknown unit/],
-    ["1".repeat(301), "count", /longer than 300/],
-  ])("%s as %s", (text, kind, reason) => {
-    const read = parseQuantity(text, kind);
-    expect(read.ok ? "" : read.reason).toMatch(reason);
+  test.each<[string, Kind, string]>([
+    ["35 GB/day", "bytes", "figure-is-rate"],
+    ["35 GB", "bandwidth", "figure-without-unit"],
+    ["12/s", "count", "figure-wrong-dimension"],
+    ["12 TB", "rate", "figure-wrong-dimension"],
+    ["500", "bytes", "figure-without-unit"],
+    ["10", "duration", "figure-without-unit"],
+    ["5m", "duration", "figure-ambiguous-m"],
+    ["a lot", "bytes", "figure-without-number"],
+    ["", "bytes", "figure-without-number"],
+    ["-5 MB", "bytes", "figure-negative"],
+    ["− 5 MB", "bytes", "figure-negative"],
+    ["NaN", "count", "figure-without-number"],
+    ["Infinity", "count", "figure-without-number"],
+    ["1e400", "count", "formula-not-finite"],
+    ["5 foo", "count", "figure-unknown-unit"],
+    ["5 GB 6 MB", "bytes", "figure-two-numbers"],
+    ["1.2.3", "count", "figure-bad-separators"],
+    ["5 constructor", "count", "figure-unknown-unit"],
+    ["1".repeat(301), "count", "figure-too-long"],
+  ])("%s as %s", (text, kind, rule) => {
+    expect(parseQuantity(text, kind)).toMatchObject({ ok: false, reason: { rule } });
   });
 });

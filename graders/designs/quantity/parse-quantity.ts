@@ -1,20 +1,21 @@
 import { memoized } from "../text/memoized.ts";
 import { type Asked, type Computed, computeExpression } from "./compute-expression.ts";
-import { DIMENSIONS, type Kind, dimensionText } from "./dimension.ts";
+import { DIMENSIONS, type Kind } from "./dimension.ts";
 import { normalizeCell } from "./normalize-cell.ts";
 import { pickAnswer } from "./pick-answer.ts";
+import type { QuantityNote } from "./quantity-notes.ts";
 import { type Expression, readExpression } from "./read-expression.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
 export interface ParsedValue extends Computed {
   readonly ok: true;
   /** How each ambiguity was resolved. */
-  readonly notes: readonly string[];
+  readonly notes: readonly QuantityNote[];
   readonly expression: Expression;
 }
 
 /** A cell's value, or why it cannot be read. */
-export type ReadQuantity = ParsedValue | { readonly ok: false; readonly reason: string };
+export type ReadQuantity = ParsedValue | { readonly ok: false; readonly reason: QuantityNote };
 
 const MAX_LENGTH = 300;
 
@@ -24,22 +25,27 @@ const MAX_LENGTH = 300;
  */
 export function readAnswerValue(text: string, asked: Asked): ReadQuantity {
   try {
-    if (text.length > MAX_LENGTH) throw new UnreadableError(`longer than ${MAX_LENGTH} characters`);
+    if (text.length > MAX_LENGTH)
+      throw new UnreadableError({ rule: "figure-too-long", params: { maxLength: MAX_LENGTH } });
     const answer = pickAnswer(normalizeCell(text), asked.label ?? "");
     if (!/\d|\w\s*[-+*/^(]\s*\w{2}/.test(answer) && asked.scope?.(answer) === undefined) {
-      throw new UnreadableError(`no number in "${text.trim()}"`);
+      throw new UnreadableError({
+        rule: "figure-without-number",
+        params: { written: text.trim() },
+      });
     }
-    const notes: string[] = [];
+    const notes: QuantityNote[] = [];
     const expression = readExpression(firstOfTwo(answer, asked, notes), asked.kind, notes);
     const computed = computeExpression(expression, asked);
-    if (computed.value < 0) throw new UnreadableError("negative");
+    if (computed.value < 0) throw new UnreadableError({ rule: "figure-negative" });
     if (asked.kind === "duration" && /^[^*/]*\d ?M$/.test(answer)) {
-      throw new UnreadableError('"M" is ambiguous: write min, months or million s');
+      throw new UnreadableError({ rule: "figure-ambiguous-m" });
     }
-    return { ok: true, ...computed, notes: [...new Set(notes)], expression };
+    const distinct = new Map(notes.map((note) => [JSON.stringify(note), note]));
+    return { ok: true, ...computed, notes: [...distinct.values()], expression };
   } catch (error) {
     if (!(error instanceof UnreadableError)) throw error;
-    return { ok: false, reason: error.message };
+    return { ok: false, reason: error.reason };
   }
 }
 
@@ -47,7 +53,7 @@ export function readAnswerValue(text: string, asked: Asked): ReadQuantity {
  * `60 MB/s or 480 Mbps`, `19 PB / 57 PB replicated`: both halves have the requested unit, so this
  * is not a division.
  */
-function firstOfTwo(answer: string, { kind }: Asked, notes: string[]): string {
+function firstOfTwo(answer: string, { kind }: Asked, notes: QuantityNote[]): string {
   const halves = answer.split(/ (?:or|\/) (?=~?\d)/);
   const [first = ""] = halves;
   const isComplete = (half: string): boolean => {
@@ -56,7 +62,7 @@ function firstOfTwo(answer: string, { kind }: Asked, notes: string[]): string {
   };
   if (halves.length !== 2 || kind === "count" || kind === "ratio" || !halves.every(isComplete))
     return answer;
-  notes.push(`of two figures, the first is read: ${first}`);
+  notes.push({ rule: "figure-read-as-first", params: { first } });
   return first;
 }
 
@@ -76,12 +82,12 @@ const parsed = memoized((key) => {
 
 function parseStrictly(text: string, kind: Kind): ReadQuantity {
   if (kind === "duration" && /\d ?m$/.test(text.trim())) {
-    return { ok: false, reason: 'is "m" minutes (min), months (mo) or millions (M)?' };
+    return { ok: false, reason: { rule: "figure-ambiguous-m" } };
   }
   const read = readAnswerValue(text, { kind });
   if (!read.ok) return read;
-  const wanted = dimensionText(DIMENSIONS[kind]);
-  if (read.slip !== undefined) return { ok: false, reason: `expected ${wanted}, got a rate` };
+  const wanted = DIMENSIONS[kind];
+  if (read.slip !== undefined) return { ok: false, reason: read.slip };
   if (read.guesses.length === 0 || kind === "rate") return read;
-  return { ok: false, reason: `which unit? Expected ${wanted}` };
+  return { ok: false, reason: { rule: "figure-without-unit", params: { wanted } } };
 }

@@ -7,6 +7,7 @@ import { printFormula } from "./print-formula.ts";
 import { KINDS } from "./dimension.ts";
 import { formatQuantity } from "./format-quantity.ts";
 import { parseQuantity } from "./parse-quantity.ts";
+import { quantityNoteText } from "./quantity-notes.ts";
 
 const SETTINGS = { numRuns: 3000, seed: 20260101 };
 const kinds = fc.constantFrom(...KINDS);
@@ -57,7 +58,7 @@ test("any text gives a finite amount or a reason", () => {
     fc.property(texts, kinds, (text, kind) => {
       const read = parseQuantity(text, kind);
       if (read.ok) expect(Number.isFinite(read.value) && read.value >= 0).toBe(true);
-      else expect(read.reason.length).toBeGreaterThan(3);
+      else expect(quantityNoteText(read.reason).length).toBeGreaterThan(3);
     }),
     SETTINGS,
   );

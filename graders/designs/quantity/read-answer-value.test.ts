@@ -19,8 +19,8 @@ test.each(ANSWERS.filter(([, , value]) => value !== "-"))("%s %s is %s", (kind, 
 
 test.each(ANSWERS.filter(([, , value]) => value === "-"))("%s %s gets a reason", (kind, text) => {
   const figure = read(kind, text);
-  expect(figure.ok ? figure.notes.join() : figure.reason).toMatch(
-    /ambiguous|no number|two numbers|unknown unit/,
+  expect(figure.ok ? figure.notes[0]?.rule : figure.reason.rule).toMatch(
+    /^figure-(?:ambiguous-.*|read-as-(?:decimal|bits|bytes)|without-number|two-numbers|unknown-unit)$/,
   );
 });
 
@@ -57,6 +57,6 @@ test("a rate is not an amount unless the row names a period", () => {
   expect(read("bytes", "19 PB / 10 years", "Storage in all")).toMatchObject({ ok: false });
   expect(read("bytes", "35 GB/day", "Cache")).toMatchObject({
     value: 35e9,
-    slip: expect.stringContaining("an amount"),
+    slip: { rule: "figure-is-rate" },
   });
 });

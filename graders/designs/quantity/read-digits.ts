@@ -1,3 +1,4 @@
+import type { QuantityNote } from "./quantity-notes.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
 /** Digits with any separators, then a fraction, an exponent or a power. */
@@ -10,7 +11,7 @@ export const DIGITS =
  */
 export function readDigits(
   [, digits = "", numerator = "0", denominator = "1", exponent = "0", power = "1"]: RegExpExecArray,
-  notes: string[],
+  notes: QuantityNote[],
 ): number {
   const mantissa = withoutSeparators(digits.replace(/[ '’_]/g, ""), notes);
   return (
@@ -18,7 +19,7 @@ export function readDigits(
   );
 }
 
-function withoutSeparators(digits: string, notes: string[]): string {
+function withoutSeparators(digits: string, notes: QuantityNote[]): string {
   if (/^[1-9]\d{0,2}\.\d{3}$/.test(digits)) return pointOrThousands(digits, notes);
   if (/^\d*\.?\d+$/.test(digits)) return digits;
   // Groups of two are Indian: 1,00,000.
@@ -26,17 +27,13 @@ function withoutSeparators(digits: string, notes: string[]): string {
   if (/^(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?$/.test(digits)) {
     return digits.replaceAll(".", "").replace(",", ".");
   }
-  throw new UnreadableError(`"${digits}" is not one number: check its points and commas`);
+  throw new UnreadableError({ rule: "figure-bad-separators", params: { digits } });
 }
 
 /** 18.615 is a decimal in English and 18,615 in German. Nobody pads an estimate with zeros. */
-function pointOrThousands(digits: string, notes: string[]): string {
-  const integer = digits.replace(".", "");
-  if (digits.endsWith("0")) {
-    throw new UnreadableError(`"${digits}" is ambiguous: write ${Number(digits)} or ${integer}`);
-  }
-  notes.push(
-    `"${digits}" is ambiguous: read as a decimal; write ${integer} if you meant thousands`,
-  );
+function pointOrThousands(digits: string, notes: QuantityNote[]): string {
+  if (digits.endsWith("0"))
+    throw new UnreadableError({ rule: "figure-ambiguous-point", params: { digits } });
+  notes.push({ rule: "figure-read-as-decimal", params: { digits } });
   return digits;
 }

@@ -1,5 +1,6 @@
 import { LineCursor } from "../text/line-cursor.ts";
 import type { Kind } from "./dimension.ts";
+import type { QuantityNote } from "./quantity-notes.ts";
 import { DIGITS, readDigits } from "./read-digits.ts";
 import { type Term, hasUnit, readTerm } from "./read-term.ts";
 import { TIME_UNITS } from "./units.ts";
@@ -16,10 +17,10 @@ const OPERATOR = /[-+*/^(),]|to\b/y;
 const CLOCK = /^(?:(\d+):)?(\d+):([0-5]\d)\s*(\p{L}*)$/u;
 
 /** Splits an answer into terms and operators. A range becomes its midpoint. @throws UnreadableError */
-export function readExpression(answer: string, kind: Kind, notes: string[]): Expression {
-  if (/^(?:not|no)\b/i.test(answer)) throw new UnreadableError("it says what the answer is not");
+export function readExpression(answer: string, kind: Kind, notes: QuantityNote[]): Expression {
+  if (/^(?:not|no)\b/i.test(answer)) throw new UnreadableError({ rule: "figure-negated" });
   const bare = answer.replace(LEAD_IN, "").replace(TAIL, "").replace(/~/g, "");
-  if (/^-\s*[\d.]/.test(bare)) throw new UnreadableError("negative");
+  if (/^-\s*[\d.]/.test(bare)) throw new UnreadableError({ rule: "figure-negative" });
   const text =
     kind === "duration" ? fromClock(bare, notes) : bare.replace(/(?<=\d) ?: ?(?=\d)/, "/");
   const isPlainTime = kind === "duration" && !/[*/]/.test(text.replace(/\d \d\/\d/, ""));
@@ -45,34 +46,35 @@ function readOperatorOrName(cursor: LineCursor): Term | string {
   if (operator !== undefined) return operator;
   const name = cursor.take(NAME)?.[0];
   if (name === undefined)
-    throw new UnreadableError(`"${cursor.peek()}" has no meaning in a figure`);
-  if (name === "or" || name === "and") throw new UnreadableError(TWO_NUMBERS);
+    throw new UnreadableError({
+      rule: "figure-stray-character",
+      params: { character: cursor.peek() },
+    });
+  if (name === "or" || name === "and") throw new UnreadableError({ rule: "figure-two-numbers" });
   const seconds = cursor.peek() === "(" ? undefined : TIME_UNITS.get(name);
   if (seconds === undefined) return name;
   return { digits: 1, scale: 1, timeScale: seconds, bytes: 0, seconds: 1 };
 }
 
-const TWO_NUMBERS = "two numbers: keep one, and put the other in parentheses";
-
 /** `1 min 40 s`, and `1h30` where the last unit is implied. */
 function addTimes(first: Term, second: Term): Term {
   const unit = hasUnit(second) ? second.timeScale : first.timeScale / 60;
   const isTime = first.seconds === 1 && (second.seconds === 1 || !hasUnit(second));
-  if (!isTime || unit >= first.timeScale) throw new UnreadableError(TWO_NUMBERS);
+  if (!isTime || unit >= first.timeScale) throw new UnreadableError({ rule: "figure-two-numbers" });
   return { ...first, digits: first.digits + (second.digits * unit) / first.timeScale };
 }
 
 /** `00:01:40`, `1:40 min`, `2:30 h`. */
-function fromClock(text: string, notes: string[]): string {
+function fromClock(text: string, notes: QuantityNote[]): string {
   const [, hours, first, second, unit = ""] = CLOCK.exec(text) ?? [];
   if (first === undefined) return text;
   if (hours !== undefined) return `${hours} h ${first} min ${second} s`;
-  if (unit === "") notes.push(`${text} read as minutes and seconds`);
+  if (unit === "") notes.push({ rule: "figure-read-as-clock", params: { written: text } });
   return TIME_UNITS.get(unit) === 3600 ? `${first} h ${second} min` : `${first} min ${second} s`;
 }
 
 /** `10-20 TB`, `12k to 15k/s`: two terms, the smaller first. The first may leave out units. */
-function midpoint(parts: Expression, notes: string[]): Expression | undefined {
+function midpoint(parts: Expression, notes: QuantityNote[]): Expression | undefined {
   const [low, operator, high] = parts;
   if (parts.length !== 3 || typeof low !== "object" || typeof high !== "object") return undefined;
   if (operator !== "-" && operator !== "to") return undefined;
@@ -84,6 +86,6 @@ function midpoint(parts: Expression, notes: string[]): Expression | undefined {
     ? low.digits
     : (low.digits * size(low) * lowTime) / (size(high) * high.timeScale);
   if (from > high.digits) return undefined;
-  notes.push("a range is read as its midpoint");
+  notes.push({ rule: "figure-read-as-midpoint" });
   return [{ ...high, digits: (from + high.digits) / 2 }];
 }

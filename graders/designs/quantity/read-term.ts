@@ -1,5 +1,6 @@
 import type { LineCursor } from "../text/line-cursor.ts";
 import type { Kind } from "./dimension.ts";
+import type { QuantityNote } from "./quantity-notes.ts";
 import { DATA_UNITS, MAGNITUDES, NOUNS, PERIODS, TIME_UNITS, prefixFactor } from "./units.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
@@ -23,7 +24,7 @@ export interface TermContext {
   readonly isPlainTime: boolean;
   /** Whether a spaced `/ day` divides the whole expression, as in `x / 5 / day`. */
   readonly isDivisor: boolean;
-  readonly notes: string[];
+  readonly notes: QuantityNote[];
 }
 
 const WORD = / ?(%|\p{sc=Han}+|\p{L}+(?:-\p{L}{2,})*\.?(?<!\.(?=\d)))/uy;
@@ -61,7 +62,7 @@ function readPeriod(cursor: LineCursor, term: Term, { isDivisor }: TermContext):
   const match = cursor.take(PER);
   const per = match?.[1] ?? "";
   const word = (match?.[2] ?? match?.[4] ?? "").toLowerCase();
-  if (word === "m") throw new UnreadableError('"/m" is ambiguous: write /min or /month');
+  if (word === "m") throw new UnreadableError({ rule: "figure-ambiguous-per-m" });
   const seconds = TIME_UNITS.get(word);
   if (seconds !== undefined && !(isDivisor && per === " / ")) {
     divideByTime(term, seconds);
@@ -104,7 +105,7 @@ function readWord(word: string, term: Term, context: TermContext): void {
   const time = TIME_UNITS.get(lower) ?? (word === "m" && context.isPlainTime ? 60 : undefined);
   const period = PERIODS.get(lower);
   if (time !== undefined) {
-    if (word === "m") context.notes.push("m read as minutes");
+    if (word === "m") context.notes.push({ rule: "figure-read-as-minutes" });
     resolveAsBillion(term);
     term.timeScale *= time;
     term.seconds += 1;
@@ -116,7 +117,7 @@ function readWord(word: string, term: Term, context: TermContext): void {
     // "1B tweets" counts tweets, and "100 B each" does not.
     if (/[^s]s$/.test(lower)) resolveAsBillion(term);
   } else {
-    throw new UnreadableError(`unknown unit "${word}"`);
+    throw new UnreadableError({ rule: "figure-unknown-unit", params: { unit: word } });
   }
 }
 
@@ -150,9 +151,15 @@ function readData(word: string, term: Term, { kind, notes }: TermContext): boole
   } else if (letter !== undefined) {
     const isBits = letter === "b" && (isPerSecond || word !== word.toLowerCase() || prefix === "");
     if (isBits && kind === "bytes" && !isPerSecond && prefix !== "") {
-      notes.push(`${word} is ambiguous: read as bits; write ${prefix}${binary}B for bytes`);
+      notes.push({
+        rule: "figure-read-as-bits",
+        params: { unit: word, prefix: `${prefix}${binary}` },
+      });
     } else if (letter === "b" && !isBits && kind === "bandwidth") {
-      notes.push(`${word} is ambiguous: read as bytes; write ${prefix.toUpperCase()}bit for bits`);
+      notes.push({
+        rule: "figure-read-as-bytes",
+        params: { unit: word, prefix: prefix.toUpperCase() },
+      });
     }
     size = prefixFactor(prefix, binary !== "") / (isBits ? 8 : 1);
   }

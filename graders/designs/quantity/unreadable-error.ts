@@ -1,4 +1,12 @@
-/** Why a quantity cannot be read. The message is shown to the user who wrote it. */
+import { type QuantityNote, quantityNoteText } from "./quantity-notes.ts";
+
+/** A quantity cannot be read. */
 export class UnreadableError extends Error {
-  override readonly name = "UnreadableError";
+  override readonly name: string = "UnreadableError";
+  readonly reason: QuantityNote;
+
+  constructor(reason: QuantityNote) {
+    super(quantityNoteText(reason));
+    this.reason = reason;
+  }
 }

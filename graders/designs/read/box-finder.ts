@@ -1,7 +1,6 @@
 import { memoized } from "../text/memoized.ts";
 import { distance } from "fastest-levenshtein";
 import { singular } from "../prose/words.ts";
-import { BOX_KINDS } from "../definition/capacities.ts";
 import type { Box } from "../graph/design.ts";
 import { guessKind, plainWords } from "./guess-kind.ts";
 import type { Notes, TableBox } from "./read-boxes.ts";
@@ -21,7 +20,7 @@ export class BoxFinder {
     this.#notes = notes;
     for (const box of table) {
       if (!this.#found.has(keyOf(box.name))) this.#found.set(keyOf(box.name), box);
-      else notes.problems.push({ line: box.line, text: `${box.name} is in the table twice` });
+      else notes.problems.push({ line: box.line, rule: "box-repeated", params: { box: box.name } });
     }
   }
 
@@ -43,7 +42,11 @@ export class BoxFinder {
     const [only] = alike;
     if (only !== undefined && alike.length === 1) {
       if (keyOf(shortName(only.name)) !== keyOf(shortName(label)))
-        this.#notes.remarks.push({ line, text: `"${label}" was read as ${only.name}` });
+        this.#notes.remarks.push({
+          line,
+          rule: "box-name-read-as",
+          params: { written: label, box: only.name },
+        });
       return only;
     }
     if (only === undefined && kind !== undefined) {
@@ -55,12 +58,8 @@ export class BoxFinder {
     const names = (only === undefined ? this.#table : alike)
       .slice(0, MAX_LISTED)
       .map((it) => it.name);
-    const add = `add it to the table with one of the kinds ${BOX_KINDS.join(", ")}`;
-    const text =
-      only === undefined
-        ? `"${label}" is not in the table of boxes; ${names.length === 0 ? "" : `use one of ${names.join(", ")}, or `}${add}`
-        : `"${label}" could be ${names.join(" or ")}; write the whole name`;
-    this.#notes.problems.push({ line, text });
+    const rule = only === undefined ? "box-name-unknown" : "box-name-ambiguous";
+    this.#notes.problems.push({ line, rule, params: { written: label, boxes: names } });
     return undefined;
   }
 }

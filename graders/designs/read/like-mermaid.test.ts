@@ -60,7 +60,7 @@ function ours(text: string) {
     );
     return [labelOf(from), arrow, labelOf(to), wordsOf(said), blocks];
   });
-  return { messages, problems: problems.map((it) => it.text) };
+  return { messages, problems: problems.map((it) => it.rule) };
 }
 
 test.each([

@@ -26,10 +26,7 @@ export function readAnswers(
     const isTyped = idOf(label) !== undefined || label?.toLowerCase() === "answer";
     const letters = (ticked?.[1] ?? (isTyped ? typed : "")).toLowerCase().match(/\b[a-f]\b/g) ?? [];
     if (ticked !== null && (id === undefined || letters.length === 0))
-      problems.push({
-        line,
-        text: "this tick has lost its question's heading or its letter; restore it",
-      });
+      problems.push({ line, rule: "tick-without-question" });
     if (id === undefined) continue;
     const before = answers.get(id) ?? { line, letters: [] };
     answers.set(id, {

@@ -1,6 +1,6 @@
 import { splitRow } from "../document/slots.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
-import { BOX_KINDS, CAPACITIES, type BoxKind } from "../definition/capacities.ts";
+import { CAPACITIES, type BoxKind } from "../definition/capacities.ts";
 import type { Box, DesignNote } from "../graph/design.ts";
 import { guessKind } from "./guess-kind.ts";
 
@@ -91,15 +91,14 @@ function readBox(row: Row, line: number, notes: Notes): TableBox {
   // "database" or "store" says less than a name such as "Cassandra".
   const isVague = /^(?:db|database|store|storage|)$/i.test(row.kind);
   const kind = isVague ? (guessKind(name) ?? stated) : stated;
-  if (kind === undefined) {
-    const what =
-      row.kind === "" ? "has no kind" : `has the kind "${row.kind}", which kata does not know`;
-    notes.problems.push({ line, text: `${name} ${what}; use one of: ${BOX_KINDS.join(", ")}` });
-  }
-  if (kind === "kv" && COLUMN_STORE.test(`${name} ${row.kind}`)) {
-    const text = `kata has no figures for column stores, so ${name} is computed as \`kv\`; batch your writes to it`;
-    notes.remarks.push({ line, text });
-  }
+  if (kind === undefined)
+    notes.problems.push(
+      row.kind === ""
+        ? { line, rule: "box-without-kind", params: { box: name } }
+        : { line, rule: "box-kind-unknown", params: { box: name, kind: row.kind } },
+    );
+  if (kind === "kv" && COLUMN_STORE.test(`${name} ${row.kind}`))
+    notes.remarks.push({ line, rule: "box-is-column-store", params: { box: name } });
   return {
     name,
     kind: kind ?? "service",
@@ -122,18 +121,15 @@ function sizeOf(
   const [machines, shards, copies] = (["machines", "shards", "copies"] as const).map((column) => {
     const count = countIn(row[column]);
     if (count !== undefined || BLANK.test(row[column])) return count;
-    const text = `${row.box} has "${row[column]}" under ${column}; write a number of at least 1`;
-    notes.problems.push({ line, text });
+    const params = { box: row.box, column, written: row[column] };
+    notes.problems.push({ line, rule: "box-count-unreadable", params });
     return undefined;
   });
   if (role === "proxy" || role === "logic") return { shards: 1, copies: machines ?? copies };
   if (role === "broker") {
     // Its shards are partitions, and one machine holds many.
     if (machines === undefined && shards !== undefined)
-      notes.remarks.push({
-        line,
-        text: `the shards of ${row.box} were read as partitions; kata counts its machines`,
-      });
+      notes.remarks.push({ line, rule: "box-shards-read-as-partitions", params: { box: row.box } });
     const kept = Math.min(machines ?? Infinity, copies ?? usualCopies);
     return { shards: machines === undefined ? undefined : machines / kept, copies: kept };
   }
@@ -141,8 +137,8 @@ function sizeOf(
     return { shards: shards ?? 1, copies: machines };
   if (shards !== undefined && copies !== undefined) {
     if (machines !== undefined && machines !== shards * copies) {
-      const text = `${row.box} has ${shards} shards × ${copies} copies = ${shards * copies} machines; ${machines} was not used`;
-      notes.remarks.push({ line, text });
+      const params = { box: row.box, shards, copies, machines };
+      notes.remarks.push({ line, rule: "box-machines-unused", params });
     }
     return { shards, copies };
   }
@@ -159,8 +155,8 @@ function regionsIn({ box, regions }: Row, max: number, line: number, notes: Note
   if (/^(?:all|every|each|global)/i.test(regions)) return max;
   const count = Number.parseInt(regions, 10);
   if (count >= 1 && count <= max) return count;
-  const text = `${box} has "${regions}" under regions; write a number from 1 to ${max}, or all`;
-  notes.problems.push({ line, text });
+  const params = { box, written: regions, max };
+  notes.problems.push({ line, rule: "box-regions-unreadable", params });
   return 1;
 }
 

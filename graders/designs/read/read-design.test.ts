@@ -68,25 +68,27 @@ test.each([
 });
 
 test.each([
-  ["gaurd=lock", /no attribute "gaurd"/],
-  ["constructor=x", /no attribute "constructor"/],
-  ["guard=toString", /`guard` cannot be "toString"/],
-  ["ttl=30", /`ttl` cannot be "30"/],
-  ["key=row, key=none", /stated twice/],
-])("[%s] is an error", (attributes, message) => {
-  expect(outcomeOf({ put: `API->>DB: write rows [${attributes}]` })).toMatch(message);
+  ["gaurd=lock", { rule: "attribute-unknown", params: { name: "gaurd" } }],
+  ["constructor=x", { rule: "attribute-unknown", params: { name: "constructor" } }],
+  [
+    "guard=toString",
+    { rule: "attribute-value-unknown", params: { name: "guard", value: "toString" } },
+  ],
+  ["ttl=30", { rule: "attribute-value-unknown", params: { name: "ttl", value: "30" } }],
+  ["key=row, key=none", { rule: "attribute-repeated", params: { name: "key" } }],
+])("[%s] is an error", (attributes, problem) => {
+  expect(judgeToy({ put: `API->>DB: write rows [${attributes}]` }).problems).toMatchObject([
+    problem,
+  ]);
 });
 
 test.each([
-  ["API->>DB: write rows\nDB--xAPI: refused", /was skipped/],
-  ["API->>DB: write rows\nAPI-XWorker: lost", /was skipped/],
-  ["API->>DB: write rows [] new + write index", /part of the comment/],
+  ["API->>DB: write rows\nDB--xAPI: refused", "step-is-lost-message"],
+  ["API->>DB: write rows\nAPI-XWorker: lost", "step-is-lost-message"],
+  ["API->>DB: write rows [] new + write index", "step-inside-comment"],
 ])("%j gets a remark, and is computed", (put, remark) => {
   const { remarks, isComputed } = judgeToy({ put });
-  expect([isComputed, remarks.map(({ text }) => text)]).toEqual([
-    true,
-    [expect.stringMatching(remark)],
-  ]);
+  expect([isComputed, remarks.map(({ rule }) => rule)]).toEqual([true, [remark]]);
 });
 
 test("a step after an inner miss block gets the misses of the outer one", () => {
@@ -139,8 +141,8 @@ test("a server's memory is filled on each of its own misses, for each read", () 
 });
 
 test("the parts of a message count toward the limit on steps", () => {
-  expect(outcomeOf({ put: `API->>DB: write rows${" + write rows".repeat(100)}` })).toMatch(
-    /at most 100 steps/,
+  expect(outcomeOf({ put: `API->>DB: write rows${" + write rows".repeat(100)}` })).toBe(
+    "too-many-joined-steps",
   );
 });
 
@@ -148,7 +150,7 @@ test("a diagram whose dashes are all long is drawn, and its dashes are named", (
   const put = "Client–>>API: put\nAPI–>>DB: write rows\nAPI––>>Client: 201";
   const toy = { put, get: "" };
   expect(isDrawn(parseDesignFile(toySheet(toy)).design!)).toBe(true);
-  expect(judgeToy(toy).remarks[0]!.text).toContain("long dashes");
+  expect(judgeToy(toy).remarks[0]!.rule).toBe("diagram-has-long-dashes");
   expect(proposed(toy).slice(0, 2)).toEqual(["Client->>API: put", "API->>DB: write rows"]);
 });
 

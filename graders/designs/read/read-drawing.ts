@@ -23,8 +23,9 @@ export interface Drawing {
 export function readDrawing(parts: DesignParts, task: DesignTask, notes: Notes): Drawing {
   // Without one of its lines, it would be another design that is judged.
   if (parts.overlong !== undefined) {
-    const text = `shorten this line of the design to ${MAX_COUNT.worksheetLineCharacters} characters`;
-    notes.problems.push(...parts.overlong.map((line) => ({ line, text })));
+    const params = { maxLength: MAX_COUNT.worksheetLineCharacters };
+    for (const line of parts.overlong)
+      notes.problems.push({ line, rule: "design-line-too-long", params });
     return { boxes: [], diagrams: [] };
   }
   const table = readBoxes(parts.boxes, notes, task.regions?.count);
@@ -59,8 +60,8 @@ function sectionsOf({ requests, jobs }: DesignParts, task: DesignTask, notes: No
     const request = ids.find((id) => id.toLowerCase() === name.toLowerCase());
     const sequences = readSequences(lines, notes);
     if (request === undefined) {
-      const text = `"${name}" is none of ${ids.join(", ")}, so it was read as a background job`;
-      if (sequences.length > 0) notes.remarks.push({ line, text });
+      const params = { heading: name, requests: ids };
+      if (sequences.length > 0) notes.remarks.push({ line, rule: "request-read-as-job", params });
       others.push(...sequences);
     } else {
       const before = byRequest.get(request) ?? { request, line, sequences: [] };
@@ -81,14 +82,15 @@ function sizeProblem(
   );
   const long = sequences.find(({ messages }) => messages.length > diagramSteps);
   if (long !== undefined)
-    return { line: long.line, text: `a diagram has at most ${diagramSteps} steps` };
+    return { line: long.line, rule: "too-many-steps", params: { max: diagramSteps } };
   if (sequences.length > designDiagrams)
     return {
       line: sequences[0]?.line ?? 1,
-      text: `a design has at most ${designDiagrams} diagrams`,
+      rule: "too-many-diagrams",
+      params: { max: designDiagrams },
     };
   if (table.length <= designBoxes && names.size <= 2 * designBoxes) return undefined;
-  return { line: table[0]?.line ?? 1, text: `a design has at most ${designBoxes} boxes` };
+  return { line: table[0]?.line ?? 1, rule: "too-many-boxes", params: { max: designBoxes } };
 }
 
 function callsOf({ participants, messages }: Sequence, finder: BoxFinder): (Call | undefined)[] {

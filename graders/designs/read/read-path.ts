@@ -1,11 +1,12 @@
 import { MAX_COUNT } from "../../model/input-limits.ts";
-import { attributeProblem } from "../definition/attributes.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { Request } from "../calculate/plan.ts";
 import { type Hop, type Path, capacityOf, isCacheRead } from "../graph/design.ts";
 import { guessLabel, guessStep, stepsBetween, workIn } from "./propose/guess-steps.ts";
 import type { Proposals } from "./propose/proposals.ts";
 import type { Subject } from "../judge/subject.ts";
+import type { Diagnostic } from "../messages/diagnostic.ts";
+import { attributeProblem } from "./attribute-problem.ts";
 import { labelOf } from "./block-labels.ts";
 import { type ParsedMessage, parseMessage } from "./message.ts";
 import type { Notes } from "./read-boxes.ts";
@@ -31,7 +32,8 @@ export function readPath(
   if (calls.flatMap(({ text }) => parseMessage(text).parts).length > MAX_COUNT.diagramSteps) {
     notes.problems.push({
       line,
-      text: `a diagram has at most ${MAX_COUNT.diagramSteps} steps, and each \`+\` adds one`,
+      rule: "too-many-joined-steps",
+      params: { max: MAX_COUNT.diagramSteps },
     });
     return { request, line, hops: [] };
   }
@@ -91,19 +93,16 @@ function checkAttributes(
   { subject, notes }: Context,
 ): boolean {
   const problems = parts.flatMap(({ pairs = [] }) =>
-    pairs.flatMap(([name, value], at) =>
+    pairs.flatMap(([name, value], at): Diagnostic | [] =>
       pairs.findIndex(([it]) => it === name) < at
-        ? `\`${name}\` is stated twice; keep one value`
+        ? { rule: "attribute-repeated", params: { name } }
         : (attributeProblem(subject.task, name, value) ?? []),
     ),
   );
-  notes.problems.push(...problems.map((text) => ({ line, text })));
+  notes.problems.push(...problems.map((problem) => ({ ...problem, line })));
   const [stray] = /\+ (?:read|write|delete) \w+|\[\w+=[^[\]]*\]/.exec(comment) ?? [];
   if (stray !== undefined && !parts.some(({ words }) => `+ ${words}` === stray))
-    notes.remarks.push({
-      line,
-      text: `"${stray}" is part of the comment, so it does not count; move the comment to the end`,
-    });
+    notes.remarks.push({ line, rule: "step-inside-comment", params: { written: stray } });
   return problems.length === 0;
 }
 
@@ -119,10 +118,7 @@ function noteReply(
   if (to.kind === "client" && browser !== undefined)
     Object.assign(asked?.attributes ?? {}, { browser });
   if (arrow !== "dotted")
-    remarks.push({
-      line,
-      text: `${to.name} is waiting for an answer, so this was read as the reply, like \`-->>\``,
-    });
+    remarks.push({ line, rule: "step-read-as-reply", params: { box: to.name } });
 }
 
 /** `API->>Geo service: read positions`, after which that service calls nobody. */

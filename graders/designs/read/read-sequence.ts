@@ -2,6 +2,7 @@ import { MAX_COUNT } from "../../model/input-limits.ts";
 import { drawingFormat } from "../document/drawing-format.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import type { DesignNote } from "../graph/design.ts";
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { Notes } from "./read-boxes.ts";
 
 /** The branch of a block that a message is in. */
@@ -52,30 +53,29 @@ const IGNORED =
 /** A box may be called "Link service" or "Box office", although those words are keywords. */
 const STARTS_WITH_NAME = /^(?:\w+|(?!Note (?:left|right|over))[A-Z][^:]*?)\s*-{1,2}(?:>>|\))[^:]+:/;
 const OTHER_DIAGRAM = /^(?:flowchart|graph|erDiagram|classDiagram|stateDiagram|C4\w+|@startuml)\b/;
-const FORM = "write a step as `Caller->>Box: what it does`";
 
 /** Reads Mermaid sequence diagrams. Each `sequenceDiagram` starts another; the first may be left out. */
 export function readSequences(lines: readonly NumberedLine[], notes: Notes): Sequence[] {
   const [first] = lines.filter(({ text }) => text.trim() !== "");
   const other = lines.find(({ text }) => OTHER_DIAGRAM.test(text.trim()));
-  const drawing = drawingFormat(
+  const format = drawingFormat(
     lines
       .map(({ text }) => text)
       .join("\n")
       .replace(/^\s*sequenceDiagram\s*/, ""),
   );
-  if (first !== undefined && (other ?? drawing) !== undefined) {
-    const what = drawing ?? "another kind of diagram";
-    const text = `this is ${what}; trace the request as a \`sequenceDiagram\`, and ${FORM}`;
-    notes.problems.push({ line: (other ?? first).line, text });
+  if (first !== undefined && (other ?? format) !== undefined) {
+    const { line } = other ?? first;
+    notes.problems.push(
+      format === undefined
+        ? { line, rule: "diagram-of-other-kind" }
+        : { line, rule: "diagram-is-drawing", params: { format } },
+    );
     return [];
   }
   const dashed = lines.find(({ text }) => /^[^:]*[—–]>/.test(text));
-  if (dashed !== undefined) {
-    const text =
-      "this diagram has long dashes in its arrows, which are read as `--`; type `->>` for a call that waits";
-    notes.remarks.push({ line: dashed.line, text });
-  }
+  if (dashed !== undefined)
+    notes.remarks.push({ line: dashed.line, rule: "diagram-has-long-dashes" });
   const reader = new SequenceReader(notes);
   for (const { text, line } of withoutFrontMatter(lines)) {
     for (const statement of statementsOf(text)) reader.read(statement, line);
@@ -135,7 +135,8 @@ class SequenceReader {
     if (unclosed !== undefined)
       this.#problems.push({
         line: unclosed.line,
-        text: `this \`${unclosed.word}\` has no \`end\``,
+        rule: "block-unclosed",
+        params: { keyword: unclosed.word },
       });
     this.#open = [];
     this.#notes = "";
@@ -161,19 +162,21 @@ class SequenceReader {
     const [, opens, label = ""] = OPENS.exec(text) ?? [];
     const [, continues, nextLabel = ""] = CONTINUES.exec(text) ?? [];
     const last = this.#open.at(-1);
-    const problem = (message: string): void => void this.#problems.push({ line, text: message });
+    const problem = (it: Diagnostic): void => void this.#problems.push({ ...it, line });
     if (opens !== undefined) {
       const word = opens.toLowerCase();
       const keyword = word.replace("_over", "") as Frame["keyword"];
       const frame = { keyword, block: line, branch: 0, line, label, firstLabel: label };
-      if (this.#open.length === MAX_DEPTH) problem(`blocks nest at most ${MAX_DEPTH} deep`);
+      if (this.#open.length === MAX_DEPTH)
+        problem({ rule: "block-too-deep", params: { maxDepth: MAX_DEPTH } });
       const isDrawn = word === "rect" || word === "box" || this.#open.length >= MAX_DEPTH;
       this.#open.push({ line, word, frame: isDrawn ? undefined : frame });
     } else if (continues !== undefined) {
-      if (last?.frame === undefined) problem(`this \`${continues}\` is in no \`alt\` or \`par\``);
+      if (last?.frame === undefined)
+        problem({ rule: "branch-outside-block", params: { keyword: continues } });
       else last.frame = { ...last.frame, branch: last.frame.branch + 1, line, label: nextLabel };
     } else if (!/^end$/i.test(text)) return false;
-    else if (this.#open.pop() === undefined) problem("this `end` closes nothing");
+    else if (this.#open.pop() === undefined) problem({ rule: "end-without-block" });
     return true;
   }
 
@@ -182,13 +185,12 @@ class SequenceReader {
     const parts = ARROWS.map((arrow) => head.split(arrow)).find((it) => it.length > 1) ?? [];
     const [from = "", arrow = "", target = ""] = parts.map((it) => it.trim());
     const to = plain(target.replace(/^(?:[+-]|\(\))/, ""));
-    const problem = (text: string): void => void this.#problems.push({ line, text });
-    if (parts.length > 3) return problem("a line has one arrow; give each call a line of its own");
-    if (from === "" || to === "") return problem(`"${statement.slice(0, 60)}" is no step; ${FORM}`);
-    if (/x$/i.test(arrow)) {
-      const text = `\`${arrow}\` draws a message that is lost, so this step was skipped`;
-      return void this.#remarks.push({ line, text });
-    }
+    const problem = (it: Diagnostic): void => void this.#problems.push({ ...it, line });
+    if (parts.length > 3) return problem({ rule: "step-has-several-arrows" });
+    if (from === "" || to === "")
+      return problem({ rule: "step-unreadable", params: { written: statement.slice(0, 60) } });
+    if (/x$/i.test(arrow))
+      return void this.#remarks.push({ line, rule: "step-is-lost-message", params: { arrow } });
     this.sequences.at(-1)?.messages.push({
       line,
       from: plain(from.replace(/\(\)$/, "")),

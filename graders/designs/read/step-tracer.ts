@@ -56,10 +56,7 @@ export class StepTracer extends CallChain<Hop> {
       return this.add(call, steps);
     }
     if (role !== "outside" && timerIn(frames) === undefined && from.kind !== "worker")
-      this.problems.push({
-        line,
-        text: `nothing has called ${from.name} in this diagram; add the step that reaches it`,
-      });
+      this.problems.push({ line, rule: "step-from-uncalled-box", params: { box: from.name } });
     this.#link(call, steps, { parent: undefined, isHandOff: false, isLater: true });
   }
 

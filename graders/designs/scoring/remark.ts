@@ -1,8 +1,11 @@
+import type { Diagnostic } from "../messages/diagnostic.ts";
+
 /** A comment on part of a worksheet. By itself, it costs no points. */
-export interface Remark {
+export type Remark = Diagnostic & {
   /** 1-based line of the file. */
   readonly line: number;
-  /** Row or slot. */
+  /** The ID of its row or slot. */
   readonly slot: string;
-  readonly text: string;
-}
+  /** The task's label for its row. */
+  readonly label?: string;
+};

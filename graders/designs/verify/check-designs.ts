@@ -11,6 +11,7 @@ import { attackDesigns } from "./attack-designs.ts";
 import { type DesignSheet, planOf, unsizedAnswer, withChanges, withSizes } from "./design-file.ts";
 import type { Problem } from "./problem.ts";
 import { PASS_MARK_PERCENT } from "../grading/pass-mark.ts";
+import { textOf } from "../messages/word.ts";
 
 const MIN_WRONG = 6;
 /** Steps that go to another kind of box, or that are waited for in only one of two designs. */
@@ -153,7 +154,7 @@ function checkWrong(name: string, text: string, report: WorksheetReport): Proble
 /** Everything that a report holds against a design. */
 function faultsOf({ design, emptyParts }: WorksheetReport): string {
   const all = [
-    ...(design?.problems ?? []).map(({ line, text }) => `line ${line}: ${text}`),
+    ...(design?.problems ?? []).map((it) => `line ${it.line}: ${textOf(it, "terminal")}`),
     ...(design?.checks ?? []).flatMap(({ id, faults }) =>
       faults.map(({ text }) => `${id}: ${text}`),
     ),

@@ -1,14 +1,12 @@
 import type { System } from "../definition/system.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
+import { textOf } from "../messages/word.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
 import type { Problem } from "./problem.ts";
 
 /** The model answer must parse and earn every automatically graded point. */
 export function checkModel(system: System, report: WorksheetReport): Problem[] {
-  const unreadable = [
-    ...report.problems,
-    ...report.diagram.unreadable.map(({ line, text }) => ({ line, message: text })),
-  ];
+  const unreadable = [...report.problems, ...report.diagram.unreadable];
   return [
     ...lostPoints(report).map((point) => ({
       check: "model",
@@ -16,10 +14,10 @@ export function checkModel(system: System, report: WorksheetReport): Problem[] {
       message: `The model answer${point.startsWith("design.") ? " in answer.md" : ""} loses ${point}${faultsIn(point, report)}.`,
       fix: adviceOn(point, report),
     })),
-    ...unreadable.map(({ line, message }) => ({
+    ...unreadable.map((problem) => ({
       check: "model",
       place: [],
-      message: `The model answer${report.design?.problems.length ? " from answer.md" : ""} cannot be read in line ${line}: ${message}.`,
+      message: `The model answer${report.design?.problems.length ? " from answer.md" : ""} cannot be read in line ${problem.line}: ${textOf(problem, "terminal")}`,
       fix: `See that line: kata worksheet ${system.slug} --for answers`,
     })),
   ];
@@ -53,7 +51,7 @@ function adviceOn(
     case "roles":
       return `No label reads as: ${verdict.missingRoles.join(", ")}. They were read as: ${boxes}.`;
     case "forbidden":
-      return `Put a service between: ${verdict.forbidden.map(({ text }) => text).join("; ")}.`;
+      return `${verdict.forbidden.map((it) => textOf(it, "terminal")).join(" ")} Put a service between them.`;
     case "design":
       return "Correct the design in answer.md, or what the task asks of it.";
     default:

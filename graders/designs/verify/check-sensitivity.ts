@@ -18,6 +18,7 @@ import { lostPoints, placeOfPoint } from "./lost-points.ts";
 import type { Problem } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
 import { PASS_MARK_PERCENT } from "../grading/pass-mark.ts";
+import { withTexts } from "../messages/with-texts.ts";
 
 /** The largest share of the coverage points that keyword stuffing may earn. */
 const MAX_STUFFING_SHARE = 0.25;
@@ -147,7 +148,9 @@ function checkStored(system: System, model: string, file: string, name: string):
   const report = grade(system, parseWorksheet(applied.text));
   const lost = lostPoints(report);
   const { slip, loses, says } = stored;
-  const isReported = says === undefined || JSON.stringify(report).includes(says);
+  const isReported =
+    says === undefined ||
+    JSON.stringify(report, withTexts).toLowerCase().includes(says.toLowerCase());
   return [
     ...loses
       .filter((point) => !lost.includes(point))

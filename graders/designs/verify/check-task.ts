@@ -7,6 +7,7 @@ import type { System } from "../definition/system.ts";
 import { amountsOf } from "../calculate/amounts.ts";
 import { FormulaError } from "../quantity/formula-error.ts";
 import { DIMENSIONS, type Kind, dimensionText, sameDimension } from "../quantity/dimension.ts";
+import { withoutPeriod } from "../text/without-period.ts";
 import { typedTaskProblems } from "./check-typed-task.ts";
 import type { Problem } from "./problem.ts";
 
@@ -32,7 +33,7 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
           `"${formula}" is ${dimensionText(amounts(formula))}, not ${dimensionText(DIMENSIONS[kind])}`,
         ];
       } catch (error) {
-        if (error instanceof FormulaError) return [`"${formula}": ${error.message}`];
+        if (error instanceof FormulaError) return [`"${formula}": ${withoutPeriod(error.message)}`];
         throw error;
       }
     });

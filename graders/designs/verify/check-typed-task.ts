@@ -1,6 +1,9 @@
-import { attributeProblem, isAttributeName } from "../definition/attributes.ts";
+import { isAttributeName } from "../definition/attributes.ts";
 import type { Place } from "../definition/definition-text.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
+import { statementOf } from "../messages/word.ts";
+import { attributeProblem } from "../read/attribute-problem.ts";
+import { withoutPeriod } from "../text/without-period.ts";
 
 /** Fields that match words, which typed steps have none of. */
 const WORD_FIELDS = ["synonyms", "with", "without", "under", "keys", "column", "shows"];
@@ -28,11 +31,11 @@ export function typedTaskProblems(task: DesignTask): [Place, string][] {
 function problemsIn(task: DesignTask, value: unknown, place: Place): [Place, string][] {
   const [parent, field] = place.slice(-2).map(String);
   if (Array.isArray(value) && parent === "has") {
-    const texts = value.flatMap(
+    const problems = value.flatMap(
       (it: string) =>
         attributeProblem(task, field ?? "", it === "by" ? "by:key" : it.replace(/^>/, "")) ?? [],
     );
-    return texts.map((text) => [place, text]);
+    return problems.map((it) => [place, withoutPeriod(statementOf(it))]);
   }
   if (
     (Array.isArray(value) && value.length > 0 && WORD_FIELDS.includes(field ?? "")) ||

@@ -11,7 +11,7 @@ export interface WrongWorksheet {
   readonly slip: string;
   /** Exactly the automatically graded points that it must lose. */
   readonly loses: readonly string[];
-  /** Text that the report must contain, if any. */
+  /** What the JSON report must contain, such as the ID of a rule. */
   readonly says: string | undefined;
   readonly text: string;
 }

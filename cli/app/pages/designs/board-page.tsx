@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
+import { textOf } from "../../../../graders/designs/messages/word.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
@@ -18,9 +19,12 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   const startOver = (): void => void file.startOver(page.markdown);
   const { front, problems } = readSheet(sheet.text).worksheet;
   if (front?.system !== slug) {
+    const [problem] = problems;
     const why = front
-      ? `it is a design of ${front.system}`
-      : (problems[0]?.message ?? "it is empty");
+      ? `It is a design of ${front.system}.`
+      : problem
+        ? textOf(problem, "app")
+        : "It is empty.";
     return <UnusableSheet file={file} why={why} startOver={startOver} />;
   }
   const isBlank = sheet.text === page.markdown;

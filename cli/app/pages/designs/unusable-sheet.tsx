@@ -16,7 +16,7 @@ export function UnusableSheet({ file, why, startOver }: Props): ReactElement {
       <SaveStatus file={file} />
       <div className="notice" data-tone="warn">
         <p>
-          <code>{file.path}</code>: {why}. Correct it in your editor, or start over. kata then keeps
+          <code>{file.path}</code>: {why} Correct it in your editor, or start over. kata then keeps
           a copy of the file.
         </p>
         <button type="button" onClick={startOver}>

@@ -3,6 +3,7 @@ import type { Move } from "../../../../graders/designs/advice/next-move.ts";
 import { stepText } from "../../../../graders/designs/rules/check.ts";
 import { toTenth } from "../../../../graders/designs/grading/mark.ts";
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
+import { textOf } from "../../../../graders/designs/messages/word.ts";
 import { partsInWords } from "../../../ui/worksheet/report-summary.ts";
 import { useAddBox } from "../actions/use-add-box.ts";
 import { firstLineOf } from "../state/graded-parts.ts";
@@ -11,7 +12,6 @@ import { useShow, useShowFinding } from "../state/use-show.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { findingText, findingTitle } from "../words/finding-words.ts";
-import { withoutLines } from "../words/report-words.ts";
 import { howToDraw } from "../words/step-words.ts";
 import { type Advice, Card } from "./card.tsx";
 import { useFollowBox } from "./use-follow-box.ts";
@@ -48,7 +48,7 @@ function useAdvice({ move, report }: Props): Advice {
     case "correct":
       return {
         title: "Correct what kata cannot read",
-        text: withoutLines(move.problem.text),
+        text: textOf(move.problem, "app"),
         action: ["Show me", () => show(move.problem.line)],
         tone: "warn",
       };

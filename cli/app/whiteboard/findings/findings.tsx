@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import type { DesignNote } from "../../../../graders/designs/graph/design.ts";
+import { textOf } from "../../../../graders/designs/messages/word.ts";
 import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
 import { unescaped } from "../text/edit-message.ts";
 
@@ -32,9 +33,9 @@ export function Marked({ mark, children }: MarkedProps): ReactElement {
 export function Problems({ notes }: { readonly notes: readonly DesignNote[] }): ReactElement {
   return (
     <ul className="findings">
-      {notes.map(({ text }, index) => (
+      {notes.map((note, index) => (
         <Marked key={index} mark="bad">
-          {withCode(text)}
+          {withCode(textOf(note, "app"))}
         </Marked>
       ))}
     </ul>

@@ -1,5 +1,6 @@
 import { type ReactElement, useDeferredValue, useMemo } from "react";
 import { parseDiagram } from "../../../../graders/compat/keywords/diagram/parse-diagram.ts";
+import { textOf } from "../../../../graders/designs/messages/word.ts";
 import { layOut } from "../layout/lay-out.ts";
 import { Picture } from "../layout/picture.tsx";
 
@@ -23,7 +24,7 @@ export function Flowchart({ source }: { readonly source: string }): ReactElement
     return (
       <figure>
         <p className="problem" role="status">
-          {problem && `Line ${problem.line}: ${problem.text}`}
+          {problem && `Line ${problem.line}: ${textOf(problem, "app")}`}
         </p>
         {boxes.length > 0 && (
           <Picture

@@ -1,8 +1,8 @@
 import { Lexer, type Token } from "marked";
-import type { ReactElement, ReactNode } from "react";
+import type { ReactNode } from "react";
 import { renderTokens as renderMarkdown } from "../../../ui/markdown/render-tokens.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { formulaWords, withRateInWords } from "../words/formula-words.ts";
+import { formulaWords, rateWords } from "../words/formula-words.ts";
 
 /** A sheet's Markdown as elements, with its formulas in words. Its links stay text. */
 export function renderTokens(tokens?: readonly Token[]): ReactNode {
@@ -11,9 +11,14 @@ export function renderTokens(tokens?: readonly Token[]): ReactNode {
   );
 }
 
-export function Prose({ text }: { readonly text: string }): ReactElement {
+/** The task's text. Unlike a table, it has room to explain a request's rate. */
+export function Prose({ text }: { readonly text: string }): ReactNode {
   const { subject } = useWhiteboard();
-  return <>{renderTokens(Lexer.lex(subject ? withRateInWords(subject, text) : text))}</>;
+  return renderMarkdown(Lexer.lex(text), (token) =>
+    token.type === "codespan"
+      ? ((subject && rateWords(subject, token.text)) ?? <Code text={token.text} />)
+      : undefined,
+  );
 }
 
 function Code({ text }: { readonly text: string }): ReactNode {

@@ -45,7 +45,7 @@ export function SheetSection({ parts, render }: Props): ReactElement {
         <details>
           <summary>More estimates, for practice (no points)</summary>
           {parts.slice(practice + 1).map(render)}
-          {run && <ReportLines lines={practiceLines(run.report)} />}
+          {run && <ReportLines lines={practiceLines(run.report, "app")} />}
         </details>
       )}
     </>
@@ -56,7 +56,7 @@ function SectionResult({ section }: { readonly section: string }): ReactNode {
   const { report } = useWhiteboard().run ?? {};
   const part = GRADED_PARTS.find((it) => it.section === section);
   if (report === undefined || part === undefined) return undefined;
-  const lines = part.linesOf(report);
+  const lines = part.linesOf(report, "app");
   if (lines.every(({ id }) => id === undefined)) return undefined;
   const { points, of } = report[part.id];
   const isEnough = !report.emptyParts.includes(part.id);

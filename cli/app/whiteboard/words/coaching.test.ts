@@ -16,9 +16,7 @@ import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { runSheet, subjectOf } from "../state/run-sheet.ts";
 import { biggestImprovement, billText } from "./cure-words.ts";
 import { ideaFor } from "./finding-words.ts";
-import { withRateInWords } from "./formula-words.ts";
 import { LESSONS } from "./idea.ts";
-import { reportText } from "./report-words.ts";
 import { termsIn } from "./term-words.ts";
 
 function open(slug: string) {
@@ -165,9 +163,7 @@ describe("a newcomer's Twitter", () => {
   test("a table comes before the question about its column", () => {
     const { move, report } = look(whole);
     expect(move).toEqual({ kind: "write", part: "dataModel", name: "tweets" });
-    expect(reportText(subject.system, dataModelLines(report)[0]!.text)).toContain(
-      "You need users, tweets, followers.",
-    );
+    expect(dataModelLines(report, "app")[0]!.text).toContain("You need users, tweets, followers.");
     expect(
       look(
         whole.replace(
@@ -211,9 +207,7 @@ describe("a newcomer's Twitter", () => {
     expect(reply(wrong)).toBeUndefined();
   });
 
-  test("rates and terms are put into words", () => {
-    expect(withRateInWords(subject, blank)).toContain("is 2 times the feeds opened per second");
-    expect(withRateInWords(subject, blank)).not.toContain("Average rate");
+  test("terms are put into words", () => {
     expect(termsIn(subject.task.data["index"]!.needs!.why)).toContain("for each word");
   });
 });

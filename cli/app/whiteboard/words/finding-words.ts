@@ -1,5 +1,4 @@
 import type { Finding } from "../../../../graders/designs/advice/findings.ts";
-import { withoutLines } from "./report-words.ts";
 import type { Calculation } from "../../../../graders/designs/calculate/calculation.ts";
 import { stepText } from "../../../../graders/designs/rules/check.ts";
 import { stepOf } from "../../../../graders/designs/graph/design.ts";
@@ -97,7 +96,7 @@ export function findingTitle({ check, label, box }: Finding): string {
 export function findingText({ text, box }: Finding): string {
   const words = CLICKS.reduce(
     (it, [typed, clicked]) => it.replace(typed, clicked),
-    withoutLines(text),
+    text.replace(/ \(line \d+\)| in line \d+/g, "").replace(/\bline \d+/g, "another line"),
   );
   const isName = box !== undefined && words.startsWith(box);
   return (isName ? words : words.replace(/^./, (it) => it.toUpperCase())).replace(

@@ -1,21 +1,54 @@
-/** A sheet tells somebody with an editor and a terminal what to do. These are the same paragraphs for the page. */
-const INSTRUCTIONS: readonly (readonly [RegExp, string])[] = [
-  [/^Fill in (?=[^]*kata worksheet grade)[^]*?(?=A pass needs|$)/, ""],
-  [/^Tick (one answer (?:each|to each question)), with `\[x\]`/, "Pick $1"],
-  [/ A formula can use numbers, the IDs.*/, ""],
-  // Sheets from earlier releases have these three shorter instructions.
+interface Instruction {
+  /** How the line that kata has printed begins, in each release. This tells it from the user's notes. */
+  readonly printed: readonly string[];
+  readonly shown: string;
+}
+
+/** A sheet tells somebody with an editor and a terminal what to do. The page has its own paragraphs, by section. */
+const INSTRUCTIONS: ReadonlyMap<string, Instruction> = new Map([
   [
-    /A formula alone \(numbers, IDs.*?\) earns half/,
-    "Round freely. A calculation without its result earns half",
+    "",
+    {
+      printed: ["Fill in the tables and code blocks.", "Fill in the cells and blocks;"],
+      shown: "",
+    },
   ],
   [
-    /^Tables with columns and keys: (`.*?`), or SQL\./,
-    "Write one table on each line, like $1. `pk` marks the primary key, and `fk` a column that points to another table. SQL works too.",
+    "estimates",
+    {
+      printed: ["Give a number and a unit"],
+      shown:
+        "Give a number and a unit, such as `7K/s` or `80 MB`. Round freely. A calculation without its result earns half of the points.",
+    },
   ],
-  [/^One per line: /, "Write one operation on each line, like "],
-  [/^(### )`\w+`: /, "$1"],
-  [/^- `\w+`: (?=[A-Z])/gm, "- "],
-];
+  [
+    "data model",
+    {
+      printed: ["Write one table on each line,", "Tables with columns and keys:"],
+      shown:
+        "Write one table on each line, like `orders(id pk, userId fk, total)`. `pk` marks the primary key, and `fk` a column that points to another table. SQL works too. Mark a column `unique` to reject duplicates.",
+    },
+  ],
+  [
+    "api",
+    {
+      printed: ["Write one operation on each line,", "One per line: `POST"],
+      shown:
+        "Write one operation on each line, like `POST /v1/orders {items} -> 201 {id}`. Return long lists one page at a time. An operation that creates something must be safe to retry.",
+    },
+  ],
+  [
+    "questions",
+    {
+      printed: ["Tick one answer to each question,", "Tick one answer each,"],
+      shown:
+        "Pick one answer to each question. Several answers may be right, but an answer counts only if your design can do what the answer says.",
+    },
+  ],
+]);
+
+/** The ID in front of a heading or a list's item, which only a sheet's text refers to. */
+const LEADING_ID = /^(### |- (?=`\w+`: [A-Z]))`\w+`: /;
 
 /** What an empty field shows, by its slot. */
 export const EXAMPLES: Readonly<Record<string, string>> = {
@@ -24,6 +57,13 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   api: "For a shop, it would be:\nPOST /orders {items, idempotencyKey} -> 201 {id}\nGET /orders?cursor&limit -> 200 {orders, nextCursor}\nDELETE /orders/{id} -> 204",
 };
 
-export function forThePage(markdown: string): string {
-  return INSTRUCTIONS.reduce((text, [written, shown]) => text.replace(written, shown), markdown);
+/** A paragraph, list or heading of a sheet, as the page shows it. */
+export function forThePage(markdown: string, section: string): string {
+  const { printed = [], shown = "" } = INSTRUCTIONS.get(section) ?? {};
+  return markdown
+    .split("\n")
+    .map((line) =>
+      printed.some((it) => line.startsWith(it)) ? shown : line.replace(LEADING_ID, "$1"),
+    )
+    .join("\n");
 }

@@ -149,6 +149,7 @@ function lapsedRemarks(worksheet: Worksheet, own: readonly Ruling[]): Remark[] {
   return [...lapsed.values()].map(({ id, text }) => ({
     line: linesFor(worksheet, id)[0]?.line ?? 1,
     slot: id,
-    text: `the ruling no longer holds, because its line changed: "${text}"`,
+    rule: "ruling-lapsed",
+    params: { written: text ?? "" },
   }));
 }

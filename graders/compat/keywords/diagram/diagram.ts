@@ -1,3 +1,5 @@
+import type { DesignNote } from "../../../designs/graph/design.ts";
+
 export const MAX_BOXES = 400;
 export const MAX_ARROWS = 2000;
 
@@ -24,14 +26,8 @@ export interface Arrow {
   readonly line: number;
 }
 
-/** Something that could not be read, with its 1-based line. */
-export interface DiagramProblem {
-  readonly line: number;
-  readonly text: string;
-}
-
 export interface Diagram {
   readonly boxes: readonly Box[];
   readonly arrows: readonly Arrow[];
-  readonly problems: readonly DiagramProblem[];
+  readonly problems: readonly DesignNote[];
 }

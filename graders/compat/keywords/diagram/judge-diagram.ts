@@ -1,4 +1,5 @@
 import type { DiagramVerdict, FlowVerdict } from "../../../designs/grading/keyword-verdict.ts";
+import type { DesignNote } from "../../../designs/graph/design.ts";
 import type { BoxRole } from "./box-role.ts";
 import type { Diagram } from "./diagram.ts";
 import type { RequiredFlow } from "./required-flow.ts";
@@ -156,10 +157,7 @@ function safety({ credit, singlePoints }: FlowVerdict): number {
 /**
  * Clients that bypass the services: they access a database or cache, or write to an object store.
  */
-function findForbidden(
-  diagram: Diagram,
-  graph: RoleGraph,
-): { readonly text: string; readonly line: number }[] {
+function findForbidden(diagram: Diagram, graph: RoleGraph): DesignNote[] {
   return diagram.arrows.flatMap(({ from, to, label, line }) => {
     const ends = [from, to].toSorted((a, b) => rank(graph, a) - rank(graph, b));
     const [client = "", store = ""] = ends;
@@ -170,8 +168,8 @@ function findForbidden(
       /\b(?:writes?|upload\w*|put|post)\b/i.test(label) &&
       !/sign/i.test(label);
     if (role !== "db" && role !== "cache" && !writesRaw) return [];
-    const text = `\`${labelOf(graph, client)}\` reaches the ${ROLE_NAMES[role]} \`${labelOf(graph, store)}\` with no service between`;
-    return [{ text, line }];
+    const params = { client: labelOf(graph, client), store: labelOf(graph, store), role };
+    return [{ line, rule: "flowchart-client-reaches-store", params }];
   });
 }
 

@@ -139,14 +139,18 @@ client --> | LB | --> | app server |---+
 describe("unreadable input", () => {
   test("is reported with its line, and the rest is still read", () => {
     const { problems, boxes } = parseDiagram("flowchart LR\nA[unclosed --> B\nC --> D", 40);
-    expect(problems).toEqual([{ line: 41, text: 'cannot read "A[unclosed --> B"' }]);
+    expect(problems).toEqual([
+      { line: 41, rule: "flowchart-line-unreadable", params: { written: "A[unclosed --> B" } },
+    ]);
     expect(boxes.map(({ id }) => id)).toEqual(["C", "D"]);
   });
 
   test("another kind of diagram is named and not scored", () => {
     const { problems, boxes } = parseDiagram("%% a note\nmindmap\nroot --> leaf");
     expect(boxes).toEqual([]);
-    expect(problems[0]?.text).toContain("mindmap is not scored");
+    expect(problems).toMatchObject([
+      { rule: "flowchart-of-other-kind", params: { keyword: "mindmap" } },
+    ]);
   });
 
   test("parsing stops quickly at each size limit", () => {

@@ -36,8 +36,12 @@ export function readAsciiArt(lines: readonly NumberedLine[]): Diagram {
   const drawing = new Drawing(lines);
   const arrows = drawing.traceWires();
   const { boxes } = drawing;
-  const text = `read as ASCII art, ${boxes.length} boxes and ${arrows.length} arrows; Mermaid is read more reliably`;
-  return { boxes, arrows, problems: [{ line: lines[0]?.line ?? 1, text }] };
+  const params = { boxes: boxes.length, arrows: arrows.length };
+  return {
+    boxes,
+    arrows,
+    problems: [{ line: lines[0]?.line ?? 1, rule: "flowchart-is-ascii-art", params }],
+  };
 }
 
 class Drawing {

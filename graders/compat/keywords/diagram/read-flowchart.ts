@@ -1,12 +1,7 @@
+import type { DesignNote } from "../../../designs/graph/design.ts";
+import type { Diagnostic } from "../../../designs/messages/diagnostic.ts";
 import type { NumberedLine } from "../../../designs/text/numbered-line.ts";
-import {
-  type Arrow,
-  type Box,
-  type Diagram,
-  type DiagramProblem,
-  MAX_ARROWS,
-  MAX_BOXES,
-} from "./diagram.ts";
+import { type Arrow, type Box, type Diagram, MAX_ARROWS, MAX_BOXES } from "./diagram.ts";
 import { type BoxMention, cleanLabel } from "./read-box.ts";
 import { readStatement } from "./read-statement.ts";
 import { MAX_LINE_LENGTH } from "./split-statements.ts";
@@ -29,8 +24,8 @@ export function readFlowchart(statements: readonly NumberedLine[]): Diagram {
   if (first === undefined) return { boxes: [], arrows: [], problems: [] };
   const other = OTHER_KIND.exec(first.text.slice(0, MAX_LINE_LENGTH))?.[1];
   if (other !== undefined) {
-    const text = `a ${other} is not scored: draw a flowchart`;
-    return { boxes: [], arrows: [], problems: [{ line: first.line, text }] };
+    const problem = { rule: "flowchart-of-other-kind", params: { keyword: other } } as const;
+    return { boxes: [], arrows: [], problems: [{ ...problem, line: first.line }] };
   }
   const reader = new DiagramReader();
   for (const { text, line } of [{ ...first, text: first.text.replace(HEADER, "") }, ...rest]) {
@@ -42,7 +37,7 @@ export function readFlowchart(statements: readonly NumberedLine[]): Diagram {
 class DiagramReader {
   readonly #boxes = new Map<string, Box>();
   readonly #arrows: Arrow[] = [];
-  readonly #problems: DiagramProblem[] = [];
+  readonly #problems: DesignNote[] = [];
   readonly #classes = new Map<string, string[]>();
   readonly #members = new Map<string, Set<string>>();
   readonly #edgeIds = new Set<string>();
@@ -52,10 +47,10 @@ class DiagramReader {
   /** False when nothing after this line can be read. */
   readLine(text: string, line: number): boolean {
     if (text.length > MAX_LINE_LENGTH) {
-      this.#report(
-        line,
-        `a line of ${text.length} characters was skipped (at most ${MAX_LINE_LENGTH})`,
-      );
+      this.#report(line, {
+        rule: "flowchart-line-too-long",
+        params: { length: text.length, maxLength: MAX_LINE_LENGTH },
+      });
       return true;
     }
     for (const [, id = ""] of text.matchAll(EDGE_ID)) this.#edgeIds.add(id);
@@ -86,7 +81,10 @@ class DiagramReader {
     if (named !== null) return this.#addClass((named[1] ?? "").split(","), named[2] ?? "");
     const statement = readStatement(text);
     if (statement === undefined) {
-      this.#report(line, `cannot read "${text.slice(0, 60)}"`);
+      this.#report(line, {
+        rule: "flowchart-line-unreadable",
+        params: { written: text.slice(0, 60) },
+      });
       return;
     }
     for (const mention of statement.boxes) this.#addBox(mention, line);
@@ -136,13 +134,13 @@ class DiagramReader {
     return all;
   }
 
-  #overflow(line: number, what: string): void {
+  #overflow(line: number, part: "boxes" | "arrows"): void {
     if (this.#isFull) return;
     this.#isFull = true;
-    this.#report(line, `too many ${what}: the rest of the diagram was not read`);
+    this.#report(line, { rule: "flowchart-too-large", params: { part } });
   }
 
-  #report(line: number, text: string): void {
-    if (this.#problems.length < MAX_PROBLEMS) this.#problems.push({ line, text });
+  #report(line: number, diagnostic: Diagnostic): void {
+    if (this.#problems.length < MAX_PROBLEMS) this.#problems.push({ ...diagnostic, line });
   }
 }

@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { TIME_NAMES, evaluateFormula } from "../../quantity/evaluate-formula.ts";
 import { FormulaError } from "../../quantity/formula-error.ts";
 import type { Formula, FormulaNode } from "../../quantity/parse-formula.ts";
@@ -9,33 +10,36 @@ const DAY_SECONDS = 86_400;
 const YEAR_SECONDS = 31_536_000;
 
 /** Ratios that point to a specific mistake. */
-const KNOWN_SLIPS: readonly (readonly [ratio: number, what: string])[] = [
-  [8, "bits and bytes mixed up"],
-  [10, "a decimal place"],
-  [1e3, "one prefix step (K/M/G) off"],
-  [1e6, "two prefix steps (K/M/G) off"],
-  [1e9, "three prefix steps (K/M/G) off"],
-  [DAY_SECONDS, "per second and per day mixed up (x 86 400)"],
-  [3600, "hours and seconds mixed up (x 3600)"],
-  [60, "minutes and seconds mixed up (x 60)"],
-  [24, "hours and days mixed up (x 24)"],
-  [365, "days and years mixed up (x 365)"],
-  [30, "days and months mixed up (x 30)"],
-  [12, "months and years mixed up (x 12)"],
+const KNOWN_SLIPS: readonly (readonly [ratio: number, slip: Slip])[] = [
+  [8, { rule: "slip-bits-and-bytes" }],
+  [10, { rule: "slip-decimal-place" }],
+  [1e3, { rule: "slip-prefix", params: { steps: 1 } }],
+  [1e6, { rule: "slip-prefix", params: { steps: 2 } }],
+  [1e9, { rule: "slip-prefix", params: { steps: 3 } }],
+  timeUnitSlip(DAY_SECONDS, "second", "day"),
+  timeUnitSlip(3600, "second", "hour"),
+  timeUnitSlip(60, "second", "minute"),
+  timeUnitSlip(24, "hour", "day"),
+  timeUnitSlip(365, "day", "year"),
+  timeUnitSlip(30, "day", "month"),
+  timeUnitSlip(12, "month", "year"),
 ];
+
+function timeUnitSlip(ratio: number, ...units: [string, string]): [number, Slip] {
+  return [ratio, { rule: "slip-time-unit", params: { units, ratio } }];
+}
 
 type Scope = (name: string) => Quantity | undefined;
 
-export interface Slip {
-  readonly text: string;
+export type Slip = Diagnostic & {
   /** The name of the factor that was left out. */
   readonly factor?: string;
-}
+};
 
 /**
  * What most likely went wrong: a factor of the formula left out, or one of the usual ratios.
  *
- * @param describe a name with its value, for the message
+ * @param describe the slip of leaving out this name
  */
 export function diagnoseSlip(
   value: number,
@@ -44,15 +48,12 @@ export function diagnoseSlip(
     formula,
     scope,
     describe,
-  }: { formula: Formula; scope: Scope; describe: (name: string) => string },
+  }: { formula: Formula; scope: Scope; describe: (name: string) => Diagnostic },
 ): Slip | undefined {
   const factor = findMissingFactor(value, expected, formula, scope);
-  if (factor !== undefined) {
-    return { text: `the factor ${describe(factor)} seems to be missing`, factor };
-  }
+  if (factor !== undefined) return { ...describe(factor), factor };
   const ratio = Math.max(value / expected, expected / value);
-  const known = KNOWN_SLIPS.find(([at]) => isClose(ratio, at));
-  return known === undefined ? undefined : { text: known[1] };
+  return KNOWN_SLIPS.find(([at]) => isClose(ratio, at))?.[1];
 }
 
 /** The name whose value, replaced by 1 (a time also by a day or a year), gives the answer. */

@@ -25,35 +25,28 @@ function one(slug: string, id: string, cell: Cells[string]): EstimateGrade | und
   return grade(slug, { [id]: cell ?? "" }).get(id);
 }
 
-/** System, row, answer, ratio to the expected value, percent credit, and message. */
+/** System, row, answer, ratio to the expected value, percent credit, and status with the rule that explains it. */
 const CASES: readonly (readonly [string, string, string, number | undefined, number, string])[] = [
   ["url-shortener", "writeRps", "40/s", 1.04, 100, "ok"],
   ["url-shortener", "readRps", "4000 req/s", 1.04, 100, "ok"],
   ["url-shortener", "readsPerDay", "350M", 1.05, 100, "ok"],
   ["url-shortener", "cache", "35 GB", 1.05, 100, "ok"],
-  [
-    "url-shortener",
-    "cache",
-    "35 GB/day",
-    1.05,
-    80,
-    "ok; this row asks for an amount, not for an amount per unit of time",
-  ],
+  ["url-shortener", "cache", "35 GB/day", 1.05, 80, "ok; figure-is-rate"],
   ["url-shortener", "cache", "35 GiB", 1.13, 100, "ok"],
   ["url-shortener", "cache", "1.2 TB", 36, 0, "off"],
   ["url-shortener", "storage", "6 TiB", 1.1, 100, "ok"],
-  ["url-shortener", "egress", "2 Mb/s", 7.72, 40, "near; bits and bytes mixed up"],
+  ["url-shortener", "egress", "2 Mb/s", 7.72, 40, "near; slip-bits-and-bytes"],
   ["url-shortener", "egress", "16 Mbps", 1.04, 100, "ok"],
   ["url-shortener", "kgsStorage", "390 GB", 1.14, 100, "ok"],
   ["url-shortener", "keyspace", "3.5 T", 1.01, 100, "ok"],
   ["whatsapp", "messageRps", "24K/s", 1.04, 100, "ok"],
   ["whatsapp", "storageTotal", "38 PB", 1.02, 100, "ok"],
-  ["whatsapp", "storageTotal", "38 TB", 980, 0, "off; one prefix step (K/M/G) off"],
+  ["whatsapp", "storageTotal", "38 TB", 980, 0, "off; slip-prefix"],
   ["whatsapp", "heartbeatRps", "3M/s", 6, 40, "near"],
   ["twitter", "tweetRps", "1B/day", 1, 100, "ok"],
   ["twitter", "tweetRps", "10K/s", 1.16, 100, "ok"],
   ["twitter", "tweetRps", "20K/s", 1.73, 80, "near"],
-  ["twitter", "tweetRps", "120K/s", 10.4, 0, "off; a decimal place"],
+  ["twitter", "tweetRps", "120K/s", 10.4, 0, "off; slip-decimal-place"],
   ["netflix", "ingress", "46 Gbps", 1.01, 100, "ok"],
   ["netflix", "egress", "5.8 GB/s", 200, 0, "off"],
   ["uber", "storageTotal", "1.4 PB", 1.04, 100, "ok"],
@@ -61,17 +54,18 @@ const CASES: readonly (readonly [string, string, string, number | undefined, num
   ["uber", "pingRps", "12K/s", 20.8, 0, "off"],
   ["uber", "pingRps", "250000", 1, 100, "ok"],
   ["uber", "driverIndex", "100 MiB", 1.05, 100, "ok"],
-  ["uber", "driverIndex", "-5 MB", undefined, 0, "refused: negative"],
-  ["uber", "driverIndex", "a lot", undefined, 0, 'refused: no number in "a lot"'],
+  ["uber", "driverIndex", "-5 MB", undefined, 0, "refused: figure-negative"],
+  ["uber", "driverIndex", "a lot", undefined, 0, "refused: figure-without-number"],
 ];
 
-test.each(CASES)("%s %s = %s", (slug, id, answer, ratio, percent, message) => {
+test.each(CASES)("%s %s = %s", (slug, id, answer, ratio, percent, outcome) => {
   const graded = one(slug, id, answer);
   expect(Math.round((graded?.credit ?? 0) * 100)).toBe(percent);
   if (ratio === undefined) expect(graded?.ratio).toBeUndefined();
   else expect(Number((graded?.ratio ?? 0).toPrecision(3))).toBeCloseTo(ratio, 1);
-  const status = graded?.status === "refused" ? `refused: ${graded.notes[0]}` : graded?.status;
-  expect([status, graded?.slip?.text].filter(Boolean).join("; ")).toBe(message);
+  const status =
+    graded?.status === "refused" ? `refused: ${graded.diagnostics[0]?.rule}` : graded?.status;
+  expect([status, graded?.slip?.rule].filter(Boolean).join("; ")).toBe(outcome);
 });
 
 function credits(graded: Map<string, EstimateGrade>, ids: readonly string[]): string[] {
@@ -171,7 +165,12 @@ describe("a formula in the row", () => {
   test("that cannot be read is not blank", () => {
     expect(one("url-shortener", "readRps", { answer: "", how: "newUrl * 100" })).toMatchObject({
       status: "refused",
-      notes: ['your formula cannot be read: there is no value "newUrl"'],
+      diagnostics: [
+        {
+          rule: "estimate-formula-unreadable",
+          note: { rule: "formula-unknown-name", params: { name: "newUrl" } },
+        },
+      ],
     });
   });
 
@@ -179,7 +178,12 @@ describe("a formula in the row", () => {
     const how = "newUrls * readWriteRatio";
     const graded = one("url-shortener", "readRps", { answer: "38/s", how });
     expect(graded).toMatchObject({ status: "off", credit: 0.5 });
-    expect(graded?.notes.join()).toContain("your formula gives 3.86 K/s, you wrote 38/s");
+    expect(graded?.diagnostics).toMatchObject([
+      {
+        rule: "estimate-formula-differs",
+        params: { value: expect.closeTo(3858, 0), answer: "38/s" },
+      },
+    ]);
     expect(one("url-shortener", "readRps", { answer: "a lot", how })?.credit).toBe(0.5);
   });
 
@@ -205,9 +209,17 @@ describe("a formula in the row", () => {
   });
 });
 
+test("a misplaced number is not named by its placeholder", () => {
+  expect(one("url-shortener", "readRps", "(40/s) 100")?.diagnostics).toEqual([
+    { rule: "formula-unexpected-number" },
+  ]);
+});
+
 test("too many digits are noted", () => {
-  expect(one("url-shortener", "writeRps", "38.5802/s")?.notes.join()).toContain("more precision");
-  expect(one("url-shortener", "readsPerDay", "333,000,000")?.notes).toEqual([]);
+  expect(one("url-shortener", "writeRps", "38.5802/s")?.diagnostics).toEqual([
+    { rule: "estimate-too-precise" },
+  ]);
+  expect(one("url-shortener", "readsPerDay", "333,000,000")?.diagnostics).toEqual([]);
 });
 
 test("each missing factor is named", () => {

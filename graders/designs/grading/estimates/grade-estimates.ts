@@ -2,6 +2,7 @@ import { computeEstimates, orderFormulas } from "../../definition/compute-estima
 import { isPractice } from "../../definition/key-estimates.ts";
 import type { Estimate, System } from "../../definition/system.ts";
 import type { Worksheet } from "../../document/parse-worksheet.ts";
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import type { Formula } from "../../quantity/parse-formula.ts";
 import { DIMENSIONS, type Kind, type Quantity } from "../../quantity/dimension.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
@@ -32,7 +33,8 @@ export interface EstimateGrade {
   readonly expectedFromOwn?: number;
   readonly ratio?: number;
   readonly slip?: Slip;
-  readonly notes: readonly string[];
+  /** How the answer was read, or why it was not. `--json` also has their texts, as `notes`. */
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /** An answer off by more than this is not carried forward, as it would make later rows trivial. */
@@ -109,17 +111,23 @@ function gradeOne(
 ): EstimateGrade {
   const expected = chain.expected.get(id) ?? Number.NaN;
   const fromOwn = chain.fromOwn.get(id) ?? expected;
-  const base = { id, label, kind, points, expected, carried: false, credit: 0, notes: [] };
+  const base = { id, label, kind, points, expected, carried: false, credit: 0, diagnostics: [] };
   if (answer === undefined) return { ...base, status: "missing", answer: "" };
   const { value, method, isFormulaAlone, unitSlip, refusal, row } = answer;
-  const asked = { ...base, line: row.line, answer: row.answer, notes: answer.notes };
+  const asked = { ...base, line: row.line, answer: row.answer, diagnostics: answer.notes };
   const isRight = (it: number): boolean =>
     [expected, fromOwn].some((right) => bandOf(it, right, tolerance).band === "ok");
   const methodCredit = method !== undefined && isRight(method) ? METHOD_CREDIT : 0;
   if (value === undefined) {
     if (refusal === undefined) return { ...asked, status: "blank" };
     const written = row.answer || row.how;
-    return { ...asked, status: "refused", answer: written, credit: methodCredit, notes: [refusal] };
+    return {
+      ...asked,
+      status: "refused",
+      answer: written,
+      credit: methodCredit,
+      diagnostics: [refusal],
+    };
   }
   const direct = bandOf(value, expected, tolerance);
   const follows = mayFollow(chain, id, value) ? bandOf(value, fromOwn, tolerance) : direct;
@@ -127,7 +135,7 @@ function gradeOne(
   const best = isCarried ? follows : direct;
   const right = isCarried ? fromOwn : expected;
   const valueSlip = best.band === "ok" ? undefined : slipOf(chain, id, value, [fromOwn, expected]);
-  const slip = unitSlip === undefined ? valueSlip : { text: unitSlip };
+  const slip = unitSlip ?? valueSlip;
   const credit = Math.min(
     Math.max(best.credit, methodCredit),
     unitSlip === undefined ? 1 : MAX_UNIT_SLIP_CREDIT,
@@ -174,12 +182,15 @@ function slipOf(
       ? undefined
       : { value: known, ...DIMENSIONS[kind] };
   };
-  const describe = (name: string): string => {
-    const kind = kindOf(name);
+  const describe = (name: string): Diagnostic => {
+    const given = system.assumptions[name] ?? system.estimates[name];
     const known = valueOf(name);
-    return kind === undefined || known === undefined
-      ? name
-      : `${name} (${formatQuantity(known, kind)})`;
+    return given === undefined || known === undefined
+      ? { rule: "slip-missing-period", params: { period: name } }
+      : {
+          rule: "slip-missing-factor",
+          params: { label: given.label, value: known, kind: given.kind },
+        };
   };
   for (const right of targets) {
     const slip = diagnoseSlip(value, right, { formula, scope, describe });
@@ -191,6 +202,6 @@ function slipOf(
 /** A chain with no correct starting point is worth half. */
 function halveCarried(grade: EstimateGrade): EstimateGrade {
   if (!grade.carried) return grade;
-  const note = "half credit: none of its inputs is right";
-  return { ...grade, credit: grade.credit / 2, notes: [...grade.notes, note] };
+  const note = { rule: "estimate-without-right-input" } as const;
+  return { ...grade, credit: grade.credit / 2, diagnostics: [...grade.diagnostics, note] };
 }

@@ -5,8 +5,8 @@ import {
 } from "../../definition/assumption-values.ts";
 import type { System } from "../../definition/system.ts";
 import type { Worksheet } from "../../document/parse-worksheet.ts";
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { DIMENSIONS, type Quantity } from "../../quantity/dimension.ts";
-import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { parseQuantity, readAnswerValue } from "../../quantity/parse-quantity.ts";
 import type { Remark } from "../../scoring/remark.ts";
 
@@ -37,27 +37,30 @@ export function readAssumptions(
   for (const [id, { kind, label, value }] of Object.entries(system.assumptions)) {
     const row = rows.get(id);
     if (row === undefined) continue;
-    const remark = (text: string): void => void remarks.push({ line: row.line, slot: id, text });
+    const remark = (diagnostic: Diagnostic): void =>
+      void remarks.push({ ...diagnostic, line: row.line, slot: id, label });
     const isEdited = row.answer === "" && row.given !== "" && row.given !== (set[id] ?? value);
     const text = isEdited ? row.given : row.answer;
     if (text === "") continue;
     const read = readAnswerValue(text, { kind, label });
     if (!read.ok) {
-      remark(`"${text}" was not used: ${read.reason}`);
+      remark({ rule: "assumption-unreadable", params: { written: text }, note: read.reason });
       continue;
     }
     if (isEdited && read.value === printed.get(id)?.value) continue;
     if (isEdited && Object.hasOwn(set, id) && text === value) {
-      remark(`"given" says ${text}, but the front matter sets ${set[id]}, which is used`);
+      remark({
+        rule: "assumption-set-in-front-matter",
+        params: { written: text, set: set[id] ?? "" },
+      });
       continue;
     }
     const { min, max } = plausibleRange(system, id);
     if (read.value < min || read.value > max) {
-      const range = `${formatQuantity(min, kind)} to ${formatQuantity(max, kind)}`;
-      remark(`${text} is not plausible (${range}): the given value is used`);
+      remark({ rule: "assumption-implausible", params: { written: text, min, max, kind } });
       continue;
     }
-    if (isEdited) remark(`you changed "given" to ${text}: your estimates are graded against that`);
+    if (isEdited) remark({ rule: "assumption-edited", params: { written: text } });
     for (const note of read.notes) remark(note);
     values.set(id, { value: read.value, ...DIMENSIONS[kind] });
     own.push(id);
@@ -67,13 +70,23 @@ export function readAssumptions(
 
 /** Returns the usable front matter overrides, and adds a remark for each of the others. */
 function usableOverrides(system: System, overrides: Overrides, remarks: Remark[]): Overrides {
-  const used = Object.entries(overrides).filter(([id, text]) => {
-    const assumption = Object.hasOwn(system.assumptions, id) ? system.assumptions[id] : undefined;
-    const read = assumption === undefined ? undefined : parseQuantity(text, assumption.kind);
-    if (read?.ok === true && read.value > 0) return true;
-    const why = read === undefined ? "there is no such assumption" : read.ok ? "zero" : read.reason;
-    remarks.push({ line: 1, slot: "set", text: `${id}: "${text}" was not used: ${why}` });
-    return false;
+  const used = Object.entries(overrides).filter(([id, written]) => {
+    const problem = overrideProblem(system, id, written);
+    if (problem !== undefined) remarks.push({ ...problem, line: 1, slot: "set" });
+    return problem === undefined;
   });
   return Object.fromEntries(used);
+}
+
+function overrideProblem(
+  { assumptions }: System,
+  id: string,
+  written: string,
+): Diagnostic | undefined {
+  const assumption = Object.hasOwn(assumptions, id) ? assumptions[id] : undefined;
+  if (assumption === undefined) return { rule: "override-unknown", params: { id, written } };
+  const read = parseQuantity(written, assumption.kind);
+  if (read.ok && read.value > 0) return undefined;
+  const note = read.ok ? ({ rule: "figure-zero" } as const) : read.reason;
+  return { rule: "override-unreadable", params: { label: assumption.label, written }, note };
 }

@@ -1,8 +1,9 @@
 import type { Estimate } from "../../definition/system.ts";
 import type { WorksheetRow } from "../../document/read-rows.ts";
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { DIMENSIONS, type Quantity } from "../../quantity/dimension.ts";
-import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { type ParsedValue, readAnswerValue } from "../../quantity/parse-quantity.ts";
+import type { QuantityNote } from "../../quantity/quantity-notes.ts";
 import { UnreadableError } from "../../quantity/unreadable-error.ts";
 
 /** The parsed content of an estimate's row. */
@@ -12,19 +13,20 @@ export interface Answer {
   /** In base units; absent if blank or rejected. */
   readonly value?: number;
   /** Why the answer was rejected. */
-  readonly refusal?: string;
+  readonly refusal?: Diagnostic;
   /** A unit error in an answer that could still be read. */
-  readonly unitSlip?: string;
+  readonly unitSlip?: Diagnostic;
   /** The value of the row's formula, if it uses an assumption or an estimate. */
   readonly method?: number;
   /** Whether we did the math, because the row has a formula but no number. */
   readonly isFormulaAlone: boolean;
-  readonly notes: readonly string[];
+  readonly notes: readonly Diagnostic[];
 }
 
 /** A cell's value, and whether it refers to an assumption or an estimate. */
 type Cell =
-  (ParsedValue & { readonly isDerived: boolean }) | { readonly ok: false; readonly reason: string };
+  | (ParsedValue & { readonly isDerived: boolean })
+  | { readonly ok: false; readonly reason: QuantityNote };
 
 /**
  * Reads answers and formulas, which may use assumptions and other answers. A formula that depends
@@ -76,18 +78,20 @@ export class AnswerReader {
     const cell = written ?? how;
     if (cell === undefined) return base;
     if (!cell.ok) {
-      const refusal =
-        written === undefined ? `your formula cannot be read: ${cell.reason}` : cell.reason;
+      const refusal: Diagnostic =
+        written === undefined
+          ? { rule: "estimate-formula-unreadable", note: cell.reason }
+          : cell.reason;
       return { ...base, refusal };
     }
-    const notes = [...cell.notes, ...cell.guesses];
+    const notes: Diagnostic[] = [...cell.notes, ...cell.guesses];
     if (notes.length === 0 && isTooPrecise(row.answer))
-      notes.push("more precision than an estimate can have");
+      notes.push({ rule: "estimate-too-precise" });
     if (written !== undefined && how?.ok === false) {
-      notes.push(`your formula was not used: ${how.reason}`);
+      notes.push({ rule: "estimate-formula-unused", note: how.reason });
     } else if (how?.ok === true && Math.abs(Math.log(how.value / cell.value)) > Math.log(1.25)) {
-      const gives = formatQuantity(how.value, estimate.kind);
-      notes.push(`your formula gives ${gives}, you wrote ${row.answer}: the number is graded`);
+      const params = { value: how.value, kind: estimate.kind, answer: row.answer };
+      notes.push({ rule: "estimate-formula-differs", params });
     }
     return {
       ...base,
@@ -109,13 +113,16 @@ export class AnswerReader {
     };
     const read = readAnswerValue(text, { kind, label, scope });
     if (!read.ok) return read;
-    return read.value === 0 ? { ok: false, reason: "zero" } : { ...read, isDerived };
+    return read.value === 0
+      ? { ok: false, reason: { rule: "figure-zero" } }
+      : { ...read, isDerived };
   }
 
   #ownAnswer(id: string): Quantity {
     const kind = this.#estimates[id]?.kind ?? "count";
     const value = this.read(id)?.value;
-    if (value === undefined) throw new UnreadableError(`you have no answer for "${id}"`);
+    if (value === undefined)
+      throw new UnreadableError({ rule: "formula-uses-blank-row", params: { id } });
     return { value, ...DIMENSIONS[kind] };
   }
 }

@@ -3,6 +3,8 @@ import { readBoard } from "../../../designs/edit/read-board.ts";
 import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
 import type { SlotId } from "../../../designs/document/slots.ts";
+import { diagnosticKey } from "../../../designs/messages/diagnostic.ts";
+import { textOf } from "../../../designs/messages/word.ts";
 import { gradeNow } from "../grade-round.ts";
 import type { Drawing } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -39,7 +41,9 @@ export function drawDictation(
   for (const { question, choice } of answers) sheet = withAnswer(session, sheet, question, choice);
   sheet = decisions.reduce(withDecision, sheet);
   const known = readingProblems(session, before);
-  const problems = readingProblems(session, sheet).filter((it) => !known.includes(it));
+  const problems = [...readingProblems(session, sheet)].flatMap(([key, text]) =>
+    known.has(key) ? [] : text,
+  );
   if (problems.length > 0)
     throw refusal(
       "kata cannot read the drawing",
@@ -125,22 +129,29 @@ function withPart(sheet: string, part: SlotId, text: string): string {
   );
 }
 
-/** Whatever kata cannot read or would have to guess. Lines are quoted, since an edit moves their numbers. */
-function readingProblems(session: Session, sheet: string): string[] {
+/**
+ * Whatever kata cannot read or would have to guess: its wording, by a key that identifies it.
+ * Both quote the line, since an edit moves its number.
+ */
+function readingProblems(session: Session, sheet: string): Map<string, string> {
   const { design, problems } = gradeNow(session, sheet);
-  const at = (line: number, text: string): string => `\`${lineAt(sheet, line).trim()}\`: ${text}`;
+  const at = (line: number, key: string, text: string): [string, string] => {
+    const written = lineAt(sheet, line).trim();
+    return [`${written} ${key}`, `\`${written}\`: ${text}`];
+  };
   const { boxes, table } = readBoard(sheet);
   const unlisted = boxes.filter((box) => !table.some(({ line }) => line === box.line));
   const proposals = design?.questions.filter(({ kind }) => kind === "proposal") ?? [];
-  return [
-    ...problems.map(({ line, message }) => at(line, message)),
-    ...(design?.problems ?? []).map(({ line, text }) => at(line, text)),
-    ...unlisted.map(({ name }) => `${name}: add it under \`boxes\`, with its kind`),
-    ...proposals.map(({ lines: [line = 0], ask, choices }) =>
-      at(
-        line,
-        `kata would have to guess. ${ask} (${choices.map(({ answer }) => answer).join(", ")})`,
-      ),
+  return new Map([
+    ...[...problems, ...(design?.problems ?? [])].map((it) =>
+      at(it.line, diagnosticKey(it), textOf(it, "assistant")),
     ),
-  ];
+    ...unlisted.map(
+      ({ name }) => [name, `${name}: add it under \`boxes\`, with its kind`] as const,
+    ),
+    ...proposals.map(({ lines: [line = 0], ask, choices }) => {
+      const answers = choices.map(({ answer }) => answer).join(", ");
+      return at(line, answers, `kata would have to guess. ${ask} (${answers})`);
+    }),
+  ]);
 }

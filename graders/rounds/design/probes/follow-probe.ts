@@ -1,3 +1,4 @@
+import { textOf } from "../../../designs/messages/word.ts";
 import { LETTERS } from "../../../designs/read/read-answers.ts";
 import type { Kind } from "../../../designs/quantity/dimension.ts";
 import { completeSheet, gradeNow } from "../grade-round.ts";
@@ -186,7 +187,7 @@ function judgeEstimate(
   const row = gradeNow(session, sheet.text).estimates.rows.find((it) => it.id === id);
   if (row?.value === undefined)
     return remark(`I need ${FIGURES[row?.kind ?? "count"]}. Say the figure by itself.`);
-  const verdict = `That is too ${row.value > row.expected ? "high" : "low"}${row.slip === undefined ? "" : `: ${row.slip.text}`}.`;
+  const verdict = `That is too ${row.value > row.expected ? "high" : "low"}.${row.slip === undefined ? "" : ` ${textOf(row.slip, "terminal")}`}`;
   return answers < MAX_ESTIMATE_TRIES
     ? remark(`${verdict} Try once more.`)
     : { kind: "closed", outcome: "left", text: `${verdict} Let's move on.` };

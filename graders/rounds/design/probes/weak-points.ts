@@ -1,6 +1,8 @@
 import type { Check, Fault } from "../../../designs/rules/check.ts";
 import type { OpenQuestion } from "../../../designs/graph/open-question.ts";
 import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
+import { textOf } from "../../../designs/messages/word.ts";
+import { withoutPeriod } from "../../../designs/text/without-period.ts";
 import { keyOf } from "./probe.ts";
 
 /** Something to ask about. */
@@ -62,9 +64,9 @@ export function isSettled(report: WorksheetReport, key: string): boolean {
 }
 
 function checksOf({ design, diagram, problems, emptyParts }: WorksheetReport): Check[] {
-  const [unread] =
-    design?.problems ?? problems.map(({ line, message }) => ({ line, text: message }));
-  const text = unread && `I cannot read line ${unread.line}: ${unread.text}`;
+  const [unread] = design?.problems ?? problems;
+  const text =
+    unread && `I cannot read line ${unread.line}: ${withoutPeriod(textOf(unread, "terminal"))}`;
   const reading =
     text ?? (diagram.isDrawn ? undefined : "I see no request traced on your sheet yet");
   const faults =

@@ -3,6 +3,7 @@ import { assumptionValues } from "../../../../../graders/designs/definition/assu
 import type { System } from "../../../../../graders/designs/definition/system.ts";
 import { amountsOf } from "../../../../../graders/designs/calculate/amounts.ts";
 import { FormulaError } from "../../../../../graders/designs/quantity/formula-error.ts";
+import { withoutPeriod } from "../../../../../graders/designs/text/without-period.ts";
 
 /**
  * Looks up the rates that a kata's `scale` refers to in its worksheet.
@@ -21,7 +22,9 @@ export function fullLoad(
     try {
       return Number(amounts(formula).value.toPrecision(4));
     } catch (error) {
-      throw error instanceof FormulaError ? invalid(`in ${formula}, ${error.message}`) : error;
+      throw error instanceof FormulaError
+        ? invalid(`${formula}: ${withoutPeriod(error.message)}`)
+        : error;
     }
   };
   const rated = Object.entries(design.requests).filter(([, { rate }]) => rate !== undefined);

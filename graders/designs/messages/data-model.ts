@@ -1,0 +1,129 @@
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import { type Message, type Messages, inEveryFace, inNotation } from "./message.ts";
+
+const DAY_SECONDS = 86_400;
+
+/** About the tables of a data model. */
+export const DATA_MODEL = {
+  "data-model-empty": ({ tables }: { tables: readonly string[] }): Message => ({
+    what: `No table was read yet. You need ${tables.join(", ")}.`,
+    action: {
+      ...inNotation("Write each on a line of its own, like `orders(id pk, userId, total)`."),
+      app: "Under Sheet, write each on a line of its own, like `orders(id pk, userId, total)`.",
+    },
+  }),
+  "too-many-tables": ({ max }: { max: number }): Message => ({
+    what: `Only the first ${max} tables were read.`,
+  }),
+  "too-many-columns": ({ table, max }: { table: string; max: number }): Message => ({
+    what: `Only the first ${max} columns of ${table} were read.`,
+  }),
+  "table-missing": (): Message => ({
+    what: "No table was found.",
+    action: inEveryFace("Add one with this name."),
+  }),
+  "table-merged": (): Message => ({
+    what: "Its columns are in another table, but it needs one of its own.",
+  }),
+  "table-lacks-columns": ({ count }: { count: number }): Message => ({
+    what:
+      count === 1
+        ? "It lacks a column that its requests need."
+        : `It lacks ${count} columns that its requests need.`,
+    action: {
+      terminal: "To see which, add --reveal.",
+      app: "Think of what the requests show, look up and sort by.",
+    },
+  }),
+  "table-lacks-named-columns": ({ columns }: { columns: readonly string[] }): Message => ({
+    what: `It lacks ${columns.join(", ")}.`,
+  }),
+  "table-lacks-primary-key": (): Message => ({
+    what: "It has no primary key.",
+    action: inEveryFace(
+      "Write `pk` after the column or columns that identify a row, as in `id pk`.",
+    ),
+  }),
+  "table-lacks-index": (): Message => ({
+    what: "It lacks an index.",
+    action: inEveryFace(
+      "Write `index` after the column that its rows are looked up by, as in `customerId index`.",
+    ),
+  }),
+  "table-lacks-named-index": ({ columns }: { columns: readonly string[] }): Message => ({
+    what: `It has no way to find rows by ${columns.join(", ")}.`,
+  }),
+  "table-unreadable": (): Message => ({
+    what: "This line was not read as a table.",
+    action: inEveryFace("Write it as `name(column, column, …)`."),
+  }),
+  "table-unordered": ({ table }: { table: string }): Message => ({
+    what: `The table ${table} has nothing to sort by, such as a time, a sequence or a score.`,
+  }),
+  "key-of-unknown-table": ({ table }: { table: string }): Message => ({
+    what: `There is no table "${table}" above this line.`,
+  }),
+  "key-without-table": (): Message => ({
+    what: "This line was not read.",
+    action: inEveryFace("Name its table on the line above."),
+  }),
+  "key-overflows-in-time": ({
+    column,
+    type,
+    max,
+    perDay,
+  }: {
+    column: string;
+    type: string;
+    max: number;
+    perDay: number;
+  }): Message => ({
+    what: `At your ${formatQuantity(perDay, "count")} a day, \`${column} ${type}\` overflows at ${formatQuantity(max, "count")} after ${formatQuantity((max / perDay) * DAY_SECONDS, "duration")}.`,
+    action: inEveryFace("Use 64 bits."),
+  }),
+  "key-overflows": ({
+    column,
+    type,
+    max,
+    rows,
+  }: {
+    column: string;
+    type: string;
+    max: number;
+    rows: number;
+  }): Message => ({
+    what: `You expect ${formatQuantity(rows, "count")} rows, but \`${column} ${type}\` overflows at ${formatQuantity(max, "count")}.`,
+    action: inEveryFace("Use 64 bits."),
+  }),
+  "key-too-short": ({
+    column,
+    type,
+    length,
+  }: {
+    column: string;
+    type: string;
+    length: number;
+  }): Message => ({ what: `\`${column} ${type}\` is too short for keys of ${length} characters.` }),
+  "column-holds-media": ({
+    table,
+    column,
+    type,
+  }: {
+    table: string;
+    column: string;
+    type: string;
+  }): Message => ({
+    what: `\`${table}.${column} ${type}\` keeps media in a table.`,
+    action: inEveryFace("Keep media in an object store, and its URL here."),
+  }),
+  "column-grows-without-bound": ({
+    table,
+    column,
+  }: {
+    table: string;
+    column: string;
+  }): Message => ({
+    what: `\`${table}.${column}\` grows without bound in one row.`,
+    action: inEveryFace("Give it its own table."),
+  }),
+} satisfies Messages;

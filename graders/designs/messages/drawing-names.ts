@@ -1,0 +1,8 @@
+/** The formats of drawing tools that people paste into a sheet. */
+export const DRAWING_NAMES = {
+  excalidraw: "an Excalidraw drawing",
+  "draw.io": "a draw.io drawing",
+  plantuml: "a PlantUML diagram",
+} as const;
+
+export type DrawingFormat = keyof typeof DRAWING_NAMES;

@@ -1,0 +1,63 @@
+import { type Message, type Messages, inEveryFace } from "./message.ts";
+
+const STORE_NAMES = { db: "database", cache: "cache", objectStore: "object store" };
+
+/** What only the readers of older sheets say: those with one flowchart, and those with steps in English. */
+export const OLD_FORMATS = {
+  "flowchart-is-ascii-art": ({ boxes, arrows }: { boxes: number; arrows: number }): Message => ({
+    what: `The diagram was read as ASCII art, with ${boxes} boxes and ${arrows} arrows. Mermaid is read more reliably.`,
+  }),
+  "flowchart-of-other-kind": ({ keyword }: { keyword: string }): Message => ({
+    what: `A ${keyword} is not scored.`,
+    action: inEveryFace("Draw a flowchart."),
+  }),
+  "flowchart-line-too-long": ({
+    length,
+    maxLength,
+  }: {
+    length: number;
+    maxLength: number;
+  }): Message => ({
+    what: `This line of the diagram was skipped, because it has ${length} characters. The limit is ${maxLength}.`,
+  }),
+  "flowchart-line-unreadable": ({ written }: { written: string }): Message => ({
+    what: `kata cannot read "${written}" in the diagram.`,
+  }),
+  "flowchart-too-large": ({ part }: { part: "boxes" | "arrows" }): Message => ({
+    what: `The diagram has too many ${part}, so the rest was not read.`,
+  }),
+  "flowchart-client-reaches-store": ({
+    client,
+    store,
+    role,
+  }: {
+    client: string;
+    store: string;
+    role: keyof typeof STORE_NAMES;
+  }): Message => ({
+    what: `\`${client}\` reaches the ${STORE_NAMES[role]} \`${store}\` with no service between.`,
+  }),
+  "estimates-without-peak": (): Message => ({
+    what: "There is no estimate of the peak.",
+    action: inEveryFace("Size for the peak, not the average."),
+  }),
+  "estimates-unused": ({ labels, more }: { labels: readonly string[]; more: number }): Message => ({
+    what: `No later decision uses these figures: ${labels.join("; ")}${more === 0 ? "" : `; and ${more} more`}.`,
+  }),
+  "english-step-unclear": ({ box, data }: { box: string; data: readonly string[] }): Message => ({
+    what: `It is not clear what happens in ${box}.`,
+    action: inEveryFace(
+      `Write \`read <data>\` or \`write <data>\`. The data are ${data.join(", ")}, or a name of your own.`,
+    ),
+  }),
+  "english-step-read-as-hand-off": (): Message => ({
+    what: "This dotted arrow answers no call, so it was read as a hand-off, like `-)`.",
+  }),
+  "english-step-from-store": ({ box }: { box: string }): Message => ({
+    what: `${box} is a store, and calls nobody.`,
+    action: inEveryFace("If it passes on its changes, write `outbox` or `CDC` in the message."),
+  }),
+  "english-step-to-replica": ({ box }: { box: string }): Message => ({
+    what: `${box} is a store, and calls nobody. Copies are a column of the table, not a box of their own.`,
+  }),
+} satisfies Messages;

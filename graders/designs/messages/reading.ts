@@ -1,0 +1,195 @@
+import { ATTRIBUTES } from "../definition/attributes.ts";
+import { BOX_KINDS } from "../definition/capacities.ts";
+import { DRAWING_NAMES, type DrawingFormat } from "./drawing-names.ts";
+import { type Message, type Messages, inEveryFace, inNotation } from "./message.ts";
+
+const KINDS = BOX_KINDS.join(", ");
+const USE_A_KIND = `Use one of these kinds: ${KINDS}.`;
+const TRACE_AS_SEQUENCE =
+  "Trace the request as a `sequenceDiagram`, and write a step as `Caller->>Box: what it does`.";
+
+/** About a design's boxes, steps and ticks: what cannot be read, and how the rest was read. */
+export const READING = {
+  "design-line-too-long": ({ maxLength }: { maxLength: number }): Message => ({
+    what: "This line of the design is too long.",
+    action: inEveryFace(`Shorten it to ${maxLength} characters.`),
+  }),
+  "too-many-boxes": ({ max }: { max: number }): Message => ({
+    what: `A design has at most ${max} boxes.`,
+  }),
+  "too-many-diagrams": ({ max }: { max: number }): Message => ({
+    what: `A design has at most ${max} diagrams.`,
+  }),
+  "too-many-steps": ({ max }: { max: number }): Message => ({
+    what: `A diagram has at most ${max} steps.`,
+  }),
+  "too-many-joined-steps": ({ max }: { max: number }): Message => ({
+    what: `A diagram has at most ${max} steps, and each \`+\` adds one.`,
+  }),
+  "box-without-kind": ({ box }: { box: string }): Message => ({
+    what: `${box} has no kind.`,
+    action: { ...inNotation(USE_A_KIND), app: "Choose its kind." },
+  }),
+  "box-kind-unknown": ({ box, kind }: { box: string; kind: string }): Message => ({
+    what: `${box} has the kind "${kind}", which kata does not know.`,
+    action: { ...inNotation(USE_A_KIND), app: "Choose another kind." },
+  }),
+  "box-is-column-store": ({ box }: { box: string }): Message => ({
+    what: `kata has no figures for column stores, so ${box} is computed as \`kv\`.`,
+    action: inEveryFace("Batch your writes to it."),
+  }),
+  "box-count-unreadable": ({
+    box,
+    column,
+    written,
+  }: {
+    box: string;
+    column: string;
+    written: string;
+  }): Message => ({
+    what: `${box} has "${written}" under ${column}.`,
+    action: inEveryFace("Write a number of at least 1."),
+  }),
+  "box-regions-unreadable": ({
+    box,
+    written,
+    max,
+  }: {
+    box: string;
+    written: string;
+    max: number;
+  }): Message => ({
+    what: `${box} has "${written}" under regions.`,
+    action: inEveryFace(`Write a number from 1 to ${max}, or all.`),
+  }),
+  "box-shards-read-as-partitions": ({ box }: { box: string }): Message => ({
+    what: `The shards of ${box} were read as partitions, and kata counts its machines.`,
+  }),
+  "box-machines-unused": ({
+    box,
+    shards,
+    copies,
+    machines,
+  }: {
+    box: string;
+    shards: number;
+    copies: number;
+    machines: number;
+  }): Message => ({
+    what: `${box} has ${shards} shards × ${copies} copies = ${shards * copies} machines, so ${machines} was not used.`,
+  }),
+  "box-repeated": ({ box }: { box: string }): Message => ({
+    what: `${box} is in the table twice.`,
+  }),
+  "box-name-read-as": ({ written, box }: { written: string; box: string }): Message => ({
+    what: `"${written}" was read as ${box}.`,
+  }),
+  "box-name-ambiguous": ({
+    written,
+    boxes,
+  }: {
+    written: string;
+    boxes: readonly string[];
+  }): Message => ({
+    what: `"${written}" could be ${boxes.join(" or ")}.`,
+    action: inEveryFace("Write the whole name."),
+  }),
+  "box-name-unknown": ({
+    written,
+    boxes,
+  }: {
+    written: string;
+    boxes: readonly string[];
+  }): Message => ({
+    what: `"${written}" is not in the table of boxes.`,
+    action: {
+      ...inNotation(
+        boxes.length === 0
+          ? `Add it to the table with one of the kinds ${KINDS}.`
+          : `Use one of ${boxes.join(", ")}, or add it to the table with one of the kinds ${KINDS}.`,
+      ),
+      app: "Add a box with this name, or send the step to another box.",
+    },
+  }),
+  "request-read-as-job": ({
+    heading,
+    requests,
+  }: {
+    heading: string;
+    requests: readonly string[];
+  }): Message => ({
+    what: `"${heading}" is none of ${requests.join(", ")}, so it was read as a background job.`,
+  }),
+  "diagram-is-drawing": ({ format }: { format: DrawingFormat }): Message => ({
+    what: `This is ${DRAWING_NAMES[format]}.`,
+    action: inEveryFace(TRACE_AS_SEQUENCE),
+  }),
+  "diagram-of-other-kind": (): Message => ({
+    what: "This is another kind of diagram.",
+    action: inEveryFace(TRACE_AS_SEQUENCE),
+  }),
+  "diagram-has-long-dashes": (): Message => ({
+    what: "This diagram has long dashes in its arrows, which are read as `--`.",
+    action: inEveryFace("Type `->>` for a call that waits."),
+  }),
+  "block-unclosed": ({ keyword }: { keyword: string }): Message => ({
+    what: `This \`${keyword}\` has no \`end\`.`,
+  }),
+  "block-too-deep": ({ maxDepth }: { maxDepth: number }): Message => ({
+    what: `Blocks nest at most ${maxDepth} deep.`,
+  }),
+  "branch-outside-block": ({ keyword }: { keyword: string }): Message => ({
+    what: `This \`${keyword}\` is in no \`alt\` or \`par\`.`,
+  }),
+  "end-without-block": (): Message => ({ what: "This `end` closes nothing." }),
+  "step-has-several-arrows": (): Message => ({
+    what: "A line can have only one arrow.",
+    action: inEveryFace("Give each call a line of its own."),
+  }),
+  "step-unreadable": ({ written }: { written: string }): Message => ({
+    what: `"${written}" is not a step.`,
+    action: inEveryFace("Write a step as `Caller->>Box: what it does`."),
+  }),
+  "step-is-lost-message": ({ arrow }: { arrow: string }): Message => ({
+    what: `\`${arrow}\` draws a message that is lost, so this step was skipped.`,
+  }),
+  "step-from-uncalled-box": ({ box }: { box: string }): Message => ({
+    what: `Nothing has called ${box} in this diagram.`,
+    action: inEveryFace("Add the step that reaches it."),
+  }),
+  "step-read-as-reply": ({ box }: { box: string }): Message => ({
+    what: `${box} is waiting for an answer, so this was read as the reply, like \`-->>\`.`,
+  }),
+  "step-inside-comment": ({ written }: { written: string }): Message => ({
+    what: `"${written}" is part of the comment, so it does not count.`,
+    action: inEveryFace("Move the comment to the end."),
+  }),
+  "attribute-repeated": ({ name }: { name: string }): Message => ({
+    what: `\`${name}\` is stated twice.`,
+    action: inEveryFace("Keep one value."),
+  }),
+  "attribute-unknown": ({ name }: { name: string }): Message => ({
+    what: `There is no attribute "${name}".`,
+    action: inEveryFace(
+      `Use one of ${Object.keys(ATTRIBUTES).join(", ")}, or move it behind the brackets as a comment.`,
+    ),
+  }),
+  "attribute-value-unknown": ({
+    name,
+    value,
+    values,
+  }: {
+    name: string;
+    value: string;
+    values: readonly string[];
+  }): Message => ({
+    what: `\`${name}\` cannot be "${value}".`,
+    action: inEveryFace(
+      `Write one of ${values.join(", ")}. Or leave it out, and kata asks if it matters.`,
+    ),
+  }),
+  "tick-without-question": (): Message => ({
+    what: "This tick has lost its question's heading or its letter.",
+    action: inEveryFace("Restore it."),
+  }),
+} satisfies Messages;

@@ -1,0 +1,115 @@
+import { formatLimit } from "../../model/input-limits.ts";
+import { DRAWING_NAMES, type DrawingFormat } from "./drawing-names.ts";
+import { type Message, type Messages, inEveryFace } from "./message.ts";
+
+/** About a sheet's file, tables and blocks: what was lost, misplaced or not graded. */
+export const SHEET = {
+  "file-too-large": ({ maxBytes }: { maxBytes: number }): Message => ({
+    what: `The file is larger than ${formatLimit(maxBytes)}.`,
+  }),
+  "file-is-web-page": (): Message => ({
+    what: "It is a web page, which does not hold your answers.",
+    action: inEveryFace("Open it in the browser, press Save, and use the .md file."),
+  }),
+  "file-is-pdf": (): Message => ({
+    what: "It is a PDF.",
+    action: inEveryFace("Use the .md file that it was made from."),
+  }),
+  "file-is-word-document": (): Message => ({
+    what: "It is a word processor's file.",
+    action: inEveryFace("Save it as plain text."),
+  }),
+  "file-is-mermaid": (): Message => ({
+    what: "It is a Mermaid diagram without a worksheet.",
+    action: inEveryFace(
+      "List its boxes in the worksheet's table, and put a sequence diagram under each request.",
+    ),
+  }),
+  "file-is-drawing": ({ format }: { format: DrawingFormat }): Message => ({
+    what: `It is ${DRAWING_NAMES[format]}, and kata does not read drawings.`,
+    action: inEveryFace(
+      "List its boxes in the worksheet's table, and trace each request as a Mermaid sequence diagram.",
+    ),
+  }),
+  "front-matter-missing": (): Message => ({
+    what: "The front matter is missing: the lines between --- that name the system.",
+  }),
+  "front-matter-unknown-format": ({
+    current,
+    older,
+  }: {
+    current: number;
+    older: readonly number[];
+  }): Message => ({
+    what: `"kata-worksheet" in the front matter must be ${current}, or ${older.join(" or ")} for an older sheet.`,
+  }),
+  "front-matter-without-system": (): Message => ({
+    what: "The front matter names no system and version.",
+  }),
+  "sheet-of-other-version": ({
+    system,
+    written,
+    graded,
+  }: {
+    system: string;
+    written: number;
+    graded: number;
+  }): Message => ({
+    what: `This sheet was written for version ${written} of ${system}, and is graded by version ${graded}.`,
+  }),
+  "sheet-line-too-long": ({
+    length,
+    maxLength,
+  }: {
+    length: number;
+    maxLength: number;
+  }): Message => ({
+    what: `This line was not read, because it has ${length} characters. The limit is ${maxLength}.`,
+  }),
+  "sheet-heading-missing": ({ heading }: { heading: string }): Message => ({
+    what: `No heading says "${heading}", so none were read.`,
+    action: inEveryFace("Restore the heading."),
+  }),
+  "fence-unclosed": (): Message => ({
+    what: "This fenced block is never closed, so it was read up to the next section.",
+  }),
+  "slot-missing": ({ slot }: { slot: string }): Message => ({
+    what: `The slot "${slot}" is missing.`,
+  }),
+  "slot-unknown": ({ slot }: { slot: string }): Message => ({
+    what: `There is no slot "${slot}".`,
+  }),
+  "slot-repeated": ({ slot }: { slot: string }): Message => ({
+    what: `The slot "${slot}" appears twice. The first one counts.`,
+  }),
+  "slot-outside-fence": ({ slot }: { slot: string }): Message => ({
+    what: `The answer for "${slot}" is outside its fenced block. It was read anyway.`,
+  }),
+  "slot-has-notes": (): Message => ({
+    what: "Text outside the block counts as your notes, and was not graded.",
+  }),
+  "answer-column-missing": ({ column }: { column: string }): Message => ({
+    what: `This table has no column "${column}".`,
+    action: inEveryFace("Restore that heading."),
+  }),
+  "row-repeated": ({ id }: { id: string }): Message => ({
+    what: `The row "${id}" appears twice. The first one counts.`,
+  }),
+  "row-unknown": (): Message => ({ what: "This sheet has no such row, so it was not graded." }),
+  "row-without-heading": ({ id }: { id: string }): Message => ({
+    what: `The row "${id}" has no table heading above it.`,
+    action: inEveryFace("Restore the heading."),
+  }),
+  "row-answer-misplaced": ({ id }: { id: string }): Message => ({
+    what: `The answer for "${id}" is in the wrong column. It was read anyway.`,
+  }),
+  "row-has-extra-cells": ({ id, cells }: { id: string; cells: readonly string[] }): Message => ({
+    what: `The row "${id}" has too many cells, so "${cells.join(" | ")}" was not read.`,
+  }),
+  "too-many-rows": ({ max }: { max: number }): Message => ({
+    what: `The sheet has more than ${max} rows. The rest was not read.`,
+  }),
+  "ruling-lapsed": ({ written }: { written: string }): Message => ({
+    what: `The ruling no longer holds, because its line has changed. It was "${written}".`,
+  }),
+} satisfies Messages;
