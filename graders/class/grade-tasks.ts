@@ -5,7 +5,12 @@ import { KataError } from "../model/kata-error.ts";
 import { gradeBatch, type Batch } from "../katas/grading/batch/grade-batch.ts";
 import { ideaHolds } from "../katas/grading/judge/idea.ts";
 import type { Task } from "./plan-class.ts";
-import { finalReport, type Outcome, type ResultsFolder, type Stage } from "./results-folder.ts";
+import {
+  finalReport,
+  type GradingOutcome,
+  type ResultsFolder,
+  type Stage,
+} from "./results-folder.ts";
 
 export interface ClassWork {
   readonly results: ResultsFolder;
@@ -75,7 +80,7 @@ async function runStage(
  * An attempt that breaks the grader affects one row. A full disk would affect all of them, so it
  * stops the run.
  */
-function errorRow(error: unknown): Outcome {
+function errorRow(error: unknown): GradingOutcome {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
     const { code } = cause as NodeJS.ErrnoException;
     if (code === "ENOSPC" || code === "EDQUOT") throw scratchProblem(cause);

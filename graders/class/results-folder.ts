@@ -13,8 +13,11 @@ import { ClassState } from "./class-state.ts";
 export type Stage = "properties" | "full";
 
 /** A grade, or why the grader could not finish it. */
-const Outcome = z.union([z.object({ report: GradeReport }), z.object({ error: z.string() })]);
-export type Outcome = z.infer<typeof Outcome>;
+const GradingOutcome = z.union([
+  z.object({ report: GradeReport }),
+  z.object({ error: z.string() }),
+]);
+export type GradingOutcome = z.infer<typeof GradingOutcome>;
 
 /**
  * The folder with one class's results. Every file is written atomically, so shards can share it.
@@ -69,15 +72,15 @@ export class ResultsFolder {
   }
 
   /** A damaged file counts as missing, so it is graded again. */
-  readOutcome(key: string, stage: Stage): Outcome | undefined {
+  readOutcome(key: string, stage: Stage): GradingOutcome | undefined {
     try {
-      return Outcome.parse(this.#readJson(`state/grades/${key}.${stage}.json`));
+      return GradingOutcome.parse(this.#readJson(`state/grades/${key}.${stage}.json`));
     } catch {
       return undefined;
     }
   }
 
-  writeOutcome(key: string, stage: Stage, outcome: Outcome): void {
+  writeOutcome(key: string, stage: Stage, outcome: GradingOutcome): void {
     this.write(`state/grades/${key}.${stage}.json`, `${JSON.stringify(outcome)}\n`);
   }
 
@@ -97,7 +100,7 @@ export class ResultsFolder {
 }
 
 /** The report, unless a regrade could change the result. */
-export function finalReport(outcome: Outcome | undefined): GradeReport | undefined {
+export function finalReport(outcome: GradingOutcome | undefined): GradeReport | undefined {
   const report = outcome !== undefined && "report" in outcome ? outcome.report : undefined;
   return report?.verdict === "inconclusive" ? undefined : report;
 }

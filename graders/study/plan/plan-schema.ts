@@ -51,7 +51,7 @@ const Weeks = z.strictObject({
   days: z.array(PlanDay).length(35),
 });
 
-export const Plan = Weeks.extend({
+export const StudyPlan = Weeks.extend({
   /** For those whose interview is near. */
   shortPlans: z.strictObject({ 7: z.array(PlanDay).length(7), 14: z.array(PlanDay).length(14) }),
   /** A shorter plan for each level. */
@@ -59,4 +59,4 @@ export const Plan = Weeks.extend({
     z.strictObject({ name: z.enum(LEVEL_ORDER), title: line, days: z.array(PlanDay).min(1) }),
   ),
 });
-export type Plan = z.infer<typeof Plan>;
+export type StudyPlan = z.infer<typeof StudyPlan>;

@@ -12,7 +12,7 @@ export interface Tally {
   readonly total: number;
 }
 
-export interface Step extends PlannedItem {
+export interface PlanStep extends PlannedItem {
   readonly key: string;
   /** The number of the day that it belongs to. */
   readonly day: number;
@@ -36,7 +36,7 @@ export interface PlanStanding extends Tally {
   /** The current week, or the nearest one. */
   readonly week: Tally & { readonly number: number };
   /** In the order in which to do them. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly PlanStep[];
   /** Open steps of earlier days. */
   readonly behind: number;
   /** Finished steps of later days. */
@@ -88,7 +88,7 @@ export function planStanding(
 }
 
 /** In the plan's own order, so that a step keeps its place when it is ticked off. */
-function stepsOf(dates: readonly PlannedDate[]): Step[] {
+function stepsOf(dates: readonly PlannedDate[]): PlanStep[] {
   const order = dates.flatMap(({ work }) => work?.items.map(itemKey) ?? []);
   return dates
     .flatMap(({ date, items }) =>
@@ -107,6 +107,6 @@ function weekOf(day: number): number {
   return Math.ceil(day / WEEK_DAYS);
 }
 
-function tally(steps: readonly Step[]): Tally {
+function tally(steps: readonly PlanStep[]): Tally {
   return { done: steps.filter(({ state }) => state === "done").length, total: steps.length };
 }

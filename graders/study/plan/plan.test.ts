@@ -4,12 +4,12 @@ import { readIndex } from "../../katas/catalog/read-index.ts";
 import { readCards } from "../cards/read-cards.ts";
 import { CORE } from "../syllabus/most-asked.ts";
 import { findSection, lessonNames, readLesson } from "./lesson.ts";
-import { Plan } from "./plan-schema.ts";
+import { StudyPlan } from "./plan-schema.ts";
 import { findWork } from "./plan-work.ts";
 import { loadPlan } from "./plan.ts";
 
 test("both editions fit the schema", () => {
-  for (const plan of [loadPlan(), loadPlan({})]) expect(Plan.parse(plan)).toEqual(plan);
+  for (const plan of [loadPlan(), loadPlan({})]) expect(StudyPlan.parse(plan)).toEqual(plan);
 });
 
 test("the plan has 7 days in each of 5 weeks, with a design round and its system at the end of each", () => {

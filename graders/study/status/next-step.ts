@@ -1,5 +1,5 @@
 import type { OpenMock } from "../../rounds/lifecycle/open-mock.ts";
-import type { PlanStanding, Step } from "../plan/plan-standing.ts";
+import type { PlanStanding, PlanStep } from "../plan/plan-standing.ts";
 import type { PlanItem } from "../plan/plan-work.ts";
 import type { Katas } from "../plan/read-schedule.ts";
 import type { CalendarDate } from "../calendar-date.ts";
@@ -10,7 +10,7 @@ import { chooseNext, nextCommand, type NextKata } from "./next-kata.ts";
 export interface NextStep
   extends
     Pick<PlanItem, "slug" | "title" | "command" | "board" | "step">,
-    Partial<Pick<Step, "key" | "minutes" | "goal">> {
+    Partial<Pick<PlanStep, "key" | "minutes" | "goal">> {
   /** The slug of an `open-round`, which is a design round, is the name of its folder. */
   readonly kind: PlanItem["kind"] | "choose-plan" | "open-round" | "drill";
   readonly why: string;
@@ -80,7 +80,7 @@ export function chooseNextKata(
   return { slug: next.kata, verb: next.isBegun ? "grade" : "start" };
 }
 
-function openSteps(plan: PlanStanding | null): Step[] {
+function openSteps(plan: PlanStanding | null): PlanStep[] {
   return plan?.steps.filter(({ state, extra }) => state !== "done" && !extra) ?? [];
 }
 

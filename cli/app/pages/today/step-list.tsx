@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { Step } from "../../../../graders/study/plan/plan-standing.ts";
+import type { PlanStep } from "../../../../graders/study/plan/plan-standing.ts";
 import { counted } from "../../../ui/progress/plan-phrases.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
@@ -15,11 +15,11 @@ export function StepList({
   steps,
   day,
 }: {
-  readonly steps: readonly Step[];
+  readonly steps: readonly PlanStep[];
   readonly day: number;
 }): ReactNode {
   const extras = steps.filter(({ extra, isSkipped }) => extra && !isSkipped);
-  const rows = (some: readonly Step[]): ReactNode =>
+  const rows = (some: readonly PlanStep[]): ReactNode =>
     some.map((it) => <StepRow key={it.key} step={it} day={day} />);
   return (
     <div className="plan-steps">
@@ -34,7 +34,7 @@ export function StepList({
   );
 }
 
-function StepRow({ step, day }: { readonly step: Step; readonly day: number }): ReactNode {
+function StepRow({ step, day }: { readonly step: PlanStep; readonly day: number }): ReactNode {
   const { key, kind, title, state, minutes, command, date, isSkipped } = step;
   const address = stepAddress(step);
   const restore = useAction(({ plan }) => plan.skip({ key, isSkipped: false }));

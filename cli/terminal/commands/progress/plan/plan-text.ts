@@ -1,6 +1,6 @@
 import type { PlannedDate, PlannedItem } from "../../../../../graders/study/plan/lay-out-plan.ts";
 import { itemKey, type PlanItem } from "../../../../../graders/study/plan/plan-work.ts";
-import type { Plan } from "../../../../../graders/study/plan/plan-schema.ts";
+import type { StudyPlan } from "../../../../../graders/study/plan/plan-schema.ts";
 import { dayNumber } from "../../../../../graders/study/plan/plan.ts";
 import type { Schedule } from "../../../../../graders/study/plan/read-schedule.ts";
 import type { SavedPlan } from "../../../../../graders/study/plan/saved-plan.ts";
@@ -19,7 +19,7 @@ import { nextLine, withoutBrowser } from "../step-text.ts";
 import { GRID_WIDTH, planGrid } from "./plan-grid.ts";
 
 export interface ShownPlan extends Schedule {
-  readonly plan: Plan;
+  readonly plan: StudyPlan;
   readonly today: CalendarDate;
   readonly step: NextStep;
   /** Whether its start date is saved. If not, it is shown as if it started today. */
