@@ -32,7 +32,7 @@ const MAY_IMPORT = {
   "spec/OWN/*": `${STUB} ${HARNESS} families/CHAPTER/*`,
   "families/OWN/*": HARNESS,
   "graders/*.test.ts":
-    "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils yazl csv-parse/sync @mermaid-js/*",
+    "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils csv-parse/sync @mermaid-js/*",
   "graders/kit/*": "",
   "graders/harness/host.ts": "node:console node:fs node:stream",
   "graders/harness/*": `${MODEL} ${engine("kit")} vitest fast-check`,
@@ -61,11 +61,11 @@ const MAY_IMPORT = {
   "graders/rounds/*": `${BELOW_USERS} ${engine("designs", "compat", "records")} zod diff`,
   "graders/study/*": `${BELOW_USERS} ${engine("designs", "compat", "records", "rounds")} zod yaml ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} ${engine("designs", "compat")} graders/records/workspace.ts zod yaml yauzl csv-parse/sync`,
-  "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check yazl",
+  "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
   "cli/app/whiteboard/[a-z-]+.test.ts":
     "cli/app/whiteboard/* graders/* vitest @testing-library/react",
   "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* vitest fast-check react react-dom/server type:playwright-core
-    prettier csv-parse/sync yaml yazl fflate string-width rolldown/utils postgres ioredis ws`,
+    prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws`,
   "cli/app/server/*": `${FACE} ws zod`,
   "cli/app/site/page/*": "cli/app/* cli/workspace/api/* react react-dom/client wouter",
   "cli/app/site/*": `cli/workspace/* graders/* type:cli/*
@@ -85,7 +85,7 @@ const MAY_IMPORT = {
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,
   "cli/terminal/commands/open/*": `${COMMAND} cli/app/server/* cli/mcp/create-server.ts @modelcontextprotocol/server/stdio`,
-  "cli/terminal/commands/AREA/*": `${COMMAND} cli/node-version.ts @clack/prompts d3-scale handlebars marked zod yazl`,
+  "cli/terminal/commands/AREA/*": `${COMMAND} cli/node-version.ts @clack/prompts d3-scale handlebars marked zod fflate`,
   "cli/terminal/commands/*": TERMINAL,
   "cli/terminal/[a-z-]+.ts": `${TERMINAL} cli/terminal/commands/(table|command-entry|usage|progress/welcome).ts commander`,
   "cli/[a-z-]+.ts": `${TERMINAL} cli/terminal/[a-z-]+.ts cli/terminal/commands/table.ts commander`,

@@ -20,6 +20,7 @@ const BUNDLED = [
   "csv-parse",
   "d3-scale",
   "d3-shape",
+  "fflate",
   "graphql",
   "handlebars",
   "jsonc-parser",

@@ -187,7 +187,9 @@ describe.skipIf(process.platform !== "linux")("autograders", () => {
     for (const script of ["setup.sh", "run_autograder"]) {
       execFileSync("bash", ["-n", join(dir, script)]);
       fs.accessSync(join(dir, script), fs.constants.X_OK);
-      expect(zip).toContain(script);
+      // In the directory, an entry's Unix mode is 6 bytes before its name.
+      const mode = Buffer.from(zip, "latin1").readUInt16LE(zip.lastIndexOf(script) - 6);
+      expect(mode).toBe(0o100755);
     }
     expect(zip).toContain("kata-course/kata.tgz");
     expect(zip).toContain(`kata-course/packs/acme/solutions/${EXAMPLE}/solution.ts`);

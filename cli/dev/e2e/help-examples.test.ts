@@ -1,9 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, createWriteStream, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { pipeline } from "node:stream/promises";
 import { beforeAll, expect, test } from "vitest";
-import { ZipFile } from "yazl";
 import { loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
 import type { CommandEntry } from "../../terminal/commands/command-entry.ts";
 import { COMMANDS } from "../../terminal/commands/table.ts";
@@ -12,6 +10,7 @@ import { lendProof } from "./lend-proof.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { awkwardFolder, runCli, spawnCli } from "./run-cli.ts";
 import { pathWithStandInNpm } from "./stand-in-npm.ts";
+import { zipOf } from "../../../graders/fixtures/zip-of.ts";
 
 /** What an example needs and does, where that is more than exiting with 0 in the prepared workspace. */
 interface Case {
@@ -111,10 +110,10 @@ beforeAll(async () => {
     "home/work/grades.csv",
     "Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Ada,,100\n",
   );
-  const zip = new ZipFile();
-  zip.addBuffer(Buffer.from(attempt("lru-cache.ts")), "Ada_1_assignsubmission_file_/lru-cache.ts");
-  zip.end();
-  await pipeline(zip.outputStream, createWriteStream(join(prepared, "home/work/moodle.zip")));
+  writeFileSync(
+    join(prepared, "home/work/moodle.zip"),
+    zipOf({ "Ada_1_assignsubmission_file_/lru-cache.ts": attempt("lru-cache.ts") }),
+  );
   await kata("home/work", "worksheet twitter");
   const sheet = readFileSync(join(prepared, "home/work/worksheets/twitter.md"), "utf8");
   write(

@@ -1,10 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { buffer } from "node:stream/consumers";
 import { unzipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { ZipFile } from "yazl";
 import {
   filesUnder,
   loadKata,
@@ -15,6 +13,7 @@ import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
 import { exportSite, visitSite, waitForOfflineCopy } from "./exported-site.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
+import { zipOf } from "../../../graders/fixtures/zip-of.ts";
 
 const LRU = loadKata({ root: PACKAGE_ROOT }, "lru-cache");
 
@@ -134,16 +133,18 @@ test.runIf(HAS_CHROMIUM)(
     expect(await kata("group compare group --regrade")).toMatch(/1 +ada +solved 100/);
     expect(await kata("grade lru-cache")).toContain("Solved, 100/100");
 
-    const zip = new ZipFile();
-    for (const file of filesUnder(cwd)) zip.addFile(file, file.slice(parent.length + 1));
-    zip.end();
+    const zip = zipOf(
+      Object.fromEntries(
+        filesUnder(cwd).map((file) => [file.slice(parent.length + 1), readFileSync(file)]),
+      ),
+    );
     const upload = (content: Buffer) =>
       page
         .locator("input[type=file]")
         .setInputFiles({ name: "work.zip", mimeType: "application/zip", buffer: content });
     await upload(Buffer.from("not a zip"));
     await page.getByText("This file cannot be imported").waitFor();
-    await upload(await buffer(zip.outputStream));
+    await upload(zip);
     await page.getByText("Download the work that was replaced").waitFor();
     await page.goto(`${host.url}#/katas/lru-cache`);
     await expect

@@ -1,21 +1,19 @@
-import { buffer } from "node:stream/consumers";
 import { crc32 } from "node:zlib";
 import { expect, test } from "vitest";
-import yazl from "yazl";
 import { loadKata } from "../../katas/catalog/catalog.ts";
 import { folderWith } from "../../fixtures/folder-with.ts";
 import { SOUND, TOYS } from "../../fixtures/toys.ts";
 import { readSubmissions } from "./read-submissions.ts";
 import { zipNames } from "./zip-names.ts";
+import { zipOf } from "../../fixtures/zip-of.ts";
 
 const tally = loadKata({ root: TOYS }, "tally");
 const OTHER = `${SOUND}\nexport const other = 1;`;
 
-function zipOf(files: readonly (readonly [string, string])[]): Promise<Buffer> {
-  const zip = new yazl.ZipFile();
-  for (const [name, text] of files) zip.addBuffer(Buffer.from(text), name, { compress: false });
-  zip.end();
-  return buffer(zip.outputStream);
+/** An entry named TWICE is renamed in the finished archive, since the library writes no name twice. */
+function archiveOf(files: readonly (readonly [string, string])[]): Buffer {
+  const zip = zipOf(Object.fromEntries(files), { isCompressed: false });
+  return Buffer.from(zip.toString("latin1").replaceAll("TWICE", "tally"), "latin1");
 }
 
 async function read(archive: Buffer) {
@@ -49,16 +47,16 @@ test.each([
   [["ann/attempts/tally/tally.ts", "ann/backup/tally.ts"], ["ann"]],
   [["Zoë/tally.ts", "Zoë/a.ts".normalize("NFD")], ["Zoë"]],
 ])("%j is the work of %j", async (paths, students) => {
-  const { found } = await read(await zipOf(paths.map((path) => [path, SOUND])));
+  const { found } = await read(archiveOf(paths.map((path) => [path, SOUND])));
   expect(found.map(({ student }) => student)).toEqual(students);
 });
 
 test("a path that is there twice, a wrong checksum and Deflate64 are refused", async () => {
-  const archive = await zipOf([
+  const archive = archiveOf([
     ["a/tally.ts", SOUND],
-    ["a/tally.ts", SOUND],
+    ["a/TWICE.ts", SOUND],
     ["b/tally.ts", SOUND],
-    ["b/tally.ts", OTHER],
+    ["b/TWICE.ts", OTHER],
     ["c/tally.ts", `${SOUND}// damage`],
     ["d/tally.ts", SOUND],
   ]);
@@ -82,8 +80,7 @@ test.each([
   ["./ids.ts", ["ids-1.ts", "ids-2.ts"], "./ids.ts"],
 ])("the import of %s among %j becomes %s", async (source, others, graded) => {
   const files = others.map((name) => [`ann/${name}`, ""] as const);
-  const [ann] = (await read(await zipOf([["ann/tally.ts", `import "${source}";`], ...files])))
-    .found;
+  const [ann] = (await read(archiveOf([["ann/tally.ts", `import "${source}";`], ...files]))).found;
   expect(ann).toMatchObject({ remarks: source === graded ? [] : ["loose-import"] });
   expect(ann && "snapshot" in ann && ann.snapshot.files[0]?.[1].toString()).toBe(
     `import "${graded}";`,
@@ -92,7 +89,7 @@ test.each([
 
 test("a second attempt is named, but not a copy or compiled code", async () => {
   const { found } = await read(
-    await zipOf([
+    archiveOf([
       ["ann/tally.ts", SOUND],
       ["ann/tally (1).ts", OTHER],
       ["ann/copy.ts", `${SOUND}// the same`],

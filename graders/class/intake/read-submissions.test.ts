@@ -1,24 +1,15 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import yazl from "yazl";
 import { loadKata } from "../../katas/catalog/catalog.ts";
 import { folderWith } from "../../fixtures/folder-with.ts";
 import { SOUND, TOYS } from "../../fixtures/toys.ts";
 import { readSubmissions } from "./read-submissions.ts";
+import { zipOf } from "../../fixtures/zip-of.ts";
 
 const tally = loadKata({ root: TOYS }, "tally");
 const STUB = readFileSync(tally.paths.stub, "utf8");
-
-function zipOf(files: Record<string, string | Buffer>): Promise<Buffer> {
-  const zip = new yazl.ZipFile();
-  for (const [name, text] of Object.entries(files))
-    zip.addBuffer(Buffer.from(text), name, { mode: name.includes("link") ? 0o120777 : 0o100644 });
-  zip.end();
-  return buffer(zip.outputStream);
-}
 
 /** Each student with the file that would be graded, or the reason why there is none. */
 async function read(dir: string, source = "submissions") {
@@ -43,10 +34,10 @@ function classWith(files: Record<string, string>): string {
 }
 
 test("Moodle: folders or prefixes, two students with the same name, and a zip inside", async () => {
-  const archive = await zipOf({
+  const archive = zipOf({
     "Ann Lee_11_assignsubmission_file/tally.ts": SOUND,
     "Ann Lee_11_assignsubmission_onlinetext/onlinetext.html": "",
-    "Ann Lee_12_assignsubmission_file_/work.zip": await zipOf({ "attempts/tally/tally.ts": SOUND }),
+    "Ann Lee_12_assignsubmission_file_/work.zip": zipOf({ "attempts/tally/tally.ts": SOUND }),
     "Zoë Ng_13_assignsubmission_file_tally.ts": SOUND,
   });
   expect(await readArchive(archive)).toMatchObject([
@@ -57,7 +48,7 @@ test("Moodle: folders or prefixes, two students with the same name, and a zip in
 });
 
 test("Canvas: prefixes, its mark for late work, and its number on a second upload", async () => {
-  const archive = await zipOf({
+  const archive = zipOf({
     "leeann_101_9001_tally.ts": SOUND,
     "ngzoe_LATE_102_9002_tally-1.ts": SOUND,
     "wuli_103_text.html": "",
@@ -70,7 +61,7 @@ test("Canvas: prefixes, its mark for late work, and its number on a second uploa
 });
 
 test("Gradescope: names and times from its metadata, and a row for each member of a team", async () => {
-  const archive = await zipOf({
+  const archive = zipOf({
     "assignment_7_export/submission_1/tally.ts": SOUND,
     "assignment_7_export/submission_metadata.yml": `---
 submission_1:
@@ -151,15 +142,18 @@ test("a bad archive entry affects only one student", async () => {
     { length: 42 },
     (_, i) => [`eve/${i}.ts`, Buffer.alloc(500_000)] as const,
   );
-  const archive = await zipOf({
-    "ann/tally.ts": SOUND,
-    "bob/UP/UP/tally.ts": SOUND,
-    "cy/link/tally.ts": "/etc/passwd",
-    "dee/tally.ts": Buffer.alloc(2 * 1024 * 1024),
-    ...Object.fromEntries(many),
-    "fay/a.zip": await zipOf({ "b.zip": await zipOf({ "tally.ts": SOUND }) }),
-    "gus/tally.ts": Buffer.alloc(2 * 1024 * 1024),
-  });
+  const archive = zipOf(
+    {
+      "ann/tally.ts": SOUND,
+      "bob/UP/UP/tally.ts": SOUND,
+      "cy/link/tally.ts": "/etc/passwd",
+      "dee/tally.ts": Buffer.alloc(2 * 1024 * 1024),
+      ...Object.fromEntries(many),
+      "fay/a.zip": zipOf({ "b.zip": zipOf({ "tally.ts": SOUND }) }),
+      "gus/tally.ts": Buffer.alloc(2 * 1024 * 1024),
+    },
+    { isLink: (name) => name.includes("link") },
+  );
   // Make the last entry claim to be small. In the directory, its size is 22 bytes before its name.
   archive.writeUInt32LE(10, archive.lastIndexOf("gus/tally.ts") - 22);
   const escaping = Buffer.from(archive.toString("latin1").replaceAll("UP/UP", "../.."), "latin1");

@@ -2,8 +2,7 @@ import { spawnSync } from "node:child_process";
 import { randomInt } from "node:crypto";
 import * as fs from "node:fs";
 import { join, relative } from "node:path";
-import { buffer } from "node:stream/consumers";
-import yazl from "yazl";
+import { type Zippable, zipSync } from "fflate";
 import type { Rules } from "../../../../../graders/class/class-state.ts";
 import { localZone } from "../../../../../graders/class/roster/time-zone.ts";
 import {
@@ -80,7 +79,7 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
       const mode = name.endsWith(".yml") ? 0o666 : 0o777;
       replaceFile(join(dir, name), render(`class/${template}`, data), mode);
     }
-    if (platform === "gradescope") await writeZip(dir, Object.keys(scripts), payload);
+    if (platform === "gradescope") writeZip(dir, Object.keys(scripts), payload);
   } catch (error) {
     if (error instanceof KataError) throw error;
     const again = "Fix this, then run the same command.";
@@ -180,12 +179,15 @@ function copyPack(pack: Pack, target: string): void {
 }
 
 /** Gradescope expects the scripts at the root of the archive. */
-async function writeZip(dir: string, scripts: readonly string[], payload: string): Promise<void> {
-  const zip = new yazl.ZipFile();
-  for (const name of scripts)
-    zip.addBuffer(fs.readFileSync(join(dir, name)), name, { mode: 0o100755 });
+function writeZip(dir: string, scripts: readonly string[], payload: string): void {
+  // A zip holds a Unix file's mode in the upper half of its attributes. System 3 is Unix.
+  const entry = (file: string, mode: number): Zippable[string] => [
+    fs.readFileSync(file),
+    { os: 3, attrs: mode << 16 },
+  ];
+  const entries: Zippable = {};
+  for (const name of scripts) entries[name] = entry(join(dir, name), 0o100755);
   for (const file of filesUnder(join(dir, payload)))
-    zip.addBuffer(fs.readFileSync(file), withSlashes(relative(dir, file)));
-  zip.end();
-  replaceFile(join(dir, "autograder.zip"), await buffer(zip.outputStream));
+    entries[withSlashes(relative(dir, file))] = entry(file, 0o100664);
+  replaceFile(join(dir, "autograder.zip"), zipSync(entries));
 }
