@@ -1,3 +1,5 @@
+import { diagnosticKey } from "../../graders/designs/messages/diagnostic.ts";
+import { statementOf } from "../../graders/designs/messages/word.ts";
 import {
   type ChoiceQuestion,
   choiceQuestions,
@@ -25,18 +27,14 @@ export function questionText(round: Round): string {
   const point = openPoint(round);
   const since = events.slice(events.findLastIndex(({ kind }) => kind === "probe"));
   const latest = since.findLast((event) => event.kind === "figure" || event.kind === "remark");
-  // The terminal's lettered options are listed below, with their IDs.
-  const ask = (latest?.text ?? probe.ask).replace(/\n +[a-z]\. .*/g, "");
+  const ask = latest?.text ?? probe.ask;
   const sizes =
     point?.check.id === "sizes"
       ? point.check.faults.filter((it) => it !== point.fault && it.isQuestion === true)
       : [];
   return paragraphs(
     directions(open, ask),
-    bulletList(
-      "Ask for all sizes in one question. These are missing too:",
-      sizes.map(({ text }) => text),
-    ),
+    bulletList("Ask for all sizes in one question. These are missing too:", sizes.map(statementOf)),
     point?.key === "part.api" && missingOperations(round),
     choicesText(openChoices(round)),
   );
@@ -58,10 +56,10 @@ function directions({ probe }: OpenProbe, ask: string): string {
 /** The open question's choices, if it has any. */
 export function openChoices(round: Round): ChoiceQuestion | undefined {
   const { check, question } = openPoint(round) ?? {};
-  return choiceQuestions(round.session, round.sheet.text).find(({ id, ask, step }) =>
+  return choiceQuestions(round.session, round.sheet.text).find(({ id, step }) =>
     question === undefined
       ? check?.id === `question.${id}`
-      : ask === question.ask && step?.line === question.lines[0],
+      : step?.key === diagnosticKey(question) && step.line === question.lines[0],
   );
 }
 

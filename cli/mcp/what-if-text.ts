@@ -2,8 +2,9 @@ import { z } from "zod";
 import type { Overrides } from "../../graders/designs/definition/assumption-values.ts";
 import type { System } from "../../graders/designs/definition/system.ts";
 import { calculate } from "../../graders/designs/calculate/calculation.ts";
-import { percent } from "../../graders/designs/calculate/use.ts";
-import { duration } from "../../graders/designs/rules/capacity/check-latency.ts";
+import { messageOf, statementOf } from "../../graders/designs/messages/word.ts";
+import { percent } from "../../graders/designs/quantity/figures.ts";
+import { duration } from "../../graders/designs/quantity/figures.ts";
 import { checkMachine } from "../../graders/designs/rules/capacity/check-machine.ts";
 import { planFor } from "../../graders/designs/judge/plan-for.ts";
 import { subjectFor } from "../../graders/designs/judge/subject-for.ts";
@@ -75,10 +76,7 @@ export function whatIfText(
     text: paragraphs(
       bulletList(`Use of each box, at ${trafficTimes} times the peak:`, boxes.flatMap(boxText)),
       bulletList("Requests:", paths.filter((_, at) => traced[at]).map(pathText)),
-      bulletList(
-        "Whatever the load:",
-        losses.map((fault) => fault.text),
-      ),
+      bulletList("Whatever the load:", losses.map(statementOf)),
     ),
     showsFault: losses.length > 0 || (fails && mustSurvive),
   };
@@ -86,7 +84,9 @@ export function whatIfText(
 
 function boxText({ name, isDown, use, overload }: BoxOutcome): string[] {
   if (isDown) return [`${name}: down`];
-  return use === undefined ? [] : [overload ?? `${name}: ${percent(use)}`];
+  return use === undefined
+    ? []
+    : [overload === undefined ? `${name}: ${percent(use)}` : messageOf(overload).what];
 }
 
 function pathText({ request, stoppedBy, degradedBy, overloadedBy, latency }: PathOutcome): string {

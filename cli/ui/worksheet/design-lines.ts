@@ -1,7 +1,8 @@
 import { CAPACITIES, INTERNET_MS } from "../../../graders/designs/definition/capacities.ts";
-import { dollars } from "../../../graders/designs/calculate/cost.ts";
-import { percent } from "../../../graders/designs/calculate/use.ts";
-import { duration } from "../../../graders/designs/rules/capacity/check-latency.ts";
+import type { Face } from "../../../graders/designs/messages/message.ts";
+import { dollars } from "../../../graders/designs/quantity/figures.ts";
+import { percent } from "../../../graders/designs/quantity/figures.ts";
+import { duration } from "../../../graders/designs/quantity/figures.ts";
 import { type Check, GATE_FACTOR } from "../../../graders/designs/rules/check.ts";
 import type {
   BoxVerdict,
@@ -9,30 +10,31 @@ import type {
   PathVerdict,
 } from "../../../graders/designs/judge/design-verdict.ts";
 import { formatQuantity } from "../../../graders/designs/quantity/format-quantity.ts";
+import { faultLine } from "./fault-line.ts";
 import type { ReportLine } from "./report-line.ts";
 
 const MAX_WAITS = 3;
 const MAX_FAULTS = 4;
 
 /** Each request as numbered steps, with what is wrong with it or how long it takes. */
-export function requestLines({ paths, checks }: DesignVerdict): ReportLine[] {
+export function requestLines({ paths, checks }: DesignVerdict, face: Face): ReportLine[] {
   const untraced = checks.filter(
     ({ id }) =>
       id.startsWith("request.") && !paths.some(({ request }) => id === `request.${request}`),
   );
   return [
-    ...paths.map((path): ReportLine => {
+    ...paths.flatMap((path): ReportLine | ReportLine[] => {
       const check = checks.find(
         ({ id }) => id === (path.request === null ? "jobs" : `request.${path.request}`),
       );
       const lines = new Set(path.steps.map(({ line }) => line));
-      const [fault, ...others] =
+      const faults =
         check?.faults.filter(
           ({ line = 0, asks }) => asks === undefined && (path.request !== null || lines.has(line)),
         ) ?? [];
       const name = path.request ?? `the job in line ${path.line}`;
       const steps = path.steps.map(({ text }, at) => `${at + 1}. ${text}`);
-      if (fault === undefined)
+      if (faults.length === 0)
         return {
           mark:
             check === undefined
@@ -43,15 +45,12 @@ export function requestLines({ paths, checks }: DesignVerdict): ReportLine[] {
           text: name + timeOf(path),
           steps,
         };
-      return {
+      return faults.map((fault, at) => ({
+        ...faultLine(fault, face),
         id: `design.${check?.id}`,
-        mark: fault.isQuestion === true ? "warning" : "bad",
-        line: fault.line,
         subject: name,
-        text: fault.text,
-        more: others.map(({ text, line }) => `Also: ${text} (line ${line}).`).join(" "),
-        steps,
-      };
+        ...(at === 0 && { steps }),
+      }));
     }),
     ...untraced.map(({ id }): ReportLine => ({
       mark: "warning",
@@ -141,35 +140,37 @@ function boxLine({
   };
 }
 
-export function eventLines({ checks }: DesignVerdict): ReportLine[] {
+export function eventLines({ checks }: DesignVerdict, face: Face): ReportLine[] {
   const events = checks.filter(({ id }) => !/^(?:request\.|question\.|jobs|exact)/.test(id));
   const survived = events.filter(({ id, faults }) => faults.length === 0 && id !== "sizes");
   return [
     ...(survived.length === 0
       ? []
       : [{ mark: "good" as const, text: survived.map(({ label }) => label).join(" · ") }]),
-    ...events.flatMap((check) => faultLines(check, check.label)),
+    ...events.flatMap((check) => faultLines(check, check.label, face)),
   ];
 }
 
-export function questionLines({ checks }: DesignVerdict): ReportLine[] {
+export function questionLines({ checks }: DesignVerdict, face: Face): ReportLine[] {
   return checks
     .filter(({ id }) => id.startsWith("question."))
     .flatMap((check): ReportLine[] => {
       const name = check.id.slice("question.".length);
-      return check.faults.length === 0 ? [{ mark: "good", text: name }] : faultLines(check, name);
+      return check.faults.length === 0
+        ? [{ mark: "good", text: name }]
+        : faultLines(check, name, face);
     });
 }
 
-function faultLines({ id, faults }: Check, name: string): ReportLine[] {
+function faultLines({ id, faults }: Check, name: string, face: Face): ReportLine[] {
   const shown = faults
     .filter(({ asks }) => asks === undefined)
     .filter(({ isQuestion }, at) => isQuestion === true || at < MAX_FAULTS);
-  return shown.map(({ text, isGate, isQuestion, line }) => ({
+  return shown.map((fault, at) => ({
+    ...faultLine(fault, face),
     id: `design.${id}`,
-    mark: isQuestion === true ? "warning" : isGate ? "bad" : "part",
-    line,
     subject: name,
-    text,
+    // Several boxes often break one rule, whose advice is said once.
+    ...(shown.slice(0, at).some(({ rule }) => rule === fault.rule) && { more: undefined }),
   }));
 }

@@ -1,5 +1,6 @@
 import type { DesignVerdict } from "../../../graders/designs/judge/design-verdict.ts";
 import type { OpenQuestion } from "../../../graders/designs/graph/open-question.ts";
+import { statementOf } from "../../../graders/designs/messages/word.ts";
 import type { ReportLine } from "./report-line.ts";
 
 /** Each line in English, with the exact line that kata proposes for it. */
@@ -14,7 +15,7 @@ export function proposalLines({ questions }: DesignVerdict): ReportLine[] {
       );
       return {
         mark: "warning",
-        text: `${placeOf(question)}: ${question.ask}`,
+        text: `${placeOf(question)}: ${statementOf(question)}`,
         code: exact.map((line) => line.trim()),
         more:
           others.length === 0 || others.length > MAX_ALTERNATIVES
@@ -35,7 +36,7 @@ export function ruleQuestionLines({ questions }: DesignVerdict): ReportLine[] {
       const gap = new RegExp(`\\b${first}(?=[,\\]]| \\[)`);
       return {
         mark: "warning",
-        text: `${placeOf(question)}: ${question.ask}`,
+        text: `${placeOf(question)}: ${statementOf(question)}`,
         steps: question.choices.map(
           ({ answer, meaning }) => `${answer}${meaning && ` · ${meaning}`}`,
         ),

@@ -55,7 +55,7 @@ export function reportSections(report: WorksheetReport, face: Face): ReportSecti
           section(
             "requests",
             "Your requests, as kata has read them",
-            report.diagram.isDrawn ? requestLines(design) : [NOT_DRAWN],
+            report.diagram.isDrawn ? requestLines(design, face) : [NOT_DRAWN],
           ),
           section(
             "boxes",
@@ -64,8 +64,8 @@ export function reportSections(report: WorksheetReport, face: Face): ReportSecti
               : `Boxes at peak: a partial load until every request works (${design.requests.traced} of ${design.requests.asked} traced)`,
             boxLines(design),
           ),
-          section("tests", "Tests under load and failures", eventLines(design)),
-          section("questions", "Questions", questionLines(design)),
+          section("tests", "Tests under load and failures", eventLines(design, face)),
+          section("questions", "Questions", questionLines(design, face)),
           section("prose", "Your written answers beside ours (not scored)", proseLines(report)),
         ]),
     section(

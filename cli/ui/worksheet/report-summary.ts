@@ -1,5 +1,6 @@
 import { CREDIT_WITHOUT_GATES } from "../../../graders/designs/judge/judge-design.ts";
 import { type Part, pointsNeeded, toTenth } from "../../../graders/designs/grading/mark.ts";
+import { statementOf } from "../../../graders/designs/messages/word.ts";
 import { add, sum } from "../../../graders/designs/scoring/score.ts";
 import type { Score, WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 
@@ -124,7 +125,7 @@ function designVerdictText(
     return `No verdict until the design can be read: ${points}. Start with line ${problems[0]?.line}.`;
   if (failure !== undefined) {
     const { id, label } = failure.check;
-    return `This design does not hold up: ${points}. ${id.includes(".") ? `\`${id.split(".")[1]}\`` : label}: ${failure.text}.${more}`;
+    return `This design does not hold up: ${points}. ${id.includes(".") ? `\`${id.split(".")[1]}\`` : label}: ${statementOf(failure)}${more}`;
   }
   const proposals = questions.filter(({ kind }) => kind === "proposal").length;
   if (proposals > 0)

@@ -1,4 +1,4 @@
-import { type Check, type Fault, gate, stepText } from "../../designs/rules/check.ts";
+import { type Check, type Fault, gate } from "../../designs/rules/check.ts";
 import { ancestorsOf, isDurableWrite, stepOf } from "../../designs/graph/design.ts";
 import type { Hop, Plan, Route } from "./worded-plan.ts";
 import { mentions } from "./wording.ts";
@@ -22,7 +22,7 @@ export function checkCrashes(plan: Plan): Check {
   return { id: "crash", label: "A server crashes midway", weight: 0, faults };
 }
 
-function answersTooEarly(plan: Plan, { request, task, way, hops }: Route): Fault | undefined {
+function answersTooEarly(plan: Plan, { request = "", task, way, hops }: Route): Fault | undefined {
   const vital = hops.find(
     (hop) =>
       hop.verb === "write" &&
@@ -36,14 +36,14 @@ function answersTooEarly(plan: Plan, { request, task, way, hops }: Route): Fault
     (hop.verb === "send" || !hop.isHandOff) &&
     !mentions(hop.text, UNCONFIRMED);
   if (vital === undefined || task?.isInternal !== false || hops.some(isKept)) return undefined;
-  return gate(
-    `\`${request}\` answers before anything is on disk, so a crash loses ${vital.name}`,
-    vital,
-  );
+  return gate({ rule: "answer-before-disk", params: { request, step: stepOf(vital) } }, vital);
 }
 
 /** Only what may be lost can be done after the message is gone. */
-function acknowledgesTooEarly(plan: Plan, { request, task, way, hops }: Route): Fault | undefined {
+function acknowledgesTooEarly(
+  plan: Plan,
+  { request = "", task, way, hops }: Route,
+): Fault | undefined {
   const isVital = (hop: Hop): boolean =>
     (Object.hasOwn(way, stepOf(hop)) || task?.mustFollow.includes(stepOf(hop)) === true) &&
     (hop.verb === "write"
@@ -57,7 +57,10 @@ function acknowledgesTooEarly(plan: Plan, { request, task, way, hops }: Route): 
     const later = hops.slice(at).find((hop) => hop.parent === delivery && isVital(hop));
     if (later !== undefined)
       return gate(
-        `\`${request}\` acknowledges its message first, so after a crash nothing will ${stepText(stepOf(later))}`,
+        {
+          rule: "acknowledged-too-early",
+          params: { request, box: (delivery ?? ack).to.name, step: stepOf(later) },
+        },
         ack,
       );
   }
@@ -65,7 +68,7 @@ function acknowledgesTooEarly(plan: Plan, { request, task, way, hops }: Route): 
 }
 
 function leavesHalf(plan: Plan, route: Route): Fault | undefined {
-  const { request, task, hops } = route;
+  const { request = "", task, hops } = route;
   const first = hops.find(
     (hop) => isDurableWrite(hop) && (hop.verb === "send" || plan.data(hop.name).isListed),
   );
@@ -78,12 +81,13 @@ function leavesHalf(plan: Plan, route: Route): Fault | undefined {
     if (hop === undefined || taken.some((it) => follows(it, first, route))) continue;
     const closing = closingWrite(hop, first, route);
     if (isRepaired(plan, hop, first, closing !== undefined)) continue;
-    const when =
-      closing === undefined
-        ? `its write to ${first.to.name}`
-        : `it has marked its ${first.name} as done in line ${closing.line}`;
     return gate(
-      `\`${request}\` can die after ${when}, and then nothing will ${stepText(step)}`,
+      closing === undefined
+        ? { rule: "dual-write", params: { request, step, box: first.to.name } }
+        : {
+            rule: "lost-after-done",
+            params: { request, step, data: first.name, line: closing.line },
+          },
       hop,
     );
   }

@@ -1,4 +1,3 @@
-import { seconds } from "../../designs/rules/capacity/check-latency.ts";
 import { type Fault, GATE_FACTOR, gate } from "../../designs/rules/check.ts";
 import {
   ancestorsOf,
@@ -27,7 +26,7 @@ function knownFlaws(plan: Plan, { task }: Route): Fault[] {
     const hop = offendingHop(plan, when);
     return hop === undefined || unless.some((it) => holds(plan, it))
       ? []
-      : { ...gate(why, hop), isQuestion };
+      : { ...gate({ rule: "known-flaw", params: { reason: why } }, hop), isQuestion };
   });
 }
 
@@ -73,26 +72,34 @@ function staleCopies(plan: Plan, route: Route): Fault[] {
     ];
     const limit = plan.value(fresh.within);
     const [changer] = fresh.after;
-    const after = changer === undefined ? "a change" : `\`${changer}\``;
+
     if (ages.length > 0) {
       const age = Math.min(...ages);
-      const text = `${to.name} serves old ${name} for ${age === Infinity ? "good" : seconds(age)} after ${after}, and may for ${seconds(limit)}`;
-      return age > GATE_FACTOR * limit ? gate(text, read) : [];
+      const params = {
+        box: to.name,
+        data: name,
+        changer,
+        ageSeconds: age === Infinity ? null : age,
+        limitSeconds: limit,
+      };
+      return age > GATE_FACTOR * limit ? gate({ rule: "stale-cache", params }, read) : [];
     }
     if (changer === undefined || to.kind !== "cache" || plan.fallbackOf(read) === undefined)
       return [];
-    const text = `how long does ${to.name} serve old ${name} after ${after}? Write a TTL into a step, as in \`TTL 30 s\`, or show what clears them`;
-    return fresh.isVital ? { ...gate(text, read), isQuestion: true } : [];
+    const params = { box: to.name, data: name, changer };
+    return fresh.isVital
+      ? { ...gate({ rule: "lifetime-missing", params }, read), isQuestion: true }
+      : [];
   });
 }
 
 function staleClients(plan: Plan, { task, toClients }: Route): Fault[] {
   if (task?.maxAge === undefined) return [];
   const limit = plan.value(task.maxAge);
-  return toClients.flatMap(({ line, text: reply }) => {
+  return toClients.flatMap(({ line, text: reply }): Fault | [] => {
     const age = maxAgeSecondsIn(reply) ?? 0;
-    const text = `a browser keeps this answer for ${seconds(age)}, where no purge reaches it, and a change must show within ${seconds(limit)}`;
-    return age > GATE_FACTOR * limit ? { text, isGate: true, line } : [];
+    const params = { ageSeconds: age === Infinity ? null : age, limitSeconds: limit };
+    return age > GATE_FACTOR * limit ? { rule: "stale-client", params, isGate: true, line } : [];
   });
 }
 
@@ -108,8 +115,8 @@ function unsharedData(plan: Plan, { hops }: Route): Fault[] {
     // A queue or another server may well choose the machine by the key.
     const isSpread =
       caller !== undefined && (caller.kind === "balancer" || capacityOf(caller).role === "outside");
-    const text = `each machine of ${to.name} has its own ${name}, so ${shared.why}. Keep them in a store, or write \`routed by …\` if one machine gets all of a key`;
-    return { ...gate(text, hop), isQuestion: !isSpread };
+    const params = { box: to.name, data: name, reason: shared.why };
+    return { ...gate({ rule: "unshared-memory", params }, hop), isQuestion: !isSpread };
   });
 }
 
@@ -124,7 +131,7 @@ function mixedPartitions(plan: Plan, { hops }: Route): Fault[] {
       const queue = parent.from;
       const isKey = (shardKey = ""): boolean => shardKeyIn(shardKey, plan.task, name) === key;
       if (queue.shardKey === "" || isKey(queue.shardKey) || isKey(parent.parent?.text)) return [];
-      const text = `${queue.name} is partitioned by ${queue.shardKey}, and keeps order only within a partition. What puts the writes for one ${key} in one order? If this topic has another key, write \`keyed by …\` where you send to it`;
-      return { ...gate(text, parent), isQuestion: true };
+      const params = { queue: queue.name, queueKey: queue.shardKey, key };
+      return { ...gate({ rule: "mixed-partitions", params }, parent), isQuestion: true };
     });
 }

@@ -6,7 +6,6 @@ import { isConditional, mentions, namesOwner, takesLock } from "./wording.ts";
 /** The store decides these by itself, and says how it went. After a read, their answer may be ignored. */
 const SELF_CHECKING = ["incr*", "hincr*", "zincr*", "decr*", "insert", "claim", "acquire"];
 const TRANSACTION = ["transact*", "txn", "tx", "begin", "multi"];
-const ADVICE = "Say it in the step: `if free`, `NX`, `FOR UPDATE`, `atomic`";
 
 /** Two requests want the same thing at once. Looking first and then writing lets both have it. */
 export function checkRaces(plan: Plan): Check[] {
@@ -18,7 +17,7 @@ export function checkRaces(plan: Plan): Check[] {
 }
 
 function faultOf(route: Route): Fault | undefined {
-  const { request, task, hops } = route;
+  const { request = "", task, hops } = route;
   // Whoever wins the first write has the later ones to themselves.
   const write = hops.find(
     (hop) => hop.verb === "write" && task?.contested.includes(hop.name) === true && !isLocal(hop),
@@ -33,11 +32,9 @@ function faultOf(route: Route): Fault | undefined {
       task?.contested.includes(name) &&
       to.kind === "cache",
   );
-  const what = isBlind
-    ? `write the same ${write.name} at once`
-    : `read the same ${write.name} at once, and both write`;
+  const params = { request, data: write.name, readsFirst: !isBlind };
   return {
-    ...gate(`two of \`${request}\` ${what}. What stops the second? ${ADVICE}`, write),
+    ...gate({ rule: "unguarded-write", params }, write),
     isQuestion:
       isBlind ||
       asksElsewhere ||

@@ -1,4 +1,5 @@
 import { normalizeName } from "../../designs/data-model/match-entities.ts";
+import type { GuardProblem, KeyProblem } from "../../designs/messages/format-2-rules.ts";
 import { type Check, type Fault, distinct, gate } from "../../designs/rules/check.ts";
 import { consumerOf, isDurableWrite, isLocal } from "../../designs/graph/design.ts";
 import { nameKey } from "../../designs/read/guess-kind.ts";
@@ -26,10 +27,10 @@ export function checkRetries(plan: Plan): Check[] {
   return [{ id: "retry", label: "A request arrives twice", weight: 0, faults: distinct(faults) }];
 }
 
-function newKeyFault({ request, hops }: Route): Fault | undefined {
+function newKeyFault({ request = "", hops }: Route): Fault | undefined {
   const call = hops.find(({ verb, text }) => verb === "call" && USELESS_KEY.test(text));
-  const text = `\`${request}\` has no key for the provider that stays the same, so a retry is carried out again`;
-  return call && gate(text, call);
+
+  return call && gate({ rule: "provider-key-changes", params: { request } }, call);
 }
 
 /** Only the first doubled write of a request is named: once it has a key, the others may be safe too. */
@@ -46,25 +47,27 @@ function faultsOf(plan: Plan, route: Route): Fault[] {
       (guard === "written" ? undefined : addingProblem(hop, safe)) ??
       (isSafe ? undefined : keyProblem(plan, route, hop));
     if (problem !== undefined) {
-      const text = `\`${route.request}\` writes ${hop.name} twice: ${problem}${GUARD_PROBLEMS[guard](once.guard)}`;
-      return [{ ...gate(text, hop), isQuestion: guard === "read" || guard === "keyless" }];
+      const params = { request: route.request ?? "", data: hop.name, problem };
+      const note =
+        guard !== "written" &&
+        once.guard !== undefined &&
+        ({
+          note: { rule: "duplicates-not-recorded", params: { data: once.guard, problem: guard } },
+        } as const);
+      return [
+        {
+          ...gate({ rule: "unkeyed-write", params, ...note }, hop),
+          isQuestion: guard === "read" || guard === "keyless",
+        },
+      ];
     }
     safe.push(hop);
   }
   return [];
 }
 
-const GUARD_PROBLEMS = {
-  written: (): string => "",
-  absent: (name?: string): string =>
-    name === undefined ? "" : `, and it does not check ${name} first`,
-  read: (name?: string): string => `. It reads ${name}, but which step writes them?`,
-  local: (name?: string): string => `, and a retry may reach a server with other ${name}`,
-  keyless: (name?: string): string => `. Which key of your API goes into ${name}?`,
-} as const;
-
 /** How a request uses the data that drops its duplicates. What nobody writes recognizes nothing. */
-function guardOf(plan: Plan, route: Route, hop: Hop): keyof typeof GUARD_PROBLEMS {
+function guardOf(plan: Plan, route: Route, hop: Hop): GuardProblem | "written" {
   const guard = plan.data(hop.name).once?.guard;
   const uses = route.hops.filter(({ name }) => name === guard);
   const until = route.hops.findLastIndex(({ line }) => line === hop.line);
@@ -81,15 +84,13 @@ function guardOf(plan: Plan, route: Route, hop: Hop): keyof typeof GUARD_PROBLEM
 }
 
 /** A unique key is no help to a write that adds to the row that is there. */
-function addingProblem(hop: Hop, safe: readonly Hop[]): string | undefined {
+function addingProblem(hop: Hop, safe: readonly Hop[]): KeyProblem | undefined {
   const { text, notes, to } = hop;
   const isOnce =
     isConditional(text) ||
     mentions(`${text}; ${notes}`, ADDS_ONCE) ||
     safe.some((it) => it.to === to && consumerOf(it) === consumerOf(hop));
-  return consumerOf(hop) !== undefined && isAdding(text) && !isOnce
-    ? "it adds to the row, so a redelivery adds again"
-    : undefined;
+  return consumerOf(hop) !== undefined && isAdding(text) && !isOnce ? "adds" : undefined;
 }
 
 /** Whether something else stops the second write: a row of the same transaction, or a key that it passes on. */
@@ -116,7 +117,7 @@ function isGuarded(plan: Plan, route: Route, hop: Hop, safe: readonly Hop[]): bo
   );
 }
 
-function keyProblem(plan: Plan, route: Route, hop: Hop): string | undefined {
+function keyProblem(plan: Plan, route: Route, hop: Hop): KeyProblem | undefined {
   const { entity = hop.name, once } = plan.data(hop.name);
   const columns = plan.design.keys.tables.get(entity);
   const unique = uniqueColumns(plan, hop);
@@ -130,13 +131,11 @@ function keyProblem(plan: Plan, route: Route, hop: Hop): string | undefined {
   if (hasKeyColumn && takesRetryKey(plan, route)) return undefined;
   const ownId = `${normalizeName(entity)}id`;
   if ((unique.includes(ownId) || unique.includes("id")) && input.includes(ownId)) return undefined;
-  if (columns === undefined)
-    return `your data model has no table for ${hop.name}, so no key rejects the second`;
-  if (hasKeyColumn)
-    return "its table has a key for retries, but your API does not take one from the caller";
+  if (columns === undefined) return "no-table";
+  if (hasKeyColumn) return "key-not-in-api";
   const loose = columns.find(({ name }) => RETRY_KEY.test(name));
-  if (loose !== undefined) return "its table has a key for retries, but it is not marked unique";
-  return `no unique column of its table is the same in a ${consumerOf(hop) === undefined ? "retry" : "retry or a redelivery"}`;
+  if (loose !== undefined) return "key-not-unique";
+  return consumerOf(hop) === undefined ? "no-key" : "no-key-for-redelivery";
 }
 
 function uniqueColumns(plan: Plan, { name }: Hop): string[] {

@@ -88,9 +88,7 @@ test("a cache may fetch its misses from the provider", () => {
 test("a gateway that reads a database is asked whether it is a service", () => {
   const requests = { fetch: "Visitor->>Edge: get\nEdge->>Control DB: read sites" };
   const { checks } = judgeEnglish("global-cdn", { boxes: "| Edge | gateway |", requests });
-  expect(checks[0]!.faults).toMatchObject([
-    { isQuestion: true, text: expect.stringContaining("`service`") },
-  ]);
+  expect(checks[0]!.faults).toMatchObject([{ isQuestion: true, rule: "gateway-reaches-store" }]);
 });
 
 test.each([

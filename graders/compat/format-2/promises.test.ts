@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Changes, faultsOf, judgeEnglish } from "../../fixtures/design-sheet.ts";
+import { type Changes, faultsOf, judgeEnglish, findingsAt } from "../../fixtures/design-sheet.ts";
 
 /** What one check makes of a design: it holds, it asks, or it fails. */
 function outcome(slug: string, id: string, changes: Changes): string {
@@ -141,7 +141,7 @@ test("an answer that no step shows is asked about, and a note may show it", () =
   });
   expect(outcome("search-engine", "question.slow", search(""))).toBe("asks");
   expect(faultsOf(judgeEnglish("search-engine", search("")), "question.slow")).toEqual([
-    "you chose c: where is the request to a second copy? Say it in the step: `read index (hedged)`",
+    "Your answer can work, but where is the request to a second copy? Say it in the step: `read index (hedged)`.",
   ]);
   const noted = search("Note over Index: hedged at p95");
   expect(outcome("search-engine", "question.slow", noted)).toBe("holds");
@@ -168,7 +168,10 @@ test.each([
 
 test("a box that is over its limit at peak does not survive a lost zone", () => {
   const verdict = judgeEnglish("twitter", { boxes: "| Feed service | service | 2 |" });
-  expect(faultsOf(verdict, "zone")).toContain("Feed service is over its limit even with all three");
+  expect(findingsAt(verdict, "zone")).toContainEqual({
+    rule: "overloaded-with-all-zones",
+    params: { box: "Feed service" },
+  });
 });
 
 test("the cost names the box with the excess, and that it is traffic", () => {
@@ -177,7 +180,9 @@ test("the cost names the box with the excess, and that it is traffic", () => {
       fetch: `Other device->>Gateway: fetch\nGateway->>Sync service: fetch\n${from("Sync service", "Metadata DB: read files", "Object storage: read chunks")}`,
     },
   });
-  expect(faultsOf(verdict, "cost")[0]).toMatch(/mostly for traffic to users: \$\S+ at Gateway$/);
+  expect(findingsAt(verdict, "cost")[0]).toMatchObject({
+    params: { part: "traffic", box: "Gateway" },
+  });
 });
 
 test("Envoy may count in a cache, and poll for its rules", () => {

@@ -8,8 +8,8 @@ test.each([
   ["payments(id pk, requestId unique)", "POST /payments {requestId}", /^$/],
   ["payments(id pk, idem_key unique)", "POST /payments\n  Header: Idempotency-Key", /^$/],
   ["payments(paymentId pk)", "POST /payments {paymentId, amount}", /^$/],
-  ["payments(paymentId pk)", "POST /payments {amount} -> 201 {paymentId}", /no unique column/],
-  ["payments(id pk, amount unique)", "POST /payments {amount}", /no unique column/],
+  ["payments(paymentId pk)", "POST /payments {amount} -> 201 {paymentId}", /No unique column/],
+  ["payments(id pk, amount unique)", "POST /payments {amount}", /No unique column/],
   ["payments(id pk, requestId)", "POST /payments {requestId}", /not marked unique/],
   ["payments(id pk, requestId unique)", "POST /payments {amount}", /your API does not take one/],
 ])("a retry with %s and %j", (dataModel, api, fault) => {

@@ -9,10 +9,13 @@ const faultOf = (message: string) =>
 test("a missing step is a question while it may be a misread one", () => {
   expect(faultOf("read the destination")).toMatchObject({
     isQuestion: true,
-    text: expect.stringMatching(/does not read clicks\. Line \d+ was read as `read links`/),
+    rule: "step-missing",
+    params: { step: "read clicks" },
+    note: { rule: "step-may-be-misread", params: { step: "read links" } },
   });
   expect(faultOf("read links")).toEqual({
-    text: "it does not read clicks",
+    rule: "step-missing",
+    params: { step: "read clicks" },
     isGate: true,
     line: expect.any(Number),
   });

@@ -66,7 +66,7 @@ describe.each([...findSystems(PACKAGE_ROOT).keys()])("%s", (slug) => {
     for (let left = 4 * boxes.length; left > 0 && now.move.kind === "settle"; left -= 1) {
       const { finding } = now.move;
       const repair = now.repairOf(finding);
-      expect(repair, finding.text).toBeDefined();
+      expect(repair, finding.rule).toBeDefined();
       now = look(repair!.text);
       expect(now.findings.map(({ check, box }) => [check, box])).not.toContainEqual([
         finding.check,
@@ -94,7 +94,7 @@ describe("on the way to Twitter", () => {
 
   test("a finding marks the box that it names, not the one that its arrow points at", () => {
     expect(look(posting("DB-)API: relay")).findings[0]).toMatchObject({
-      text: expect.stringContaining("it starts at DB"),
+      rule: "starts-inside",
       box: "DB",
     });
   });

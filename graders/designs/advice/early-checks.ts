@@ -34,12 +34,12 @@ export function earlyChecks({ checks }: DesignVerdict, calculation: Calculation)
   ];
 }
 
-/** Those that no other request can cure. */
+/** The known flaws of a request that no other request can fix. */
 function ownFlaws(plan: Plan, route: Route): Check["faults"] {
   const own = route.task?.flaws?.filter(({ unless }) =>
     unless.every((it) => "in" in it && (it.in === route.request || it.in === "job")),
   );
-  return distinct(knownFlaws(plan, route)).filter(({ text }) =>
-    own?.some(({ why }) => why === text),
+  return distinct(knownFlaws(plan, route)).filter(
+    (fault) => fault.rule === "known-flaw" && own?.some(({ why }) => why === fault.params.reason),
   );
 }

@@ -1,19 +1,22 @@
 import type { Calculation } from "../calculate/calculation.ts";
-import type { Fault } from "../rules/check.ts";
+import { type Diagnostic, stringParams } from "../messages/diagnostic.ts";
 import type { DesignVerdict } from "../judge/design-verdict.ts";
+import type { Fault, FaultFacts } from "../rules/check.ts";
 import { earlyChecks } from "./early-checks.ts";
 import { type MissingPiece, missingPiece } from "./missing-piece.ts";
 
 /** A fault of something that is drawn. */
-export interface Finding extends Omit<Fault, "box" | "asks">, MissingPiece {
-  /** The ID and the label of its check. */
-  readonly check: string;
-  readonly label: string;
-  /** Only ever one that the text names. */
-  readonly box: string | undefined;
-}
+export type Finding = Diagnostic &
+  Omit<FaultFacts, "box" | "asks"> &
+  MissingPiece & {
+    /** The ID and the label of its check. */
+    readonly check: string;
+    readonly label: string;
+    /** The box to mark. It is always one that the parameters name. */
+    readonly box: string | undefined;
+  };
 
-/** These cause overloads and delays, which no number of machines would cure. */
+/** These cause overloads and delays, which no number of machines would fix. */
 const CAUSES = /^(?:request\.|jobs|shardKeys)/;
 
 /** What is wrong with a design so far, worst first. What is not drawn yet, or is asked at a step, is left out. */
@@ -47,7 +50,7 @@ export function findingsOf(design: DesignVerdict, calculation: Calculation): Fin
             line: home?.line ?? fault.line,
             check: id,
             label,
-            box: suspects.find((it) => fault.text.includes(it)),
+            box: suspects.find((it) => stringParams(fault).includes(it)),
           };
         }),
     )

@@ -17,7 +17,7 @@ import { loadSources } from "./load-sources.ts";
 
 /** A change of the design that saves more than any choice of sizes. */
 export interface Improvement {
-  readonly cure: "objectStore" | "cdn" | "prepare" | "cache";
+  readonly fix: "objectStore" | "cdn" | "prepare" | "cache";
   readonly route: Route;
   readonly hop: Hop;
   /** The boxes whose load or bill is largely due to this step. */
@@ -28,19 +28,19 @@ export interface Improvement {
 
 const LARGE_SHARE = 0.3;
 
-/** Largest first. A cure counts only if our own design uses it for that data, so that it suits the task. */
+/** Largest first. A fix counts only if our own design uses it for that data, so that it suits the task. */
 export function improvementsOf(subject: Subject, calculation: Calculation): Improvement[] {
   const { plan, costs } = calculation;
   const ours = calculateOurs(subject).plan;
   return plan.routes
     .flatMap((route) =>
       route.hops.flatMap((hop): Improvement | [] => {
-        const cure = cureFor(plan, ours, route, hop);
-        if (cure === undefined) return [];
-        const boxes = cure === "cdn" ? [hop, ...ancestorsOf(hop)].map(({ to }) => to) : [hop.to];
+        const fix = fixFor(plan, ours, route, hop);
+        if (fix === undefined) return [];
+        const boxes = fix === "cdn" ? [hop, ...ancestorsOf(hop)].map(({ to }) => to) : [hop.to];
         const stakes = boxes.flatMap((box) => {
           const { machines = 0, data = 0, traffic = 0 } = costs.get(box) ?? {};
-          if (cure === "objectStore") return { box, dollars: machines + data };
+          if (fix === "objectStore") return { box, dollars: machines + data };
           const { share = 0 } = loadSources(calculation, box).find((it) => it.hop === hop) ?? {};
           return share < LARGE_SHARE && traffic === 0
             ? []
@@ -48,14 +48,14 @@ export function improvementsOf(subject: Subject, calculation: Calculation): Impr
         });
         const dollars = sum(stakes.map((it) => it.dollars));
         return dollars > 0
-          ? { cure, route, hop, relieves: stakes.map(({ box }) => box), dollars }
+          ? { fix, route, hop, relieves: stakes.map(({ box }) => box), dollars }
           : [];
       }),
     )
     .toSorted((a, b) => b.dollars - a.dollars);
 }
 
-function cureFor(plan: Plan, ours: Plan, route: Route, hop: Hop): Improvement["cure"] | undefined {
+function fixFor(plan: Plan, ours: Plan, route: Route, hop: Hop): Improvement["fix"] | undefined {
   const { verb, name, to } = hop;
   const isSameStep = (it: Hop): boolean => stepOf(it) === stepOf(hop);
   const isBehindCdn = (it: Hop): boolean => rootOf(it).to.kind === "cdn";

@@ -13,11 +13,14 @@ export interface MissingPiece {
   };
 }
 
-export function missingPiece(plan: Plan, check: string, { text }: Fault): MissingPiece {
+export function missingPiece(plan: Plan, check: string, fault: Fault): MissingPiece {
   const { options = [] } = plan.task.questions[check.replace("question.", "")] ?? {};
   const { flaws = [] } = plan.task.requests[check.replace("request.", "")] ?? {};
-  const need = options.flatMap(({ needs }) => needs).find(({ lacks }) => text.endsWith(lacks));
-  const [condition] = need?.anyOf ?? flaws.find(({ why }) => why === text)?.unless ?? [];
+  const need = options
+    .flatMap(({ needs }) => needs)
+    .find(({ lacks }) => fault.rule === "answer-lacks-support" && lacks === fault.params.lacks);
+  const flaw = flaws.find(({ why }) => fault.rule === "known-flaw" && why === fault.params.reason);
+  const [condition] = need?.anyOf ?? flaw?.unless ?? [];
   if (condition === undefined) return {};
   if ("field" in condition) return { lacksFieldOf: condition.of };
   if (!("before" in condition) || condition.isAbsent) return {};

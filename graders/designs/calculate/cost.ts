@@ -1,4 +1,3 @@
-import { formatQuantity } from "../quantity/format-quantity.ts";
 import { PRICES } from "../definition/capacities.ts";
 import { type Box, type Hop, ancestorsOf, capacityOf } from "../graph/design.ts";
 import { isDownload } from "./load.ts";
@@ -66,8 +65,4 @@ export function totalOf(costs: Iterable<Cost>): Cost {
     data: all.reduce((sum, { data }) => sum + data, 0),
     traffic: all.reduce((sum, { traffic }) => sum + traffic, 0),
   };
-}
-
-export function dollars(amount: number): string {
-  return `$${formatQuantity(Number(amount.toPrecision(2)), "count").replace(" ", "")}`;
 }

@@ -1,4 +1,5 @@
 import type { System } from "../definition/system.ts";
+import { stringParams } from "../messages/diagnostic.ts";
 import { meaningfulWords, singular } from "../prose/words.ts";
 import type { Judgment } from "./worksheet-report.ts";
 
@@ -37,7 +38,7 @@ function lostTexts({
   const hits = [...(coverage?.requirements.hits ?? []), ...(coverage?.reasoning.hits ?? [])];
   return [
     ...(design?.checks ?? []).flatMap(({ label, faults }) =>
-      faults.length === 0 ? [] : [label, ...faults.map(({ text }) => text)],
+      faults.length === 0 ? [] : [label, ...faults.flatMap((it) => [it.rule, ...stringParams(it)])],
     ),
     ...estimates.rows.filter(({ credit }) => credit < 1).map(({ label }) => label),
     ...diagram.verdict.flows.filter(({ path }) => path === undefined).map(({ label }) => label),

@@ -1,14 +1,15 @@
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 
 /** Something that kata will not decide for the candidate. Each answer comes with the lines that say it. */
-export interface OpenQuestion {
+export type OpenQuestion = Diagnostic & {
   /** A `proposal` reads English, and its first choice is the likeliest. A `rule` has no default. */
   readonly kind: "proposal" | "rule";
   /** More than one if several requests take the same step. */
   readonly lines: readonly number[];
-  readonly ask: string;
+
   readonly choices: readonly Choice[];
-}
+};
 
 export interface Choice {
   /** `read links`, `key=caller` */

@@ -2,7 +2,7 @@ import type { Plan, Route } from "../calculate/plan.ts";
 import { coordinationOf, regionTripsOf } from "../calculate/regions.ts";
 import { spreadFor } from "../calculate/shard-key.ts";
 import { type HopTraffic, trafficOf } from "../calculate/traffic.ts";
-import { percent } from "../calculate/use.ts";
+import { percent } from "../quantity/figures.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { type Hop, isAwaited, isLocal } from "../graph/design.ts";
 

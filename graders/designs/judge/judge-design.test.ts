@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { faultsOf, gradeChanged, judgeChanged, stepsOf } from "../../fixtures/design-sheet.ts";
+import {
+  faultsOf,
+  gradeChanged,
+  judgeChanged,
+  stepsOf,
+  findingsAt,
+} from "../../fixtures/design-sheet.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 
 /* Twitter's peak is 23,148 posts and 46,296 feeds a second, and that of payments 1,157. */
@@ -121,7 +127,9 @@ test("an empty cache sends all reads to the store", () => {
   const boxes = "| Tweets DB | kv | | 7 | 3 | tweetID |";
   // On average, 463,000 reads for 21 machines and 11,600 writes for 7 shards, of 10,000 each.
   expect(faultsOf(judgeChanged("twitter", { boxes, requests: ONE_WRITE }), "coldCache")).toEqual([
-    "without Tweet cache, Tweets DB is at 237%: 475 K requests a second on 21 machines",
+    expect.stringMatching(
+      /^Without Tweet cache, Tweets DB is at 237%: 475 K requests a second on 21 machines/,
+    ),
   ]);
 });
 
@@ -130,8 +138,11 @@ test("a key that the reader does not know is a read of all shards", () => {
   expect(stepsOf(verdict, "feed")).toContain(
     "Feed service reads feeds from Feed cache (side by side, all shards)",
   );
-  expect(faultsOf(verdict, "shardKeys")).toEqual([
-    "with feeds by tweetID, `feed` has to read all 800 shards of Feed cache",
+  expect(findingsAt(verdict, "shardKeys")).toEqual([
+    {
+      rule: "read-of-all-shards",
+      params: { request: "feed", data: "feeds", key: "tweetID", box: "Feed cache", shards: 800 },
+    },
   ]);
 });
 
@@ -139,8 +150,8 @@ test("kata asks for sizes, and shows none of its own until it has them", () => {
   const verdict = judgeChanged("payments", { isUnsized: true });
   expect(faultsOf(verdict, "sizes")).toEqual([
     "Payment service is your busiest service: how many machines does it have?",
-    "how many shards does Payments DB have, and how many copies of each?",
-    "how many shards does Ledger DB have, and how many copies of each?",
+    "How many shards does Payments DB have, and how many copies of each?",
+    "How many shards does Ledger DB have, and how many copies of each?",
   ]);
   expect(Object.keys(boxOf(verdict, "Payments DB"))).toEqual([
     "name",
@@ -169,7 +180,7 @@ test.each([
   ["payments(paymentId pk)", "{amount} -> 201 {paymentId}", "", /column.*\?/],
   ["payments(id pk, requestId)", "{requestId}", "", /column.*\?/],
   ["payments(id pk, requestId unique)", "{amount}", "", /column.*\?/],
-  ["payments(id pk, requestId)", "{requestId}", ", column=none", /no unique column/],
+  ["payments(id pk, requestId)", "{requestId}", ", column=none", /No unique column/],
 ])("a retry with %s and %s%s", (table, input, column, fault) => {
   expect(retryFaults(table, input, column)).toMatch(fault);
 });
@@ -234,7 +245,7 @@ test("an answer before the first durable write loses it", () => {
   const follow =
     "Client->>Feed service: follow\nFeed service-->>Client: 204\nFeed service->>Follows DB: write follows";
   expect(faultsOf(judgeChanged("twitter", { requests: { follow } }), "crash")).toEqual([
-    "`follow` answers before anything is on disk, so after a crash nothing will write follows",
+    "`follow` answers before anything is on disk. After a crash, nothing will write follows.",
   ]);
 });
 

@@ -1,5 +1,7 @@
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { diagnosticOf } from "../messages/diagnostic.ts";
+import { type Check, distinct, type Fault } from "../rules/check.ts";
 import { sum } from "../scoring/score.ts";
 import type { Calculation } from "../calculate/calculation.ts";
 import type { Latency } from "../calculate/latency.ts";
@@ -13,7 +15,6 @@ import { checkJobs, checkPaths } from "../rules/correctness/check-paths.ts";
 import { checkQuestions } from "../rules/correctness/check-questions.ts";
 import { checkRegionLag, checkRegionLoss } from "../rules/capacity/check-regions.ts";
 import { checkShardKeys, checkSizes } from "../rules/capacity/check-sizes.ts";
-import { type Check, distinct } from "../rules/check.ts";
 import { calculateSheet } from "./calculate-sheet.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 import { figuresOf, identityOf, pathsOf } from "./figures.ts";
@@ -106,11 +107,11 @@ function partialCreditOf(paths: readonly Check[]): number {
 }
 
 function checkExact({ design }: Plan): Check[] {
-  const faults = design.proposals.map(({ ask, lines: [line] }) => ({
-    text: ask,
+  const faults = design.proposals.map((proposal) => ({
+    ...diagnosticOf(proposal),
     isGate: true,
     isQuestion: true,
-    line,
+    line: proposal.lines[0],
   }));
   return faults.length === 0 ? [] : [{ id: "exact", label: "Lines to confirm", weight: 0, faults }];
 }
@@ -142,7 +143,11 @@ function eventChecks(calculation: Calculation, latencies: ReadonlyMap<Route, Lat
 function withRuling(check: Check, overruled: Overruled): Check {
   const ruling = overruled.get(check.id);
   if (ruling === undefined) return check;
-  const rejection = { text: "rejected by a ruling", isGate: check.weight === 0, line: undefined };
+  const rejection: Fault = {
+    rule: "rejected-by-ruling",
+    isGate: check.weight === 0,
+    line: undefined,
+  };
   return { ...check, faults: ruling === "accept" ? [] : [...check.faults, rejection] };
 }
 

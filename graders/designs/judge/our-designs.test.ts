@@ -8,6 +8,7 @@ import { loadSystem } from "../definition/load-system.ts";
 import { folderOf } from "../definition/read-definition-file.ts";
 import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
+import { diagnosticKey } from "../messages/diagnostic.ts";
 import { renderMarkdown } from "../render/render-markdown.ts";
 import { unsizedAnswer, withChanges } from "../verify/design-file.ts";
 import { judgeDesign } from "./judge-design.ts";
@@ -64,7 +65,7 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
           subject,
           withChanges(answer, commented(design, next)),
         );
-        return { ...verdict, remarks: [], questions: questions.map(({ ask }) => ask) };
+        return { ...verdict, remarks: [], questions: questions.map(diagnosticKey) };
       });
       expect(plain!.problems).toEqual([]);
       expect(wordy).toEqual(plain);
@@ -103,7 +104,7 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
       sheet = tries.find((it) => failures(it) === 0) ?? tries[0]!;
     }
     const { questions, missedGates } = judge(sheet);
-    expect([questions.map(({ ask }) => ask), missedGates]).toEqual([[], []]);
+    expect([questions.map(diagnosticKey), missedGates]).toEqual([[], []]);
   });
 
   test("it has typed steps, lead estimates and core requests", () => {

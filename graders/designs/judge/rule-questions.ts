@@ -1,4 +1,5 @@
 import { type DesignParts, designLines } from "../document/read-design-parts.ts";
+import { diagnosticKey, diagnosticOf } from "../messages/diagnostic.ts";
 import type { Check } from "../rules/check.ts";
 import type { OpenQuestion } from "../graph/open-question.ts";
 import { withAttribute } from "../read/message.ts";
@@ -11,7 +12,12 @@ export function ruleQuestions(checks: readonly Check[], parts: DesignParts): Ope
   const source = new Map(designLines(parts).map(({ line, text }) => [line, text]));
   const all = checks
     .flatMap(({ faults }) => faults)
-    .flatMap(({ text, line = 0, asks }) => (asks === undefined ? [] : { text, line, ...asks }));
+    .flatMap((fault) => {
+      const { line = 0, asks } = fault;
+      return asks === undefined
+        ? []
+        : { question: diagnosticOf(fault), id: diagnosticKey(fault), line, ...asks };
+    });
   const asked = [
     ...new Map(
       all.toReversed().map((it) => [`${it.line} ${it.part} ${it.attribute}`, it]),
@@ -21,16 +27,16 @@ export function ruleQuestions(checks: readonly Check[], parts: DesignParts): Ope
     parts.requests.find(({ lines }) => lines.some((it) => it.line === line));
   const keys = new Map(
     asked.map((question) => {
-      const { text, line, choices, attribute } = question;
-      if (BY_REQUEST.includes(attribute)) return [question, `${text} ${line}`];
+      const { id, line, choices, attribute } = question;
+      if (BY_REQUEST.includes(attribute)) return [question, `${id} ${line}`];
       // Two such steps in one request are there to do different things, but its calls share a key.
       const nth = asked.filter(
-        (it) => it.text === text && it.line < line && requestAt(it.line) === requestAt(line),
+        (it) => it.id === id && it.line < line && requestAt(it.line) === requestAt(line),
       ).length;
       return [
         question,
         [
-          text,
+          id,
           "query" in choices && requestAt(line) !== undefined ? "call" : nth,
           Object.keys(choices),
         ].join(),
@@ -38,12 +44,13 @@ export function ruleQuestions(checks: readonly Check[], parts: DesignParts): Ope
     }),
   );
   return [...new Map(asked.map((it) => [keys.get(it), it]))].map(
-    ([key, { text, attribute, choices }]) => {
+    ([key, { question, attribute, choices }]) => {
       const places = asked.filter((it) => keys.get(it) === key);
       return {
+        ...question,
         kind: "rule",
         lines: places.map(({ line }) => line),
-        ask: text,
+
         choices: Object.entries(choices).map(([value, meaning]) => ({
           answer: `${attribute}=${value}`,
           meaning,

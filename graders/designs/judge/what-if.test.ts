@@ -41,7 +41,11 @@ test("traffic fills boxes that keep their size, except what is written in batche
     false,
   )({ trafficTimes: 10 });
   expect(box("Web servers").use).toBeCloseTo(10 * usual.box("Web servers").use!, 6);
-  expect(box("Web servers").overload).toMatch(/^Web servers is at 4\d\d%: .* on 6 machines$/);
+  expect(box("Web servers").overload?.params).toMatchObject({
+    box: "Web servers",
+    share: expect.toSatisfy((it) => it >= 4 && it < 5),
+    machines: 6,
+  });
   // kata has sized this one, for the ordinary peak.
   expect(box("Click worker").use).toBeGreaterThan(4);
   expect(path("redirect").overloadedBy).toBe("Web servers");
@@ -53,7 +57,7 @@ test("traffic also multiplies open connections", () => {
   const whatsapp = ours("whatsapp");
   const { name, use } = whatsapp({}).box("Load balancer");
   const busier = whatsapp({ trafficTimes: 3 }).box(name);
-  expect(busier.overload).toContain("open connections");
+  expect(busier.overload?.params.resource).toBe("connections");
   expect(busier.use).toBeCloseTo(3 * use!, 6);
 });
 

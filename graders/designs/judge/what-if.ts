@@ -4,7 +4,8 @@ import { loadsOf } from "../calculate/load.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { needsFirstRegion, regionsOf } from "../calculate/regions.ts";
 import type { Conditions } from "../calculate/traffic.ts";
-import { type Size, describeUse, sizeWithoutZone, useOf } from "../calculate/use.ts";
+import { type Size, sizeWithoutZone, useOf, overloadOf } from "../calculate/use.ts";
+import type { Diagnostic } from "../messages/diagnostic.ts";
 import { isDispensable } from "../rules/capacity/check-machine.ts";
 import { isSized } from "../rules/capacity/check-sizes.ts";
 import { type Box, type Hop, isAwaited } from "../graph/design.ts";
@@ -27,8 +28,7 @@ export interface BoxOutcome {
   readonly isDown: boolean;
   /** 1 is all that it can do. Absent where nobody counts machines, and while the candidate still has to. */
   readonly use?: number;
-  /** What overloads it, as a sentence. */
-  readonly overload?: string;
+  readonly overload?: Diagnostic<"box-overloaded">;
 }
 
 export interface PathOutcome {
@@ -86,7 +86,9 @@ export function whatIf(calculation: Calculation, scenario: Scenario): Outcome {
     const use = useOf(box, load, size);
     shares.set(box, use.share);
     if (open.has(box)) return identity;
-    const overload = use.share > 1 && { overload: describeUse(box, use, size) };
+    const overload = use.share > 1 && {
+      overload: { rule: "box-overloaded", params: overloadOf(box, use, size) } as const,
+    };
     return { ...identity, use: use.share, ...overload };
   });
   const overloaded = outcomes

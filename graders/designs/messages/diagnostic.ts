@@ -28,3 +28,8 @@ export function stringParams({ params }: Diagnostic): string[] {
   };
   return collect(params);
 }
+
+/** Only the diagnostic of something that also has a place, such as a fault or a question. */
+export function diagnosticOf({ rule, params, note }: Diagnostic): Diagnostic {
+  return { rule, params, ...(note && { note }) } as Diagnostic;
+}

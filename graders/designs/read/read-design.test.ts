@@ -105,17 +105,17 @@ test("the steps say that every branch of an alt counts", () => {
   expect(stepsOf(judgeToy({ get }), "get")[2]).toBe("API calls Worker (its branch counts in full)");
 });
 
-test("a step that must not be waited for is told to hand off", () => {
+test("a step that must not be waited for is found, whatever its comment says", () => {
   const getTask = { neverWaitsFor: { "write clicks": "it is slow" } };
   expect(
     outcomeOf({ getTask, get: "API->>DB: read rows\nAPI->>DB: write clicks [] async" }),
-  ).toContain("Hand that work off without waiting");
+  ).toContain("The caller waits for this request to write clicks");
 });
 
 test("a cache that nothing fills is named, instead of the read being called missing", () => {
   const get = "API->>Redis: read index\nopt miss\nAPI->>Worker: fetch\nend";
-  expect(outcomeOf({ getTask: { ways: [{ "read index": 1 }] }, get })).toBe(
-    "it reads index from Redis, where `put` never puts them, and a miss reads them from no store",
+  expect(outcomeOf({ getTask: { ways: [{ "read index": 1 }] }, get })).toContain(
+    "This request reads index from Redis, where `put` never puts them, and a miss reads them from no store",
   );
 });
 

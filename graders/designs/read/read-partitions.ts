@@ -69,7 +69,7 @@ export function readPartitioning(
     };
     proposals.add(
       box.line,
-      `${box.name} is partitioned by "${open.written}". Which key is that?`,
+      { rule: "confirm-shard-key", params: { box: box.name, key: open.written } },
       answers,
       rewrite,
       "rule",

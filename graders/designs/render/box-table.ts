@@ -1,7 +1,7 @@
 import { type Calculation, usesOf } from "../calculate/calculation.ts";
-import { dollars } from "../calculate/cost.ts";
+import { dollars } from "../quantity/figures.ts";
 import { isPlaced } from "../calculate/regions.ts";
-import { percent } from "../calculate/use.ts";
+import { percent } from "../quantity/figures.ts";
 import { capacityOf } from "../graph/design.ts";
 import { BOX_COLUMNS, REGIONAL_BOX_COLUMNS } from "../read/read-boxes.ts";
 import { tableRow } from "../document/slots.ts";

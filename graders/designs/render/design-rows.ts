@@ -1,7 +1,7 @@
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { Variant } from "../definition/variant.ts";
 import { type Amounts, amountsOf } from "../calculate/amounts.ts";
-import { percent } from "../calculate/use.ts";
+import { percent } from "../quantity/figures.ts";
 import { calculateOurs } from "../judge/our-design.ts";
 import { plainWords } from "../read/guess-kind.ts";
 import { LETTERS } from "../read/read-answers.ts";

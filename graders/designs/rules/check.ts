@@ -1,12 +1,23 @@
-import { ATTRIBUTES, type AttributeName, type Choices } from "../definition/attributes.ts";
+import {
+  ATTRIBUTES,
+  type AttributeName,
+  type Choices,
+  attributeOf,
+  isAttributeName,
+} from "../definition/attributes.ts";
+import type { DesignTask } from "../definition/design-parts.ts";
 import { type Hop, stepOf } from "../graph/design.ts";
+import { type Diagnostic, diagnosticKey } from "../messages/diagnostic.ts";
+import type { StepPlace } from "../messages/step-questions.ts";
 
-/** One thing that goes wrong. */
-export interface Fault {
-  readonly text: string;
+/** One thing that goes wrong in a design, or that the design leaves open. */
+export type Fault = Diagnostic & FaultFacts;
+
+/** Where a fault is, and how much it weighs. */
+export interface FaultFacts {
   /** Whether it prevents a pass. */
   readonly isGate: boolean;
-  /** Whether the design is only silent on something, and the text asks for it. */
+  /** Whether the design only leaves something open, which kata asks about. */
   readonly isQuestion?: boolean;
   readonly line: number | undefined;
   /** The name of the box that gives way. */
@@ -28,44 +39,47 @@ export interface Check {
 /** A box that is twice over its limit fails a gate. Less than that may be the fault of rough capacities. */
 export const GATE_FACTOR = 2;
 
-export function gate(text: string, { line, to }: Hop): Fault {
-  return { text, isGate: true, line, box: to.name };
+/** A fault at a step that prevents a pass. */
+export function gate(diagnostic: Diagnostic, { line, to }: Hop): Fault {
+  return { ...diagnostic, isGate: true, line, box: to.name };
+}
+
+export function placeOf(hop: Hop): StepPlace {
+  return {
+    from: hop.from.name,
+    to: hop.to.name,
+    step: hop.verb === "pass" ? undefined : stepOf(hop),
+  };
 }
 
 /** A question at a step. Its answer is the value of an attribute. */
-export function askFor(hop: Hop, attribute: string, question: string, choices: Choices): Fault {
-  const { from, to, verb, part } = hop;
-  const place = from === to ? `In ${to.name}` : `${from.name} → ${to.name}`;
-  const text = `${place}${verb === "pass" ? "" : `, \`${stepOf(hop)}\``}: ${question}`;
-  return { ...gate(text, hop), isQuestion: true, asks: { attribute, part, choices } };
+export function askFor(hop: Hop, attribute: string, question: Diagnostic, choices: Choices): Fault {
+  return { ...gate(question, hop), isQuestion: true, asks: { attribute, part: hop.part, choices } };
 }
 
-/** The usual question for an attribute, with all of its values or only these. */
-export function ask(hop: Hop, attribute: AttributeName, values?: string, question?: string): Fault {
-  const { ask: usual, choices } = ATTRIBUTES[attribute];
-  const offered = Object.entries(choices).filter(
+/** Asks for an attribute, with all of its values or only the given ones. */
+export function ask(
+  hop: Hop,
+  attribute: AttributeName,
+  values?: string,
+  question: Diagnostic = { rule: "ask-attribute", params: { at: placeOf(hop), attribute } },
+): Fault {
+  const offered = Object.entries(ATTRIBUTES[attribute].choices).filter(
     ([value]) => values?.split(" ").includes(value) ?? true,
   );
-  return askFor(hop, attribute, question ?? usual, Object.fromEntries(offered));
+  return askFor(hop, attribute, question, Object.fromEntries(offered));
 }
 
-/** Each text once, and each question once for each step. */
+/** Asks for a general attribute, or for the answer to one of the task's own questions. */
+export function askAttribute(task: DesignTask, hop: Hop, name: string): Fault {
+  if (isAttributeName(name)) return ask(hop, name);
+  const { ask: question = "", choices = {} } = attributeOf(task, name) ?? {};
+  const params = { at: placeOf(hop), question };
+  return askFor(hop, name, { rule: "ask-task-question", params }, choices);
+}
+
+/** Each finding once, and each question once for each step. */
 export function distinct(faults: readonly Fault[]): Fault[] {
-  return [
-    ...new Map(
-      faults.toReversed().map((fault) => [`${fault.text} ${fault.asks && fault.line}`, fault]),
-    ).values(),
-  ].toReversed();
-}
-
-/** `write tweets`, `call the provider` */
-export function stepText(step: string): string {
-  const texts: Readonly<Record<string, string>> = {
-    "call provider": "call the provider",
-    "visit provider": "send the client to the provider",
-    hold: "hold a connection open",
-    push: "push to a client",
-    send: "send to a queue",
-  };
-  return texts[step] ?? step.replace(/^work (.*)/, "do the work `$1`");
+  const keyOf = (fault: Fault): string => `${diagnosticKey(fault)} ${fault.asks && fault.line}`;
+  return [...new Map(faults.toReversed().map((it) => [keyOf(it), it])).values()].toReversed();
 }

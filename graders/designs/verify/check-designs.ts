@@ -7,6 +7,8 @@ import { isAwaited, stepOf } from "../graph/design.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { gradeWorksheet } from "../grading/grade-worksheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
+import { statementOf } from "../messages/word.ts";
+import type { Fault } from "../rules/check.ts";
 import { attackDesigns } from "./attack-designs.ts";
 import { type DesignSheet, planOf, unsizedAnswer, withChanges, withSizes } from "./design-file.ts";
 import type { Problem } from "./problem.ts";
@@ -123,32 +125,37 @@ function coreOnly(
 function checkWrong(name: string, text: string, report: WorksheetReport): Problem[] {
   const field = (key: string): string | undefined =>
     new RegExp(`^${key}:\\s*(.+)$`, "m").exec(text)?.[1]?.trim();
-  const [fails = "", says = ""] = [field("fails"), field("says")];
+  const [fails = "", rule, says = ""] = [field("fails"), field("rule"), field("says")];
   const { missedGates = [], checks = [] } = report.design ?? {};
-  const said =
-    checks
-      .find(({ id }) => id === fails)
-      ?.faults.filter(({ asks }) => asks === undefined)
-      .map((fault) => fault.text)
-      .join("\n") ?? "";
+  const faults = checks.find(({ id }) => id === fails)?.faults.filter(({ asks }) => !asks) ?? [];
+  // Without a rule, `says` is from an older file and may quote kata's wording, which is free to change.
+  const isExpected = (fault: Fault): boolean =>
+    rule === undefined || (fault.rule === rule && paramsText(fault).includes(says));
   if (fails === "")
     return [
       problem(`${name} does not say which check it fails.`, "Add a line such as: fails: peak"),
     ];
   if (
     missedGates.includes(fails) &&
-    said !== "" &&
-    said.includes(says) &&
+    faults.some(isExpected) &&
     !missedGates.some((id) => SLIPS.includes(id))
   )
     return [];
+  const reason = rule === undefined ? "" : ` by the rule ${rule}${says && `, with "${says}"`}`;
   const outcome = report.reached ? "passes" : "fails otherwise";
   return [
     problem(
-      `${name} should miss the gate ${fails}${says === "" ? "" : ` with "${says}"`}, but ${outcome}: ${faultsOf(report)}.`,
+      `${name} should miss the gate ${fails}${reason}, but ${outcome}: ${faultsOf(report)}.`,
       "Sharpen the task, or correct the file.",
     ),
   ];
+}
+
+/** `guard=check`, one parameter on each line. */
+function paramsText({ params }: Fault): string {
+  return Object.entries(params ?? {})
+    .map(([name, value]) => `${name}=${String(value)}`)
+    .join("\n");
 }
 
 /** Everything that a report holds against a design. */
@@ -156,7 +163,7 @@ function faultsOf({ design, emptyParts }: WorksheetReport): string {
   const all = [
     ...(design?.problems ?? []).map((it) => `line ${it.line}: ${textOf(it, "terminal")}`),
     ...(design?.checks ?? []).flatMap(({ id, faults }) =>
-      faults.map(({ text }) => `${id}: ${text}`),
+      faults.map((fault) => `${id} (${fault.rule}): ${statementOf(fault)}`),
     ),
     ...emptyParts.map((part) => `${part}: under half`),
   ];

@@ -1,6 +1,6 @@
 import type { System } from "../definition/system.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
-import { textOf } from "../messages/word.ts";
+import { statementOf, textOf } from "../messages/word.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
 import type { Problem } from "./problem.ts";
 
@@ -25,7 +25,7 @@ export function checkModel(system: System, report: WorksheetReport): Problem[] {
 
 function faultsIn(point: string, { design }: WorksheetReport): string {
   const faults = design?.checks.find(({ id }) => `design.${id}` === point)?.faults ?? [];
-  return faults.length === 0 ? "" : `: ${faults.map(({ text }) => text).join("; ")}`;
+  return faults.length === 0 ? "" : `: ${faults.map(statementOf).join(" ")}`;
 }
 
 function adviceOn(

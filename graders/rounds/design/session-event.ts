@@ -72,8 +72,13 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly answer?: string;
     }
   | { readonly kind: "probe"; readonly probe: Probe }
-  /** `isPredicted` is absent if the candidate named no box. */
-  | { readonly kind: "figure"; readonly text: string; readonly isPredicted?: boolean }
+  /** `guess` is the box that the candidate named, if any, and `isPredicted` whether it was right. */
+  | {
+      readonly kind: "figure";
+      readonly text: string;
+      readonly isPredicted?: boolean;
+      readonly guess?: string;
+    }
   | { readonly kind: "closed"; readonly outcome: (typeof OUTCOMES)[number]; readonly text: string }
   | { readonly kind: "remark"; readonly text: string }
   | { readonly kind: "spoken"; readonly answer: SpokenAnswer }

@@ -85,6 +85,9 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
       key: text,
       topic: z.enum(TOPICS),
       ask: text,
+      options: z.array(text).optional(),
+      scene: text.optional(),
+      finding: text.optional(),
       figure: text.optional(),
       boxes: z.array(text),
       choices: z.array(text).optional(),
@@ -92,7 +95,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
       worked: text,
     }),
   },
-  figure: { text, isPredicted: z.boolean().optional() },
+  figure: { text, isPredicted: z.boolean().optional(), guess: text.optional() },
   closed: { outcome: z.enum(OUTCOMES), text },
   remark: { text },
   spoken: {

@@ -1,6 +1,7 @@
 import { KEY_ESTIMATES } from "../../designs/definition/key-estimates.ts";
 import type { SectionId } from "./plan-sections.ts";
 import type { Command } from "./interviewer/read-command.ts";
+import { spokenQuestion } from "./probes/probe.ts";
 import type { SessionEvent } from "./session-event.ts";
 import type { Session } from "./session.ts";
 
@@ -78,7 +79,7 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
     case "question":
       return spoken("Interviewer:", event.answer);
     case "probe":
-      return spoken("Interviewer:", event.probe.ask);
+      return spoken("Interviewer:", spokenQuestion(event.probe));
     case "figure":
     case "closed":
     case "remark":

@@ -76,7 +76,7 @@ describe("a question at a step", () => {
     expect(completeSheet(session, SILENT)).toBe(SOUND.replace("=insert", "=overwrite"));
     expect(weakPoints(gradeNow(session, SILENT))[0]).toMatchObject({
       question: undefined,
-      fault: { isGate: true, text: expect.stringContaining("can get the same ID") },
+      fault: { isGate: true, rule: "id-collision" },
     });
     expect(reply).toContain("can get the same ID");
   });

@@ -1,4 +1,4 @@
-import { percent } from "../../../../graders/designs/calculate/use.ts";
+import { percent } from "../../../../graders/designs/quantity/figures.ts";
 import type { BoxKind } from "../../../../graders/designs/definition/capacities.ts";
 import type { Box } from "../../../../graders/designs/graph/design.ts";
 import type {

@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { duration } from "../../../../graders/designs/rules/capacity/check-latency.ts";
+import { duration } from "../../../../graders/designs/quantity/figures.ts";
 import type { Outcome, PathOutcome } from "../../../../graders/designs/judge/what-if.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";

@@ -1,9 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { withCode } from "../findings/findings.tsx";
-import type { Idea } from "../words/idea.ts";
-import { termsIn } from "../words/term-words.ts";
 import { Confirmation } from "./confirmation.tsx";
-import { IdeaText } from "./idea-text.tsx";
+import { IdeaText, type Idea } from "./idea-text.tsx";
 
 /** What the coach says, and the button that leads there. */
 export interface Advice extends Idea {
@@ -40,9 +38,7 @@ export function Card({
         <Confirmation />
         <small>{caption}</small>
         <h2>{withCode(title)}</h2>
-        <p>
-          {withCode(text)} {termsIn(text)}
-        </p>
+        <p>{withCode(text)}</p>
         <IdeaText idea={idea} lesson={lesson} />
       </div>
       <div className="row">

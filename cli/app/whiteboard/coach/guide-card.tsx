@@ -1,7 +1,7 @@
 import { type ReactElement, useContext } from "react";
 import { GUIDED, type GuideStage } from "../../../../graders/designs/advice/guided-start.ts";
 import { CAPACITIES } from "../../../../graders/designs/definition/capacities.ts";
-import { percent } from "../../../../graders/designs/calculate/use.ts";
+import { percent } from "../../../../graders/designs/quantity/figures.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useAddBox } from "../actions/use-add-box.ts";
 import { useTracing } from "../state/use-tracing.ts";

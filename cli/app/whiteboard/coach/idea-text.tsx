@@ -1,14 +1,20 @@
 import { type ReactNode, createContext, use } from "react";
+import { LESSONS, type Lesson } from "../../../../graders/designs/messages/lessons.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { withCode } from "../findings/findings.tsx";
-import { type Idea, LESSONS } from "../words/idea.ts";
+
+/** What to try, and where to read up on it. */
+export interface Idea {
+  readonly idea?: string | undefined;
+  readonly lesson?: Lesson | undefined;
+}
 
 /** The single-file page has no lessons to link to. */
 export const HasLessons = createContext(false);
 
 export function IdeaText({ idea, lesson }: Idea): ReactNode {
-  if (idea === undefined) return undefined;
-  const [chapter, heading = ""] = lesson !== undefined && use(HasLessons) ? LESSONS[lesson] : [];
+  if (!idea) return undefined;
+  const { chapter, heading = "" } = lesson !== undefined && use(HasLessons) ? LESSONS[lesson] : {};
   const anchor = heading.toLowerCase().replace(/\W+/g, "-");
   return (
     <p className="soft">

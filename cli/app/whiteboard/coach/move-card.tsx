@@ -1,17 +1,17 @@
 import type { ReactElement } from "react";
 import type { Move } from "../../../../graders/designs/advice/next-move.ts";
-import { stepText } from "../../../../graders/designs/rules/check.ts";
+import { stepText } from "../../../../graders/designs/messages/phrases.ts";
 import { toTenth } from "../../../../graders/designs/grading/mark.ts";
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
-import { textOf } from "../../../../graders/designs/messages/word.ts";
+import { adviceOf, statementOf, textOf } from "../../../../graders/designs/messages/word.ts";
 import { partsInWords } from "../../../ui/worksheet/report-summary.ts";
 import { useAddBox } from "../actions/use-add-box.ts";
+import { findingTitle } from "../findings/finding-title.ts";
 import { firstLineOf } from "../state/graded-parts.ts";
 import { RepairButton } from "../findings/finding-list.tsx";
 import { useShow, useShowFinding } from "../state/use-show.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { findingText, findingTitle } from "../words/finding-words.ts";
 import { howToDraw } from "../words/step-words.ts";
 import { type Advice, Card } from "./card.tsx";
 import { useFollowBox } from "./use-follow-box.ts";
@@ -69,7 +69,7 @@ function useAdvice({ move, report }: Props): Advice {
       };
     }
     case "answer": {
-      const { kind, ask, lines } = move.question;
+      const { kind, lines } = move.question;
       return kind === "proposal"
         ? {
             title: "Confirm what your lines mean",
@@ -78,7 +78,8 @@ function useAdvice({ move, report }: Props): Advice {
           }
         : {
             title: "Answer a question",
-            text: ask,
+            text: statementOf(move.question),
+            idea: adviceOf(move.question, "app"),
             action: ["Show the choices", () => show(lines[0])],
           };
     }
@@ -102,7 +103,7 @@ function useAdvice({ move, report }: Props): Advice {
       const { finding } = move;
       return {
         title: findingTitle(finding),
-        text: findingText(finding),
+        text: statementOf(finding),
         action: [finding.lacksStep ? "Draw that step" : "Show me", () => showFinding(finding)],
         ...(finding.isQuestion !== true && { tone: finding.isGate ? "bad" : "warn" }),
       };

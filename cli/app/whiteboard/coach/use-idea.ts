@@ -1,24 +1,33 @@
 import { useMemo } from "react";
+import type { Finding } from "../../../../graders/designs/advice/findings.ts";
 import type { Move } from "../../../../graders/designs/advice/next-move.ts";
+import { biggestImprovement, remedyFor } from "../../../../graders/designs/advice/remedies.ts";
+import type { Diagnostic } from "../../../../graders/designs/messages/diagnostic.ts";
+import { adviceOf, messageOf, statementOf } from "../../../../graders/designs/messages/word.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { biggestImprovement } from "../words/cure-words.ts";
-import { findingText, findingTitle, ideaFor } from "../words/finding-words.ts";
-import type { Idea } from "../words/idea.ts";
+import type { Idea } from "./idea-text.tsx";
 
-/** The cure for the card's finding, or what is left to improve in a design that holds up. */
+/** The hint for the card's finding, or what is left to improve in a design that holds up. */
 export function useIdea(move: Move): Idea {
   const { subject, run } = useWhiteboard();
   const finding = move.kind === "settle" ? move.finding : undefined;
   const holdsUp = move.kind === "done" || move.kind === "fillIn";
   return useMemo(() => {
     if (subject === undefined || run?.calculation === undefined) return {};
-    if (!holdsUp) return finding ? ideaFor(subject, run.calculation, finding) : {};
-    const [weakness] = run.findings;
-    const {
-      idea = weakness &&
-        `${findingTitle(weakness).replace(/(?<!\?)$/, ".")} ${findingText(weakness)}`,
-      lesson,
-    } = biggestImprovement(subject, run.calculation) ?? {};
-    return { idea: idea && `The biggest improvement left: ${idea}`, lesson };
+    const { calculation, findings } = run;
+    if (!holdsUp) return finding ? hintFor(finding, remedyFor(subject, calculation, finding)) : {};
+    const weakness = biggestImprovement(subject, calculation) ?? findings[0];
+    return weakness ? hintWithStatement(weakness, "The biggest improvement left:") : {};
   }, [subject, run, finding, holdsUp]);
+}
+
+function hintFor(finding: Finding, remedy: Diagnostic | undefined): Idea {
+  return remedy === undefined
+    ? { idea: adviceOf(finding, "app"), lesson: messageOf(finding).lesson }
+    : hintWithStatement(remedy);
+}
+
+function hintWithStatement(diagnostic: Diagnostic, caption?: string): Idea {
+  const parts = [caption, statementOf(diagnostic), adviceOf(diagnostic, "app")];
+  return { idea: parts.filter(Boolean).join(" "), lesson: messageOf(diagnostic).lesson };
 }

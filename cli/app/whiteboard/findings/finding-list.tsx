@@ -1,10 +1,11 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
 import type { Finding } from "../../../../graders/designs/advice/findings.ts";
+import { statementOf, textOf } from "../../../../graders/designs/messages/word.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useShowFinding } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { keepFocus } from "../state/keep-in-view.ts";
-import { findingText, findingTitle } from "../words/finding-words.ts";
+import { findingTitle } from "./finding-title.ts";
 import { Marked, withCode } from "./findings.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 
@@ -27,7 +28,7 @@ export function FindingList({
           >
             <b>{withCode(findingTitle(it))}</b>
             <p>
-              {withCode(findingText(it))}{" "}
+              {withCode(it.isQuestion === true ? textOf(it, "app") : statementOf(it))}{" "}
               {isOwn === undefined && (
                 <button type="button" className="link" onClick={() => show(it)}>
                   Show

@@ -1,5 +1,6 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
 import { loadSources } from "../../../../graders/designs/advice/load-sources.ts";
+import { holdingsOf } from "../../../../graders/designs/advice/remedies.ts";
 import { resizeBox } from "../../../../graders/designs/advice/resize-box.ts";
 import { sizeArithmetic } from "../../../../graders/designs/advice/size-arithmetic.ts";
 import {
@@ -7,7 +8,8 @@ import {
   boxesToSize,
   calculate,
 } from "../../../../graders/designs/calculate/calculation.ts";
-import { percent } from "../../../../graders/designs/calculate/use.ts";
+import { holdingsText } from "../../../../graders/designs/messages/remedies.ts";
+import { percent } from "../../../../graders/designs/quantity/figures.ts";
 import { isSized } from "../../../../graders/designs/rules/capacity/check-sizes.ts";
 import { type Box, capacityOf, stepOf } from "../../../../graders/designs/graph/design.ts";
 import { planFor } from "../../../../graders/designs/judge/plan-for.ts";
@@ -16,7 +18,7 @@ import { parseWorksheet } from "../../../../graders/designs/document/parse-works
 import { formatQuantity } from "../../../../graders/designs/quantity/format-quantity.ts";
 import { sum } from "../../../../graders/designs/scoring/score.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { billText, holdings } from "../words/cure-words.ts";
+import { billText } from "../words/bill-text.ts";
 
 const MAX_SOURCES = 2;
 const RECIPE =
@@ -76,7 +78,10 @@ function rowsOf(subject: Subject, calculation: Calculation, text: string, box: B
   );
   const rows: Row[] = [
     ["At the peak", load],
-    ["It stores", capacityOf(box).role === "store" ? holdings(calculation.plan, box) : ""],
+    [
+      "It stores",
+      capacityOf(box).role === "store" ? holdingsText(holdingsOf(calculation.plan, box)) : "",
+    ],
     ["1 machine", limitsOf(box)],
     ...(isOpen ? [["Your turn", RECIPE] as const] : sizing()),
   ];

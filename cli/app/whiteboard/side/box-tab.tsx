@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { isPlaced } from "../../../../graders/designs/calculate/regions.ts";
-import { percent } from "../../../../graders/designs/calculate/use.ts";
+import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
+import { percent } from "../../../../graders/designs/quantity/figures.ts";
 import { BOX_KINDS } from "../../../../graders/designs/definition/capacities.ts";
 import { type Box, capacityOf } from "../../../../graders/designs/graph/design.ts";
 import type { BoxColumn } from "../../../../graders/designs/read/read-boxes.ts";
@@ -36,6 +37,7 @@ export function BoxTab({ isActive }: { readonly isActive: boolean }): ReactEleme
     sheet.edit((text) => setBoxCell(text, name, column, value), `${name} ${column}`);
   const counts = countsOf(kind);
   const key = row?.["shard key"] ?? "";
+  const firstRule = run?.findings.find((it) => it.box === name)?.rule;
   const design = run?.report.design;
   const { size, fullness = 0 } = shownVerdict(design, name) ?? {};
   return (
@@ -57,8 +59,7 @@ export function BoxTab({ isActive }: { readonly isActive: boolean }): ReactEleme
       {subject && (counts.includes("shards") || kind === "queue" || key !== "") && (
         <ShardKey
           isAsked={
-            isActive &&
-            run?.findings.find((it) => it.box === name)?.text.includes("shard key") === true
+            isActive && (firstRule === "shard-key-missing" || firstRule === "shard-key-unknown")
           }
           task={subject.task}
           value={key}
@@ -68,7 +69,7 @@ export function BoxTab({ isActive }: { readonly isActive: boolean }): ReactEleme
       {questions
         .filter((it) => row !== undefined && it.kind === "rule" && it.lines.includes(box.line))
         .map((it) => (
-          <QuestionCard key={it.ask} question={it} />
+          <QuestionCard key={diagnosticKey(it)} question={it} />
         ))}
       {subject?.task.regions !== undefined && isPlaced(box) && (
         <label>

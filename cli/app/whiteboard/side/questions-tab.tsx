@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
 import { readParts } from "../text/read-parts.ts";
 import { SheetPart } from "../sheet/sheet-part.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -26,7 +27,7 @@ export function QuestionsTab({ isActive }: { readonly isActive: boolean }): Reac
         </p>
       )}
       {questions.map((question, at) => (
-        <div key={`${question.lines[0]} ${question.ask}`}>
+        <div key={`${question.lines[0]} ${diagnosticKey(question)}`}>
           {places[at] !== places[at - 1] && <h2>{places[at]}</h2>}
           <QuestionCard question={question} />
         </div>

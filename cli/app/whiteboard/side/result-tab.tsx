@@ -2,6 +2,8 @@ import type { ReactElement, ReactNode } from "react";
 import { toTenth } from "../../../../graders/designs/grading/mark.ts";
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
 import { withstoodEvents } from "../../../../graders/designs/advice/withstood-events.ts";
+import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
+import { statementOf } from "../../../../graders/designs/messages/word.ts";
 import { type SectionId, reportSections } from "../../../ui/worksheet/report-sections.ts";
 import { scoreRows, verdictText } from "../../../ui/worksheet/report-summary.ts";
 import { useShow } from "../state/use-show.ts";
@@ -55,11 +57,11 @@ export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNo
       )}
       <FindingList />
       <ul className="findings">
-        {questions.map(({ ask, lines: [line] }) => (
-          <Marked key={`${line} ${ask}`} mark="warning">
+        {questions.map((question) => (
+          <Marked key={`${question.lines[0]} ${diagnosticKey(question)}`} mark="warning">
             <p>
-              {withCode(ask)}{" "}
-              <button type="button" className="link" onClick={() => show(line)}>
+              {withCode(statementOf(question))}{" "}
+              <button type="button" className="link" onClick={() => show(question.lines[0])}>
                 Answer
               </button>
             </p>

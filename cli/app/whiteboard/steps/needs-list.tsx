@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import { type Need, needsOf } from "../../../../graders/designs/advice/request-needs.ts";
-import { stepText } from "../../../../graders/designs/rules/check.ts";
+import { stepText } from "../../../../graders/designs/messages/phrases.ts";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 

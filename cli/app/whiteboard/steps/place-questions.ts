@@ -1,4 +1,5 @@
 import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
+import { messageOf, statementOf } from "../../../../graders/designs/messages/word.ts";
 import { gistOf } from "../text/edit-message.ts";
 import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 
@@ -21,12 +22,9 @@ export function questionsAt(
   return questions.filter(({ lines }) => lines.some(isOwn));
 }
 
-/** Without what the step itself shows. In a transaction, it still names its part. */
-export function askAtStep({ ask }: OpenQuestion, { from, to, text }: Step): string {
-  const arrow = [`${from} → ${to}`, `In ${to}`].find((it) => ask.startsWith(it));
-  if (arrow === undefined) return ask;
-  const rest = ask
-    .slice(arrow.length)
-    .replace(gistOf(text).includes(" + ") ? /^[,:] / : /^(?:, `.*?`)?: /, "");
-  return rest.charAt(0).toUpperCase() + rest.slice(1);
+/** A question under its step leaves out the arrow, unless it must say which part of a transaction it means. */
+export function askAtStep(question: OpenQuestion, { text }: Step): string {
+  if (gistOf(text).includes(" + ")) return statementOf(question);
+  const { what, why } = messageOf(question);
+  return why === undefined ? what : `${what} ${why}`;
 }

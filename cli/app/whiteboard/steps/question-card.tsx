@@ -4,13 +4,13 @@ import {
   type OpenQuestion,
   withEdits,
 } from "../../../../graders/designs/graph/open-question.ts";
+import { adviceOf, statementOf } from "../../../../graders/designs/messages/word.ts";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Step } from "../../../../graders/designs/edit/read-board.ts";
 import { keepFocus } from "../state/keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
 import { ChoiceSource } from "./choice-source.tsx";
-import { termsIn } from "../words/term-words.ts";
 
 interface CardProps {
   readonly question: OpenQuestion;
@@ -21,14 +21,14 @@ interface CardProps {
 /** A rule's question, whose choices all look alike, or a proposal to confirm or replace. */
 export function QuestionCard({ question, step }: CardProps): ReactElement {
   const [isReplacing, setReplacing] = useState(false);
-  const { kind, ask, choices, lines } = question;
+  const { kind, choices, lines } = question;
   const [proposal, others] =
     kind === "proposal" ? [choices[0], choices.slice(1)] : [undefined, choices];
   const isUnwritten = /^(?:column|param)=none$/.test(choices[0]?.answer ?? "");
-  const terms = termsIn([ask, ...choices.map(({ meaning }) => meaning)].join(" "));
+  const hint = adviceOf(question, "app");
   return (
     <fieldset className={`question-card open choices ${kind}`} tabIndex={-1}>
-      <legend>{withCode(step ? askAtStep(question, step) : ask)}</legend>
+      <legend>{withCode(step ? askAtStep(question, step) : statementOf(question))}</legend>
       {proposal !== undefined && (
         <>
           <span>kata proposes: {proposalText(proposal)}</span>
@@ -56,7 +56,7 @@ export function QuestionCard({ question, step }: CardProps): ReactElement {
           </AnswerButton>
         ))}
       <ChoiceSource attribute={choices[0]?.answer.split("=")[0]} isUnwritten={isUnwritten} />
-      {terms !== "" && <small>{terms}</small>}
+      {hint !== "" && <small>{hint}</small>}
       {lines.length > 1 && <small>Your answer goes into {lines.length} steps like this one.</small>}
     </fieldset>
   );

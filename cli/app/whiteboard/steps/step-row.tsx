@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
+import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
 import { parseMessage } from "../../../../graders/designs/read/message.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -34,7 +35,9 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
   const cards = (kind: OpenQuestion["kind"]): ReactElement[] =>
     questionsAt(questions, diagram, step)
       .filter((it) => it.kind === kind)
-      .map((it) => <QuestionCard key={`${it.lines[0]} ${it.ask}`} question={it} step={step} />);
+      .map((it) => (
+        <QuestionCard key={`${it.lines[0]} ${diagnosticKey(it)}`} question={it} step={step} />
+      ));
   return (
     <li className={isSelected ? "selected" : ""}>
       <button

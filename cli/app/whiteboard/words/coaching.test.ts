@@ -1,5 +1,6 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { biggestImprovement, remedyFor } from "../../../../graders/designs/advice/remedies.ts";
+import { statementOf } from "../../../../graders/designs/messages/word.ts";
 import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
 import { acceptedAnswer } from "../../../../graders/designs/advice/accepted-answer.ts";
 import { loadSources } from "../../../../graders/designs/advice/load-sources.ts";
@@ -14,10 +15,7 @@ import { parseWorksheet } from "../../../../graders/designs/document/parse-works
 import { renderMarkdown } from "../../../../graders/designs/render/render-markdown.ts";
 import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { runSheet, subjectOf } from "../state/run-sheet.ts";
-import { biggestImprovement, billText } from "./cure-words.ts";
-import { ideaFor } from "./finding-words.ts";
-import { LESSONS } from "./idea.ts";
-import { termsIn } from "./term-words.ts";
+import { billText } from "./bill-text.ts";
 
 function open(slug: string) {
   const variant = createVariant(loadSystem(PACKAGE_ROOT, slug));
@@ -47,13 +45,6 @@ test.for([...findSystems(PACKAGE_ROOT).keys()])(
     }
   },
 );
-
-test("each lesson that the board links to has that section", () => {
-  for (const [chapter, heading] of Object.values(LESSONS))
-    expect(readFileSync(`${PACKAGE_ROOT}/katas/${chapter}/README.md`, "utf8")).toContain(
-      `## ${heading}`,
-    );
-});
 
 describe("a newcomer's Twitter", () => {
   const { blank, subject } = open("twitter");
@@ -108,21 +99,21 @@ describe("a newcomer's Twitter", () => {
       design: run.report.design!,
       move: nextMove(run.report, calculation.plan, run.findings),
       box: (name: string) => calculation.plan.design.boxes.find((it) => it.name === name)!,
-      idea: (check: string) =>
-        ideaFor(
+      remedy: (check: string) =>
+        remedyFor(
           subject,
           calculation,
           run.findings.find((it) => it.check === check)!,
-        ).idea,
+        )!,
     };
   };
 
   test("a cost names its cause and its cure", () => {
-    expect(look(withoutCdn.replaceAll(">>Files", ">>DB")).idea("cost")).toMatch(
-      /18.3 PB of media.*Object store/,
+    expect(statementOf(look(withoutCdn.replaceAll(">>Files", ">>DB")).remedy("cost"))).toContain(
+      "18.3 PB of media",
     );
-    expect(look(whole.replace("worker | |", "worker | 9000 |")).idea("cost")).toContain(
-      "idle machines",
+    expect(look(whole.replace("worker | |", "worker | 9000 |")).remedy("cost").rule).toBe(
+      "remove-idle-machines",
     );
     const { calculation, box } = look(withoutCdn);
     expect(billText(box("API"), calculation.costs.get(box("API"))!)).toMatch(
@@ -131,20 +122,20 @@ describe("a newcomer's Twitter", () => {
   });
 
   test.for([
-    ["prepare", whole.replace(/.*Cache: \w+ feeds.*\n/g, "")],
-    ["cdn", withoutCdn],
-    ["cache", whole],
-  ] as const)("the biggest improvement can be: %s", ([lesson, text]) => {
-    expect(biggestImprovement(subject, look(text).calculation)?.lesson).toBe(lesson);
+    ["prepare-answer", whole.replace(/.*Cache: \w+ feeds.*\n/g, "")],
+    ["use-cdn", withoutCdn],
+    ["use-cache", whole],
+  ] as const)("the biggest improvement can be: %s", ([rule, text]) => {
+    expect(biggestImprovement(subject, look(text).calculation)?.rule).toBe(rule);
   });
 
   test.for([
-    ["cache | | | |", "cache | | 30 | 2 |", "More shards split"],
-    ["worker | |", "worker | 1 |", "More machines"],
-    ["sql | | | |", "sql | | 4 | 50 |", "Only more shards add room"],
-    ["sql | | | |", "sql | | 6 | 2 |", "from a Cache first"],
-  ] as const)("an overload gets the cure that fits: %s to %s", ([row, sized, cure]) => {
-    expect(look(whole.replace(row, sized)).idea("peak")).toContain(cure);
+    ["cache | | | |", "cache | | 30 | 2 |", "add-shards-or-copies"],
+    ["worker | |", "worker | 1 |", "add-machines"],
+    ["sql | | | |", "sql | | 4 | 50 |", "add-shards-for-room"],
+    ["sql | | | |", "sql | | 6 | 2 |", "use-cache"],
+  ] as const)("an overload gets the remedy that fits: %s to %s", ([row, sized, rule]) => {
+    expect(look(whole.replace(row, sized)).remedy("peak").rule).toBe(rule);
   });
 
   test("the arithmetic leads from the request to the size", () => {
@@ -205,9 +196,5 @@ describe("a newcomer's Twitter", () => {
       acceptedAnswer(before.calculation.plan, before, look(whole.replace(right, answer)));
     expect(reply(right)).toContain(reason);
     expect(reply(wrong)).toBeUndefined();
-  });
-
-  test("terms are put into words", () => {
-    expect(termsIn(subject.task.data["index"]!.needs!.why)).toContain("for each word");
   });
 });

@@ -1,4 +1,6 @@
 import { select } from "@clack/prompts";
+import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
+import { statementOf } from "../../../../graders/designs/messages/word.ts";
 import {
   cannotWrite,
   replaceChosenFile,
@@ -32,7 +34,8 @@ export async function answerQuestions(
   questionsOf: (sheet: Worksheet) => readonly OpenQuestion[],
 ): Promise<void> {
   const skipped = new Set<string>();
-  const keyOf = ({ lines, ask }: OpenQuestion): string => `${lines[0]} ${ask}`;
+  const keyOf = (question: OpenQuestion): string =>
+    `${question.lines[0]} ${diagnosticKey(question)}`;
   let offersAll = true;
   ctx.stdout.write(
     `${wrap(`kata has questions about your steps. It writes each answer into ${withoutControls(shown)}, and keeps your words. Esc goes to the report.`, ctx.columns)}\n`,
@@ -83,7 +86,7 @@ async function choose(question: OpenQuestion, openCount: number): Promise<Edits>
   }));
   const skip = { value: SKIP, label: "Skip for now" };
   const chosen = await select({
-    message: withoutControls(`${question.ask} (${placeOf(question)}; ${openCount} open)`),
+    message: withoutControls(`${statementOf(question)} (${placeOf(question)}; ${openCount} open)`),
     // Enter alone must never pick a guard or a key.
     options: isRule ? [skip, ...options] : [...options, skip],
     maxItems: MAX_ITEMS,

@@ -29,7 +29,7 @@ test("whichever proposals are confirmed, they come to an end, lose no word and a
         sheet,
         open(sheet).flatMap(({ choices }) => choices[pick % choices.length]!.edits),
       );
-    expect(open(sheet).map(({ ask }) => ask)).toEqual([]);
+    expect(open(sheet).map(({ rule }) => rule)).toEqual([]);
     expect(sheet).not.toContain("=");
     const lost = first
       .match(/[\p{L}$&]+/gu)!

@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { OpenQuestion } from "../../graph/open-question.ts";
 import { escapeForMermaid, printMessage, withMessage } from "../message.ts";
@@ -38,7 +39,7 @@ export class Proposals {
 
   add(
     line: number,
-    ask: string,
+    question: Diagnostic,
     answers: readonly (readonly [answer: string, meaning: string])[],
     rewrite: (source: string, answer: string) => string,
     kind: OpenQuestion["kind"] = "proposal",
@@ -48,15 +49,15 @@ export class Proposals {
       meaning,
       edits: [{ line, text: rewrite(this.#source.get(line) ?? "", answer) }],
     }));
-    if (!this.#byLine.has(line)) this.#byLine.set(line, { kind, lines: [line], ask, choices });
+    if (!this.#byLine.has(line))
+      this.#byLine.set(line, { ...question, kind, lines: [line], choices });
   }
 
   /** The English becomes the step's comment, and the candidate's own attributes stay attributes. */
   addStep({ line, from, to, text }: Call, steps: readonly string[]): void {
-    const ask = `${from.name} → ${to.name}: what does "${text}" do?`;
     this.add(
       line,
-      ask,
+      { rule: "confirm-step", params: { from: from.name, to: to.name, text } },
       steps.map((step) => [step, MEANINGS[step] ?? ""]),
       (source, step) =>
         withMessage(source, ({ parts, comment }) => {
@@ -83,7 +84,7 @@ export class Proposals {
     const others = keyword === "loop" ? [] : Object.entries(LABELS);
     this.add(
       line,
-      `When do the steps under "${label || keyword}" run?`,
+      { rule: "confirm-block", params: { label: label || keyword } },
       [[guess, "on a timer"], ...others, ["", "counted for every request"]],
       (source, answer) => source.replace(/\w+/, `$& ${answer && `${answer} `}[]`),
     );
@@ -92,22 +93,24 @@ export class Proposals {
   /** A dotted arrow that answers nothing. An editor's long dash may have made it one. */
   addArrow({ line, from, to }: Call): void {
     const hasLongDash = /^[^:]*[–—]>/.test(this.#source.get(line) ?? "");
-    const ask = `${hasLongDash ? "This arrow has a long dash" : "This dotted arrow answers no call"}. Does ${from.name} wait for ${to.name}?`;
+    const params = { from: from.name, to: to.name, hasLongDash };
     const answers = [
       ["-)", "it hands off"],
       ["->>", "it waits"],
     ] as const;
-    this.add(line, ask, hasLongDash ? answers.toReversed() : answers, (source, arrow) =>
-      source.replace(/(?:<<)?[-–—]{1,2}>>?/, arrow),
+    this.add(
+      line,
+      { rule: "confirm-arrow", params },
+      hasLongDash ? answers.toReversed() : answers,
+      (source, arrow) => source.replace(/(?:<<)?[-–—]{1,2}>>?/, arrow),
     );
   }
 
   /** A read or write that is sent to a server, which then asks nobody. */
   addMemory({ line, to, text }: Call): void {
-    const ask = `${to.name} is no store. Is "${text}" in its own memory?`;
     this.add(
       line,
-      ask,
+      { rule: "confirm-memory", params: { box: to.name, text } },
       [
         ["yes", "a step of its own"],
         ["no", "only a call"],
@@ -133,9 +136,7 @@ export class Proposals {
     const escaped = statements.map(escapeForMermaid);
     const isText = /-[>)]|^(?:note|loop|opt|alt|else) /i.test(code);
     if (!isText || (escaped.length === 1 && escaped[0] === statements[0])) return;
-    const ask =
-      "In Mermaid, `;` ends a statement and `#` hides the rest. Rewrite this line so that it renders?";
-    this.add(line, ask, [["yes", ""]], () =>
+    this.add(line, { rule: "confirm-escapes" }, [["yes", ""]], () =>
       `${escaped.map((it) => indent + it).join("\n")} ${hidden}`.trimEnd(),
     );
   }

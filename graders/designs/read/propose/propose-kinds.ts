@@ -26,7 +26,7 @@ export function proposeKinds(
     if (at === undefined) continue;
     proposals.add(
       at,
-      `What kind of box is ${name}?`,
+      { rule: "confirm-kind", params: { box: name } },
       [kind, ...BOX_KINDS].map((it) => [it, ""]),
       (source, answer) => {
         const old =

@@ -1,5 +1,6 @@
 import type { Calculation } from "../../calculate/calculation.ts";
-import { type Cost, dollars, totalOf } from "../../calculate/cost.ts";
+import { type Cost, totalOf } from "../../calculate/cost.ts";
+import type { CostPart } from "../../messages/cost.ts";
 import type { Plan } from "../../calculate/plan.ts";
 import { type Box, capacityOf } from "../../graph/design.ts";
 import type { Check, Fault } from "../check.ts";
@@ -12,9 +13,9 @@ const ALLOWANCE = { points: { times: 0.5, dollars: 15_000 }, gate: { times: 2, d
 /** Any design pays for most of our disks and traffic. */
 const CHOSEN_DATA_SHARE = 0.25;
 
-const PARTS: readonly (readonly [name: string, of: (cost: Cost) => number])[] = [
+const PARTS: readonly (readonly [part: CostPart, of: (cost: Cost) => number])[] = [
   ["machines", ({ machines }) => machines],
-  ["traffic to users", ({ traffic }) => traffic],
+  ["traffic", ({ traffic }) => traffic],
   ["storage", ({ data, traffic }) => data - traffic],
 ];
 
@@ -32,9 +33,20 @@ export function checkCost({ plan, costs }: Calculation, ours: Costs): Check {
   const faults = idleStores(plan);
   if (isOver(ALLOWANCE.points) && excess !== undefined) {
     const { box, part, amount } = excess;
-    const times = Number((total / whole(reference)).toPrecision(2)).toLocaleString("en");
-    const text = `${dollars(total)} a month is ${times} times what it needs, mostly for ${part}: ${dollars(amount)} at ${box.name}`;
-    faults.unshift({ text, isGate: isOver(ALLOWANCE.gate), line: box.line, box: box.name });
+    const params = {
+      dollarsPerMonth: total,
+      times: total / whole(reference),
+      part,
+      box: box.name,
+      boxDollars: amount,
+    };
+    faults.unshift({
+      rule: "too-expensive",
+      params,
+      isGate: isOver(ALLOWANCE.gate),
+      line: box.line,
+      box: box.name,
+    });
   }
   return { id: "cost", label: "Cost", weight: 10, faults };
 }
@@ -43,7 +55,7 @@ export function checkCost({ plan, costs }: Calculation, ours: Costs): Check {
 function largestExcess(
   costs: Costs,
   ours: Costs,
-): { box: Box; part: string; amount: number } | undefined {
+): { box: Box; part: CostPart; amount: number } | undefined {
   const ofKind = (all: Costs, { kind }: Box): Cost =>
     totalOf([...all].filter(([box]) => box.kind === kind).map(([, cost]) => cost));
   const [total, reference] = [totalOf(costs.values()), totalOf(ours.values())];
@@ -77,7 +89,8 @@ function idleStores(plan: Plan): Fault[] {
     ? []
     : [
         {
-          text: `nothing reads ${idle.name} in ${idle.to.name}`,
+          rule: "data-never-read",
+          params: { data: idle.name, box: idle.to.name },
           isGate: false,
           line: idle.line,
           box: idle.to.name,

@@ -1,5 +1,4 @@
 import type { DesignTask } from "../../definition/design-parts.ts";
-import { formatQuantity } from "../../quantity/format-quantity.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { regionSpreadOf } from "../../calculate/regions.ts";
 import { type Hop, capacityOf, isLocal, stepOf } from "../../graph/design.ts";
@@ -26,7 +25,7 @@ function faultsOf(
   const reached = step.startsWith("read")
     ? taken.slice(0, 1)
     : taken.filter((hop) => !isBatched(hop));
-  return reached.flatMap((hop) => {
+  return reached.flatMap((hop): Fault[] => {
     const { to, verb, name, attributes } = hop;
     const perSecond = plan.value(rate) / (verb === "read" ? regionSpreadOf(plan, hop).to : 1);
     const { keyReads, keyWrites, reads = Infinity, writes = Infinity } = capacityOf(to);
@@ -35,11 +34,11 @@ function faultsOf(
     const room =
       !isOrdered && attributes.route?.startsWith("salted") === true ? SALTS * plain : plain;
     if (isLocal(hop) || perSecond <= room) return [];
-    const [asked, given] = [perSecond, room].map((it) => formatQuantity(it, "count"));
-    const fault = `one key of ${name} gets ${asked} ${verb}s a second, and ${to.name} gives one key ${given}`;
+
     return [
       {
-        text: fault,
+        rule: verb === "read" ? "hot-key-reads" : "hot-key-writes",
+        params: { box: to.name, data: name, perSecond, limit: room },
         isGate: isVital && perSecond > GATE_FACTOR * room,
         line: hop.line,
         box: to.name,

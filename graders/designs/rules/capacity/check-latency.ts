@@ -1,4 +1,3 @@
-import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { type Calculation, usesOf } from "../../calculate/calculation.ts";
 import { type Latency, latencyOf } from "../../calculate/latency.ts";
 import { holdersOf } from "../../calculate/load.ts";
@@ -20,7 +19,7 @@ export function latenciesOf(calculation: Calculation): Map<Route, Latency> {
 export function checkLatency(plan: Plan, latencies: ReadonlyMap<Route, Latency>): Check {
   const slow = [...latencies].flatMap(
     ([
-      { request, task, line },
+      { request = "", task, line },
       {
         ms,
         waits: [longest],
@@ -28,24 +27,18 @@ export function checkLatency(plan: Plan, latencies: ReadonlyMap<Route, Latency>)
     ]): Fault[] => {
       const limitMs = 1_000 * plan.value(task?.maxLatency ?? "0");
       if (ms <= limitMs || longest === undefined) return [];
-      const text = `\`${request}\` takes ${duration(ms)}, and may take ${duration(limitMs)}; it waits ${duration(longest.ms)} for ${longest.hop.to.name}${regionTripsOf(plan, longest.hop) > 0 ? ", across regions" : ""}`;
-      return [{ text, isGate: ms > GATE_FACTOR * limitMs, line, box: longest.hop.to.name }];
+      const box = longest.hop.to.name;
+      const isAcrossRegions = regionTripsOf(plan, longest.hop) > 0;
+      const params = { request, ms, limitMs, box, waitMs: longest.ms, isAcrossRegions };
+      return [{ rule: "request-too-slow", params, isGate: ms > GATE_FACTOR * limitMs, line, box }];
     },
   );
-  const stale = plan.routes.flatMap(({ request, task, hops, line }): Fault[] => {
+  const stale = plan.routes.flatMap(({ request = "", task, hops, line }): Fault[] => {
     const seconds = holdersOf(hops).length > 0 ? undefined : pollSeconds(hops);
     const limit = task?.devices && plan.value(task.devices.maxDelay);
     if (seconds === undefined || limit === undefined || seconds <= limit) return [];
-    const text = `with \`${request}\` polling, news waits up to ${duration(1_000 * seconds)}, and may wait ${duration(1_000 * limit)}`;
-    return [{ text, isGate: seconds > GATE_FACTOR * limit, line }];
+    const params = { request, delaySeconds: seconds, limitSeconds: limit };
+    return [{ rule: "polls-too-seldom", params, isGate: seconds > GATE_FACTOR * limit, line }];
   });
   return { id: "latency", label: "Latency", weight: 15, faults: [...slow, ...stale] };
-}
-
-export function duration(ms: number): string {
-  return formatQuantity(Math.max(1, Math.round(ms)) / 1_000, "duration");
-}
-
-export function seconds(count: number): string {
-  return duration(1_000 * count);
 }

@@ -1,9 +1,9 @@
+import { bytesIn, sizeWithoutZone, overloadOf } from "../../calculate/use.ts";
 import { sum } from "../../scoring/score.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { type BoxUse, type Calculation, usesOf } from "../../calculate/calculation.ts";
 import type { Loads } from "../../calculate/load.ts";
 import { trafficOf } from "../../calculate/traffic.ts";
-import { bytesIn, describeUse, percent, sizeWithoutZone } from "../../calculate/use.ts";
 import { type Box, capacityOf, isAwaited } from "../../graph/design.ts";
 import { type Check, type Fault, GATE_FACTOR } from "../check.ts";
 
@@ -12,16 +12,18 @@ export function checkLoad(calculation: Calculation): Check[] {
   const { plan, loads } = calculation;
   const atPeak = usesOf(calculation, loads.peak);
   const overloaded = new Set(atPeak.filter(({ use }) => use.share > 1).map(({ box }) => box));
-  const over = (uses: readonly BoxUse[], limit: number, prefix = ""): Fault[] =>
-    uses
-      .filter(({ box, use }) => use.share > limit && !overloaded.has(box))
-      .map((it) => faultOf(it, false, prefix));
+  const over = (uses: readonly BoxUse[], limit: number): BoxUse[] =>
+    uses.filter(({ box, use }) => use.share > limit && !overloaded.has(box));
+
   const peakFaults = atPeak
     .filter(({ box }) => overloaded.has(box))
-    .map((it) => faultOf(it, it.use.share > GATE_FACTOR));
-  const withoutZone = usesOf(calculation, loads.peak, sizeWithoutZone);
-  const alreadyOver = [...overloaded].slice(0, 1).map(({ name, line }) => ({
-    text: `${name} is over its limit even with all three`,
+    .map((it) => ({ ...overloadFault("box-overloaded", it), isGate: it.use.share > GATE_FACTOR }));
+  const withoutZone = over(usesOf(calculation, loads.peak, sizeWithoutZone), 1).map((it) =>
+    overloadFault("overloaded-without-zone", it),
+  );
+  const alreadyOver = [...overloaded].slice(0, 1).map(({ name, line }): Fault => ({
+    rule: "overloaded-with-all-zones",
+    params: { box: name },
     isGate: false,
     line,
     box: name,
@@ -35,9 +37,17 @@ export function checkLoad(calculation: Calculation): Check[] {
     over(
       usesOf(calculation, slow).filter(({ box }) => awaited.has(box)),
       1,
-    );
+    ).map((it) => overloadFault("overloaded-by-slow-provider", it));
   const whileEmpty = [...loads.emptyCaches].flatMap(([{ name }, cold]) =>
-    over(usesOf(calculation, cold), GATE_FACTOR, `without ${name}, `).slice(0, 1),
+    over(usesOf(calculation, cold), GATE_FACTOR)
+      .slice(0, 1)
+      .map(({ box, use, size }): Fault => ({
+        rule: "overloaded-without-cache",
+        params: { ...overloadOf(box, use, size), cache: name },
+        isGate: false,
+        line: box.line,
+        box: box.name,
+      })),
   );
   const slowText = formatQuantity(plan.value(plan.task.provider?.slow ?? "0"), "duration");
   return [
@@ -51,7 +61,7 @@ export function checkLoad(calculation: Calculation): Check[] {
       id: "zone",
       label: "A zone of three dies",
       weight: 10,
-      faults: [...over(withoutZone, 1), ...alreadyOver],
+      faults: [...withoutZone, ...alreadyOver],
     },
     ...(loads.emptyCaches.size === 0
       ? []
@@ -69,8 +79,12 @@ export function checkLoad(calculation: Calculation): Check[] {
   ];
 }
 
-function faultOf({ box, size, use }: BoxUse, isGate: boolean, prefix = ""): Fault {
-  return { text: prefix + describeUse(box, use, size), isGate, line: box.line, box: box.name };
+/** A box over its limit, which costs points. */
+export function overloadFault(
+  rule: "box-overloaded" | `overloaded-${"without-zone" | "without-region" | "by-slow-provider"}`,
+  { box, size, use }: BoxUse,
+): Fault {
+  return { rule, params: overloadOf(box, use, size), isGate: false, line: box.line, box: box.name };
 }
 
 function providerFaults({ plan }: Calculation): Fault[] {
@@ -82,9 +96,16 @@ function providerFaults({ plan }: Calculation): Fault[] {
   const [rate, limit] = [sum(calls.map(([, { perSecond }]) => perSecond)), plan.value(maxRate)];
   const hop = calls[0]?.[0];
   if (hop === undefined || rate <= limit) return [];
-  const [asked, allowed] = [rate, limit].map((it) => formatQuantity(it, "count"));
-  const text = `${hop.to.name} gets ${asked} calls a second, and can take ${allowed}`;
-  return [{ text, isGate: rate > GATE_FACTOR * limit, line: hop.line, box: hop.to.name }];
+  const params = { box: hop.to.name, perSecond: rate, limit };
+  return [
+    {
+      rule: "provider-overloaded",
+      params,
+      isGate: rate > GATE_FACTOR * limit,
+      line: hop.line,
+      box: hop.to.name,
+    },
+  ];
 }
 
 /** A cache that has a fallback is never too small: it only misses more. */
@@ -95,11 +116,18 @@ function storageFaults({ plan, sizes }: Calculation): Fault[] {
       .filter((hop) => hop.verb === "read" && plan.fallbackOf(hop) === undefined)
       .map(({ to }) => to),
   );
-  return [...sizes].flatMap(([box, { shards }]) => {
+  return [...sizes].flatMap(([box, { shards }]): Fault[] => {
     const [bytes, room] = [bytesIn(plan, box), shards * (capacityOf(box).bytes ?? Infinity)];
     if (bytes <= room || (box.kind === "cache" && !onlyCopies.has(box))) return [];
-    const [held, has] = [bytes, room].map((it) => formatQuantity(it, "bytes"));
-    const text = `${box.name} is ${percent(bytes / room)} full: it must hold ${held}, and has room for ${has}`;
-    return [{ text, isGate: bytes > GATE_FACTOR * room, line: box.line, box: box.name }];
+    const params = { box: box.name, bytes, roomBytes: room };
+    return [
+      {
+        rule: "store-full",
+        params,
+        isGate: bytes > GATE_FACTOR * room,
+        line: box.line,
+        box: box.name,
+      },
+    ];
   });
 }

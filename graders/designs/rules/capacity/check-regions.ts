@@ -1,14 +1,8 @@
 import { type Calculation, usesOf } from "../../calculate/calculation.ts";
 import type { Plan, Route } from "../../calculate/plan.ts";
 import { coordinationOf, needsFirstRegion, regionsOf } from "../../calculate/regions.ts";
-import { describeUse } from "../../calculate/use.ts";
-import {
-  type Hop,
-  capacityOf,
-  isAwaited,
-  isCacheRead,
-  isDurableWrite,
-} from "../../graph/design.ts";
+import { type Hop, capacityOf, isAwaited, isDurableWrite } from "../../graph/design.ts";
+import { overloadFault } from "./check-load.ts";
 import { isDispensable } from "./check-machine.ts";
 import { type Check, type Fault, ask, distinct, gate } from "../check.ts";
 
@@ -18,12 +12,7 @@ export function checkRegionLoss(calculation: Calculation): Check[] {
   if (loads.lostRegion === undefined) return [];
   const overloads = usesOf(calculation, loads.lostRegion)
     .filter(({ box, use }) => use.share > 1 && regionsOf(plan, box) > 1)
-    .map(({ box, use, size }) => ({
-      text: describeUse(box, use, size),
-      isGate: false,
-      line: box.line,
-      box: box.name,
-    }));
+    .map((it) => overloadFault("overloaded-without-region", it));
   const gates = [lostWrites, stoppedSteps].flatMap((find) =>
     plan.routes.flatMap((route) => find(plan, route)),
   );
@@ -52,11 +41,9 @@ function stoppedSteps(plan: Plan, { request = "", task, hops }: Route): Fault[] 
     .filter((hop) => isAwaited(hop) && hop.branch !== "rare" && !isDispensable(plan, hop))
     .filter((hop) => needsFirstRegion(plan, hop))
     .map((hop) => {
-      const why =
-        regionsOf(plan, hop.to) === 1
-          ? "runs in only one region"
-          : "has no majority with one of its two regions";
-      return gate(`${hop.to.name} ${why}, so \`${request}\` stops`, hop);
+      const rule =
+        regionsOf(plan, hop.to) === 1 ? "single-region-stops-request" : "no-majority-of-regions";
+      return gate({ rule, params: { box: hop.to.name, request } }, hop);
     });
 }
 
@@ -66,7 +53,7 @@ function lostWrites(plan: Plan, { request, hops }: Route): Fault[] {
     const { to, name, verb } = hop;
     if (request === undefined || verb !== "write" || plan.data(name).loss !== "never") return [];
     if (!durable.some((it) => it.name === name && regionsOf(plan, it.to) > 1))
-      return gate(`${to.name} runs in only one region, so ${name} are lost`, hop);
+      return gate({ rule: "single-region-loses-data", params: { box: to.name, data: name } }, hop);
     // One commit covers all writes to a store, and a log covers what is made from it.
     const isSafe = durable.some(
       (it) =>
@@ -76,16 +63,12 @@ function lostWrites(plan: Plan, { request, hops }: Route): Fault[] {
     );
     if (isSafe || plan.task.regions?.losesNoWrite.includes(name) !== true) return [];
     return (
-      askCopy(hop) ??
-      gate(
-        `\`${request}\` answers before another region has its ${name}, so the last writes are lost${plan.isTyped ? "" : ". To wait, write `quorum` in the step"}`,
-        hop,
-      )
+      askCopy(hop) ?? gate({ rule: "write-not-replicated", params: { request, data: name } }, hop)
     );
   });
 }
 
-function conflictingWrites(plan: Plan, { request, task, hops }: Route): Fault[] {
+function conflictingWrites(plan: Plan, { request = "", task, hops }: Route): Fault[] {
   const write = hops.find(
     ({ verb, name, to }) =>
       verb === "write" && task?.contested.includes(name) && capacityOf(to).role === "store",
@@ -100,7 +83,7 @@ function conflictingWrites(plan: Plan, { request, task, hops }: Route): Fault[] 
   return [
     askCopy(write) ??
       gate(
-        `each region's copy of ${write.to.name} decides alone, so two of \`${request}\` can win the same ${write.name}${plan.isTyped ? "" : ". Say in the step who decides: `quorum`, `leader` or `home region`"}`,
+        { rule: "regions-conflict", params: { request, box: write.to.name, data: write.name } },
         write,
       ),
   ];
@@ -122,16 +105,10 @@ function staleReads(plan: Plan, { request = "", hops }: Route): Fault[] {
       )
         return [];
       const [question] = [read, ...writes].flatMap((hop) => askCopy(hop) ?? []);
-      const advice =
-        isCacheRead(read) || plan.isTyped
-          ? ""
-          : ". Read where you write: both at the `leader`, in the `home region` or by `quorum`";
+
       return (
         question ??
-        gate(
-          `\`${request}\` must see the latest ${name}, but reads a copy in ${to.name} that may not have them yet${advice}`,
-          read,
-        )
+        gate({ rule: "stale-regional-read", params: { request, box: to.name, data: name } }, read)
       );
     });
 }

@@ -1,16 +1,16 @@
 import { type Calculation, boxesToSize } from "../../calculate/calculation.ts";
 import { keyedData, spreadOf } from "../../calculate/shard-key.ts";
-import { percent } from "../../calculate/use.ts";
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { type Box, capacityOf } from "../../graph/design.ts";
 import { type Check, type Fault, GATE_FACTOR } from "../check.ts";
 
-/** The candidate sizes the boxes that matter. Silence is asked about, and not held against the design. */
+/** The candidate sizes the boxes that matter. A missing size is a question, and not a failure. */
 export function checkSizes(calculation: Calculation): Check {
   const faults = boxesToSize(calculation).flatMap((box) => {
-    const text = sizeQuestion(box) ?? keyQuestion(calculation, box);
-    return text === undefined
+    const question = sizeQuestion(box) ?? keyQuestion(calculation, box);
+    return question === undefined
       ? []
-      : [{ text, isGate: true, isQuestion: true, line: box.line, box: box.name }];
+      : [{ ...question, isGate: true, isQuestion: true, line: box.line, box: box.name }];
   });
   return { id: "sizes", label: "Sizes", weight: 0, faults };
 }
@@ -19,27 +19,26 @@ export function isSized({ shards, copies }: Box): boolean {
   return copies !== undefined && shards !== undefined;
 }
 
-function sizeQuestion(box: Box): string | undefined {
+function sizeQuestion(box: Box): Diagnostic | undefined {
   if (isSized(box)) return undefined;
-  if (capacityOf(box).role === "logic")
-    return `${box.name} is your busiest service: how many machines does it have?`;
-  if (box.shards !== undefined) return `how many copies of each shard does ${box.name} keep?`;
-  return `how many shards does ${box.name} have${box.copies === undefined ? ", and how many copies of each" : ""}?`;
+  const params = { box: box.name };
+  if (capacityOf(box).role === "logic") return { rule: "machines-missing", params };
+  if (box.shards !== undefined) return { rule: "copies-missing", params };
+  return { rule: "shards-missing", params: { ...params, hasCopies: box.copies !== undefined } };
 }
 
-function keyQuestion({ plan }: Calculation, box: Box): string | undefined {
+function keyQuestion({ plan }: Calculation, box: Box): Diagnostic | undefined {
   const names = keyedData(plan, box);
   if (box.shards === 1 || names.length === 0 || (box.kind === "search" && box.shardKey === ""))
     return undefined;
   if (names.some((name) => spreadOf(plan, box, name) !== undefined)) return undefined;
-  const choices = names.map(
-    (name) => `${name} by ${Object.keys(plan.data(name).shardKeys).toSorted().join(" or ")}`,
-  );
-  const problem =
-    box.shardKey === ""
-      ? `what is the shard key of ${box.name}?`
-      : `kata does not know the shard key "${box.shardKey}" of ${box.name}.`;
-  return `${problem} It can compute ${choices.join("; ")}`;
+  const choices = names.map((data) => ({
+    data,
+    keys: Object.keys(plan.data(data).shardKeys).toSorted(),
+  }));
+  return box.shardKey === ""
+    ? { rule: "shard-key-missing", params: { box: box.name, choices } }
+    : { rule: "shard-key-unknown", params: { box: box.name, key: box.shardKey, choices } };
 }
 
 /** A key is bad if it makes a shard hot, or has a request ask every shard where another key would not. */
@@ -49,14 +48,8 @@ export function checkShardKeys({ plan, sizes }: Calculation): Check[] {
   );
   const faults = keyed.flatMap(({ box, shards, name }): Fault[] => {
     const { key = "", hotShare = 0, scatters = [] } = spreadOf(plan, box, name) ?? {};
-    const fault = (text: string): Fault[] => [
-      {
-        text: `with ${name} by ${key}, ${text}`,
-        isGate: hotShare === 1,
-        line: box.line,
-        box: box.name,
-      },
-    ];
+    const sharded = { box: box.name, data: name, key, shards };
+    const place = { isGate: hotShare === 1, line: box.line, box: box.name };
     const hasBetter = Object.values(plan.data(name).shardKeys).some(
       (it) => it.hotShare === 0 && it.scatters.length === 0,
     );
@@ -66,11 +59,9 @@ export function checkShardKeys({ plan, sizes }: Calculation): Check[] {
         ?.hops.some((hop) => hop.to === box && hop.name === name && hop.verb === "read"),
     );
     if (hotShare === 1 || hotShare * shards > GATE_FACTOR)
-      return fault(
-        `one of the ${shards} shards of ${box.name} gets ${percent(hotShare)} of the traffic`,
-      );
+      return [{ rule: "hot-shard", params: { ...sharded, share: hotShare }, ...place }];
     return asker !== undefined && hasBetter
-      ? fault(`\`${asker}\` has to read all ${shards} shards of ${box.name}`)
+      ? [{ rule: "read-of-all-shards", params: { ...sharded, request: asker }, ...place }]
       : [];
   });
   return keyed.length === 0 ? [] : [{ id: "shardKeys", label: "Shard keys", weight: 10, faults }];

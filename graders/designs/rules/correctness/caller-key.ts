@@ -1,8 +1,9 @@
 import { normalizeName } from "../../data-model/match-entities.ts";
 import { ATTRIBUTES } from "../../definition/attributes.ts";
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { type Fault, askFor } from "../check.ts";
+import type { RepeatCause } from "../../messages/retries.ts";
 import type { Hop } from "../../graph/design.ts";
+import { type Fault, askFor, placeOf } from "../check.ts";
 import { namesIn } from "./picked-fields.ts";
 
 /**
@@ -13,13 +14,12 @@ export function callerKeyFault(
   plan: Plan,
   { task }: Route,
   hop: Hop,
-  twice: (why: string) => Fault,
+  twice: (cause: RepeatCause) => Fault,
 ): Fault | undefined {
   const { tables, contents, operations } = plan.design.keys;
   const { column, param } = hop.attributes;
-  if (column === "none")
-    return twice("no unique column of your data model refuses the client's key the second time");
-  if (param === "none") return twice("your API takes no key from the client");
+  if (column === "none") return twice("no-column");
+  if (param === "none") return twice("no-param");
   const uniqueIn = (table: string): string[] =>
     (tables.get(table) ?? []).filter(({ isUnique }) => isUnique).map(({ written }) => written);
   const entity = plan.data(hop.name).entity ?? normalizeName(hop.name);
@@ -43,9 +43,15 @@ function hasName(names: readonly string[], name: string | undefined): boolean {
 }
 
 function pick(hop: Hop, attribute: "column" | "param", names: readonly string[]): Fault {
-  const { ask, choices } = ATTRIBUTES[attribute];
-  return askFor(hop, attribute, ask, {
-    ...Object.fromEntries(names.map((name) => [name, ""])),
-    ...choices,
-  });
+  const { choices } = ATTRIBUTES[attribute];
+  const params = { at: placeOf(hop), attribute };
+  return askFor(
+    hop,
+    attribute,
+    { rule: "ask-attribute", params },
+    {
+      ...Object.fromEntries(names.map((name) => [name, ""])),
+      ...choices,
+    },
+  );
 }

@@ -12,7 +12,7 @@ import {
   mayOvertake,
   stepOf,
 } from "../../graph/design.ts";
-import { type Check, type Fault, distinct, gate, stepText } from "../check.ts";
+import { type Check, type Fault, distinct, gate } from "../check.ts";
 import { unlessMisread } from "./unless-misread.ts";
 
 /** Whether each request works at all. Of each, only the first fault is named, since it may cause the others. */
@@ -41,16 +41,16 @@ function ownFault(plan: Plan, route: Route | undefined, request: Request): Fault
   const [first] = route?.hops ?? [];
   if (route?.openLine !== undefined)
     return {
-      text: "it counts once its steps are confirmed",
+      rule: "steps-unconfirmed",
       isGate: true,
       isQuestion: true,
       line: route.openLine,
     };
   if (route === undefined || first === undefined)
-    return { text: "it has no steps yet", isGate: true, isQuestion: true, line: route?.line };
+    return { rule: "no-steps", isGate: true, isQuestion: true, line: route?.line };
   const { role } = capacityOf(first.from);
   if (!request.isInternal && role !== "outside" && role !== "logic")
-    return gate(`it starts at ${first.from.name}; a request starts at its client`, first);
+    return gate({ rule: "starts-inside", params: { box: first.from.name } }, first);
   const illegal = route.hops.map((hop) => illegalHop(plan, hop)).find((it) => it !== undefined);
   return (
     illegal ??
@@ -75,12 +75,12 @@ function illegalHop(plan: Plan, hop: Hop): Fault | undefined {
     (from.kind === "client" && target === "broker" && plan.task.hasTrustedClients);
   const workKind = verb === "work" ? plan.task.work[name]?.kind : undefined;
   if (workKind !== undefined && workKind !== to.kind)
-    return gate(`the work \`${name}\` needs a box of the kind \`${workKind}\``, hop);
+    return gate({ rule: "work-on-wrong-kind", params: { work: name, kind: workKind } }, hop);
   if (isInside && isOutsider && !isAllowed) {
-    const text = `${from.name} reaches into ${to.name}, with no service in between`;
-    if (from.kind !== "gateway") return gate(text, hop);
-    const ask = "Does it run your own code? Then give it the kind `service`";
-    return { ...gate(`${text}. ${ask}`, hop), isQuestion: true };
+    const params = { from: from.name, to: to.name };
+    return from.kind === "gateway"
+      ? { ...gate({ rule: "gateway-reaches-store", params }, hop), isQuestion: true }
+      : gate({ rule: "store-reached-directly", params }, hop);
   }
   if (
     verb === "read" &&
@@ -89,41 +89,50 @@ function illegalHop(plan: Plan, hop: Hop): Fault | undefined {
     !isLocal(hop) &&
     !needs.kinds.includes(to.kind)
   )
-    return gate(`${to.name} cannot serve ${name}: ${needs.why}`, hop);
+    return gate(
+      {
+        rule: "wrong-kind-of-store",
+        params: { box: to.name, data: name, reason: needs.why, kinds: needs.kinds },
+      },
+      hop,
+    );
   return undefined;
 }
 
 function missingStep(plan: Plan, { missingSteps: [step], hops, line }: Route): Fault | undefined {
   if (step === undefined) return undefined;
-  const [verb, name] = step.split(" ");
+  const [verb, name = ""] = step.split(" ");
   const attempt = hops.find((hop) => stepOf(hop) === step);
   if (attempt?.branch === "rare")
-    return gate(`it must ${stepText(step)}, but does so only after a failure`, attempt);
+    return gate({ rule: "step-only-after-failure", params: { step } }, attempt);
   if (attempt?.verb === "write")
     return unlessMisread(
       plan,
-      gate(`it writes ${name} only to ${attempt.to.name}, which can lose them`, attempt),
+      gate({ rule: "write-not-durable", params: { data: name, box: attempt.to.name } }, attempt),
       hops.filter((hop) => hop.verb === "write" && hop.name === name),
     );
   if (attempt?.verb === "read")
     return gate(
-      `it reads ${name} from ${attempt.to.name}, where \`${plan.data(attempt.name).writtenBy[0]}\` never puts them, and a miss reads them from no store`,
+      {
+        rule: "cache-never-filled",
+        params: { data: name, box: attempt.to.name, writer: plan.data(name).writtenBy[0] ?? "" },
+      },
       attempt,
     );
   const unlisted = hops.find(
     (hop) => hop.verb === verb && hop.name !== "" && !plan.data(hop.name).isListed,
   );
-  const advice: Readonly<Record<string, string>> = {
-    work: `; write \`work ${name}\` in a message to a ${plan.task.work[name ?? ""]?.kind ?? "worker or service"} box`,
-    hold: "; write `hold` on the client's call, or put a poll into `loop every 30 s`",
-    call: "; the provider is a box of the kind external",
-  };
   const isData = verb === "read" || verb === "write";
-  const hint =
-    isData && unlisted !== undefined
-      ? `; "${unlisted.name}" in line ${unlisted.line} is none of the listed data`
-      : advice[verb ?? ""];
-  const fault = { text: `it does not ${stepText(step)}${hint ?? ""}`, isGate: true, line };
+  const fault: Fault = {
+    rule: "step-missing",
+    params: { step, workKind: verb === "work" ? plan.task.work[name]?.kind : undefined },
+    ...(isData &&
+      unlisted && {
+        note: { rule: "data-not-listed", params: { data: unlisted.name, line: unlisted.line } },
+      }),
+    isGate: true,
+    line,
+  };
   return isData
     ? unlessMisread(
         plan,
@@ -144,11 +153,11 @@ function wrongOrder(plan: Plan, { hops }: Route, { order }: Request): Fault | un
       !(plan.isTyped && mayOvertake(later, hop)) &&
       !hop.isHandOff &&
       (hop.isBeforeReply || !later.isBeforeReply);
-    if (hops.some((hop) => stepOf(hop) === first) && !hops.slice(0, at).some(isDone))
-      return gate(
-        `it must ${stepText(first)} before it can ${stepText(next)}${hops.slice(0, at).some((hop) => stepOf(hop) === first) ? ", and nothing waits for that" : ""}: ${why}`,
-        later,
-      );
+    const isFirst = (hop: Hop): boolean => stepOf(hop) === first;
+    const earlier = hops.slice(0, at);
+    if (!hops.some(isFirst) || earlier.some(isDone)) continue;
+    const rule = earlier.some(isFirst) ? "order-not-awaited" : "wrong-order";
+    return gate({ rule, params: { first, next, reason: why } }, later);
   }
   return undefined;
 }
@@ -160,7 +169,10 @@ function wrongWait({ hops }: Route, { waitsFor, neverWaitsFor }: Request): Fault
   );
   if (needless !== undefined)
     return gate(
-      `its caller waits for it to ${stepText(stepOf(needless))}: ${neverWaitsFor[stepOf(needless)]}. Hand that work off without waiting`,
+      {
+        rule: "needless-wait",
+        params: { step: stepOf(needless), reason: neverWaitsFor[stepOf(needless)] ?? "" },
+      },
       needless,
     );
   const early = hops.find(
@@ -170,7 +182,10 @@ function wrongWait({ hops }: Route, { waitsFor, neverWaitsFor }: Request): Fault
   return (
     early &&
     gate(
-      `it answers without waiting to ${stepText(stepOf(early))}: ${waitsFor[stepOf(early)]}`,
+      {
+        rule: "answer-too-early",
+        params: { step: stepOf(early), reason: waitsFor[stepOf(early)] ?? "" },
+      },
       early,
     )
   );
@@ -216,20 +231,16 @@ function unfilledRead(plan: Plan, hop: Hop): Fault | undefined {
   )
     return undefined;
   if (isCacheRead(hop) && (loss === "never" || isLocal(hop) || to.kind === "cdn"))
-    return gate(
-      `a miss of ${name} in ${to.name} has nowhere to go; add the read that follows it`,
-      hop,
-    );
-  if (writtenBy.length === 0) return undefined;
-  const advice =
+    return gate({ rule: "miss-without-fallback", params: { data: name, box: to.name } }, hop);
+  const [writer] = writtenBy;
+  if (writer === undefined) return undefined;
+  const isReplica =
     capacityOf(to).isDurable === true &&
     plan.design.boxes.some(
       (box) => box !== to && box.kind === to.kind && plan.writersOf(box, name).size > 0,
-    )
-      ? "; if it is a replica, count it under the copies of its primary instead"
-      : "";
+    );
   return gate(
-    `it reads ${name} from ${to.name}, where \`${writtenBy[0]}\` never puts them${advice}`,
+    { rule: "read-never-written", params: { data: name, box: to.name, writer, isReplica } },
     hop,
   );
 }
@@ -252,9 +263,9 @@ function unwokenDevice(plan: Plan, { hops }: Route, wokenBy: string): Fault | un
   const [holder] = holdersOf(hops);
   if (first === undefined) return undefined;
   if (holder === undefined) {
-    const text =
-      "how often does a device ask? Put the request into `loop every 30 s`, or `hold` a connection";
-    return pollSeconds(hops) === undefined ? { ...gate(text, first), isQuestion: true } : undefined;
+    return pollSeconds(hops) === undefined
+      ? { ...gate({ rule: "poll-interval-missing" }, first), isQuestion: true }
+      : undefined;
   }
   // The box behind a gateway knows its connections too.
   const known = [
@@ -272,8 +283,5 @@ function unwokenDevice(plan: Plan, { hops }: Route, wokenBy: string): Fault | un
     );
   return isReached === true
     ? undefined
-    : gate(
-        `\`${wokenBy}\` never reaches ${holder.name}, which holds the connections, so no device is told`,
-        first,
-      );
+    : gate({ rule: "device-never-told", params: { sender: wokenBy, box: holder.name } }, first);
 }

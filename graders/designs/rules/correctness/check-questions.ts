@@ -1,13 +1,14 @@
-import { attributeOf } from "../../definition/attributes.ts";
 import type { Question } from "../../definition/design-parts.ts";
 import type { Plan } from "../../calculate/plan.ts";
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { LETTERS } from "../../read/read-answers.ts";
+import { type Check, askAttribute, type FaultFacts } from "../check.ts";
 import { anyOf } from "./conditions.ts";
 import type { StepFormat } from "../../judge/subject.ts";
-import { type Check, type Fault, askFor } from "../check.ts";
 import { hasShape, mayBeBefore } from "./shapes.ts";
 
-type Finding = Pick<Fault, "text"> & Partial<Fault>;
+/** A fault whose question decides whether it prevents a pass, and usually its line. */
+type AnswerFault = Diagnostic & Partial<FaultFacts>;
 
 const WEIGHT = 25;
 
@@ -34,8 +35,8 @@ function stepFault(
   plan: Plan,
   format: StepFormat,
   id: string,
-  { ask, at = [], options }: Question,
-): Finding | undefined {
+  { at = [], options }: Question,
+): AnswerFault | undefined {
   const hops = at.flatMap((condition) =>
     plan.routes.flatMap((route) =>
       route.hops.filter((hop) => hasShape(hop, route, condition, mayBeBefore)),
@@ -44,8 +45,8 @@ function stepFault(
   const hop = hops.find(({ attributes }) => id in attributes) ?? hops[0];
   if (hop === undefined) return undefined;
   const option = options.find((it) => it.id === hop.attributes[id]);
-  if (option === undefined) return askFor(hop, id, ask, attributeOf(plan.task, id)?.choices ?? {});
-  const fault = optionFault(plan, format, option, `\`${id}=${option.id}\``);
+  if (option === undefined) return askAttribute(plan.task, hop, id);
+  const fault = optionFault(plan, format, option, `${id}=${option.id}`, true);
   return fault && { line: hop.line, ...fault };
 }
 
@@ -54,31 +55,32 @@ function tickFault(
   format: StepFormat,
   { options }: Question,
   letters: readonly string[],
-): Finding | undefined {
+): AnswerFault | undefined {
   const [letter = ""] = letters;
   const option = letter === "" ? undefined : options[LETTERS.indexOf(letter)];
-  const choices = `tick one of a to ${LETTERS[options.length - 1]}`;
+  const lastLetter = LETTERS.charAt(options.length - 1);
   if (letters.length > 1)
-    return {
-      text: `${letters.join(" and ")} are ticked, which chooses none; ${choices}`,
-      isQuestion: true,
-    };
-  if (option === undefined) return { text: `not answered; ${choices}`, isQuestion: true };
-  return optionFault(plan, format, option, letter);
+    return { rule: "several-answers", params: { letters, lastLetter }, isQuestion: true };
+  if (option === undefined)
+    return { rule: "not-answered", params: { lastLetter }, isQuestion: true };
+  return optionFault(plan, format, option, letter, false);
 }
 
 function optionFault(
   plan: Plan,
   format: StepFormat,
   { consequence, needs }: Question["options"][number],
-  letter: string,
-): Finding | undefined {
-  if (consequence !== undefined) return { text: `with ${letter}, ${consequence}` };
+  answer: string,
+  isAtStep: boolean,
+): AnswerFault | undefined {
+  if (consequence !== undefined)
+    return { rule: "wrong-answer", params: { answer, consequence, isAtStep } };
   const answers = needs.map((need) => anyOf(need.anyOf.map((it) => format.holds(plan, it))));
   const unmet = needs.filter((_, at) => answers[at] === false);
   const need = unmet.find(({ show }) => show === undefined) ?? unmet[0];
   if (need === undefined) return answers.find((it) => typeof it !== "boolean");
-  return need.show === undefined
-    ? { text: `you chose ${letter}, but your design lacks ${need.lacks}` }
-    : { text: `you chose ${letter}: where is ${need.lacks}? ${need.show}`, isQuestion: true };
+  const { lacks, show } = need;
+  return show === undefined
+    ? { rule: "answer-lacks-support", params: { answer, lacks } }
+    : { rule: "answer-not-shown", params: { answer, lacks, show }, isQuestion: true };
 }

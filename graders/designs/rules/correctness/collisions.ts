@@ -1,6 +1,6 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { type Fault, ask, gate } from "../check.ts";
 import { isDurableWrite } from "../../graph/design.ts";
+import { type Fault, ask, gate, placeOf } from "../check.ts";
 
 const DISTINCT_IDS = ["counter", "uuid", "natural"];
 const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
@@ -19,15 +19,10 @@ export function collisions(_: Plan, { task, hops }: Route): Fault[] {
     if (DISTINCT_IDS.includes(id) || mode === "insert" || REFUSING_GUARDS.includes(guard))
       return [];
     if (mode === undefined)
-      return ask(
-        hop,
-        "mode",
-        "overwrite insert",
-        "What does the write itself do if that ID is taken?",
-      );
-    return gate(
-      `two new ${hop.name} can get the same ID, and the second then replaces the first`,
-      hop,
-    );
+      return ask(hop, "mode", "overwrite insert", {
+        rule: "ask-taken-id",
+        params: { at: placeOf(hop) },
+      });
+    return gate({ rule: "id-collision", params: { data: hop.name } }, hop);
   });
 }

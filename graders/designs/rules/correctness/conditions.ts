@@ -1,7 +1,7 @@
-import { attributeOf, secondsOf } from "../../definition/attributes.ts";
+import { secondsOf } from "../../definition/attributes.ts";
 import type { Condition, StepCondition } from "../../definition/condition.ts";
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { type Fault, ask, askFor } from "../check.ts";
+import { type Fault, ask, askAttribute } from "../check.ts";
 import { hasLayout, hasShape } from "./shapes.ts";
 import type { Hop } from "../../graph/design.ts";
 import { isSameKey } from "../../read/read-partitions.ts";
@@ -53,10 +53,10 @@ function fits(plan: Plan, route: Route, hop: Hop, { step, how, has = {} }: StepC
   if (fault !== undefined) return fault.asks !== undefined && fault;
   for (const [name, values] of Object.entries(has)) {
     const value = hop.attributes[name];
-    const { ask: question = "", choices = {} } = attributeOf(plan.task, name) ?? {};
+
     if (value === undefined && name === "state" && hop.verb === "write")
       return step !== undefined && ask(hop, name, "done pending failed");
-    if (value === undefined) return step !== undefined && askFor(hop, name, question, choices);
+    if (value === undefined) return step !== undefined && askAttribute(plan.task, hop, name);
     if (!values.some((it) => isValue(value, it))) return false;
   }
   return true;

@@ -8,12 +8,12 @@ const INDEX = "Kafka-)Worker: deliver [ack=after]\nWorker->>Search: write index"
 
 test.each([
   ["", asks("route")],
-  ["DB-)Worker: relay\nWorker->>LB: [route=any]\nLB->>API: forward", /reaches any of them/],
+  ["DB-)Worker: relay\nWorker->>LB: [route=any]\nLB->>API: forward", /reaches any of the machines/],
   ["DB-)Worker: relay\nWorker-)API: [route=by:messageID]", asks("route")],
   ["API->>API: [route=registry]", /reads no record/],
   ["API->>Redis: read sessions\nAPI->>API: [route=registry]", HOLDS],
   ["API-)Bus: send\nBus-)API: deliver [route=subscription]", HOLDS],
-  ["API-)Bus: send\nBus-)API: deliver [route=all]", /gives each machine 15 K a second/],
+  ["API-)Bus: send\nBus-)API: deliver [route=all]", /gives each machine of API 15 K a second/],
 ])("misrouted delivery: %j", (steps, outcome) => {
   const getTask = {
     ways: [{ hold: 1 }],
@@ -28,7 +28,7 @@ test.each([
   ["API->>Redis: read rows", "", asks("ttl")],
   ["API->>Redis: read rows [ttl=60s]", "", HOLDS],
   ["API->>Redis: read rows [ttl=61s]", "", /serves old rows/],
-  ["API->>Redis: read rows [ttl=cleared]", "", /no step clears/],
+  ["API->>Redis: read rows [ttl=cleared]", "", /No step clears/],
   ["API->>Redis: read rows [ttl=immutable]", "", /the old key/],
   ["API->>Redis: read rows [ttl=1d]", "API->>Redis: delete rows", HOLDS],
   [

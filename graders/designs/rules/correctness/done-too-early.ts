@@ -1,5 +1,5 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { type Fault, ask, askFor, gate, stepText } from "../check.ts";
+import { type Fault, ask, askFor, gate, placeOf } from "../check.ts";
 import { mayBeBefore } from "./shapes.ts";
 import {
   type Hop,
@@ -24,14 +24,14 @@ export function doneTooEarly(route: Route): Fault[] {
     if (early === undefined || isTogether) return [];
     if (state === undefined)
       return writes.at(-1)?.attributes.state === "done" ? [] : ask(early, "state", "done pending");
-    const text = `\`${route.request}\` marks its ${name} as done too early: if it then fails to ${stepText(step)}, they stay done`;
-    return state === "done" ? gate(text, early) : [];
+    const params = { request: route.request ?? "", data: name, step };
+    return state === "done" ? gate({ rule: "done-too-early", params }, early) : [];
   });
 }
 
 /** A record of duplicates that commits before the work makes a retry skip what a crash has left undone. */
 export function markedTooEarly(plan: Plan, route: Route): Fault[] {
-  const { request, hops } = route;
+  const { request = "", hops } = route;
   const guards = Object.values(plan.task.data).map(({ once }) => once?.guard);
   const isMarker = (hop: Hop): boolean =>
     hop.verb === "write" &&
@@ -50,16 +50,16 @@ export function markedTooEarly(plan: Plan, route: Route): Fault[] {
       const { state } = marker.attributes;
       const isTogether = hops.some((hop) => isWork(hop) && isOneMessage(hop, marker));
       if (work === undefined || isTogether || state === "pending") return [];
-      const step = stepText(stepOf(work));
+      const step = stepOf(work);
       if (state !== undefined)
         return gate(
-          `\`${request}\` writes ${marker.name} first, so after a crash the retry is dropped, and nothing will ${step}`,
+          { rule: "duplicate-marked-too-early", params: { request, data: marker.name, step } },
           marker,
         );
       return askFor(
         marker,
         "state",
-        `The server dies before it can ${step}. What does the retry do?`,
+        { rule: "ask-retry-after-crash", params: { at: placeOf(marker), step } },
         {
           done: "It finds this record, and stops as a duplicate",
           pending: "It goes on: the record was rolled back, or shows that the work is unfinished",

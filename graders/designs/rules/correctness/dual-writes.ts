@@ -1,5 +1,4 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { type Fault, ask, gate, stepText } from "../check.ts";
 import {
   type Hop,
   ancestorsOf,
@@ -8,6 +7,7 @@ import {
   rootOf,
   stepOf,
 } from "../../graph/design.ts";
+import { type Fault, ask, gate, placeOf } from "../check.ts";
 import { weakLinks } from "./unawaited-writes.ts";
 
 /**
@@ -45,16 +45,20 @@ export function unlessRepaired(
   if (faults[0]?.isQuestion === true) return faults;
   const silent = searches.find(({ attributes }) => attributes.state === undefined);
   if (silent !== undefined)
-    return [ask(silent, "state", undefined, "Which rows does this job look for?")];
-  return faults.map((it) =>
-    searches.length === 0
-      ? it
-      : { ...it, text: `${it.text}: the job in line ${searches[0]?.line} looks for other rows` },
-  );
+    return [
+      ask(silent, "state", undefined, {
+        rule: "ask-repaired-rows",
+        params: { at: placeOf(silent) },
+      }),
+    ];
+  const [search] = searches;
+  if (search === undefined) return faults;
+  const note = { rule: "repair-job-misses-rows", params: { line: search.line } } as const;
+  return faults.map((it) => ({ ...it, note }));
 }
 
 function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
-  const { request, task, hops } = route;
+  const { request = "", task, hops } = route;
   const chain = [effect, ...ancestorsOf(effect)];
   const relay = chain.findIndex(({ outboxOf }) => outboxOf !== undefined);
   if (relay >= 0) {
@@ -102,7 +106,7 @@ function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
   }
   return [
     gate(
-      `\`${request}\` can die after its write to ${first.to.name}, and then nothing will ${stepText(stepOf(effect))}`,
+      { rule: "dual-write", params: { request, box: first.to.name, step: stepOf(effect) } },
       effect,
     ),
   ];

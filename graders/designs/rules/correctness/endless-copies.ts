@@ -1,6 +1,5 @@
 import { secondsOf } from "../../definition/attributes.ts";
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { seconds } from "../capacity/check-latency.ts";
 import { type Fault, ask, gate } from "../check.ts";
 import { type Hop, consumerOf, isCacheRead, isLocal, stepOf } from "../../graph/design.ts";
 import { unlessExempt } from "./conditions.ts";
@@ -19,7 +18,7 @@ export function endlessCopies(plan: Plan, route: Route): Fault[] {
     const own = all.filter(({ to, name }) => to === read.to && name === read.name);
     if (fresh === undefined || (data === read.name && own.find(isCacheRead) !== read)) return [];
     const limit = plan.value(fresh.within);
-    const uncleared = unclearedBy(plan, read, data, limit);
+    const change = unclearedChange(plan, read, data, limit);
     const renewals = all
       .filter((hop) => isRenewal(hop, read))
       .map(timerSeconds)
@@ -30,23 +29,23 @@ export function endlessCopies(plan: Plan, route: Route): Fault[] {
       .toSorted((a, b) => lifetimeOf(b) - lifetimeOf(a));
     const age = Math.min(lifetimeOf(stated), ...renewals);
     const ttl = stated?.attributes.ttl;
-    if (
-      uncleared === undefined ||
-      age <= limit ||
-      (ttl === "immutable" && fresh.isVersioned === true)
-    )
+    if (change === undefined || age <= limit || (ttl === "immutable" && fresh.isVersioned === true))
       return [];
     const fill = route.hops.find((hop) => own.includes(hop) && hop.verb === "write");
-    const why =
-      ttl === "cleared"
-        ? ": no step clears every copy there"
-        : ttl === "immutable"
-          ? ": readers go on asking for the old key"
-          : "";
-    const text = `${read.to.name} serves ${data === read.name ? "" : `${read.name} made from `}old ${data} for ${lasting(age)} after ${uncleared}, but the limit is ${seconds(limit)}${why}`;
+    const params = {
+      box: read.to.name,
+      data,
+      derived: data === read.name ? undefined : read.name,
+      changer: change.request,
+      ageSeconds: age === Infinity ? null : age,
+      limitSeconds: limit,
+      ttl,
+    };
     // An exemption excuses an old copy, but not one that is said to stay for good.
     return unlessExempt(plan, ttl === "forever" && age === Infinity ? [] : fresh.unless, [
-      ttl === undefined && age === Infinity ? ask(fill ?? read, "ttl") : gate(text, read),
+      ttl === undefined && age === Infinity
+        ? ask(fill ?? read, "ttl")
+        : gate({ rule: "stale-cache", params }, read),
     ]);
   });
   return [...ofCaches, ...staleClients(plan, route)];
@@ -66,7 +65,12 @@ function contentsOf(plan: Plan, cache: Hop, { hops }: Route): Set<string> {
 }
 
 /** The change that leaves this copy as it is, if there is one. */
-function unclearedBy(plan: Plan, read: Hop, data: string, limit: number): string | undefined {
+function unclearedChange(
+  plan: Plan,
+  read: Hop,
+  data: string,
+  limit: number,
+): { request: string | undefined } | undefined {
   const after = plan.data(data).fresh?.after ?? [];
   const isWrite = (hop: Hop): boolean =>
     stepOf(hop) === `write ${read.name}` && hop.branch === "always";
@@ -83,7 +87,7 @@ function unclearedBy(plan: Plan, read: Hop, data: string, limit: number): string
   const isSketched = after.some((id) => plan.sketched.includes(id));
   if ((changers.length > 0 || isSketched) && changers.every(clears)) return undefined;
   const [changer] = [...changers, ...routes].filter((route) => !clears(route));
-  return changer === undefined ? "a change" : `\`${changer.request}\``;
+  return { request: changer?.request };
 }
 
 /** A server that clears its own memory, or its region's cache, leaves the others as they are. */
@@ -106,14 +110,10 @@ function staleClients(plan: Plan, { task, hops }: Route): Fault[] {
   const [age, limit] = [secondsOf(first.attributes.browser), plan.value(task.maxAge)];
   // A request that caches nothing on its way is not asked.
   if (age === undefined) return hops.some(isCacheRead) ? [ask(first, "browser")] : [];
-  const text = `a client keeps this answer for ${lasting(age)}, where no purge reaches it, but ${limit === 0 ? "it must ask every time" : `the limit is ${seconds(limit)}`}`;
-  return age > limit ? [gate(text, first)] : [];
+  const params = { ageSeconds: age === Infinity ? null : age, limitSeconds: limit };
+  return age > limit ? [gate({ rule: "stale-client", params }, first)] : [];
 }
 
 function lifetimeOf(hop: Hop | undefined): number {
   return secondsOf(hop?.attributes.ttl) ?? Infinity;
-}
-
-function lasting(age: number): string {
-  return age === Infinity ? "good" : seconds(age);
 }

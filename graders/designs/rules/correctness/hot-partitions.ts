@@ -1,4 +1,3 @@
-import { formatQuantity } from "../../quantity/format-quantity.ts";
 import type { Plan, Route } from "../../calculate/plan.ts";
 import { requestRate } from "../../calculate/traffic.ts";
 import { isBatched } from "../capacity/check-hot-keys.ts";
@@ -31,8 +30,13 @@ export function hotPartitions(plan: Plan, route: Route): Fault[] {
     const perSecond =
       keys.length === 1 ? requestRate(plan, route, {}) * hotShareOf(keys[0] ?? "") : 0;
     const { reads = Infinity } = capacityOf(to);
-    const [asked, given] = [perSecond, reads].map((it) => formatQuantity(it, "count"));
-    const text = `with ${from.name} by ${keys[0]}, one partition gets ${asked} messages a second, and its one machine of ${to.name} takes ${given}`;
-    return perSecond > GATE_FACTOR * reads ? gate(text, hop) : [];
+    const params = {
+      queue: from.name,
+      key: keys[0] ?? "",
+      consumer: to.name,
+      perSecond,
+      limit: reads,
+    };
+    return perSecond > GATE_FACTOR * reads ? gate({ rule: "hot-partition", params }, hop) : [];
   });
 }

@@ -6,7 +6,9 @@ import { matchesOf, unlessExempt } from "./conditions.ts";
 export function knownFlaws(plan: Plan, { task }: Route): Fault[] {
   return (task?.flaws ?? []).flatMap(({ when, unless, why, isQuestion }) => {
     const faults = matchesOf(plan, when).map(({ hop, answer }) =>
-      typeof answer === "boolean" ? { ...gate(why, hop), isQuestion } : answer,
+      typeof answer === "boolean"
+        ? { ...gate({ rule: "known-flaw", params: { reason: why } }, hop), isQuestion }
+        : answer,
     );
     return unlessExempt(plan, unless, faults);
   });

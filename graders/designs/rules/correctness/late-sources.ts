@@ -1,5 +1,4 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { seconds } from "../capacity/check-latency.ts";
 import { type Fault, GATE_FACTOR, gate } from "../check.ts";
 import { unlessExempt } from "./conditions.ts";
 import { timerSeconds } from "./late-steps.ts";
@@ -25,10 +24,14 @@ export function lateSources(plan: Plan, { hops }: Route): Fault[] {
     )
       return [];
     const [age, limit] = [timerSeconds(quickest), plan.value(fresh.within)];
-    const text = `${quickest.to.name} gets new ${name} only every ${seconds(age)}, but they may be at most ${seconds(limit)} old`;
+    const params = { box: quickest.to.name, data: name, everySeconds: age, limitSeconds: limit };
     // Data that comes from elsewhere may well be current, whatever else a job writes.
     const isLate =
       age > GATE_FACTOR * limit && (fresh.after.length > 0 || plan.data(name).writtenBy.length > 0);
-    return unlessExempt(plan, fresh.unless, isLate ? [gate(text, quickest)] : []);
+    return unlessExempt(
+      plan,
+      fresh.unless,
+      isLate ? [gate({ rule: "source-too-slow", params }, quickest)] : [],
+    );
   });
 }

@@ -1,6 +1,5 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { seconds } from "../capacity/check-latency.ts";
-import { type Fault, GATE_FACTOR, gate, stepText } from "../check.ts";
+import { type Fault, GATE_FACTOR, gate } from "../check.ts";
 import { type Hop, ancestorsOf, isLocal, stepOf } from "../../graph/design.ts";
 
 /** The longest timer on the way to a hop. */
@@ -33,7 +32,7 @@ export function lateStepsBy(plan: Plan, route: Route, delaySeconds: (hop: Hop) =
     const [quickest] = taken.toSorted((a, b) => delaySeconds(a) - delaySeconds(b));
     const limit = plan.value(within);
     if (quickest === undefined || delaySeconds(quickest) <= GATE_FACTOR * limit) return [];
-    const text = `it waits up to ${seconds(delaySeconds(quickest))} to ${stepText(step)}, and may wait ${plan.isTyped ? "at most " : ""}${seconds(limit)}`;
-    return gate(text, quickest);
+    const params = { step, delaySeconds: delaySeconds(quickest), limitSeconds: limit };
+    return gate({ rule: "step-too-late", params }, quickest);
   });
 }

@@ -1,12 +1,12 @@
 import { CAPACITIES } from "../../definition/capacities.ts";
-import { formatQuantity } from "../../quantity/format-quantity.ts";
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { holdersOf } from "../../calculate/load.ts";
 import type { Plan, Route } from "../../calculate/plan.ts";
 import { requestRate } from "../../calculate/traffic.ts";
 import { isBatched } from "../capacity/check-hot-keys.ts";
-import { type Fault, GATE_FACTOR, askFor, gate } from "../check.ts";
 import { type Hop, stepOf } from "../../graph/design.ts";
 import { isSameKey } from "../../read/read-partitions.ts";
+import { type Fault, GATE_FACTOR, askFor, gate, placeOf } from "../check.ts";
 import { approachOf } from "./owners.ts";
 
 const CHOICES = {
@@ -43,7 +43,7 @@ export function misroutedDeliveries(plan: Plan, route: Route): Fault[] {
       steps.find(({ attributes }) => attributes.route !== undefined) ??
       steps.find(({ verb }) => verb !== "push") ??
       last;
-    const question = `The recipient is connected to one machine of ${holder.name}. How does the message find it?`;
+
     // A key finds the machine only if the connection was placed by it too.
     const { route: stated = "by:" } = hop.attributes;
     const isShared =
@@ -55,24 +55,32 @@ export function misroutedDeliveries(plan: Plan, route: Route): Fault[] {
       return askFor(
         hop,
         "route",
-        stated === "by:"
-          ? question
-          : `${question} No step routes the connection \`${stated}\` too.`,
+        {
+          rule: "ask-connection-route",
+          params: {
+            at: placeOf(hop),
+            box: holder.name,
+            route: stated === "by:" ? undefined : stated,
+          },
+        },
         CHOICES,
       );
-    const why = whyLost(plan, route, listener, hop);
-    return why === undefined
-      ? []
-      : gate(
-          `a message must reach the machine of ${holder.name} that holds the connection, but ${why}`,
-          hop,
-        );
+    const loss = misdelivery(plan, route, listener, hop, holder.name);
+    return loss === undefined ? [] : gate(loss, hop);
   });
 }
 
-function whyLost(plan: Plan, sender: Route, listener: Route, hop: Hop): string | undefined {
+/** Why a message misses the machine of `box` that holds the connection, if it does. */
+function misdelivery(
+  plan: Plan,
+  sender: Route,
+  listener: Route,
+  hop: Hop,
+  box: string,
+): Diagnostic | undefined {
   const { route = "" } = hop.attributes;
-  if (route === "any" || route.startsWith("salted")) return "it reaches any of them";
+  if (route === "any" || route.startsWith("salted"))
+    return { rule: "message-to-any-machine", params: { box } };
   if (route === "registry") {
     const isRecorded = (read: Hop): boolean =>
       plan.routes.some(
@@ -82,7 +90,7 @@ function whyLost(plan: Plan, sender: Route, listener: Route, hop: Hop): string |
           it.hops.some((write) => stepOf(write) === `write ${read.name}` && write.to === read.to),
       );
     if (!sender.hops.some((it) => it.verb === "read" && isRecorded(it)))
-      return `it reads no record that \`${listener.request}\` has written. Draw both steps, such as \`write sessions\` and \`read sessions\``;
+      return { rule: "connection-not-recorded", params: { box, listener: listener.request ?? "" } };
   }
   const perSecond = requestRate(plan, sender, {});
   if (
@@ -92,5 +100,5 @@ function whyLost(plan: Plan, sender: Route, listener: Route, hop: Hop): string |
     perSecond <= GATE_FACTOR * (CAPACITIES.service.reads ?? 0)
   )
     return undefined;
-  return `sending it to all gives each machine ${formatQuantity(perSecond, "count")} a second, however many there are`;
+  return { rule: "message-to-all-machines", params: { box, perSecond } };
 }

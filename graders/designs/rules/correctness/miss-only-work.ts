@@ -1,6 +1,6 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
 import { isBatched } from "../capacity/check-hot-keys.ts";
-import { type Fault, gate, stepText } from "../check.ts";
+import { type Fault, gate } from "../check.ts";
 import { type Hop, ancestorsOf, isCacheRead, isDurableWrite, stepOf } from "../../graph/design.ts";
 
 /** A required step may be left to a cache's misses only if a hit makes it needless. */
@@ -16,7 +16,7 @@ export function missOnlyWork(plan: Plan, { way, task, hops }: Route): Fault[] {
     const [[hop], [read]] = [taken, skipping];
     if (hop === undefined || read === undefined || skipping.includes(undefined)) return [];
     return gate(
-      `it must ${stepText(step)} every time, but does so only when ${read.to.name} misses ${read.name}`,
+      { rule: "step-only-on-miss", params: { step, cache: read.to.name, data: read.name } },
       hop,
     );
   });

@@ -1,7 +1,7 @@
 import type { Plan } from "../../calculate/plan.ts";
-import { type Fault, askFor, gate } from "../check.ts";
 import { type Hop, ancestorsOf, capacityOf } from "../../graph/design.ts";
 import { isSameKey } from "../../read/read-partitions.ts";
+import { type Fault, askFor, gate, placeOf } from "../check.ts";
 
 /** The hops that choose the machine for this one, nearest first. Routing before the last sender does not count. */
 export function approachOf(hop: Hop): Hop[] {
@@ -42,11 +42,6 @@ export function ownerFault(plan: Plan, hop: Hop): Fault | undefined {
     "by:other": "It is chosen by some other key",
   };
   return route === "any" || route === "by:other"
-    ? gate(`each machine of ${to.name} has its own ${name}, so ${why}`, hop)
-    : askFor(
-        hop,
-        "route",
-        `Each machine has its own memory${keys.length === 0 ? "" : `, and its work is partitioned by ${keys.join(" and ")}`}. Which machine gets this?`,
-        choices,
-      );
+    ? gate({ rule: "data-without-owner", params: { box: to.name, data: name, reason: why } }, hop)
+    : askFor(hop, "route", { rule: "ask-owner", params: { at: placeOf(hop), keys } }, choices);
 }

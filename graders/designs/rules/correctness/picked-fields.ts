@@ -2,8 +2,9 @@ import { normalizeName } from "../../data-model/match-entities.ts";
 import { ATTRIBUTES } from "../../definition/attributes.ts";
 import type { FieldCondition } from "../../definition/condition.ts";
 import type { Plan } from "../../calculate/plan.ts";
-import { type Fault, askFor } from "../check.ts";
+import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { plainWords } from "../../read/guess-kind.ts";
+import { type Fault, askFor, placeOf } from "../check.ts";
 
 /** Whether the sheet's own table or operation has a field. Another name than ours is picked, never guessed. */
 export function hasField(
@@ -28,15 +29,16 @@ export function hasField(
     hops[0];
   if (has(field) || has(picked ?? field)) return true;
   if (picked === "none" || names.length === 0 || place === undefined) return false;
-  const what =
+  const at = placeOf(place);
+  const question: Diagnostic =
     columns === undefined
-      ? "part of your API"
-      : `${isUnique ? "unique " : ""}column of your ${plainWords(of)}`;
+      ? { rule: "ask-api-field", params: { at, holds } }
+      : { rule: "ask-column", params: { at, holds, table: plainWords(of), isUnique } };
   const choices = {
     ...Object.fromEntries(names.map((name) => [name, ""])),
     ...ATTRIBUTES.column.choices,
   };
-  return askFor(place, field, `Which ${what} holds ${holds}?`, choices);
+  return askFor(place, field, question, choices);
 }
 
 /** The names in an operation, without its method and the fixed parts of its path. */

@@ -1,14 +1,10 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
+import type { WeakGuard } from "../../messages/races.ts";
 import { type Check, type Fault, ask, gate } from "../check.ts";
 import { type Hop, isDurableWrite, isLocal, rootOf } from "../../graph/design.ts";
 import { routeTo } from "./owners.ts";
 
-const LOSES: Readonly<Record<string, string>> = {
-  none: "nothing stops the second, so one overwrites the other",
-  check: "both pass the check before either has written",
-  transaction:
-    "at the default isolation level, both transactions read the old value, and both write",
-};
+const WEAK_GUARDS: readonly WeakGuard[] = ["none", "check", "transaction"];
 
 /** Two requests want the same thing at once. Whoever wins the first write has the later ones to themselves. */
 export function checkRaces(plan: Plan): Check[] {
@@ -47,12 +43,10 @@ export function raceAt(write: Hop, { request, hops }: Route): Fault | undefined 
   const isLocked = earlier.some((hop) => hop.attributes.guard === "lock" && !isLocal(hop));
   const { guard = isLocked ? "lock" : undefined } = write.attributes;
   if (guard === undefined) return ask(write, "guard");
-  const isSpread = guard === "owner" && write.from.copies !== 1 && routeTo(write) === "any";
-  const why = isSpread ? `they reach different machines of ${write.from.name}` : LOSES[guard];
-  return why === undefined || isLocked
-    ? undefined
-    : gate(
-        `${request === undefined ? "a job and a request" : `two of \`${request}\``} want the same ${write.name}: ${why}`,
-        write,
-      );
+  if (isLocked) return undefined;
+  const race = { request, data: write.name };
+  if (guard === "owner" && write.from.copies !== 1 && routeTo(write) === "any")
+    return gate({ rule: "several-owners", params: { ...race, box: write.from.name } }, write);
+  const weak = WEAK_GUARDS.find((it) => it === guard);
+  return weak && gate({ rule: "lost-update", params: { ...race, guard: weak } }, write);
 }

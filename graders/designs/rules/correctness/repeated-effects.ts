@@ -1,4 +1,5 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
+import type { RepeatCause } from "../../messages/retries.ts";
 import { type Check, type Fault, ask, distinct, gate } from "../check.ts";
 import {
   type Hop,
@@ -11,11 +12,7 @@ import {
 import { callerKeyFault } from "./caller-key.ts";
 import { ownerFault } from "./owners.ts";
 
-const REPEATS: Readonly<Record<string, string>> = {
-  none: "nothing recognizes the second attempt",
-  fresh: "the second attempt has another ID, and looks new",
-  lookup: "the second attempt can look before the first has recorded anything",
-};
+const WEAK_KEYS = ["none", "fresh", "lookup"] as const;
 
 /** Every request arrives twice, and every message is delivered twice. */
 export function checkRepeats(plan: Plan): Check[] {
@@ -28,10 +25,7 @@ export function checkRepeats(plan: Plan): Check[] {
   return [{ id: "retry", label: "A request arrives twice", weight: 0, faults: distinct(faults) }];
 }
 
-function repeatedCalls(
-  { task: { provider } }: Plan,
-  { request = "a job", way, hops }: Route,
-): Fault[] {
+function repeatedCalls({ task: { provider } }: Plan, { request, way, hops }: Route): Fault[] {
   const calls = hops.filter(({ verb }) => verb === "call" && provider?.once !== undefined);
   return calls.flatMap((call) => {
     const { key = "" } = call.attributes;
@@ -39,12 +33,10 @@ function repeatedCalls(
       !("call provider" in way) || calls.some((it) => it !== call && it.attributes.key !== "query");
     const values = `fresh caller lookup row none${mayOnlyAsk ? " query" : ""}`;
     if (!values.split(" ").includes(key)) return ask(call, "key", values);
-    return key in REPEATS
-      ? gate(
-          `\`${request}\` calls ${call.to.name} twice, and ${provider?.once}: ${REPEATS[key]}`,
-          call,
-        )
-      : [];
+    const cause = WEAK_KEYS.find((it) => it === key);
+    if (cause === undefined) return [];
+    const params = { request, box: call.to.name, consequence: provider?.once ?? "", cause };
+    return gate({ rule: "called-twice", params }, call);
   });
 }
 
@@ -79,12 +71,15 @@ function keyFault(plan: Plan, route: Route, hop: Hop, effect: Hop): Fault | unde
   const { key = "", mode } = hop.attributes;
   const isConsumer = consumerOf(hop) !== undefined || capacityOf(hop.from).role === "broker";
   const values = `fresh caller lookup row none same${isConsumer ? " offset" : ""}`;
-  const twice = (why: string): Fault =>
-    gate(`\`${route.request}\` writes ${effect.name} twice: ${why}`, hop);
+  const twice = (cause: RepeatCause): Fault =>
+    gate(
+      { rule: "written-twice", params: { request: route.request ?? "", data: effect.name, cause } },
+      hop,
+    );
   if (!values.split(" ").includes(key)) return ask(hop, "key", values);
-  if (key in REPEATS) return twice(REPEATS[key] ?? "");
-  if (key === "same" && (mode === "add" || hop !== effect))
-    return twice("the second attempt adds to the first");
+  const weak = WEAK_KEYS.find((it) => it === key);
+  if (weak !== undefined) return twice(weak);
+  if (key === "same" && (mode === "add" || hop !== effect)) return twice("adds");
   if (isLocal(hop)) return ownerFault(plan, hop);
   return key === "caller" && hop === effect ? callerKeyFault(plan, route, hop, twice) : undefined;
 }

@@ -2,7 +2,7 @@ import type { Plan } from "../../calculate/plan.ts";
 import { type Check, distinct, gate } from "../check.ts";
 import { capacityOf } from "../../graph/design.ts";
 
-/** All that is new has the same time, and so the same partition. The check of shard keys covers listed data. */
+/** New rows share a timestamp, so a key that is a time sends them all to one partition. `checkShardKeys` covers the task's own data. */
 export function checkTimeKeys(plan: Plan): Check[] {
   const faults = plan.routes
     .flatMap(({ hops }) => hops)
@@ -14,7 +14,7 @@ export function checkTimeKeys(plan: Plan): Check[] {
         attributes.route === "by:time" ||
         (keys.includes("time") && ![...byData.values()].includes("time"));
       return isSplit && isByTime
-        ? gate(`${to.name} is partitioned by time, so one partition gets all that is new`, hop)
+        ? gate({ rule: "partitioned-by-time", params: { box: to.name } }, hop)
         : [];
     });
   return faults.length === 0

@@ -1,5 +1,5 @@
 import type { Route } from "../../calculate/plan.ts";
-import { type Fault, ask, gate, stepText } from "../check.ts";
+import { type Fault, ask, gate } from "../check.ts";
 import { type Hop, ancestorsOf, capacityOf, isDurableWrite, stepOf } from "../../graph/design.ts";
 
 /**
@@ -7,17 +7,16 @@ import { type Hop, ancestorsOf, capacityOf, isDurableWrite, stepOf } from "../..
  * message that is acknowledged too early. A failure outranks a question.
  * @param chain the effect and the hops that lead to it, nearest first
  */
-export function weakLinks(chain: readonly Hop[], { request, hops }: Route): Fault[] {
+export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route): Fault[] {
   const [effect] = chain;
   if (effect === undefined) return [];
+  const lost = { request, step: stepOf(effect) };
   const faults = chain.flatMap((hop, at): Fault | [] => {
     const { from, to, verb, attributes } = hop;
-    const lost = (why: string): Fault =>
-      gate(
-        `in \`${request}\`, ${why}, so after a crash nothing will ${stepText(stepOf(effect))}`,
-        hop,
-      );
-    if (verb === "send" && !isDurableWrite(hop)) return lost(`${to.name} keeps nothing`);
+    const atBox = { ...lost, box: to.name };
+    const atArrow = { ...lost, from: from.name, to: to.name };
+    if (verb === "send" && !isDurableWrite(hop))
+      return gate({ rule: "message-not-kept", params: atBox }, hop);
     if (verb === "deliver" && capacityOf(from).role === "broker") {
       const step = hops.find(
         (it) =>
@@ -26,13 +25,13 @@ export function weakLinks(chain: readonly Hop[], { request, hops }: Route): Faul
       const isEarly =
         step !== undefined && hops.indexOf(step) < hops.indexOf(chain[at - 1] ?? effect);
       if (isEarly || attributes.ack === "before")
-        return lost(`${to.name} acknowledges its message first`);
+        return gate({ rule: "acknowledged-too-early", params: atBox }, hop);
       return step !== undefined || attributes.ack === "after"
         ? []
         : ask(hop, "ack", "before after");
     }
     if (attributes.ack === "none")
-      return lost(`${from.name} does not wait until ${to.name} has the message`);
+      return gate({ rule: "send-not-confirmed", params: atArrow }, hop);
     if (
       !hop.isHandOff ||
       attributes.ack === "stored" ||
@@ -42,7 +41,7 @@ export function weakLinks(chain: readonly Hop[], { request, hops }: Route): Faul
       return [];
     return verb === "send"
       ? ask(hop, "ack", "none stored")
-      : lost(`${from.name} hands off to ${to.name}, and nobody waits for the result`);
+      : gate({ rule: "hand-off-not-awaited", params: atArrow }, hop);
   });
   const failure = faults.find(({ isQuestion }) => isQuestion !== true);
   return failure === undefined ? faults : [failure];
@@ -57,7 +56,10 @@ export function unawaitedWrite(effect: Hop, route: Route): Fault[] {
     return weakLinks(chain, route);
   return [
     gate(
-      `\`${route.request}\` answers before anything is on disk, so after a crash nothing will ${stepText(stepOf(effect))}`,
+      {
+        rule: "answer-before-disk",
+        params: { request: route.request ?? "", step: stepOf(effect) },
+      },
       kept,
     ),
   ];

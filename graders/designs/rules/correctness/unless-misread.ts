@@ -6,7 +6,11 @@ import type { Fault } from "../check.ts";
 export function unlessMisread(plan: Plan, fault: Fault, hops: readonly Hop[]): Fault {
   const guess = hops.find(({ isGuessed }) => isGuessed);
   if (guess === undefined) return fault;
-  const names = Object.keys(plan.task.data).join(", ");
-  const doubt = `Line ${guess.line} was read as \`${stepOf(guess)}\`. Which data is meant? Name it there: ${names}, or a word of your own`;
-  return { ...fault, text: `${fault.text}. ${doubt}`, isQuestion: true };
+  const params = { line: guess.line, step: stepOf(guess), names: Object.keys(plan.task.data) };
+  const doubt = {
+    rule: "step-may-be-misread",
+    params,
+    ...(fault.note && { note: fault.note }),
+  } as const;
+  return { ...fault, note: doubt, isQuestion: true };
 }

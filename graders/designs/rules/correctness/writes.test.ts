@@ -10,13 +10,13 @@ test.each([
   ["", asks("key")],
   ["[] with the same idempotency key", asks("key")],
   ["[key=offset]", asks("key")],
-  ["[key=none]", /writes rows twice: nothing recognizes/],
+  ["[key=none]", /writes rows twice. Nothing recognizes/],
   ["[key=fresh]", /another ID/],
   ["[key=lookup]", /can look before/],
   ["[key=same, mode=add]", /adds to the first/],
   ["[key=caller]", asks("column")],
   ["[key=caller, column=invented]", asks("column")],
-  ["[key=caller, column=none]", /no unique column/],
+  ["[key=caller, column=none]", /No unique column/],
   ["[key=row]", HOLDS],
   ["+ write attempts [key=caller]", HOLDS],
 ])("repeated effect: write rows %s", (rest, outcome) => {
@@ -87,7 +87,7 @@ test.each([
 
 test.each([
   [`${WRITE} [] if free, NX, FOR UPDATE`, asks("guard")],
-  [`${WRITE} [guard=check]`, /both pass the check/],
+  [`${WRITE} [guard=check]`, /Both pass the check/],
   [`${WRITE} [guard=transaction]`, /default isolation level/],
   [`${WRITE} [guard=owner, route=any]`, /different machines/],
   [`${WRITE} [guard=state]`, HOLDS],
@@ -102,7 +102,7 @@ test("two consumers of one message have no order, whatever their lines", () => {
   };
   const resize = `${WRITE}\nDB-)Kafka: relay\nKafka-)Resizer: work resize [ack=after]`;
   const toy = { putTask, box: "Resizer | worker | 9" };
-  expect(outcomeOf({ ...toy, put: `${resize}\n${INDEX}` })).toMatch(/it has no image/);
+  expect(outcomeOf({ ...toy, put: `${resize}\n${INDEX}` })).toMatch(/It has no image/);
   expect(outcomeOf({ ...toy, put: `${resize}\nResizer->>Kafka: send\n${INDEX}` })).toBe("holds");
 });
 
@@ -126,7 +126,7 @@ test("a job that finishes a request needs a guard too", () => {
   const job = "Worker->>Bank: call [key=row]\nWorker->>DB: write rows [guard=none]";
   expect(
     outcomeOf({ putTask: { contested: ["rows"] }, put: `${WRITE} [guard=state]`, job }),
-  ).toMatch(/a job and a request want the same rows/);
+  ).toMatch(/A job and a request want the same rows/);
 });
 
 test("a row that is written beside its work may be done too early", () => {

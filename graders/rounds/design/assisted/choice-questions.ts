@@ -1,5 +1,7 @@
 import { diagramAt, readBoard } from "../../../designs/edit/read-board.ts";
 import { withEdits } from "../../../designs/graph/open-question.ts";
+import { diagnosticKey } from "../../../designs/messages/diagnostic.ts";
+import { statementOf } from "../../../designs/messages/word.ts";
 import { LETTERS } from "../../../designs/read/read-answers.ts";
 import { seededNumber } from "../choose-follow-up.ts";
 import { gradeNow } from "../grade-round.ts";
@@ -10,8 +12,8 @@ import { withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
 export interface ChoiceQuestion {
   readonly id: string;
   readonly ask: string;
-  /** Absent if it is about the whole design. */
-  readonly step?: { readonly line: number; readonly text: string };
+  /** Absent if it is about the whole design. `key` tells the questions at one step apart. */
+  readonly step?: { readonly line: number; readonly text: string; readonly key: string };
   readonly choices: readonly {
     readonly id: string;
     readonly meaning: string;
@@ -30,16 +32,19 @@ export function choiceQuestions(session: Session, sheet: string): ChoiceQuestion
 export function stepQuestions(session: Session, sheet: string): ChoiceQuestion[] {
   const [board, lines] = [readBoard(sheet), sheet.split("\n")];
   const questions = gradeNow(session, sheet).design?.questions ?? [];
-  return questions.map(({ ask, choices, lines: numbers }, at) => {
+  return questions.map((question, at) => {
+    const { choices, lines: numbers } = question;
+    const key = diagnosticKey(question);
     const [line = 1] = numbers;
     // The ID leaves out the line, so that it survives other edits of the path.
-    const nth = questions.slice(0, at).filter((it) => it.ask === ask).length;
+    const nth = questions.slice(0, at).filter((it) => diagnosticKey(it) === key).length;
     const diagrams = new Set(numbers.flatMap((it) => diagramAt(board, it)?.id ?? []));
     return {
-      id: `q${seededNumber(nth, `${diagramAt(board, line)?.id} ${ask}`).toString(36)}`,
-      ask,
+      id: `q${seededNumber(nth, `${diagramAt(board, line)?.id} ${key}`).toString(36)}`,
+      ask: statementOf(question),
       step: {
         line,
+        key,
         text: `\`${lines[line - 1]?.trim()}\` in ${[...diagrams].join(" and ") || "the boxes"}`,
       },
       choices: choices.map(({ answer, meaning, edits }) => ({

@@ -149,9 +149,14 @@ function readingProblems(session: Session, sheet: string): Map<string, string> {
     ...unlisted.map(
       ({ name }) => [name, `${name}: add it under \`boxes\`, with its kind`] as const,
     ),
-    ...proposals.map(({ lines: [line = 0], ask, choices }) => {
-      const answers = choices.map(({ answer }) => answer).join(", ");
-      return at(line, answers, `kata would have to guess. ${ask} (${answers})`);
+    ...proposals.map((proposal) => {
+      const [line = 0] = proposal.lines;
+      const answers = proposal.choices.map(({ answer }) => answer).join(", ");
+      return at(
+        line,
+        answers,
+        `kata would have to guess. ${textOf(proposal, "assistant")} (${answers})`,
+      );
     }),
   ]);
 }

@@ -1,3 +1,4 @@
+import { spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText } from "../speech.ts";
@@ -60,7 +61,7 @@ function sourceText(session: Session, event: SessionEvent): string {
     case "question":
       return event.answer;
     case "probe":
-      return event.probe.ask;
+      return spokenQuestion(event.probe);
     case "follow-up":
       return event.ask;
     case "twist":

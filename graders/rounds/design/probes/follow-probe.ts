@@ -1,4 +1,4 @@
-import { textOf } from "../../../designs/messages/word.ts";
+import { statementOf, textOf } from "../../../designs/messages/word.ts";
 import { LETTERS } from "../../../designs/read/read-answers.ts";
 import type { Kind } from "../../../designs/quantity/dimension.ts";
 import { completeSheet, gradeNow } from "../grade-round.ts";
@@ -10,8 +10,8 @@ import { namedBoxes } from "./named-boxes.ts";
 import { isAboutRight, snapshot } from "./next-probe.ts";
 import { subjectOf } from "./probe.ts";
 import { spokenFigure } from "./spoken-figure.ts";
-import { isSettled, weakPoints } from "./weak-points.ts";
-import { capitalize, faultText, sentence } from "./write-probe.ts";
+import { isSettled, weakPoints, isOutdatedKey } from "./weak-points.ts";
+import { faultText } from "./write-probe.ts";
 
 /** How long the interviewer waits in silence: for a prediction, for a change, and for more of an answer. */
 const PATIENCE_MS = { prediction: 90_000, change: 240_000, moreTalk: 30_000 };
@@ -114,9 +114,7 @@ export function* hearAnswer(
     yield speak("question", letter);
     const settled = settle(session, open, sheet);
     const point = weakPoints(gradeNow(session, sheet.text)).find(({ key }) => key === probe.key);
-    yield (
-      settled ?? remark(point === undefined ? "Noted." : sentence(capitalize(point.fault.text)))
-    );
+    yield settled ?? remark(point === undefined ? "Noted." : statementOf(point.fault));
   } else {
     yield remark(answers > 1 ? "Noted." : nextStep(open));
   }
@@ -125,7 +123,7 @@ export function* hearAnswer(
 function nextStep({ probe }: OpenProbe): string {
   if (probe.topic === "estimate") return "Give me a figure with its unit. A rough one will do.";
   if (probe.topic === "talk") return "Go on, or say ready when that is all.";
-  if (/^ +a\. /m.test(probe.ask)) return "Which letter comes closest to that?";
+  if (probe.options !== undefined) return "Which letter comes closest to that?";
   return "Put that on your sheet, and I will test it.";
 }
 
@@ -136,6 +134,9 @@ export function settle(
   sheet: SheetView,
 ): UntimedEvent | undefined {
   if (probe.topic === "talk") return undefined;
+  // If the question is still open, it comes again under its new key.
+  if (isOutdatedKey(probe.key))
+    return { kind: "closed", outcome: "fixed", text: "Let me look at your sheet again." };
   const report = gradeNow(session, sheet.text);
   const isEstimate = probe.topic === "estimate";
   if (
@@ -175,6 +176,7 @@ export function judgePrediction(
     kind: "figure",
     text: `${isPredicted ? `Yes, ${guess}.` : `It is not ${guess}.`} ${probe.figure}`,
     isPredicted,
+    guess,
   };
 }
 

@@ -1,3 +1,5 @@
+import { LETTERS } from "../../../designs/read/read-answers.ts";
+
 /**
  * `silence` asks for something that the sheet does not say, and holds nothing against it yet. A `weakness`
  * is a fault of the design. Both are settled on the sheet; `talk` is settled by an answer.
@@ -10,6 +12,12 @@ export interface Probe {
   readonly key: string;
   readonly topic: (typeof TOPICS)[number];
   readonly ask: string;
+  /** The answers to choose from by letter. */
+  readonly options?: readonly string[];
+  /** If `ask` is for a prediction: the question without its list of boxes. */
+  readonly scene?: string;
+  /** If it is about a weakness: what goes wrong, without the question. */
+  readonly finding?: string;
   /** If `ask` is for a prediction: what the interviewer shows after it. */
   readonly figure?: string;
   /** The boxes that give way. */
@@ -18,6 +26,11 @@ export interface Probe {
   readonly choices?: readonly string[];
   readonly hint: string;
   readonly worked: string;
+}
+
+/** The question with its lettered options, as the interviewer says it. */
+export function spokenQuestion({ ask, options = [] }: Probe): string {
+  return [ask, ...options.map((text, at) => `  ${LETTERS[at]}. ${text}`)].join("\n");
 }
 
 /** `estimate.readRps`, `peak@Redis` */

@@ -1,8 +1,11 @@
+import {
+  type Diagnostic,
+  diagnosticKey,
+  diagnosticOf,
+} from "../../../designs/messages/diagnostic.ts";
 import type { Check, Fault } from "../../../designs/rules/check.ts";
 import type { OpenQuestion } from "../../../designs/graph/open-question.ts";
 import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
-import { textOf } from "../../../designs/messages/word.ts";
-import { withoutPeriod } from "../../../designs/text/without-period.ts";
 import { keyOf } from "./probe.ts";
 
 /** Something to ask about. */
@@ -21,11 +24,10 @@ const ORDER =
 
 /** A pass needs half of each. */
 const THIN_PARTS = {
-  estimates: "The estimates on your sheet are missing or far off. What are they?",
-  dataModel:
-    "Your sheet does not yet say enough about your data. Which tables are there, with which columns and keys?",
-  api: "Your sheet does not yet say enough about your API. Which operations are there, and what do they take?",
-};
+  estimates: "estimates-too-thin",
+  dataModel: "data-model-too-thin",
+  api: "api-too-thin",
+} as const;
 
 /** The kind of a check: `request` for `request.post`. */
 export function familyOf(id: string): string {
@@ -42,16 +44,21 @@ export function weakPoints(report: WorksheetReport): WeakPoint[] {
     .flatMap((check) =>
       check.faults.map((fault) => {
         const question = report.design?.questions.find(
-          ({ ask, lines }) => ask === fault.text && lines.includes(fault.line ?? 0),
+          (it) => diagnosticKey(it) === diagnosticKey(fault) && it.lines.includes(fault.line ?? 0),
         );
         const key =
           question === undefined
             ? faultKey(check, fault)
-            : `${check.id}?${question.ask} ${question.choices.length}`;
+            : `${check.id}?${diagnosticKey(question)} ${question.choices.length}`;
         return { key, check, fault, question };
       }),
     )
     .toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Up to version 0.4.0, the key of a question at a step held its wording, which no weak point has now. */
+export function isOutdatedKey(key: string): boolean {
+  return /\?[^[]/.test(key.slice(0, key.indexOf("?") + 2));
 }
 
 /** Whether the sheet shows that a fault is gone. One that cannot be computed shows nothing. */
@@ -65,24 +72,29 @@ export function isSettled(report: WorksheetReport, key: string): boolean {
 
 function checksOf({ design, diagram, problems, emptyParts }: WorksheetReport): Check[] {
   const [unread] = design?.problems ?? problems;
-  const text =
-    unread && `I cannot read line ${unread.line}: ${withoutPeriod(textOf(unread, "terminal"))}`;
-  const reading =
-    text ?? (diagram.isDrawn ? undefined : "I see no request traced on your sheet yet");
-  const faults =
-    reading === undefined
-      ? []
-      : [{ text: reading, isGate: true, isQuestion: true, line: undefined }];
-  const thin = Object.entries(THIN_PARTS).map(([part, ask]) => ({
+  const reading: Diagnostic | undefined =
+    unread === undefined
+      ? diagram.isDrawn
+        ? undefined
+        : { rule: "nothing-traced" }
+      : {
+          rule: "line-unreadable",
+          params: { line: unread.line },
+          note: diagnosticOf(unread),
+        };
+  const faults = reading === undefined ? [] : [openQuestion(reading)];
+  const thin = Object.entries(THIN_PARTS).map(([part, rule]) => ({
     id: `part.${part}`,
     label: part,
     weight: 0,
-    faults: emptyParts.some((it) => it === part)
-      ? [{ text: ask, isGate: true, isQuestion: true, line: undefined }]
-      : [],
+    faults: emptyParts.some((it) => it === part) ? [openQuestion({ rule })] : [],
   }));
   const rest = reading === undefined ? [...(design?.checks ?? []), ...thin] : [];
   return [{ id: "reading", label: "Reading", weight: 0, faults }, ...rest];
+}
+
+function openQuestion(diagnostic: Diagnostic): Fault {
+  return { ...diagnostic, isGate: true, isQuestion: true, line: undefined };
 }
 
 /** A request stays one question until it works, so that a half-drawn one is not criticized. */

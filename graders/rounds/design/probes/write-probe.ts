@@ -1,6 +1,8 @@
 import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import { createVariant } from "../../../designs/definition/variant.ts";
-import { percent } from "../../../designs/calculate/use.ts";
+import { asSentence } from "../../../designs/messages/phrases.ts";
+import { statementOf, textOf } from "../../../designs/messages/word.ts";
+import { percent } from "../../../designs/quantity/figures.ts";
 import { describeSteps } from "../../../designs/judge/describe-steps.ts";
 import type { DesignVerdict } from "../../../designs/judge/design-verdict.ts";
 import { calculateOurs } from "../../../designs/judge/our-design.ts";
@@ -36,7 +38,7 @@ export function estimateProbe({ system, overrides }: Session, id: string): Probe
     ask: `Estimate ${ids.indexOf(id) + 1} of ${ids.length}: ${row?.label}?`,
     boxes: [],
     hint: `It follows from these. ${inputs.join(". ")}.`,
-    worked: `${row?.substituted} = ${row?.result.replace(/ B$/, row.unit === "bytes" ? " B" : " billion")}. Why it matters: ${sentence(row?.why ?? "")}`,
+    worked: `${row?.substituted} = ${row?.result.replace(/ B$/, row.unit === "bytes" ? " B" : " billion")}. Why it matters: ${asSentence(row?.why ?? "")}`,
   };
 }
 
@@ -55,8 +57,9 @@ export function faultProbe(
     worked: workedAnswer(session, check.id) ?? advice.worked,
   };
   if (fault.isQuestion === true)
-    return { ...probe, topic: "silence", ask: silenceText(session, point) };
-  const figure = `${faultText(point)} ${WHAT_CHANGES}`;
+    return { ...probe, topic: "silence", ...openQuestion(session, point) };
+  const finding = faultText(point);
+  const figure = `${finding} ${WHAT_CHANGES}`;
   const isRepeat = session.events.some(
     (it) => it.kind === "probe" && subjectOf(it.probe) === check.id,
   );
@@ -65,13 +68,16 @@ export function faultProbe(
     return {
       ...probe,
       topic: "weakness",
-      ask: `${sentence(capitalize(fault.text))} ${WHAT_CHANGES}`,
+      finding,
+      ask: `${statementOf(fault)} ${WHAT_CHANGES}`,
     };
-  if (advice.scene === undefined || isRepeat) return { ...probe, topic: "weakness", ask: figure };
+  if (advice.scene === undefined || isRepeat)
+    return { ...probe, topic: "weakness", finding, ask: figure };
   const boxes = [...new Set([...probe.boxes, ...check.faults.flatMap(({ box }) => box ?? [])])];
   return {
     ...probe,
     topic: "weakness",
+    finding,
     figure,
     ...prediction(`${leadIn(session, point)}${advice.scene}`, check.id, design, boxes),
   };
@@ -110,17 +116,16 @@ export function twistProbe({ change }: Session): Probe {
   };
 }
 
-/** What goes wrong, as a sentence. */
+/** What goes wrong, with the request or the test that it is about. A round keeps the hint for later. */
 export function faultText({ check, fault }: WeakPoint): string {
   const [family, name] = check.id.split(".");
-  if (family === "request" && fault.isQuestion === true)
-    return `About \`${name}\`: ${sentence(fault.text)}`;
+  const statement = statementOf(fault);
   if (family === "request")
-    return `I follow \`${name}\` through your boxes, and ${sentence(fault.text)}`;
-  if (family === "question" && !fault.text.includes(check.label))
-    return `${check.label} ${sentence(capitalize(fault.text))}`;
-  if (fault.isQuestion === true) return sentence(capitalize(fault.text));
-  return `${check.label}: ${sentence(fault.text)}`;
+    return fault.isQuestion === true
+      ? `About \`${name}\`: ${textOf(fault, "assistant")}`
+      : `I follow \`${name}\` through your boxes. ${statement}`;
+  if (family === "question" && fault.asks === undefined) return `${check.label} ${statement}`;
+  return fault.isQuestion === true ? textOf(fault, "assistant") : `${check.label}: ${statement}`;
 }
 
 function adviceFor(id: string): Advice {
@@ -132,7 +137,7 @@ function prediction(
   id: string,
   design: DesignVerdict | null,
   boxes: readonly string[],
-): Pick<Probe, "ask" | "boxes" | "choices"> {
+): Pick<Probe, "ask" | "scene" | "boxes" | "choices"> {
   const { asksForBox } = adviceFor(id);
   const all = design?.boxes ?? [];
   const rivals = all
@@ -149,6 +154,7 @@ function prediction(
     return { ask: `${ask}?`, boxes };
   return {
     ask: `${ask}: ${choices.slice(0, -1).join(", ")} or ${choices.at(-1)}?`,
+    scene: `${ask}?`,
     boxes,
     choices,
   };
@@ -156,12 +162,13 @@ function prediction(
 
 /** The task's own story of the hot key, or the request that a scene is about, with a space after it. */
 function leadIn({ system }: Session, { check, fault }: WeakPoint): string {
-  const request = adviceFor(check.id).asksForBox ? undefined : /`\w+`/.exec(fault.text)?.[0];
-  if (check.id !== "hotKey") return request === undefined ? "" : `Take ${request}. `;
+  if (fault.rule !== "hot-key-reads" && fault.rule !== "hot-key-writes") {
+    const request = fault.params !== undefined && "request" in fault.params && fault.params.request;
+    return request && !adviceFor(check.id).asksForBox ? `Take \`${request}\`. ` : "";
+  }
   const hotKeys = system.design?.hotKeys ?? [];
-  const at = hotKeys.findIndex(({ step }) =>
-    step.split(" ").every((word) => fault.text.includes(word)),
-  );
+  const hotStep = `${fault.rule === "hot-key-reads" ? "read" : "write"} ${fault.params.data}`;
+  const at = hotKeys.findIndex(({ step }) => step === hotStep);
   // A later story may continue the first.
   return hotKeys
     .slice(0, Math.max(0, at) + 1)
@@ -169,25 +176,24 @@ function leadIn({ system }: Session, { check, fault }: WeakPoint): string {
     .join("");
 }
 
-function silenceText({ system }: Session, point: WeakPoint): string {
-  const [family, name = ""] = point.check.id.split(".");
-  if (point.question !== undefined) {
-    const { kind, ask, choices } = point.question;
-    const texts = choices.map(
-      ({ answer, meaning }) => (kind === "rule" && meaning) || `\`${answer}\` ${meaning}`.trim(),
+function openQuestion({ system }: Session, point: WeakPoint): Pick<Probe, "ask" | "options"> {
+  const { check, fault, question } = point;
+  const [, name = ""] = check.id.split(".");
+  if (question !== undefined) {
+    const options = question.choices.map(
+      ({ answer, meaning }) =>
+        (question.kind === "rule" && meaning) || `\`${answer}\` ${meaning}`.trim(),
     );
-    return [
-      ask,
-      ...texts.slice(0, LETTERS.length).map((text, at) => `  ${LETTERS[at]}. ${text}`),
-    ].join("\n");
+    return { ask: statementOf(question), options: options.slice(0, LETTERS.length) };
   }
-  if (family === "request" && point.fault.text.includes("no steps"))
-    return `Walk me through \`${name}\` on your sheet. ${system.design?.requests[name]?.task}`;
-  if (family !== "question" || !point.fault.text.includes("tick one of")) return faultText(point);
+  if (fault.rule === "no-steps")
+    return {
+      ask: `Walk me through \`${name}\` on your sheet. ${system.design?.requests[name]?.task}`,
+    };
+  if (fault.rule !== "not-answered" && fault.rule !== "several-answers")
+    return { ask: faultText(point) };
   const options = system.design?.questions[name]?.options ?? [];
-  return [point.check.label, ...options.map(({ text }, at) => `  ${LETTERS[at]}. ${text}`)].join(
-    "\n",
-  );
+  return { ask: check.label, options: options.map(({ text }) => text) };
 }
 
 function workedAnswer({ system, overrides }: Session, id: string): string | undefined {
@@ -211,17 +217,5 @@ function workedAnswer({ system, overrides }: Session, id: string): string | unde
     `In our design: ${describeSteps(plan, route)
       .map(({ text }) => text)
       .join("; ")}.`
-  );
-}
-
-export function sentence(text: string): string {
-  return /[.?]$/.test(text) ? text : `${text}.`;
-}
-
-/** Leaves the name of a box as it is. */
-export function capitalize(text: string): string {
-  return text.replace(
-    /^(?:how|what|with|you|kata|not)\b/,
-    (word) => word.charAt(0).toUpperCase() + word.slice(1),
   );
 }

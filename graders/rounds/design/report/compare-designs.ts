@@ -1,4 +1,5 @@
-import { percent } from "../../../designs/calculate/use.ts";
+import { statementOf } from "../../../designs/messages/word.ts";
+import { percent } from "../../../designs/quantity/figures.ts";
 import { CAPACITIES } from "../../../designs/definition/capacities.ts";
 import type { BoxVerdict } from "../../../designs/judge/design-verdict.ts";
 import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
@@ -71,9 +72,6 @@ function requestsOf({ design }: WorksheetReport): Side {
 
 function faultsOf({ design }: WorksheetReport): Side {
   return new Map(
-    design?.checks.map(({ label, faults }) => [
-      label,
-      faults.map(({ text }) => text).join("\n") || HOLDS,
-    ]),
+    design?.checks.map(({ label, faults }) => [label, faults.map(statementOf).join("\n") || HOLDS]),
   );
 }

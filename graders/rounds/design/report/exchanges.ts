@@ -1,4 +1,4 @@
-import type { Probe } from "../probes/probe.ts";
+import { type Probe, spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 
@@ -27,7 +27,13 @@ export function exchangesOf({ events }: Session): {
     if (kind === "probe" || kind === "follow-up") {
       current =
         kind === "probe"
-          ? { at, ask: event.probe.ask, worked: event.probe.worked, probe: event.probe, events: [] }
+          ? {
+              at,
+              ask: spokenQuestion(event.probe),
+              worked: event.probe.worked,
+              probe: event.probe,
+              events: [],
+            }
           : {
               at,
               ask: event.ask,

@@ -26,9 +26,8 @@ export function findings(
   );
   const predicted = exchanges.flatMap(({ ask, probe, events }) => {
     const figure = events.find((it) => it.kind === "figure");
-    // Several boxes can be right, and the interviewer's reply names the candidate's.
-    const box = probe?.boxes.find((name) => figure?.text.startsWith(`Yes, ${name}.`));
-    return box === undefined ? [] : `You predicted ${box}: ${ask.replace(/: [^:]*$/, "?")}`;
+    const box = figure?.isPredicted === true ? (figure.guess ?? probe?.boxes[0]) : undefined;
+    return box === undefined ? [] : `You predicted ${box}: ${probe?.scene ?? ask}`;
   });
   const unaided = [
     ...(held.length === 0
@@ -43,13 +42,11 @@ export function findings(
   const shown = probes.filter(({ topic, key }) => topic === "weakness" && isSettled(final, key));
   const lists = {
     "Unaided:": unaided.length === 0 ? ["Nothing this time."] : unaided,
-    "Fixed once it was pointed out:": shown.map(({ figure, ask }) =>
-      (figure ?? ask).replace(/ What would you change\?$/, ""),
+    "Fixed once it was pointed out:": shown.map(
+      ({ finding, figure, ask }) => finding ?? figure ?? ask,
     ),
     "Fixed during the conversation:": wasAssisted ? selfFixed.map(faultText) : [],
-    "Still open:": weakPoints(final)
-      .map(faultText)
-      .map((text) => (wasAssisted ? text.replace(/; tick one of a to \w/, "") : text)),
+    "Still open:": weakPoints(final).map(faultText),
   };
   return {
     title: "What was found",

@@ -1,0 +1,6 @@
+import type { Finding } from "../../../../graders/designs/advice/findings.ts";
+
+export function findingTitle({ check, label, box }: Finding): string {
+  if (check === "sizes") return `Size ${box}`;
+  return check === "peak" ? "Overloaded at the peak" : label;
+}

@@ -1,0 +1,20 @@
+import { LESSONS } from "../../../graders/designs/messages/lessons.ts";
+import type { Face } from "../../../graders/designs/messages/message.ts";
+import { adviceOf, messageOf, statementOf } from "../../../graders/designs/messages/word.ts";
+import type { Fault } from "../../../graders/designs/rules/check.ts";
+import type { ReportLine } from "./report-line.ts";
+
+/** A fault's statement, with its hint and lesson below it. */
+export function faultLine(fault: Fault, face: Face): ReportLine {
+  const { isGate, isQuestion, line } = fault;
+  const { lesson } = messageOf(fault);
+  const { chapter, heading } = lesson === undefined ? {} : LESSONS[lesson];
+  const reading = chapter && `Lesson: "${heading}" in \`kata show ${chapter}\`.`;
+  return {
+    mark: isQuestion === true ? "warning" : isGate ? "bad" : "part",
+    line,
+    text: statementOf(fault),
+    // The app's coach links to the lesson instead.
+    more: [adviceOf(fault, face), face !== "app" && reading].filter(Boolean).join(" ") || undefined,
+  };
+}

@@ -1,0 +1,96 @@
+import { count, percent } from "../quantity/figures.ts";
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import type { Message, Messages } from "./message.ts";
+import { stepText } from "./phrases.ts";
+
+export type Holdings = readonly { readonly data: string; readonly bytes: number }[];
+
+/** `request` is the label of the request that loads a box most, or null for a background job. */
+export interface Cause {
+  readonly request: string | null;
+}
+
+/** `183 TB of tweets, 640 GB of follows` */
+export function holdingsText(holdings: Holdings): string {
+  return holdings
+    .map(({ data, bytes }) => `${formatQuantity(bytes, "bytes")} of ${data}`)
+    .join(", ");
+}
+
+function largestLoad({ request }: Cause): string {
+  return request === null
+    ? "Its largest load comes from a background job."
+    : `Its largest load comes from “${request}”.`;
+}
+
+/** Hints that are computed for one design. Each takes the place of its finding's general hint. */
+export const REMEDIES = {
+  "use-object-store": (p: {
+    box: string;
+    data: string;
+    label: string;
+    bytes: number;
+  }): Message => ({
+    what: `${p.box} holds ${formatQuantity(p.bytes, "bytes")} of ${p.data} (${p.label}), on expensive disks and in every copy.`,
+    hint: "Files belong in an object store: write and read them there.",
+    lesson: "objectStore",
+  }),
+  "use-cdn": (p: { request: string; data: string }): Message => ({
+    what: `“${p.request}” sends every file from your own data center, and you pay for that traffic.`,
+    hint: `A CDN sends it for less: let the client read ${p.data} from a CDN, and the CDN from the store.`,
+    lesson: "cdn",
+  }),
+  "prepare-answer": (p: { request: string; data: string; reads: number }): Message => ({
+    what: `“${p.request}” reads ${p.data} ${count(p.reads)} times for one answer.`,
+    hint: "Prepare that answer when the data is written, and keep it in a cache. The request lists this other way.",
+    lesson: "prepare",
+  }),
+  "use-cache": (p: { request: string; data: string; box: string; missShare: number }): Message => ({
+    what: `“${p.request}” reads all its ${p.data} from ${p.box}.`,
+    hint: `Read them from a cache first, and only about ${percent(p.missShare)} of those reads get that far.`,
+    lesson: "cache",
+  }),
+  "add-shards-for-room": (p: { holdings: Holdings }): Message => ({
+    what: `It holds ${holdingsText(p.holdings)}.`,
+    hint: "Only more shards add room, since every copy holds its whole shard.",
+    lesson: "sizing",
+  }),
+  "add-machines": (p: Cause): Message => ({
+    what: largestLoad(p),
+    hint: "More machines share that work.",
+    lesson: "sizing",
+  }),
+  "add-shards-or-copies": (p: Cause & { hasUnsplitReads: boolean }): Message => ({
+    what: largestLoad(p),
+    hint: p.hasUnsplitReads
+      ? "Some reads cannot be split over shards, so they need more copies. Writes need more shards."
+      : "More shards split the writes and the reads. More copies share only the reads.",
+    lesson: "sizing",
+  }),
+  "remove-idle-machines": (p: { box: string; share: number }): Message => ({
+    what: `${p.box} is only ${percent(p.share)} busy at the peak, so you pay for idle machines.`,
+    lesson: "sizing",
+  }),
+  "store-more-cheaply": (p: { holdings: Holdings }): Message => ({
+    what: `It holds ${holdingsText(p.holdings)}, and you pay for each copy.`,
+    hint: "Keep fewer copies, or use a cheaper kind of store.",
+  }),
+  "do-less-work": (p: Cause): Message => ({
+    what: largestLoad(p),
+    hint: "Look for a way to do that less often, or on a cheaper kind of box.",
+  }),
+  "add-api-field": (p: { operation: string }): Message => ({
+    what: `Write the operation “${p.operation}” in your API, and include that field.`,
+    action: { app: "Your API is under Sheet." },
+  }),
+  "add-column": (p: { table: string }): Message => ({
+    what: `Write the table “${p.table}” in your data model, and include that field.`,
+    action: { app: "Your data model is under Sheet." },
+  }),
+  "add-step": (p: { request: string; step: string; before?: string | undefined }): Message => ({
+    what:
+      p.before === undefined
+        ? `Add the step “${stepText(p.step)}” to “${p.request}”.`
+        : `Add the step “${stepText(p.step)}” to “${p.request}”, before “${stepText(p.before)}”.`,
+  }),
+} satisfies Messages;

@@ -1,0 +1,18 @@
+import type { Message, Messages } from "./message.ts";
+
+/** What an interviewer asks about a sheet that has too little to judge. */
+export const ROUNDS = {
+  "line-unreadable": (p: { line: number }): Message => ({
+    what: `I cannot read line ${p.line}.`,
+  }),
+  "nothing-traced": (): Message => ({ what: "I see no request traced on your sheet yet." }),
+  "estimates-too-thin": (): Message => ({
+    what: "The estimates on your sheet are missing or far off. What are they?",
+  }),
+  "data-model-too-thin": (): Message => ({
+    what: "Your sheet does not yet say enough about your data. Which tables are there, with which columns and keys?",
+  }),
+  "api-too-thin": (): Message => ({
+    what: "Your sheet does not yet say enough about your API. Which operations are there, and what do they take?",
+  }),
+} satisfies Messages;

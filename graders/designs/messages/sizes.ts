@@ -1,0 +1,43 @@
+import type { Message, Messages } from "./message.ts";
+
+/** The keys that kata can compute for each kind of data in a box. */
+type KeyChoices = readonly { data: string; keys: readonly string[] }[];
+
+const SIZING = {
+  hint: "Divide its load by what one machine can do, or start small and see what happens.",
+  lesson: "sizing",
+} as const;
+
+const SHARD_KEY = {
+  hint: "The key decides which shard has a row. A good key spreads the load evenly, and every request that reads the row knows the key.",
+  lesson: "shardKey",
+} as const;
+
+function offered(choices: KeyChoices): string {
+  return `You can split ${choices.map(({ data, keys }) => `${data} by ${keys.join(" or ")}`).join("; ")}.`;
+}
+
+export const SIZES = {
+  "machines-missing": (p: { box: string }): Message => ({
+    what: `${p.box} is your busiest service: how many machines does it have?`,
+    ...SIZING,
+  }),
+  "copies-missing": (p: { box: string }): Message => ({
+    what: `How many copies of each shard does ${p.box} keep?`,
+    ...SIZING,
+  }),
+  "shards-missing": (p: { box: string; hasCopies: boolean }): Message => ({
+    what: p.hasCopies
+      ? `How many shards does ${p.box} have?`
+      : `How many shards does ${p.box} have, and how many copies of each?`,
+    ...SIZING,
+  }),
+  "shard-key-missing": (p: { box: string; choices: KeyChoices }): Message => ({
+    what: `What is the shard key of ${p.box}? ${offered(p.choices)}`,
+    ...SHARD_KEY,
+  }),
+  "shard-key-unknown": (p: { box: string; key: string; choices: KeyChoices }): Message => ({
+    what: `kata does not know the shard key "${p.key}" of ${p.box}. ${offered(p.choices)}`,
+    ...SHARD_KEY,
+  }),
+} satisfies Messages;

@@ -1,0 +1,29 @@
+import { formatQuantity } from "./format-quantity.ts";
+
+/* Figures as a report prints them. */
+
+export function count(amount: number): string {
+  return formatQuantity(amount, "count");
+}
+
+export function duration(ms: number): string {
+  return formatQuantity(Math.max(1, Math.round(ms)) / 1_000, "duration");
+}
+
+export function seconds(amount: number): string {
+  return duration(1_000 * amount);
+}
+
+export function dollars(amount: number): string {
+  return `$${count(Number(amount.toPrecision(2))).replace(" ", "")}`;
+}
+
+/** By the number of decimals. Making a format takes far longer than using it. */
+const formats: Intl.NumberFormat[] = [];
+
+export function percent(share: number): string {
+  const isNearEdge = (share > 0 && share < 0.01) || (share > 0.99 && share < 1);
+  const decimals = isNearEdge ? 1 : 0;
+  formats[decimals] ??= new Intl.NumberFormat("en", { maximumFractionDigits: decimals });
+  return `${formats[decimals].format(100 * share)}%`;
+}
