@@ -3,6 +3,7 @@ import type { NumberedLine } from "../text/numbered-line.ts";
 import { CAPACITIES, type BoxKind } from "../definition/capacities.ts";
 import type { Box, DesignNote } from "../graph/design.ts";
 import { guessKind } from "./guess-kind.ts";
+import { memoized } from "../text/memoized.ts";
 
 export const BOX_COLUMNS = ["box", "kind", "machines", "shards", "copies", "shard key"] as const;
 /** For a task that has regions. */
@@ -70,9 +71,7 @@ export function readTableLines(lines: readonly NumberedLine[]): TableLine[] {
       ? splitRow(text.trim().replace(/^\|?/, "|"))
       : text.split("\t");
     const cells = (written ?? []).map((cell) => cell.replace(/[*`]/g, "").trim());
-    const headings = cells.map((cell) =>
-      REGIONAL_BOX_COLUMNS.find((column) => HEADINGS[column].test(cell.toLowerCase())),
-    );
+    const headings = cells.map(columnHeadedBy);
     if (headings.includes("box") && headings.includes("kind")) {
       columns = headings;
       return [{ line, columns, row: undefined }];
@@ -84,6 +83,11 @@ export function readTableLines(lines: readonly NumberedLine[]): TableLine[] {
     return [{ line, columns, row: Object.fromEntries(entries) as Row }];
   });
 }
+
+/** Every cell is tried as a heading, each time that the table is read. */
+const columnHeadedBy = memoized((cell) =>
+  REGIONAL_BOX_COLUMNS.find((column) => HEADINGS[column].test(cell.toLowerCase())),
+);
 
 function readBox(row: Row, line: number, notes: Notes): TableBox {
   const { box: name } = row;

@@ -5,7 +5,7 @@ import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
 import { arrowShape } from "../layout/arrow-shape.ts";
 import type { Arrow } from "../layout/board-links.ts";
-import { type Layout, linkKey } from "../layout/lay-out.ts";
+import { type Layout, isSameLink } from "../layout/lay-out.ts";
 import { markOf } from "./marks.ts";
 import { placeLabels } from "../layout/place-labels.ts";
 import { labelsOn } from "./step-labels.ts";
@@ -34,8 +34,7 @@ export function edgesOf(
 ): ArrowEdgeType[] {
   const { board, diagram, ui, run, outcome } = whiteboard;
   const { menu } = ui;
-  const asked = menu && linkKey(menu);
-  const isNew = menu !== undefined && !arrows.some((it) => linkKey(it) === asked);
+  const isNew = menu !== undefined && !arrows.some((it) => isSameLink(it, menu));
   const all = isNew ? [...arrows, { ...menu, isHandOff: false }] : arrows;
   const lit = [...(diagram?.steps ?? []).entries()].filter(([, { isReply }]) => !isReply);
   const steps = board.diagrams.flatMap((it) => it.steps);
@@ -48,9 +47,9 @@ export function edgesOf(
   const edges = all.flatMap((arrow, index) => {
     const shape = arrowShape(layout, arrow);
     if (shape === undefined) return [];
-    const own = lit.filter(([, step]) => linkKey(step) === linkKey(arrow));
+    const own = lit.filter(([, step]) => isSameLink(step, arrow));
     const isCurrent = menu
-      ? linkKey(arrow) === asked
+      ? isSameLink(arrow, menu)
       : own.some(([at]) => at === (playing ?? ui.step));
     return {
       id: String(index),
@@ -62,7 +61,7 @@ export function edgesOf(
         shape,
         isHandOff: own.length === 0 ? arrow.isHandOff : own.every(([, it]) => it.arrow !== "solid"),
         state: isCurrent ? "current" : own.length > 0 ? "lit" : lit.length > 0 ? "dimmed" : "",
-        hasFault: steps.some((it) => faulty.has(it.line) && linkKey(it) === linkKey(arrow)),
+        hasFault: steps.some((it) => faulty.has(it.line) && isSameLink(it, arrow)),
         hasLoad: isUp(arrow.from) && isUp(arrow.to),
         labels: labelsOn(whiteboard, arrow, times),
       },

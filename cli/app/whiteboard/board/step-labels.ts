@@ -3,7 +3,7 @@ import type { Whiteboard } from "../state/whiteboard.ts";
 import { questionsAt } from "../steps/place-questions.ts";
 import { typedParts } from "../text/typed-parts.ts";
 import { gistOf } from "../text/edit-message.ts";
-import { type Link, linkKey } from "../layout/lay-out.ts";
+import { type Link, isSameLink } from "../layout/lay-out.ts";
 import { type Mark, markOf } from "./marks.ts";
 
 export interface StepLabel {
@@ -25,23 +25,27 @@ export function labelsOn(
   // Its queue grows without end, so any time would be wrong.
   const isOverloaded = outcome?.boxes.find(({ name }) => name === arrow.to)?.overload !== undefined;
   const labels = (selected ? [selected] : board.diagrams).flatMap((diagram) =>
-    diagram.steps.flatMap((step, at): StepLabel | [] => {
-      if (subject === undefined || step.isReply || linkKey(step) !== linkKey(arrow)) return [];
-      const hasOperation = typedParts(board, subject.task, step)[0]?.operation !== undefined;
-      const findings =
-        run?.findings.filter(({ line, isQuestion }) => line === step.line && isQuestion !== true) ??
-        [];
-      if (selected === undefined && !hasOperation && findings.length === 0) return [];
-      const ms = msByLine?.get(step.line) ?? 0;
-      const isAsked = questionsAt(questions, diagram, step).length > 0;
-      return {
-        number: selected ? String(at + 1) : "",
-        text: gistOf(step.text),
-        time: ms > 0 ? (isOverloaded ? "overloaded" : duration(ms)) : "",
-        mark: markOf(findings, isAsked),
-        place: { diagram: diagram.id, step: at },
-      };
-    }),
+    diagram.steps
+      .filter((step) => !step.isReply && isSameLink(step, arrow))
+      .flatMap((step): StepLabel | [] => {
+        if (subject === undefined) return [];
+        const at = diagram.steps.indexOf(step);
+        const hasOperation = typedParts(board, subject.task, step)[0]?.operation !== undefined;
+        const findings =
+          run?.findings.filter(
+            ({ line, isQuestion }) => line === step.line && isQuestion !== true,
+          ) ?? [];
+        if (selected === undefined && !hasOperation && findings.length === 0) return [];
+        const ms = msByLine?.get(step.line) ?? 0;
+        const isAsked = questionsAt(questions, diagram, step).length > 0;
+        return {
+          number: selected ? String(at + 1) : "",
+          text: gistOf(step.text),
+          time: ms > 0 ? (isOverloaded ? "overloaded" : duration(ms)) : "",
+          mark: markOf(findings, isAsked),
+          place: { diagram: diagram.id, step: at },
+        };
+      }),
   );
   return [...new Map(labels.map((it) => [[it.number, it.mark, it.text].join(), it])).values()];
 }

@@ -24,6 +24,10 @@ export function linkKey({ from, to }: Link): string {
   return `${from}\n${to}`;
 }
 
+export function isSameLink(a: Link, b: Link): boolean {
+  return a.from === b.from && a.to === b.to;
+}
+
 /** Lays boxes out in rows, so that arrows point down where they can. */
 export function layOut(names: readonly string[], links: readonly Link[]): Layout {
   const graph = new Graph().setGraph({ ranksep: GAP.row, nodesep: GAP.column, edgesep: 14 });

@@ -33,14 +33,21 @@ export function placeLabels(
   for (let pass = 0; pass < PASSES; pass += 1) {
     for (const label of labels.filter(({ lines }) => lines.length > 0)) {
       placed.delete(label);
-      const taken = [...fixed, ...placed.values()];
-      const [best] = areasOf(label)
-        .map((area) => ({ area, covered: taken.reduce((sum, it) => sum + overlapOf(area, it), 0) }))
-        .toSorted((a, b) => a.covered - b.covered);
-      if (best !== undefined) placed.set(label, best.area);
+      const best = leastCovering(areasOf(label), [...fixed, ...placed.values()]);
+      if (best !== undefined) placed.set(label, best);
     }
   }
   return labels.map((label) => placed.get(label));
+}
+
+function leastCovering(areas: readonly Area[], taken: readonly Area[]): Area | undefined {
+  let best: { area: Area; covered: number } | undefined;
+  for (const area of areas) {
+    const covered = taken.reduce((sum, it) => sum + overlapOf(area, it), 0);
+    if (covered === 0) return area;
+    if (best === undefined || covered < best.covered) best = { area, covered };
+  }
+  return best?.area;
 }
 
 function areasOf({ spots, lines }: Label): Area[] {
