@@ -15,8 +15,11 @@ import { gradeDesign } from "./grade-design.ts";
 import { nextKatas } from "./next-katas.ts";
 import type { Ruling } from "./rulings.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
+import { rememberLast } from "./estimates/remember-last.ts";
 
 const ESTIMATE_POINTS = 35;
+const gradeRows = rememberLast(gradeEstimates);
+const gradePracticeRows = rememberLast(gradePractice);
 
 export interface GradeOptions {
   /** False leaves the coverage hints out. */
@@ -43,7 +46,7 @@ export function gradeWorksheet(
   const system = isShort ? withKeyEstimates(whole) : whole;
   const overrides = { ...worksheet.front?.set, ...set };
   const assumptions = readAssumptions(system, worksheet, set);
-  const rows = gradeEstimates(system, worksheet.rows, assumptions.values);
+  const rows = gradeRows(system, worksheet.rows, assumptions.values);
   const read = {
     estimates: { ...score(ESTIMATE_POINTS * creditOf(rows), ESTIMATE_POINTS), rows },
     api: gradeApi(system, worksheet),
@@ -87,7 +90,7 @@ export function gradeWorksheet(
     computed: add(estimates, diagram),
     matched: add(api, dataModel),
     ...judged,
-    ...gradePractice(system, worksheet.rows, assumptions.values),
+    ...gradePracticeRows(system, worksheet.rows, assumptions.values),
     isRevealed: reveal || task === undefined,
     prose: task !== undefined && reveal ? proseBesideOurs(system, worksheet) : [],
     notJudged: system.rubric.map(({ label }) => label),
