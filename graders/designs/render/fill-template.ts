@@ -14,13 +14,15 @@ export function fillTemplate(name: string, data: object): string {
   return templateNamed(name)(data);
 }
 
-const engine = prepareEngine();
+/** Made on first use, so that a browser can load this module. */
+let engine: typeof Handlebars | undefined;
 const compiled = new Map<string, Handlebars.TemplateDelegate>();
 
 function templateNamed(name: string): Handlebars.TemplateDelegate {
   const known = compiled.get(name);
   if (known !== undefined) return known;
   const source = readFileSync(join(TEMPLATES, name), "utf8");
+  engine ??= prepareEngine();
   const template = engine.compile(source, { strict: true, noEscape: true });
   compiled.set(name, template);
   return template;
