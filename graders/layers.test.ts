@@ -53,7 +53,7 @@ const MAY_IMPORT = {
   "graders/katas/grading/batch/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)")}`,
   "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/mistakes")} @stryker-mutator/*`,
   "graders/katas/index.ts": `${FILES} ${engine("katas")}`,
-  "graders/designs/*": `${CATALOG} ${engine("compat")} diff handlebars zod yaml jsonc-parser fastest-levenshtein
+  "graders/designs/*": `${FILES} diff handlebars zod yaml jsonc-parser fastest-levenshtein
     type:graphql graphql/language/parser.js`,
   "graders/compat/*": `${FILES} ${engine("designs")}`,
   "graders/serve/*": `${CATALOG} ${engine("kit", "harness")} rolldown rolldown/utils postgres ioredis ws`,
@@ -99,6 +99,17 @@ const IMPORTS = new Map(
     .map((file) => [file, importsOf(file, readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8"))]),
 );
 
+test("designs never ask which format a sheet has, except to read its front matter and its definition", () => {
+  const asking = [...IMPORTS.keys()]
+    .filter((file) => /^graders\/designs\/(?!document|definition|.*\.test\.ts$)/.test(file))
+    .filter((file) =>
+      /typedSince|(ENGLISH|DIAGRAM)_FORMAT|front\??\.format|format\.number/.test(
+        readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8"),
+      ),
+    );
+  expect(asking).toEqual([]);
+});
+
 test("every file imports only what its layer may", () => {
   expect(IMPORTS.size).toBeGreaterThan(100);
   expect([...IMPORTS].flatMap(([file, imports]) => violations(file, imports))).toEqual([]);
@@ -109,8 +120,7 @@ test("no file of the CLI or the engine is part of an import cycle, types include
 });
 
 test("no folders import each other, directly or around a loop", () => {
-  const tree =
-    /^(cli\/(mcp|terminal|ui|workspace|app\/server)|graders\/(class|records|rounds|study))[/ ]/;
+  const tree = /^(cli\/(mcp|terminal|ui|workspace|app\/server)|graders)[/ ]/;
   expect(cyclesIn(siblingImports(IMPORTS)).filter((cycle) => tree.test(cycle))).toEqual([]);
 });
 
@@ -167,7 +177,8 @@ test.each([
   ["graders/katas/verify/one.test.ts", 'import "../../../cli/context.ts"'],
   ["graders/study/one.ts", 'import type { CliContext } from "../../cli/context.ts"'],
   ["graders/new-layer/one.ts", "export {}"],
-  ["graders/designs/one.ts", 'import "../katas/index.ts"'],
+  ["graders/designs/one.ts", 'import "../katas/catalog/paths.ts"'],
+  ["graders/designs/one.ts", 'import "../compat/format-of.ts"'],
   ["cli/new-folder/one.ts", "export {}"],
   [
     "cli/terminal/commands/solve/one.ts",

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { formatOf } from "../../graders/compat/format-of.ts";
 import type { Overrides } from "../../graders/designs/definition/assumption-values.ts";
 import type { System } from "../../graders/designs/definition/system.ts";
 import { calculate } from "../../graders/designs/calculate/calculation.ts";
@@ -44,7 +45,9 @@ export function whatIfText(
 ): { readonly text: string; readonly showsFault: boolean } {
   const sheet = parseWorksheet(text);
   const { values } = readAssumptions(system, sheet, changed);
-  const plan = system.design && planFor(subjectFor(system, system.design, values), sheet);
+  const plan =
+    system.design &&
+    planFor(subjectFor(system, system.design, values, formatOf(system.design)), sheet);
   const traced = plan?.routes.map(({ hops }) => hops.length > 0) ?? [];
   if (plan === undefined || !traced.includes(true))
     throw refusal(

@@ -4,8 +4,8 @@ import { loadSystem } from "../designs/definition/load-system.ts";
 import type { System } from "../designs/definition/system.ts";
 import { createVariant } from "../designs/definition/variant.ts";
 import { parseWorksheet } from "../designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../designs/grading/grade-worksheet.ts";
-import { renderMarkdown } from "../designs/render/render-markdown.ts";
+import { gradeWorksheet } from "./grade-worksheet.ts";
+import { renderMarkdown } from "./render-markdown.ts";
 
 test("parts added to a definition count for new sheets, but not for stored ones", () => {
   const old = loadSystem(PACKAGE_ROOT, "twitter");

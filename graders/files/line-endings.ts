@@ -16,3 +16,8 @@ export type LineEndings = (text: string) => string;
 export function bytesToHash(file: string, lineEnds: LineEndings = withLf): Buffer {
   return Buffer.from(lineEnds(readFileSync(file, "latin1")), "latin1");
 }
+
+const asWritten: LineEndings = (text) => text;
+
+/** The line endings that a stored hash may reflect. Before 0.3.0, files were hashed as written. */
+export const HASHED_LINE_ENDINGS: readonly LineEndings[] = [withLf, asWritten, withCrlf];

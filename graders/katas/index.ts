@@ -1,6 +1,6 @@
 /** What the CLI may use of content/, grading/, verify/ and compat/. Each command of the bundle loads only what it imports. */
 export { releasedCheckId } from "./verify/check-ids.ts";
-export { HASHED_LINE_ENDINGS } from "./catalog/hash/crlf-hashes.ts";
+export { HASHED_LINE_ENDINGS } from "../files/line-endings.ts";
 export { catalogEntry, findKatas, loadKata, loadKataAt } from "./catalog/catalog.ts";
 export { exampleTestsFor } from "./catalog/example-tests.ts";
 export { findProperties, type PropertyLocation } from "./catalog/find-properties.ts";
@@ -19,7 +19,6 @@ export {
   BUILT,
   chapterFamilies,
   chapterPage,
-  docsPage,
   SHARED_RULES,
   isBuiltIn,
   kataPaths,
@@ -28,6 +27,8 @@ export {
   packManifest,
   packProof,
 } from "./catalog/paths.ts";
+export { kataRows } from "./catalog/kata-rows.ts";
+export { docsPage } from "../files/docs-page.ts";
 export { filesUnder } from "../files/files-under.ts";
 export { PACKAGE_ROOT } from "../files/package-root.ts";
 export { LEVEL_ORDER, findKata, readIndex, type KataOnDisk } from "./catalog/read-index.ts";

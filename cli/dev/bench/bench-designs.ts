@@ -6,8 +6,8 @@ import { loadSystem } from "../../../graders/designs/definition/load-system.ts";
 import type { System } from "../../../graders/designs/definition/system.ts";
 import { createVariant } from "../../../graders/designs/definition/variant.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../../graders/designs/grading/grade-worksheet.ts";
-import { renderMarkdown } from "../../../graders/designs/render/render-markdown.ts";
+import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
+import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
 import { PASS_MARK_PERCENT } from "../../../graders/designs/grading/pass-mark.ts";
 
 /* `npm run bench:designs`: the time to read and grade each answer sheet, and ever larger designs. */

@@ -7,9 +7,9 @@ import { loadSystem } from "../../../graders/designs/definition/load-system.ts";
 import { createVariant } from "../../../graders/designs/definition/variant.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
 import { MAX_WORKSHEET_BYTES } from "../../../graders/designs/document/slots.ts";
-import { gradeWorksheet } from "../../../graders/designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
 import type { Score } from "../../../graders/designs/grading/worksheet-report.ts";
-import { renderMarkdown } from "../../../graders/designs/render/render-markdown.ts";
+import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 
 // cmd.exe cannot set a variable for one command, so the name of the script decides.

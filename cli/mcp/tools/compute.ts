@@ -2,7 +2,7 @@ import { z } from "zod";
 import { keyEstimates } from "../../../graders/designs/definition/key-estimates.ts";
 import type { Scenario } from "../../../graders/designs/judge/what-if.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../../graders/designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
 import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
 import { gradeNow } from "../../../graders/rounds/design/grade-round.ts";
 import { snapshot } from "../../../graders/rounds/design/probes/next-probe.ts";

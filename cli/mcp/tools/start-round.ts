@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { hasTypedSteps } from "../../../graders/compat/format-of.ts";
 import type { System } from "../../../graders/designs/definition/system.ts";
 import { DEFAULT_MINUTES } from "../../../graders/records/history/rounds.ts";
 import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
@@ -86,7 +87,7 @@ async function findOrStart(
 }
 
 function requireTypedSteps({ slug, design }: System): void {
-  if (design?.typedSince === undefined)
+  if (!hasTypedSteps(design))
     throw refusal(
       `this version of ${slug} has no typed steps to draw`,
       `The user can hold the round in a terminal: kata mock --format design --task ${slug}`,

@@ -1,5 +1,5 @@
 import type { System } from "../../../graders/designs/definition/system.ts";
-import type { Audience } from "../../../graders/designs/render/render-markdown.ts";
+import type { Audience } from "../../../graders/designs/render/render-sheet.ts";
 
 /** What the CLI puts into a worksheet's page for its script. */
 export interface PageData {

@@ -1,8 +1,9 @@
 import type { Overrides } from "../../../graders/designs/definition/assumption-values.ts";
 import type { System } from "../../../graders/designs/definition/system.ts";
 import { createVariant } from "../../../graders/designs/definition/variant.ts";
-import { kataRows } from "../../../graders/designs/render/kata-rows.ts";
-import { type Audience, renderMarkdown } from "../../../graders/designs/render/render-markdown.ts";
+import { kataRows } from "../../../graders/katas/index.ts";
+import { type Audience } from "../../../graders/designs/render/render-sheet.ts";
+import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
 import type { CliContext } from "../../context.ts";
 
 /** A system's sheet with its usual units, and without hints. */

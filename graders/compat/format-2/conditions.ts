@@ -1,6 +1,6 @@
 import { normalizeName } from "../../designs/data-model/match-entities.ts";
 import type { Condition, StepCondition } from "../../designs/definition/condition.ts";
-import { hasLayout, hasShape } from "../../designs/rules/correctness/shapes.ts";
+import { hasLayout, hasShape, shareQueue } from "../../designs/rules/correctness/shapes.ts";
 import { ancestorsOf, isLocal } from "../../designs/graph/design.ts";
 import { nameKey } from "../../designs/read/guess-kind.ts";
 import { isProtected } from "./check-races.ts";
@@ -26,6 +26,8 @@ export function holds(plan: Plan, condition: Condition): boolean {
     const text = ` ${nameKey(keys.operations.get(condition.operation)?.all ?? "")}`;
     return condition.shows.some((it) => text.includes(` ${nameKey(it)}`)) !== condition.isAbsent;
   }
+  if ("noSharedQueue" in condition)
+    return !shareQueue(condition.noSharedQueue.map((id) => plan.route(id)?.hops ?? []));
   return hasLayout(plan, condition);
 }
 

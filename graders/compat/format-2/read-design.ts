@@ -1,3 +1,4 @@
+import type { Assignment } from "../../designs/read/assignment.ts";
 import { FILE_BYTES } from "../../designs/definition/capacities.ts";
 import type { DesignTask } from "../../designs/definition/design-parts.ts";
 import type { Box, Design, Partitioning } from "../../designs/graph/design.ts";
@@ -7,7 +8,6 @@ import { readAnswers } from "../../designs/read/read-answers.ts";
 import type { Notes } from "../../designs/read/read-boxes.ts";
 import { type Call, readDrawing } from "../../designs/read/read-drawing.ts";
 import { type SheetTables, sheetKeys } from "../../designs/read/sheet-keys.ts";
-import type { Subject } from "../../designs/judge/subject.ts";
 import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../../designs/document/read-design-parts.ts";
 import type { Diagnostic } from "../../designs/messages/diagnostic.ts";
@@ -20,15 +20,15 @@ import { shardKeyIn } from "./shard-words.ts";
 import type { Hop } from "./worded-plan.ts";
 
 /** Reads a sheet's boxes, diagrams and answers. It never throws: what it cannot read is a problem. */
-export function readDesign(subject: Subject, sheet: Worksheet): Design {
-  const { system, task } = subject;
+export function readDesign(assignment: Assignment, sheet: Worksheet): Design {
+  const { system, task } = assignment;
   const parts = sheet.design ?? NO_DESIGN;
   const notes: Notes = { problems: [], remarks: [] };
   const keys = sheetKeys(system, sheet);
   const { boxes, diagrams } = readDrawing(parts, task, notes);
   const steps = resolveSteps(
     diagrams.map(({ request, calls }) => ({ calls, ...wantedBy(task, request) })),
-    vocabularyOf(subject, keys, boxes),
+    vocabularyOf(assignment, keys, boxes),
   );
   const traced = diagrams.map(({ request, line, calls }) => {
     const toClients = calls.filter(({ to }) => to.kind === "client");
@@ -94,7 +94,7 @@ function workOf({ work, requests }: DesignTask, id: string | undefined): DesignT
 }
 
 function vocabularyOf(
-  { system, task, amounts }: Subject,
+  { system, task, amounts }: Assignment,
   keys: SheetTables,
   boxes: readonly Box[],
 ): Vocabulary {

@@ -1,12 +1,14 @@
 import { readFileSync } from "node:fs";
 import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
+import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../../designs/definition/load-system.ts";
 import { type Worksheet, parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../grade-worksheet.ts";
 import { unsizedAnswer, withChanges, withSizes } from "../../designs/verify/design-file.ts";
 import { format2System } from "../frozen-systems.ts";
+import { FORMAT_2 } from "./format-2.ts";
 
 interface Stored {
   name: string;
@@ -52,8 +54,8 @@ test.each(Object.entries(STORED))(
     const answer = parseWorksheet(text);
     expect(gradeOf(answer)).toEqual(grade);
     for (const it of designs) {
-      const changed = withChanges(unsizedAnswer(answer, frozen.design!), it.text);
-      expect([it.name, gradeOf(withSizes(frozen, frozen.design!, changed))]).toEqual([
+      const changed = withChanges(unsizedAnswer(answer, frozen.design!), it.text, FORMAT_2);
+      expect([it.name, gradeOf(withSizes(defaultSubject(frozen), changed))]).toEqual([
         it.name,
         it.grade,
       ]);

@@ -4,8 +4,10 @@ import type { Concept, System } from "../../designs/definition/system.ts";
 import { createVariant } from "../../designs/definition/variant.ts";
 import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
 import { type SlotId, slotMarker } from "../../designs/document/slots.ts";
-import { type Audience, renderMarkdown } from "../../designs/render/render-markdown.ts";
-import { type GradeOptions, gradeWorksheet } from "../../designs/grading/grade-worksheet.ts";
+import { type Audience } from "../../designs/render/render-sheet.ts";
+import { renderMarkdown } from "../render-markdown.ts";
+import { type GradeOptions } from "../../designs/grading/grade-sheet.ts";
+import { gradeWorksheet } from "../grade-worksheet.ts";
 import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
 
 // These rules and definitions are frozen, so a few systems stand for all.

@@ -7,8 +7,7 @@ import {
   withRulings,
 } from "../../designs/grading/expectations.ts";
 import type { ScoredPart } from "../../designs/grading/mark.ts";
-import type { Ruling } from "../../designs/grading/rulings.ts";
-import type { Judgment, ReadParts } from "../../designs/grading/worksheet-report.ts";
+import type { JudgeRequest, Judgment, ReadParts } from "../../designs/grading/worksheet-report.ts";
 import { type Score, score, sum } from "../../designs/scoring/score.ts";
 import { DIAGRAM_POINTS, judgeDiagram } from "./diagram/judge-diagram.ts";
 import { parseDiagram } from "./diagram/parse-diagram.ts";
@@ -16,19 +15,13 @@ import { requiredFlows } from "./diagram/required-flow.ts";
 import { judgeCoverage } from "./judge-coverage.ts";
 import { judgeMark } from "./judge-mark.ts";
 import { namesWithFix } from "./judge-prose.ts";
-
-interface Request {
-  readonly system: System;
-  readonly hints: boolean;
-  readonly threshold: number;
-  readonly rulings: readonly Ruling[];
-}
+import { remarkOnEstimates } from "./remark-on-estimates.ts";
 
 /** Judges a sheet with one drawn diagram: by the labels of its boxes, and its prose by keywords. */
 export function gradeKeywords(
   sheet: Worksheet,
   read: ReadParts,
-  { system, hints, threshold, rulings }: Request,
+  { system, hints, threshold, rulings }: JudgeRequest,
 ): Judgment {
   const scores = { ...read, diagram: gradeDiagram(system, sheet) };
   const flows = scores.diagram.verdict.flows.map(({ id, label, credit, line }, _, all) => {
@@ -39,6 +32,7 @@ export function gradeKeywords(
   return {
     ...scores,
     design: null,
+    estimateRemarks: remarkOnEstimates(system, sheet, read.estimates.rows),
     hints: hints ? judgeCoverage(system, sheet, rulings) : null,
     mark: judgeMark(sheet, scores, threshold),
     expectations,

@@ -1,15 +1,15 @@
 import { describe, expect, test } from "vitest";
+import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { assumptionValues } from "../definition/assumption-values.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { boxesToSize, calculate } from "../calculate/calculation.ts";
 import { planFor } from "../judge/plan-for.ts";
-import { subjectFor } from "../judge/subject-for.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
-import { gradeWorksheet } from "../grading/grade-worksheet.ts";
-import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
+import { type Audience } from "../render/render-sheet.ts";
+import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { findingsOf } from "./findings.ts";
 import { nextMove } from "./next-move.ts";
 import { repairsFor } from "./repairs.ts";
@@ -18,7 +18,7 @@ import { resizeBox } from "./resize-box.ts";
 
 function open(slug: string) {
   const system = loadSystem(PACKAGE_ROOT, slug);
-  const subject = subjectFor(system, system.design!, assumptionValues(system, {}));
+  const subject = defaultSubject(system);
   const render = (audience: Audience): string =>
     renderMarkdown({
       variant: createVariant(system),
@@ -32,7 +32,7 @@ function open(slug: string) {
     const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60 });
     const calculation = calculate(planFor(subject, sheet));
     const { plan } = calculation;
-    const findings = findingsOf(report.design!, calculation);
+    const findings = findingsOf(report.design!, calculation, subject.format);
     return {
       calculation,
       findings,

@@ -1,3 +1,4 @@
+import type { SheetFormat } from "../judge/sheet-format.ts";
 import type { Calculation } from "../calculate/calculation.ts";
 import type { Plan, Route } from "../calculate/plan.ts";
 import { checkLoad } from "../rules/capacity/check-load.ts";
@@ -8,13 +9,20 @@ import { checkCrashes } from "../rules/correctness/crashes.ts";
 import { knownFlaws } from "../rules/correctness/known-flaws.ts";
 
 /** The grade waits for every request, but these faults show as soon as they are drawn. */
-export function earlyChecks({ checks }: DesignVerdict, calculation: Calculation): Check[] {
+export function earlyChecks(
+  format: SheetFormat,
+  { checks }: DesignVerdict,
+  calculation: Calculation,
+): Check[] {
   const { plan } = calculation;
   const sized = plan.design.boxes.filter(isSized).map(({ name }) => name);
   const overloads = checkLoad(calculation)
     .filter(({ id }) => id === "peak")
     .map((it) => ({ ...it, faults: it.faults.filter(({ box = "" }) => sized.includes(box)) }));
-  if (!plan.isTyped) return overloads;
+  return [...overloads, ...format.checkWorkingRequests(plan, checks)];
+}
+
+export function checkWorkingRequests(plan: Plan, checks: readonly Check[]): Check[] {
   const working = plan.routes.flatMap((route) => {
     const check = checks.find(({ id }) => id === `request.${route.request}`);
     return check?.faults.every(({ asks }) => asks !== undefined) ? { route, check } : [];
@@ -25,7 +33,6 @@ export function earlyChecks({ checks }: DesignVerdict, calculation: Calculation)
     ({ task, missingSteps }) => task?.isInternal === true && missingSteps.length > 0,
   );
   return [
-    ...overloads,
     ...working.map(({ route, check }) => ({ ...check, faults: ownFlaws(plan, route) })),
     ...(mayBeRepaired ? [] : checkCrashes(plan)).map((it) => ({
       ...it,

@@ -1,3 +1,4 @@
+import type { SheetFormat } from "../judge/sheet-format.ts";
 import type { Calculation } from "../calculate/calculation.ts";
 import { type Diagnostic, stringParams } from "../messages/diagnostic.ts";
 import type { DesignVerdict } from "../judge/design-verdict.ts";
@@ -20,7 +21,11 @@ export type Finding = Diagnostic &
 const CAUSES = /^(?:request\.|jobs|shardKeys)/;
 
 /** What is wrong with a design so far, worst first. What is not drawn yet, or is asked at a step, is left out. */
-export function findingsOf(design: DesignVerdict, calculation: Calculation): Finding[] {
+export function findingsOf(
+  design: DesignVerdict,
+  calculation: Calculation,
+  format: SheetFormat,
+): Finding[] {
   const { plan } = calculation;
   const names = design.boxes.map(({ name }) => name).toSorted((a, b) => b.length - a.length);
   const isUndrawn = (id: string, { line }: Fault): boolean =>
@@ -32,7 +37,7 @@ export function findingsOf(design: DesignVerdict, calculation: Calculation): Fin
     );
   const rank = ({ isGate, isQuestion = false, check }: Finding): number =>
     (isGate ? 0 : 4) + (isQuestion ? 2 : 0) + (CAUSES.test(check) ? 0 : 1);
-  return [...design.checks, ...(design.isComputed ? [] : earlyChecks(design, calculation))]
+  return [...design.checks, ...(design.isComputed ? [] : earlyChecks(format, design, calculation))]
     .filter(({ id }) => id !== "exact")
     .flatMap(({ id, label, faults }) =>
       faults

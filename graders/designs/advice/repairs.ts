@@ -1,21 +1,14 @@
 import type { Calculation } from "../calculate/calculation.ts";
+import type { Repair } from "../edit/repair.ts";
 import type { Plan } from "../calculate/plan.ts";
-import { type Box, type Hop, ancestorsOf, capacityOf, isDurableWrite } from "../graph/design.ts";
+import { type Box, capacityOf } from "../graph/design.ts";
 import { judgeDesign } from "../judge/judge-design.ts";
-import { withEdits } from "../graph/open-question.ts";
 import type { Subject } from "../judge/subject.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { memoized } from "../text/memoized.ts";
 import { type Finding, findingsOf } from "./findings.ts";
 import { resizeBox, sizeInWords } from "./resize-box.ts";
-import { withAttribute } from "../read/message.ts";
 import { calculateSheet } from "../judge/calculate-sheet.ts";
-
-export interface Repair {
-  readonly label: string;
-  /** The whole sheet afterward. It differs in one line. */
-  readonly text: string;
-}
 
 /** More machines only hide a slow provider or a hot key, which call for a decision. */
 const ABOUT_SIZE = new Set(["peak", "zone", "coldCache", "cost"]);
@@ -30,7 +23,9 @@ export function repairsFor(
   const calculationOf = (changed: string): Calculation => calculateSheet(subject, sheetOf(changed));
   const findingsIn = memoized((changed): Finding[] | undefined => {
     const design = judgeDesign(subject, sheetOf(changed));
-    return design.problems.length > 0 ? undefined : findingsOf(design, calculationOf(changed));
+    return design.problems.length > 0
+      ? undefined
+      : findingsOf(design, calculationOf(changed), subject.format);
   });
   const neededSize = (box: Box): Repair | undefined => {
     const { sizes } = calculationOf(resizeBox(text, box, undefined));
@@ -38,7 +33,7 @@ export function repairsFor(
     return size && { label: `Use ${sizeInWords(box, size)}`, text: resizeBox(text, box, size) };
   };
   const candidate = ({ check, line }: Finding): Repair | undefined => {
-    if (check === "crash") return laterAck(text, plan, line) ?? changeStream(text, plan, line);
+    if (check === "crash") return subject.format.repairCrash(text, plan, line);
     const box = plan.design.boxes.find((it) => it.line === line);
     if (box === undefined) return undefined;
     if (check === "sizes") return firstSize(text, box);
@@ -64,48 +59,4 @@ function secondCopy(text: string, box: Box): Repair {
     label: `Add a second ${capacityOf(box).copies === undefined ? "machine" : "copy"}`,
     text: resizeBox(text, box, { shards: box.shards ?? 1, copies: 2 }),
   };
-}
-
-function laterAck(
-  text: string,
-  { routes, isTyped }: Plan,
-  line: number | undefined,
-): Repair | undefined {
-  const hop = routes.flatMap(({ hops }) => hops).find((it) => it.line === line);
-  const { ack } = hop?.attributes ?? {};
-  if (!isTyped || hop === undefined || (ack !== "before" && ack !== "none")) return undefined;
-  const [value, label] =
-    ack === "before"
-      ? ["after", "Acknowledge after the work"]
-      : ["stored", "Wait until it is stored"];
-  const step = withAttribute(text.split("\n")[hop.line - 1] ?? "", hop.part, "ack", value);
-  return { label, text: withEdits(text, [{ line: hop.line, text: step }]) };
-}
-
-/** A server that writes and then sends can die in between. The store can feed the queue instead. */
-function changeStream(
-  text: string,
-  { routes, isTyped }: Plan,
-  line: number | undefined,
-): Repair | undefined {
-  const isLost = (hop: Hop): boolean => hop.line === line;
-  const { hops = [] } = routes.find((route) => route.hops.some(isLost)) ?? {};
-  const send = hops
-    .filter(isLost)
-    .flatMap(ancestorsOf)
-    .findLast(
-      ({ verb, to, outboxOf }) => verb === "send" && to.kind === "queue" && outboxOf === undefined,
-    );
-  if (!isTyped || send === undefined) return undefined;
-  const write = hops
-    .slice(0, hops.indexOf(send))
-    .findLast((hop) => hop.verb === "write" && isDurableWrite(hop) && hop.from === send.from);
-  return (
-    write && {
-      label: `Let ${write.to.name} feed ${send.to.name}`,
-      text: withEdits(text, [
-        { line: send.line, text: `  ${write.to.name}-)${send.to.name}: relay` },
-      ]),
-    }
-  );
 }

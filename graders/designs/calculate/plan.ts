@@ -9,6 +9,7 @@ import {
   isCacheRead,
   isDurableWrite,
   isLocal,
+  mayOvertake,
   stepOf,
 } from "../graph/design.ts";
 import type { Amounts } from "./amounts.ts";
@@ -81,10 +82,6 @@ export class Plan {
     this.routes = design.paths.map((path) => this.#route(path));
   }
 
-  get isTyped(): boolean {
-    return this.task.typedSince !== undefined;
-  }
-
   value(formula: string): number {
     return this.#amounts(formula).value;
   }
@@ -124,11 +121,27 @@ export class Plan {
   countOf({ way, task }: Route, hop: Hop): number {
     const countOf = (step: string): string | undefined => way[step] ?? task?.counts[step];
     // Each read that has missed is filled.
-    const isFill =
-      this.isTyped && hop.verb === "write" && hop.branch === "miss" && !isDurableWrite(hop);
+    const isFill = hop.verb === "write" && hop.branch === "miss" && !isDurableWrite(hop);
     return this.value(
       countOf(stepOf(hop)) ?? (isFill ? countOf(`read ${hop.name}`) : undefined) ?? "1",
     );
+  }
+
+  /** Whether a hop keeps what was just read, in a cache or in a server's own memory. */
+  isFill(hop: Hop): boolean {
+    const { guard, mode } = hop.attributes;
+    const isChange = guard !== undefined || mode === "add" || mode === "insert";
+    return hop.verb === "write" && (hop.to.kind === "cache" || isLocal(hop)) && !isChange;
+  }
+
+  /** Whether a hop fills its tier on each of that tier's own misses, also where the next tier has hit. */
+  fillsOnOwnMiss(hop: Hop): boolean {
+    return this.isFill(hop);
+  }
+
+  /** Whether a step that is written later may still be taken first. */
+  mayOvertake(next: Hop, first: Hop): boolean {
+    return mayOvertake(next, first);
   }
 
   #figuresOf({ size, total, hot = total, hitRate, ...rest }: Data): Stored {

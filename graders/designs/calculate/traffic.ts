@@ -59,7 +59,7 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
     const isOtherCache =
       hop.to.kind === "cache" && lastCache?.kind === "cache" && branch !== "miss";
     if (isCacheRead(hop)) lastCache = hop.to;
-    const isFill = verb === "write" && (hop.to.kind === "cache" || isLocal(hop)) && !isChange(hop);
+    const isFill = plan.isFill(hop);
     const afterCache =
       verb === "read"
         ? isOtherCache
@@ -75,9 +75,10 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
       branch === "miss" && (miss.isListed || !(isListed || verb === "work" || verb === "call"))
         ? miss.share
         : 1;
-    // A tier is filled on each of its own misses, also where the next tier has hit.
     const ownMisses =
-      isFill && missed.has(name) ? missedAt.get(`${hop.to.name} ${name}`) : undefined;
+      plan.fillsOnOwnMiss(hop) && missed.has(name)
+        ? missedAt.get(`${hop.to.name} ${name}`)
+        : undefined;
     const usual = Math.min(
       // A CDN logs its hits too.
       hop.outboxOf?.kind === "cdn" ? 1 : (passed.get(hop.parent) ?? 1),
@@ -91,8 +92,7 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
       lastMiss = { share: share * (1 - hitRateOf(plan, hop, conditions)), isListed };
       pending.set(name, lastMiss.share);
       missed.set(name, lastMiss.share);
-      if (hop.to.kind === "cache" || plan.isTyped)
-        missedAt.set(`${hop.to.name} ${name}`, lastMiss.share);
+      missedAt.set(`${hop.to.name} ${name}`, lastMiss.share);
       passed.set(hop, lastMiss.share);
     }
     if (conditions.deadBoxes?.has(hop.to) === true && hop.to.kind !== "cache") passed.set(hop, 0);
@@ -105,11 +105,6 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
     traffic.set(hop, { share, isMiss: usual < 1, perSecond });
   }
   return traffic;
-}
-
-/** Whether a write to a cache does more than keep what was just read. */
-function isChange({ attributes: { guard, mode } }: Hop): boolean {
-  return guard !== undefined || mode === "add" || mode === "insert";
 }
 
 export function requestRate(

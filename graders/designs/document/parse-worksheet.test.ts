@@ -5,7 +5,8 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { type Diagnostic, diagnosticKey } from "../messages/diagnostic.ts";
-import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
+import type { Audience } from "../render/render-sheet.ts";
+import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { type Worksheet, parseWorksheet } from "./parse-worksheet.ts";
 import { MAX_WORKSHEET_BYTES, SLOT_IDS, writeSlot } from "./slots.ts";
 

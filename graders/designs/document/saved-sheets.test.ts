@@ -3,9 +3,9 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { SAVED_FORMS } from "../../fixtures/saved-sheets.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
-import { gradeWorksheet } from "../grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import { withSpokenAnswers, writtenAnswer } from "../../rounds/design/spoken-answers.ts";
-import { renderMarkdown } from "../render/render-markdown.ts";
+import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { parseWorksheet } from "./parse-worksheet.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "twitter");

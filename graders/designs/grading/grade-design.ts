@@ -1,3 +1,4 @@
+import type { SheetFormat } from "../judge/sheet-format.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { System } from "../definition/system.ts";
 import type { DesignVerdict } from "../judge/design-verdict.ts";
@@ -5,12 +6,11 @@ import { judgeDesign } from "../judge/judge-design.ts";
 import { subjectFor } from "../judge/subject-for.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { isDrawn } from "../document/read-design-parts.ts";
-import type { Quantity } from "../quantity/dimension.ts";
 import { type Score, score, sum } from "../scoring/score.ts";
 import { type Expectation, claimedPoints, expectationsOf, withRulings } from "./expectations.ts";
 import { type Mark, type ScoredPart, pointsNeeded, toTenth } from "./mark.ts";
 import type { Ruling } from "./rulings.ts";
-import type { Judgment, ReadParts } from "./worksheet-report.ts";
+import type { JudgeRequest, Judgment, ReadParts } from "./worksheet-report.ts";
 
 const POINTS = { estimates: 20, dataModel: 10, api: 10, diagram: 60 } as const;
 const READ_PARTS = ["estimates", "dataModel", "api"] as const;
@@ -28,18 +28,15 @@ const NO_DIAGRAM = {
   unknown: [],
 };
 
-interface Request {
-  readonly system: System;
+interface Request extends JudgeRequest {
   readonly task: DesignTask;
-  readonly assumptions: ReadonlyMap<string, Quantity>;
-  readonly threshold: number;
-  readonly rulings: readonly Ruling[];
+  readonly format: SheetFormat;
 }
 
 /** Judges a sheet by what its design does. A pass needs every gate, and half of each other part. */
 export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request): Judgment {
-  const { system, task, assumptions, threshold, rulings } = request;
-  const subject = subjectFor(system, task, assumptions);
+  const { system, task, format, assumptions, threshold, rulings } = request;
+  const subject = subjectFor(system, task, assumptions, format);
   const design = judgeDesign(subject, sheet);
   const parts = {
     estimates: { ...read.estimates, ...rescaled(read.estimates, "estimates") },

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { FORMATS } from "../../compat/verify-definition.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import type { System } from "../definition/system.ts";
@@ -7,10 +8,11 @@ import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { roundSheet } from "../../rounds/design/round-sheet.ts";
 import { withSpokenAnswers } from "../../rounds/design/spoken-answers.ts";
-import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
+import { type Audience } from "../render/render-sheet.ts";
+import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { checkLead } from "../verify/check-references.ts";
 import { checkSensitivity } from "../verify/check-sensitivity.ts";
-import { gradeWorksheet } from "./grade-worksheet.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 
 const twitter = loadSystem(PACKAGE_ROOT, "twitter");
 const ledBy = (leadEstimates?: string[]): System => ({
@@ -73,7 +75,7 @@ test("verify refuses unknown and unasked IDs", () => {
   );
 });
 
-test("verify accepts stored slips in optional estimates", () => {
+test("verify accepts stored slips in optional estimates", async () => {
   const folder = join(PACKAGE_ROOT, "templates/worksheets/systems/twitter");
-  expect(checkSensitivity(system, folder, []).problems).toEqual([]);
+  expect((await checkSensitivity(system, folder, FORMATS)).problems).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { decodeWorksheet } from "../document/decode-worksheet.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
-import { gradeWorksheet } from "./grade-worksheet.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 
 const twitter = loadSystem(PACKAGE_ROOT, "twitter");
 const SHEET = readFileSync(join(PACKAGE_ROOT, "graders/fixtures/keyword-worksheet.md"), "utf8");

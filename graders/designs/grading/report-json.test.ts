@@ -4,7 +4,7 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { withTexts } from "../messages/with-texts.ts";
-import { gradeWorksheet } from "./grade-worksheet.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 
 test("problems, remarks, slips and notes keep their strings in JSON, beside their rules", () => {
   const sheet = readFileSync(`${PACKAGE_ROOT}/graders/fixtures/keyword-worksheet.md`, "utf8")

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
-import { renderMarkdown } from "../render/render-markdown.ts";
+import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { judgeApi } from "../api/judge-api.ts";
 import { parseEntities } from "../data-model/parse-entities.ts";
 

@@ -1,3 +1,6 @@
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import type { Quantity } from "../quantity/dimension.ts";
+import type { System } from "../definition/system.ts";
 import type { ApiVerdict } from "../api/judge-api.ts";
 import type { DataModelVerdict } from "../data-model/judge-data-model.ts";
 import type { Overrides } from "../definition/assumption-values.ts";
@@ -12,6 +15,7 @@ import type { Expectation } from "./expectations.ts";
 import type { DiagramVerdict, Hit } from "./keyword-verdict.ts";
 import type { Mark, Part } from "./mark.ts";
 import type { AppliedRuling } from "./rulings.ts";
+import type { Ruling } from "./rulings.ts";
 
 export type { Score };
 
@@ -96,4 +100,16 @@ export interface Judgment
     ReadParts,
     Pick<WorksheetReport, "diagram" | "design" | "hints" | "expectations" | "claimed"> {
   readonly mark: Mark;
+  readonly estimateRemarks?: WorksheetReport["remarks"];
 }
+
+export interface JudgeRequest {
+  readonly system: System;
+  readonly assumptions: ReadonlyMap<string, Quantity>;
+  readonly hints: boolean;
+  readonly threshold: number;
+  readonly rulings: readonly Ruling[];
+}
+
+/** Judges a sheet's design, and weighs it with the parts that all sheets have. */
+export type Judge = (sheet: Worksheet, read: ReadParts, request: JudgeRequest) => Judgment;

@@ -1,10 +1,7 @@
 import type { Plan, Route } from "../calculate/plan.ts";
-import { coordinationOf, regionTripsOf } from "../calculate/regions.ts";
-import { spreadFor } from "../calculate/shard-key.ts";
-import { type HopTraffic, trafficOf } from "../calculate/traffic.ts";
-import { percent } from "../quantity/figures.ts";
-import { formatQuantity } from "../quantity/format-quantity.ts";
-import { type Hop, isAwaited, isLocal } from "../graph/design.ts";
+import { trafficOf } from "../calculate/traffic.ts";
+import { type Hop, isLocal } from "../graph/design.ts";
+import type { SheetFormat } from "./sheet-format.ts";
 
 /** A step as it was understood. */
 export interface UnderstoodStep {
@@ -12,9 +9,11 @@ export interface UnderstoodStep {
   readonly text: string;
 }
 
-export function describeSteps(plan: Plan, route: Route): UnderstoodStep[] {
+export function describeSteps(format: SheetFormat, plan: Plan, route: Route): UnderstoodStep[] {
   return [...trafficOf(plan, route, {})].map(([hop, traffic]) => {
-    const remarks = remarksOn(plan, route, hop, traffic).filter((it) => it !== false);
+    const remarks = Object.values(format.remarksOn(plan, route, hop, traffic)).filter(
+      (it) => it !== false,
+    );
     return {
       line: hop.line,
       text: actionOf(hop) + (remarks.length === 0 ? "" : ` (${remarks.join(", ")})`),
@@ -52,47 +51,4 @@ function actionOf(hop: Hop): string {
     case "visit":
       return `${from} calls ${to}`;
   }
-}
-
-function remarksOn(
-  plan: Plan,
-  route: Route,
-  hop: Hop,
-  { share, isMiss }: HopTraffic,
-): (string | false)[] {
-  const { verb, name, to, everySeconds, outboxOf } = hop;
-  const count = plan.countOf(route, hop);
-  const isData = verb === "read" || verb === "write";
-  const scatters =
-    verb === "read" &&
-    to.shards !== 1 &&
-    spreadFor(plan, to, name, route.request)?.scatters.includes(route.request ?? "");
-  const { leader, isQuorum } = coordinationOf(hop);
-  const trips = regionTripsOf(plan, hop);
-  return [
-    count !== 1 && count !== 0 && `×${formatQuantity(count, "count")}`,
-    isData && !plan.data(name).isListed && "your own data",
-    isMiss && `on a miss: ${percent(share)}`,
-    count === 1 &&
-      hop.branch === "always" &&
-      hop.lanes.some(({ isParallel }) => !isParallel) &&
-      "its branch counts in full",
-    plan.isTyped && verb === "call" && hop.attributes.timeout === undefined && "no timeout",
-    plan.isTyped && hop.lanes.some(({ isParallel }) => isParallel) && "side by side",
-    hop.isOptional === true && "counted as if its condition always held",
-    plan.isTyped && verb === "write" && hop.part > 0 && "in the same transaction",
-    verb === "pass" &&
-      hop.parent?.verb === "hold" &&
-      hop.from.kind === "balancer" &&
-      "the connection stays open",
-    hop.branch === "rare" && (plan.isTyped ? "on a failure, or rarely: 1%" : "after a failure"),
-    scatters === true && "all shards",
-    leader !== undefined && (leader === "home" ? "in the home region" : "at the one leader"),
-    isQuorum && "by quorum",
-    trips > 0 && `${trips === 1 ? "a round trip" : "two round trips"} between regions`,
-    everySeconds !== undefined && `every ${formatQuantity(everySeconds, "duration")}`,
-    outboxOf !== undefined && `from the changes of ${outboxOf.name}`,
-    route.task?.isInternal === false && !isAwaited(hop) && "not waited for",
-    ...Object.entries(plan.isTyped ? hop.attributes : {}).map((pair) => pair.join("=")),
-  ];
 }

@@ -8,8 +8,13 @@ import { isSized } from "../rules/capacity/check-sizes.ts";
 import { describeSteps } from "./describe-steps.ts";
 import type { BoxVerdict, DesignVerdict, PathVerdict } from "./design-verdict.ts";
 import { type Box, capacityOf } from "../graph/design.ts";
+import type { SheetFormat } from "./sheet-format.ts";
 
-export function pathsOf(plan: Plan, latencies: ReadonlyMap<Route, Latency>): PathVerdict[] {
+export function pathsOf(
+  format: SheetFormat,
+  plan: Plan,
+  latencies: ReadonlyMap<Route, Latency>,
+): PathVerdict[] {
   return plan.routes.map((route) => {
     const latency = latencies.get(route);
     const byBox = new Map<string, number>();
@@ -21,7 +26,7 @@ export function pathsOf(plan: Plan, latencies: ReadonlyMap<Route, Latency>): Pat
     return {
       request: route.request ?? null,
       line: route.line,
-      steps: describeSteps(plan, route),
+      steps: describeSteps(format, plan, route),
       ...(latency !== undefined && { latencyMs: latency.ms, waitsFor }),
     };
   });

@@ -56,7 +56,7 @@ export function judgeDesign(
   };
   const whilePartial = (check: Check): Check => {
     if (hasUnconfirmed) return asQuestion(check);
-    return plan.isTyped && check.faults.length === 0 ? withPromises(check) : check;
+    return check.faults.length === 0 ? withPromises(check) : check;
   };
   const checks = ruled([
     ...checkExact(plan),
@@ -64,11 +64,11 @@ export function judgeDesign(
       ? [
           ...paths.map(withPromises),
           ...eventChecks(calculation, latencies),
-          ...format.checkRules(plan),
+          ...format.checkRules(plan, true),
           checkCost(calculation, calculateOurs(subject).costs),
           ...checkQuestions(plan, format),
         ]
-      : [...paths.map(whilePartial), ...(plan.isTyped ? earlyRules(format.checkRules(plan)) : [])]),
+      : [...paths.map(whilePartial), ...format.checkRules(plan, false)]),
   ]);
   const traced = plan.routes.filter(
     ({ task, hops }) => task !== undefined && hops.length > 0,
@@ -87,7 +87,7 @@ export function judgeDesign(
     checks,
     questions: [...proposals, ...ruleQuestions(checks, sheet.design ?? NO_DESIGN)],
     missedGates: problems.length > 0 ? ["reading"] : missedGatesOf(checks),
-    paths: pathsOf(plan, latencies),
+    paths: pathsOf(format, plan, latencies),
     boxes: traced > 0 ? boxes : plan.design.boxes.map(identityOf),
     ...(isComputed && totals),
     credit: isComputed ? creditOf(checks) : partialCreditOf(ruled(paths)),
@@ -119,11 +119,6 @@ function checkExact({ design }: Plan): Check[] {
 /** A step that is not confirmed yet may be just what another request lacks. */
 function asQuestion(check: Check): Check {
   return { ...check, faults: check.faults.map((fault) => ({ ...fault, isQuestion: true })) };
-}
-
-/** Races and retries show within one request. Crashes wait, because their repair job may not be drawn yet. */
-function earlyRules(checks: readonly Check[]): Check[] {
-  return checks.filter(({ id, faults }) => id !== "crash" && faults.length > 0);
 }
 
 function eventChecks(calculation: Calculation, latencies: ReadonlyMap<Route, Latency>): Check[] {

@@ -1,7 +1,6 @@
 import type { DesignTask } from "../definition/design-parts.ts";
 import { parseDesignFile } from "../document/parse-worksheet.ts";
 import { type Calculation, calculate } from "../calculate/calculation.ts";
-import { Plan } from "../calculate/plan.ts";
 import type { Design } from "../graph/design.ts";
 import type { Subject } from "./subject.ts";
 
@@ -10,10 +9,10 @@ const calculated = new WeakMap<Subject, Calculation>();
 
 /** The design of the answer sheet. Its file states few sizes, so that it fits any assumptions. */
 export function calculateOurs(subject: Subject): Calculation {
-  const { task, amounts } = subject;
-  const design = read.get(task) ?? subject.format.read(subject, parseDesignFile(task.answer));
+  const { task, amounts, format } = subject;
+  const design = read.get(task) ?? format.read(subject, parseDesignFile(task.answer));
   read.set(task, design);
-  const calculation = calculated.get(subject) ?? calculate(new Plan(task, design, amounts));
+  const calculation = calculated.get(subject) ?? calculate(new format.Plan(task, design, amounts));
   calculated.set(subject, calculation);
   return calculation;
 }

@@ -1,20 +1,20 @@
 import { readFileSync, readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { defaultSubject } from "../../fixtures/default-subject.ts";
+import { FORMAT_3 } from "../format-3.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { assumptionValues } from "../definition/assumption-values.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { loadSystem } from "../definition/load-system.ts";
 import { folderOf } from "../definition/read-definition-file.ts";
 import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { diagnosticKey } from "../messages/diagnostic.ts";
-import { renderMarkdown } from "../render/render-markdown.ts";
+import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { unsizedAnswer, withChanges } from "../verify/design-file.ts";
 import { judgeDesign } from "./judge-design.ts";
 import { withEdits } from "../graph/open-question.ts";
 import { withMessage } from "../read/message.ts";
-import { subjectFor } from "./subject-for.ts";
 
 /** Everything that once decided a grade, and some syntax. */
 const PHRASES =
@@ -42,7 +42,7 @@ function commented(text: string, nextComment: () => string): string {
 describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const task = system.design!;
-  const subject = subjectFor(system, task, assumptionValues(system, {}));
+  const subject = defaultSubject(system);
   const text = renderMarkdown({
     variant: createVariant(system),
     audience: "answers",
@@ -63,7 +63,7 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
       const [plain, wordy] = [() => "", () => COMMENTS[count++ % COMMENTS.length]!].map((next) => {
         const { questions, ...verdict } = judgeDesign(
           subject,
-          withChanges(answer, commented(design, next)),
+          withChanges(answer, commented(design, next), FORMAT_3),
         );
         return { ...verdict, remarks: [], questions: questions.map(diagnosticKey) };
       });

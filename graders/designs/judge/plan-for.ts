@@ -1,13 +1,13 @@
+import type { Plan } from "../calculate/plan.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
-import { Plan } from "../calculate/plan.ts";
 import { checkPaths } from "../rules/correctness/check-paths.ts";
 import type { Subject } from "./subject.ts";
 
 /** A sheet's design, laid over its task. A round takes a request outside the core as sketched, until it works. */
 export function planFor(subject: Subject, sheet: Worksheet): Plan {
   const { task, amounts, format } = subject;
-  const whole = new Plan(task, format.read(subject, sheet), amounts);
+  const whole = new format.Plan(task, format.read(subject, sheet), amounts);
   const optional = optionalRequests(subject, sheet);
   if (optional.length === 0) return whole;
   const broken = checkPaths(whole).flatMap(({ id, faults }) => (faults.length > 0 ? id : []));
@@ -15,7 +15,7 @@ export function planFor(subject: Subject, sheet: Worksheet): Plan {
   const { design = NO_DESIGN } = sheet;
   const requests = design.requests.filter(({ name }) => !sketched.includes(name));
   const core = format.read(subject, { ...sheet, design: { ...design, requests } });
-  return new Plan(task, core, amounts, sketched);
+  return new format.Plan(task, core, amounts, sketched);
 }
 
 /** The requests that a round does not ask for. */

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { judgeChanged } from "../../fixtures/design-sheet.ts";
 import { loadSystem } from "../definition/load-system.ts";
@@ -11,8 +12,13 @@ import { type Scenario, whatIf } from "./what-if.ts";
 function ours(slug: string, boxes = "", isSized = true) {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const task = system.design!;
-  const sheet = withChanges(parseDesignFile(task.answer) as DesignSheet, `## Boxes\n${boxes}`);
-  const plan = planOf(system, task, isSized ? withSizes(system, task, sheet) : sheet);
+  const subject = defaultSubject(system);
+  const sheet = withChanges(
+    parseDesignFile(task.answer) as DesignSheet,
+    `## Boxes\n${boxes}`,
+    subject.format,
+  );
+  const plan = planOf(subject, isSized ? withSizes(subject, sheet) : sheet);
   const calculation = calculate(plan);
   return (scenario: Scenario) => {
     const outcome = whatIf(calculation, scenario);

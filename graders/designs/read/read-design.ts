@@ -3,7 +3,6 @@ import { NO_DESIGN } from "../document/read-design-parts.ts";
 import type { Design } from "../graph/design.ts";
 import { Proposals } from "./propose/proposals.ts";
 import { proposeKinds } from "./propose/propose-kinds.ts";
-import type { Subject } from "../judge/subject.ts";
 import { joinJobs } from "./join-jobs.ts";
 import { readAnswers } from "./read-answers.ts";
 import type { Notes } from "./read-boxes.ts";
@@ -11,10 +10,11 @@ import { readDrawing } from "./read-drawing.ts";
 import { readPartitioning } from "./read-partitions.ts";
 import { readPath } from "./read-path.ts";
 import { sheetKeys } from "./sheet-keys.ts";
+import type { Assignment } from "./assignment.ts";
 
 /** Reads a sheet with typed steps. What is not exact counts for nothing, and gets a proposal. */
-export function readDesign(subject: Subject, sheet: Worksheet): Design {
-  const { system, task } = subject;
+export function readDesign(assignment: Assignment, sheet: Worksheet): Design {
+  const { system, task } = assignment;
   const parts = sheet.design ?? NO_DESIGN;
   const notes: Notes = { problems: [], remarks: [] };
   const { boxes, diagrams } = readDrawing(parts, task, notes);
@@ -24,7 +24,7 @@ export function readDesign(subject: Subject, sheet: Worksheet): Design {
   proposeKinds(boxes, parts.boxes, proposals);
   const jobCalls = diagrams.flatMap(({ request, calls }) => (request === undefined ? calls : []));
   const traced = diagrams.map((diagram) =>
-    readPath(diagram, { subject, notes, proposals, jobCalls }),
+    readPath(diagram, { assignment, notes, proposals, jobCalls }),
   );
   const paths = joinJobs(traced, task.requests);
   const hops = paths.flatMap((path) => path.hops);
@@ -33,7 +33,7 @@ export function readDesign(subject: Subject, sheet: Worksheet): Design {
       .filter(({ shardKey }) => shardKey !== "")
       .map((box) => {
         const held = new Set(hops.filter(({ to }) => to === box).map(({ name }) => name));
-        return [box, readPartitioning(box, [...held], subject, proposals)];
+        return [box, readPartitioning(box, [...held], assignment, proposals)];
       }),
   );
   const answers = readAnswers(parts.questions, Object.keys(task.questions), notes.problems);

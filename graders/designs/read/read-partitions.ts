@@ -1,6 +1,6 @@
 import { type Box, type Partitioning, capacityOf } from "../graph/design.ts";
 import type { Proposals } from "./propose/proposals.ts";
-import type { Subject } from "../judge/subject.ts";
+import type { Assignment } from "./assignment.ts";
 
 /** `userID`, `user_id` and `user` are one key. */
 export function isSameKey(a: string, b: string): boolean {
@@ -20,7 +20,7 @@ export function isSameKey(a: string, b: string): boolean {
 export function readPartitioning(
   box: Box,
   held: readonly string[],
-  { system, task }: Subject,
+  { system, task }: Assignment,
   proposals: Proposals,
 ): Partitioning {
   const keysOf = (name: string): string[] => Object.keys(task.data[name]?.shardKeys ?? {});

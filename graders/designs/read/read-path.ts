@@ -4,7 +4,6 @@ import type { Request } from "../calculate/plan.ts";
 import { type Hop, type Path, capacityOf, isCacheRead } from "../graph/design.ts";
 import { guessLabel, guessStep, stepsBetween, workIn } from "./propose/guess-steps.ts";
 import type { Proposals } from "./propose/proposals.ts";
-import type { Subject } from "../judge/subject.ts";
 import type { Diagnostic } from "../messages/diagnostic.ts";
 import { attributeProblem } from "./attribute-problem.ts";
 import { labelOf } from "./block-labels.ts";
@@ -13,9 +12,10 @@ import type { Notes } from "./read-boxes.ts";
 import type { Call, Drawing } from "./read-drawing.ts";
 import { StepTracer } from "./step-tracer.ts";
 import { type TypedStep, operationsAt, typedSteps } from "./typed-steps.ts";
+import type { Assignment } from "./assignment.ts";
 
 interface Context {
-  readonly subject: Subject;
+  readonly assignment: Assignment;
   readonly notes: Notes;
   readonly proposals: Proposals;
   /** A job may do a request's work. */
@@ -27,8 +27,8 @@ export function readPath(
   { request, line, calls }: Drawing["diagrams"][number],
   context: Context,
 ): Path {
-  const { subject, notes, proposals } = context;
-  const { task } = subject;
+  const { assignment, notes, proposals } = context;
+  const { task } = assignment;
   if (calls.flatMap(({ text }) => parseMessage(text).parts).length > MAX_COUNT.diagramSteps) {
     notes.problems.push({
       line,
@@ -71,7 +71,7 @@ export function readPath(
     const isInMemory = mayMeanMemory(call, message, calls.slice(at + 1), task);
     if (isInMemory) proposals.addMemory(call);
     const guess =
-      steps === undefined ? guessStep(call, subject, tracer.hops, wanted) : implied.get(call);
+      steps === undefined ? guessStep(call, assignment, tracer.hops, wanted) : implied.get(call);
     if (guess !== undefined) {
       proposals.addStep(call, [guess, ...stepsBetween(call, task)]);
       // Tracing on by the guess lets one report show the later proposals too.
@@ -90,13 +90,13 @@ export function readPath(
 function checkAttributes(
   line: number,
   { parts, comment }: ParsedMessage,
-  { subject, notes }: Context,
+  { assignment, notes }: Context,
 ): boolean {
   const problems = parts.flatMap(({ pairs = [] }) =>
     pairs.flatMap(([name, value], at): Diagnostic | [] =>
       pairs.findIndex(([it]) => it === name) < at
         ? { rule: "attribute-repeated", params: { name } }
-        : (attributeProblem(subject.task, name, value) ?? []),
+        : (attributeProblem(assignment.task, name, value) ?? []),
     ),
   );
   notes.problems.push(...problems.map((problem) => ({ ...problem, line })));

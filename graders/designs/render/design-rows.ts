@@ -1,3 +1,5 @@
+import type { Instructions } from "../document/instructions.ts";
+import type { SheetFormat } from "../judge/sheet-format.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { Variant } from "../definition/variant.ts";
 import { type Amounts, amountsOf } from "../calculate/amounts.ts";
@@ -26,13 +28,14 @@ const PROSE = /^## (?!Boxes|Requests|Background jobs|Questions)/m;
 export function designRows(
   { system, values }: Variant,
   task: DesignTask,
+  format: SheetFormat,
   showsOurs: boolean,
 ): object {
   const amounts = amountsOf(system, values);
-  const ours = showsOurs ? calculateOurs(subjectFor(system, task, values)) : undefined;
+  const ours = showsOurs ? calculateOurs(subjectFor(system, task, values, format)) : undefined;
   const file = showsOurs ? parseDesignFile(task.answer).design : undefined;
   const show = figuresWith(amounts, showsOurs ? [] : Object.keys(system.estimates));
-  const isTyped = task.typedSince !== undefined;
+  const { instructions } = format;
   const questions = Object.entries(task.questions).map(
     ([id, { ask, isVital, options, at: steps }]) => ({
       id,
@@ -55,7 +58,7 @@ export function designRows(
     }),
   );
   return {
-    isTyped,
+    partials: instructions.partials,
     tables: system.entities
       .filter(({ required }) => required)
       .map(({ id }) => plainWords(id))
@@ -78,13 +81,13 @@ export function designRows(
       `Peak traffic is ${show(task.peak, "ratio")} times the average.`,
       ...Object.entries(task.work).map(
         ([id, { label, perMachine, takes, kind }]) =>
-          `The work \`${id}\` ${label}. It takes ${show(takes, "duration")}, and one ${kind === "gpu" ? "`gpu` " : ""}machine does ${show(perMachine, "rate")}. Name it in a message: \`Worker->>Worker: ${isTyped ? "work " : ""}${id}\`.`,
+          `The work \`${id}\` ${label}. It takes ${show(takes, "duration")}, and one ${kind === "gpu" ? "`gpu` " : ""}machine does ${show(perMachine, "rate")}. Name it in a message: \`Worker->>Worker: ${instructions.workMessage(id)}\`.`,
       ),
       ...providerFacts(task, show),
-      ...(isTyped ? typedFacts(task) : []),
+      ...instructions.onTask(task),
       ...task.hotKeys.map(
         ({ story, rate, step, isOrdered }) =>
-          `${story} That is ${show(rate, "rate")} ${step.split(" ")[0]}s of one key.${step.startsWith("write") && !isOrdered ? ` If you spread these writes over many rows, write \`${isTyped ? "[route=salted]" : "split"}\` in that step.` : ""}`,
+          `${story} That is ${show(rate, "rate")} ${step.split(" ")[0]}s of one key.${step.startsWith("write") && !isOrdered ? ` If you spread these writes over many rows, write \`${instructions.salting}\` in that step.` : ""}`,
       ),
     ],
     regions: task.regions && {
@@ -96,7 +99,7 @@ export function designRows(
       id,
       label: request.label,
       task: request.task,
-      figures: requestFigures(request, show, isTyped),
+      figures: requestFigures(request, show, instructions),
       diagram:
         sourceOf(file?.requests.find(({ name }) => name === id)?.lines ?? []) || "sequenceDiagram",
     })),
@@ -134,20 +137,6 @@ function providerFacts({ provider }: DesignTask, show: Show): string[] {
   ];
 }
 
-function typedFacts({ data, provider }: DesignTask): string[] {
-  const keys = Object.entries(data).flatMap(([id, { shardKeys }]) => {
-    const names = Object.keys(shardKeys).toSorted();
-    return names.length === 0 ? [] : `${id} by ${names.map((it) => `\`${it}\``).join(" or ")}`;
-  });
-  return [
-    provider &&
-      `${provider.once === undefined ? "" : "No call may take effect twice. "}\`call [timeout=5s]\` limits the wait. Any other third party is \`call other\`.`,
-    "Even if a server crashes, each write must reach every database and index that needs it, unless the table above says that the data may be lost.",
-    keys.length > 0 &&
-      `You can shard ${keys.join("; ")}; and any data by \`time\`. If the tables of one store use different shard keys, name each key, like \`notes by userID, tags by name\`.`,
-  ].filter((it) => typeof it === "string");
-}
-
 function regionFacts({
   userData,
   losesNoWrite,
@@ -181,7 +170,7 @@ function requestFigures(
     mustFollow,
   }: DesignTask["requests"][string],
   show: Show,
-  isTyped: boolean,
+  instructions: Instructions,
 ): string {
   return [
     rate === undefined ? "" : `Average rate: ${show(rate, "rate")}.`,
@@ -190,16 +179,13 @@ function requestFigures(
       : `This request peaks at ${show(peak, "ratio")} times its average rate.`,
     devices === undefined
       ? ""
-      : `Devices: ${show(devices.count, "count")}. An update must reach a device within ${show(devices.maxDelay, "duration")}.${isTyped ? ` If the devices keep a connection open, draw how \`${devices.wokenBy}\` finds the machine that holds the connection.` : ""}`,
+      : `Devices: ${show(devices.count, "count")}. An update must reach a device within ${show(devices.maxDelay, "duration")}.`,
+    devices === undefined ? "" : instructions.onDevices(devices),
     maxLatency === undefined
       ? ""
       : `Answer ${percentile === undefined ? "" : `${percentile}% of these requests `}within ${show(maxLatency, "duration")}.`,
-    contested.length === 0
-      ? ""
-      : `Two requests may want the same ${contested.join(" or ")} at once${isTyped ? "" : ": say in your write what stops the second"}.`,
-    isTyped && mustFollow.length > 0
-      ? `Once this request has stored anything, a crash must not make it skip ${mustFollow.map((it) => `\`${it}\``).join(" or ")}, if you have that step.`
-      : "",
+    contested.length === 0 ? "" : instructions.onContested(contested),
+    mustFollow.length === 0 ? "" : instructions.onMustFollow(mustFollow),
     isInternal ? "No client starts this request, so begin at a worker or a queue." : "",
   ]
     .filter(Boolean)

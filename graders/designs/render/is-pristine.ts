@@ -1,6 +1,6 @@
 import { readOverrides } from "../definition/read-overrides.ts";
 import { createVariant } from "../definition/variant.ts";
-import { type MarkdownRequest, renderMarkdown } from "./render-markdown.ts";
+import { type MarkdownRequest } from "./render-sheet.ts";
 import { PAGE_MARK } from "../document/page-mark.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 
@@ -11,7 +11,11 @@ const FORM_PAGE_MARK = '<button type="button" id="clear"';
  * Whether a file is a worksheet exactly as generated, without any of the user's work. An HTML page
  * never holds work: it is filled in the browser and saved as Markdown.
  */
-export function isPristine(text: string, request: MarkdownRequest): boolean {
+export function isPristine(
+  text: string,
+  request: MarkdownRequest,
+  render: (request: MarkdownRequest) => string,
+): boolean {
   if (text.slice(0, 500).includes(PAGE_MARK)) return !text.includes(FORM_PAGE_MARK);
   const set = parseWorksheet(text).front?.set ?? {};
   const { system } = request.variant;
@@ -24,7 +28,7 @@ export function isPristine(text: string, request: MarkdownRequest): boolean {
   }
   return [false, true].some((hints) =>
     (["decimal", "binary"] as const).some(
-      (prefix) => renderMarkdown({ ...request, variant, hints, prefix }) === text,
+      (prefix) => render({ ...request, variant, hints, prefix }) === text,
     ),
   );
 }

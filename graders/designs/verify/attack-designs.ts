@@ -1,5 +1,5 @@
+import type { Subject } from "../judge/subject.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
-import type { System } from "../definition/system.ts";
 import { type Box, capacityOf, stepOf } from "../graph/design.ts";
 import { BOX_COLUMNS } from "../read/read-boxes.ts";
 import { parseDesignFile } from "../document/parse-worksheet.ts";
@@ -18,17 +18,17 @@ type Rewrite = (from: string, arrow: string, to: string, text: string) => string
  * @param others the tasks of other systems
  */
 export function attackDesigns(
-  system: System,
-  task: DesignTask,
+  subject: Subject,
   answer: DesignSheet,
   others: readonly DesignTask[],
 ): Map<string, DesignSheet> {
-  const plan = planOf(system, task, answer);
+  const { task, format } = subject;
+  const plan = planOf(subject, answer);
   const kindOf = (name: string): Box["kind"] =>
     plan.design.boxes.find((box) => box.name === name)?.kind ?? "service";
   const roleOf = (name: string): string => capacityOf({ kind: kindOf(name) }).role;
   const inOne = (name: string): string => (roleOf(name) === "outside" ? name : "The service");
-  const sized = (sheet: DesignSheet): DesignSheet => withSizes(system, task, sheet);
+  const sized = (sheet: DesignSheet): DesignSheet => withSizes(subject, sheet);
   const meshed = plan.design.boxes.slice(0, MESH_BOXES);
   const mesh = plan.routes.flatMap(({ request, hops }) => {
     const text = hops
@@ -47,7 +47,7 @@ export function attackDesigns(
     ],
     [
       "every box calling every other",
-      sized(withChanges(answer, ["## Requests", ...mesh].join("\n"))),
+      sized(withChanges(answer, ["## Requests", ...mesh].join("\n"), format)),
     ],
     [
       "one box for everything",
@@ -69,7 +69,7 @@ export function attackDesigns(
       (way) =>
         [
           `a stock template (${way === 0 ? "first" : "last"} ways)`,
-          sized(withChanges(answer, stockDesign(plan, way))),
+          sized(withChanges(answer, stockDesign(plan, way), format)),
         ] as const,
     ),
     ...others.map(

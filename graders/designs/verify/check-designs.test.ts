@@ -2,9 +2,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { verifyFile } from "../../fixtures/verify-file.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { fillTemplate } from "../render/fill-template.ts";
-import { verifySystem } from "./verify-system.ts";
 
 // That the scaffold has no findings as it is written is tested in cli/dev/e2e/worksheet.test.ts.
 test.each([
@@ -54,6 +54,6 @@ async function findingsWith(name: string, from: string | RegExp, to: string): Pr
   const file = join(folder, name);
   writeFileSync(file, readFileSync(file, "utf8").replace(from, to));
 
-  const { findings } = await verifySystem(PACKAGE_ROOT, definition);
+  const { findings } = await verifyFile(definition);
   return findings.map((it) => it.message);
 }

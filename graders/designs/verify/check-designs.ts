@@ -1,19 +1,18 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import type { Subject } from "../judge/subject.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import { readDefinitionFile } from "../definition/read-definition-file.ts";
-import type { System } from "../definition/system.ts";
 import { isAwaited, stepOf } from "../graph/design.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
-import { gradeWorksheet } from "../grading/grade-worksheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import { statementOf } from "../messages/word.ts";
 import type { Fault } from "../rules/check.ts";
 import { attackDesigns } from "./attack-designs.ts";
 import { type DesignSheet, planOf, unsizedAnswer, withChanges, withSizes } from "./design-file.ts";
 import type { Problem } from "./problem.ts";
-import { PASS_MARK_PERCENT } from "../grading/pass-mark.ts";
 import { textOf } from "../messages/word.ts";
+import type { Trial } from "./formats.ts";
 
 const MIN_WRONG = 6;
 /** Steps that go to another kind of box, or that are waited for in only one of two designs. */
@@ -21,35 +20,28 @@ const MIN_DIFFERENCES = 3;
 /** These say that a file is unfinished, not that its design is wrong. */
 const SLIPS = ["reading", "exact", "sizes"];
 
-interface Subject {
-  readonly system: System;
-  readonly task: DesignTask;
-  readonly folder: string;
-  readonly others: readonly DesignTask[];
-}
-
 /** Other right designs must pass, and wrong ones must fail for their own reason. So must the attacks. */
 export function checkDesigns(
-  { system, task, folder, others }: Subject,
-  answerSheet: Worksheet,
+  subject: Subject,
+  { folder, model, grade }: Trial,
+  others: readonly DesignTask[],
 ): { problems: Problem[]; wrong: number } {
-  const answer = unsizedAnswer(answerSheet, task);
-  const grade = (sheet: Worksheet): WorksheetReport =>
-    gradeWorksheet(system, sheet, { hints: false, threshold: PASS_MARK_PERCENT });
+  const { system, task, format } = subject;
+  const answer = unsizedAnswer(model, task);
   const [right = [], wrong = []] = ["right", "wrong-designs"].map((name) =>
     filesIn(join(folder, name)).map((file) => {
       const text = readDefinitionFile(join(folder, name, file), system.slug);
       return {
         name: `${name}/${file}`,
         text,
-        sheet: withSizes(system, task, withChanges(answer, text)),
+        sheet: withSizes(subject, withChanges(answer, text, format)),
       };
     }),
   );
-  const attacks = attackDesigns(system, task, answer, others);
+  const attacks = attackDesigns(subject, answer, others);
   const shape = (sheet: DesignSheet): Set<string> =>
     new Set(
-      planOf(system, task, sheet).routes.flatMap(({ request, hops }) =>
+      planOf(subject, sheet).routes.flatMap(({ request, hops }) =>
         hops
           .filter(({ verb }) => verb !== "pass")
           .map((hop) => [request, stepOf(hop), hop.to.kind, isAwaited(hop)].join()),
@@ -64,7 +56,7 @@ export function checkDesigns(
     );
   };
   const problems = [
-    ...[...right, ...coreOnly(system, task, answer)].flatMap(({ name, sheet }) => {
+    ...[...right, ...coreOnly(subject, answer)].flatMap(({ name, sheet }) => {
       const report = grade(sheet);
       return report.reached && report.design?.questions.length === 0
         ? []
@@ -105,13 +97,10 @@ export function checkDesigns(
 }
 
 /** The answer as far as a round asks for it. */
-function coreOnly(
-  system: System,
-  task: DesignTask,
-  answer: DesignSheet,
-): { name: string; sheet: Worksheet }[] {
+function coreOnly(subject: Subject, answer: DesignSheet): { name: string; sheet: Worksheet }[] {
+  const { task } = subject;
   if (task.coreRequests === undefined || answer.front === undefined) return [];
-  const { design } = withSizes(system, task, answer);
+  const { design } = withSizes(subject, answer);
   const requests = design.requests.filter(({ name }) => task.coreRequests?.includes(name));
   const front = { ...answer.front, hasKeyEstimates: true } as const;
   return [

@@ -1,17 +1,13 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { keywordStuffing } from "../../compat/worksheets.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
 import type { Place } from "../definition/definition-text.ts";
-import type { DesignTask } from "../definition/design-parts.ts";
 import { readDefinitionFile } from "../definition/read-definition-file.ts";
 import type { System } from "../definition/system.ts";
 import { createVariant } from "../definition/variant.ts";
-import { type Worksheet, parseWorksheet } from "../document/parse-worksheet.ts";
-import { NO_DESIGN } from "../document/read-design-parts.ts";
-import { gradeWorksheet } from "../grading/grade-worksheet.ts";
+import { parseWorksheet } from "../document/parse-worksheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
-import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
-import { checkDesigns } from "./check-designs.ts";
+import type { Audience } from "../render/render-sheet.ts";
 import { checkModel } from "./check-model.ts";
 import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
@@ -19,72 +15,51 @@ import type { Problem } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
 import { PASS_MARK_PERCENT } from "../grading/pass-mark.ts";
 import { withTexts } from "../messages/with-texts.ts";
-
-/** The largest share of the coverage points that keyword stuffing may earn. */
-const MAX_STUFFING_SHARE = 0.25;
-
-export interface Sensitivity {
-  readonly problems: readonly Problem[];
-  /** The number of wrong worksheets tried. */
-  readonly wrong: number;
-  /** Share of the coverage points that keyword stuffing earned. */
-  readonly stuffingShare: number;
-}
+import type { Formats, Sensitivity, Trial } from "./formats.ts";
 
 /**
- * A definition must give the model answer every automatically graded point, a blank worksheet none,
- * and keyword stuffing very few. Each wrong worksheet, generated or stored, must lose the points
- * for its slip.
+ * A definition must give the model answer every automatically graded point, and a blank worksheet
+ * none. Each wrong worksheet, generated or stored, must lose the points for its slip.
  */
-export function checkSensitivity(
+export async function checkSensitivity(
   definition: System,
   folder: string,
-  others: readonly DesignTask[],
-): Sensitivity {
+  formats: Formats,
+): Promise<Sensitivity> {
   // A slip in an optional estimate must be noticed too, so here all of them earn points.
   const task = definition.design && { ...definition.design, leadEstimates: undefined };
   const system = { ...definition, design: task };
-  const wrongFolder = join(folder, "wrong");
-  const model = render(system, "answers");
-  const blank = render(system, "candidate");
-  const report = grade(system, parseWorksheet(model));
+  const variant = createVariant(system);
+  const render = (audience: Audience): string =>
+    formats.render({ variant, audience, prefix: "decimal", hints: false, katas: [] });
+  const grade: Trial["grade"] = (sheet, hints = true) =>
+    formats.grade(system, sheet, { hints, threshold: PASS_MARK_PERCENT });
+  const [modelText, blank] = [render("answers"), render("candidate")];
+  const model = parseWorksheet(modelText);
+  const report = grade(model);
   // Every other design is the answer with changes, and would only repeat its fault.
   if (report.design?.isComputed === false)
     return { problems: checkModel(system, report), wrong: 0, stuffingShare: 0 };
-  const stuffed =
-    task === undefined ? grade(system, parseWorksheet(keywordStuffing(blank, system))).hints : null;
-  const designs =
-    task === undefined
-      ? { problems: [], wrong: 0 }
-      : checkDesigns({ system, task, folder, others }, parseWorksheet(model));
-  const stuffingShare = stuffed === null ? 0 : stuffed.points / stuffed.of;
-  const generated = generateSlips(createVariant(system), parseWorksheet(model));
+  const others = await formats.checksOf(system).tryAnswers({ folder, model, blank, grade });
+  const generated = generateSlips(variant, model);
+  const wrongFolder = join(folder, "wrong");
   const files = existsSync(wrongFolder)
     ? readdirSync(wrongFolder).filter((name) => name.endsWith(".md"))
     : [];
   return {
     problems: [
       ...checkModel(system, report),
-      ...checkBlank(grade(system, parseWorksheet(blank))),
-      ...checkStuffing(stuffingShare),
-      ...designs.problems,
-      ...generated.flatMap((slip) => checkGenerated(system, slip)),
-      ...files
-        .toSorted()
-        .flatMap((name) => checkStored(system, model, join(wrongFolder, name), name)),
+      ...checkBlank(grade(parseWorksheet(blank))),
+      ...others.problems,
+      ...generated.flatMap((slip) => checkGenerated(grade, slip)),
+      ...files.toSorted().flatMap((name) => {
+        const text = readDefinitionFile(join(wrongFolder, name), system.slug);
+        return checkStored(grade, modelText, text, name);
+      }),
     ],
-    wrong: generated.length + files.length + designs.wrong,
-    stuffingShare,
+    wrong: generated.length + files.length + others.wrong,
+    stuffingShare: others.stuffingShare,
   };
-}
-
-function render(system: System, audience: Audience): string {
-  const variant = createVariant(system);
-  return renderMarkdown({ variant, audience, prefix: "decimal", hints: false, katas: [] });
-}
-
-function grade(system: System, worksheet: Worksheet, hints = true): WorksheetReport {
-  return gradeWorksheet(system, worksheet, { hints, threshold: PASS_MARK_PERCENT });
 }
 
 function checkBlank(report: WorksheetReport): Problem[] {
@@ -92,19 +67,6 @@ function checkBlank(report: WorksheetReport): Problem[] {
   if (points === 0) return [];
   const message = `A blank worksheet earns ${points} points.`;
   return [{ check: "blank", place: [], message, fix: "Report this: it is a bug in the grader." }];
-}
-
-function checkStuffing(share: number): Problem[] {
-  if (share <= MAX_STUFFING_SHARE) return [];
-  const message = `A list of all keywords earns ${Math.round(share * 100)} % of the coverage points, more than ${MAX_STUFFING_SHARE * 100} %.`;
-  return [
-    {
-      check: "salad",
-      place: ["requirements"],
-      message,
-      fix: "Give each concept at least two terms.",
-    },
-  ];
 }
 
 const FIX_BY_PART: Readonly<Record<string, string>> = {
@@ -115,12 +77,13 @@ const FIX_BY_PART: Readonly<Record<string, string>> = {
     "Name its components for what they do in this system, and keep general terms out of words.",
 };
 
-function checkGenerated(system: System, { slip, loses, worksheet }: GeneratedSlip): Problem[] {
+export function checkGenerated(
+  grade: Trial["grade"],
+  { slip, loses, worksheet }: GeneratedSlip,
+): Problem[] {
   // These slips are outside the design, which takes longest to judge.
   const { design } = worksheet;
-  const lost = lostPoints(
-    grade(system, { ...worksheet, ...(design && { design: NO_DESIGN }) }, false),
-  );
+  const lost = lostPoints(grade({ ...worksheet, ...(design && { design: NO_DESIGN }) }, false));
   return loses
     .filter((point) => !lost.includes(point))
     .map((point) =>
@@ -132,8 +95,8 @@ function checkGenerated(system: System, { slip, loses, worksheet }: GeneratedSli
     );
 }
 
-function checkStored(system: System, model: string, file: string, name: string): Problem[] {
-  const stored = readWrongWorksheet(readDefinitionFile(file, system.slug));
+function checkStored(grade: Trial["grade"], model: string, text: string, name: string): Problem[] {
+  const stored = readWrongWorksheet(text);
   if (typeof stored === "string")
     return [wrong(`wrong/${name}: ${stored}.`, "See the others for the form.")];
   const applied = applySlip(model, stored);
@@ -145,7 +108,7 @@ function checkStored(system: System, model: string, file: string, name: string):
       ),
     ];
   }
-  const report = grade(system, parseWorksheet(applied.text));
+  const report = grade(parseWorksheet(applied.text));
   const lost = lostPoints(report);
   const { slip, loses, says } = stored;
   const isReported =

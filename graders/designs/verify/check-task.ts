@@ -1,4 +1,5 @@
-import { docsPage } from "../../katas/catalog/paths.ts";
+import type { SheetFormat } from "../judge/sheet-format.ts";
+import { docsPage } from "../../files/docs-page.ts";
 import { assumptionValues } from "../definition/assumption-values.ts";
 import type { Condition } from "../definition/condition.ts";
 import type { Place } from "../definition/definition-text.ts";
@@ -8,7 +9,6 @@ import { amountsOf } from "../calculate/amounts.ts";
 import { FormulaError } from "../quantity/formula-error.ts";
 import { DIMENSIONS, type Kind, dimensionText, sameDimension } from "../quantity/dimension.ts";
 import { withoutPeriod } from "../text/without-period.ts";
-import { typedTaskProblems } from "./check-typed-task.ts";
 import type { Problem } from "./problem.ts";
 
 const DEEP_DIVES = 3;
@@ -21,7 +21,7 @@ type Names = readonly (readonly [
 ])[];
 
 /** Every formula of a design's task must have its unit, and every name must exist. */
-export function checkTask(system: System, task: DesignTask): Problem[] {
+export function checkTask(system: System, task: DesignTask, format: SheetFormat): Problem[] {
   const amounts = amountsOf(system, assumptionValues(system, {}));
   const { regions } = task;
   const known = knownNames(system, task);
@@ -47,9 +47,9 @@ export function checkTask(system: System, task: DesignTask): Problem[] {
     );
   };
   return [
-    ...typedTaskProblems(task).map(([place, text]) =>
-      problem(place, `${place.join(".")}: ${text}.`),
-    ),
+    ...format
+      .taskProblems(task)
+      .map(([place, text]) => problem(place, `${place.join(".")}: ${text}.`)),
     ...check(["coreRequests"], [], [["request", task.coreRequests ?? []]]),
     ...check(
       [],

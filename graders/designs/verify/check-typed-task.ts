@@ -10,7 +10,6 @@ const WORD_FIELDS = ["synonyms", "with", "without", "under", "keys", "column", "
 
 /** A task with typed steps has no word lists, and uses only attributes that exist. */
 export function typedTaskProblems(task: DesignTask): [Place, string][] {
-  if (task.typedSince === undefined) return [];
   const ofQuestions = Object.entries(task.questions).flatMap(
     ([id, { at, options }]): [Place, string][] => {
       const ids = new Set(options.flatMap((option) => option.id ?? []));

@@ -1,4 +1,3 @@
-import { wrongDiagrams } from "../../compat/worksheets.ts";
 import type { System } from "../definition/system.ts";
 import type { Variant } from "../definition/variant.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
@@ -18,13 +17,9 @@ export interface GeneratedSlip {
  * Generates wrong worksheets from the model answer: each estimate wrong, each scored part omitted.
  */
 export function generateSlips({ system, results }: Variant, model: Worksheet): GeneratedSlip[] {
-  const withSlot = (id: SlotId, body: string): Worksheet => ({
-    ...model,
-    slots: new Map(model.slots).set(id, { id, line: 1, body }),
-  });
   const without = (id: "dataModel" | "api", less: Partial<System>): Worksheet =>
-    withSlot(id, modelAnswer({ ...system, ...less })[id]);
-  const { entities, operations, flows } = system;
+    withSlot(model, id, modelAnswer({ ...system, ...less })[id]);
+  const { entities, operations } = system;
   return [
     ...[...model.rows.values()].flatMap((row) => {
       const { kind } = system.estimates[row.id] ?? {};
@@ -55,10 +50,9 @@ export function generateSlips({ system, results }: Variant, model: Worksheet): G
         loses: [`api.${operation.id}`],
         worksheet: without("api", { operations: operations.filter((it) => it !== operation) }),
       })),
-    ...Object.entries(wrongDiagrams(system)).map(([slip, diagram]) => ({
-      slip,
-      loses: flows.map(({ id }) => `flows.${id}`),
-      worksheet: withSlot("diagram", diagram),
-    })),
   ];
+}
+
+export function withSlot(sheet: Worksheet, id: SlotId, body: string): Worksheet {
+  return { ...sheet, slots: new Map(sheet.slots).set(id, { id, line: 1, body }) };
 }

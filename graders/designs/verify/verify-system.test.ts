@@ -2,9 +2,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { verifyFile } from "../../fixtures/verify-file.ts";
 import { keywordSystem } from "../../compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { type SystemVerification, verifySystem } from "./verify-system.ts";
+import { type SystemVerification } from "./verify-system.ts";
 
 /** Parts of a definition that are broken on purpose. */
 type Json = Record<string, never>;
@@ -26,7 +27,7 @@ describe("problems planted in a definition with one diagram are found", () => {
     edit(definition);
     const file = join(folder, "twitter.json");
     writeFileSync(file, JSON.stringify(definition, null, 2));
-    return verifySystem(PACKAGE_ROOT, file);
+    return verifyFile(file);
   };
 
   test.each<[name: string, path: string, value: unknown, check: string, message: RegExp]>([
@@ -207,7 +208,7 @@ describe("a coach's definition in the old form", () => {
       readFileSync(join(PACKAGE_ROOT, "graders/fixtures/keyword-definition.json"), "utf8"),
     );
     writeFileSync(file, text);
-    const { findings, wrongWorksheets } = await verifySystem(PACKAGE_ROOT, file);
+    const { findings, wrongWorksheets } = await verifyFile(file);
     rmSync(folder, { recursive: true });
     const lines = text.split("\n");
     return {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { SeededRandom } from "../../kit/seeded-random.ts";
 import { SwarmRandom } from "../swarm/swarm-random.ts";
-import { swarmScript } from "../swarm/swarm-script.ts";
+import { swarmScript } from "./swarm-script.ts";
 import { withSweep } from "../sweep.ts";
 import type { Choices } from "./domain.ts";
 import { drawScript } from "./draw-script.ts";

@@ -88,11 +88,6 @@ export function cardsFile(root: string, chapter = ""): string {
   return join(root, "katas", chapter, "cards.yaml");
 }
 
-/** A page of the manual. Messages give its whole path, since they are read far from this package. */
-export function docsPage(name: string): string {
-  return join(PACKAGE_ROOT, "docs", name);
-}
-
 /** The rules that statements cite instead of repeating them. */
 export const SHARED_RULES: string = join(PACKAGE_ROOT, "katas", "RULES.md");
 

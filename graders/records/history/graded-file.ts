@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { join, resolve } from "node:path";
-import { HASHED_LINE_ENDINGS } from "../../katas/catalog/hash/crlf-hashes.ts";
+import { HASHED_LINE_ENDINGS } from "../../files/line-endings.ts";
 import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { nameOf } from "../../model/slug.ts";

@@ -1,6 +1,6 @@
 import type { Overrides } from "../../designs/definition/assumption-values.ts";
 import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
 import type { Session } from "./session.ts";
 import { withSpokenAnswers } from "./spoken-answers.ts";

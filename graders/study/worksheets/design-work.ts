@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { KataError } from "../../model/kata-error.ts";
 import { openSystem } from "../../designs/definition/open-system.ts";
 import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import { interviewFolder, readSheet } from "../../rounds/design/interview-folder.ts";
 import { pointsOf } from "../../rounds/design/report/score-round.ts";
 import { readSessionLog } from "../../rounds/design/session-log.ts";

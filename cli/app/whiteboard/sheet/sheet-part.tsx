@@ -1,6 +1,6 @@
 import { Lexer, type Tokens } from "marked";
 import { type ReactElement, type ReactNode, memo } from "react";
-import type { Audience } from "../../../../graders/designs/render/render-markdown.ts";
+import type { Audience } from "../../../../graders/designs/render/render-sheet.ts";
 import { usePage } from "../state/page.ts";
 import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
 import {

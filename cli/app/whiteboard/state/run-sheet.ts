@@ -1,3 +1,4 @@
+import { formatOf } from "../../../../graders/compat/format-of.ts";
 import { atVersion, versionOf } from "../../../../graders/compat/worksheet-versions.ts";
 import type { System } from "../../../../graders/designs/definition/system.ts";
 import type { Calculation } from "../../../../graders/designs/calculate/calculation.ts";
@@ -7,10 +8,11 @@ import { subjectFor } from "../../../../graders/designs/judge/subject-for.ts";
 import type { Subject } from "../../../../graders/designs/judge/subject.ts";
 import type { Worksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
 import { readAssumptions } from "../../../../graders/designs/grading/estimates/own-assumptions.ts";
-import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
 import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
 import { type Finding, findingsOf } from "../../../../graders/designs/advice/findings.ts";
-import { type Repair, repairsFor } from "../../../../graders/designs/advice/repairs.ts";
+import { repairsFor } from "../../../../graders/designs/advice/repairs.ts";
+import { type Repair } from "../../../../graders/designs/edit/repair.ts";
 import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 import { readSheet } from "../../../../graders/designs/edit/read-board.ts";
 import { calculateSheet } from "../../../../graders/designs/judge/calculate-sheet.ts";
@@ -38,7 +40,7 @@ export function runSheet(definition: System, text: string, reveal: boolean): Run
   return {
     report,
     calculation,
-    findings: findingsOf(report.design, calculation),
+    findings: findingsOf(report.design, calculation, subject.format),
     repairOf: repairsFor(subject, text, calculation.plan),
   };
 }
@@ -47,7 +49,7 @@ export function runSheet(definition: System, text: string, reveal: boolean): Run
 export function questionsOn(definition: System, text: string): readonly OpenQuestion[] {
   const sheet = readSheet(text).worksheet;
   const subject = subjectOf(definition, sheet);
-  return subject?.task.typedSince === undefined ? [] : judgeDesign(subject, sheet).questions;
+  return subject === undefined ? [] : judgeDesign(subject, sheet).questions;
 }
 
 /** The task of the sheet's own version. Undefined for a system or a sheet with one drawn diagram. */
@@ -55,5 +57,5 @@ export function subjectOf(definition: System, sheet: Worksheet): Subject | undef
   const system = atVersion(definition, versionOf(definition, sheet));
   if (system.design === undefined || sheet.design === undefined) return undefined;
   const { values } = readAssumptions(system, sheet);
-  return subjectFor(system, system.design, values);
+  return subjectFor(system, system.design, values, formatOf(system.design));
 }

@@ -40,7 +40,7 @@ export function StepForm({ diagram, step, index }: StepProps): ReactElement {
   const ends = endsOf(board, step);
   const mayMiss =
     isMiss ||
-    !dialect.isTyped ||
+    dialect.parse(step.text) === undefined ||
     (subject && ends && canFollowMiss(subject.task, { board, diagram, count: index }, ends));
   const boxSelect = (end: "from" | "to", label: string): ReactElement => (
     <select

@@ -1,7 +1,6 @@
 import type { ReactElement } from "react";
 import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
 import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
-import { parseMessage } from "../../../../graders/designs/read/message.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { gistOf, unescaped } from "../text/edit-message.ts";
@@ -20,9 +19,9 @@ import { useDispatch } from "../state/use-ui.ts";
 export function StepRow({ diagram, step, index }: StepProps): ReactElement {
   const { sheet, ui, subject, questions } = useWhiteboard();
   const dispatch = useDispatch();
-  const task = subject?.task.typedSince === undefined ? undefined : subject.task;
-  const gist = task ? gistOf(step.text) : unescaped(step.text);
-  const comment = task ? unescaped(parseMessage(step.text).comment) : "";
+  const message = subject?.format.dialect.parse(step.text);
+  const gist = message ? gistOf(step.text) : unescaped(step.text);
+  const comment = unescaped(message?.comment ?? "");
   const isSelected = ui.step === index;
   const remarks = [
     ...(step.arrow === "solid" ? [] : [ARROWS[step.arrow]]),
@@ -66,7 +65,9 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
       </span>
       <FindingList isOwn={({ line }) => line === step.line} />
       {cards("rule")}
-      {task && <StepDetails task={task} diagram={diagram} step={step} isSelected={isSelected} />}
+      {subject && message && (
+        <StepDetails task={subject.task} diagram={diagram} step={step} isSelected={isSelected} />
+      )}
       {isSelected && <StepForm diagram={diagram} step={step} index={index} />}
       {/* Proposals come and go with each key, and must not move the field that is typed in. */}
       {cards("proposal")}

@@ -1,5 +1,5 @@
 import type { Frame } from "../../../../graders/designs/read/read-sequence.ts";
-import type { Dialect } from "./dialect.ts";
+import type { Dialect } from "../../../../graders/designs/edit/dialect.ts";
 import { END, indentOf } from "../../../../graders/designs/edit/edit-steps.ts";
 import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 

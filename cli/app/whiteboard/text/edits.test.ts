@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { TYPED } from "./dialect.ts";
+import { TYPED } from "../../../../graders/designs/edit/dialect.ts";
 import {
   addBox,
   freeName,

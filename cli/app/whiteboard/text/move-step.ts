@@ -1,4 +1,4 @@
-import type { Dialect } from "./dialect.ts";
+import type { Dialect } from "../../../../graders/designs/edit/dialect.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
 import { lineAt, spliceLines } from "../../../../graders/designs/edit/edit-lines.ts";
 import { indentOf } from "../../../../graders/designs/edit/edit-steps.ts";

@@ -62,20 +62,18 @@ export function meaningsOf(task: DesignTask, { diagram, count }: Place, ends: En
   const isHeld = wanted.includes("hold") || devices !== undefined;
   // A subscription, or a look at whether a file is there, moves no data.
   const mayBeEmpty =
-    dialectOf(task).isTyped &&
-    (to.kind === "object" || (isHeld && (target === "broker" || to.kind === "cache")));
+    to.kind === "object" || (isHeld && (target === "broker" || to.kind === "cache"));
   const isPossible: Readonly<Record<string, boolean>> = {
     "": (isServer || mayBeEmpty) && caller !== "broker" && caller !== "store",
     hold: isHeld,
     ack: earlier.some((it) => it.from === to.name && it.to === from.name),
     deliver: target !== "broker" || caller === "store" || mayPull,
     relay: caller === "store" || mayPull || (target === "broker" && from.kind === "worker"),
-    "call other": dialectOf(task).isTyped,
   };
   const steps = stepsBetween(ends, task).filter((step) =>
     step.startsWith("work ")
       ? from === to || diagram.isJob || wanted.includes(step)
-      : isPossible[step] !== false,
+      : isPossible[step] !== false && dialectOf(task).canSay(step, to),
   );
   return steps.length > 0 ? steps : [""];
 }
@@ -101,13 +99,12 @@ export function traceCall(
   const name = diagram.isJob ? "run" : diagram.id;
   // The request's name must not be taken for an operation that the user has passed over.
   const isComment =
-    dialect.isTyped &&
-    (name === "hold" || ends.from === ends.to || meaningsOf(task, place, ends).length > 1);
+    name === "hold" || ends.from === ends.to || meaningsOf(task, place, ends).length > 1;
   const call: NewStep = {
     from: ends.from.name,
     to: ends.to.name,
     arrow: canWait(ends) && !isHandOff ? "solid" : "open",
-    text: dialect.spell(step, ends.to) || (isComment ? `[] ${name}` : name),
+    text: dialect.spell(step, ends.to) || (isComment ? dialect.comment(name) : name),
   };
   const added = addStep(text, diagram, call, diagram.steps[count - 1]);
   const longer = readBoard(added).diagrams.find(({ id }) => id === diagram.id);

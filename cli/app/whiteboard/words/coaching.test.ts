@@ -12,7 +12,7 @@ import { loadSystem } from "../../../../graders/designs/definition/load-system.t
 import { createVariant } from "../../../../graders/designs/definition/variant.ts";
 import { calculateOurs } from "../../../../graders/designs/judge/our-design.ts";
 import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
-import { renderMarkdown } from "../../../../graders/designs/render/render-markdown.ts";
+import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
 import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { runSheet, subjectOf } from "../state/run-sheet.ts";
 import { billText } from "./bill-text.ts";

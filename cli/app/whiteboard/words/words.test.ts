@@ -4,7 +4,7 @@ import { findSystems } from "../../../../graders/designs/definition/find-systems
 import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
 import { createVariant } from "../../../../graders/designs/definition/variant.ts";
 import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
-import { renderMarkdown } from "../../../../graders/designs/render/render-markdown.ts";
+import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
 import { headline } from "../../../ui/worksheet/report-line.ts";
 import { readParts } from "../text/read-parts.ts";
 import { GRADED_PARTS } from "../state/graded-parts.ts";

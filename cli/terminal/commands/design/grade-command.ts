@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { hasTypedSteps } from "../../../../graders/compat/format-of.ts";
 import {
   EXIT,
   type ExitCode,
@@ -14,7 +15,7 @@ import { readOverrides } from "../../../../graders/designs/definition/read-overr
 import type { Worksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
 import { readWorksheetFile } from "../../../../graders/designs/document/read-worksheet-file.ts";
 import { ENGLISH_FORMAT } from "../../../../graders/designs/document/slots.ts";
-import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
 import {
   addRulings,
   readRulings,
@@ -98,8 +99,7 @@ export async function run(
   const json = (): string =>
     `${JSON.stringify({ kataVersion: packageVersion(), file, ...report }, withTexts, 2)}\n`;
   ctx.stdout.write(args.json === true ? json() : worksheetText(report, shown, ctx));
-  const isOlder =
-    worksheet.front.format === ENGLISH_FORMAT && system.design?.typedSince !== undefined;
+  const isOlder = worksheet.front.format === ENGLISH_FORMAT && hasTypedSteps(system.design);
   if (isOlder && args.json !== true) ctx.stdout.write(`${wrap(UPGRADE_OFFER, ctx.columns)}\n`);
   if (args.html !== undefined) {
     const { reportPage } = await import("../../../ui/worksheet/report-page.ts");

@@ -4,7 +4,7 @@ import { withoutControls } from "../../../../graders/katas/index.ts";
 import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
 import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
 import { readWorksheetFile } from "../../../../graders/designs/document/read-worksheet-file.ts";
-import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
 import { interviewFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
 import { roundReport } from "../../../../graders/rounds/design/report/round-report.ts";
 import { fillTemplate } from "../../../../graders/designs/render/fill-template.ts";

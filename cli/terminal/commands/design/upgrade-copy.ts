@@ -1,3 +1,4 @@
+import { hasTypedSteps } from "../../../../graders/compat/format-of.ts";
 import { upgradeSheet } from "../../../../graders/compat/format-2/upgrade-sheet.ts";
 import { KataError, cannotWrite, createFile } from "../../../../graders/katas/index.ts";
 import { readOverrides } from "../../../../graders/designs/definition/read-overrides.ts";
@@ -5,7 +6,7 @@ import type { System } from "../../../../graders/designs/definition/system.ts";
 import { createVariant } from "../../../../graders/designs/definition/variant.ts";
 import type { NamedWorksheet } from "../../../../graders/designs/document/read-worksheet-file.ts";
 import { ENGLISH_FORMAT } from "../../../../graders/designs/document/slots.ts";
-import { renderMarkdown } from "../../../../graders/designs/render/render-markdown.ts";
+import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
 
 /**
  * Writes a copy of a format 2 sheet with typed steps beside it, and returns its path.
@@ -28,8 +29,7 @@ export function writeUpgradedCopy(
     throw refuse(
       "only a sheet with `kata-worksheet: 2` can be upgraded; grade this one without it",
     );
-  if (system.design?.typedSince === undefined)
-    throw refuse(`${system.slug} has no typed steps yet`);
+  if (!hasTypedSteps(system.design)) throw refuse(`${system.slug} has no typed steps yet`);
   const set = Object.entries(sheet.front.set).map((pair) => pair.join("="));
   const variant = createVariant(system, readOverrides(system, { cwd: "", set }));
   const blank = renderMarkdown({

@@ -1,12 +1,10 @@
 import { relative } from "node:path";
-import { EXIT, type ExitCode, plural } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, kataRows, plural } from "../../../../graders/katas/index.ts";
 import { findWorkspace } from "../../../../graders/records/workspace.ts";
 import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
 import { findSystem } from "../../../../graders/designs/definition/open-system.ts";
-import {
-  type SystemVerification,
-  verifySystem,
-} from "../../../../graders/designs/verify/verify-system.ts";
+import { type SystemVerification } from "../../../../graders/designs/verify/verify-system.ts";
+import { verifyDefinition } from "../../../../graders/compat/verify-definition.ts";
 import type { CliContext } from "../../../context.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
 import { createStyle } from "../../../ui/text/style.ts";
@@ -24,7 +22,7 @@ export async function run(
     slug === undefined ? [...findSystems(workspace).values()] : [findSystem(workspace, slug)];
   const results: SystemVerification[] = [];
   for (const file of files) {
-    const result = await verifySystem(ctx.root, file, ctx.packs);
+    const result = await verifyDefinition(file, (system) => kataRows(ctx, system));
     results.push(result);
     if (json !== true) ctx.stdout.write(verificationText(result, ctx));
   }

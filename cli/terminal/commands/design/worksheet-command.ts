@@ -18,13 +18,13 @@ import {
 import { createVariant } from "../../../../graders/designs/definition/variant.ts";
 import { isPristine } from "../../../../graders/designs/render/is-pristine.ts";
 import { MAX_WORKSHEET_BYTES } from "../../../../graders/designs/document/slots.ts";
-import { kataRows } from "../../../../graders/designs/render/kata-rows.ts";
+import { kataRows } from "../../../../graders/katas/index.ts";
 import {
   AUDIENCES,
   type Audience,
   type MarkdownRequest,
-  renderMarkdown,
-} from "../../../../graders/designs/render/render-markdown.ts";
+} from "../../../../graders/designs/render/render-sheet.ts";
+import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
 import type { ArgsOf } from "../args-of.ts";
@@ -134,7 +134,7 @@ function writeWorksheet(
       const mayBeOurs = stats.size <= MAX_WORKSHEET_BYTES + Buffer.byteLength(text);
       const existing = mayBeOurs ? readFileSync(file, "utf8") : undefined;
       if (existing === text) return;
-      if (existing === undefined || !isPristine(existing, request)) {
+      if (existing === undefined || !isPristine(existing, request, renderMarkdown)) {
         const { slug } = request.variant.system;
         throw new KataError("worksheet-exists", { file: shown, slug });
       }

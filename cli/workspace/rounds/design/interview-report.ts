@@ -1,7 +1,7 @@
 import { shellWord } from "../../../../graders/katas/index.ts";
 import type { Overrides } from "../../../../graders/designs/definition/assumption-values.ts";
 import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../../../graders/designs/grading/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
 import type {
   Score,
   WorksheetReport,

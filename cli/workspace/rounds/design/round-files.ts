@@ -1,6 +1,7 @@
 import {
   appendLine,
   cannotWrite,
+  kataRows,
   pathFrom,
   saveFile,
   isMissingOrEmpty,
@@ -11,7 +12,6 @@ import { opinionParts } from "../../../../graders/rounds/design/report/assistant
 import { roundSheet } from "../../../../graders/rounds/design/round-sheet.ts";
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
 import { appendSessionEvent } from "../../../../graders/rounds/design/session-log.ts";
-import { kataRows } from "../../../../graders/designs/render/kata-rows.ts";
 import type { CliContext } from "../../../context.ts";
 import { defaultSheet } from "../../designs/default-sheet.ts";
 import { interviewReport } from "./interview-report.ts";

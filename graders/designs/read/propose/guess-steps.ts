@@ -1,3 +1,4 @@
+import type { Assignment } from "../assignment.ts";
 import type { DesignTask } from "../../definition/design-parts.ts";
 import { type Hop, isCacheRead, stepOf } from "../../graph/design.ts";
 import { nameKey, plainWords } from "../guess-kind.ts";
@@ -5,7 +6,6 @@ import { parseMessage } from "../message.ts";
 import type { Call } from "../read-drawing.ts";
 import type { Frame } from "../read-sequence.ts";
 import { isAccess, operationsAt } from "../typed-steps.ts";
-import type { Subject } from "../../judge/subject.ts";
 
 /* The only place where the English of a step is read. It orders the choices, and the candidate decides. */
 
@@ -41,7 +41,7 @@ export function stepsBetween(
 /** The likeliest exact form of a message, which never has an attribute. */
 export function guessStep(
   call: Call,
-  subject: Subject,
+  assignment: Assignment,
   earlier: readonly Hop[],
   wanted: readonly string[],
 ): string {
@@ -55,7 +55,7 @@ export function guessStep(
       .flatMap((word) => operations.filter((it) => VERBS[it]?.test(word)))[0];
   const work =
     from === to || text.startsWith("work ")
-      ? workIn(text, Object.keys(subject.task.work))
+      ? workIn(text, Object.keys(assignment.task.work))
       : undefined;
   if (work !== undefined && operations.includes("work")) return `work ${work}`;
   if (BOOKKEEPING.test(nameKey(text))) return "";
@@ -63,7 +63,7 @@ export function guessStep(
     return verbIn(text) ?? operations[0] ?? "";
   const index =
     to.kind === "search"
-      ? Object.entries(subject.task.data).find(
+      ? Object.entries(assignment.task.data).find(
           ([id, { needs }]) => id === "index" || needs?.kinds.includes("search"),
         )
       : undefined;
@@ -77,7 +77,7 @@ export function guessStep(
     .flatMap((clause, at) => {
       verb = verbIn(clause) ?? verb;
       const name =
-        dataIn(clause, subject, at === 0 ? wanted : []) ??
+        dataIn(clause, assignment, at === 0 ? wanted : []) ??
         /^ ?(?:read|write|update|insert into) (?!an? |the )([a-z]\w+)/i.exec(clause)?.[1];
       if (name !== undefined && (verb !== undefined || from !== to))
         return `${verb ?? (wanted.includes(`write ${name}`) ? "write" : "read")} ${name}`;
@@ -85,7 +85,7 @@ export function guessStep(
       const isMiss = call.frames.some(({ label }) => /miss/i.test(label));
       const near =
         (isMiss ? earlier.findLast(isCacheRead)?.name : undefined) ??
-        dataIn(to.name, subject, wanted);
+        dataIn(to.name, assignment, wanted);
       if (near !== undefined)
         return `${verb ?? (wanted.includes(`write ${near}`) ? "write" : "read")} ${near}`;
       return (
@@ -105,7 +105,7 @@ export function workIn(text: string, names: readonly string[]): string | undefin
 /** The first data that a clause names, or the first after "to" or "from". A table's name stands only for wanted data. */
 function dataIn(
   clause: string,
-  { system, task }: Subject,
+  { system, task }: Assignment,
   wanted: readonly string[],
 ): string | undefined {
   const words = ` ${nameKey(clause)} `;

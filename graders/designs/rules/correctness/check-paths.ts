@@ -9,7 +9,6 @@ import {
   isCacheRead,
   isLocal,
   isParallel,
-  mayOvertake,
   stepOf,
 } from "../../graph/design.ts";
 import { type Check, type Fault, distinct, gate } from "../check.ts";
@@ -150,7 +149,7 @@ function wrongOrder(plan: Plan, { hops }: Route, { order }: Request): Fault | un
     const isDone = (hop: Hop): boolean =>
       stepOf(hop) === first &&
       !isParallel(hop, later) &&
-      !(plan.isTyped && mayOvertake(later, hop)) &&
+      !plan.mayOvertake(later, hop) &&
       !hop.isHandOff &&
       (hop.isBeforeReply || !later.isBeforeReply);
     const isFirst = (hop: Hop): boolean => stepOf(hop) === first;

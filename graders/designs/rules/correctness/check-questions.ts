@@ -1,19 +1,24 @@
+import type { Condition } from "../../definition/condition.ts";
 import type { Question } from "../../definition/design-parts.ts";
 import type { Plan } from "../../calculate/plan.ts";
 import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { LETTERS } from "../../read/read-answers.ts";
-import { type Check, askAttribute, type FaultFacts } from "../check.ts";
+import { type Check, type Fault, askAttribute, type FaultFacts } from "../check.ts";
 import { anyOf } from "./conditions.ts";
-import type { StepFormat } from "../../judge/subject.ts";
 import { hasShape, mayBeBefore } from "./shapes.ts";
 
 /** A fault whose question decides whether it prevents a pass, and usually its line. */
 type AnswerFault = Diagnostic & Partial<FaultFacts>;
 
+/** The part of a sheet's format that decides conditions. */
+interface Conditions {
+  holds(plan: Plan, condition: Condition): boolean | Fault;
+}
+
 const WEIGHT = 25;
 
 /** An answer counts only if the design can do what it says. */
-export function checkQuestions(plan: Plan, format: StepFormat): Check[] {
+export function checkQuestions(plan: Plan, format: Conditions): Check[] {
   const questions = Object.entries(plan.task.questions);
   return questions.map(([id, question]) => {
     const { line, letters = [] } = plan.design.answers.get(id) ?? {};
@@ -33,7 +38,7 @@ export function checkQuestions(plan: Plan, format: StepFormat): Check[] {
 /** A design without the step is not asked. */
 function stepFault(
   plan: Plan,
-  format: StepFormat,
+  format: Conditions,
   id: string,
   { at = [], options }: Question,
 ): AnswerFault | undefined {
@@ -52,7 +57,7 @@ function stepFault(
 
 function tickFault(
   plan: Plan,
-  format: StepFormat,
+  format: Conditions,
   { options }: Question,
   letters: readonly string[],
 ): AnswerFault | undefined {
@@ -68,7 +73,7 @@ function tickFault(
 
 function optionFault(
   plan: Plan,
-  format: StepFormat,
+  format: Conditions,
   { consequence, needs }: Question["options"][number],
   answer: string,
   isAtStep: boolean,

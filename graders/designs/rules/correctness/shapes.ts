@@ -65,17 +65,20 @@ export function hasLayout(plan: Plan, condition: Condition): boolean {
     );
   }
   if (!("noSharedQueue" in condition)) return false;
-  // A queue behind the provider holds nothing up.
-  const [mine = [], theirs = []] = condition.noSharedQueue.map((id) =>
-    plan
-      .route(id)
-      ?.hops.filter(
-        (_, at, all) => !plan.isTyped || !all.slice(0, at).some(({ verb }) => verb === "call"),
-      )
-      .filter(({ verb, branch }) => verb === "send" && branch !== "rare")
-      .map(({ to }) => to),
+  return !shareQueue(condition.noSharedQueue.map((id) => upToProvider(plan.route(id)?.hops ?? [])));
+}
+
+/** A queue behind the provider holds nothing up. */
+function upToProvider(hops: readonly Hop[]): Hop[] {
+  return hops.filter((_, at) => !hops.slice(0, at).some(({ verb }) => verb === "call"));
+}
+
+/** Whether the steps of two requests usually send to the same queue. */
+export function shareQueue(requests: readonly (readonly Hop[])[]): boolean {
+  const [mine = [], theirs = []] = requests.map((hops) =>
+    hops.filter(({ verb, branch }) => verb === "send" && branch !== "rare").map(({ to }) => to),
   );
-  return !mine.some((queue) => theirs.includes(queue));
+  return mine.some((queue) => theirs.includes(queue));
 }
 
 /** Before the first of these steps, or in a consumer or a branch that may be quicker. */

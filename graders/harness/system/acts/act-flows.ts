@@ -1,7 +1,8 @@
 import type { Flow } from "../../../model/act-report.ts";
 import { keyPrefix } from "../key-prefix.ts";
 import type { Call, Node } from "../network.ts";
-import { priceOf, rounded } from "./measure-act.ts";
+import { priceOf } from "./measure-act.ts";
+import { rounded } from "../rounded.ts";
 
 const MAX_FLOWS = 40;
 /** A second of a shard's capacity. */

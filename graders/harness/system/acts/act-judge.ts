@@ -5,7 +5,8 @@ import type { ActOutcome, ActTrial } from "../../runner.ts";
 import { Violation } from "../../violation.ts";
 import { describeWrongAnswer, type Deployed, type Scene, type Users } from "../system.ts";
 import { COST_GROWTH_LIMIT, type Act, type Dial } from "./act.ts";
-import { measureAct, rounded, type Measured } from "./measure-act.ts";
+import { measureAct, type Measured } from "./measure-act.ts";
+import { rounded } from "../rounded.ts";
 import { loadData, playAct, type Performance } from "./play-act.ts";
 import { reportAct } from "./report-act.ts";
 

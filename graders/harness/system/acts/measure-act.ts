@@ -1,3 +1,4 @@
+import { rounded } from "../rounded.ts";
 import type { ActLimit, Measure } from "../../../model/act-report.ts";
 import { PRICES } from "../model.ts";
 import type { Call, Node } from "../network.ts";
@@ -84,11 +85,6 @@ export function priceOf({ node, units }: Call): number {
 /** Infinity if it was never answered. */
 export function latencyOf({ startMs, endMs }: LoggedRequest): number {
   return endMs - startMs;
-}
-
-/** Four significant digits, so that the last bits of `Math.log` cannot show. Null for Infinity. */
-export function rounded(value: number): number | null {
-  return Number.isFinite(value) ? Number(value.toPrecision(4)) : null;
 }
 
 function measureOf({ label, unit, limit }: ActLimit, value: number): Measure {

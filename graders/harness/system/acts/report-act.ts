@@ -5,7 +5,8 @@ import { percentile } from "../percentile.ts";
 import type { LoggedRequest } from "../request.ts";
 import { measureUsage } from "../usage/measure-usage.ts";
 import { actFlows } from "./act-flows.ts";
-import { latencyOf, rounded, type Measured } from "./measure-act.ts";
+import { latencyOf, type Measured } from "./measure-act.ts";
+import { rounded } from "../rounded.ts";
 import type { PlayedAct } from "./play-act.ts";
 
 const MAX_SPANS = 6;

@@ -1,5 +1,5 @@
 import type { RequestUsage } from "../../../model/request-usage.ts";
-import { rounded } from "../acts/measure-act.ts";
+import { rounded } from "../rounded.ts";
 import { BOOT, type Cause } from "../cause.ts";
 import type { Call } from "../network.ts";
 import type { LoggedRequest } from "../request.ts";

@@ -1,5 +1,5 @@
 import type { SharedKey } from "../../../model/request-usage.ts";
-import { rounded } from "../acts/measure-act.ts";
+import { rounded } from "../rounded.ts";
 import { keyPrefix } from "../key-prefix.ts";
 import type { Call } from "../network.ts";
 

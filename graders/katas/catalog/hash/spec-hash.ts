@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
-import { HASHED_LINE_ENDINGS } from "./crlf-hashes.ts";
+import { HASHED_LINE_ENDINGS } from "../../../files/line-endings.ts";
 import { keepReleasedHash } from "./hashes-116d2fa.ts";
 import { specHashOf1c3bc04 } from "./spec-hash-1c3bc04.ts";
 import { bytesToHash, type LineEndings } from "../../../files/line-endings.ts";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
-import { HASHED_LINE_ENDINGS } from "../hash/crlf-hashes.ts";
+import { HASHED_LINE_ENDINGS } from "../../../files/line-endings.ts";
 import { type LineEndings, withLf } from "../../../files/line-endings.ts";
 import { replaceFile } from "../../../files/replace-file.ts";
 import { CoachProof } from "../../../model/coach-proof.ts";

@@ -1,4 +1,4 @@
-import { docsPage } from "../../catalog/paths.ts";
+import { docsPage } from "../../../files/docs-page.ts";
 import { shortestEdit } from "../../mistakes/convert-mistake.ts";
 import { saveEntries, type Entry } from "../../mistakes/mistakes-page.ts";
 import { readMistakes } from "../../mistakes/read-mistakes.ts";

@@ -7,7 +7,7 @@ import { findSystems } from "../../../designs/definition/find-systems.ts";
 import { loadSystem } from "../../../designs/definition/load-system.ts";
 import { createVariant } from "../../../designs/definition/variant.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
-import { renderMarkdown } from "../../../designs/render/render-markdown.ts";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { gradeNow } from "../grade-round.ts";
 import { roundSheet } from "../round-sheet.ts";
 import { writtenAnswer } from "../spoken-answers.ts";

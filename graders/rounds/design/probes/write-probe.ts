@@ -1,3 +1,4 @@
+import { formatOf } from "../../../compat/format-of.ts";
 import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import { createVariant } from "../../../designs/definition/variant.ts";
 import { asSentence } from "../../../designs/messages/phrases.ts";
@@ -210,11 +211,14 @@ function workedAnswer({ system, overrides }: Session, id: string): string | unde
       .join(" ");
   }
   if (family !== "request" || task === undefined) return undefined;
-  const { plan } = calculateOurs(subjectFor(system, task, createVariant(system, overrides).values));
+  const format = formatOf(task);
+  const { plan } = calculateOurs(
+    subjectFor(system, task, createVariant(system, overrides).values, format),
+  );
   const route = plan.route(name);
   return (
     route &&
-    `In our design: ${describeSteps(plan, route)
+    `In our design: ${describeSteps(format, plan, route)
       .map(({ text }) => text)
       .join("; ")}.`
   );

@@ -1,18 +1,9 @@
-import { modelDiagram } from "../../compat/worksheets.ts";
+import { type FrontMatter, SLOT_IDS, writeFrontMatter } from "../document/slots.ts";
 import type { System } from "../definition/system.ts";
 import type { Variant } from "../definition/variant.ts";
-import {
-  DIAGRAM_FORMAT,
-  ENGLISH_FORMAT,
-  SLOT_IDS,
-  TYPED_FORMAT,
-  writeFrontMatter,
-} from "../document/slots.ts";
 import type { Prefix } from "../quantity/format-quantity.ts";
-import { designRows } from "./design-rows.ts";
 import { fillTemplate } from "./fill-template.ts";
 import { interviewScript } from "./interview-script.ts";
-import type { KataRow } from "./kata-rows.ts";
 import { modelAnswer } from "./model-answer.ts";
 import { assumptionRows, estimateRows, estimateTables } from "./number-rows.ts";
 
@@ -25,23 +16,30 @@ export interface MarkdownRequest {
   readonly prefix: Prefix;
   /** Shows a candidate the formulas and the decisions to make. */
   readonly hints: boolean;
-  readonly katas: readonly KataRow[];
+  readonly katas: Readonly<System["katas"]>;
+}
+
+/** The parts of a sheet that depend on its format. */
+export interface FormatParts {
+  readonly format: FrontMatter["format"];
+  /** The data of the design's sections, or false if the sheet has none. */
+  readonly design: object | false;
+  /** The model answer's drawn diagram, for a sheet that has a slot for one. */
+  readonly diagram?: string;
 }
 
 /** A worksheet as Markdown: the same definition and overrides give the same bytes. */
-export function renderMarkdown(request: MarkdownRequest): string {
+export function renderSheet(
+  request: MarkdownRequest,
+  { format, design, diagram = "" }: FormatParts,
+): string {
   const { variant, audience, prefix } = request;
   const { system, overrides } = variant;
   const { slug, version, conventions } = system;
   const data = {
     ...system,
     frontMatter: writeFrontMatter({
-      format:
-        system.design === undefined
-          ? DIAGRAM_FORMAT
-          : system.design.typedSince === undefined
-            ? ENGLISH_FORMAT
-            : TYPED_FORMAT,
+      format,
       system: slug,
       version,
       set: overrides,
@@ -53,9 +51,8 @@ export function renderMarkdown(request: MarkdownRequest): string {
     estimateTables: estimateTables(variant, prefix),
     katas: request.katas,
     hasSource: hasSource(system),
-    design:
-      system.design !== undefined && designRows(variant, system.design, audience !== "candidate"),
-    ...partsOf(request),
+    design,
+    ...partsOf(request, diagram),
   };
   const text = fillTemplate(`${audience}.md.hbs`, data);
   return `${text.replace(/\n{3,}/g, "\n\n").trimEnd()}\n`;
@@ -66,14 +63,14 @@ function hasSource({ estimates }: System): boolean {
   return Object.values(estimates).some(({ source }) => source !== "kata");
 }
 
-function partsOf({ variant, audience, prefix, hints }: MarkdownRequest): object {
+function partsOf({ variant, audience, prefix, hints }: MarkdownRequest, diagram: string): object {
   const { system } = variant;
   switch (audience) {
     case "candidate":
       return { hints, answer: Object.fromEntries(SLOT_IDS.map((id) => [id, ""])) };
     case "answers":
       return {
-        answer: { ...modelAnswer(system), diagram: modelDiagram(system) },
+        answer: { ...modelAnswer(system), diagram },
         ...answerParts(variant),
       };
     case "interviewer":

@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { atVersion, gradeKeywords, remarkOnEstimates, versionOf } from "../../compat/worksheets.ts";
 import { API_POINTS, judgeApi } from "../api/judge-api.ts";
 import { DATA_MODEL_POINTS, judgeDataModel } from "../data-model/judge-data-model.ts";
 import type { Overrides } from "../definition/assumption-values.ts";
@@ -11,10 +10,9 @@ import { modelAnswer } from "../render/model-answer.ts";
 import { add, score, sum } from "../scoring/score.ts";
 import { type EstimateGrade, gradeEstimates, gradePractice } from "./estimates/grade-estimates.ts";
 import { type OwnAssumptions, readAssumptions } from "./estimates/own-assumptions.ts";
-import { gradeDesign } from "./grade-design.ts";
 import { nextKatas } from "./next-katas.ts";
 import type { Ruling } from "./rulings.ts";
-import type { WorksheetReport } from "./worksheet-report.ts";
+import type { Judge, WorksheetReport } from "./worksheet-report.ts";
 import { rememberLast } from "./estimates/remember-last.ts";
 
 const ESTIMATE_POINTS = 35;
@@ -35,13 +33,21 @@ export interface GradeOptions {
   readonly isReady?: (slug: string) => boolean;
 }
 
-/** Grades a parsed worksheet against its system. Pure: the same input gives the same report. */
-export function gradeWorksheet(
-  definition: System,
+/** What a sheet is graded against. */
+export interface Standard {
+  /** The definition in the sheet's own version. */
+  readonly system: System;
+  /** A later version. A row that it has is no mistake on the sheet. */
+  readonly latest: System;
+  readonly judge: Judge;
+}
+
+/** Grades a parsed worksheet. Pure: the same input gives the same report. */
+export function gradeSheet(
+  { system: whole, latest, judge }: Standard,
   worksheet: Worksheet,
   { hints, threshold, set = {}, rulings = [], isReady = () => false, reveal = false }: GradeOptions,
 ): WorksheetReport {
-  const whole = atVersion(definition, versionOf(definition, worksheet));
   const isShort = worksheet.front?.hasKeyEstimates === true;
   const system = isShort ? withKeyEstimates(whole) : whole;
   const overrides = { ...worksheet.front?.set, ...set };
@@ -52,20 +58,22 @@ export function gradeWorksheet(
     api: gradeApi(system, worksheet),
     dataModel: gradeDataModel(system, worksheet, rows, assumptions),
   };
-  const { design: task } = system;
-  const { mark, ...judged } =
-    task === undefined
-      ? gradeKeywords(worksheet, read, { system, hints, threshold, rulings })
-      : gradeDesign(worksheet, read, {
-          system: whole,
-          task,
-          assumptions: assumptions.values,
-          threshold,
-          rulings,
-        });
+  const {
+    mark,
+    estimateRemarks = [],
+    ...judged
+  } = judge(worksheet, read, {
+    system,
+    assumptions: assumptions.values,
+    hints,
+    threshold,
+    rulings,
+  });
   const { estimates, diagram, api, dataModel } = judged;
   const filled = SLOT_IDS.filter((id) =>
-    id === "diagram" && task !== undefined ? diagram.isDrawn : bodyOf(worksheet, id).trim() !== "",
+    id === "diagram" && judged.design !== null
+      ? diagram.isDrawn
+      : bodyOf(worksheet, id).trim() !== "",
   );
   return {
     schemaVersion: 1,
@@ -91,20 +99,15 @@ export function gradeWorksheet(
     matched: add(api, dataModel),
     ...judged,
     ...gradePracticeRows(system, worksheet.rows, assumptions.values),
-    isRevealed: reveal || task === undefined,
-    prose: task !== undefined && reveal ? proseBesideOurs(system, worksheet) : [],
+    isRevealed: reveal,
+    prose: reveal ? proseBesideOurs(system, worksheet) : [],
     notJudged: system.rubric.map(({ label }) => label),
     problems: worksheet.problems,
     remarks: [
       ...versionRemark(system, worksheet),
       ...assumptions.remarks,
-      ...ungradedRemarks(
-        task === undefined
-          ? atVersion(definition, (definition.design?.since ?? Infinity) - 1)
-          : definition,
-        worksheet,
-      ),
-      ...(task === undefined ? remarkOnEstimates(system, worksheet, rows) : []),
+      ...ungradedRemarks(latest, worksheet),
+      ...estimateRemarks,
       ...dataModel.remarks,
       ...api.remarks,
     ],

@@ -1,14 +1,11 @@
-import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Library } from "../../model/pack.ts";
-import type { System } from "../definition/system.ts";
-
-export type KataRow = System["katas"][number];
+import { readIndex } from "./read-index.ts";
 
 /** The katas that a system recommends, without those that are missing or still drafts. */
-export async function kataRows(
+export async function kataRows<Row extends { readonly slug: string }>(
   library: Library,
-  { katas }: Pick<System, "katas">,
-): Promise<KataRow[]> {
+  { katas }: { readonly katas: readonly Row[] },
+): Promise<Row[]> {
   const index = await readIndex(library);
   const ready = new Set(index.filter(({ status }) => status !== "draft").map(({ slug }) => slug));
   return katas.filter(({ slug }) => ready.has(slug));

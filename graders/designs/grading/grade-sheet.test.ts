@@ -6,8 +6,10 @@ import { loadSystem } from "../definition/load-system.ts";
 import type { System } from "../definition/system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
-import { type Audience, renderMarkdown } from "../render/render-markdown.ts";
-import { type GradeOptions, gradeWorksheet } from "./grade-worksheet.ts";
+import { type Audience } from "../render/render-sheet.ts";
+import { renderMarkdown } from "../../compat/render-markdown.ts";
+import { type GradeOptions } from "./grade-sheet.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
 // `kata worksheet verify` grades the answers and the blank sheet of every system.

@@ -1,6 +1,6 @@
 import { longKeys, separatedKeys, similarKeys } from "../arbitraries/awkward.ts";
-import { ABSENT, type Domain, mapFields } from "../scripts/domain.ts";
-import type { Dice } from "./dice.ts";
+import { ABSENT, type Domain, mapFields } from "./domain.ts";
+import type { Dice } from "../swarm/dice.ts";
 
 const SIMILAR_KEYS = similarKeys();
 const SEPARATED_KEYS = separatedKeys();

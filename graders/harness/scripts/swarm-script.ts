@@ -1,16 +1,9 @@
 import type fc from "fast-check";
-import { drawSetup, keysIn, STARTS_MS, weighted } from "../scripts/draw-script.ts";
-import {
-  lookAt,
-  type Move,
-  moveOf,
-  type Operation,
-  type Recipe,
-  scriptOf,
-} from "../scripts/recipe.ts";
-import type { CallScript } from "../scripts/step.ts";
-import { Dice } from "./dice.ts";
-import { Pace } from "./pace.ts";
+import { drawSetup, keysIn, STARTS_MS, weighted } from "./draw-script.ts";
+import { lookAt, type Move, moveOf, type Operation, type Recipe, scriptOf } from "./recipe.ts";
+import type { CallScript } from "./step.ts";
+import { Dice } from "../swarm/dice.ts";
+import { Pace } from "../swarm/pace.ts";
 import { Palette } from "./palette.ts";
 
 type Call = Exclude<Move, number>;

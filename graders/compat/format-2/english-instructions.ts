@@ -1,0 +1,12 @@
+import type { Instructions } from "../../designs/document/instructions.ts";
+
+export const ENGLISH_INSTRUCTIONS: Instructions = {
+  partials: { steps: "english-steps", copies: "english-copies" },
+  workMessage: (work) => work,
+  salting: "split",
+  onTask: () => [],
+  onDevices: () => "",
+  onContested: (data) =>
+    `Two requests may want the same ${data.join(" or ")} at once: say in your write what stops the second.`,
+  onMustFollow: () => "",
+};

@@ -1,0 +1,13 @@
+import type { DesignTask } from "../designs/definition/design-parts.ts";
+import { FORMAT_3 } from "../designs/format-3.ts";
+import type { SheetFormat } from "../designs/judge/sheet-format.ts";
+import { FORMAT_2 } from "./format-2/format-2.ts";
+
+/** The format of the sheets for this version of a task. A definition of format 1 has no task. */
+export function formatOf(task: DesignTask): SheetFormat {
+  return task.typedSince === undefined ? FORMAT_2 : FORMAT_3;
+}
+
+export function hasTypedSteps(task: DesignTask | undefined): boolean {
+  return task !== undefined && formatOf(task) === FORMAT_3;
+}

@@ -1,0 +1,27 @@
+import type { System } from "../designs/definition/system.ts";
+import type { Worksheet } from "../designs/document/parse-worksheet.ts";
+import { gradeDesign } from "../designs/grading/grade-design.ts";
+import { type GradeOptions, gradeSheet } from "../designs/grading/grade-sheet.ts";
+import type { Judge, WorksheetReport } from "../designs/grading/worksheet-report.ts";
+import { formatOf } from "./format-of.ts";
+import { gradeKeywords } from "./keywords/grade-keywords.ts";
+import { atVersion, versionOf } from "./worksheet-versions.ts";
+
+/** Grades a sheet of any format, by the version of the definition that it was written for. */
+export function gradeWorksheet(
+  definition: System,
+  worksheet: Worksheet,
+  options: GradeOptions,
+): WorksheetReport {
+  const system = atVersion(definition, versionOf(definition, worksheet));
+  const { design: task } = system;
+  if (task === undefined) {
+    const latest = atVersion(definition, (definition.design?.since ?? Infinity) - 1);
+    const report = gradeSheet({ system, latest, judge: gradeKeywords }, worksheet, options);
+    // A report of format 1 always shows the expected answers, and judges prose in its hints.
+    return { ...report, isRevealed: true, prose: [] };
+  }
+  const judge: Judge = (sheet, read, request) =>
+    gradeDesign(sheet, read, { ...request, system, task, format: formatOf(task) });
+  return gradeSheet({ system, latest: definition, judge }, worksheet, options);
+}

@@ -1,0 +1,18 @@
+import { DIAGRAM_FORMAT } from "../designs/document/slots.ts";
+import { designRows } from "../designs/render/design-rows.ts";
+import { type MarkdownRequest, renderSheet } from "../designs/render/render-sheet.ts";
+import { formatOf } from "./format-of.ts";
+import { modelDiagram } from "./keywords/diagram/model-diagram.ts";
+
+/** Renders a sheet in the format of its definition. */
+export function renderMarkdown(request: MarkdownRequest): string {
+  const { variant, audience } = request;
+  const { design: task } = variant.system;
+  if (task === undefined) {
+    const diagram = modelDiagram(variant.system);
+    return renderSheet(request, { format: DIAGRAM_FORMAT, design: false, diagram });
+  }
+  const format = formatOf(task);
+  const design = designRows(variant, task, format, audience !== "candidate");
+  return renderSheet(request, { format: format.number, design });
+}

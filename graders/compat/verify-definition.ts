@@ -1,0 +1,30 @@
+import { designChecks } from "../designs/verify/design-checks.ts";
+import type { Formats } from "../designs/verify/formats.ts";
+import {
+  type ReadyKatas,
+  type SystemVerification,
+  verifySystem,
+} from "../designs/verify/verify-system.ts";
+import { formatOf } from "./format-of.ts";
+import { gradeWorksheet } from "./grade-worksheet.ts";
+import { keywordChecks } from "./keywords/keyword-checks.ts";
+import { renderMarkdown } from "./render-markdown.ts";
+import { atVersion } from "./worksheet-versions.ts";
+
+export const FORMATS: Formats = {
+  atVersion,
+  render: renderMarkdown,
+  grade: gradeWorksheet,
+  checksOf: (system) =>
+    system.design === undefined
+      ? keywordChecks(system)
+      : designChecks(system, system.design, formatOf(system.design)),
+};
+
+/** Verifies a definition of any format. */
+export function verifyDefinition(
+  file: string,
+  readyKatas: ReadyKatas,
+): Promise<SystemVerification> {
+  return verifySystem(file, FORMATS, readyKatas);
+}

@@ -1,0 +1,10 @@
+import type { Amounts } from "../calculate/amounts.ts";
+import type { DesignTask } from "../definition/design-parts.ts";
+import type { System } from "../definition/system.ts";
+
+/** A system's design task, with the figures that follow from one sheet's assumptions. */
+export interface Assignment {
+  readonly system: System;
+  readonly task: DesignTask;
+  readonly amounts: Amounts;
+}

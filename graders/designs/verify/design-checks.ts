@@ -1,0 +1,33 @@
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { assumptionValues } from "../definition/assumption-values.ts";
+import type { DesignTask } from "../definition/design-parts.ts";
+import { findSystems } from "../definition/find-systems.ts";
+import { openSystem } from "../definition/open-system.ts";
+import type { System } from "../definition/system.ts";
+import type { SheetFormat } from "../judge/sheet-format.ts";
+import { subjectFor } from "../judge/subject-for.ts";
+import { checkDesigns } from "./check-designs.ts";
+import { checkTask, checkTeaching } from "./check-task.ts";
+import type { FormatChecks } from "./formats.ts";
+
+/** The checks of a definition that has a design task. */
+export function designChecks(system: System, task: DesignTask, format: SheetFormat): FormatChecks {
+  return {
+    checkTask: () => checkTask(system, task, format),
+    checkTexts: () => checkTeaching(system, task),
+    async tryAnswers(trial) {
+      const subject = subjectFor(system, task, assumptionValues(system, {}), format);
+      return { ...checkDesigns(subject, trial, await otherTasks(system.slug)), stuffingShare: 0 };
+    },
+  };
+}
+
+const OTHER_SYSTEMS = 3;
+
+/** The tasks of the systems of ours that follow this one in the alphabet. */
+async function otherTasks(slug: string): Promise<DesignTask[]> {
+  const all = [...findSystems(PACKAGE_ROOT).keys()].filter((it) => it !== slug);
+  const next = [...all.filter((it) => it > slug), ...all].slice(0, OTHER_SYSTEMS);
+  const systems = await Promise.allSettled(next.map((it) => openSystem(PACKAGE_ROOT, it)));
+  return systems.flatMap((it) => (it.status === "fulfilled" ? (it.value.design ?? []) : []));
+}

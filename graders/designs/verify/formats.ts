@@ -1,0 +1,41 @@
+import type { System } from "../definition/system.ts";
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import type { GradeOptions } from "../grading/grade-sheet.ts";
+import type { WorksheetReport } from "../grading/worksheet-report.ts";
+import type { MarkdownRequest } from "../render/render-sheet.ts";
+import type { Problem } from "./problem.ts";
+
+/** How definitions of any format are used. A definition's earlier versions may have other formats. */
+export interface Formats {
+  atVersion(system: System, version: number): System;
+  render(request: MarkdownRequest): string;
+  grade(system: System, sheet: Worksheet, options: GradeOptions): WorksheetReport;
+  checksOf(system: System): FormatChecks;
+}
+
+/** The checks of one definition that depend on its format. */
+export interface FormatChecks {
+  /** What must hold before any sheet can be graded. */
+  checkTask(): Problem[];
+  /** The texts of the definition and of its answer. */
+  checkTexts(): Problem[];
+  /** Grades other answers than the model answer. */
+  tryAnswers(trial: Trial): Promise<Sensitivity>;
+}
+
+export interface Trial {
+  /** Holds the definition's other answers. */
+  readonly folder: string;
+  readonly model: Worksheet;
+  /** The text of a candidate's sheet. */
+  readonly blank: string;
+  readonly grade: (sheet: Worksheet, hints?: boolean) => WorksheetReport;
+}
+
+export interface Sensitivity {
+  readonly problems: readonly Problem[];
+  /** The number of wrong worksheets tried. */
+  readonly wrong: number;
+  /** Share of the coverage points that keyword stuffing earned. */
+  readonly stuffingShare: number;
+}
