@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { loadKata } from "../../catalog/catalog.ts";
 import { judgeExcess } from "./judge-budgets.ts";
 
-const root = fileURLToPath(new URL("../../fixtures/root", import.meta.url));
+const root = fileURLToPath(new URL("../../../fixtures/root", import.meta.url));
 const shelf = loadKata({ root }, "shelf");
 
 const wrong = (id: string): string => `${shelf.paths.wrongDir}/${id}.ts`;

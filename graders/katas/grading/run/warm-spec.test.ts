@@ -7,7 +7,7 @@ import { loadKata } from "../../catalog/catalog.ts";
 import { runSpec, type SpecRun } from "./run-spec.ts";
 import { WarmSpec } from "./warm-spec.ts";
 
-const root = fileURLToPath(new URL("../../fixtures/root", import.meta.url));
+const root = fileURLToPath(new URL("../../../fixtures/root", import.meta.url));
 const tally = loadKata({ root }, "tally");
 const CORRECT = readFileSync(tally.reference.file, "utf8").replace(
   /from "[^"]*\/stub\.ts"/,
