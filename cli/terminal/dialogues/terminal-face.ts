@@ -1,9 +1,6 @@
 import type { CliContext } from "../../context.ts";
 import type { Face, Activity } from "../../workspace/face.ts";
-import { BatchProgress } from "../io/batch-progress.ts";
-import { GradeProgressLine } from "../io/grade-progress.ts";
 import { untilInterrupted } from "../io/interrupt.ts";
-import { withProgress } from "./with-progress.ts";
 
 const STATUS_LINES: Readonly<Record<Activity, string>> = {
   "planting-mistakes": "Planting mistakes…",
@@ -13,19 +10,27 @@ const STATUS_LINES: Readonly<Record<Activity, string>> = {
   "measuring-service": "Putting your service under load…",
 };
 
-/** Shows slow work in a status line on stderr, and cancels it on Ctrl-C. */
+/**
+ * Shows slow work in a status line on stderr, and cancels it on Ctrl-C. Its parts are imported on
+ * demand, because `kata start` seldom needs any.
+ */
 export function terminalFace(ctx: CliContext): Face {
   return {
-    run: (activity, work) => withProgress(ctx, STATUS_LINES[activity], work),
-    grade(work) {
+    async run(activity, work) {
+      const { withProgress } = await import("./with-progress.ts");
+      return await withProgress(ctx, STATUS_LINES[activity], work);
+    },
+    async grade(work) {
+      const { GradeProgressLine } = await import("../io/grade-progress.ts");
       const line = new GradeProgressLine(ctx);
-      return untilInterrupted((signal) => work(signal, (it) => line.show(it))).finally(() =>
+      return await untilInterrupted((signal) => work(signal, (it) => line.show(it))).finally(() =>
         line.clear(),
       );
     },
-    verify(slug, work) {
+    async verify(slug, work) {
+      const { BatchProgress } = await import("../io/batch-progress.ts");
       ctx.stderr.write(`Verifying ${slug} before its first use…\n`);
-      return untilInterrupted((signal) => work(signal, new BatchProgress(ctx, 1)));
+      return await untilInterrupted((signal) => work(signal, new BatchProgress(ctx, 1)));
     },
     async confirmFingerprint({ namespace, author }, fingerprint) {
       const { askYesOrNo } = await import("./consent.ts");

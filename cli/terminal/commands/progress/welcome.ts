@@ -3,7 +3,6 @@ import { readAgenda } from "../../../../graders/study/status/read-agenda.ts";
 import { readStatus } from "../../../../graders/study/status/read-status.ts";
 import type { CliContext } from "../../../context.ts";
 import { startText } from "../../../ui/start-text.ts";
-import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { readKey } from "../../io/read-key.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
@@ -39,6 +38,7 @@ export async function welcome(ctx: CliContext): Promise<ExitCode> {
   if (key !== "return" && key !== "enter") return EXIT.ok;
   // Imported on demand: they load the grader.
   const { startKata } = await import("../../../workspace/katas/start-kata.ts");
+  const { terminalFace } = await import("../../dialogues/terminal-face.ts");
   const { watchAttempts } = await import("../../dialogues/watch/watch-attempts.ts");
   if (kata.verb === "start")
     ctx.stdout.write(startText(await startKata(ctx, terminalFace(ctx), kata.slug), ctx));
