@@ -57,7 +57,7 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     expect(readFileSync(join(copies, readdirSync(copies)[0]!), "utf8")).toContain("| Memcached ");
     const drawn = sheet();
     writeFileSync(file, drawn.replace("system: twitter", "system: uber"));
-    await page.getByText("it is a design of uber").waitFor();
+    await page.getByText("It is a design of uber").waitFor();
     writeFileSync(file, drawn);
     await page.goBack();
     await page.getByRole("link", { name: /^Twitter.*In progress/ }).waitFor();

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Locator, Page, ViewportSize } from "playwright-core";
 import { expect } from "vitest";
-import { verdictText } from "../../ui/worksheet/report-summary.ts";
+import { shortVerdictText } from "../../ui/worksheet/report-summary.ts";
 import { PATIENTLY } from "./chromium.ts";
 import { runCli } from "./run-cli.ts";
 
@@ -137,9 +137,8 @@ export class WhiteboardPage {
     const { stdout } = await runCli(this.#folder, ["worksheet", "grade", name, "--json"]);
     const report = JSON.parse(stdout);
     await this.tab("Result").click();
-    const [verdict = ""] = verdictText(report).split(":");
     await expectText(this.#page.locator(".verdict")).toContain(
-      `${Math.round(10 * report.total.points) / 10} of ${report.total.of}${verdict}`,
+      `${Math.round(10 * report.total.points) / 10} of ${report.total.of}${shortVerdictText(report)}`,
     );
   }
 

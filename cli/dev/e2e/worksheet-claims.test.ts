@@ -23,7 +23,7 @@ const json = async (name: string, text: string, ...options: string[]) =>
 test("the report says what was looked for, which line was left over, and how to claim it", async () => {
   const { stdout } = await grade("a.md", SHEET);
   expect(stdout).toContain("looked for one like GET /v1/search?q=");
-  expect(stdout).toContain(`line ${LINE} "${ODD}": not asked for`);
+  expect(stdout).toContain(`line ${LINE}: "${ODD}" is not asked for`);
   expect(stdout).toContain("--accept api.search=<line>");
 });
 
@@ -41,7 +41,7 @@ test("a claim has numbers of its own, follows its line, and lapses when the text
 
   const changed = await grade("b.md", SHEET.replace(ODD, "GET /v1/health"));
   expect(changed.stdout).not.toContain("With claims");
-  expect(changed.stdout).toContain("the ruling no longer holds");
+  expect(changed.stdout).toContain("The ruling no longer holds");
 });
 
 test("claims do not change the exit code", async () => {

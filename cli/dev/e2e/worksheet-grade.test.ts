@@ -60,7 +60,7 @@ describe("kata worksheet grade", () => {
     const run = await runCli(dir, ["worksheet", "grade", "twitter"]);
     expect(run).toMatchObject({ code: 1, stderr: "" });
     expect(run.stdout).toContain("Filled in: 0 of 5 estimates, 0 of 6 sections");
-    expect(run.stdout).not.toMatch(/expected \d|no operation found|no entity found/);
+    expect(run.stdout).not.toMatch(/expected \d|No operation was found|No table was found/);
   });
 
   test("one slip: its line, what was written and why, and what was expected only with --reveal", async () => {
@@ -73,11 +73,11 @@ describe("kata worksheet grade", () => {
       expect(text).not.toMatch(/expected \d/);
     }
     const { stdout } = await runCli(dir, ["worksheet", "grade", "slip.md", "--reveal"]);
-    expect(stdout).toContain(
-      `line ${line} feedCache: 10.2 TB, expected 1.28 TB (8 times off), 50 %`,
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+      `line ${line} feedCache: 10.2 TB, expected 1.28 TB, 8 times off (50% of its points)`,
     );
     // 40 % for the number; the formula beside it is right, which is worth 50.
-    expect(stdout).toContain("bits and bytes mixed up; your formula gives 1.28 TB");
+    expect(stdout).toContain("mixed up bits and bytes. Your formula gives 1.28 TB");
   });
 
   test("--json is the report, and --threshold moves the mark", async () => {
@@ -139,9 +139,9 @@ describe("what cannot be graded", () => {
     [[], 2, "needs a worksheet"],
     [["nothing.md"], 3, "nothing.md does not exist"],
     [["folder"], 3, "it is a folder"],
-    [["prose.md"], 3, "the front matter is missing"],
-    [["empty.md"], 3, "the front matter is missing"],
-    [["binary.md"], 3, "the front matter is missing"],
+    [["prose.md"], 3, "The front matter is missing"],
+    [["empty.md"], 3, "The front matter is missing"],
+    [["binary.md"], 3, "The front matter is missing"],
     [["large.md"], 3, "larger than 1 MB"],
     [["unknown.md"], 2, "Did you mean twitter?"],
     [["path.md"], 2, "There is no worksheet"],

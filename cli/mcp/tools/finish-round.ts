@@ -120,7 +120,7 @@ function resultText({ session, sheet }: Round): string {
   );
   return paragraphs(
     // The round's points follow, rounded.
-    verdictText(best).replace(/: [\d.]+ of 100| Answer the .* grade again\./g, ""),
+    verdictText(best, ["points", "openQuestions"]),
     scoreRows(best)
       .map((row) => `${row.label} ${row.score}`)
       .join(", "),

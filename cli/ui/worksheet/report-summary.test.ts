@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { gradeChanged } from "../../../graders/fixtures/design-sheet.ts";
-import { scoreRows } from "./report-summary.ts";
+import { scoreRows, shortVerdictText, verdictText } from "./report-summary.ts";
 
 test.each([
   [{ questions: "scan: a" }, []],
@@ -12,4 +12,12 @@ test.each([
 ])("the scores name each cap that applies to %j", (changes, caps) => {
   const rows = scoreRows(gradeChanged("distributed-cache", changes));
   expect(rows.filter(({ detail }) => detail !== "")).toMatchObject(caps);
+});
+
+test("a verdict that stands alone leaves out its points and open questions, but not the thin parts", () => {
+  const report = gradeChanged("distributed-cache", { questions: "warmUp: a, b", api: "ping()" });
+  const thin = "To pass, you also need at least half of the points for the API.";
+  expect(verdictText(report)).toMatch(/^No verdict yet: [\d.]+ of 100\. Answer the .* above/);
+  expect(verdictText(report, ["points", "openQuestions"])).toBe(`No verdict yet. ${thin}`);
+  expect(shortVerdictText(report)).toBe("No verdict yet.");
 });

@@ -87,10 +87,48 @@ export function partsInWords(parts: readonly Part[]): string {
   return new Intl.ListFormat("en").format(parts.map((part) => `the ${PART_NAMES[part] ?? part}`));
 }
 
-/** Whether the passing score is reached, and if not, why. */
-export function verdictText(report: WorksheetReport): string {
-  const { computed, matched, threshold, reached, emptyParts, design } = report;
-  if (design !== null) return designVerdictText(report, design);
+/** The verdict on a design, in parts. */
+interface Verdict {
+  /** A sentence without its period, so that the points can follow. */
+  readonly outcome: string;
+  readonly reason?: string | undefined;
+  /** It refers to the full report above it. */
+  readonly openQuestions?: string;
+  /** The other parts of the sheet that prevent a pass. */
+  readonly thinParts?: string | undefined;
+}
+
+/**
+ * Whether the passing score is reached, and if not, why.
+ * @param without what a design's verdict leaves out where it stands alone, as after a round
+ */
+export function verdictText(
+  report: WorksheetReport,
+  without: readonly ("points" | "openQuestions")[] = [],
+): string {
+  const { design, total } = report;
+  if (design === null) return diagramVerdictText(report);
+  const { outcome, reason, openQuestions, thinParts } = designVerdict(report, design);
+  return [
+    without.includes("points")
+      ? `${outcome}.`
+      : `${outcome}: ${toTenth(total.points)} of ${total.of}.`,
+    reason,
+    without.includes("openQuestions") ? undefined : openQuestions,
+    thinParts,
+  ]
+    .filter((part) => part !== undefined)
+    .join(" ");
+}
+
+/** For a page that shows a design's points and findings beside it. */
+export function shortVerdictText(report: WorksheetReport): string {
+  const { design } = report;
+  return design === null ? diagramVerdictText(report) : `${designVerdict(report, design).outcome}.`;
+}
+
+function diagramVerdictText(report: WorksheetReport): string {
+  const { computed, matched, threshold, reached, emptyParts } = report;
   const { points, of } = add(computed, matched);
   const needed = pointsNeeded(threshold, of);
   const total = `Computed and matched: ${toTenth(points)} of ${of}.`;
@@ -101,8 +139,8 @@ export function verdictText(report: WorksheetReport): string {
   return `${total} ${passingScore} is not reached.${emptyParts.length === 0 ? "" : ` ${parts}`}`;
 }
 
-function designVerdictText(
-  { total, reached, threshold, emptyParts, diagram }: WorksheetReport,
+function designVerdict(
+  { reached, threshold, emptyParts, diagram }: WorksheetReport,
   {
     problems,
     checks,
@@ -111,37 +149,65 @@ function designVerdictText(
     questions,
     requests,
   }: NonNullable<WorksheetReport["design"]>,
-): string {
-  const points = `${toTenth(total.points)} of ${total.of}`;
+): Verdict {
   const faults = checks.flatMap((check) =>
     check.faults.filter(({ isGate }) => isGate).map((it) => ({ ...it, check })),
   );
   const failure = faults.find(({ isQuestion }) => isQuestion !== true);
-  const thin = `To pass, you also need at least half of the points for ${partsInWords(emptyParts)}.`;
-  const more = emptyParts.length === 0 ? "" : ` ${thin}`;
+  const thinParts =
+    emptyParts.length === 0
+      ? undefined
+      : `To pass, you also need at least half of the points for ${partsInWords(emptyParts)}.`;
   if (!diagram.isDrawn)
-    return `No design yet: ${points}. List your boxes, and write the steps of each request.${more}`;
+    return {
+      outcome: "No design yet",
+      reason: "List your boxes, and write the steps of each request.",
+      thinParts,
+    };
   if (problems.length > 0)
-    return `No verdict until the design can be read: ${points}. Start with line ${problems[0]?.line}.`;
+    return {
+      outcome: "No verdict until the design can be read",
+      reason: `Start with line ${problems[0]?.line}.`,
+    };
   if (failure !== undefined) {
     const { id, label } = failure.check;
-    return `This design does not hold up: ${points}. ${id.includes(".") ? `\`${id.split(".")[1]}\`` : label}: ${statementOf(failure)}${more}`;
+    return {
+      outcome: "This design does not hold up",
+      reason: `${id.includes(".") ? `\`${id.split(".")[1]}\`` : label}: ${statementOf(failure)}`,
+      thinParts,
+    };
   }
   const proposals = questions.filter(({ kind }) => kind === "proposal").length;
   if (proposals > 0)
-    return `No verdict yet: ${points}. Confirm the ${proposals === 1 ? "line" : `${proposals} lines`} above, and grade again.${more}`;
+    return {
+      outcome: "No verdict yet",
+      reason: `Confirm the ${proposals === 1 ? "line" : `${proposals} lines`} above, and grade again.`,
+      thinParts,
+    };
   if (requests.traced < requests.asked)
-    return `No verdict yet: ${points}. You have traced ${requests.traced} of ${requests.asked} requests; go on with the next request.${more}`;
+    return {
+      outcome: "No verdict yet",
+      reason: `You have traced ${requests.traced} of ${requests.asked} requests; go on with the next request.`,
+      thinParts,
+    };
   const open =
     questions.length +
     faults.filter(({ asks, check }) => asks === undefined && check.id !== "exact").length;
   if (missedGates.length > 0)
-    return `No verdict yet: ${points}. Answer the ${open === 1 ? "open question" : `${open} open questions`} marked "!" above, and grade again.${more}`;
+    return {
+      outcome: "No verdict yet",
+      openQuestions: `Answer the ${open === 1 ? "open question" : `${open} open questions`} marked "!" above, and grade again.`,
+      thinParts,
+    };
   if (100 * credit < threshold)
-    return `This design has too many weak points: ${points}. A pass needs ${threshold} % of the points for the design.${more}`;
+    return {
+      outcome: "This design has too many weak points",
+      reason: `A pass needs ${threshold} % of the points for the design.`,
+      thinParts,
+    };
   return reached
-    ? `This design holds up: ${points}.`
-    : `This design holds up, but the sheet does not pass: ${points}.${more}`;
+    ? { outcome: "This design holds up" }
+    : { outcome: "This design holds up, but the sheet does not pass", thinParts };
 }
 
 function outOf({ points, of }: Score): string {

@@ -11,14 +11,19 @@ export function renderTokens(tokens?: readonly Token[]): ReactNode {
   );
 }
 
-/** The task's text. Unlike a table, it has room to explain a request's rate. */
-export function Prose({ text }: { readonly text: string }): ReactNode {
+interface ProseProps {
+  readonly text: string;
+  /** A request's text says how its rate follows from an estimate. */
+  readonly isRequest: boolean;
+}
+
+export function Prose({ text, isRequest }: ProseProps): ReactNode {
   const { subject } = useWhiteboard();
-  return renderMarkdown(Lexer.lex(text), (token) =>
-    token.type === "codespan"
-      ? ((subject && rateWords(subject, token.text)) ?? <Code text={token.text} />)
-      : undefined,
-  );
+  return renderMarkdown(Lexer.lex(text), (token) => {
+    if (token.type !== "codespan") return undefined;
+    const rate = isRequest && subject ? rateWords(subject, token.text) : undefined;
+    return rate ?? <Code text={token.text} />;
+  });
 }
 
 function Code({ text }: { readonly text: string }): ReactNode {

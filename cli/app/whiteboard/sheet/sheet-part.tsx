@@ -35,7 +35,8 @@ export const SheetPart = memo(
       return <SheetTable part={part} edit={audience === "candidate" ? edit : undefined} />;
     if (token.type === "list" && (token as Tokens.List).items.some(({ task }) => task))
       return <Ticks part={part} edit={edit} />;
-    if (audience !== "interviewer") return <Prose text={forThePage(raw, part.section)} />;
+    if (audience !== "interviewer")
+      return <Prose text={forThePage(raw, part.section)} isRequest={part.section === "requests"} />;
     const note = NOTE.exec(raw)?.[1];
     return note === undefined ? renderTokens([token]) : <Note line={line} label={note} />;
   },

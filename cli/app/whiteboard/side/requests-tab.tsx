@@ -83,7 +83,7 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
     <div className="request-body" ref={showRequest}>
       <NeedsList />
       <div className="soft">
-        <Prose text={diagram.prose} />
+        <Prose text={diagram.prose} isRequest />
       </div>
       <ol className="steps">
         {diagram.steps.map((step, index) => (

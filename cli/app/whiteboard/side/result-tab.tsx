@@ -5,7 +5,7 @@ import { withstoodEvents } from "../../../../graders/designs/advice/withstood-ev
 import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
 import { statementOf } from "../../../../graders/designs/messages/word.ts";
 import { type SectionId, reportSections } from "../../../ui/worksheet/report-sections.ts";
-import { scoreRows, verdictText } from "../../../ui/worksheet/report-summary.ts";
+import { scoreRows, shortVerdictText } from "../../../ui/worksheet/report-summary.ts";
 import { useShow } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { OpenCount } from "../steps/open-count.tsx";
@@ -94,7 +94,6 @@ export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNo
 }
 
 function Score({ report }: { readonly report: WorksheetReport }): ReactElement {
-  const verdict = verdictText(report);
   return (
     <>
       <div className={report.reached ? "verdict good" : "verdict"}>
@@ -102,7 +101,7 @@ function Score({ report }: { readonly report: WorksheetReport }): ReactElement {
           <b>{toTenth(report.total.points)}</b> of {report.total.of}
         </p>
         {/* The reasons for a design's verdict follow as findings. */}
-        <p role="status">{report.design === null ? verdict : `${verdict.split(":")[0]}.`}</p>
+        <p role="status">{shortVerdictText(report)}</p>
         <OpenCount />
       </div>
       <dl className="facts scores">

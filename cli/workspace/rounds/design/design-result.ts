@@ -36,9 +36,6 @@ export async function designResult(ctx: CliContext, mock: OpenMock): Promise<Rou
   const { isDrawn } = best.diagram;
   if (first === undefined) return { ...time, points, isDrawn, facts: [verdictText(best)] };
   const firstPoints = pointsOf(first);
-  const facts = [
-    verdictText(best).replace(/ Answer the .* grade again\./, ""),
-    ...firstDesignFacts(score),
-  ];
+  const facts = [verdictText(best, ["openQuestions"]), ...firstDesignFacts(score)];
   return { ...time, points, firstPoints, isDrawn, facts };
 }
