@@ -30,7 +30,10 @@ export class ReleasedHome {
   constructor(release: string) {
     cpSync(join(RELEASED, release), this.dir, { recursive: true });
     for (const file of this.files("")) {
-      writeFileSync(join(this.dir, file), this.read(file).replaceAll("/home/ada", this.dir));
+      const text = this.read(file);
+      // Writing back a binary file as text would damage it.
+      if (text.includes("/home/ada"))
+        writeFileSync(join(this.dir, file), text.replaceAll("/home/ada", this.dir));
     }
   }
 

@@ -1,0 +1,166 @@
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { unzipSync } from "fflate";
+import { describe, expect, test } from "vitest";
+import { unpackSheet } from "../../app/pages/designs/design-link.ts";
+import { including } from "./including.ts";
+import { ReleasedHome } from "./released-home.ts";
+
+const RELEASE = "ae457f1";
+const ROUND_SHEET = "mocks/20261229-1508-design/worksheet.md";
+const FULL_MARKS = { code: 0, reached: true, total: { points: 100 } };
+
+// These tests change nothing that was stored, so one copy serves them all.
+describe("reading what ae457f1 stored", () => {
+  const home = new ReleasedHome(RELEASE);
+  const grade = (file: string): Promise<object> => home.outcome("worksheet", "grade", file);
+
+  test("the plan has its interview date, a lesson that was read, and one that was skipped", async () => {
+    type Item = { kind: string; slug: string; state: string; extra?: boolean };
+    const plan = await home.ask<{ days: { items: Item[] }[] }>("plan");
+    expect(plan).toMatchObject({
+      start: "2026-12-29",
+      begun: true,
+      length: 14,
+      interview: "2027-01-15",
+    });
+    const lessons = plan.days.flatMap(({ items }) => items).filter(({ kind }) => kind === "lesson");
+    const found = ["interview", "numbers"].map((slug) => lessons.find((it) => it.slug === slug));
+    expect(found.map((it) => [it?.state, it?.extra === true])).toEqual([
+      ["done", false],
+      ["open", true],
+    ]);
+  });
+
+  test("two ratings of cards count, and the undone one does not", async () => {
+    type Cards = { cards: { id: string; due?: string | null }[] };
+    const { cards } = await home.ask<Cards>("practice", "cards", "--chapter", "interview");
+    expect(Object.fromEntries(cards.map(({ id, due }) => [id, Boolean(due)]))).toMatchObject({
+      "case-studies/media-uploads": true,
+      "judgment/cache-or-not": true,
+      "case-studies/unlisted-links": false,
+    });
+  });
+
+  test("a design round with an assistant and a system round count, and solve no kata", async () => {
+    const design = { kata: "url-shortener", level: "senior", firstPoints: 58, isDrawn: true };
+    const system = { kata: "url-shortener-service", isScaling: true, plannedMinutes: 45 };
+    expect(await home.ask("history")).toMatchObject({
+      mocks: including(
+        { ...design, format: "design", points: 100 },
+        { ...system, format: "system", points: 100 },
+      ),
+    });
+    expect(await home.ask("status")).toMatchObject({ designRounds: [100], solved: 0 });
+  });
+
+  test("a worksheet of format 3 still passes", async () => {
+    expect(await grade("worksheets/url-shortener.md")).toMatchObject({
+      ...FULL_MARKS,
+      parsed: { rows: { filled: 5 } },
+      design: { questions: [] },
+    });
+  });
+
+  test("one with a box at 250% still fails, at the peak", async () => {
+    expect(await grade("worksheets/rate-limiter.md")).toMatchObject({
+      code: 1,
+      reached: false,
+      total: { points: 55.35 },
+      design: {
+        missedGates: ["peak"],
+        boxes: including({ name: "Counter store", use: expect.closeTo(2.5) }),
+      },
+    });
+  });
+
+  test("one with a box at 130% still passes, and loses points", async () => {
+    expect(await grade("worksheets/typeahead.md")).toMatchObject({
+      code: 0,
+      reached: true,
+      total: { points: 84.21 },
+      design: {
+        missedGates: [],
+        boxes: including({ name: "Suggest API", use: expect.closeTo(1.3) }),
+      },
+    });
+  });
+
+  test("the sheet that the assistant drew passes, and its log is read for a reviewer", async () => {
+    expect(await grade(ROUND_SHEET)).toMatchObject({
+      ...FULL_MARKS,
+      parsed: { rows: { filled: 3, asked: 3 } },
+    });
+    expect(
+      await home.kata("worksheet", ROUND_SHEET, "--for", "reviewer", "--out", "-"),
+    ).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("add two replicas"),
+    });
+  });
+
+  test("a design's link unpacks, and its sheet passes", async () => {
+    const packed = home.read("Downloads/shared-design.txt").trim().replace("#/designs/shared/", "");
+    writeFileSync(join(home.dir, "Downloads/shared.md"), await unpackSheet(packed));
+    expect(await grade("../Downloads/shared.md")).toMatchObject({
+      ...FULL_MARKS,
+      system: "url-shortener",
+    });
+  });
+});
+
+describe("going on with what ae457f1 stored", () => {
+  test("a system round in progress ends with the first round's fix, and is recorded", async () => {
+    const home = new ReleasedHome(RELEASE);
+    expect(await home.ask("mock")).toMatchObject({
+      state: "open",
+      format: "system",
+      isScaling: true,
+      task: "url-shortener-service",
+      startedAt: "2026-12-29T15:12:07.266Z",
+      points: 0,
+    });
+    const attemptAt = (time: string): string =>
+      join(
+        home.dir,
+        `practice/mocks/20261229-${time}-system/url-shortener-service/url-shortener-service.ts`,
+      );
+    cpSync(attemptAt("1509"), attemptAt("1512"));
+    expect(await home.outcome("mock", "--done")).toMatchObject({ code: 0 });
+    type Mocks = { mocks: { isScaling?: boolean; points: number }[] };
+    const { mocks } = await home.ask<Mocks>("history");
+    expect(mocks.filter((it) => it.isScaling).map((it) => it.points)).toEqual([100, 100]);
+  });
+
+  test("the site's zip is a workspace with its grade, plan, worksheet and attempt", async () => {
+    const home = new ReleasedHome(RELEASE);
+    const zip = readFileSync(join(home.dir, "Downloads/kata-workspace.zip"));
+    for (const [name, bytes] of Object.entries(unzipSync(zip))) {
+      if (name.endsWith("/")) continue;
+      const file = join(home.dir, "Downloads", name);
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, bytes);
+    }
+    const ask = async (...args: string[]): Promise<object> => {
+      const { code, stdout } = await home.kataIn("Downloads/kata-workspace", ...args, "--json");
+      expect(code).toBe(0);
+      return JSON.parse(stdout) as object;
+    };
+    const grade = { verdict: "passed", solved: true, points: 80, inBrowser: true };
+    expect(await ask("history")).toMatchObject({
+      katas: [{ kata: "lru-cache", attempts: [{ grades: [grade] }] }],
+    });
+    expect(await ask("list")).toMatchObject({
+      katas: including({ slug: "lru-cache", solved: true, best: 80 }),
+    });
+    expect(await ask("plan")).toMatchObject({ begun: true, interview: "2027-01-15" });
+    expect(await ask("worksheet", "grade", "worksheets/url-shortener.md")).toMatchObject({
+      reached: true,
+      total: { points: 100 },
+    });
+    expect(await ask("grade", "lru-cache", "--no-budget")).toMatchObject({
+      verdict: "passed",
+      score: { points: 70 },
+    });
+  });
+});
