@@ -1,4 +1,4 @@
-import type { ReactElement } from "react";
+import { type ReactElement, memo, type ReactNode } from "react";
 
 /** Outlines on a grid of 24: one for each kind of box, and those of buttons. */
 const PATHS = {
@@ -42,13 +42,15 @@ const PATHS = {
 
 export type IconName = keyof typeof PATHS;
 
-export function Icon({ name }: { readonly name: IconName }): ReactElement {
+export const Icon: (props: { readonly name: IconName }) => ReactNode = memo(function Icon({
+  name,
+}) {
   return (
     <svg className="icon" viewBox="0 0 24 24" aria-hidden="true">
       <path d={PATHS[name]} />
     </svg>
   );
-}
+});
 
 interface IconButtonProps {
   readonly icon: IconName;

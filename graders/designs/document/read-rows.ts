@@ -1,6 +1,7 @@
 import { COLUMNS, MAX_ROWS, splitRow } from "./slots.ts";
 import type { Block } from "./split-blocks.ts";
 import type { Report } from "./worksheet-problem.ts";
+import { memoized } from "../text/memoized.ts";
 
 /** A row of the assumptions or the estimates. Cells that the table does not have are "". */
 export interface WorksheetRow {
@@ -47,10 +48,10 @@ export function readRows(blocks: readonly Block[], report: Report): Map<string, 
 }
 
 /** With or without the outer pipes, or with tabs as a spreadsheet pastes them. */
-function cellsOf(text: string): string[] | undefined {
+const cellsOf = memoized((text): readonly string[] | undefined => {
   if (text.includes("|")) return splitRow(text.trimStart().startsWith("|") ? text : `|${text}`);
   return text.trim().includes("\t") ? text.split("\t").map((cell) => cell.trim()) : undefined;
-}
+});
 
 function readRow(
   cells: readonly string[],

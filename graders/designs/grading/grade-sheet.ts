@@ -13,11 +13,13 @@ import { type OwnAssumptions, readAssumptions } from "./estimates/own-assumption
 import { nextKatas } from "./next-katas.ts";
 import type { Ruling } from "./rulings.ts";
 import type { Judge, WorksheetReport } from "./worksheet-report.ts";
-import { rememberLast } from "./estimates/remember-last.ts";
+import { rememberLast } from "./remember-last.ts";
+import type { WorksheetSlot } from "../document/read-slots.ts";
 
 const ESTIMATE_POINTS = 35;
 const gradeRows = rememberLast(gradeEstimates);
 const gradePracticeRows = rememberLast(gradePractice);
+const gradeTables = rememberLast(gradeDataModel);
 
 export interface GradeOptions {
   /** False leaves the coverage hints out. */
@@ -56,7 +58,7 @@ export function gradeSheet(
   const read = {
     estimates: { ...score(ESTIMATE_POINTS * creditOf(rows), ESTIMATE_POINTS), rows },
     api: gradeApi(system, worksheet),
-    dataModel: gradeDataModel(system, worksheet, rows, assumptions),
+    dataModel: gradeTables(system, worksheet.slots.get("dataModel"), rows, assumptions.values),
   };
   const {
     mark,
@@ -158,11 +160,10 @@ function gradeApi(system: System, worksheet: Worksheet): WorksheetReport["api"] 
 
 function gradeDataModel(
   system: System,
-  worksheet: Worksheet,
+  slot: WorksheetSlot | undefined,
   rows: readonly EstimateGrade[],
-  { values }: OwnAssumptions,
+  values: OwnAssumptions["values"],
 ): WorksheetReport["dataModel"] {
-  const slot = worksheet.slots.get("dataModel");
   const counts = rows.filter(({ kind }) => kind === "count");
   const keyLength = values.get("keyLength")?.value;
   const verdict = judgeDataModel(slot?.body ?? "", slot?.line ?? 1, system.entities, {

@@ -1,3 +1,4 @@
+import { memoized } from "../text/memoized.ts";
 /*
  *   message = part {" + " part} [comment]
  *   part    = [operation [name]] ["[" attribute=value {", " attribute=value} "]"]
@@ -21,7 +22,7 @@ const BRACKETS = /\[( *|[^[\]=]*=[^[\]]*)\]/;
 /** After brackets, any other plus begins the comment. */
 const GOES_ON = /^\+ *(?:(?:read|write|delete|work) |[A-Za-z]\w* *(?:$|[[+]))/;
 
-export function parseMessage(text: string): ParsedMessage {
+export const parseMessage: (text: string) => ParsedMessage = memoized((text) => {
   const brackets = BRACKETS.exec(text);
   const pairs = brackets?.[1]
     ?.split(/,| (?=\w+=)/)
@@ -41,7 +42,7 @@ export function parseMessage(text: string): ParsedMessage {
   if (parts.at(-1)?.words === "" || !GOES_ON.test(rest)) return { parts, comment: rest };
   const more = parseMessage(rest.slice(1));
   return { parts: [...parts, ...more.parts], comment: more.comment };
-}
+});
 
 export function printMessage({ parts, comment }: ParsedMessage): string {
   const texts = parts.map(({ words, pairs }, at) => {

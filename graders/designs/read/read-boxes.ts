@@ -67,13 +67,10 @@ export function readTableLines(lines: readonly NumberedLine[]): TableLine[] {
   let columns: TableLine["columns"] = REGIONAL_BOX_COLUMNS;
   return lines.flatMap(({ text, line }): TableLine[] => {
     if (!/\||\S\t/.test(text)) return [];
-    const written = text.includes("|")
-      ? splitRow(text.trim().replace(/^\|?/, "|"))
-      : text.split("\t");
-    const cells = (written ?? []).map((cell) => cell.replace(/[*`]/g, "").trim());
-    const headings = cells.map(columnHeadedBy);
+    const { cells, headings } = cellsIn(text);
     if (headings.includes("box") && headings.includes("kind")) {
-      columns = headings;
+      // A table is told from the next by the identity of its columns.
+      columns = [...headings];
       return [{ line, columns, row: undefined }];
     }
     const entries = REGIONAL_BOX_COLUMNS.map((column) => [
@@ -84,10 +81,17 @@ export function readTableLines(lines: readonly NumberedLine[]): TableLine[] {
   });
 }
 
-/** Every cell is tried as a heading, each time that the table is read. */
-const columnHeadedBy = memoized((cell) =>
-  REGIONAL_BOX_COLUMNS.find((column) => HEADINGS[column].test(cell.toLowerCase())),
-);
+/** A line's cells, and the column that each would head. An edit leaves most lines as they were. */
+const cellsIn = memoized((text) => {
+  const written = text.includes("|")
+    ? splitRow(text.trim().replace(/^\|?/, "|"))
+    : text.split("\t");
+  const cells = (written ?? []).map((cell) => cell.replace(/[*`]/g, "").trim());
+  const headings = cells.map((cell) =>
+    REGIONAL_BOX_COLUMNS.find((column) => HEADINGS[column].test(cell.toLowerCase())),
+  );
+  return { cells, headings };
+});
 
 function readBox(row: Row, line: number, notes: Notes): TableBox {
   const { box: name } = row;

@@ -4,6 +4,7 @@ import type { NumberedLine } from "../text/numbered-line.ts";
 import type { DesignNote } from "../graph/design.ts";
 import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { Notes } from "./read-boxes.ts";
+import { memoized } from "../text/memoized.ts";
 
 /** The branch of a block that a message is in. */
 export interface Frame {
@@ -92,16 +93,16 @@ function withoutFrontMatter(lines: readonly NumberedLine[]): readonly NumberedLi
 }
 
 /** Undoes a word processor's dashes. */
-function statementsOf(text: string): string[] {
-  return text
+const statementsOf = memoized((text): readonly string[] =>
+  text
     .replace(/\s{20,}/g, " ")
     .replace(/(?:^|\s)%%.*/, "")
     .replace(/[-—–]?[—–](?=[>)])/g, "--")
     .replaceAll("→", "->>")
     .split(STATEMENT_END)
     .map((it) => it.trim())
-    .filter((it) => it !== "");
-}
+    .filter((it) => it !== ""),
+);
 
 class SequenceReader {
   readonly sequences: Sequence[] = [];

@@ -7,7 +7,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { StepMenu } from "../steps/step-menu.tsx";
 import type { Point } from "../../../../graders/designs/edit/positions.ts";
 import { ArrowEdge } from "./arrow-edge.tsx";
-import { edgesOf } from "./board-elements.ts";
+import { useEdges } from "./use-edges.ts";
 import { boxLook } from "./box-look.ts";
 import { BoxNode, type BoxNodeType } from "./box-node.tsx";
 import { BOX, routed } from "../layout/lay-out.ts";
@@ -58,7 +58,7 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
       data: boxLook(whiteboard, box, active),
     })),
   );
-  const edges = useUnchanged(edgesOf(whiteboard, arrows, layout, playing));
+  const edges = useEdges(whiteboard, arrows, layout, playing);
   const onNodeClick = useStableCallback((_: unknown, { data }: BoxNodeType) => {
     const box = findBox(board, data.name);
     if (box !== undefined && tracing.isTracing) tracing.click(box);

@@ -1,5 +1,5 @@
-import type { ReactElement } from "react";
-import { BOX_KINDS } from "../../../../graders/designs/definition/capacities.ts";
+import { type ReactElement, memo } from "react";
+import { BOX_KINDS, type BoxKind } from "../../../../graders/designs/definition/capacities.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { KINDS } from "../layout/kinds.ts";
@@ -12,6 +12,16 @@ export function Palette(): ReactElement {
   const { subject } = useWhiteboard();
   const add = useAddBox();
   const hasGpus = Object.values(subject?.task.work ?? {}).some(({ kind }) => kind === "gpu");
+  return <KindButtons hasGpus={hasGpus} add={add} />;
+}
+
+const KindButtons = memo(function KindButtons({
+  hasGpus,
+  add,
+}: {
+  readonly hasGpus: boolean;
+  readonly add: (kind: BoxKind) => void;
+}): ReactElement {
   return (
     <div className="palette" role="group" aria-label="Add a box">
       {BOX_KINDS.filter((kind) => hasGpus || kind !== "gpu").map((kind) => (
@@ -30,4 +40,4 @@ export function Palette(): ReactElement {
       ))}
     </div>
   );
-}
+});

@@ -6,7 +6,7 @@ import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
 import { OpenCount } from "../steps/open-count.tsx";
 import { questionsIn } from "../steps/place-questions.ts";
 import { gistOf } from "../text/edit-message.ts";
-import { outcomeOf } from "./board-elements.ts";
+import { outcomeOf } from "./path-outcome.ts";
 import { needsOf, undrawnSteps } from "../../../../graders/designs/advice/request-needs.ts";
 import { unfinishedRequest } from "../state/unfinished-request.ts";
 import { TracePrompt } from "./trace-prompt.tsx";

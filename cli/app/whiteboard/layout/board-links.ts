@@ -26,14 +26,14 @@ export function arrowsOf({ diagrams }: Board): Arrow[] {
 
 /** What the layout goes by. Clients stay on top, and a box without arrows goes where its kind usually does. */
 export function layoutLinks(boxes: readonly Box[], arrows: readonly Link[]): Link[] {
-  const isClient = (name: string): boolean =>
-    boxes.some((it) => it.name === name && it.kind === "client");
+  const clients = new Set(boxes.filter(({ kind }) => kind === "client").map(({ name }) => name));
+  const linked = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const drawn = arrows.map(({ from, to }) =>
-    isClient(to) ? { from: to, to: from } : { from, to },
+    clients.has(to) ? { from: to, to: from } : { from, to },
   );
   const tierOf = ({ kind }: Box): number => KINDS[kind].tier;
   const likely = boxes
-    .filter(({ name }) => !arrows.some(({ from, to }) => from === name || to === name))
+    .filter(({ name }) => !linked.has(name))
     .flatMap((box) => {
       const above = boxes.filter((it) => tierOf(it) < tierOf(box));
       const callers = above.filter(({ kind }) => KINDS[kind].tier !== 4 || kind === "queue");

@@ -12,7 +12,16 @@ import { type Layout, type Link, layOut, routed } from "./lay-out.ts";
 
 type Change = (text: string) => string;
 
-const tidyLayout = memoized((graph) => layOut(...(JSON.parse(graph) as [string[], Link[]])));
+// An edit that moves nothing gets the same layout object, so its arrows are not shaped again.
+const MAX_LAYOUTS = 50;
+const tidyLayout = memoized(
+  (graph) => layOut(...(JSON.parse(graph) as [string[], Link[]])),
+  MAX_LAYOUTS,
+);
+const pinnedLayout = memoized((graph) => {
+  const [corners, links] = JSON.parse(graph) as [[string, Point][], Link[]];
+  return routed(new Map(corners), links);
+}, MAX_LAYOUTS);
 
 /** Boxes are where the sheet says, or in a free place. A sheet that places none is laid out by its arrows. */
 export function layoutOf(board: Board, pinned: Positions): Layout {
@@ -22,7 +31,7 @@ export function layoutOf(board: Board, pinned: Positions): Layout {
   if (positions.size === 0) return tidyLayout(graphOf(board));
   for (const { name, kind } of board.boxes)
     if (!positions.has(name)) positions.set(name, freePlace(kind, positions));
-  return routed(positions, arrowsOf(board));
+  return pinnedLayout(JSON.stringify([[...positions], arrowsOf(board)]));
 }
 
 /** Makes a change of boxes or arrows write down where every box is, so that none moves. */
