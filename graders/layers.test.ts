@@ -1,9 +1,5 @@
-import { existsSync, readFileSync } from "node:fs";
-import { posix, relative, sep } from "node:path";
+import { posix } from "node:path";
 import { parseSync } from "rolldown/utils";
-import { expect, test } from "vitest";
-import { filesUnder } from "./files/files-under.ts";
-import { PACKAGE_ROOT } from "./files/package-root.ts";
 
 const engine = (...layers: string[]) => layers.map((layer) => `graders/${layer}/*`).join(" ");
 const MODEL = engine("model");
@@ -63,7 +59,7 @@ const MAY_IMPORT = {
   "graders/class/*": `${BELOW_USERS} ${engine("designs", "compat")} graders/records/workspace.ts zod yaml yauzl csv-parse/sync`,
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
   "cli/app/whiteboard/[a-z-]+.test.ts":
-    "cli/app/whiteboard/* graders/* vitest @testing-library/react",
+    "cli/app/whiteboard/* graders/* vitest type:react @testing-library/react",
   "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* vitest fast-check react react-dom/server type:playwright-core
     prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws`,
   "cli/app/server/*": `${FACE} ws zod`,

@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 import { fireEvent } from "@testing-library/react";
+import type * as React from "react";
 import { expect, test, vi } from "vitest";
 import { calculate } from "../../../graders/designs/calculate/calculation.ts";
 import { splitBlocks } from "../../../graders/designs/document/split-blocks.ts";
@@ -9,7 +10,7 @@ vi.mock("../../../graders/designs/calculate/calculation.ts", { spy: true });
 vi.mock("../../../graders/designs/document/split-blocks.ts", { spy: true });
 // What the board defers, such as trying a repair, never comes, so only what the figures wait for is counted.
 vi.mock("react", async (original) => {
-  const react = await original<typeof import("react")>();
+  const react = await original<typeof React>();
   const useDeferredValue = (...values: unknown[]) => react.useState(() => values.at(-1))[0];
   return { ...react, useDeferredValue };
 });
