@@ -112,6 +112,7 @@ test("the guided start overloads a service and fixes it, and no box moves", () =
   click(box("SQL database"));
   click("read links", "Try one machine");
   expect(textOf(".coach h2")).toBe("Service is overloaded, at 243%");
+  expect(textOf(".hint p")).toMatch(/^Service is at 243%/);
   click("Add a machine", "Add a machine");
   expect(textOf(".coach h2")).toBe("Service keeps up, at 81%");
   expect(place()).toBe(start);

@@ -14,6 +14,7 @@ import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { ActionButton } from "../actions/action-button.tsx";
 import { pageActions } from "../actions/page-actions.ts";
+import { messageOf } from "../../../../graders/designs/messages/word.ts";
 
 /** Above the board: each request with its time, and one line on what to do or what is happening. */
 export function RequestBar({ playing }: { readonly playing: number | undefined }): ReactElement {
@@ -129,7 +130,7 @@ function loadHint(
   if (stopped !== undefined) return `${stopped.request} fails without ${stopped.stoppedBy}.`;
   const fullest = boxes.toSorted((a, b) => (b.use ?? 0) - (a.use ?? 0))[0];
   const { overload } = boxes.find(({ name }) => name === own?.overloadedBy) ?? fullest ?? {};
-  if (overload !== undefined) return `${overload}.`;
+  if (overload !== undefined) return messageOf(overload).what;
   const degraded = requests.find(({ degradedBy }) => degradedBy !== undefined);
   if (degraded !== undefined)
     return `${degraded.request} is still answered, but without what it needs ${degraded.degradedBy} for.`;
