@@ -32,7 +32,8 @@ const server = await createServer({
   root: "cli/app",
   plugins: [withoutNode(), pageFromSource(), react()],
   resolve: { alias: ALIASES },
-  optimizeDeps: { entries: "main.tsx" },
+  // A package that is only found later makes the page reload.
+  optimizeDeps: { entries: ["main.tsx", "stand-ins/*.ts"] },
   server: {
     host: "127.0.0.1",
     // The Host header is passed on unchanged, so kata still refuses other origins.
