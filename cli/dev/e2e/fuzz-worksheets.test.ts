@@ -211,7 +211,12 @@ test("more than 1 MB is refused, not read", () => {
   const [{ system, text } = { system: undefined, text: "" }] = TEXTS;
   const { problems, rows, front } = parseWorksheet(text + " ".repeat(MAX_WORKSHEET_BYTES));
   expect(problems).toEqual([
-    { line: 1, severity: "error", message: "the file is larger than 1 MB" },
+    {
+      line: 1,
+      severity: "error",
+      rule: "file-too-large",
+      params: { maxBytes: MAX_WORKSHEET_BYTES },
+    },
   ]);
   expect([rows.size, front, system === undefined]).toEqual([0, undefined, false]);
 });

@@ -1,6 +1,6 @@
 import { type Dimension, dimensionText } from "./dimension.ts";
 
-interface Sentences {
+export interface Sentences {
   readonly what: string;
 }
 
