@@ -1,5 +1,6 @@
 import { readdirSync } from "node:fs";
 import { defineConfig } from "vitest/config";
+import { WEEKLY_GROUPS } from "./cli/dev/ci/weekly-tests.ts";
 
 const E2E = "cli/dev/e2e";
 
@@ -26,12 +27,13 @@ const SLOW = [
   ...readdirSync(new URL(E2E, import.meta.url))
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
     .map((file) => `${E2E}/${file}`),
+  ...WEEKLY_GROUPS.flatMap(({ tests }) => tests),
   "cli/terminal/dialogues/watch/watch-file.test.ts",
-  "cli/node-version.test.ts",
+  "cli/mcp/round-tools.test.ts",
   "graders/katas/grading/grade/judge-budgets.test.ts",
-  "graders/katas/grading/local/plain-vitest.test.ts",
-  "graders/katas/grading/run/{contained-process,sandbox,static/honest,warm-spec}.test.ts",
-  "graders/harness/sim/planted-bugs.test.ts",
+  "graders/katas/grading/run/{contained-process,sandbox,warm-spec}.test.ts",
+  "graders/records/history/history-file.test.ts",
+  "graders/rounds/design/assisted/draw-dictation.test.ts",
   "graders/serve/{contract,log-and-provider,check/check-service}.test.ts",
   "graders/designs/verify/verify-system.test.ts",
 ];

@@ -1,6 +1,9 @@
 name: check
 
 on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
   push:
     branches: [main]
   pull_request:
@@ -16,7 +19,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
@@ -32,7 +35,10 @@ jobs:
           cache: npm
       - name: Let bubblewrap create namespaces
         run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
+      - run: bash .ci/run --all
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - run: bash .ci/run
+        if: github.event_name == 'push' || github.event_name == 'pull_request'
         env:
           KATA_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
 

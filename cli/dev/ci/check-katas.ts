@@ -7,20 +7,22 @@ import {
   PACKAGE_ROOT,
 } from "../../../graders/katas/index.ts";
 import { readVerdicts } from "../../../graders/katas/verify/verdicts/verdict-file.ts";
+import { checkInBatches } from "./check-in-batches.ts";
 import { chooseChecks } from "./choose-checks.ts";
 import { verifyFresh } from "./verify-fresh.ts";
 
 /*
- * `.ci/katas`: a quick check of every kata that the change can affect, then full proofs of the edited
+ * `.ci/katas [--all]`: a quick check of the katas that the change can affect, then full proofs of the edited
  * katas while there is time. What a contributor recorded can fail this check, but never shorten it.
  */
 
-/** Proofs end this long after the start, which keeps `.ci/run` within 15 minutes. */
-const TIME_LIMIT_MS = 210_000;
+/** Optional checks end this long after the start, which keeps `.ci/run` at about 12 minutes. */
+const TIME_LIMIT_MS = 150_000;
 /** Few proofs finish in less. */
 const MIN_PROOF_MS = 15_000;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
+const remainingMs = (): number => Math.round(TIME_LIMIT_MS - process.uptime() * 1_000);
 const slugsOf = (chosen: readonly Kata[]): string[] => chosen.map(({ slug }) => slug);
 
 const katas = findKatas(PACKAGE_ROOT).map((place) => loadKataAt(PACKAGE_ROOT, place));
@@ -32,7 +34,16 @@ function checkQuickly(): boolean {
   // One kata of each kind runs in any case, in case the machine or Node is what changed.
   const samples = new Map(katas.map(({ slug, manifest }) => [manifest.kind, slug])).values();
   const committed = katas.map(readVerdicts);
-  if (verifyFresh(["--quick", ...affected, ...samples], base) === "failed") return false;
+  // Without a base, nothing shows that a kata is affected, so the last edited ones fill the time.
+  const known = base === undefined ? [] : affected;
+  const required = process.argv.includes("--all") ? slugsOf(katas) : [...known, ...samples];
+  const left = checkInBatches(
+    { required, optional: edited },
+    (slugs) => verifyFresh(["--quick", ...slugs], base) !== "failed",
+    () => remainingMs() > 0,
+  );
+  if (left === "failed") return false;
+  if (left > 0) print(`Quick checks that are left to .ci/run --all for lack of time: ${left}.`);
   const stale = katas.filter(
     (kata, index) => !isDeepStrictEqual(readVerdicts(kata), committed[index]),
   );
@@ -46,9 +57,8 @@ function proveEdited(): boolean {
   const unproven = slugsOf(katas.filter((kata) => !isProven(kata)));
   const waiting = new Set([...unproven, ...edited]);
   for (const slug of waiting) {
-    const remainingMs = Math.round(TIME_LIMIT_MS - process.uptime() * 1_000);
     const result =
-      remainingMs < MIN_PROOF_MS ? "out of time" : verifyFresh([slug], base, remainingMs);
+      remainingMs() < MIN_PROOF_MS ? "out of time" : verifyFresh([slug], base, remainingMs());
     if (result === "failed") return false;
     if (result === "out of time") break;
     // A noisy machine refuses no change. `.ci/proofs` fails if a kata stays "not measured".

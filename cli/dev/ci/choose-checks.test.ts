@@ -21,7 +21,12 @@ beforeEach(() => {
 });
 
 test("a branch is compared with origin/main", () => {
-  expect(chooseChecks(repository.root)).toMatchObject({ base, edited: ["two"], affected: ["two"] });
+  expect(chooseChecks(repository.root)).toMatchObject({
+    base,
+    files: ["spec/toys/two/two.spec.ts"],
+    edited: ["two"],
+    affected: ["two"],
+  });
 });
 
 test("a changed lock file affects every kata", () => {
@@ -34,7 +39,7 @@ test("so does a file that moves out of the engine", () => {
   expect(chooseChecks(repository.root, base).affected).toEqual(ALL);
 });
 
-const EVERYTHING = { base: undefined, edited: ["two", "one"], affected: ALL };
+const EVERYTHING = { base: undefined, files: [], edited: ["two", "one"], affected: ALL };
 
 test.each(["", "0".repeat(40), "no-such-branch"])("the unknown base %j means everything", (ref) => {
   expect(chooseChecks(repository.root, ref)).toMatchObject(EVERYTHING);

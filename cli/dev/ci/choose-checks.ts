@@ -12,6 +12,8 @@ import { slugsTouched } from "../../../graders/katas/verify/slugs-changed.ts";
 export interface Checks {
   /** The commit that the change is based on, if that is known. */
   readonly base: string | undefined;
+  /** The files that changed. Without a base, none are known. */
+  readonly files: readonly string[];
   /** The katas whose own files changed. Without a base, that is all, the last edited first. */
   readonly edited: readonly string[];
   /** The edited katas, or all of them if the engine changed. */
@@ -31,7 +33,7 @@ export function chooseChecks(root: string, ref?: string): Checks {
     const edited = [...new Set([...recent, ...all])].filter((slug) => all.includes(slug));
     const reason =
       "The base commit is unknown, so every kata counts as changed. KATA_BASE names one.";
-    return { base: undefined, edited, affected: all, reason };
+    return { base: undefined, files: [], edited, affected: all, reason };
   }
   const edited = slugsTouched(root, katas, files);
   const engineFile = files.find(isEngineFile);
@@ -39,11 +41,12 @@ export function chooseChecks(root: string, ref?: string): Checks {
   return engineFile === undefined
     ? {
         base,
+        files,
         edited,
         affected: edited,
         reason: `${edited.length} of ${all.length} katas changed ${since}.`,
       }
-    : { base, edited, affected: all, reason: `The engine changed ${since}: ${engineFile}.` };
+    : { base, files, edited, affected: all, reason: `The engine changed ${since}: ${engineFile}.` };
 }
 
 function findBase(root: string, ref: string | undefined): string | undefined {

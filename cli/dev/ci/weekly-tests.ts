@@ -1,0 +1,116 @@
+/** Slow tests of something that a change elsewhere seldom breaks. */
+interface WeeklyGroup {
+  readonly tests: readonly string[];
+  /** The files and folders that they test. */
+  readonly area: readonly string[];
+}
+
+const e2e = (...names: string[]): string[] => names.map((name) => `cli/dev/e2e/${name}.test.ts`);
+
+/** Every area also has a test that is not listed here, and so runs for each change. */
+export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
+  {
+    tests: [...e2e("git-install"), "cli/node-version.test.ts"],
+    area: [
+      "package.json",
+      "package-lock.json",
+      "cli/dev/build",
+      "cli/main.ts",
+      "cli/node-version.ts",
+    ],
+  },
+  {
+    tests: e2e("site-export", "site-grading", "site-storage"),
+    area: [
+      "cli/app/site",
+      "cli/app/server",
+      "cli/app/pages/storage",
+      "cli/dev/build",
+      "cli/dev/site",
+    ],
+  },
+  {
+    tests: e2e("serve-check", "serve-crash", "serve-page", "serve-setup"),
+    area: [
+      "graders/serve",
+      "cli/terminal/commands/solve/serve",
+      "solutions/systems",
+      "spec/systems",
+    ],
+  },
+  {
+    tests: [
+      ...e2e("always-ends", "clear-endings", "hostile"),
+      "graders/katas/grading/run/compile-spec.test.ts",
+    ],
+    area: ["graders/katas/grading", "graders/harness", "graders/fixtures/attempts"],
+  },
+  {
+    tests: ["graders/katas/grading/run/static/honest.test.ts"],
+    area: ["graders/katas/grading/run", "graders/fixtures/attempts", "solutions", "spec"],
+  },
+  {
+    tests: [
+      ...e2e("debug", "own-tests", "polish"),
+      "graders/katas/grading/local/plain-vitest.test.ts",
+    ],
+    area: [
+      "graders/katas/grading/local",
+      "cli/terminal/commands/solve/debug-command.ts",
+      "cli/terminal/commands/solve/test-command.ts",
+      "package-lock.json",
+    ],
+  },
+  {
+    tests: [
+      ...e2e(
+        "changed-engine",
+        "families",
+        "hunt",
+        "mutants",
+        "newer-checks",
+        "proofs",
+        "scaffolds",
+      ),
+      "graders/katas/verify/checks/scaling-round.test.ts",
+      "graders/katas/verify/checks/verdicts-kept.test.ts",
+      "graders/katas/verify/verdicts/carry-scores.test.ts",
+    ],
+    area: [
+      "graders/katas/verify",
+      "graders/katas/catalog",
+      "cli/terminal/commands/author",
+      "cli/terminal/commands/practice/hunt",
+      "cli/dev/ci",
+      "templates/kata",
+    ],
+  },
+  {
+    tests: [
+      "graders/harness/sim/planted-bugs.test.ts",
+      "graders/harness/system/system-checks.test.ts",
+      "graders/kit/check/linear/explain.test.ts",
+      "graders/kit/check/linear/linearizable.test.ts",
+      "graders/kit/sim/determinism.test.ts",
+    ],
+    area: ["graders/harness", "graders/kit"],
+  },
+  {
+    tests: e2e("class-packs"),
+    area: [
+      "graders/class",
+      "graders/katas/catalog/packs",
+      "cli/terminal/commands/class",
+      "templates/class",
+    ],
+  },
+];
+
+/** The weekly tests that these changed files leave alone. */
+export function untouchedWeeklyTests(changed: readonly string[]): string[] {
+  const isChanged = (path: string): boolean =>
+    changed.some((file) => `${file}/`.startsWith(`${path}/`));
+  return WEEKLY_GROUPS.flatMap(({ tests, area }) =>
+    area.some(isChanged) ? [] : tests.filter((test) => !isChanged(test)),
+  );
+}
