@@ -1,5 +1,9 @@
-import { posix } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { posix, relative, sep } from "node:path";
 import { parseSync } from "rolldown/utils";
+import { expect, test } from "vitest";
+import { filesUnder } from "./files/files-under.ts";
+import { PACKAGE_ROOT } from "./files/package-root.ts";
 
 const engine = (...layers: string[]) => layers.map((layer) => `graders/${layer}/*`).join(" ");
 const MODEL = engine("model");
