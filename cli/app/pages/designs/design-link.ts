@@ -55,7 +55,7 @@ export async function unpackSheet(packed: string): Promise<string> {
 function atMost(
   maxBytes: number,
   error: Error,
-): TransformStream<Uint8Array<ArrayBuffer>, BufferSource> {
+): TransformStream<Uint8Array<ArrayBuffer>, ArrayBufferView<ArrayBuffer> | ArrayBuffer> {
   let total = 0;
   return new TransformStream({
     transform(chunk, controller) {
