@@ -40,6 +40,7 @@ const SLOW = [
 
 /** These change or weigh their process, mock a module, or render components into happy-dom. */
 const ISOLATED = [
+  "cli/app/editions.test.ts",
   "cli/app/whiteboard/*.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",

@@ -47,7 +47,10 @@ export function whatIfText(
   const { values } = readAssumptions(system, sheet, changed);
   const plan =
     system.design &&
-    planFor(subjectFor(system, system.design, values, formatOf(system.design)), sheet);
+    planFor(
+      subjectFor(system, system.design, values, formatOf(system.design), sheet.front?.edition ?? 1),
+      sheet,
+    );
   const traced = plan?.routes.map(({ hops }) => hops.length > 0) ?? [];
   if (plan === undefined || !traced.includes(true))
     throw refusal(

@@ -17,11 +17,20 @@ export function gradeWorksheet(
   const { design: task } = system;
   if (task === undefined) {
     const latest = atVersion(definition, (definition.design?.since ?? Infinity) - 1);
-    const report = gradeSheet({ system, latest, judge: gradeKeywords }, worksheet, options);
+    const report = gradeSheet(
+      { system, latest, lastEdition: 1, judge: gradeKeywords },
+      worksheet,
+      options,
+    );
     // A report of format 1 always shows the expected answers, and judges prose in its hints.
     return { ...report, isRevealed: true, prose: [] };
   }
+  const format = formatOf(task);
   const judge: Judge = (sheet, read, request) =>
-    gradeDesign(sheet, read, { ...request, system, task, format: formatOf(task) });
-  return gradeSheet({ system, latest: definition, judge }, worksheet, options);
+    gradeDesign(sheet, read, { ...request, system, task, format });
+  return gradeSheet(
+    { system, latest: definition, lastEdition: format.lastEdition, judge },
+    worksheet,
+    options,
+  );
 }

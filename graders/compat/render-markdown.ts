@@ -14,5 +14,5 @@ export function renderMarkdown(request: MarkdownRequest): string {
   }
   const format = formatOf(task);
   const design = designRows(variant, task, format, audience !== "candidate");
-  return renderSheet(request, { format: format.number, design });
+  return renderSheet(request, { format: format.number, edition: format.lastEdition, design });
 }

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { keyEstimates } from "../../../graders/designs/definition/key-estimates.ts";
+import { editionNumbered } from "../../../graders/designs/editions/editions.ts";
 import type { Scenario } from "../../../graders/designs/judge/what-if.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
@@ -54,10 +55,12 @@ async function computeRound(round: Round, scenario: Scenario | undefined): Promi
       "Have the candidate estimate first: call next_question.",
     );
   const outcome = whatIfText(session.system, sheet.text, scenario ?? {}, session.change?.set);
-  const { design } = gradeNow(session, sheet.text);
+  const { design, edition } = gradeNow(session, sheet.text);
+  const { overload } = editionNumbered(edition).thresholds;
   // A size that kata chose would be an answer for the candidate to copy.
   const boxes = design?.boxes.filter(({ size }) => size?.isStated !== false) ?? [];
-  const sizes = scenario === undefined && design !== null ? boxLines({ ...design, boxes }) : [];
+  const sizes =
+    scenario === undefined && design !== null ? boxLines({ ...design, boxes }, overload) : [];
   const text = paragraphs(
     design?.isComputed !== true &&
       "These figures are partial, until next_question has settled every request.",

@@ -3,7 +3,7 @@ import type { Face } from "../../../graders/designs/messages/message.ts";
 import { dollars } from "../../../graders/designs/quantity/figures.ts";
 import { percent } from "../../../graders/designs/quantity/figures.ts";
 import { duration } from "../../../graders/designs/quantity/figures.ts";
-import { type Check, GATE_FACTOR } from "../../../graders/designs/rules/check.ts";
+import type { Check } from "../../../graders/designs/rules/check.ts";
 import type {
   BoxVerdict,
   DesignVerdict,
@@ -72,7 +72,10 @@ function timeOf({ latencyMs, waitsFor = [] }: PathVerdict): string {
 }
 
 /** Fullest first. Before anything is traced, only the kinds that were guessed. */
-export function boxLines({ boxes, weakest, dollarsPerMonth }: DesignVerdict): ReportLine[] {
+export function boxLines(
+  { boxes, weakest, dollarsPerMonth }: DesignVerdict,
+  overloadThreshold: number,
+): ReportLine[] {
   const guessed = boxes.filter(({ isKindGuessed, kind }) => isKindGuessed && kind !== "client");
   const guesses = guessed.map(({ name, kind }) => `${name} = ${kind}`).join(", ");
   const shown = boxes.filter(
@@ -83,7 +86,9 @@ export function boxLines({ boxes, weakest, dollarsPerMonth }: DesignVerdict): Re
     weakest &&
     `${weakest.box} is the first box to overload, at ${Number(weakest.atPeakTimes.toPrecision(2)).toLocaleString("en")} times the peak.`;
   return [
-    ...shown.toSorted((a, b) => (b.use ?? -1) - (a.use ?? -1)).map(boxLine),
+    ...shown
+      .toSorted((a, b) => (b.use ?? -1) - (a.use ?? -1))
+      .map((box) => boxLine(box, overloadThreshold)),
     ...(guesses === ""
       ? []
       : [
@@ -103,16 +108,19 @@ export function boxLines({ boxes, weakest, dollarsPerMonth }: DesignVerdict): Re
   ];
 }
 
-function boxLine({
-  name,
-  kind,
-  regions,
-  size,
-  use,
-  fullness = 0,
-  requestsPerSecond = 0,
-  dollars: cost,
-}: BoxVerdict): ReportLine {
+function boxLine(
+  {
+    name,
+    kind,
+    regions,
+    size,
+    use,
+    fullness = 0,
+    requestsPerSecond = 0,
+    dollars: cost,
+  }: BoxVerdict,
+  overloadThreshold: number,
+): ReportLine {
   if (cost === undefined)
     return {
       mark: "none",
@@ -135,7 +143,11 @@ function boxLine({
         : ` in each of ${regions} regions`;
   return {
     mark:
-      use > GATE_FACTOR ? "bad" : use > 1 || (fullness > 1 && kind !== "cache") ? "part" : "good",
+      use > overloadThreshold
+        ? "bad"
+        : use > 1 || (fullness > 1 && kind !== "cache")
+          ? "part"
+          : "good",
     text: `${percent(use)} ${name}: ${kind}, ${machines}${where}${isStated ? "" : " (sized by kata)"}${fullness < 0.01 ? "" : `, ${percent(fullness)} full`}, ${dollars(cost)}`,
   };
 }

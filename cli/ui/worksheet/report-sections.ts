@@ -1,8 +1,10 @@
+import { editionNumbered } from "../../../graders/designs/editions/editions.ts";
 import { claimedPoints } from "../../../graders/designs/grading/expectations.ts";
 import { toTenth } from "../../../graders/designs/grading/mark.ts";
 import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 import type { Face } from "../../../graders/designs/messages/message.ts";
 import { textOf } from "../../../graders/designs/messages/word.ts";
+import { percent } from "../../../graders/designs/quantity/figures.ts";
 import type { Remark } from "../../../graders/designs/scoring/remark.ts";
 import { apiLines } from "./api-lines.ts";
 import { checklistLines } from "./checklist-lines.ts";
@@ -28,6 +30,7 @@ export type SectionId =
   | "checklist"
   | "claims"
   | "remarks"
+  | "advice"
   | "proposals"
   | "stepQuestions";
 
@@ -42,6 +45,7 @@ const NOT_DRAWN: ReportLine = { mark: "warning", text: "no request has any steps
 /** The body of a report, worded for one face. */
 export function reportSections(report: WorksheetReport, face: Face): ReportSection[] {
   const { design } = report;
+  const { overload } = editionNumbered(report.edition).thresholds;
   const problems = section("problems", "Problems reading the sheet", problemLines(report, face));
   const sections = [
     ...(design === null ? [problems] : []),
@@ -60,9 +64,9 @@ export function reportSections(report: WorksheetReport, face: Face): ReportSecti
           section(
             "boxes",
             design.isComputed
-              ? "Boxes at peak (a load over 100% costs points; over 200%, the design fails)"
+              ? peakTitle(overload)
               : `Boxes at peak: a partial load until every request works (${design.requests.traced} of ${design.requests.asked} traced)`,
-            boxLines(design),
+            boxLines(design, overload),
           ),
           section("tests", "Tests under load and failures", eventLines(design, face)),
           section("questions", "Questions", questionLines(design, face)),
@@ -97,6 +101,12 @@ export function reportSections(report: WorksheetReport, face: Face): ReportSecti
 
 function section(id: SectionId, title: string, lines: readonly ReportLine[]): ReportSection {
   return { id, title, lines };
+}
+
+function peakTitle(overload: number): string {
+  return overload > 1
+    ? `Boxes at peak (a load over 100% costs points; over ${percent(overload)}, the design fails)`
+    : "Boxes at peak (with a load over 100%, the design fails)";
 }
 
 function proseLines({ prose }: WorksheetReport): ReportLine[] {

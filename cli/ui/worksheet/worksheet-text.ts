@@ -1,9 +1,12 @@
+import { NEWEST_EDITION } from "../../../graders/designs/editions/editions.ts";
+import type { EditionAdvice } from "../../../graders/designs/grading/edition-advice.ts";
 import { withoutControls } from "../../../graders/katas/index.ts";
 import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
 import type { CliContext } from "../../context.ts";
 import { MARKS } from "../text/marks.ts";
 import { type Style, createStyle } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
+import { adviceSection } from "./advice-section.ts";
 import { headline } from "./report-line.ts";
 import { type ReportSection, reportSections } from "./report-sections.ts";
 import { scoreRows, verdictText } from "./report-summary.ts";
@@ -15,20 +18,26 @@ type TextContext = Pick<CliContext, "columns" | "color">;
  *
  * @param file the path to display
  */
-export function worksheetText(report: WorksheetReport, file: string, ctx: TextContext): string {
+export function worksheetText(
+  report: WorksheetReport,
+  file: string,
+  ctx: TextContext,
+  advice: EditionAdvice | null = null,
+): string {
   const style = createStyle(ctx.color);
   const width = Math.min(ctx.columns, 100);
   const blocks = [
     headLines(report, file, width, style),
     scoreLines(report, width, style),
     ...reportSections(report, "terminal").map((section) => block(section, width, style)),
+    ...(advice === null ? [] : [block(adviceSection(advice, "terminal"), width, style)]),
     verdictLines(report, width, style),
   ];
   return `${blocks.join("\n\n")}\n`;
 }
 
 function headLines(
-  { system, overrides, parsed, design }: WorksheetReport,
+  { system, edition, overrides, parsed, design }: WorksheetReport,
   file: string,
   width: number,
   style: Style,
@@ -37,6 +46,7 @@ function headLines(
   const { rows, slots } = parsed;
   return [
     style.bold(wrap(`${system}: ${withoutControls(file)}`, width)),
+    ...(NEWEST_EDITION.number === 1 ? [] : [`Graded by edition ${edition} of the rules`]),
     ...(set.length === 0 ? [] : [wrap(`with ${withoutControls(set.join(", "))}`, width)]),
     wrap(
       `Filled in: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections${design === null ? "" : " (requirements, decisions and bottlenecks earn no points)"}`,

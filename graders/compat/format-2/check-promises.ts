@@ -1,4 +1,4 @@
-import { type Fault, GATE_FACTOR, gate } from "../../designs/rules/check.ts";
+import { type Fault, gate } from "../../designs/rules/check.ts";
 import {
   ancestorsOf,
   capacityOf,
@@ -82,7 +82,9 @@ function staleCopies(plan: Plan, route: Route): Fault[] {
         ageSeconds: age === Infinity ? null : age,
         limitSeconds: limit,
       };
-      return age > GATE_FACTOR * limit ? gate({ rule: "stale-cache", params }, read) : [];
+      return age > plan.edition.thresholds.delay * limit
+        ? gate({ rule: "stale-cache", params }, read)
+        : [];
     }
     if (changer === undefined || to.kind !== "cache" || plan.fallbackOf(read) === undefined)
       return [];
@@ -99,7 +101,9 @@ function staleClients(plan: Plan, { task, toClients }: Route): Fault[] {
   return toClients.flatMap(({ line, text: reply }): Fault | [] => {
     const age = maxAgeSecondsIn(reply) ?? 0;
     const params = { ageSeconds: age === Infinity ? null : age, limitSeconds: limit };
-    return age > GATE_FACTOR * limit ? { rule: "stale-client", params, isGate: true, line } : [];
+    return age > plan.edition.thresholds.delay * limit
+      ? { rule: "stale-client", params, isGate: true, line }
+      : [];
   });
 }
 

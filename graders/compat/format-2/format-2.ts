@@ -15,6 +15,7 @@ import type { Plan, Route } from "./worded-plan.ts";
 /** Steps in English. This folder is frozen, because stored sheets must keep their grades. */
 export const FORMAT_2: SheetFormat = {
   number: ENGLISH_FORMAT,
+  lastEdition: 1,
   instructions: ENGLISH_INSTRUCTIONS,
   dialect: ENGLISH,
   read: readDesign,

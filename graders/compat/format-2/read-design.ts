@@ -25,7 +25,7 @@ export function readDesign(assignment: Assignment, sheet: Worksheet): Design {
   const parts = sheet.design ?? NO_DESIGN;
   const notes: Notes = { problems: [], remarks: [] };
   const keys = sheetKeys(system, sheet);
-  const { boxes, diagrams } = readDrawing(parts, task, notes);
+  const { boxes, diagrams } = readDrawing(parts, assignment, notes);
   const steps = resolveSteps(
     diagrams.map(({ request, calls }) => ({ calls, ...wantedBy(task, request) })),
     vocabularyOf(assignment, keys, boxes),

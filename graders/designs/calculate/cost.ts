@@ -1,4 +1,3 @@
-import { PRICES } from "../definition/capacities.ts";
 import { type Box, type Hop, ancestorsOf, capacityOf } from "../graph/design.ts";
 import { isDownload } from "./load.ts";
 import type { Plan, Route } from "./plan.ts";
@@ -37,12 +36,17 @@ export function costsOf(plan: Plan, sizes: ReadonlyMap<Box, Size>): Map<Box, Cos
   for (const route of plan.routes) {
     for (const [hop, { perSecond }] of trafficOf(plan, route, { isAverage: true })) {
       const { to, verb, name } = hop;
-      const price = verb === "write" ? PRICES.millionObjectWrites : PRICES.millionObjectReads;
+      const price =
+        verb === "write"
+          ? plan.edition.prices.millionObjectWrites
+          : plan.edition.prices.millionObjectReads;
       if (to.kind === "object" && verb !== "pass") bill(to, (perSecond * price) / 1e6);
       if (!isFirstDownload(plan, route, hop)) continue;
       const { to: edge } = ancestorsOf(hop).at(-1) ?? hop;
       const gigabytes = (perSecond * plan.data(name).bytes) / 1e9;
-      const traffic = gigabytes * (edge.kind === "cdn" ? PRICES.cdnGB : PRICES.originGB);
+      const traffic =
+        gigabytes *
+        (edge.kind === "cdn" ? plan.edition.prices.cdnGB : plan.edition.prices.originGB);
       bill(edge, traffic);
       bill(edge, traffic, "traffic");
     }

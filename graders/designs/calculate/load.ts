@@ -1,5 +1,5 @@
 import { secondsOf } from "../definition/attributes.ts";
-import { CALLS_PER_REQUEST, CAPACITIES } from "../definition/capacities.ts";
+import { CALLS_PER_REQUEST } from "../definition/capacities.ts";
 import { type Box, type Hop, ancestorsOf, capacityOf, isAwaited, stepOf } from "../graph/design.ts";
 import type { Plan, Route } from "./plan.ts";
 import { regionSpreadOf } from "./regions.ts";
@@ -117,7 +117,10 @@ export function providerSeconds(
   { isProviderSlow }: Conditions,
 ): number {
   const { latency, slow } = plan.task.provider ?? {};
-  const usual = latency === undefined ? CAPACITIES.external.latencyMs / 1_000 : plan.value(latency);
+  const usual =
+    latency === undefined
+      ? plan.edition.capacities.external.latencyMs / 1_000
+      : plan.value(latency);
   if (isProviderSlow !== true || slow === undefined) return usual;
   const timeout = secondsOf(attributes.timeout) ?? Infinity;
   return Math.max(usual, Math.min(plan.value(slow), timeout));

@@ -1,5 +1,6 @@
 import { FILE_BYTES } from "../definition/capacities.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
+import type { Edition } from "../editions/edition.ts";
 import {
   type Box,
   type Design,
@@ -53,6 +54,7 @@ const OWN: Stored = {
 /** A design laid over its task: everything that does not depend on an event or on the size of a box. */
 export class Plan {
   readonly task: DesignTask;
+  readonly edition: Edition;
   readonly design: Design;
   readonly routes: readonly Route[];
   /** The requests that a round takes as done properly. */
@@ -65,13 +67,13 @@ export class Plan {
   readonly #held = new Map<Box, Map<string, number>>();
 
   constructor(
-    task: DesignTask,
+    { task, amounts, edition }: { task: DesignTask; amounts: Amounts; edition: Edition },
     design: Design,
-    amounts: Amounts,
     sketched: readonly string[] = [],
   ) {
     this.sketched = sketched;
     this.task = task;
+    this.edition = edition;
     this.design = design;
     this.#amounts = amounts;
     this.#data = new Map(

@@ -1,3 +1,4 @@
+import { CAPACITIES } from "../definition/capacities.ts";
 import { type Box, type Hop, ancestorsOf, capacityOf } from "../graph/design.ts";
 import type { Plan } from "./plan.ts";
 
@@ -21,7 +22,7 @@ export function regionsOf({ task }: Plan, box: Box): number {
 
 /** Whether the candidate chooses its regions. */
 export function isPlaced(box: Pick<Box, "kind">): boolean {
-  return box.kind !== "cdn" && capacityOf(box).role !== "outside";
+  return box.kind !== "cdn" && CAPACITIES[box.kind].role !== "outside";
 }
 
 export function coordinationOf({ to, attributes: { copy = "nearest" } }: Hop): Coordination {

@@ -47,7 +47,10 @@ const NETWORK = { bytesPerSecond: 625 * MB };
 const SERVER = { ...NETWORK, connections: 100_000, waitingCalls: 2_000 };
 const DISK = { ...NETWORK, role: "store", dollarsPerTB: 100 } as const;
 
-/** The one table that every design is computed with. docs/reference/capacities.md has the sources. */
+/**
+ * The first edition; editions/later-editions.ts has what later ones change.
+ * docs/reference/capacities.md has the sources.
+ */
 export const CAPACITIES: Readonly<Record<BoxKind, Capacity>> = {
   client: { role: "outside", latencyMs: 0 },
   cdn: { role: "proxy", latencyMs: 20 },
@@ -142,13 +145,20 @@ export const CAPACITIES: Readonly<Record<BoxKind, Capacity>> = {
   external: { role: "outside", latencyMs: 200 },
 };
 
-export const PRICES = {
+export interface Prices {
   /** For each GB of files that users download. */
+  readonly cdnGB: number;
+  readonly originGB: number;
+  readonly millionObjectReads: number;
+  readonly millionObjectWrites: number;
+}
+
+export const PRICES: Prices = {
   cdnGB: 0.02,
   originGB: 0.05,
   millionObjectReads: 0.4,
   millionObjectWrites: 5,
-} as const;
+};
 
 /** From a user to the data center and back. */
 export const INTERNET_MS = 40;

@@ -36,7 +36,17 @@ export function readFrontMatter(
     report(first + 1, { rule: "front-matter-without-system" });
     return { front: undefined, next };
   }
-  const front = { format, system: unquote(system), version, set: readSet(block) } as const;
+  const written = unquote(field("edition") ?? "1");
+  const edition = /^[1-9]\d{0,5}$/.test(written) ? Number(written) : undefined;
+  if (edition === undefined)
+    report(first + 1, { rule: "edition-unreadable", params: { written } }, "warning");
+  const front = {
+    format,
+    system: unquote(system),
+    version,
+    ...(edition !== undefined && edition > 1 && { edition }),
+    set: readSet(block),
+  } as const;
   const isShort = format !== DIAGRAM_FORMAT && field("estimates") !== undefined;
   return { front: isShort ? { ...front, hasKeyEstimates: true } : front, next };
 }

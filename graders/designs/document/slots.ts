@@ -88,19 +88,29 @@ export interface FrontMatter {
   readonly format: typeof DIAGRAM_FORMAT | typeof ENGLISH_FORMAT | typeof TYPED_FORMAT;
   readonly system: string;
   readonly version: number;
+  /** The edition of the rules that the sheet was begun with. None means the first. */
+  readonly edition?: number;
   readonly set: Readonly<Record<string, string>>;
   /** The sheet of an interview asks only for the key estimates, and says `estimates: 3`. */
   readonly hasKeyEstimates?: true;
 }
 
-export function writeFrontMatter({ format, system, version, set }: FrontMatter): string {
+export function writeFrontMatter({
+  format,
+  system,
+  version,
+  edition = 1,
+  set,
+}: FrontMatter): string {
   const pairs = Object.entries(set).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
   return [
     "---",
     `kata-worksheet: ${format}`,
     `system: ${system}`,
     `version: ${version}`,
+
     `set: ${pairs.length === 0 ? "{}" : `{ ${pairs.join(", ")} }`}`,
+    ...(edition === 1 ? [] : [`edition: ${edition}`]),
     "---",
   ].join("\n");
 }

@@ -35,8 +35,8 @@ interface Request extends JudgeRequest {
 
 /** Judges a sheet by what its design does. A pass needs every gate, and half of each other part. */
 export function gradeDesign(sheet: Worksheet, read: ReadParts, request: Request): Judgment {
-  const { system, task, format, assumptions, threshold, rulings } = request;
-  const subject = subjectFor(system, task, assumptions, format);
+  const { system, task, format, edition, assumptions, threshold, rulings } = request;
+  const subject = subjectFor(system, task, assumptions, format, edition);
   const design = judgeDesign(subject, sheet);
   const parts = {
     estimates: { ...read.estimates, ...rescaled(read.estimates, "estimates") },

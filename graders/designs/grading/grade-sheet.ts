@@ -28,6 +28,8 @@ export interface GradeOptions {
   readonly threshold: number;
   /** Assumptions that changed after the sheet was written, as in an interview's twist. */
   readonly set?: Overrides;
+  /** Grades by this edition of the rules, instead of the sheet's own. */
+  readonly edition?: number | undefined;
   readonly rulings?: readonly Ruling[];
   /** Whether the report may show expected answers. */
   readonly reveal?: boolean;
@@ -41,15 +43,27 @@ export interface Standard {
   readonly system: System;
   /** A later version. A row that it has is no mistake on the sheet. */
   readonly latest: System;
+  /** The last edition that the sheet's format can follow. */
+  readonly lastEdition: number;
   readonly judge: Judge;
 }
 
 /** Grades a parsed worksheet. Pure: the same input gives the same report. */
 export function gradeSheet(
-  { system: whole, latest, judge }: Standard,
+  { system: whole, latest, lastEdition, judge }: Standard,
   worksheet: Worksheet,
-  { hints, threshold, set = {}, rulings = [], isReady = () => false, reveal = false }: GradeOptions,
+  options: GradeOptions,
 ): WorksheetReport {
+  const {
+    hints,
+    threshold,
+    set = {},
+    rulings = [],
+    isReady = () => false,
+    reveal = false,
+  } = options;
+  const wanted = options.edition ?? worksheet.front?.edition ?? 1;
+  const edition = Math.min(wanted, lastEdition);
   const isShort = worksheet.front?.hasKeyEstimates === true;
   const system = isShort ? withKeyEstimates(whole) : whole;
   const overrides = { ...worksheet.front?.set, ...set };
@@ -66,6 +80,7 @@ export function gradeSheet(
     ...judged
   } = judge(worksheet, read, {
     system,
+    edition,
     assumptions: assumptions.values,
     hints,
     threshold,
@@ -82,12 +97,14 @@ export function gradeSheet(
     system: system.slug,
     title: system.title,
     definitionVersion: system.version,
+    edition,
     overrides,
     variantHash: hashOf([
       system.slug,
       system.version,
       Object.entries(overrides).toSorted(byName),
       ...(isShort ? ["key estimates"] : []),
+      ...(edition === 1 ? [] : [`edition ${edition}`]),
     ]),
     parsed: {
       rows: {
@@ -107,6 +124,7 @@ export function gradeSheet(
     problems: worksheet.problems,
     remarks: [
       ...versionRemark(system, worksheet),
+      ...editionRemark(wanted, edition),
       ...assumptions.remarks,
       ...ungradedRemarks(latest, worksheet),
       ...estimateRemarks,
@@ -177,6 +195,12 @@ function versionRemark(system: System, { front }: Worksheet): WorksheetReport["r
   if (front === undefined || front.version === system.version) return [];
   const params = { system: system.slug, written: front.version, graded: system.version };
   return [{ line: 1, slot: "version", rule: "sheet-of-other-version", params }];
+}
+
+function editionRemark(written: number, graded: number): WorksheetReport["remarks"] {
+  return written === graded
+    ? []
+    : [{ line: 1, slot: "edition", rule: "edition-unknown", params: { written, graded } }];
 }
 
 function creditOf(rows: readonly EstimateGrade[]): number {

@@ -31,8 +31,10 @@ export interface WorksheetReport {
   readonly title: string;
   /** The version of the definition that it was graded against. */
   readonly definitionVersion: number;
+  /** The edition of the rules that it was graded by. */
+  readonly edition: number;
   readonly overrides: Overrides;
-  /** Covers the system, version and overrides. Reports are comparable only if it is equal. */
+  /** Covers the system, version, edition and overrides. Reports are comparable only if it is equal. */
   readonly variantHash: string;
   readonly parsed: {
     readonly rows: { readonly filled: number; readonly asked: number };
@@ -104,6 +106,7 @@ export interface Judgment
 }
 
 export interface JudgeRequest {
+  readonly edition: number;
   readonly system: System;
   readonly assumptions: ReadonlyMap<string, Quantity>;
   readonly hints: boolean;

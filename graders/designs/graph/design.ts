@@ -1,5 +1,5 @@
 import type { Attributes } from "../definition/attributes.ts";
-import { type BoxKind, CAPACITIES, type Capacity } from "../definition/capacities.ts";
+import type { BoxKind, Capacity } from "../definition/capacities.ts";
 import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { OpenQuestion } from "./open-question.ts";
 
@@ -7,6 +7,8 @@ import type { OpenQuestion } from "./open-question.ts";
 export interface Box {
   readonly name: string;
   readonly kind: BoxKind;
+  /** What one machine of its kind can do, in the sheet's edition. */
+  readonly capacity: Capacity;
   readonly line: number;
   /** Whether the kind was read from the name. */
   readonly isGuessed: boolean;
@@ -121,8 +123,8 @@ export interface Design {
   readonly remarks: readonly DesignNote[];
 }
 
-export function capacityOf({ kind }: Pick<Box, "kind">): Capacity {
-  return CAPACITIES[kind];
+export function capacityOf({ capacity }: Box): Capacity {
+  return capacity;
 }
 
 /** `read feeds`, `call provider`, `push`: how a definition names it. */

@@ -1,20 +1,14 @@
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
 import { diagnosticOf } from "../messages/diagnostic.ts";
+import { checkCapacity } from "../rules/apply-rules.ts";
 import { type Check, distinct, type Fault } from "../rules/check.ts";
 import { sum } from "../scoring/score.ts";
-import type { Calculation } from "../calculate/calculation.ts";
-import type { Latency } from "../calculate/latency.ts";
-import type { Plan, Route } from "../calculate/plan.ts";
+import type { Plan } from "../calculate/plan.ts";
 import { checkCost } from "../rules/capacity/check-cost.ts";
-import { checkHotKeys } from "../rules/capacity/check-hot-keys.ts";
-import { checkLatency, latenciesOf } from "../rules/capacity/check-latency.ts";
-import { checkLoad } from "../rules/capacity/check-load.ts";
-import { checkMachine } from "../rules/capacity/check-machine.ts";
+import { latenciesOf } from "../rules/capacity/check-latency.ts";
 import { checkJobs, checkPaths } from "../rules/correctness/check-paths.ts";
 import { checkQuestions } from "../rules/correctness/check-questions.ts";
-import { checkRegionLag, checkRegionLoss } from "../rules/capacity/check-regions.ts";
-import { checkShardKeys, checkSizes } from "../rules/capacity/check-sizes.ts";
 import { calculateSheet } from "./calculate-sheet.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 import { figuresOf, identityOf, pathsOf } from "./figures.ts";
@@ -63,7 +57,7 @@ export function judgeDesign(
     ...(isComputed
       ? [
           ...paths.map(withPromises),
-          ...eventChecks(calculation, latencies),
+          ...checkCapacity(calculation),
           ...format.checkRules(plan, true),
           checkCost(calculation, calculateOurs(subject).costs),
           ...checkQuestions(plan, format),
@@ -119,20 +113,6 @@ function checkExact({ design }: Plan): Check[] {
 /** A step that is not confirmed yet may be just what another request lacks. */
 function asQuestion(check: Check): Check {
   return { ...check, faults: check.faults.map((fault) => ({ ...fault, isQuestion: true })) };
-}
-
-function eventChecks(calculation: Calculation, latencies: ReadonlyMap<Route, Latency>): Check[] {
-  const { plan } = calculation;
-  return [
-    checkSizes(calculation),
-    ...checkLoad(calculation),
-    checkLatency(plan, latencies),
-    checkMachine(calculation),
-    ...checkRegionLoss(calculation),
-    ...checkRegionLag(plan),
-    ...checkShardKeys(calculation),
-    ...checkHotKeys(calculation),
-  ];
 }
 
 function withRuling(check: Check, overruled: Overruled): Check {

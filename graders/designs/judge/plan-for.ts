@@ -6,8 +6,8 @@ import type { Subject } from "./subject.ts";
 
 /** A sheet's design, laid over its task. A round takes a request outside the core as sketched, until it works. */
 export function planFor(subject: Subject, sheet: Worksheet): Plan {
-  const { task, amounts, format } = subject;
-  const whole = new format.Plan(task, format.read(subject, sheet), amounts);
+  const { format } = subject;
+  const whole = new format.Plan(subject, format.read(subject, sheet));
   const optional = optionalRequests(subject, sheet);
   if (optional.length === 0) return whole;
   const broken = checkPaths(whole).flatMap(({ id, faults }) => (faults.length > 0 ? id : []));
@@ -15,7 +15,7 @@ export function planFor(subject: Subject, sheet: Worksheet): Plan {
   const { design = NO_DESIGN } = sheet;
   const requests = design.requests.filter(({ name }) => !sketched.includes(name));
   const core = format.read(subject, { ...sheet, design: { ...design, requests } });
-  return new format.Plan(task, core, amounts, sketched);
+  return new format.Plan(subject, core, sketched);
 }
 
 /** The requests that a round does not ask for. */

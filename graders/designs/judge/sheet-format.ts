@@ -20,6 +20,8 @@ import type { StepRemarks } from "./step-remarks.ts";
 export interface SheetFormat {
   /** As the front matter states it. */
   readonly number: FrontMatter["format"];
+  /** The last edition of the rules that a sheet of this format can follow. */
+  readonly lastEdition: number;
   readonly instructions: Instructions;
   readonly dialect: Dialect;
 

@@ -1,14 +1,16 @@
 import { amountsOf } from "../calculate/amounts.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { System } from "../definition/system.ts";
+import type { Edition } from "../editions/edition.ts";
+import { NEWEST_EDITION, editionNumbered } from "../editions/editions.ts";
 import type { Quantity } from "../quantity/dimension.ts";
 import type { SheetFormat } from "./sheet-format.ts";
 import type { Subject } from "./subject.ts";
 
-const latest = new WeakMap<System, { key: string; subject: Subject }>();
+const latest = new WeakMap<System, Map<Edition, { key: string; subject: Subject }>>();
 
 /**
- * A task under these assumptions, with the reader and the rules of a format.
+ * A task under these assumptions, with the reader and the rules of a format and an edition.
  * The same arguments twice in a row give the same object, by which calculations are cached.
  */
 export function subjectFor(
@@ -16,12 +18,15 @@ export function subjectFor(
   task: DesignTask,
   assumptions: ReadonlyMap<string, Quantity>,
   format: SheetFormat,
+  editionNumber: number = NEWEST_EDITION.number,
 ): Subject {
   const key = JSON.stringify([...assumptions]);
-  const known = latest.get(system);
+  const edition = editionNumbered(Math.min(editionNumber, format.lastEdition));
+  const byEdition = latest.get(system) ?? new Map<Edition, { key: string; subject: Subject }>();
+  const known = byEdition.get(edition);
   if (known?.key === key && known.subject.task === task && known.subject.format === format)
     return known.subject;
-  const subject = { system, task, amounts: amountsOf(system, assumptions), format };
-  latest.set(system, { key, subject });
+  const subject = { system, task, amounts: amountsOf(system, assumptions), edition, format };
+  latest.set(system, byEdition.set(edition, { key, subject }));
   return subject;
 }

@@ -4,6 +4,7 @@ import { API } from "./api.ts";
 import { COST } from "./cost.ts";
 import { CRASHES } from "./crashes.ts";
 import { DATA_MODEL } from "./data-model.ts";
+import { EDITIONS } from "./editions.ts";
 import { ESTIMATES } from "./estimates.ts";
 import { FORMAT_2_RULES } from "./format-2-rules.ts";
 import { FRESHNESS } from "./freshness.ts";
@@ -32,6 +33,7 @@ export const CATALOG = {
   ...COST,
   ...CRASHES,
   ...DATA_MODEL,
+  ...EDITIONS,
   ...ESTIMATES,
   ...FORMAT_2_RULES,
   ...FRESHNESS,

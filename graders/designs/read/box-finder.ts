@@ -1,3 +1,5 @@
+import type { Edition } from "../editions/edition.ts";
+import { FIRST_EDITION } from "../editions/editions.ts";
 import { memoized } from "../text/memoized.ts";
 import { distance } from "fastest-levenshtein";
 import { singular } from "../prose/words.ts";
@@ -12,9 +14,11 @@ export class BoxFinder {
   readonly boxes: Box[];
   readonly #table: readonly TableBox[];
   readonly #notes: Notes;
+  readonly #edition: Edition;
   readonly #found = new Map<string, Box | undefined>();
 
-  constructor(table: readonly TableBox[], notes: Notes) {
+  constructor(table: readonly TableBox[], notes: Notes, edition: Edition = FIRST_EDITION) {
+    this.#edition = edition;
     this.boxes = [...table];
     this.#table = table;
     this.#notes = notes;
@@ -51,7 +55,8 @@ export class BoxFinder {
     }
     if (only === undefined && kind !== undefined) {
       const size = { shards: undefined, copies: undefined, shardKey: "" };
-      const box = { name: label, kind, line, isGuessed: true, ...size };
+      const capacity = this.#edition.capacities[kind];
+      const box = { name: label, kind, capacity, line, isGuessed: true, ...size };
       this.boxes.push(box);
       return box;
     }

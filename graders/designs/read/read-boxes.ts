@@ -1,6 +1,8 @@
+import type { Capacity } from "../definition/capacities.ts";
 import { splitRow } from "../document/slots.ts";
+import type { Edition } from "../editions/edition.ts";
+import { FIRST_EDITION } from "../editions/editions.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
-import { CAPACITIES, type BoxKind } from "../definition/capacities.ts";
 import type { Box, DesignNote } from "../graph/design.ts";
 import { guessKind } from "./guess-kind.ts";
 import { memoized } from "../text/memoized.ts";
@@ -51,12 +53,13 @@ export function readBoxes(
   lines: readonly NumberedLine[],
   notes: Notes,
   regionCount?: number,
+  edition: Edition = FIRST_EDITION,
 ): TableBox[] {
   return readTableLines(lines).flatMap(({ row, line }) =>
     row === undefined || /^[-: ]*$/.test(row.box)
       ? []
       : {
-          ...readBox(row, line, notes),
+          ...readBox(row, line, notes, edition),
           ...(regionCount !== undefined && { regions: regionsIn(row, regionCount, line, notes) }),
         },
   );
@@ -93,7 +96,7 @@ const cellsIn = memoized((text) => {
   return { cells, headings };
 });
 
-function readBox(row: Row, line: number, notes: Notes): TableBox {
+function readBox(row: Row, line: number, notes: Notes, { capacities }: Edition): TableBox {
   const { box: name } = row;
   const stated = guessKind(row.kind);
   // "database" or "store" says less than a name such as "Cassandra".
@@ -110,9 +113,10 @@ function readBox(row: Row, line: number, notes: Notes): TableBox {
   return {
     name,
     kind: kind ?? "service",
+    capacity: capacities[kind ?? "service"],
     line,
     isGuessed: isVague,
-    ...sizeOf(row, kind ?? "client", line, notes),
+    ...sizeOf(row, capacities[kind ?? "client"], line, notes),
     shardKey: BLANK.test(row["shard key"]) ? "" : row["shard key"],
     product: row.kind,
   };
@@ -120,11 +124,11 @@ function readBox(row: Row, line: number, notes: Notes): TableBox {
 
 function sizeOf(
   row: Row,
-  kind: BoxKind,
+  capacity: Capacity,
   line: number,
   notes: Notes,
 ): Pick<Box, "shards" | "copies"> {
-  const { role, dollarsPerMonth, copies: usualCopies = 1 } = CAPACITIES[kind];
+  const { role, dollarsPerMonth, copies: usualCopies = 1 } = capacity;
   if (dollarsPerMonth === undefined) return { shards: undefined, copies: undefined };
   const [machines, shards, copies] = (["machines", "shards", "copies"] as const).map((column) => {
     const count = countIn(row[column]);

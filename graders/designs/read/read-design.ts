@@ -17,7 +17,7 @@ export function readDesign(assignment: Assignment, sheet: Worksheet): Design {
   const { system, task } = assignment;
   const parts = sheet.design ?? NO_DESIGN;
   const notes: Notes = { problems: [], remarks: [] };
-  const { boxes, diagrams } = readDrawing(parts, task, notes);
+  const { boxes, diagrams } = readDrawing(parts, assignment, notes);
   const drawn = [...parts.requests.flatMap(({ lines }) => lines), ...parts.jobs];
   const proposals = new Proposals([...parts.boxes, ...drawn]);
   for (const line of diagrams.length > 0 ? drawn : []) proposals.addEscapes(line);

@@ -2,6 +2,7 @@ import { MAX_COUNT } from "../../model/input-limits.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { DesignParts } from "../document/read-design-parts.ts";
 import type { Box, Design, Path } from "../graph/design.ts";
+import type { Assignment } from "./assignment.ts";
 import { BoxFinder } from "./box-finder.ts";
 import { type Notes, readBoxes } from "./read-boxes.ts";
 import { type Message, type Sequence, readSequences } from "./read-sequence.ts";
@@ -20,7 +21,11 @@ export interface Drawing {
   })[];
 }
 
-export function readDrawing(parts: DesignParts, task: DesignTask, notes: Notes): Drawing {
+export function readDrawing(
+  parts: DesignParts,
+  { task, edition }: Assignment,
+  notes: Notes,
+): Drawing {
   // Without one of its lines, it would be another design that is judged.
   if (parts.overlong !== undefined) {
     const params = { maxLength: MAX_COUNT.worksheetLineCharacters };
@@ -28,7 +33,7 @@ export function readDrawing(parts: DesignParts, task: DesignTask, notes: Notes):
       notes.problems.push({ line, rule: "design-line-too-long", params });
     return { boxes: [], diagrams: [] };
   }
-  const table = readBoxes(parts.boxes, notes, task.regions?.count);
+  const table = readBoxes(parts.boxes, notes, task.regions?.count, edition);
   const sections = sectionsOf(parts, task, notes);
   const tooLarge = sizeProblem(
     table,
@@ -38,7 +43,7 @@ export function readDrawing(parts: DesignParts, task: DesignTask, notes: Notes):
     notes.problems.splice(0, Infinity, tooLarge);
     return { boxes: [], diagrams: [] };
   }
-  const finder = new BoxFinder(table, notes);
+  const finder = new BoxFinder(table, notes, edition);
   const diagrams = sections.map(({ request, line, sequences }) => {
     const calls = sequences.flatMap((it) => callsOf(it, finder));
     // An unknown box has been reported. Tracing around the gap would only add to that.

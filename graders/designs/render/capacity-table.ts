@@ -1,5 +1,6 @@
-import { BOX_KINDS, CAPACITIES, type Capacity } from "../definition/capacities.ts";
+import { BOX_KINDS, type Capacity } from "../definition/capacities.ts";
 import { tableRow } from "../document/slots.ts";
+import type { Edition } from "../editions/edition.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 
 export const CAPACITY_COLUMNS = [
@@ -12,11 +13,11 @@ export const CAPACITY_COLUMNS = [
 ];
 
 /** What one machine of each kind can do, as Markdown. */
-export function capacityTable(hasGpus: boolean): string {
+export function capacityTable(hasGpus: boolean, { capacities }: Edition): string {
   const kinds = BOX_KINDS.filter(
-    (kind) => CAPACITIES[kind].role !== "outside" && (hasGpus || kind !== "gpu"),
+    (kind) => capacities[kind].role !== "outside" && (hasGpus || kind !== "gpu"),
   );
-  const rows = kinds.map((kind) => [`\`${kind}\``, ...capacityCells(CAPACITIES[kind])]);
+  const rows = kinds.map((kind) => [`\`${kind}\``, ...capacityCells(capacities[kind])]);
   return [CAPACITY_COLUMNS, CAPACITY_COLUMNS.map(() => "---"), ...rows].map(tableRow).join("\n");
 }
 

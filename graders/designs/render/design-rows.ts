@@ -1,4 +1,5 @@
 import type { Instructions } from "../document/instructions.ts";
+import { editionNumbered } from "../editions/editions.ts";
 import type { SheetFormat } from "../judge/sheet-format.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { Variant } from "../definition/variant.ts";
@@ -67,7 +68,10 @@ export function designRows(
       .filter(({ required }) => required)
       .map(({ label }) => label.charAt(0).toLowerCase() + label.slice(1))
       .join("; "),
-    capacities: capacityTable(Object.values(task.work).some(({ kind }) => kind === "gpu")),
+    capacities: capacityTable(
+      Object.values(task.work).some(({ kind }) => kind === "gpu"),
+      editionNumbered(format.lastEdition),
+    ),
     data: Object.entries(task.data).map(
       ([id, { label, size, total, hot, hitRate, loss, once, writtenBy, fresh, shared }]) => ({
         id,

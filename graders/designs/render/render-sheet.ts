@@ -22,6 +22,7 @@ export interface MarkdownRequest {
 /** The parts of a sheet that depend on its format. */
 export interface FormatParts {
   readonly format: FrontMatter["format"];
+  readonly edition?: number;
   /** The data of the design's sections, or false if the sheet has none. */
   readonly design: object | false;
   /** The model answer's drawn diagram, for a sheet that has a slot for one. */
@@ -31,7 +32,7 @@ export interface FormatParts {
 /** A worksheet as Markdown: the same definition and overrides give the same bytes. */
 export function renderSheet(
   request: MarkdownRequest,
-  { format, design, diagram = "" }: FormatParts,
+  { format, edition = 1, design, diagram = "" }: FormatParts,
 ): string {
   const { variant, audience, prefix } = request;
   const { system, overrides } = variant;
@@ -42,6 +43,7 @@ export function renderSheet(
       format,
       system: slug,
       version,
+      edition,
       set: overrides,
     }),
     changed: Object.entries(overrides).map(([name, value]) => ({ name, value })),

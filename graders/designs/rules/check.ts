@@ -36,9 +36,6 @@ export interface Check {
   readonly faults: readonly Fault[];
 }
 
-/** A box that is twice over its limit fails a gate. Less than that may be the fault of rough capacities. */
-export const GATE_FACTOR = 2;
-
 /** A fault at a step that prevents a pass. */
 export function gate(diagnostic: Diagnostic, { line, to }: Hop): Fault {
   return { ...diagnostic, isGate: true, line, box: to.name };

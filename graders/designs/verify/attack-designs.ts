@@ -1,6 +1,7 @@
+import { CAPACITIES } from "../definition/capacities.ts";
 import type { Subject } from "../judge/subject.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
-import { type Box, capacityOf, stepOf } from "../graph/design.ts";
+import { type Box, stepOf } from "../graph/design.ts";
 import { BOX_COLUMNS } from "../read/read-boxes.ts";
 import { parseDesignFile } from "../document/parse-worksheet.ts";
 import { splitRow, tableRow } from "../document/slots.ts";
@@ -26,7 +27,7 @@ export function attackDesigns(
   const plan = planOf(subject, answer);
   const kindOf = (name: string): Box["kind"] =>
     plan.design.boxes.find((box) => box.name === name)?.kind ?? "service";
-  const roleOf = (name: string): string => capacityOf({ kind: kindOf(name) }).role;
+  const roleOf = (name: string): string => CAPACITIES[kindOf(name)].role;
   const inOne = (name: string): string => (roleOf(name) === "outside" ? name : "The service");
   const sized = (sheet: DesignSheet): DesignSheet => withSizes(subject, sheet);
   const meshed = plan.design.boxes.slice(0, MESH_BOXES);

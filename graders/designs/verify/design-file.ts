@@ -53,8 +53,8 @@ export function withChanges(sheet: DesignSheet, text: string, format: SheetForma
 }
 
 export function planOf(subject: Subject, sheet: Worksheet): Plan {
-  const { task, amounts, format } = subject;
-  return new format.Plan(task, format.read(subject, sheet), amounts);
+  const { format } = subject;
+  return new format.Plan(subject, format.read(subject, sheet));
 }
 
 /** Fills in every size that is not stated. A wrong design must fail even with the best sizes. */

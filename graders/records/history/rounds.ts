@@ -37,6 +37,8 @@ export interface MockEnd {
   readonly level?: string;
   /** Design only: the points of the sheet before any criticism. */
   readonly firstPoints?: number;
+  /** The edition of the rules that graded a design round. None means the first. */
+  readonly edition?: number;
   /** Design only: whether any request was traced. Older lines do not say. */
   readonly isDrawn?: boolean;
   /** Systems only: the round started from the naive service, not from the stub. */

@@ -7,7 +7,15 @@ import { type OpenMock, readMock } from "./open-mock.ts";
 
 export interface RoundResult extends Pick<
   MockEnd,
-  "points" | "minutes" | "hints" | "seed" | "level" | "firstPoints" | "isDrawn" | "isScaling"
+  | "points"
+  | "minutes"
+  | "hints"
+  | "seed"
+  | "level"
+  | "firstPoints"
+  | "edition"
+  | "isDrawn"
+  | "isScaling"
 > {
   /** One sentence each. */
   readonly facts: readonly string[];

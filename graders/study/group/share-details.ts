@@ -16,6 +16,7 @@ export const SharedMock = z.object({
   minutes: count,
   points: z.number().min(0).max(100),
   hints: count,
+  edition: z.int().min(1).optional(),
   firstPoints: z.number().min(0).max(100).optional(),
 });
 export type SharedMock = z.infer<typeof SharedMock>;

@@ -114,7 +114,10 @@ export function BoxTab({ isActive }: { readonly isActive: boolean }): ReactEleme
 }
 
 function Capacity({ box }: { readonly box: Box }): ReactElement {
-  const facts = capacityCells(capacityOf(box)).map((text, at) => [CAPACITY_COLUMNS[at + 1], text]);
+  const { subject } = useWhiteboard();
+  const facts = capacityCells(subject?.edition.capacities[box.kind] ?? box.capacity).map(
+    (text, at) => [CAPACITY_COLUMNS[at + 1], text],
+  );
   return (
     <>
       <h2>{countsOf(box.kind).length > 0 ? "One machine" : "Capacity"}</h2>

@@ -14,6 +14,7 @@ import { ReportLines } from "../findings/report-lines.tsx";
 import { MissingColumns } from "../sheet/missing-columns.tsx";
 import { Marked, withCode } from "../findings/findings.tsx";
 import { useDispatch } from "../state/use-ui.ts";
+import { NewerEdition } from "./newer-edition.tsx";
 
 /** The sections of the terminal's report that the board shows as findings, or at their steps. */
 const ON_THE_BOARD = new Set<string>([
@@ -79,6 +80,7 @@ export function ResultTab({ isActive }: { readonly isActive: boolean }): ReactNo
           {id === "dataModel" && <MissingColumns />}
         </section>
       ))}
+      <NewerEdition />
       {design !== null && (
         <label className="check">
           <input

@@ -1,7 +1,9 @@
+import { adviseOnEdition } from "../../../../graders/compat/advise-on-edition.ts";
 import { formatOf } from "../../../../graders/compat/format-of.ts";
 import { atVersion, versionOf } from "../../../../graders/compat/worksheet-versions.ts";
 import type { System } from "../../../../graders/designs/definition/system.ts";
 import type { Calculation } from "../../../../graders/designs/calculate/calculation.ts";
+import type { EditionAdvice } from "../../../../graders/designs/grading/edition-advice.ts";
 import { judgeDesign } from "../../../../graders/designs/judge/judge-design.ts";
 import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
 import { subjectFor } from "../../../../graders/designs/judge/subject-for.ts";
@@ -23,25 +25,30 @@ export interface Run {
   readonly calculation: Calculation | undefined;
   readonly findings: readonly Finding[];
   readonly repairOf: (finding: Finding) => Repair | undefined;
+  readonly adviseOnEdition: () => EditionAdvice | null;
 }
 
 /** Grades a sheet as `kata worksheet grade` does by default. */
 export function runSheet(definition: System, text: string, reveal: boolean): Run {
   const sheet = readSheet(text).worksheet;
-  const report = gradeWorksheet(definition, sheet, {
-    hints: true,
-    threshold: PASS_MARK_PERCENT,
-    reveal,
-  });
+  const options = { hints: true, threshold: PASS_MARK_PERCENT, reveal };
+  const report = gradeWorksheet(definition, sheet, options);
   const subject = subjectOf(definition, sheet);
   if (subject === undefined || report.design === null)
-    return { report, calculation: undefined, findings: [], repairOf: () => undefined };
+    return {
+      report,
+      calculation: undefined,
+      findings: [],
+      repairOf: () => undefined,
+      adviseOnEdition: () => null,
+    };
   const calculation = calculateSheet(subject, sheet);
   return {
     report,
     calculation,
     findings: findingsOf(report.design, calculation, subject.format),
     repairOf: repairsFor(subject, text, calculation.plan),
+    adviseOnEdition: () => adviseOnEdition(definition, sheet, report, options),
   };
 }
 
@@ -57,5 +64,11 @@ export function subjectOf(definition: System, sheet: Worksheet): Subject | undef
   const system = atVersion(definition, versionOf(definition, sheet));
   if (system.design === undefined || sheet.design === undefined) return undefined;
   const { values } = readAssumptions(system, sheet);
-  return subjectFor(system, system.design, values, formatOf(system.design));
+  return subjectFor(
+    system,
+    system.design,
+    values,
+    formatOf(system.design),
+    sheet.front?.edition ?? 1,
+  );
 }

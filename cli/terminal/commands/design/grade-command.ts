@@ -1,6 +1,8 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { adviseOnEdition } from "../../../../graders/compat/advise-on-edition.ts";
 import { hasTypedSteps } from "../../../../graders/compat/format-of.ts";
+import type { GradeOptions } from "../../../../graders/designs/grading/grade-sheet.ts";
 import {
   EXIT,
   type ExitCode,
@@ -52,31 +54,41 @@ export async function run(
   let worksheet = readWorksheetFile(file, shown);
   const system = await openSystem(workspace, worksheet.front.system);
   if (args.upgrade === true) {
-    const { writeUpgradedCopy } = await import("./upgrade-copy.ts");
-    const copy = writeUpgradedCopy(system, worksheet, file, shown);
-    ctx.stderr.write(
-      `Wrote ${pathFrom(ctx.cwd, copy)}. Notes outside its tables and blocks stay in the original.\n`,
-    );
-    return run(ctx, { ...args, file: copy, upgrade: false });
+    const { upgradeFile } = await import("./upgrade-file.ts");
+    return run(ctx, { ...args, file: upgradeFile(ctx, system, worksheet, file), upgrade: false });
   }
   const groupFile = locateRulings(ctx.cwd, args);
   const index = await readIndex(ctx);
   const ready = new Set(index.filter(({ status }) => status !== "draft").map(({ slug }) => slug));
-  const grade = (sheet: Worksheet = worksheet): WorksheetReport => {
-    const own = readRulings(rulingsFile(file));
+  const optionsNow = (): GradeOptions => {
     const ofGroup = groupFile === undefined ? [] : readRulings(groupFile);
-    const graded = gradeWorksheet(system, sheet, {
+    return {
       hints: args.hints !== false,
       reveal: args.reveal === true,
       threshold: args.threshold ?? PASS_MARK_PERCENT,
+      edition: args.edition,
       set: readOverrides(system, { cwd: ctx.cwd, set: args.set ?? [] }),
       // The coach has the last word.
-      rulings: [...own, ...ofGroup.filter((ruling) => ruling.system === system.slug)],
+      rulings: [
+        ...readRulings(rulingsFile(file)),
+        ...ofGroup.filter((ruling) => ruling.system === system.slug),
+      ],
       isReady: (slug) => ready.has(slug),
-    });
-    return { ...graded, remarks: [...lapsedRemarks(sheet, own), ...graded.remarks] };
+    };
+  };
+  const grade = (sheet: Worksheet = worksheet): WorksheetReport => {
+    const graded = gradeWorksheet(system, sheet, optionsNow());
+    const lapsed = lapsedRemarks(sheet, readRulings(rulingsFile(file)));
+    return { ...graded, remarks: [...lapsed, ...graded.remarks] };
   };
   let report = grade();
+  if (args.edition !== undefined && args.edition !== report.edition)
+    throw new KataError("bad-option", {
+      option: "--edition",
+      value: `${args.edition}`,
+      why: `${shown} has an older format, which only the first edition can grade; its author can add --upgrade, or begin a new sheet`,
+      command: "worksheet grade",
+    });
   const given = rulingsFromOptions(ctx, args, worksheet, report);
   if (given.length > 0) {
     addRulings(groupFile ?? rulingsFile(file), given);
@@ -96,9 +108,11 @@ export async function run(
     worksheet = readWorksheetFile(file, shown);
     report = grade();
   }
+  const advice =
+    args.edition === undefined ? adviseOnEdition(system, worksheet, report, optionsNow()) : null;
   const json = (): string =>
-    `${JSON.stringify({ kataVersion: packageVersion(), file, ...report }, withTexts, 2)}\n`;
-  ctx.stdout.write(args.json === true ? json() : worksheetText(report, shown, ctx));
+    `${JSON.stringify({ kataVersion: packageVersion(), file, ...report, advice }, withTexts, 2)}\n`;
+  ctx.stdout.write(args.json === true ? json() : worksheetText(report, shown, ctx, advice));
   const isOlder = worksheet.front.format === ENGLISH_FORMAT && hasTypedSteps(system.design);
   if (isOlder && args.json !== true) ctx.stdout.write(`${wrap(UPGRADE_OFFER, ctx.columns)}\n`);
   if (args.html !== undefined) {

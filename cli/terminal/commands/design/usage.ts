@@ -1,3 +1,4 @@
+import { NEWEST_EDITION } from "../../../../graders/designs/editions/editions.ts";
 import { integerFrom } from "../integer-from.ts";
 import { collect, JSON_OPTION, SET_OPTION, type Usage } from "../usage.ts";
 import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
@@ -44,7 +45,15 @@ export const WORKSHEET_GRADE = {
   summary: "grade a filled worksheet",
   options: [
     { flags: "--reveal", help: "show the expected answers beside yours" },
-    { flags: "--upgrade", help: "copy an older sheet to one with typed steps, and grade that" },
+    {
+      flags: "--upgrade",
+      help: "adopt the newest rules; a sheet with steps in English is copied first",
+    },
+    {
+      flags: "--edition <number>",
+      help: "grade by this edition of the rules, whichever the sheet states",
+      parse: integerFrom("worksheet grade", "--edition", { min: 1, max: NEWEST_EDITION.number }),
+    },
     { flags: "--no-hints", help: "on a sheet with one diagram, skip the checklist for prose" },
     {
       flags: "--threshold <percent>",

@@ -62,10 +62,15 @@ export function mocksText(
     .join("");
 }
 
-function titleOf({ format, kata, seed, isScaling }: SharedMock): string {
+function titleOf({ format, kata, seed, edition, isScaling }: SharedMock): string {
   // Its points mean something else than those of a system that is built level by level.
   if (isScaling === true) return `scaling round: ${kata}`;
-  return `${format} round: ${kata}${seed === undefined ? "" : `, seed ${seed}`}`;
+  // Points are comparable only within one edition of the rules.
+  const variant = [
+    seed !== undefined && `seed ${seed}`,
+    edition !== undefined && `edition ${edition}`,
+  ];
+  return [`${format} round: ${kata}`, ...variant].filter(Boolean).join(", ");
 }
 
 function byResult(a: SharedMock, b: SharedMock): number {

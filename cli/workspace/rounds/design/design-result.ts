@@ -34,8 +34,10 @@ export async function designResult(ctx: CliContext, mock: OpenMock): Promise<Rou
   const score = scoreRound(session, sheet);
   const { points, first, best } = score;
   const { isDrawn } = best.diagram;
-  if (first === undefined) return { ...time, points, isDrawn, facts: [verdictText(best)] };
+  const edition = best.edition > 1 && { edition: best.edition };
+  if (first === undefined)
+    return { ...time, ...edition, points, isDrawn, facts: [verdictText(best)] };
   const firstPoints = pointsOf(first);
   const facts = [verdictText(best, ["openQuestions"]), ...firstDesignFacts(score)];
-  return { ...time, points, firstPoints, isDrawn, facts };
+  return { ...time, ...edition, points, firstPoints, isDrawn, facts };
 }

@@ -1,15 +1,11 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import { type Cost, totalOf } from "../../calculate/cost.ts";
+import type { CostAllowance } from "../../editions/edition.ts";
 import type { CostPart } from "../../messages/cost.ts";
 import type { Plan } from "../../calculate/plan.ts";
 import { type Box, capacityOf } from "../../graph/design.ts";
 import type { Check, Fault } from "../check.ts";
 
-/**
- * What a design may cost beyond ours: a multiple of what ours had a choice about, and a sum that keeps a
- * small system from failing over a few spare machines.
- */
-const ALLOWANCE = { points: { times: 0.5, dollars: 15_000 }, gate: { times: 2, dollars: 50_000 } };
 /** Any design pays for most of our disks and traffic. */
 const CHOSEN_DATA_SHARE = 0.25;
 
@@ -27,11 +23,12 @@ export function checkCost({ plan, costs }: Calculation, ours: Costs): Check {
   const whole = ({ machines, data }: Cost): number => machines + data;
   const total = whole(totalOf(costs.values()));
   const chosen = reference.machines + CHOSEN_DATA_SHARE * reference.data;
-  const isOver = ({ times, dollars: more }: (typeof ALLOWANCE)["gate"]): boolean =>
+  const isOver = ({ times, dollars: more }: CostAllowance): boolean =>
     total > whole(reference) + times * chosen + more;
+  const { costForPoints, costForPass } = plan.edition.thresholds;
   const excess = largestExcess(costs, ours);
   const faults = idleStores(plan);
-  if (isOver(ALLOWANCE.points) && excess !== undefined) {
+  if (isOver(costForPoints) && excess !== undefined) {
     const { box, part, amount } = excess;
     const params = {
       dollarsPerMonth: total,
@@ -43,7 +40,7 @@ export function checkCost({ plan, costs }: Calculation, ours: Costs): Check {
     faults.unshift({
       rule: "too-expensive",
       params,
-      isGate: isOver(ALLOWANCE.gate),
+      isGate: isOver(costForPass),
       line: box.line,
       box: box.name,
     });

@@ -2,7 +2,7 @@ import type { DesignTask } from "../../definition/design-parts.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { regionSpreadOf } from "../../calculate/regions.ts";
 import { type Hop, capacityOf, isLocal, stepOf } from "../../graph/design.ts";
-import { type Check, type Fault, GATE_FACTOR } from "../check.ts";
+import type { Check, Fault } from "../check.ts";
 
 type HotKey = DesignTask["hotKeys"][number];
 
@@ -39,7 +39,7 @@ function faultsOf(
       {
         rule: verb === "read" ? "hot-key-reads" : "hot-key-writes",
         params: { box: to.name, data: name, perSecond, limit: room },
-        isGate: isVital && perSecond > GATE_FACTOR * room,
+        isGate: isVital && perSecond > plan.edition.thresholds.hotKey * room,
         line: hop.line,
         box: to.name,
       },

@@ -1,13 +1,21 @@
 import { type Calculation, usesOf } from "../../calculate/calculation.ts";
 import { type Latency, latencyOf } from "../../calculate/latency.ts";
 import { holdersOf } from "../../calculate/load.ts";
-import type { Plan, Route } from "../../calculate/plan.ts";
+import type { Route } from "../../calculate/plan.ts";
 import { regionTripsOf } from "../../calculate/regions.ts";
 import { pollSeconds } from "../../calculate/traffic.ts";
-import { type Check, type Fault, GATE_FACTOR } from "../check.ts";
+import type { Check, Fault } from "../check.ts";
 
-/** Of each request that somebody waits for. */
+const known = new WeakMap<Calculation, Map<Route, Latency>>();
+
+/** The latency of each request that somebody waits for. */
 export function latenciesOf(calculation: Calculation): Map<Route, Latency> {
+  const latencies = known.get(calculation) ?? computeLatencies(calculation);
+  known.set(calculation, latencies);
+  return latencies;
+}
+
+function computeLatencies(calculation: Calculation): Map<Route, Latency> {
   const { plan, loads } = calculation;
   const uses = new Map(usesOf(calculation, loads.peak).map(({ box, use }) => [box, use.share]));
   const timed = plan.routes.filter(({ task }) => task?.maxLatency !== undefined);
@@ -16,8 +24,9 @@ export function latenciesOf(calculation: Calculation): Map<Route, Latency> {
   );
 }
 
-export function checkLatency(plan: Plan, latencies: ReadonlyMap<Route, Latency>): Check {
-  const slow = [...latencies].flatMap(
+export function checkLatency(calculation: Calculation): Check {
+  const { plan } = calculation;
+  const slow = [...latenciesOf(calculation)].flatMap(
     ([
       { request = "", task, line },
       {
@@ -30,7 +39,15 @@ export function checkLatency(plan: Plan, latencies: ReadonlyMap<Route, Latency>)
       const box = longest.hop.to.name;
       const isAcrossRegions = regionTripsOf(plan, longest.hop) > 0;
       const params = { request, ms, limitMs, box, waitMs: longest.ms, isAcrossRegions };
-      return [{ rule: "request-too-slow", params, isGate: ms > GATE_FACTOR * limitMs, line, box }];
+      return [
+        {
+          rule: "request-too-slow",
+          params,
+          isGate: ms > plan.edition.thresholds.latency * limitMs,
+          line,
+          box,
+        },
+      ];
     },
   );
   const stale = plan.routes.flatMap(({ request = "", task, hops, line }): Fault[] => {
@@ -38,7 +55,14 @@ export function checkLatency(plan: Plan, latencies: ReadonlyMap<Route, Latency>)
     const limit = task?.devices && plan.value(task.devices.maxDelay);
     if (seconds === undefined || limit === undefined || seconds <= limit) return [];
     const params = { request, delaySeconds: seconds, limitSeconds: limit };
-    return [{ rule: "polls-too-seldom", params, isGate: seconds > GATE_FACTOR * limit, line }];
+    return [
+      {
+        rule: "polls-too-seldom",
+        params,
+        isGate: seconds > plan.edition.thresholds.latency * limit,
+        line,
+      },
+    ];
   });
   return { id: "latency", label: "Latency", weight: 15, faults: [...slow, ...stale] };
 }

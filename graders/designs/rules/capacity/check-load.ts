@@ -5,7 +5,7 @@ import { type BoxUse, type Calculation, usesOf } from "../../calculate/calculati
 import type { Loads } from "../../calculate/load.ts";
 import { trafficOf } from "../../calculate/traffic.ts";
 import { type Box, capacityOf, isAwaited } from "../../graph/design.ts";
-import { type Check, type Fault, GATE_FACTOR } from "../check.ts";
+import type { Check, Fault } from "../check.ts";
 
 /** Peak, a lost zone, an empty cache and a slow provider. A box that fails at peak has its figures only there. */
 export function checkLoad(calculation: Calculation): Check[] {
@@ -17,7 +17,10 @@ export function checkLoad(calculation: Calculation): Check[] {
 
   const peakFaults = atPeak
     .filter(({ box }) => overloaded.has(box))
-    .map((it) => ({ ...overloadFault("box-overloaded", it), isGate: it.use.share > GATE_FACTOR }));
+    .map((it) => ({
+      ...overloadFault("box-overloaded", it),
+      isGate: it.use.share > plan.edition.thresholds.overload,
+    }));
   const withoutZone = over(usesOf(calculation, loads.peak, sizeWithoutZone), 1).map((it) =>
     overloadFault("overloaded-without-zone", it),
   );
@@ -39,7 +42,7 @@ export function checkLoad(calculation: Calculation): Check[] {
       1,
     ).map((it) => overloadFault("overloaded-by-slow-provider", it));
   const whileEmpty = [...loads.emptyCaches].flatMap(([{ name }, cold]) =>
-    over(usesOf(calculation, cold), GATE_FACTOR)
+    over(usesOf(calculation, cold), plan.edition.thresholds.emptyCache)
       .slice(0, 1)
       .map(({ box, use, size }): Fault => ({
         rule: "overloaded-without-cache",
@@ -101,7 +104,7 @@ function providerFaults({ plan }: Calculation): Fault[] {
     {
       rule: "provider-overloaded",
       params,
-      isGate: rate > GATE_FACTOR * limit,
+      isGate: rate > plan.edition.thresholds.overload * limit,
       line: hop.line,
       box: hop.to.name,
     },
@@ -124,7 +127,7 @@ function storageFaults({ plan, sizes }: Calculation): Fault[] {
       {
         rule: "store-full",
         params,
-        isGate: bytes > GATE_FACTOR * room,
+        isGate: bytes > plan.edition.thresholds.overload * room,
         line: box.line,
         box: box.name,
       },

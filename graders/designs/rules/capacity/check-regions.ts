@@ -25,7 +25,7 @@ export function checkRegionLoss(calculation: Calculation): Check[] {
 }
 
 /** Two regions act on the same row before either has heard from the other. */
-export function checkRegionLag(plan: Plan): Check[] {
+export function checkRegionLag({ plan }: Calculation): Check[] {
   if (plan.task.regions === undefined) return [];
   const faults = plan.routes.flatMap((route) => [
     ...conflictingWrites(plan, route),

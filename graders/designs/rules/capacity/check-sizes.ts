@@ -2,7 +2,7 @@ import { type Calculation, boxesToSize } from "../../calculate/calculation.ts";
 import { keyedData, spreadOf } from "../../calculate/shard-key.ts";
 import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { type Box, capacityOf } from "../../graph/design.ts";
-import { type Check, type Fault, GATE_FACTOR } from "../check.ts";
+import type { Check, Fault } from "../check.ts";
 
 /** The candidate sizes the boxes that matter. A missing size is a question, and not a failure. */
 export function checkSizes(calculation: Calculation): Check {
@@ -58,7 +58,7 @@ export function checkShardKeys({ plan, sizes }: Calculation): Check[] {
         .route(id)
         ?.hops.some((hop) => hop.to === box && hop.name === name && hop.verb === "read"),
     );
-    if (hotShare === 1 || hotShare * shards > GATE_FACTOR)
+    if (hotShare === 1 || hotShare * shards > plan.edition.thresholds.hotShard)
       return [{ rule: "hot-shard", params: { ...sharded, share: hotShare }, ...place }];
     return asker !== undefined && hasBetter
       ? [{ rule: "read-of-all-shards", params: { ...sharded, request: asker }, ...place }]

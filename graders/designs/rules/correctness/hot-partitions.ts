@@ -1,7 +1,7 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
 import { requestRate } from "../../calculate/traffic.ts";
 import { isBatched } from "../capacity/check-hot-keys.ts";
-import { type Fault, GATE_FACTOR, gate } from "../check.ts";
+import { type Fault, gate } from "../check.ts";
 import { ancestorsOf, capacityOf } from "../../graph/design.ts";
 import { isSameKey } from "../../read/read-partitions.ts";
 
@@ -37,6 +37,8 @@ export function hotPartitions(plan: Plan, route: Route): Fault[] {
       perSecond,
       limit: reads,
     };
-    return perSecond > GATE_FACTOR * reads ? gate({ rule: "hot-partition", params }, hop) : [];
+    return perSecond > plan.edition.thresholds.hotKey * reads
+      ? gate({ rule: "hot-partition", params }, hop)
+      : [];
   });
 }

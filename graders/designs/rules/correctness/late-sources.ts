@@ -1,5 +1,5 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { type Fault, GATE_FACTOR, gate } from "../check.ts";
+import { type Fault, gate } from "../check.ts";
 import { unlessExempt } from "./conditions.ts";
 import { timerSeconds } from "./late-steps.ts";
 
@@ -27,7 +27,8 @@ export function lateSources(plan: Plan, { hops }: Route): Fault[] {
     const params = { box: quickest.to.name, data: name, everySeconds: age, limitSeconds: limit };
     // Data that comes from elsewhere may well be current, whatever else a job writes.
     const isLate =
-      age > GATE_FACTOR * limit && (fresh.after.length > 0 || plan.data(name).writtenBy.length > 0);
+      age > plan.edition.thresholds.delay * limit &&
+      (fresh.after.length > 0 || plan.data(name).writtenBy.length > 0);
     return unlessExempt(
       plan,
       fresh.unless,

@@ -1,5 +1,5 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import { type Fault, GATE_FACTOR, gate } from "../check.ts";
+import { type Fault, gate } from "../check.ts";
 import { type Hop, ancestorsOf, isLocal, stepOf } from "../../graph/design.ts";
 
 /** The longest timer on the way to a hop. */
@@ -31,7 +31,8 @@ export function lateStepsBy(plan: Plan, route: Route, delaySeconds: (hop: Hop) =
     const taken = [...own, ...ofJobs.filter((hop) => own.length === 0 || delaySeconds(hop) > 0)];
     const [quickest] = taken.toSorted((a, b) => delaySeconds(a) - delaySeconds(b));
     const limit = plan.value(within);
-    if (quickest === undefined || delaySeconds(quickest) <= GATE_FACTOR * limit) return [];
+    if (quickest === undefined || delaySeconds(quickest) <= plan.edition.thresholds.delay * limit)
+      return [];
     const params = { step, delaySeconds: delaySeconds(quickest), limitSeconds: limit };
     return gate({ rule: "step-too-late", params }, quickest);
   });

@@ -1,4 +1,3 @@
-import { CAPACITIES } from "../../definition/capacities.ts";
 import type { Diagnostic } from "../../messages/diagnostic.ts";
 import { holdersOf } from "../../calculate/load.ts";
 import type { Plan, Route } from "../../calculate/plan.ts";
@@ -6,7 +5,7 @@ import { requestRate } from "../../calculate/traffic.ts";
 import { isBatched } from "../capacity/check-hot-keys.ts";
 import { type Hop, stepOf } from "../../graph/design.ts";
 import { isSameKey } from "../../read/read-partitions.ts";
-import { type Fault, GATE_FACTOR, askFor, gate, placeOf } from "../check.ts";
+import { type Fault, askFor, gate, placeOf } from "../check.ts";
 import { approachOf } from "./owners.ts";
 
 const CHOICES = {
@@ -97,7 +96,7 @@ function misdelivery(
     route !== "all" ||
     listener.task?.devices?.isBroadcast === true ||
     isBatched(hop) ||
-    perSecond <= GATE_FACTOR * (CAPACITIES.service.reads ?? 0)
+    perSecond <= plan.edition.thresholds.overload * (plan.edition.capacities.service.reads ?? 0)
   )
     return undefined;
   return { rule: "message-to-all-machines", params: { box, perSecond } };

@@ -1,0 +1,180 @@
+// @vitest-environment happy-dom
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, test, vi } from "vitest";
+import type { Plan, Route } from "../../graders/designs/calculate/plan.ts";
+import { PACKAGE_ROOT } from "../../graders/files/package-root.ts";
+import { shortenerSheet } from "../../graders/fixtures/round-sheets.ts";
+import { click, renderBoard } from "./whiteboard/fixtures/render-board.tsx";
+import { createContext } from "../context.ts";
+import { run } from "../terminal/commands/design/grade-command.ts";
+import { compareMocks } from "../terminal/commands/group/compare-mocks.ts";
+
+/* A made-up second edition: a service does half as much, any overload fails, and no request may delete links. */
+vi.mock("../../graders/designs/editions/later-editions.ts", async () => {
+  const { CAPACITIES } = await import("../../graders/designs/definition/capacities.ts");
+  const capacities = { service: { ...CAPACITIES.service, reads: 2_500 } };
+  return { LATER_EDITIONS: [{ thresholds: { overload: 1 }, capacities }] };
+});
+vi.mock(import("../../graders/designs/rules/rule-list.ts"), async (original) => {
+  const list = await original();
+  const find = (_: Plan, { hops }: Route) =>
+    hops
+      .filter(({ isDelete, to }) => isDelete && to.kind === "sql")
+      .map(({ line }) => ({
+        rule: "known-flaw" as const,
+        params: { reason: "a deleted key can be used again" },
+        isGate: true,
+        line,
+      }));
+  return {
+    ...list,
+    REQUEST_RULES: [...list.REQUEST_RULES, { since: 2, needsAllRequests: false, find }],
+  };
+});
+
+const begunNow = shortenerSheet();
+const begunEarlier = (sheet: string) => sheet.replace("edition: 2\n", "");
+const deleting = begunNow.replace("remove\nWeb->>MySQL: write", "remove\nWeb->>MySQL: delete");
+
+function saved(sheet: string) {
+  const cwd = mkdtempSync(join(tmpdir(), "editions-"));
+  writeFileSync(join(cwd, "sheet.md"), sheet);
+  const print = async (options: object = {}) => {
+    let text = "";
+    const stdout = { write: (more: string) => (text += more) };
+    const ctx = {
+      ...createContext(process),
+      cwd,
+      stdout,
+      stderr: { write: () => true },
+      isTty: false,
+      columns: 100,
+      color: false,
+    };
+    await run(ctx, { file: "sheet.md", ...options } as never);
+    return text;
+  };
+  return {
+    print,
+    grade: async (options: object = {}) => JSON.parse(await print({ json: true, ...options })),
+    read: () => readFileSync(join(cwd, "sheet.md"), "utf8"),
+  };
+}
+
+const useOf = (report: { design: { boxes: { name: string; use: number }[] } }) =>
+  report.design.boxes.find(({ name }) => name === "Web")!.use;
+
+test("a new sheet records the newest edition, and prints its capacities", async () => {
+  expect(begunNow).toMatch(/^edition: 2$/m);
+  expect(begunNow).toContain("| `service` | 2.5K requests |");
+  expect(await saved(begunNow).grade()).toMatchObject({ edition: 2, reached: true, advice: null });
+});
+
+describe("on an older sheet", () => {
+  test("a newer rule is advice, and costs nothing", async () => {
+    const sheet = saved(begunEarlier(deleting));
+    expect(await sheet.grade()).toMatchObject({
+      edition: 1,
+      reached: true,
+      total: (await saved(begunEarlier(begunNow)).grade()).total,
+      advice: {
+        edition: 2,
+        reached: false,
+        findings: [
+          { rule: "known-flaw", check: "request.remove" },
+          { rule: "overloaded-without-zone", box: "Web" },
+        ],
+      },
+    });
+    expect(await sheet.print()).toMatch(
+      /Advice from newer rules[^]*A deleted key can be used again[^]*--upgrade/,
+    );
+  });
+
+  test("the older capacities and thresholds hold", async () => {
+    const sheet = saved(begunEarlier(begunNow).replace("Web | service | 6", "Web | service | 3"));
+    const [first, second] = [await sheet.grade(), await sheet.grade({ edition: 2 })];
+    expect(useOf(second)).toBeCloseTo(2 * useOf(first), 6);
+    // Under 200%, which only the second edition's threshold fails.
+    expect(useOf(second)).toSatisfy((use: number) => use > 1 && use < 2);
+    expect([first.design.missedGates, second.design.missedGates]).toEqual([[], ["peak"]]);
+    expect(first.advice.findings).toContainEqual(
+      expect.objectContaining({ rule: "box-overloaded" }),
+    );
+  });
+
+  test.for([
+    ["LF", "\n"],
+    ["CRLF", "\r\n"],
+  ] as const)("--upgrade changes only the edition and the capacities (%s)", async ([, lineEnd]) => {
+    const earlier = begunEarlier(deleting).replace("2.5K requests", "5K requests");
+    const sheet = saved(earlier.replaceAll("\n", lineEnd));
+    expect(await sheet.grade({ upgrade: true })).toMatchObject({
+      edition: 2,
+      reached: false,
+      advice: null,
+    });
+    expect(sheet.read()).toBe(deleting.replaceAll("\n", lineEnd));
+  });
+
+  test("the board shows the advice, and a click adopts the edition until it is undone", () => {
+    const text = renderBoard("url-shortener", "candidate", () => begunEarlier(deleting));
+    click(/^Result/);
+    const result = () => document.querySelector(".verdict, .side")!.parentElement!.textContent;
+    expect(result()).toMatch(/This design holds up.*Advice from newer rules.*A deleted key/s);
+    click("Adopt edition 2");
+    expect(text()).toMatch(/^edition: 2$/m);
+    expect(result()).toContain("This design does not hold up");
+    expect(result()).not.toContain("Advice from newer rules");
+    click("Undo");
+    expect(text()).toBe(begunEarlier(deleting));
+  });
+});
+
+describe("a teacher or a group", () => {
+  test("grades every sheet by one edition, without changing it", async () => {
+    const [older, newer] = [saved(begunEarlier(deleting)), saved(deleting)];
+    const [a, b] = [await older.grade({ edition: 2 }), await newer.grade({ edition: 2 })];
+    expect(a).toMatchObject({ reached: false, total: b.total, variantHash: b.variantHash });
+    expect(await newer.grade({ edition: 1 })).toMatchObject({ reached: true, advice: null });
+    expect((await older.grade()).variantHash).not.toBe(b.variantHash);
+    expect(older.read()).toBe(begunEarlier(deleting));
+  });
+
+  test("is told if a sheet's format cannot follow that edition", async () => {
+    const sheet = saved(
+      readFileSync(`${PACKAGE_ROOT}/graders/fixtures/format-2-worksheet.md`, "utf8"),
+    );
+    expect(await sheet.grade()).toMatchObject({ edition: 1, advice: null });
+    await expect(sheet.grade({ edition: 2 })).rejects.toThrow("--upgrade");
+  });
+
+  test("ranks the rounds of two editions apart", () => {
+    const round = { format: "design", kata: "twitter", points: 80, minutes: 45, hints: 0 };
+    const shares = [
+      { as: "a", mocks: [round] },
+      { as: "b", mocks: [{ ...round, edition: 2 }] },
+    ];
+    expect(compareMocks(shares as never).map(({ title }) => title)).toEqual([
+      "design round: twitter",
+      "design round: twitter, edition 2",
+    ]);
+  });
+});
+
+test.for([
+  [
+    "9",
+    2,
+    { remarks: expect.arrayContaining([expect.objectContaining({ rule: "edition-unknown" })]) },
+  ],
+  ["two", 1, { problems: [{ rule: "edition-unreadable" }] }],
+] as const)(
+  "`edition: %s` is graded by edition %i, and says so",
+  async ([written, edition, said]) => {
+    const sheet = saved(begunNow.replace("edition: 2", `edition: ${written}`));
+    expect(await sheet.grade()).toMatchObject({ edition, ...said });
+  },
+);

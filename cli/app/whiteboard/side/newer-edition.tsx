@@ -1,0 +1,29 @@
+import { type ReactNode, useDeferredValue, useMemo } from "react";
+import { editionNumbered } from "../../../../graders/designs/editions/editions.ts";
+import { adoptEdition } from "../../../../graders/designs/render/adopt-edition.ts";
+import { adviceSection } from "../../../ui/worksheet/advice-section.ts";
+import { ReportLines } from "../findings/report-lines.tsx";
+import { useShow } from "../state/use-show.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+/** On a sheet of an older edition: what the newest rules would find, and the button that adopts them. */
+export function NewerEdition(): ReactNode {
+  const { sheet, run } = useWhiteboard();
+  const show = useShow();
+  // The advice takes a second grade, which the new figures need not wait for.
+  const settled = useDeferredValue(run);
+  const advice = useMemo(() => settled?.adviseOnEdition(), [settled]);
+  if (!advice) return undefined;
+  const { title, lines } = adviceSection(advice, "app");
+  const adopt = (): void =>
+    sheet.edit((text) => adoptEdition(text, editionNumbered(advice.edition)));
+  return (
+    <section>
+      <h2>{title}</h2>
+      <ReportLines lines={lines} show={show} />
+      <button type="button" onClick={adopt}>
+        Adopt edition {advice.edition}
+      </button>
+    </section>
+  );
+}

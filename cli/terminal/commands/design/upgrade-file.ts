@@ -1,0 +1,96 @@
+import { hasTypedSteps } from "../../../../graders/compat/format-of.ts";
+import { upgradeSheet } from "../../../../graders/compat/format-2/upgrade-sheet.ts";
+import {
+  type NamedWorksheet,
+  readWorksheetText,
+} from "../../../../graders/designs/document/read-worksheet-file.ts";
+import { ENGLISH_FORMAT, TYPED_FORMAT } from "../../../../graders/designs/document/slots.ts";
+import { NEWEST_EDITION } from "../../../../graders/designs/editions/editions.ts";
+import { readOverrides } from "../../../../graders/designs/definition/read-overrides.ts";
+import type { System } from "../../../../graders/designs/definition/system.ts";
+import { createVariant } from "../../../../graders/designs/definition/variant.ts";
+import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
+import { adoptEdition } from "../../../../graders/designs/render/adopt-edition.ts";
+import {
+  KataError,
+  cannotWrite,
+  createFile,
+  pathFrom,
+  replaceChosenFile,
+} from "../../../../graders/katas/index.ts";
+import type { CliContext } from "../../../context.ts";
+
+/**
+ * Brings a sheet up to the newest rules, says so, and returns the file to grade.
+ * @throws KataError `bad-option`, `cannot-write`
+ */
+export function upgradeFile(
+  ctx: CliContext,
+  system: System,
+  sheet: NamedWorksheet,
+  file: string,
+): string {
+  const shown = pathFrom(ctx.cwd, file);
+  const { format, edition = 1 } = sheet.front;
+  const { number } = NEWEST_EDITION;
+  if (format !== TYPED_FORMAT) {
+    const copy = writeTypedCopy(system, sheet, file, shown);
+    ctx.stderr.write(
+      `Wrote ${pathFrom(ctx.cwd, copy)}. Notes outside its tables and blocks stay in the original.\n`,
+    );
+    return copy;
+  }
+  if (edition >= number) {
+    ctx.stderr.write(`${shown} already follows the newest rules.\n`);
+    return file;
+  }
+  const text = adoptEdition(readWorksheetText(file, shown), NEWEST_EDITION);
+  try {
+    replaceChosenFile(file, text);
+  } catch (error) {
+    throw cannotWrite(file, error);
+  }
+  ctx.stderr.write(
+    `${shown} now follows edition ${number} of the rules. To go back, write \`edition: ${edition}\` at its top.\n`,
+  );
+  return file;
+}
+
+/** Writes a copy of a format 2 sheet with typed steps beside it, and returns its path. */
+function writeTypedCopy(
+  system: System,
+  sheet: NamedWorksheet,
+  file: string,
+  shown: string,
+): string {
+  const refuse = (why: string): KataError =>
+    new KataError("bad-option", {
+      option: "--upgrade",
+      value: `"${shown}"`,
+      why,
+      command: "worksheet grade",
+    });
+  if (sheet.front.format !== ENGLISH_FORMAT)
+    throw refuse("a sheet with one drawn diagram cannot be upgraded; grade this one without it");
+  if (!hasTypedSteps(system.design)) throw refuse(`${system.slug} has no typed steps yet`);
+  const set = Object.entries(sheet.front.set).map((pair) => pair.join("="));
+  const variant = createVariant(system, readOverrides(system, { cwd: "", set }));
+  const blank = renderMarkdown({
+    variant,
+    audience: "candidate",
+    prefix: "decimal",
+    hints: false,
+    katas: [],
+  });
+  const text = upgradeSheet(system, sheet, blank);
+  try {
+    if (createFile(copyOf(file), text)) return copyOf(file);
+  } catch (error) {
+    throw cannotWrite(copyOf(file), error);
+  }
+  throw refuse(`its copy ${copyOf(shown)} exists, and was not changed; grade that file instead`);
+}
+
+function copyOf(file: string): string {
+  return `${file.replace(/\.md$/i, "")}.typed.md`;
+}

@@ -1,0 +1,26 @@
+import type { EditionAdvice } from "../../../graders/designs/grading/edition-advice.ts";
+import type { Face } from "../../../graders/designs/messages/message.ts";
+import { textOf } from "../../../graders/designs/messages/word.ts";
+import { toTenth } from "../../../graders/designs/grading/mark.ts";
+import { faultLine } from "./fault-line.ts";
+import type { ReportSection } from "./report-sections.ts";
+
+/** What a newer edition of the rules would find, without marks, since none of it counts. */
+export function adviceSection(
+  { edition, points, reached, findings }: EditionAdvice,
+  face: Face,
+): ReportSection {
+  const params = { edition, points: toTenth(points), reached };
+  return {
+    id: "advice",
+    title: "Advice from newer rules (no points lost)",
+    lines: [
+      ...findings.map((it) => ({
+        ...faultLine(it, face),
+        mark: "none" as const,
+        subject: it.label,
+      })),
+      { mark: "none", text: textOf({ rule: "newer-edition", params }, face) },
+    ],
+  };
+}

@@ -1,0 +1,25 @@
+import type { System } from "../designs/definition/system.ts";
+import type { Worksheet } from "../designs/document/parse-worksheet.ts";
+import { NEWEST_EDITION } from "../designs/editions/editions.ts";
+import { type EditionAdvice, compareEditions } from "../designs/grading/edition-advice.ts";
+import type { GradeOptions } from "../designs/grading/grade-sheet.ts";
+import type { WorksheetReport } from "../designs/grading/worksheet-report.ts";
+import { gradeWorksheet } from "./grade-worksheet.ts";
+
+/**
+ * Grades a sheet a second time, by the newest edition. Null if the report already follows that
+ * edition, or if the sheet's format has no later one.
+ */
+export function adviseOnEdition(
+  definition: System,
+  worksheet: Worksheet,
+  report: WorksheetReport,
+  options: GradeOptions,
+): EditionAdvice | null {
+  if (report.edition === NEWEST_EDITION.number) return null;
+  const newest = gradeWorksheet(definition, worksheet, {
+    ...options,
+    edition: NEWEST_EDITION.number,
+  });
+  return newest.edition === report.edition ? null : compareEditions(report, newest);
+}

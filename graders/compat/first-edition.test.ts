@@ -1,0 +1,37 @@
+import { readFileSync } from "node:fs";
+import { brotliDecompressSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { openSystem } from "../designs/definition/open-system.ts";
+import { parseWorksheet } from "../designs/document/parse-worksheet.ts";
+import { PACKAGE_ROOT } from "../files/package-root.ts";
+import { gradeWorksheet } from "./grade-worksheet.ts";
+
+/** Our 30 answers and random edits of them, each with the grade that release 0.4.0 gave it. */
+const GRADED: { name: string; sheet: string }[] = JSON.parse(
+  brotliDecompressSync(
+    readFileSync(`${PACKAGE_ROOT}/graders/fixtures/first-edition-grades.json.br`),
+  ).toString(),
+);
+
+// If a stricter rule, threshold or capacity fails this test, it belongs into a later edition.
+test.for([...new Set(GRADED.map(({ name }) => name.split(" ")[0]!))])(
+  "sheets for %s that state no edition keep their grades",
+  async (slug) => {
+    const system = await openSystem(PACKAGE_ROOT, slug);
+    for (const { name, sheet, ...released } of GRADED.filter((it) =>
+      it.name.startsWith(`${slug} `),
+    )) {
+      const { total, reached, design } = gradeWorksheet(system, parseWorksheet(sheet), {
+        hints: false,
+        threshold: 60,
+      });
+      const failedChecks = design!.checks
+        .filter(({ faults }) => faults.length > 0)
+        .map(({ id }) => id);
+      expect(
+        { points: total.points, reached, missedGates: design!.missedGates, failedChecks },
+        name,
+      ).toEqual(released);
+    }
+  },
+);

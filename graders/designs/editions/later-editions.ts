@@ -1,0 +1,7 @@
+import type { EditionChanges } from "./edition.ts";
+
+/**
+ * The second edition and all after it, in order. A released edition never gets stricter. A change that
+ * only accepts more does not belong here: make it in the first edition, so that it holds in all.
+ */
+export const LATER_EDITIONS: readonly EditionChanges[] = [];

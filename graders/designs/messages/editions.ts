@@ -1,0 +1,18 @@
+import type { Message, Messages } from "./message.ts";
+
+export const EDITIONS = {
+  "edition-unreadable": (p: { written: string }): Message => ({
+    what: `"edition" in the front matter must be a whole number from 1, and not "${p.written}". This sheet counts as one of the first edition.`,
+  }),
+  "edition-unknown": (p: { written: number; graded: number }): Message => ({
+    what: `This sheet follows edition ${p.written} of the rules, and is graded by edition ${p.graded}.`,
+    why: "This version of kata has no later edition for it.",
+  }),
+  "newer-edition": (p: { edition: number; points: number; reached: boolean }): Message => ({
+    what: p.reached
+      ? `By edition ${p.edition} of the rules, this sheet would pass with ${p.points} points.`
+      : `By edition ${p.edition} of the rules, this sheet would get ${p.points} points, and not pass.`,
+    why: "That costs you nothing until you adopt that edition.",
+    action: { terminal: "To adopt it, add --upgrade." },
+  }),
+} satisfies Messages;
