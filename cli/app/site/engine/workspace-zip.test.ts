@@ -35,7 +35,7 @@ test("only the work is taken, from whichever folder holds it", async () => {
 });
 
 test.each<[string, () => Buffer]>([
-  ["it is damaged, or it is not a zip", async () => Buffer.from("a letter")],
+  ["it is damaged, or it is not a zip", () => Buffer.from("a letter")],
   ["it is damaged, or it is not a zip", () => archiveOf({ "attempts/a.ts": "" }).subarray(0, 60)],
   [
     "it is damaged, or it is not a zip",
