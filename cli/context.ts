@@ -1,4 +1,5 @@
-import { canonicalPath, PACKAGE_ROOT, type Context, type Output } from "../graders/katas/index.ts";
+import { canonicalPath, PACKAGE_ROOT } from "../graders/files/index.ts";
+import type { Context, Output } from "../graders/model/index.ts";
 
 /** Everything that a command needs from its environment, read once. */
 export interface CliContext extends Context {

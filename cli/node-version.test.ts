@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { loadKata, PACKAGE_ROOT } from "../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../graders/files/package-root.ts";
+import { loadKata } from "../graders/katas/catalog/catalog.ts";
 import { awkwardFolder, spawnCli } from "./dev/e2e/run-cli.ts";
 import { isSupportedNode } from "./node-version.ts";
 

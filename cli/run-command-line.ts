@@ -1,5 +1,5 @@
 import { CommanderError } from "commander";
-import { withoutControls, KataError, EXIT, type ExitCode } from "../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError, withoutControls } from "../graders/model/index.ts";
 import { COMMANDS } from "./terminal/commands/table.ts";
 import type { CliContext } from "./context.ts";
 import { languageNotice } from "./terminal/language-notice.ts";

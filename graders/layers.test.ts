@@ -11,7 +11,8 @@ const FILES = `${MODEL} ${engine("files")} node:*`;
 const CATALOG = `${FILES} ${engine("katas/catalog")}`;
 const BELOW_RUN = `${CATALOG} ${engine("kit", "harness", "katas/grading/judge")}`;
 const BELOW_USERS = `${CATALOG} ${engine("katas/mistakes", "katas/grading/(judge|grade|batch)")} type:graders/katas/verify/*`;
-const UI = `cli/ui/* cli/context.ts ${FILES} graders/katas/index.ts ${engine("designs", "compat", "records", "rounds", "study", "class", "serve")}`;
+const entryPoints = (areas: string) => `graders/(${areas})/index.ts`;
+const UI = `cli/ui/* cli/context.ts node:* ${entryPoints("model|files|katas|designs|compat|records|rounds|study|class|serve")}`;
 const FACE = `${UI} cli/workspace/*`;
 const TERMINAL = `${FACE} cli/terminal/(io|dialogues)/*`;
 const COMMAND = `${TERMINAL} cli/terminal/commands/(args-of|usage|integer-from).ts type:cli/terminal/commands/command-entry.ts`;
@@ -52,7 +53,7 @@ const MAY_IMPORT = {
   "graders/katas/grading/grade/*": `${BELOW_RUN} ${engine("katas/grading/(run|scale)")} zod`,
   "graders/katas/grading/batch/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)")}`,
   "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/mistakes")} @stryker-mutator/*`,
-  "graders/katas/index.ts": `${FILES} ${engine("katas")}`,
+  "graders/katas/index.ts": engine("katas"),
   "graders/designs/*": `${FILES} diff handlebars zod yaml jsonc-parser fastest-levenshtein
     type:graphql graphql/language/parser.js`,
   "graders/compat/*": `${FILES} ${engine("designs")}`,
@@ -64,13 +65,13 @@ const MAY_IMPORT = {
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
   "cli/app/whiteboard/[a-z-]+.test.ts":
     "cli/app/whiteboard/* graders/* vitest type:react @testing-library/react",
-  "cli/*.test.ts": `cli/* ${UI} graders/fixtures/* vitest fast-check react react-dom/server type:playwright-core
+  "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core
     prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws`,
   "cli/app/server/*": `${FACE} ws zod`,
   "cli/app/site/page/*": "cli/app/* cli/workspace/api/* react react-dom/client wouter",
   "cli/app/site/*": `cli/workspace/* graders/* type:cli/*
     node:fs node:path @babel/parser @zip.js/zip.js/* buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
-  "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${MODEL} ${engine("designs", "compat", "rounds/design")} react react-dom react-dom/client
+  "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${entryPoints("model|designs|compat|rounds")} react react-dom react-dom/client
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6 minisearch
     @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width wrap-ansi`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
@@ -81,7 +82,7 @@ const MAY_IMPORT = {
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
     "cli/* graders/* node:* fast-check rolldown rolldown/utils vite @vitejs/plugin-react mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
-  "cli/ui/*": `${UI} ${engine("katas/grading/judge")} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
+  "cli/ui/*": `${UI} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width type:wrap-ansi`,
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,
   "cli/terminal/commands/open/*": `${COMMAND} cli/app/server/* cli/mcp/create-server.ts @modelcontextprotocol/server/stdio`,
@@ -120,8 +121,9 @@ test("no file of the CLI or the engine is part of an import cycle, types include
 });
 
 test("no folders import each other, directly or around a loop", () => {
-  const tree = /^(cli\/(mcp|terminal|ui|workspace|app\/server)|graders)[/ ]/;
-  expect(cyclesIn(siblingImports(IMPORTS)).filter((cycle) => tree.test(cycle))).toEqual([]);
+  expect(cyclesIn(siblingImports(IMPORTS)).filter((cycle) => /^(cli|graders)/.test(cycle))).toEqual(
+    [],
+  );
 });
 
 test("a loop of three folders is found, though their files form none", () => {
@@ -180,6 +182,7 @@ test.each([
   ["graders/designs/one.ts", 'import "../katas/catalog/paths.ts"'],
   ["graders/designs/one.ts", 'import "../compat/format-of.ts"'],
   ["cli/new-folder/one.ts", "export {}"],
+  ["cli/mcp/one.ts", 'import "../../graders/designs/judge/judge-design.ts"'],
   [
     "cli/terminal/commands/solve/one.ts",
     'import "../../../../graders/katas/grading/run/bundle.ts"',
@@ -202,6 +205,7 @@ test.each([
 interface Import {
   target: string;
   isType: boolean;
+  isDynamic?: boolean;
 }
 
 function violations(file: string, imports: Import[]): string[] {
@@ -220,8 +224,10 @@ function violations(file: string, imports: Import[]): string[] {
   const allowed = row.join(" ").split(/\s+/);
   const mayRunCommands = file === "cli/terminal/commands/table.ts" || file.endsWith(".test.ts");
   return imports
-    .filter(({ target, isType }) => {
+    .filter(({ target, isType, isDynamic }) => {
       if (/^cli\/terminal\/commands\/.*-command\.ts$/.test(target)) return !mayRunCommands;
+      // A face may load one file of an area later, to start faster.
+      if (isDynamic && file.startsWith("cli/") && target.startsWith("graders/")) return false;
       const globs = isType ? allowed.map((glob) => glob.replace("type:", "")) : allowed;
       return !globs.some((glob) => matches(glob, target));
     })
@@ -279,10 +285,12 @@ function importsOf(file: string, source: string): Import[] {
         moduleRequest ? { from: moduleRequest.value, isType } : [],
       ),
     ...dynamicImports.flatMap(({ moduleRequest: { start, end } }) =>
-      source[start] === '"' ? { from: source.slice(start + 1, end - 1), isType: false } : [],
+      source[start] === '"'
+        ? { from: source.slice(start + 1, end - 1), isType: false, isDynamic: true }
+        : [],
     ),
-  ].map(({ from, isType }) => ({
+  ].map(({ from, ...kind }) => ({
     target: from.startsWith(".") ? posix.join(file, "..", from) : from,
-    isType,
+    ...kind,
   }));
 }

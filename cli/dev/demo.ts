@@ -1,16 +1,13 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  BUILT,
-  EXIT,
-  findKata,
-  loadKata,
-  makeScratchFolder,
-  mistakeAsModule,
-  PACKAGE_ROOT,
-  removeScratchFolder,
-} from "../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../graders/files/package-root.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../graders/files/scratch-folder.ts";
+import { loadKata } from "../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../graders/katas/catalog/paths.ts";
+import { findKata } from "../../graders/katas/catalog/read-index.ts";
+import { mistakeAsModule } from "../../graders/katas/mistakes/convert-mistake.ts";
+import { EXIT } from "../../graders/model/exit-code.ts";
 import { wantsColor } from "../context.ts";
 import { createStyle } from "../ui/text/style.ts";
 

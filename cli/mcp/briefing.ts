@@ -1,10 +1,11 @@
-import { readBoard } from "../../graders/designs/edit/read-board.ts";
-import { type AttributeName, ATTRIBUTES } from "../../graders/designs/definition/attributes.ts";
-import { keyEstimates } from "../../graders/designs/definition/key-estimates.ts";
-import { plainWords } from "../../graders/designs/read/guess-kind.ts";
-import { taskQuestions } from "../../graders/rounds/design/assisted/choice-questions.ts";
-import { openingQuestions } from "../../graders/rounds/design/interviewer/opening-questions.ts";
-import type { Level } from "../../graders/rounds/design/session-event.ts";
+import {
+  type AttributeName,
+  ATTRIBUTES,
+  keyEstimates,
+  plainWords,
+  readBoard,
+} from "../../graders/designs/index.ts";
+import { type Level, openingQuestions, taskQuestions } from "../../graders/rounds/index.ts";
 import type { Round } from "./round.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 

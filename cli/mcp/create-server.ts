@@ -1,5 +1,6 @@
 import { type CallToolResult, McpServer, type ServerContext } from "@modelcontextprotocol/server";
-import { packageVersion, withoutControls } from "../../graders/katas/index.ts";
+import { packageVersion } from "../../graders/katas/index.ts";
+import { withoutControls } from "../../graders/model/index.ts";
 import { errorText } from "./error-text.ts";
 import { registerPrompts } from "./prompts.ts";
 import type { Host, Tool, ToolCall } from "./tool.ts";

@@ -1,9 +1,12 @@
-import { fenceBody, lineAt } from "../../graders/designs/edit/edit-lines.ts";
-import { readBoard } from "../../graders/designs/edit/read-board.ts";
-import type { System } from "../../graders/designs/definition/system.ts";
-import { LETTERS } from "../../graders/designs/read/read-answers.ts";
-import { parseWorksheet } from "../../graders/designs/document/parse-worksheet.ts";
-import { writtenAnswer } from "../../graders/rounds/design/spoken-answers.ts";
+import {
+  fenceBody,
+  LETTERS,
+  lineAt,
+  parseWorksheet,
+  readBoard,
+  type System,
+} from "../../graders/designs/index.ts";
+import { writtenAnswer } from "../../graders/rounds/index.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
 /** What the candidate has put on a sheet, without the sheet's own instructions. */

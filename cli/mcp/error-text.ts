@@ -1,4 +1,4 @@
-import { KataError } from "../../graders/katas/index.ts";
+import { KataError } from "../../graders/model/index.ts";
 
 /** In place of hints that are written for the app or the terminal. */
 const NEXT_STEPS: Readonly<Partial<Record<KataError["code"], string>>> = {

@@ -1,8 +1,7 @@
 import { z } from "zod";
-import { atVersion, versionOf } from "../../graders/compat/worksheet-versions.ts";
-import type { System } from "../../graders/designs/definition/system.ts";
-import { parseWorksheet } from "../../graders/designs/document/parse-worksheet.ts";
-import { refusal } from "../../graders/rounds/design/assisted/refusal.ts";
+import { atVersion, versionOf } from "../../graders/compat/index.ts";
+import { parseWorksheet, type System } from "../../graders/designs/index.ts";
+import { refusal } from "../../graders/rounds/index.ts";
 import type { Workspace } from "../workspace/api/workspace.ts";
 
 export const WorksheetName = z

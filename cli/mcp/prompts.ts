@@ -1,6 +1,6 @@
 import { completable, type GetPromptResult, type McpServer } from "@modelcontextprotocol/server";
 import { z } from "zod";
-import { LEVELS } from "../../graders/rounds/design/session-event.ts";
+import { LEVELS } from "../../graders/rounds/index.ts";
 import type { Workspace } from "../workspace/api/workspace.ts";
 import { roleRules } from "./role-rules.ts";
 

@@ -1,12 +1,12 @@
-import { diagnosticKey } from "../../graders/designs/messages/diagnostic.ts";
-import { statementOf } from "../../graders/designs/messages/word.ts";
+import { diagnosticKey, statementOf } from "../../graders/designs/index.ts";
 import {
   type ChoiceQuestion,
   choiceQuestions,
-} from "../../graders/rounds/design/assisted/choice-questions.ts";
-import { gradeNow } from "../../graders/rounds/design/grade-round.ts";
-import { type WeakPoint, weakPoints } from "../../graders/rounds/design/probes/weak-points.ts";
-import type { OpenProbe } from "../../graders/rounds/design/session.ts";
+  gradeNow,
+  type OpenProbe,
+  type WeakPoint,
+  weakPoints,
+} from "../../graders/rounds/index.ts";
 import type { Round } from "./round.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 

@@ -1,5 +1,4 @@
-import { candidateText } from "../../graders/rounds/design/assisted/quotations.ts";
-import type { Session } from "../../graders/rounds/design/session.ts";
+import { candidateText, type Session } from "../../graders/rounds/index.ts";
 
 /** With the briefing, this stays under the size at which clients cut a result off. */
 const MAX_CHARACTERS = 30_000;

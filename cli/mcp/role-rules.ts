@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { PACKAGE_ROOT, withLf } from "../../graders/katas/index.ts";
+import { PACKAGE_ROOT, withLf } from "../../graders/files/index.ts";
 
 /** How the assistant is to behave. A role's first tool repeats its prompt, since most users ask in their own words. */
 export function roleRules(role: "interviewer" | "reviewer" | "tutor"): string {

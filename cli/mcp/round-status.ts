@@ -1,7 +1,5 @@
-import { readBoard } from "../../graders/designs/edit/read-board.ts";
-import { keyEstimates } from "../../graders/designs/definition/key-estimates.ts";
-import type { Session } from "../../graders/rounds/design/session.ts";
-import { clockText, titleOf } from "../../graders/rounds/design/speech.ts";
+import { keyEstimates, readBoard } from "../../graders/designs/index.ts";
+import { clockText, type Session, titleOf } from "../../graders/rounds/index.ts";
 import type { Round } from "./round.ts";
 
 const MINUTE_MS = 60_000;

@@ -1,11 +1,15 @@
-import { atVersion } from "../../graders/compat/worksheet-versions.ts";
-import { assistedTime } from "../../graders/rounds/design/assisted/assisted-time.ts";
-import { refusal } from "../../graders/rounds/design/assisted/refusal.ts";
-import { completeSheet } from "../../graders/rounds/design/grade-round.ts";
-import { stamp } from "../../graders/rounds/design/interviewer/interviewer.ts";
-import type { SessionEvent, UntimedEvent } from "../../graders/rounds/design/session-event.ts";
-import { Session } from "../../graders/rounds/design/session.ts";
-import { type SheetView, viewSheet } from "../../graders/rounds/design/sheet-view.ts";
+import { atVersion } from "../../graders/compat/index.ts";
+import {
+  assistedTime,
+  completeSheet,
+  refusal,
+  Session,
+  type SessionEvent,
+  type SheetView,
+  stamp,
+  type UntimedEvent,
+  viewSheet,
+} from "../../graders/rounds/index.ts";
 import type { StoredRound } from "../workspace/api/rounds.ts";
 import type { Host } from "./tool.ts";
 

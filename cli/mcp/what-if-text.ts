@@ -1,23 +1,24 @@
 import { z } from "zod";
-import { formatOf } from "../../graders/compat/format-of.ts";
-import type { Overrides } from "../../graders/designs/definition/assumption-values.ts";
-import type { System } from "../../graders/designs/definition/system.ts";
-import { calculate } from "../../graders/designs/calculate/calculation.ts";
-import { messageOf, statementOf } from "../../graders/designs/messages/word.ts";
-import { percent } from "../../graders/designs/quantity/figures.ts";
-import { duration } from "../../graders/designs/quantity/figures.ts";
-import { checkMachine } from "../../graders/designs/rules/capacity/check-machine.ts";
-import { planFor } from "../../graders/designs/judge/plan-for.ts";
-import { subjectFor } from "../../graders/designs/judge/subject-for.ts";
+import { formatOf } from "../../graders/compat/index.ts";
 import {
   type BoxOutcome,
+  calculate,
+  checkMachine,
+  duration,
+  messageOf,
+  type Overrides,
+  parseWorksheet,
   type PathOutcome,
+  percent,
+  planFor,
+  readAssumptions,
   type Scenario,
+  statementOf,
+  subjectFor,
+  type System,
   whatIf,
-} from "../../graders/designs/judge/what-if.ts";
-import { parseWorksheet } from "../../graders/designs/document/parse-worksheet.ts";
-import { readAssumptions } from "../../graders/designs/grading/estimates/own-assumptions.ts";
-import { refusal } from "../../graders/rounds/design/assisted/refusal.ts";
+} from "../../graders/designs/index.ts";
+import { refusal } from "../../graders/rounds/index.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
 const BoxNames = z.array(z.string().max(100)).max(20).exactOptional();

@@ -1,6 +1,7 @@
 import { Command, Help, Option } from "commander";
-import { EXIT, packageVersion, type ExitCode } from "../../graders/katas/index.ts";
-import { resolvePacks } from "../../graders/records/packs/resolve-packs.ts";
+import { packageVersion } from "../../graders/katas/index.ts";
+import { EXIT, type ExitCode } from "../../graders/model/index.ts";
+import { resolvePacks } from "../../graders/records/index.ts";
 import type { CommandEntry } from "./commands/command-entry.ts";
 import { COMMANDS } from "./commands/table.ts";
 import { type CommandOption, GLOBAL_OPTIONS } from "./commands/usage.ts";

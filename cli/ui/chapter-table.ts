@@ -1,6 +1,4 @@
-import { isCoreKata } from "../../graders/study/syllabus/most-asked.ts";
-import type { ListRow } from "../../graders/study/status/kata-list.ts";
-import type { NextKata } from "../../graders/study/status/next-kata.ts";
+import { isCoreKata, type ListRow, type NextKata } from "../../graders/study/index.ts";
 import type { CliContext } from "../context.ts";
 import { formatTable } from "./text/format-table.ts";
 import { MARKS } from "./text/marks.ts";

@@ -1,5 +1,6 @@
-import type { KataOnDisk, Pack } from "../../graders/katas/index.ts";
-import type { TakenHints } from "../../graders/records/history/take-hints.ts";
+import type { KataOnDisk } from "../../graders/katas/index.ts";
+import type { Pack } from "../../graders/model/index.ts";
+import type { TakenHints } from "../../graders/records/index.ts";
 import type { CliContext } from "../context.ts";
 import { renderMarkdown } from "./text/markdown.ts";
 

@@ -1,8 +1,6 @@
-import { type Pack, plural } from "../../graders/katas/index.ts";
-import { isCoreKata } from "../../graders/study/syllabus/most-asked.ts";
-import { isByOlderSpec } from "../../graders/records/history/kata-record.ts";
-import type { ListRow } from "../../graders/study/status/kata-list.ts";
-import { type NextKata, nextCommand } from "../../graders/study/status/next-kata.ts";
+import { type Pack, plural } from "../../graders/model/index.ts";
+import { isByOlderSpec } from "../../graders/records/index.ts";
+import { isCoreKata, type ListRow, nextCommand, type NextKata } from "../../graders/study/index.ts";
 import type { CliContext } from "../context.ts";
 import { padEnd } from "./text/fit.ts";
 import { isPlain, MARKS } from "./text/marks.ts";

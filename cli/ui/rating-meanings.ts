@@ -1,4 +1,4 @@
-import type { Rating } from "../../graders/study/cards/rate-attempt.ts";
+import type { Rating } from "../../graders/study/index.ts";
 
 /** When to give a card each rating. */
 export const RATING_MEANINGS: Readonly<Record<Rating, string>> = {

@@ -1,5 +1,5 @@
-import { plural } from "../../graders/katas/index.ts";
-import type { RepairEnd } from "../../graders/records/history/rounds.ts";
+import { plural } from "../../graders/model/index.ts";
+import type { RepairEnd } from "../../graders/records/index.ts";
 
 export function repairScoreText({
   points,

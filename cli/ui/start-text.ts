@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { pathFrom, shellWord } from "../../graders/katas/index.ts";
-import type { StartedAttempt } from "../../graders/records/attempts/start-attempt.ts";
+import { pathFrom, shellWord } from "../../graders/files/index.ts";
+import type { StartedAttempt } from "../../graders/records/index.ts";
 import type { CliContext } from "../context.ts";
 
 type CwdContext = Pick<CliContext, "cwd">;

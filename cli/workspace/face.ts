@@ -1,4 +1,5 @@
-import type { GradeProgress, Pack } from "../../graders/katas/index.ts";
+import type { GradeProgress } from "../../graders/katas/index.ts";
+import type { Pack } from "../../graders/model/index.ts";
 
 /** A slow step of a use case that has no progress of its own to report. */
 export type Activity =

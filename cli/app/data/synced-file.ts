@@ -1,4 +1,4 @@
-import { Mutex } from "../../../graders/model/mutex.ts";
+import { Mutex } from "../../../graders/model/index.ts";
 import type { FilesApi } from "../../workspace/api/files.ts";
 import { WorkspaceError } from "../../workspace/api/operation.ts";
 

@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { isFromOwnOrigin } from "../../../graders/serve/http/own-origin.ts";
-import { respond } from "../../../graders/serve/http/respond.ts";
+import { isFromOwnOrigin, respond } from "../../../graders/serve/index.ts";
 import { builtNames, readBuiltFile } from "./built-files.ts";
 
 const TYPES = new Map([

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { type IncomingMessage, request, type RequestOptions } from "node:http";
 import { expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
-import { MAX_BYTES } from "../../../graders/katas/index.ts";
+import { MAX_BYTES } from "../../../graders/model/input-limits.ts";
 import { testWorkspace } from "../../dev/e2e/test-workspace.ts";
 import { serveApp } from "./app-server.ts";
 import { Keys } from "./keys.ts";

@@ -3,21 +3,20 @@ import { join, resolve } from "node:path";
 import { z } from "zod";
 import {
   cannotWrite,
-  checkPack,
-  findKatas,
   isSystemFile,
-  type Kata,
-  KataError,
-  loadKataAt,
-  openPack,
-  type Pack,
   pathFrom,
-  plural,
   readState,
   replaceFile,
-  requireAllowedApis,
   shellWord,
+} from "../../../graders/files/index.ts";
+import {
+  checkPack,
+  findKatas,
+  loadKataAt,
+  openPack,
+  requireAllowedApis,
 } from "../../../graders/katas/index.ts";
+import { type Kata, KataError, type Pack, plural } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../../workspace/face.ts";
 import { requireProof } from "../../workspace/katas/require-proof.ts";

@@ -2,22 +2,18 @@ import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
+import { format2System, keywordSystem } from "../../../graders/compat/index.ts";
+import { findSystems } from "../../../graders/designs/index.ts";
+import { filesUnder, isSamePath, PACKAGE_ROOT, withSlashes } from "../../../graders/files/index.ts";
 import {
   catalogEntry,
-  filesUnder,
-  isSamePath,
-  type Kata,
-  type Pack,
-  PACKAGE_ROOT,
   packFolders,
   packManifest,
   packProof,
   referenceHash,
   specHash,
-  withSlashes,
 } from "../../../graders/katas/index.ts";
-import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
-import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import type { Kata, Pack } from "../../../graders/model/index.ts";
 import { type Bundle, COMPUTED, MOUNTS } from "../../workspace/api/site-contents.ts";
 import { describeSystem } from "../../workspace/adapter/designs/describe-system.ts";
 import { manualFiles } from "../../workspace/adapter/reading/manual-files.ts";

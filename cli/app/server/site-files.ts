@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { CONTENTS_FILE, type SiteContents } from "../../workspace/api/site-contents.ts";
 import { builtFiles } from "./built-files.ts";
 import { mountOf, siteBundles, type SiteLibrary } from "./site-bundles.ts";

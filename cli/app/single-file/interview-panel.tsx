@@ -1,5 +1,5 @@
 import { type ReactElement, use, useState } from "react";
-import type { Session } from "../../../graders/rounds/design/session.ts";
+import type { Session } from "../../../graders/rounds/index.ts";
 import { RoundChoices } from "../whiteboard/interview/round-choices.tsx";
 import { RoundReport } from "../whiteboard/interview/round-report.tsx";
 import { RoundContext } from "../whiteboard/interview/use-round.ts";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { parseWorksheet } from "../../../graders/designs/index.ts";
 import { readDrafts } from "./drafts.ts";
 import { PAGE } from "./page.ts";
 import { useWhiteboard } from "../whiteboard/state/whiteboard.ts";

@@ -1,4 +1,4 @@
-import type { SessionEvent } from "../../../graders/rounds/design/session-event.ts";
+import type { SessionEvent } from "../../../graders/rounds/index.ts";
 import { PAGE } from "./page.ts";
 
 const PREFIX = `kata-round:${PAGE.file}:`;

@@ -1,7 +1,5 @@
-import { decodeWorksheet } from "../../../graders/designs/document/decode-worksheet.ts";
-import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
-import { textOf } from "../../../graders/designs/messages/word.ts";
-import { MAX_BYTES } from "../../../graders/model/input-limits.ts";
+import { decodeWorksheet, parseWorksheet, textOf } from "../../../graders/designs/index.ts";
+import { MAX_BYTES } from "../../../graders/model/index.ts";
 import { PAGE } from "./page.ts";
 
 declare global {

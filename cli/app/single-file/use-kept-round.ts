@@ -1,14 +1,11 @@
 import { useState } from "react";
-import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
-import { roundSheet } from "../../../graders/rounds/design/round-sheet.ts";
-import type { SessionEvent } from "../../../graders/rounds/design/session-event.ts";
-import { startSession } from "../../../graders/rounds/design/start-session.ts";
+import { parseWorksheet, readSheet } from "../../../graders/designs/index.ts";
+import { roundSheet, type SessionEvent, startSession } from "../../../graders/rounds/index.ts";
 import { LiveRound } from "../whiteboard/interview/live-round.ts";
 import type { Choices } from "../whiteboard/interview/round-choices.tsx";
 import type { Sheet } from "../whiteboard/state/use-sheet.ts";
 import { PAGE } from "./page.ts";
 import { keepRound, readRound } from "./round-store.ts";
-import { readSheet } from "../../../graders/designs/edit/read-board.ts";
 
 const SEEDS = 100_000;
 

@@ -1,5 +1,4 @@
-import type { ReferenceCosts } from "../../../graders/model/coach-proof.ts";
-import type { SpecJob } from "../../../graders/model/spec-job.ts";
+import type { ReferenceCosts, SpecJob } from "../../../graders/model/index.ts";
 
 /** Measures a kata's budgets. `code.spec` is the bench. */
 export interface BenchJob extends SpecJob {

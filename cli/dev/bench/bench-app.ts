@@ -5,14 +5,11 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { chromium, type Page } from "playwright-core";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
-import {
-  BUILT,
-  loadKata,
-  makeScratchFolder,
-  mistakeAsModule,
-  PACKAGE_ROOT,
-  removeScratchFolder,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { mistakeAsModule } from "../../../graders/katas/mistakes/convert-mistake.ts";
 import { findChromium } from "../find-chromium.ts";
 import { timeExamples } from "./time-examples.ts";
 

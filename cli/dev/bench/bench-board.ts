@@ -8,7 +8,8 @@ import { addBox, setBoxCell } from "../../../graders/designs/edit/edit-boxes.ts"
 import { addStep } from "../../../graders/designs/edit/edit-steps.ts";
 import { readBoard } from "../../../graders/designs/edit/read-board.ts";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
-import { BUILT, makeScratchFolder, removeScratchFolder } from "../../../graders/katas/index.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 import { findChromium } from "../find-chromium.ts";
 
 /*

@@ -2,7 +2,9 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { BUILT, findKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { findKata } from "../../../graders/katas/catalog/read-index.ts";
 import { historyFile } from "../../../graders/records/history/history-file.ts";
 
 /*

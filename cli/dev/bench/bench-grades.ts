@@ -3,13 +3,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
-import {
-  BUILT,
-  findKatas,
-  type GradeReport,
-  loadKataAt,
-  PACKAGE_ROOT,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { timeExamples } from "./time-examples.ts";
 
 /*

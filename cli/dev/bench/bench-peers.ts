@@ -2,7 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
-import { BUILT, findKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { findKata } from "../../../graders/katas/catalog/read-index.ts";
 
 /*
  * `npm run bench:peers [slug…]`: compares our fastest solutions (the file in alt/ tagged `@fastest`,

@@ -5,7 +5,9 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { percentile } from "../../../graders/harness/system/percentile.ts";
-import { BUILT, loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 
 /*
  * `bash .ci/servers npm run bench:serve`: visits of short links a second, on our shortener under

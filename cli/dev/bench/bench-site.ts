@@ -3,13 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
-import {
-  BUILT,
-  findKatas,
-  loadKataAt,
-  PACKAGE_ROOT,
-  replaceFile,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { replaceFile } from "../../../graders/files/replace-file.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { withSite } from "../site/with-site.ts";
 

@@ -2,13 +2,11 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  BUILT,
-  findKata,
-  loadKata,
-  mistakeAsModule,
-  PACKAGE_ROOT,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { findKata } from "../../../graders/katas/catalog/read-index.ts";
+import { mistakeAsModule } from "../../../graders/katas/mistakes/convert-mistake.ts";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import { timeExamples } from "./time-examples.ts";
 

@@ -2,13 +2,10 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  BUILT,
-  findKatas,
-  loadKataAt,
-  PACKAGE_ROOT,
-  type Kata,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import type { Kata } from "../../../graders/model/kata.ts";
 
 /** The parts of a grade that the benchmarks read. */
 export interface Graded {

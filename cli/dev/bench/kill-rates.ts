@@ -1,4 +1,5 @@
-import { readMistakes, withWrongAnswers } from "../../../graders/katas/index.ts";
+import { readMistakes } from "../../../graders/katas/mistakes/read-mistakes.ts";
+import { withWrongAnswers } from "../../../graders/katas/mistakes/with-wrong-answers.ts";
 import { gradeOnce, simulationKatas } from "./grade-once.ts";
 
 const SEEDS = 10;

@@ -1,6 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Kata, nameOf, readMistakes } from "../../../graders/katas/index.ts";
+import { readMistakes } from "../../../graders/katas/mistakes/read-mistakes.ts";
+import type { Kata } from "../../../graders/model/kata.ts";
+import { nameOf } from "../../../graders/model/slug.ts";
 
 /** Picks each student's answer: a right one or, with `withMistakes`, right and wrong ones in turn. */
 function answersOf(kata: Kata, withMistakes: boolean): (student: number) => string {

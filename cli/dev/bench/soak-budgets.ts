@@ -2,12 +2,9 @@ import { spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  BUILT,
-  PACKAGE_ROOT,
-  type BudgetResult,
-  type GradeReport,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import type { BudgetResult, GradeReport } from "../../../graders/model/grade-report.ts";
 
 /*
  * `npm run soak:budgets [grades] [time|growth|count|memory] [idle|busy]`: full grades of attempts

@@ -1,14 +1,10 @@
 import { execFile, spawn } from "node:child_process";
 import { loadavg } from "node:os";
-import {
-  BUILT,
-  findKatas,
-  loadKataAt,
-  makeScratchFolder,
-  PACKAGE_ROOT,
-  removeScratchFolder,
-  type GradeReport,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 
 /*
  * `npm run soak:busy [slug…]`: grades every reference alongside twelve busy processes. A grade may be

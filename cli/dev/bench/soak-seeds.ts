@@ -1,4 +1,6 @@
-import { findKatas, loadKataAt, PACKAGE_ROOT, runSubjects } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { runSubjects } from "../../../graders/katas/verify/run-subjects.ts";
 
 /*
  * `npm run soak:seeds [seeds [slug…]]`: runs each spec on its reference with many seeds. Every full grade

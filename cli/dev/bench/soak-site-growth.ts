@@ -1,13 +1,10 @@
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
-import {
-  declaredBudgets,
-  findKatas,
-  type Kata,
-  loadKataAt,
-  PACKAGE_ROOT,
-  readMistakes,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { declaredBudgets } from "../../../graders/katas/grading/run/measure-budgets.ts";
+import { readMistakes } from "../../../graders/katas/mistakes/read-mistakes.ts";
+import type { Kata } from "../../../graders/model/kata.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { withSite } from "../site/with-site.ts";
 

@@ -1,4 +1,5 @@
-import { findKatas, loadKataAt, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
 import { compareGrades, type Comparison } from "../site/compare-grades.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { withSite } from "../site/with-site.ts";

@@ -2,13 +2,11 @@ import { spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  BUILT,
-  loadKata,
-  mistakeAsModule,
-  PACKAGE_ROOT,
-  type GradeReport,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { mistakeAsModule } from "../../../graders/katas/mistakes/convert-mistake.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 
 /*
  * `npm run soak:verdicts [grades [slug…]]`: grades one accepted and one rejected attempt of the first

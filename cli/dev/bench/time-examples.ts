@@ -3,7 +3,8 @@ import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { dependencyDir } from "../../../graders/katas/catalog/paths.ts";
-import { loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 
 /** The unit of every wait: how many ms `vitest run` takes on lru-cache's example tests. */
 export function timeExamples(): number {

@@ -2,6 +2,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { InputOptions } from "rolldown";
 import { packageFolder } from "./bundled-packages.ts";
+import { skipEntryPoints } from "./skip-entry-points.ts";
 
 const SOURCE = "cli/app";
 const BASE_STYLE = join("cli/ui/page/base.css");
@@ -32,6 +33,7 @@ export const FOR_BROWSERS: InputOptions = {
   // "use client" means nothing here.
   checks: { moduleLevelDirective: false },
   plugins: [
+    skipEntryPoints,
     {
       name: "stand-ins",
       resolveId(id) {

@@ -2,7 +2,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { folderWith } from "../../../graders/fixtures/folder-with.ts";
-import { replaceFile } from "../../../graders/katas/index.ts";
+import { replaceFile } from "../../../graders/files/replace-file.ts";
 import { buildIfChanged } from "./build-if-changed.mjs";
 
 let root: string;

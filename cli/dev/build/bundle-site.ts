@@ -6,6 +6,7 @@ import { FRAME_SCRIPT } from "../../app/site/sandbox/frame-page.ts";
 import { packageFolder, writeNotices } from "./bundled-packages.ts";
 import { compressFile } from "./compress-file.ts";
 import { NODE_ONLY, standIns } from "./site-stand-ins.ts";
+import { skipEntryPoints } from "./skip-entry-points.ts";
 
 /*
  * Build step: bundles what the static site has in place of Node: the engine, the sandbox in which an
@@ -56,7 +57,7 @@ async function bundle(
     tsconfig: resolve("cli/app/tsconfig.json"),
     transform: { define: { "process.env.NODE_ENV": '"production"' } },
     treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
-    plugins: [standIns()],
+    plugins: [skipEntryPoints, standIns()],
     ...options,
     output: { dir: OUT, minify: true, comments: false, ...output },
   });

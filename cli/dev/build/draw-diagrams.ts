@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { flowchart } from "@mermaid-js/diagram-flowchart";
 import { sequence } from "@mermaid-js/diagram-sequence";
 import mermaid from "mermaid/slim";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { lessonNames, readLesson } from "../../../graders/study/plan/lesson.ts";
 import { DRAWN_DIAGRAMS } from "../../ui/markdown/drawn-diagrams.ts";
 import type { Picture } from "../../ui/markdown/markdown-document.ts";

@@ -1,11 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import {
-  findKatas,
-  isProven,
-  type Kata,
-  loadKataAt,
-  PACKAGE_ROOT,
-} from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { isProven } from "../../../graders/katas/verify/content-hash.ts";
+import type { Kata } from "../../../graders/model/kata.ts";
 import { readVerdicts } from "../../../graders/katas/verify/verdicts/verdict-file.ts";
 import { checkInBatches } from "./check-in-batches.ts";
 import { chooseChecks } from "./choose-checks.ts";

@@ -4,7 +4,7 @@ import {
   changedFiles,
   recentlyChangedFiles,
 } from "../../../graders/katas/grading/run/git.ts";
-import { findKatas } from "../../../graders/katas/index.ts";
+import { findKatas } from "../../../graders/katas/catalog/catalog.ts";
 import { isEngineFile } from "../../../graders/katas/verify/engine.ts";
 import { slugsTouched } from "../../../graders/katas/verify/slugs-changed.ts";
 

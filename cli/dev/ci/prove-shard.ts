@@ -1,4 +1,4 @@
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { chooseChecks } from "./choose-checks.ts";
 import { failedProofs, slugsOfShard } from "./shard.ts";
 import { verifyFresh } from "./verify-fresh.ts";

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { EXIT } from "../../../graders/katas/index.ts";
+import { EXIT } from "../../../graders/model/exit-code.ts";
 
 export type Result = "passed" | "failed" | "not measured" | "out of time";
 

@@ -4,8 +4,9 @@ import { mkdirSync } from "node:fs";
 import { posix, resolve } from "node:path";
 import react from "@vitejs/plugin-react";
 import { type Plugin, createServer, normalizePath } from "vite";
-import { BUILT } from "../../../graders/katas/index.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 import { ALIASES, APP_STYLES, styleFiles } from "../build/browser-bundle.ts";
+import { skipEntryPoints } from "../build/skip-entry-points.ts";
 import { withoutNode } from "./without-node.ts";
 
 /*
@@ -30,7 +31,7 @@ const { origin, search } = new URL((JSON.parse(String(output)) as { url: string 
 const server = await createServer({
   configFile: false,
   root: "cli/app",
-  plugins: [withoutNode(), pageFromSource(), react()],
+  plugins: [skipEntryPoints, withoutNode(), pageFromSource(), react()],
   resolve: { alias: ALIASES },
   // A package that is only found later makes the page reload.
   optimizeDeps: { entries: ["main.tsx", "stand-ins/*.ts"] },

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { docsPage } from "../../../graders/katas/index.ts";
+import { docsPage } from "../../../graders/files/docs-page.ts";
 import { commandsPage } from "./commands-page.ts";
 
 const [path, page] = await commandsPage();

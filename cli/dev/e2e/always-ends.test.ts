@@ -1,7 +1,7 @@
 import { truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { GradeReport } from "../../../graders/katas/index.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { spawnCli } from "./run-cli.ts";
 import { SOUND, soundButInAdd, TallyFolder, TOYS } from "./tally-folder.ts";
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { GradeReport } from "../../../graders/katas/index.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { TOYS } from "./tally-folder.ts";
 

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import type { CliContext } from "../../context.ts";
 import { runCommandLine } from "../../run-command-line.ts";
 import { gradedLine } from "./graded-line.ts";

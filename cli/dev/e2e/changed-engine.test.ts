@@ -3,7 +3,9 @@ import { rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { GitRepository } from "../../../graders/fixtures/git-repository.ts";
-import { loadKata, PACKAGE_ROOT, specHash } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { specHash } from "../../../graders/katas/catalog/hash/spec-hash.ts";
 
 /** A built clone of kata with one or two real katas. */
 class Clone extends GitRepository {

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "node:fs
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, describe, expect, vi } from "vitest";
-import { GradeReport } from "../../../graders/katas/index.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { ClassFolder, GRADE } from "./class-folder.ts";
 import { MAIN } from "./run-cli.ts";

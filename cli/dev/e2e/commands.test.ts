@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { filesUnder, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { filesUnder } from "../../../graders/files/files-under.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { COMMANDS } from "../../terminal/commands/table.ts";
 import { Candidate } from "./candidate.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";

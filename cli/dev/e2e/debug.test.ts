@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { GradeReport } from "../../../graders/katas/index.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { LiveCli } from "./live-cli.ts";
 import { SOUND, soundButInAdd, TallyFolder, TOYS } from "./tally-folder.ts";
 

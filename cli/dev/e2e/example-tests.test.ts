@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Verification } from "../../../graders/katas/index.ts";
+import type { Verification } from "../../../graders/katas/verify/verify-kata.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 
 const TESTS = `katas/${EXAMPLE}/examples.test.ts`;

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { GradeReport } from "../../../graders/katas/index.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { EXAMPLE, PackFolder, SOUND } from "./pack-folder.ts";
 import { runCli } from "./run-cli.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
 import { loadSystem } from "../../../graders/designs/definition/load-system.ts";
 import { createVariant } from "../../../graders/designs/definition/variant.ts";

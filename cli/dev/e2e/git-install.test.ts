@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { folderWith } from "../../../graders/fixtures/folder-with.ts";
 import { GitRepository } from "../../../graders/fixtures/git-repository.ts";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 
 const run = promisify(execFile);
 

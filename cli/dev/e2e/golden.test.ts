@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type GradeReport, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { SOUND, TallyFolder, soundButInAdd } from "./tally-folder.ts";
 
 const GOLDEN = join(PACKAGE_ROOT, "graders/fixtures/golden");

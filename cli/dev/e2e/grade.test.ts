@@ -1,7 +1,7 @@
 import { appendFileSync, chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
-import type { GradeReport } from "../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { canRunAsNobody, runCli, runCliAsNobody } from "./run-cli.ts";
 import { SOUND, TOYS, TallyFolder } from "./tally-folder.ts";
 

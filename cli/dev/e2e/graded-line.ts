@@ -1,5 +1,7 @@
 import { sampleReport } from "../../../graders/fixtures/sample-report.ts";
-import { type GradeReport, PACKAGE_ROOT, readIndex } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { readIndex } from "../../../graders/katas/catalog/read-index.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { gradeOf } from "../../../graders/records/history/grade.ts";
 
 const index = await readIndex({ root: PACKAGE_ROOT });

@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { huntableWrongs, loadKata } from "../../../graders/katas/index.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { huntableWrongs } from "../../../graders/katas/verify/hunt/huntable-wrongs.ts";
 import { drawWrong } from "../../../graders/study/hunt/draw-wrong.ts";
 import type { CliRun } from "./run-cli.ts";
 import { orphans, TallyFolder, TOYS } from "./tally-folder.ts";

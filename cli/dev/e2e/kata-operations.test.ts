@@ -8,7 +8,8 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import { resolvePacks } from "../../../graders/records/packs/resolve-packs.ts";
 import type { GradeStep } from "../../workspace/api/katas.ts";
 import { EXAMPLE, PackFolder, SOUND as SOUND_MARK } from "./pack-folder.ts";

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { Candidate } from "./candidate.ts";
 import { LiveCli } from "./live-cli.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";

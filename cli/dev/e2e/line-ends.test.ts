@@ -2,18 +2,15 @@ import { createHash } from "node:crypto";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import {
-  equalSpecs,
-  filesUnder,
-  hasFileHash,
-  loadKataAt,
-  PACKAGE_ROOT,
-  packHash,
-  readCoachProof,
-  readLevels,
-  readPack,
-  withCrlf,
-} from "../../../graders/katas/index.ts";
+import { filesUnder } from "../../../graders/files/files-under.ts";
+import { withCrlf } from "../../../graders/files/line-endings.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { equalSpecs, hasFileHash } from "../../../graders/katas/catalog/hash/spec-hash.ts";
+import { readLevels } from "../../../graders/katas/catalog/levels/read-levels.ts";
+import { readCoachProof } from "../../../graders/katas/catalog/packs/coach-proof.ts";
+import { packHash } from "../../../graders/katas/catalog/packs/pack-hash.ts";
+import { readPack } from "../../../graders/katas/catalog/packs/read-pack.ts";
 import { statementUpTo } from "../../../graders/records/attempts/levels/level-statement.ts";
 import { findGradedFile } from "../../../graders/records/history/graded-file.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";

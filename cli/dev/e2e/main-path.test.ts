@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { awkwardFolder } from "./run-cli.ts";
 
 const SCRIPT = join(PACKAGE_ROOT, "dist/cli/dev/main-path/run-main-path.js");

@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { lendProof } from "./lend-proof.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";

@@ -15,7 +15,9 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { parseSync } from "rolldown/utils";
 import { beforeAll, describe, expect, test } from "vitest";
-import { filesUnder, GradeReport, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { filesUnder } from "../../../graders/files/files-under.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
 /** The package as a new user gets it: packed, installed globally, used in an empty folder. */

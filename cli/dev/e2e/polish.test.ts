@@ -1,7 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, ideaHolds, polishLeft, GradeReport } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { ideaHolds, polishLeft } from "../../../graders/katas/grading/judge/idea.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
 const REFERENCE = readFileSync(

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { isProven, loadKata } from "../../../graders/katas/index.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { isProven } from "../../../graders/katas/verify/content-hash.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 
 test("a full proof is recorded, outlives a change of prose, and ends with one of code", async () => {

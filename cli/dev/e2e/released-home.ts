@@ -1,6 +1,6 @@
 import { cpSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { awkwardFolder, runCli, type CliRun } from "./run-cli.ts";
 
 /** A folder for each released version, named after its commit: what it stored for its users. */

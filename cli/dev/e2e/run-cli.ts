@@ -2,7 +2,7 @@ import { execFile, fork, spawnSync, type ChildProcess } from "node:child_process
 import { chmodSync, existsSync, mkdirSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 
 /** What a finished `kata` left behind. */
 export interface CliRun {

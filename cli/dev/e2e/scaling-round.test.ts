@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { loadKata } from "../../../graders/katas/index.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import type { PlannedItem } from "../../../graders/study/plan/lay-out-plan.ts";
 import { addMilestone } from "../../../graders/records/history/milestones.ts";
 import { readRecords } from "../../../graders/records/history/records.ts";

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { HAS_CHROMIUM, PATIENTLY, test as browserTest } from "./chromium.ts";
 import { LiveCli } from "./live-cli.ts";
 import { PackFolder } from "./pack-folder.ts";

@@ -4,7 +4,7 @@ import { Redis } from "ioredis";
 import postgres from "postgres";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { findServers } from "../../../graders/fixtures/real-servers.ts";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { startOwnServer, type OwnServer } from "./own-servers.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { serveProbe } from "./served-probe.ts";

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import type { ServerUrls } from "../../../graders/serve/plan.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { serve, serverOptions, type Served } from "./served.ts";

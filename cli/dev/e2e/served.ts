@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import type { ServerUrls } from "../../../graders/serve/plan.ts";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { LiveCli } from "./live-cli.ts";
 import { awkwardFolder } from "./run-cli.ts";
 

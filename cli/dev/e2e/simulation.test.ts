@@ -1,7 +1,8 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { GradeReport, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
 const root = join(PACKAGE_ROOT, "graders/fixtures/root");

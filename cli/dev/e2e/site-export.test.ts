@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { filesUnder } from "../../../graders/katas/index.ts";
+import { filesUnder } from "../../../graders/files/files-under.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
 import { PackFolder, SOUND } from "./pack-folder.ts";

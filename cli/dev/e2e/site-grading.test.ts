@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect } from "vitest";
-import { type GradeReport, loadKata, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { compareGrades } from "../site/compare-grades.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";

@@ -3,12 +3,10 @@ import { dirname, join } from "node:path";
 import { unzipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import {
-  filesUnder,
-  loadKata,
-  mistakeAsModule,
-  PACKAGE_ROOT,
-} from "../../../graders/katas/index.ts";
+import { filesUnder } from "../../../graders/files/files-under.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { mistakeAsModule } from "../../../graders/katas/mistakes/convert-mistake.ts";
 import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
 import { exportSite, visitSite, waitForOfflineCopy } from "./exported-site.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";

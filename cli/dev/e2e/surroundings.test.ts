@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { PackFolder } from "./pack-folder.ts";
 import { awkwardFolder, spawnCli } from "./run-cli.ts";
 import { SOUND, TallyFolder, TOYS } from "./tally-folder.ts";

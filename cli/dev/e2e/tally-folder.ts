@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { SOUND, TOYS } from "../../../graders/fixtures/toys.ts";
-import { GradeReport } from "../../../graders/katas/index.ts";
+import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { awkwardFolder, isIdleCli, runCli, type CliRun } from "./run-cli.ts";
 
 export { SOUND, TOYS };

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
 const env = { KATA_ROOT: join(PACKAGE_ROOT, "graders/fixtures/root") };

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect } from "vitest";
 import { format2System } from "../../../graders/compat/frozen-systems.ts";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { startSession } from "../../../graders/rounds/design/start-session.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { awkwardFolder } from "./run-cli.ts";

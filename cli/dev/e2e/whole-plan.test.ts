@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, readIndex } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { readIndex } from "../../../graders/katas/catalog/read-index.ts";
 import { readCards } from "../../../graders/study/cards/read-cards.ts";
 import { cardsNeeded } from "../../../graders/study/plan/is-done.ts";
 import type { PlannedItem } from "../../../graders/study/plan/lay-out-plan.ts";

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { ownSystemsFolder } from "../../../graders/designs/definition/find-systems.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
 import type { NumberedLine } from "../../../graders/designs/text/numbered-line.ts";

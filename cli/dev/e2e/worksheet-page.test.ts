@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page, ViewportSize } from "playwright-core";
 import { describe, expect, onTestFinished } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
 import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";

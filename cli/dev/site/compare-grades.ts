@@ -1,16 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { measureBudgets } from "../../../graders/katas/grading/run/measure-budgets.ts";
-import {
-  gradeAttempt,
-  type GradeReport,
-  type Kata,
-  makeScratchFolder,
-  nameOf,
-  readMistakes,
-  removeScratchFolder,
-  replaceFile,
-} from "../../../graders/katas/index.ts";
+import { replaceFile } from "../../../graders/files/replace-file.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
+import { gradeAttempt } from "../../../graders/katas/grading/grade/grade-attempt.ts";
+import { readMistakes } from "../../../graders/katas/mistakes/read-mistakes.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
+import type { Kata } from "../../../graders/model/kata.ts";
+import { nameOf } from "../../../graders/model/slug.ts";
 import type { SiteTab } from "./site-tab.ts";
 
 export interface Comparison {

@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core";
-import { type GradeReport, nameOf } from "../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
+import { nameOf } from "../../../graders/model/slug.ts";
 
 /** Keeps the engine's worker where a script can reach it. The product has no such hook. */
 const EXPOSE_ENGINE = `window.Worker = class extends Worker {

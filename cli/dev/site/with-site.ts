@@ -1,7 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
-import { BUILT, makeScratchFolder, removeScratchFolder } from "../../../graders/katas/index.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
+import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 import { launchBrowser } from "./launch-browser.ts";
 import { serveFolder, type StaticHost } from "./static-host.ts";
 

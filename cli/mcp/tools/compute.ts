@@ -1,19 +1,19 @@
 import { z } from "zod";
-import { keyEstimates } from "../../../graders/designs/definition/key-estimates.ts";
-import { editionNumbered } from "../../../graders/designs/editions/editions.ts";
-import type { Scenario } from "../../../graders/designs/judge/what-if.ts";
-import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
-import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
-import { gradeNow } from "../../../graders/rounds/design/grade-round.ts";
-import { snapshot } from "../../../graders/rounds/design/probes/next-probe.ts";
+import { gradeWorksheet } from "../../../graders/compat/index.ts";
+import {
+  editionNumbered,
+  keyEstimates,
+  parseWorksheet,
+  PASS_MARK_PERCENT,
+  type Scenario,
+} from "../../../graders/designs/index.ts";
+import { gradeNow, refusal, snapshot } from "../../../graders/rounds/index.ts";
 import { boxLines } from "../../ui/worksheet/design-lines.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
 import { WhatIf, whatIfText } from "../what-if-text.ts";
-import { PASS_MARK_PERCENT } from "../../../graders/designs/grading/pass-mark.ts";
 
 export const COMPUTE = defineTool({
   name: "compute",

@@ -1,15 +1,16 @@
 import { z } from "zod";
-import { stepQuestions } from "../../../graders/rounds/design/assisted/choice-questions.ts";
-import { Dictation } from "../../../graders/rounds/design/assisted/dictation.ts";
-import { drawDictation } from "../../../graders/rounds/design/assisted/draw-dictation.ts";
 import {
   candidateText,
+  Dictation,
+  drawDictation,
+  gradeNow,
+  isAboutRight,
+  refusal,
+  revisionOf,
+  stepQuestions,
+  undone,
   unquotedSentences,
-} from "../../../graders/rounds/design/assisted/quotations.ts";
-import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
-import { revisionOf, undone } from "../../../graders/rounds/design/assisted/sheet-revisions.ts";
-import { gradeNow } from "../../../graders/rounds/design/grade-round.ts";
-import { isAboutRight } from "../../../graders/rounds/design/probes/next-probe.ts";
+} from "../../../graders/rounds/index.ts";
 import { blankLine } from "../round-status.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";

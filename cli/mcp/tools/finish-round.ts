@@ -1,13 +1,15 @@
 import { join, posix } from "node:path";
 import { z } from "zod";
-import { taskQuestions } from "../../../graders/rounds/design/assisted/choice-questions.ts";
-import { unquotedSentences } from "../../../graders/rounds/design/assisted/quotations.ts";
-import { revisionOf } from "../../../graders/rounds/design/assisted/sheet-revisions.ts";
-import { writtenAnswer } from "../../../graders/rounds/design/spoken-answers.ts";
-import { unaskedSilence } from "../../../graders/rounds/design/probes/next-probe.ts";
-import { roundReport } from "../../../graders/rounds/design/report/round-report.ts";
-import { scoreRound } from "../../../graders/rounds/design/report/score-round.ts";
-import type { Session } from "../../../graders/rounds/design/session.ts";
+import {
+  revisionOf,
+  roundReport,
+  scoreRound,
+  type Session,
+  taskQuestions,
+  unaskedSilence,
+  unquotedSentences,
+  writtenAnswer,
+} from "../../../graders/rounds/index.ts";
 import { partsMarkdown } from "../../workspace/rounds/design/report-markdown.ts";
 import { apiLines } from "../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { answerQuestion } from "../../../graders/rounds/design/interviewer/answer-question.ts";
+import { answerQuestion } from "../../../graders/rounds/index.ts";
 
 import { Round } from "../round.ts";
 import { defineTool, paragraphs } from "../tool.ts";

@@ -1,9 +1,11 @@
 import { z } from "zod";
-import { advance } from "../../../graders/rounds/design/assisted/advance.ts";
-import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
-import type { SessionEvent } from "../../../graders/rounds/design/session-event.ts";
-import type { Session } from "../../../graders/rounds/design/session.ts";
-import { changeText } from "../../../graders/rounds/design/speech.ts";
+import {
+  advance,
+  changeText,
+  refusal,
+  type Session,
+  type SessionEvent,
+} from "../../../graders/rounds/index.ts";
 import { questionText } from "../question-text.ts";
 import { clockLine } from "../round-status.ts";
 import { Round } from "../round.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { revisionOf } from "../../../graders/rounds/design/assisted/sheet-revisions.ts";
+import { revisionOf } from "../../../graders/rounds/index.ts";
 import { designText } from "../design-text.ts";
 import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";
 import { roleRules } from "../role-rules.ts";

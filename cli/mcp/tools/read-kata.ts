@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
+import { refusal } from "../../../graders/rounds/index.ts";
 import type { KatasApi } from "../../workspace/api/katas.ts";
 import { roleRules } from "../role-rules.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";

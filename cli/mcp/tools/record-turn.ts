@@ -1,8 +1,11 @@
 import { z } from "zod";
-import { Section } from "../../../graders/designs/definition/interview-parts.ts";
-import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
-import { unsourcedFigures } from "../../../graders/rounds/design/assisted/unsourced-figures.ts";
-import { SPEAKERS, type UntimedEvent } from "../../../graders/rounds/design/session-event.ts";
+import { Section } from "../../../graders/designs/index.ts";
+import {
+  refusal,
+  SPEAKERS,
+  unsourcedFigures,
+  type UntimedEvent,
+} from "../../../graders/rounds/index.ts";
 import { clockLine } from "../round-status.ts";
 import { Round } from "../round.ts";
 import { defineTool } from "../tool.ts";

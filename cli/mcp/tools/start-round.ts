@@ -1,11 +1,8 @@
 import { z } from "zod";
-import { hasTypedSteps } from "../../../graders/compat/format-of.ts";
-import type { System } from "../../../graders/designs/definition/system.ts";
-import { DEFAULT_MINUTES } from "../../../graders/records/history/rounds.ts";
-import { refusal } from "../../../graders/rounds/design/assisted/refusal.ts";
-import { revisionOf } from "../../../graders/rounds/design/assisted/sheet-revisions.ts";
-import { LENGTHS, LEVELS } from "../../../graders/rounds/design/session-event.ts";
-import { changeText } from "../../../graders/rounds/design/speech.ts";
+import { hasTypedSteps } from "../../../graders/compat/index.ts";
+import type { System } from "../../../graders/designs/index.ts";
+import { DEFAULT_MINUTES } from "../../../graders/records/index.ts";
+import { changeText, LENGTHS, LEVELS, refusal, revisionOf } from "../../../graders/rounds/index.ts";
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { briefing } from "../briefing.ts";
 import { designText } from "../design-text.ts";

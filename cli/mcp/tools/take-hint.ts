@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { hintFor } from "../../../graders/rounds/design/interviewer/give-hint.ts";
+import { hintFor } from "../../../graders/rounds/index.ts";
 import { openChoices } from "../question-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool } from "../tool.ts";

@@ -1,4 +1,4 @@
-import type { ExitCode } from "../../../graders/katas/index.ts";
+import type { ExitCode } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Usage } from "./usage.ts";
 

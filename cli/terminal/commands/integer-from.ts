@@ -1,4 +1,4 @@
-import { KataError } from "../../../graders/katas/index.ts";
+import { KataError } from "../../../graders/model/index.ts";
 
 /** Returns a parser for an integer option. The parser throws KataError `bad-option`. */
 export function integerFrom(

@@ -1,8 +1,8 @@
-import type { LibraryEntry } from "../../../graders/katas/index.ts";
-import { SYSTEMS_CHAPTER } from "../../../graders/rounds/coding/choose-kata.ts";
-import { lessonNames } from "../../../graders/study/plan/lesson.ts";
-import { findWorkspace } from "../../../graders/records/workspace.ts";
-import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import { findSystems } from "../../../graders/designs/index.ts";
+import type { LibraryEntry } from "../../../graders/model/index.ts";
+import { findWorkspace } from "../../../graders/records/index.ts";
+import { SYSTEMS_CHAPTER } from "../../../graders/rounds/index.ts";
+import { lessonNames } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
 import { ADDRESS, NAMED_PAGES } from "../../workspace/api/addresses.ts";
 

@@ -1,11 +1,5 @@
-import {
-  KataError,
-  type Library,
-  type Pack,
-  readIndex,
-  findKatas,
-  slugsChanged,
-} from "../../../graders/katas/index.ts";
+import { findKatas, readIndex, slugsChanged } from "../../../graders/katas/index.ts";
+import { KataError, type Library, type Pack } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 
 export interface KataChoice {

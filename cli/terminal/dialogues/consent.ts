@@ -1,4 +1,4 @@
-import { withoutControls } from "../../../graders/katas/index.ts";
+import { withoutControls } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { obtainConsent } from "../../workspace/packs/consent-store.ts";
 import { readKey } from "../io/read-key.ts";

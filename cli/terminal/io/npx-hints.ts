@@ -1,4 +1,4 @@
-import type { Output } from "../../../graders/katas/index.ts";
+import type { Output } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { PROGRAM_NAME } from "../../ui/text/program-name.ts";
 

@@ -1,4 +1,5 @@
-import { type Output, shellWord } from "../../../graders/katas/index.ts";
+import { shellWord } from "../../../graders/files/index.ts";
+import type { Output } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { PROGRAM_NAME } from "../../ui/text/program-name.ts";
 

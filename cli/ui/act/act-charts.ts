@@ -1,6 +1,5 @@
 import { scaleLinear } from "d3-scale";
-import { formatMeasure } from "../../../graders/model/measure.ts";
-import type { ActReport } from "../../../graders/katas/index.ts";
+import { type ActReport, formatMeasure } from "../../../graders/model/index.ts";
 import { PLOT } from "../chart/plot.ts";
 import type { LineChartProps, Series } from "../chart/line-chart.tsx";
 import { logAxis } from "../chart/log-axis.ts";

@@ -1,5 +1,12 @@
-import { formatMeasure, shareOfLimit, worstMeasure } from "../../../graders/model/measure.ts";
-import type { ActReport, Flow, Measure, SlowRequest } from "../../../graders/katas/index.ts";
+import {
+  type ActReport,
+  type Flow,
+  formatMeasure,
+  type Measure,
+  shareOfLimit,
+  type SlowRequest,
+  worstMeasure,
+} from "../../../graders/model/index.ts";
 
 const MAX_FLOWS = 3;
 const MIN_SHARE = 0.05;

@@ -1,10 +1,10 @@
 import {
+  type ActReport,
+  type Failure,
   formatMeasure,
   shareOfLimit,
   withoutControls,
-  type ActReport,
-  type Failure,
-} from "../../../graders/katas/index.ts";
+} from "../../../graders/model/index.ts";
 import { isPlain, MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";

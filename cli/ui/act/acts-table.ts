@@ -1,4 +1,4 @@
-import { withoutControls, type GradeReport } from "../../../graders/katas/index.ts";
+import { type GradeReport, withoutControls } from "../../../graders/model/index.ts";
 import { ellipsize } from "../text/fit.ts";
 import { formatTable } from "../text/format-table.ts";
 import { MARKS } from "../text/marks.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ScaleReport } from "../../../graders/katas/index.ts";
+import type { ScaleReport } from "../../../graders/model/scale.ts";
 import { weakPointText } from "./scale-facts.ts";
 
 const yours = { firstFull: { tier: "table", timesPeak: 2 } };

@@ -1,5 +1,5 @@
-import type { Fleet, RequestUsage, ScaleReport } from "../../../graders/katas/index.ts";
-import { formatQuantity } from "../../../graders/designs/quantity/format-quantity.ts";
+import { formatQuantity } from "../../../graders/designs/index.ts";
+import type { Fleet, RequestUsage, ScaleReport } from "../../../graders/model/index.ts";
 
 export const SCALE_TITLE = "At the interview's size";
 

@@ -1,4 +1,4 @@
-import { withoutControls, type GradeReport } from "../../../graders/katas/index.ts";
+import { type GradeReport, withoutControls } from "../../../graders/model/index.ts";
 import { formatTable } from "../text/format-table.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";

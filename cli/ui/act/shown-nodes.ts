@@ -1,4 +1,4 @@
-import type { ActReport } from "../../../graders/katas/index.ts";
+import type { ActReport } from "../../../graders/model/index.ts";
 
 const MAX_BARS = 16;
 

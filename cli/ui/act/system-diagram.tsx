@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { ActReport, Flow } from "../../../graders/katas/index.ts";
+import type { ActReport, Flow } from "../../../graders/model/index.ts";
 import { ChartFrame } from "../chart/chart-frame.tsx";
 import { round } from "../chart/plot.ts";
 import { percentText } from "./act-facts.ts";

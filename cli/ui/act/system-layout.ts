@@ -1,4 +1,4 @@
-import type { ActReport, Flow } from "../../../graders/katas/index.ts";
+import type { ActReport, Flow } from "../../../graders/model/index.ts";
 
 export const LINE_HEIGHT = 17;
 export const BAR_HEIGHT = 30;

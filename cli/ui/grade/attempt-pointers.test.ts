@@ -1,7 +1,8 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { makeScratchFolder, withSlashes } from "../../../graders/katas/index.ts";
+import { withSlashes } from "../../../graders/files/canonical-path.ts";
+import { makeScratchFolder } from "../../../graders/files/scratch-folder.ts";
 import { frameIn } from "./attempt-pointers.ts";
 
 test("finds the frame when the stack has another path to the attempt's file", () => {

@@ -1,11 +1,6 @@
 import { basename, join } from "node:path";
-import {
-  shellWord,
-  canonicalPath,
-  nameOf,
-  withSlashes,
-  type GradeReport,
-} from "../../../graders/katas/index.ts";
+import { canonicalPath, shellWord, withSlashes } from "../../../graders/files/index.ts";
+import { type GradeReport, nameOf } from "../../../graders/model/index.ts";
 
 /** A command for the attempt that was graded. */
 export function attemptCommand({ kata, subject }: GradeReport, command: "grade" | "debug"): string {

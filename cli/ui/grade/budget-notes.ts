@@ -1,7 +1,6 @@
-import { isFromBrowser } from "../../../graders/model/in-browser.ts";
-import { ideaHolds } from "../../../graders/katas/grading/judge/idea.ts";
-import type { GradeReport } from "../../../graders/katas/index.ts";
-import { scopeOf } from "../../../graders/records/history/grade.ts";
+import { ideaHolds } from "../../../graders/katas/index.ts";
+import { type GradeReport, isFromBrowser } from "../../../graders/model/index.ts";
+import { scopeOf } from "../../../graders/records/index.ts";
 
 const OVER_BUDGET = {
   time: "Look for work that every call repeats.",

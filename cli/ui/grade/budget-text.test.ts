@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { BudgetResult } from "../../../graders/katas/index.ts";
+import type { BudgetResult } from "../../../graders/model/grade-report.ts";
 import { createStyle } from "../text/style.ts";
 import { budgetText } from "./budget-text.ts";
 

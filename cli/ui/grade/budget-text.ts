@@ -1,4 +1,4 @@
-import type { BudgetResult, GradeReport } from "../../../graders/katas/index.ts";
+import type { BudgetResult, GradeReport } from "../../../graders/model/index.ts";
 import { padEnd } from "../text/fit.ts";
 import { isPlain, MARKS } from "../text/marks.ts";
 import { textWidth, type Style } from "../text/style.ts";

@@ -1,4 +1,4 @@
-import type { Failure, PropertyResult, Trace } from "../../../graders/katas/index.ts";
+import type { Failure, PropertyResult, Trace } from "../../../graders/model/index.ts";
 import { condenseTrace } from "../trace/condense-trace.ts";
 
 const UNWRITTEN = /^(?:threw|rejects with|rejected with) Error: unimplemented: (.+)$/;

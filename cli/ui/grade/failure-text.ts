@@ -1,9 +1,9 @@
 import {
-  withoutControls,
-  plural,
   type GradeReport,
+  plural,
   type PropertyResult,
-} from "../../../graders/katas/index.ts";
+  withoutControls,
+} from "../../../graders/model/index.ts";
 import { actLines } from "../act/act-text.ts";
 import { truncate } from "../text/fit.ts";
 import { MARKS } from "../text/marks.ts";

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type {
-  Failure,
   BudgetResult,
   GradeReport,
   PropertyResult,
-} from "../../../graders/katas/index.ts";
+} from "../../../graders/model/grade-report.ts";
+import type { Failure } from "../../../graders/model/outcome.ts";
 import { sampleReport } from "../../../graders/fixtures/sample-report.ts";
 import { rowsOf } from "../text/rows.ts";
 import { gradeHtml } from "../report/grade-html.tsx";

@@ -1,11 +1,11 @@
+import { pathFrom } from "../../../graders/files/index.ts";
+import { ideaHolds } from "../../../graders/katas/index.ts";
 import {
-  ideaHolds,
-  pathFrom,
-  withoutControls,
   type GradeReport,
   type PropertyResult,
-} from "../../../graders/katas/index.ts";
-import type { BudgetedRule } from "../../../graders/records/attempts/levels/budgeted-rules.ts";
+  withoutControls,
+} from "../../../graders/model/index.ts";
+import type { BudgetedRule } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import { actsTable } from "../act/acts-table.ts";
 import { scaleBlock } from "../act/scale-text.ts";

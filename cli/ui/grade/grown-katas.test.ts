@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { GradeReport } from "../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { upgradeStep } from "./grown-katas.ts";
 
 const stepFor = (kata: string, detail: string, message = "") =>

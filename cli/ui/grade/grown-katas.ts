@@ -1,4 +1,4 @@
-import type { GradeReport } from "../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../graders/model/index.ts";
 
 /** What each kata has gained since release 0.3.0. An attempt from before then lacks it. */
 const ADDED: ReadonlyMap<string, readonly string[]> = new Map([

@@ -1,6 +1,5 @@
-import { withoutControls } from "../../../graders/model/without-controls.ts";
-import type { GradeReport, KataLevel } from "../../../graders/katas/index.ts";
-import type { BudgetedRule } from "../../../graders/records/attempts/levels/budgeted-rules.ts";
+import { type GradeReport, type KataLevel, withoutControls } from "../../../graders/model/index.ts";
+import type { BudgetedRule } from "../../../graders/records/index.ts";
 import { MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";

@@ -1,4 +1,4 @@
-import type { Failure } from "../../../graders/katas/index.ts";
+import type { Failure } from "../../../graders/model/index.ts";
 
 /** A letter with its accents, or a Hangul syllable in parts. */
 const LETTER = /\p{L}[\p{M}\u1160-\u11FF]*/gu;

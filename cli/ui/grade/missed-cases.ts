@@ -1,5 +1,4 @@
-import { withoutControls } from "../../../graders/model/without-controls.ts";
-import type { Failure } from "../../../graders/katas/index.ts";
+import { type Failure, withoutControls } from "../../../graders/model/index.ts";
 import { withCodePoints } from "./look-alikes.ts";
 
 /** Cases that fail in the same way. */

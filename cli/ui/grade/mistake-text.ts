@@ -1,9 +1,6 @@
-import {
-  pathFrom,
-  withoutControls,
-  formatDiff,
-  type Mistake,
-} from "../../../graders/katas/index.ts";
+import { pathFrom } from "../../../graders/files/index.ts";
+import { formatDiff, type Mistake } from "../../../graders/katas/index.ts";
+import { withoutControls } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { createStyle } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";

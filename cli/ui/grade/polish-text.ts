@@ -1,9 +1,9 @@
 import {
-  plural,
-  withoutControls,
   type GradeReport,
+  plural,
   type PropertyResult,
-} from "../../../graders/katas/index.ts";
+  withoutControls,
+} from "../../../graders/model/index.ts";
 import { ellipsize } from "../text/fit.ts";
 import { MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";

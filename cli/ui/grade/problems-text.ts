@@ -1,4 +1,5 @@
-import { pathFrom, withoutControls, type GradeReport } from "../../../graders/katas/index.ts";
+import { pathFrom } from "../../../graders/files/index.ts";
+import { type GradeReport, withoutControls } from "../../../graders/model/index.ts";
 import { MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";

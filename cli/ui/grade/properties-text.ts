@@ -1,8 +1,8 @@
 import {
-  withoutControls,
   type GradeReport,
   type PropertyResult,
-} from "../../../graders/katas/index.ts";
+  withoutControls,
+} from "../../../graders/model/index.ts";
 import { ellipsize, padEnd } from "../text/fit.ts";
 import { MARKS } from "../text/marks.ts";
 import { textWidth, type Style } from "../text/style.ts";

@@ -1,4 +1,4 @@
-import type { PropertyResult } from "../../../graders/katas/index.ts";
+import type { PropertyResult } from "../../../graders/model/index.ts";
 
 /** An input of this many characters takes about as long to read as one step. */
 const CHARACTERS_PER_STEP = 80;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { PropertyResult } from "../../../graders/katas/index.ts";
+import type { PropertyResult } from "../../../graders/model/grade-report.ts";
 import { createStyle } from "../text/style.ts";
 import { otherFailures } from "./properties-text.ts";
 

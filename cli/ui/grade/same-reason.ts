@@ -1,4 +1,4 @@
-import { shareOfLimit, worstMeasure, type PropertyResult } from "../../../graders/katas/index.ts";
+import { type PropertyResult, shareOfLimit, worstMeasure } from "../../../graders/model/index.ts";
 import { culpritsOf } from "../act/act-facts.ts";
 
 /**

@@ -1,9 +1,6 @@
-import { ideaHolds, polishLeft } from "../../../graders/katas/grading/judge/idea.ts";
-import { judgeFailures } from "../../../graders/katas/grading/judge/verdict.ts";
-import { plural } from "../../../graders/model/plural.ts";
-import { isFromBrowser } from "../../../graders/model/in-browser.ts";
-import type { GradeReport } from "../../../graders/katas/index.ts";
-import { scopeOf } from "../../../graders/records/history/grade.ts";
+import { ideaHolds, judgeFailures, polishLeft } from "../../../graders/katas/index.ts";
+import { type GradeReport, isFromBrowser, plural } from "../../../graders/model/index.ts";
+import { scopeOf } from "../../../graders/records/index.ts";
 
 const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> = {
   rejected: "your code breaks a rule",

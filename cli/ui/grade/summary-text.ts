@@ -1,11 +1,6 @@
-import {
-  polishLeft,
-  withoutControls,
-  type GradeReport,
-  BUDGET_POINTS,
-  PROPERTY_POINTS,
-} from "../../../graders/katas/index.ts";
-import { scopeOf } from "../../../graders/records/history/grade.ts";
+import { BUDGET_POINTS, polishLeft, PROPERTY_POINTS } from "../../../graders/katas/index.ts";
+import { type GradeReport, withoutControls } from "../../../graders/model/index.ts";
+import { scopeOf } from "../../../graders/records/index.ts";
 import { MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { allTokens } from "./all-tokens.ts";
 import { DRAWN_DIAGRAMS } from "./drawn-diagrams.ts";
 import type { Picture } from "./markdown-document.ts";

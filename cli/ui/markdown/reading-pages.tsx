@@ -1,4 +1,4 @@
-import type { Lesson } from "../../../graders/study/plan/lesson.ts";
+import type { Lesson } from "../../../graders/study/index.ts";
 import { staticPage } from "../page/static-page.tsx";
 import { Markdown } from "./markdown.tsx";
 import { readPictures } from "./read-pictures.ts";

@@ -1,4 +1,4 @@
-import { withoutControls } from "../../../graders/katas/index.ts";
+import { withoutControls } from "../../../graders/model/index.ts";
 
 export type Cell = string | number | undefined;
 

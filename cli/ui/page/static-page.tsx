@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
-import { PACKAGE_ROOT } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { escapeMarkup } from "./escape-markup.ts";
 import { PAGE_MARK } from "./write-page.ts";
 

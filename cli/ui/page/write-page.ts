@@ -1,6 +1,6 @@
 import { accessSync, closeSync, openSync, readSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { cannotWrite, wouldOverwrite, replaceChosenFile } from "../../../graders/katas/index.ts";
+import { cannotWrite, replaceChosenFile, wouldOverwrite } from "../../../graders/files/index.ts";
 
 /** Identifies a page that kata wrote, and may therefore overwrite. */
 export const PAGE_MARK = '<meta name="generator" content="kata">';

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { DayActivity } from "../../../graders/study/status/activity.ts";
+import type { DayActivity } from "../../../graders/study/index.ts";
 import { shortDate } from "./short-date.ts";
 
 const ROWS = [

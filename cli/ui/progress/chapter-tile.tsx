@@ -1,8 +1,5 @@
 import type { ReactNode } from "react";
-import type {
-  ChapterProgress,
-  KataProgress,
-} from "../../../graders/study/status/chapter-progress.ts";
+import type { ChapterProgress, KataProgress } from "../../../graders/study/index.ts";
 import { PageLink } from "./page-link.tsx";
 import { counted } from "./plan-phrases.ts";
 

@@ -1,5 +1,5 @@
 import { type ReactNode, use } from "react";
-import type { Progress } from "../../../graders/study/status/read-progress.ts";
+import type { Progress } from "../../../graders/study/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
 import { roundsChart } from "./history-charts.ts";
 import { localTime } from "./local-time.ts";

@@ -1,6 +1,5 @@
 import { scaleLinear } from "d3-scale";
-import type { KataHistory, PastGrade } from "../../../graders/records/history/kata-history.ts";
-import type { Dated, MockEnd } from "../../../graders/records/history/rounds.ts";
+import type { Dated, KataHistory, MockEnd, PastGrade } from "../../../graders/records/index.ts";
 import type { ChartPoint, LineChartProps, Series } from "../chart/line-chart.tsx";
 import { PLOT } from "../chart/plot.ts";
 import { logAxis } from "../chart/log-axis.ts";

@@ -1,10 +1,10 @@
-import { plural } from "../../../graders/model/plural.ts";
-import { bestOf } from "../../../graders/records/history/grade.ts";
-import type {
-  KataHistory,
-  PastAttempt,
-  PastGrade,
-} from "../../../graders/records/history/kata-history.ts";
+import { plural } from "../../../graders/model/index.ts";
+import {
+  bestOf,
+  type KataHistory,
+  type PastAttempt,
+  type PastGrade,
+} from "../../../graders/records/index.ts";
 import { levelMinutesText } from "../grade/level-minutes.ts";
 import { ratioText } from "../grade/ratio-text.ts";
 

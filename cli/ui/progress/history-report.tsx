@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { KataHistory } from "../../../graders/records/history/kata-history.ts";
+import type { KataHistory } from "../../../graders/records/index.ts";
 import { OLDER_SPEC_MARK, summaryOf } from "./history-facts.ts";
 import { KataAttempts } from "./kata-attempts.tsx";
 import { PageLink } from "./page-link.tsx";

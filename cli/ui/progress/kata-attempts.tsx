@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { KataHistory, PastAttempt } from "../../../graders/records/history/kata-history.ts";
+import type { KataHistory, PastAttempt } from "../../../graders/records/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
 import { ratioText } from "../grade/ratio-text.ts";
 import { ratioChart, scoreChart } from "./history-charts.ts";

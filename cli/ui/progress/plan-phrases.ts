@@ -1,5 +1,5 @@
-import { plural } from "../../../graders/model/plural.ts";
-import type { PlanStanding } from "../../../graders/study/plan/plan-standing.ts";
+import { plural } from "../../../graders/model/index.ts";
+import type { PlanStanding } from "../../../graders/study/index.ts";
 
 /** "1 step", "2 steps". */
 export function counted(count: number, noun: string): string {

@@ -1,5 +1,5 @@
-import type { KataHistory } from "../../../graders/records/history/kata-history.ts";
-import type { Progress } from "../../../graders/study/status/read-progress.ts";
+import type { KataHistory } from "../../../graders/records/index.ts";
+import type { Progress } from "../../../graders/study/index.ts";
 import { staticPage } from "../page/static-page.tsx";
 import { HistoryReport, MAX_FULL_KATAS } from "./history-report.tsx";
 import { ProgressReport } from "./progress-report.tsx";

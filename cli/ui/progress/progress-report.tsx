@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { Progress } from "../../../graders/study/status/read-progress.ts";
+import type { Progress } from "../../../graders/study/index.ts";
 import { ActivityChart } from "./activity-chart.tsx";
 import { ChapterTile } from "./chapter-tile.tsx";
 import { Designs, Rounds } from "./design-records.tsx";

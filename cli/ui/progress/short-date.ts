@@ -1,4 +1,4 @@
-import { type CalendarDate, weekdayOf } from "../../../graders/study/calendar-date.ts";
+import { type CalendarDate, weekdayOf } from "../../../graders/study/index.ts";
 
 const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 

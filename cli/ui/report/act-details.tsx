@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
-import { shareOfLimit } from "../../../graders/model/measure.ts";
-import type { ActReport, Failure } from "../../../graders/katas/index.ts";
+import { type ActReport, type Failure, shareOfLimit } from "../../../graders/model/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
 import { withCodePoints } from "../grade/look-alikes.ts";
 import { Fact } from "./fact.tsx";

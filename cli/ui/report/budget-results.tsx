@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { BudgetResult, GradeReport } from "../../../graders/katas/index.ts";
+import type { BudgetResult, GradeReport } from "../../../graders/model/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
 import { budgetAdvice } from "../grade/budget-notes.ts";
 import { measurementText } from "../grade/budget-text.ts";

@@ -1,7 +1,7 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import type { BudgetResult } from "../../../graders/katas/index.ts";
+import type { BudgetResult } from "../../../graders/model/grade-report.ts";
 import { LineChart } from "../chart/line-chart.tsx";
 import { duration, growthChart } from "./growth-chart.ts";
 import { MultiplesChart } from "./multiples-chart.tsx";

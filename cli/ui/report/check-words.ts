@@ -1,4 +1,4 @@
-import type { BudgetResult } from "../../../graders/katas/index.ts";
+import type { BudgetResult } from "../../../graders/model/index.ts";
 
 const MEASURES: Readonly<Record<BudgetResult["kind"], string>> = {
   time: "Time",

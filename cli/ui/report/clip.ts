@@ -1,4 +1,4 @@
-import { withoutControls } from "../../../graders/model/without-controls.ts";
+import { withoutControls } from "../../../graders/model/index.ts";
 
 export const MAX_VALUE_LENGTH = 4_000;
 

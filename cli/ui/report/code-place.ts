@@ -1,4 +1,4 @@
-import type { GradeReport } from "../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../graders/model/index.ts";
 
 /** A position in an attempt. `file` is relative to the attempt's folder, if it is in there. */
 export interface CodePlace {

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { Failure } from "../../../graders/katas/index.ts";
+import type { Failure } from "../../../graders/model/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
 import { aroundDifference } from "../grade/around-difference.ts";
 import { setupOf, shortTrace } from "../grade/failure-facts.ts";

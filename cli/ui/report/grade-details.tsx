@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { ideaHolds } from "../../../graders/katas/grading/judge/idea.ts";
-import type { PropertyResult } from "../../../graders/katas/index.ts";
+import { ideaHolds } from "../../../graders/katas/index.ts";
+import type { PropertyResult } from "../../../graders/model/index.ts";
 import { isUnwritten } from "../grade/failure-facts.ts";
 import { formatPoints } from "../grade/grade-facts.ts";
 import { rankFailures } from "../grade/rank-failures.ts";

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
-import { type GradeReport, pathFrom, type PropertyResult } from "../../../graders/katas/index.ts";
+import { pathFrom } from "../../../graders/files/index.ts";
+import type { GradeReport, PropertyResult } from "../../../graders/model/index.ts";
 import { shortTrace } from "../grade/failure-facts.ts";
 import { replayCommand } from "../grade/attempt-pointers.ts";
 import { headline } from "../grade/standing.ts";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { BUDGET_POINTS, PROPERTY_POINTS } from "../../../graders/katas/grading/judge/score.ts";
-import type { GradeReport } from "../../../graders/katas/index.ts";
+import { BUDGET_POINTS, PROPERTY_POINTS } from "../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../graders/model/index.ts";
 import { unmeasuredNote } from "../grade/budget-notes.ts";
 import { formatPoints } from "../grade/grade-facts.ts";
 import { levelsText } from "../grade/level-text.ts";

@@ -1,4 +1,4 @@
-import type { BudgetResult } from "../../../graders/katas/index.ts";
+import type { BudgetResult } from "../../../graders/model/index.ts";
 import { PLOT } from "../chart/plot.ts";
 import type { LineChartProps, Series } from "../chart/line-chart.tsx";
 import { logAxis } from "../chart/log-axis.ts";

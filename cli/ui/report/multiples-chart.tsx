@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { BudgetResult } from "../../../graders/katas/index.ts";
+import type { BudgetResult } from "../../../graders/model/index.ts";
 import { BottomAxis, ChartFrame } from "../chart/chart-frame.tsx";
 import { type Plot, round } from "../chart/plot.ts";
 import { logAxis } from "../chart/log-axis.ts";

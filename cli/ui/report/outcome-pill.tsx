@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { BudgetResult, PropertyResult } from "../../../graders/katas/index.ts";
+import type { BudgetResult, PropertyResult } from "../../../graders/model/index.ts";
 
 interface Props {
   readonly outcome: (PropertyResult | BudgetResult)["outcome"];

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { PropertyResult } from "../../../graders/katas/index.ts";
+import type { PropertyResult } from "../../../graders/model/index.ts";
 import { ActDetails } from "./act-details.tsx";
 import { thrownAt } from "./code-place.ts";
 import { Counterexample } from "./counterexample.tsx";

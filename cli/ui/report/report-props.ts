@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { GradeReport, PropertyResult } from "../../../graders/katas/index.ts";
+import type { GradeReport, PropertyResult } from "../../../graders/model/index.ts";
 import type { CodePlace } from "./code-place.ts";
 
 /** A report, and the parts that differ between the app and a file. */

@@ -1,6 +1,5 @@
-import type { ActReport } from "../../../graders/katas/index.ts";
-import type { ScalingRuns } from "../../../graders/rounds/system/scaling-runs.ts";
-import { scoreScaling } from "../../../graders/rounds/system/score-scaling.ts";
+import type { ActReport } from "../../../graders/model/index.ts";
+import { type ScalingRuns, scoreScaling } from "../../../graders/rounds/index.ts";
 
 /** One act, with the naive service and with the candidate's. */
 export interface ActChange {

@@ -1,5 +1,5 @@
 import { Marked, type RendererObject, type Tokens } from "marked";
-import { withoutControls } from "../../../graders/katas/index.ts";
+import { withoutControls } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { formatTable } from "./format-table.ts";
 import { type Style, createStyle, textWidth } from "./style.ts";

@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { parseSync } from "rolldown/utils";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, kataPaths, readIndex } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { kataPaths } from "../../../graders/katas/catalog/paths.ts";
+import { readIndex } from "../../../graders/katas/catalog/read-index.ts";
 import { createStyle } from "./style.ts";
 import { wrapCode } from "./wrap-code.ts";
 

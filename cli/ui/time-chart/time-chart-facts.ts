@@ -1,4 +1,4 @@
-import type { ChartPanel, ChartSeries } from "../../../graders/katas/index.ts";
+import type { ChartPanel, ChartSeries } from "../../../graders/model/index.ts";
 
 const UNITS = [
   { name: "days", ms: 86_400_000 },

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import type { ChartSeries } from "../../../graders/katas/index.ts";
+import type { ChartSeries } from "../../../graders/model/time-chart.ts";
 import { createStyle } from "../text/style.ts";
 import { timeChartLines } from "./time-chart-text.ts";
 

@@ -1,8 +1,8 @@
 import {
-  withoutControls,
   type ChartPanel,
   type ChartSeries,
-} from "../../../graders/katas/index.ts";
+  withoutControls,
+} from "../../../graders/model/index.ts";
 import { isPlain } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";

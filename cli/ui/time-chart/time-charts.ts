@@ -1,5 +1,5 @@
 import { scaleLinear } from "d3-scale";
-import type { ChartPanel, ChartSeries } from "../../../graders/katas/index.ts";
+import type { ChartPanel, ChartSeries } from "../../../graders/model/index.ts";
 import { PLOT, type Plot } from "../chart/plot.ts";
 import type { ChartPoint, LineChartProps } from "../chart/line-chart.tsx";
 import { describeSeries, formatValue, timeSpanOf, valueRangeOf } from "./time-chart-facts.ts";

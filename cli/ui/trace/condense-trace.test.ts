@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Trace } from "../../../graders/katas/index.ts";
+import type { Trace } from "../../../graders/model/trace.ts";
 import { condenseTrace } from "./condense-trace.ts";
 
 type Row = Trace["rows"][number];

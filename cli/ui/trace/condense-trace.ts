@@ -1,5 +1,4 @@
-import { plural } from "../../../graders/model/plural.ts";
-import type { Trace } from "../../../graders/katas/index.ts";
+import { plural, type Trace } from "../../../graders/model/index.ts";
 import { decisiveRows } from "./decisive-rows.ts";
 import { failureTerms, wordsIn, type FailureTerms } from "./failure-terms.ts";
 

@@ -1,4 +1,4 @@
-import type { Trace } from "../../../graders/katas/index.ts";
+import type { Trace } from "../../../graders/model/index.ts";
 
 /** What a failure's text is about, in the words of its trace. */
 export interface FailureTerms {

@@ -1,4 +1,4 @@
-import type { Trace } from "../../../graders/katas/index.ts";
+import type { Trace } from "../../../graders/model/index.ts";
 
 type Row = Trace["rows"][number];
 

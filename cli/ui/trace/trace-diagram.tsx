@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactNode } from "react";
-import type { Trace } from "../../../graders/katas/index.ts";
+import type { Trace } from "../../../graders/model/index.ts";
 
 type Row = Trace["rows"][number];
 

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ReactNode } from "react";
-import { PACKAGE_ROOT, type Trace, withLf } from "../../../graders/katas/index.ts";
+import { PACKAGE_ROOT, withLf } from "../../../graders/files/index.ts";
+import type { Trace } from "../../../graders/model/index.ts";
 import { staticPage } from "../page/static-page.tsx";
 import { foldIdleTimers } from "./fold-idle-timers.ts";
 import { isClient, TraceDiagram, TraceSetting } from "./trace-diagram.tsx";

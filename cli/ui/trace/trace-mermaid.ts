@@ -1,4 +1,4 @@
-import type { Trace } from "../../../graders/katas/index.ts";
+import type { Trace } from "../../../graders/model/index.ts";
 
 const MAX_LABEL_LENGTH = 40;
 const MAX_LINES = 60;

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { Trace } from "../../../graders/katas/index.ts";
+import type { Trace } from "../../../graders/model/index.ts";
 import { createStyle } from "../text/style.ts";
 import { traceMermaid } from "./trace-mermaid.ts";
 import { traceText } from "./trace-text.ts";

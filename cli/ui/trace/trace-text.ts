@@ -1,4 +1,4 @@
-import { withoutControls, type Trace } from "../../../graders/katas/index.ts";
+import { type Trace, withoutControls } from "../../../graders/model/index.ts";
 import { padEnd, truncate, truncateStart } from "../text/fit.ts";
 import { textWidth, type Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Trace } from "../../../graders/katas/index.ts";
+import type { Trace } from "../../../graders/model/trace.ts";
 import { createStyle } from "../text/style.ts";
 import { foldIdleTimers } from "./fold-idle-timers.ts";
 import { traceHtml } from "./trace-html.tsx";

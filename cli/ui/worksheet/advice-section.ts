@@ -1,7 +1,4 @@
-import type { EditionAdvice } from "../../../graders/designs/grading/edition-advice.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { textOf } from "../../../graders/designs/messages/word.ts";
-import { toTenth } from "../../../graders/designs/grading/mark.ts";
+import { type EditionAdvice, type Face, textOf, toTenth } from "../../../graders/designs/index.ts";
 import { faultLine } from "./fault-line.ts";
 import type { ReportSection } from "./report-sections.ts";
 

@@ -1,7 +1,9 @@
-import type { OperationVerdict } from "../../../graders/designs/api/judge-api.ts";
-import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { textOf } from "../../../graders/designs/messages/word.ts";
+import {
+  type Face,
+  type OperationVerdict,
+  textOf,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
 import { type ReportLine, markOf, quoted, textsOf } from "./report-line.ts";
 
 const MAX_UNUSED = 8;

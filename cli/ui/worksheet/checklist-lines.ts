@@ -1,7 +1,4 @@
-import type {
-  RuledHit,
-  WorksheetReport,
-} from "../../../graders/designs/grading/worksheet-report.ts";
+import type { RuledHit, WorksheetReport } from "../../../graders/designs/index.ts";
 import { type ReportLine, listLine, markOf, quoted } from "./report-line.ts";
 
 const MAX_UNRECOGNIZED = 8;

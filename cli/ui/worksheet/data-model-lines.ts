@@ -1,12 +1,12 @@
 import {
+  type Diagnostic,
   type EntityVerdict,
+  type Face,
+  plainWords,
   PRIMARY,
-} from "../../../graders/designs/data-model/judge-data-model.ts";
-import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
-import type { Diagnostic } from "../../../graders/designs/messages/diagnostic.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { textOf } from "../../../graders/designs/messages/word.ts";
-import { plainWords } from "../../../graders/designs/read/guess-kind.ts";
+  textOf,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
 import { type ReportLine, listLine, markOf, quoted, textsOf } from "./report-line.ts";
 
 const MAX_UNUSED = 8;

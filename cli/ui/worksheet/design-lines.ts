@@ -1,15 +1,16 @@
-import { CAPACITIES, INTERNET_MS } from "../../../graders/designs/definition/capacities.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { dollars } from "../../../graders/designs/quantity/figures.ts";
-import { percent } from "../../../graders/designs/quantity/figures.ts";
-import { duration } from "../../../graders/designs/quantity/figures.ts";
-import type { Check } from "../../../graders/designs/rules/check.ts";
-import type {
-  BoxVerdict,
-  DesignVerdict,
-  PathVerdict,
-} from "../../../graders/designs/judge/design-verdict.ts";
-import { formatQuantity } from "../../../graders/designs/quantity/format-quantity.ts";
+import {
+  type BoxVerdict,
+  CAPACITIES,
+  type Check,
+  type DesignVerdict,
+  dollars,
+  duration,
+  type Face,
+  formatQuantity,
+  INTERNET_MS,
+  type PathVerdict,
+  percent,
+} from "../../../graders/designs/index.ts";
 import { faultLine } from "./fault-line.ts";
 import type { ReportLine } from "./report-line.ts";
 

@@ -1,10 +1,10 @@
-import type {
-  DiagramVerdict,
-  FlowVerdict,
-} from "../../../graders/designs/grading/keyword-verdict.ts";
-import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { textOf } from "../../../graders/designs/messages/word.ts";
+import {
+  type DiagramVerdict,
+  type Face,
+  type FlowVerdict,
+  textOf,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
 import { type ReportLine, markOf } from "./report-line.ts";
 
 export function diagramLines({ diagram }: WorksheetReport, face: Face): ReportLine[] {

@@ -1,8 +1,10 @@
-import type { EstimateGrade } from "../../../graders/designs/grading/estimates/grade-estimates.ts";
-import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
-import type { Diagnostic } from "../../../graders/designs/messages/diagnostic.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { formatQuantity } from "../../../graders/designs/quantity/format-quantity.ts";
+import {
+  type Diagnostic,
+  type EstimateGrade,
+  type Face,
+  formatQuantity,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
 import { type ReportLine, listLine, markOf, textsOf } from "./report-line.ts";
 
 /** Each answer with the value that it was read as. Blank rows share a line, and do not reveal the answer. */

@@ -1,7 +1,11 @@
-import { LESSONS } from "../../../graders/designs/messages/lessons.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { adviceOf, messageOf, statementOf } from "../../../graders/designs/messages/word.ts";
-import type { Fault } from "../../../graders/designs/rules/check.ts";
+import {
+  adviceOf,
+  type Face,
+  type Fault,
+  LESSONS,
+  messageOf,
+  statementOf,
+} from "../../../graders/designs/index.ts";
 import type { ReportLine } from "./report-line.ts";
 
 /** A fault's statement, with its hint and lesson below it. */

@@ -1,6 +1,8 @@
-import type { DesignVerdict } from "../../../graders/designs/judge/design-verdict.ts";
-import type { OpenQuestion } from "../../../graders/designs/graph/open-question.ts";
-import { statementOf } from "../../../graders/designs/messages/word.ts";
+import {
+  type DesignVerdict,
+  type OpenQuestion,
+  statementOf,
+} from "../../../graders/designs/index.ts";
 import type { ReportLine } from "./report-line.ts";
 
 /** Each line in English, with the exact line that kata proposes for it. */

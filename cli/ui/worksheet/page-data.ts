@@ -1,5 +1,4 @@
-import type { System } from "../../../graders/designs/definition/system.ts";
-import type { Audience } from "../../../graders/designs/render/render-sheet.ts";
+import type { Audience, System } from "../../../graders/designs/index.ts";
 
 /** What the CLI puts into a worksheet's page for its script. */
 export interface PageData {

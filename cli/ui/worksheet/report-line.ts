@@ -1,6 +1,4 @@
-import type { Diagnostic } from "../../../graders/designs/messages/diagnostic.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { textOf } from "../../../graders/designs/messages/word.ts";
+import { type Diagnostic, type Face, textOf } from "../../../graders/designs/index.ts";
 import { truncate } from "../text/fit.ts";
 import type { MARKS } from "../text/marks.ts";
 import { textWidth } from "../text/style.ts";

@@ -1,10 +1,8 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { shellWord, PACKAGE_ROOT } from "../../../graders/katas/index.ts";
-import type { Worksheet } from "../../../graders/designs/document/parse-worksheet.ts";
-import { linesFor } from "../../../graders/designs/grading/rulings.ts";
-import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
+import { linesFor, type Worksheet, type WorksheetReport } from "../../../graders/designs/index.ts";
+import { PACKAGE_ROOT, shellWord } from "../../../graders/files/index.ts";
 import { PAGE_CSS } from "../page/page-css.ts";
 import { renderPage } from "../page/render-page.ts";
 import { TRACE_CSS } from "../page/trace-css.ts";

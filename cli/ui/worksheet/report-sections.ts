@@ -1,11 +1,13 @@
-import { editionNumbered } from "../../../graders/designs/editions/editions.ts";
-import { claimedPoints } from "../../../graders/designs/grading/expectations.ts";
-import { toTenth } from "../../../graders/designs/grading/mark.ts";
-import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
-import type { Face } from "../../../graders/designs/messages/message.ts";
-import { textOf } from "../../../graders/designs/messages/word.ts";
-import { percent } from "../../../graders/designs/quantity/figures.ts";
-import type { Remark } from "../../../graders/designs/scoring/remark.ts";
+import {
+  claimedPoints,
+  editionNumbered,
+  type Face,
+  percent,
+  type Remark,
+  textOf,
+  toTenth,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
 import { apiLines } from "./api-lines.ts";
 import { checklistLines } from "./checklist-lines.ts";
 import { dataModelLines } from "./data-model-lines.ts";

@@ -1,8 +1,14 @@
-import { CREDIT_WITHOUT_GATES } from "../../../graders/designs/judge/judge-design.ts";
-import { type Part, pointsNeeded, toTenth } from "../../../graders/designs/grading/mark.ts";
-import { statementOf } from "../../../graders/designs/messages/word.ts";
-import { add, sum } from "../../../graders/designs/scoring/score.ts";
-import type { Score, WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
+import {
+  add,
+  CREDIT_WITHOUT_GATES,
+  type Part,
+  pointsNeeded,
+  type Score,
+  statementOf,
+  sum,
+  toTenth,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
 
 export interface ScoreRow {
   readonly label: string;

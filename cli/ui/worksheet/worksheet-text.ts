@@ -1,7 +1,9 @@
-import { NEWEST_EDITION } from "../../../graders/designs/editions/editions.ts";
-import type { EditionAdvice } from "../../../graders/designs/grading/edition-advice.ts";
-import { withoutControls } from "../../../graders/katas/index.ts";
-import type { WorksheetReport } from "../../../graders/designs/grading/worksheet-report.ts";
+import {
+  type EditionAdvice,
+  NEWEST_EDITION,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
+import { withoutControls } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { MARKS } from "../text/marks.ts";
 import { type Style, createStyle } from "../text/style.ts";

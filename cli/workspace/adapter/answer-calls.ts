@@ -1,4 +1,4 @@
-import { KataError } from "../../../graders/katas/index.ts";
+import { KataError } from "../../../graders/model/index.ts";
 import type { AppMessage, ServerMessage } from "../api/messages.ts";
 import type { Operation, Refusal } from "../api/operation.ts";
 import type { Operations } from "../api/workspace.ts";

@@ -1,7 +1,6 @@
 import { z } from "zod";
-import { KataError } from "../../../graders/katas/index.ts";
-import { RATINGS } from "../../../graders/study/cards/rate-attempt.ts";
-import { rateCard, undoRating } from "../../../graders/study/cards/rate-card.ts";
+import { KataError } from "../../../graders/model/index.ts";
+import { rateCard, RATINGS, undoRating } from "../../../graders/study/index.ts";
 import type { CardsApi } from "../api/cards.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";

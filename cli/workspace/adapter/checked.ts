@@ -1,5 +1,5 @@
 import type { ZodType } from "zod";
-import { KataError } from "../../../graders/katas/index.ts";
+import { KataError } from "../../../graders/model/index.ts";
 import type { CallOptions, Operation } from "../api/operation.ts";
 
 /** An operation that validates its input, which comes from another process. It rejects with KataError `bad-request`. */

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
-import { openSystem } from "../../../graders/designs/definition/open-system.ts";
+import { findSystems, openSystem } from "../../../graders/designs/index.ts";
 import { pageData } from "../designs/page-data.ts";
 import type { DesignsApi, DesignSummary } from "../api/designs.ts";
 import { checked } from "./checked.ts";

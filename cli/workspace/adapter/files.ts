@@ -4,16 +4,15 @@ import { z } from "zod";
 import {
   cannotWrite,
   describeFileError,
-  formatLimit,
-  KataError,
   readInput,
   replaceChosenFile,
   replaceFile,
   saveFile,
   withCrlf,
   withLf,
-} from "../../../graders/katas/index.ts";
-import { STATE } from "../../../graders/records/workspace.ts";
+} from "../../../graders/files/index.ts";
+import { formatLimit, KataError } from "../../../graders/model/index.ts";
+import { STATE } from "../../../graders/records/index.ts";
 import type { FilesApi, FileText } from "../api/files.ts";
 import type { ChangeWatch } from "./files/change-watch.ts";
 import { checked } from "./checked.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { findKata, type KataOnDisk } from "../../../graders/katas/index.ts";
-import { takeHints } from "../../../graders/records/history/take-hints.ts";
+import { takeHints } from "../../../graders/records/index.ts";
 import type { KatasApi } from "../api/katas.ts";
 import { openSolution } from "../katas/open-solution.ts";
 import { checked } from "./checked.ts";

@@ -1,4 +1,4 @@
-import { findWorkspace } from "../../../graders/records/workspace.ts";
+import { findWorkspace } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Workspace } from "../api/workspace.ts";
 import { ChangeWatch } from "./files/change-watch.ts";

@@ -1,15 +1,20 @@
 import { z } from "zod";
-import { warnIfDamaged } from "../../../graders/katas/index.ts";
-import { lessonNames } from "../../../graders/study/plan/lesson.ts";
-import { planForInterview } from "../../../graders/study/plan/plan-for-interview.ts";
-import { readSavedPlan, savePlan } from "../../../graders/study/plan/saved-plan.ts";
-import { readMilestones, setMilestone } from "../../../graders/records/history/milestones.ts";
-import { addDays, dateOf, isCalendarDate } from "../../../graders/study/calendar-date.ts";
-import { readAgenda } from "../../../graders/study/status/read-agenda.ts";
+import { warnIfDamaged } from "../../../graders/files/index.ts";
+import { readMilestones, setMilestone } from "../../../graders/records/index.ts";
+import {
+  addDays,
+  dateOf,
+  isCalendarDate,
+  lessonNames,
+  planForInterview,
+  readAgenda,
+  readSavedPlan,
+  savePlan,
+  skipMilestones,
+} from "../../../graders/study/index.ts";
 import type { PlanApi } from "../api/plan.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";
-import { skipMilestones } from "../../../graders/study/plan/plan-work.ts";
 
 const StepKey = z.string().regex(/^[a-z]+ [\w/-]{1,200}( \d)?$/);
 

@@ -1,7 +1,6 @@
 import { z } from "zod";
-import { kataHistories } from "../../../graders/records/history/kata-history.ts";
-import { readRecords } from "../../../graders/records/history/records.ts";
-import { readStatus } from "../../../graders/study/status/read-status.ts";
+import { kataHistories, readRecords } from "../../../graders/records/index.ts";
+import { readStatus } from "../../../graders/study/index.ts";
 import type { ProgressApi } from "../api/progress.ts";
 import { checked } from "./checked.ts";
 import type { LocalContext } from "./local-context.ts";

@@ -1,7 +1,6 @@
 import { z } from "zod";
-import { Mutex } from "../../../graders/model/mutex.ts";
-import { LEVELS } from "../../../graders/rounds/design/session-event.ts";
-import { Ratings } from "../../../graders/rounds/design/session-log.ts";
+import { Mutex } from "../../../graders/model/index.ts";
+import { LEVELS, Ratings } from "../../../graders/rounds/index.ts";
 import type { RoundsApi } from "../api/rounds.ts";
 import type { ChangeWatch } from "./files/change-watch.ts";
 import { checked } from "./checked.ts";

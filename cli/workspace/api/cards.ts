@@ -1,7 +1,10 @@
-import type { Card } from "../../../graders/study/cards/card.ts";
-import type { CalendarDate } from "../../../graders/study/calendar-date.ts";
-import type { Rating } from "../../../graders/study/cards/rate-attempt.ts";
-import type { CardTurn, RatingChoice } from "../../../graders/study/cards/rate-card.ts";
+import type {
+  CalendarDate,
+  Card,
+  CardTurn,
+  Rating,
+  RatingChoice,
+} from "../../../graders/study/index.ts";
 import type { Operation } from "./operation.ts";
 
 export interface QueueRequest {

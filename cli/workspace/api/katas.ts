@@ -1,6 +1,7 @@
-import type { ExampleRun, Failure, GradeReport } from "../../../graders/katas/index.ts";
-import type { BudgetedRule } from "../../../graders/records/attempts/levels/budgeted-rules.ts";
-import type { Design } from "../../../graders/study/review/read-designs.ts";
+import type { ExampleRun } from "../../../graders/katas/index.ts";
+import type { Failure, GradeReport } from "../../../graders/model/index.ts";
+import type { BudgetedRule } from "../../../graders/records/index.ts";
+import type { Design } from "../../../graders/study/index.ts";
 import type { MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
 import type { Operation } from "./operation.ts";
 

@@ -1,4 +1,4 @@
-import type { Agenda } from "../../../graders/study/status/read-agenda.ts";
+import type { Agenda } from "../../../graders/study/index.ts";
 import type { Operation } from "./operation.ts";
 
 export interface PlanApi {

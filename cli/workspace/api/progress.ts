@@ -1,5 +1,5 @@
-import type { KataHistory } from "../../../graders/records/history/kata-history.ts";
-import type { Progress } from "../../../graders/study/status/read-progress.ts";
+import type { KataHistory } from "../../../graders/records/index.ts";
+import type { Progress } from "../../../graders/study/index.ts";
 import type { Operation } from "./operation.ts";
 
 export interface ProgressApi {

@@ -1,10 +1,10 @@
-import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
 import type {
   Level,
+  OpenMock,
   RubricRating,
   SessionEvent,
   SessionSetup,
-} from "../../../graders/rounds/design/session-event.ts";
+} from "../../../graders/rounds/index.ts";
 import type { Operation } from "./operation.ts";
 
 interface ById {

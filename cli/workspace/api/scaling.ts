@@ -1,6 +1,4 @@
-import type { FollowUp } from "../../../graders/rounds/lifecycle/follow-up-answers.ts";
-import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
-import type { ScalingRuns } from "../../../graders/rounds/system/scaling-runs.ts";
+import type { FollowUp, OpenMock, ScalingRuns } from "../../../graders/rounds/index.ts";
 import type { MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
 import type { Operation } from "./operation.ts";
 

@@ -1,9 +1,11 @@
-import type { Overrides } from "../../../graders/designs/definition/assumption-values.ts";
-import type { System } from "../../../graders/designs/definition/system.ts";
-import { createVariant } from "../../../graders/designs/definition/variant.ts";
+import { renderMarkdown } from "../../../graders/compat/index.ts";
+import {
+  type Audience,
+  createVariant,
+  type Overrides,
+  type System,
+} from "../../../graders/designs/index.ts";
 import { kataRows } from "../../../graders/katas/index.ts";
-import { type Audience } from "../../../graders/designs/render/render-sheet.ts";
-import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
 import type { CliContext } from "../../context.ts";
 
 /** A system's sheet with its usual units, and without hints. */

@@ -1,6 +1,5 @@
-import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
-import type { System } from "../../../graders/designs/definition/system.ts";
-import type { Audience } from "../../../graders/designs/render/render-sheet.ts";
+import { format2System, keywordSystem } from "../../../graders/compat/index.ts";
+import type { Audience, System } from "../../../graders/designs/index.ts";
 import type { PageData } from "../../ui/worksheet/page-data.ts";
 
 /** What a whiteboard needs to show and grade a system's sheets. */

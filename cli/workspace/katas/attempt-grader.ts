@@ -1,14 +1,7 @@
-import {
-  type GradeReport,
-  type GradeRequest,
-  type Kata,
-  loadKata,
-} from "../../../graders/katas/index.ts";
-import { gradeInLevels } from "../../../graders/records/attempts/levels/grade-in-levels.ts";
-import type { Attempt } from "../../../graders/records/attempts/locate-attempt.ts";
-import { appendReport } from "../../../graders/records/history/history-file.ts";
-import { refuseInRepair } from "../../../graders/rounds/repair/repair-folder.ts";
-import { refuseInRound } from "../../../graders/rounds/system/scaling-folder.ts";
+import { type GradeRequest, loadKata } from "../../../graders/katas/index.ts";
+import type { GradeReport, Kata } from "../../../graders/model/index.ts";
+import { appendReport, type Attempt, gradeInLevels } from "../../../graders/records/index.ts";
+import { refuseInRepair, refuseInRound } from "../../../graders/rounds/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
 import { requireProof } from "./require-proof.ts";

@@ -1,12 +1,7 @@
 import { existsSync } from "node:fs";
-import {
-  type Context,
-  KataError,
-  type KataOnDisk,
-  requireSolutions,
-} from "../../../graders/katas/index.ts";
-import { readRecords } from "../../../graders/records/history/records.ts";
-import { unlockSolution } from "../../../graders/records/history/unlock-solution.ts";
+import { type KataOnDisk, requireSolutions } from "../../../graders/katas/index.ts";
+import { type Context, KataError } from "../../../graders/model/index.ts";
+import { readRecords, unlockSolution } from "../../../graders/records/index.ts";
 
 interface OpenOptions {
   readonly givesUp: boolean;

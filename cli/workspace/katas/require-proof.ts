@@ -1,5 +1,5 @@
 import type { KataOnDisk } from "../../../graders/katas/index.ts";
-import { isOwnPack } from "../../../graders/records/packs/own-pack.ts";
+import { isOwnPack } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
 

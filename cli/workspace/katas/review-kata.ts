@@ -1,15 +1,8 @@
 import { readFileSync } from "node:fs";
-import {
-  type Context,
-  type Kata,
-  type Mistake,
-  parseStatement,
-  readMistakes,
-} from "../../../graders/katas/index.ts";
-import { readRecords } from "../../../graders/records/history/records.ts";
-import { nearestMistakes } from "../../../graders/study/review/nearest-mistakes.ts";
-import { readDesigns } from "../../../graders/study/review/read-designs.ts";
-import { splitNotes } from "../../../graders/study/review/split-notes.ts";
+import { type Mistake, parseStatement, readMistakes } from "../../../graders/katas/index.ts";
+import type { Context, Kata } from "../../../graders/model/index.ts";
+import { readRecords } from "../../../graders/records/index.ts";
+import { nearestMistakes, readDesigns, splitNotes } from "../../../graders/study/index.ts";
 
 /** What there is to learn from a kata once it is solved or given up. Texts are Markdown. */
 export interface Review {

@@ -3,7 +3,7 @@ import {
   startAttempt,
   type StartedAttempt,
   type StartOptions,
-} from "../../../graders/records/attempts/start-attempt.ts";
+} from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
 import { requireProof } from "./require-proof.ts";

@@ -1,11 +1,6 @@
-import {
-  pathFrom,
-  shellWord,
-  cannotWrite,
-  KataError,
-  type Pack,
-  readCoachProof,
-} from "../../../graders/katas/index.ts";
+import { cannotWrite, pathFrom, shellWord } from "../../../graders/files/index.ts";
+import { readCoachProof } from "../../../graders/katas/index.ts";
+import { KataError, type Pack } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
 import { obtainConsent, saveConsent } from "./consent-store.ts";

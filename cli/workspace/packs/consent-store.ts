@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { replaceFile } from "../../../graders/katas/index.ts";
+import { replaceFile } from "../../../graders/files/index.ts";
 import type { CliContext } from "../../context.ts";
 
 /**

@@ -1,11 +1,6 @@
-import {
-  isProof,
-  loadKata,
-  type Pack,
-  KataError,
-  requireAllowedApis,
-} from "../../../graders/katas/index.ts";
-import { isOwnPack } from "../../../graders/records/packs/own-pack.ts";
+import { isProof, loadKata, requireAllowedApis } from "../../../graders/katas/index.ts";
+import { KataError, type Pack } from "../../../graders/model/index.ts";
+import { isOwnPack } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
 import { isUsable, markUsable, proveKatas } from "./prove-katas.ts";

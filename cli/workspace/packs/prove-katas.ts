@@ -1,19 +1,18 @@
 import {
+  cacheVerification,
   contentHash,
   isClean,
   isProof,
   JobQueue,
-  cacheVerification,
   readVerification,
   recordProof,
   recordVerdicts,
+  type Verification,
   verificationKey,
   verifyKata,
-  type Kata,
-  type Verification,
-  KataError,
 } from "../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../graders/records/workspace.ts";
+import { type Kata, KataError } from "../../../graders/model/index.ts";
+import { findWorkspace } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { ProofProgress } from "../face.ts";
 

@@ -1,18 +1,13 @@
+import { findKata, type KataOnDisk, readLevels, readRound } from "../../../graders/katas/index.ts";
+import { KataError } from "../../../graders/model/index.ts";
+import { findWorkspace, type Format } from "../../../graders/records/index.ts";
 import {
-  findKata,
-  KataError,
-  type KataOnDisk,
-  readLevels,
-  readRound,
-} from "../../../graders/katas/index.ts";
-import type { Format } from "../../../graders/records/history/rounds.ts";
-import { findWorkspace } from "../../../graders/records/workspace.ts";
-import {
+  type OpenMock,
+  refuseIfOpen,
+  startMock,
   SYSTEMS_CHAPTER,
   WHOLE_SYSTEM_MINUTES,
-} from "../../../graders/rounds/coding/choose-kata.ts";
-import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
-import { refuseIfOpen, startMock } from "../../../graders/rounds/lifecycle/start-mock.ts";
+} from "../../../graders/rounds/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
 import { startKata } from "../katas/start-kata.ts";

@@ -1,11 +1,7 @@
-import type { Context } from "../../../graders/katas/index.ts";
-import { requireOneOf } from "../../../graders/model/require-one-of.ts";
-import { readRecords } from "../../../graders/records/history/records.ts";
-import { FORMATS, DEFAULT_MINUTES } from "../../../graders/records/history/rounds.ts";
-import { designLevel } from "../../../graders/rounds/design/choose-system.ts";
-import { LEVELS } from "../../../graders/rounds/design/session-event.ts";
-import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
-import { suggestTask } from "../../../graders/study/status/suggest-task.ts";
+import { type Context, requireOneOf } from "../../../graders/model/index.ts";
+import { DEFAULT_MINUTES, FORMATS, readRecords } from "../../../graders/records/index.ts";
+import { designLevel, LEVELS, type OpenMock } from "../../../graders/rounds/index.ts";
+import { suggestTask } from "../../../graders/study/index.ts";
 
 const LENGTHS = [45, 60, 90];
 const DESIGN_LENGTHS = [35, ...LENGTHS];

@@ -1,24 +1,28 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import {
-  type Context,
   isMissingOrEmpty,
-  KataError,
   removeState,
   saveFile,
   warnIfDamaged,
-} from "../../../graders/katas/index.ts";
-import { readRecords } from "../../../graders/records/history/records.ts";
-import type { Dated, MockEnd } from "../../../graders/records/history/rounds.ts";
-import { findWorkspace } from "../../../graders/records/workspace.ts";
+} from "../../../graders/files/index.ts";
+import { type Context, KataError } from "../../../graders/model/index.ts";
+import {
+  type Dated,
+  findWorkspace,
+  type MockEnd,
+  readRecords,
+} from "../../../graders/records/index.ts";
 import {
   type FollowUp,
+  mockStateFile,
+  type OpenMock,
   readAnswers,
+  readMock,
+  recordMock,
+  type RoundResult,
   withAnswers,
-} from "../../../graders/rounds/lifecycle/follow-up-answers.ts";
-import { mockStateFile } from "../../../graders/rounds/lifecycle/mock-state-file.ts";
-import { type OpenMock, readMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
-import { recordMock, type RoundResult } from "../../../graders/rounds/lifecycle/record-mock.ts";
+} from "../../../graders/rounds/index.ts";
 import { mockReport } from "./mock-report.ts";
 
 export interface EndedRound {

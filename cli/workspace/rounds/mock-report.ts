@@ -1,7 +1,5 @@
-import { plural } from "../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
-import type { FollowUp } from "../../../graders/rounds/lifecycle/follow-up-answers.ts";
-import type { RoundResult } from "../../../graders/rounds/lifecycle/record-mock.ts";
+import { plural } from "../../../graders/model/index.ts";
+import type { FollowUp, OpenMock, RoundResult } from "../../../graders/rounds/index.ts";
 
 /** The report of a round as Markdown. @param isUnlocked whether answers to the follow-ups may be shown */
 export function mockReport(

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { findKata, parseStatement } from "../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../graders/rounds/lifecycle/open-mock.ts";
-import type { RoundResult } from "../../../graders/rounds/lifecycle/record-mock.ts";
+import type { OpenMock, RoundResult } from "../../../graders/rounds/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
 import { codingResult } from "./coding/coding-result.ts";

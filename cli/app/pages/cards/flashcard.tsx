@@ -1,5 +1,5 @@
 import { type ReactElement, type ReactNode, useState } from "react";
-import type { Rating } from "../../../../graders/study/cards/rate-attempt.ts";
+import type { Rating } from "../../../../graders/study/index.ts";
 import { RATING_MEANINGS } from "../../../ui/rating-meanings.ts";
 import type { AskedCard } from "../../../workspace/api/cards.ts";
 import { useKeys } from "./use-keys.ts";

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
-import { plural } from "../../../../graders/model/plural.ts";
+import { plural } from "../../../../graders/model/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { CardQueue } from "../../../workspace/api/cards.ts";
 import { dateText } from "./date-text.ts";

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
-import { textOf } from "../../../../graders/designs/messages/word.ts";
+import { readSheet, textOf } from "../../../../graders/designs/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
@@ -9,7 +9,6 @@ import { ShareButton } from "./share-button.tsx";
 import { UnusableSheet } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useSystem } from "./use-system.ts";
-import { readSheet } from "../../../../graders/designs/edit/read-board.ts";
 
 /** The user's own design of a system. */
 export function BoardPage({ slug }: { readonly slug: string }): ReactElement {

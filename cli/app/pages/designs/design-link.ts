@@ -1,4 +1,4 @@
-import { formatLimit, MAX_BYTES } from "../../../../graders/model/input-limits.ts";
+import { formatLimit, MAX_BYTES } from "../../../../graders/model/index.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 
 /* A sheet as part of an address: a version, then zlib data in base64url. Its checksum catches a cut link. */

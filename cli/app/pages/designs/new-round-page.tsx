@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { Link, useLocation } from "wouter";
-import { instantOf } from "../../../../graders/model/instant.ts";
+import { instantOf } from "../../../../graders/model/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";

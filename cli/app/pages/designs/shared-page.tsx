@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
-import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { parseWorksheet } from "../../../../graders/designs/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import type { Workspace } from "../../../workspace/api/workspace.ts";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
-import type { System } from "../../../../graders/designs/definition/system.ts";
-import { Mutex } from "../../../../graders/model/mutex.ts";
+import type { System } from "../../../../graders/designs/index.ts";
+import { Mutex } from "../../../../graders/model/index.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import type { SyncedFile } from "../../data/synced-file.ts";
 import { useWorkspace } from "../../data/use-workspace.ts";

@@ -1,6 +1,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import type { ExampleRun, GradeReport } from "../../../../graders/katas/index.ts";
+import type { ExampleRun } from "../../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../../graders/model/index.ts";
 import type { GradeStep, OpenKata } from "../../../workspace/api/katas.ts";
 import { useWorkspace } from "../../data/use-workspace.ts";
 import { OpenFiles } from "./editor/open-files.ts";

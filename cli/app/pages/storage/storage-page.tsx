@@ -1,5 +1,5 @@
 import { type ReactElement, useRef } from "react";
-import { instantOf } from "../../../../graders/model/instant.ts";
+import { instantOf } from "../../../../graders/model/index.ts";
 import type { StorageApi } from "../../../workspace/api/storage.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { DayStanding } from "../../../../graders/study/plan/plan-standing.ts";
+import type { DayStanding } from "../../../../graders/study/index.ts";
 
 /** @param current today's number */
 export function DayLine({

@@ -1,5 +1,5 @@
 import { type ReactNode, useRef, useState } from "react";
-import type { PlanStanding } from "../../../../graders/study/plan/plan-standing.ts";
+import type { PlanStanding } from "../../../../graders/study/index.ts";
 import { counted, interviewPhrase } from "../../../ui/progress/plan-phrases.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { InterviewPicker } from "./interview-picker.tsx";

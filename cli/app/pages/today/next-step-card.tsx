@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { NextStep } from "../../../../graders/study/status/next-step.ts";
+import type { NextStep } from "../../../../graders/study/index.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { Icon } from "../../controls/icon.tsx";
 import { useAction } from "../../data/use-workspace.ts";

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from "react";
-import type { PlanStanding } from "../../../../graders/study/plan/plan-standing.ts";
+import type { PlanStanding } from "../../../../graders/study/index.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { DayLine } from "./day-line.tsx";
 import { InterviewDate } from "./interview-date.tsx";

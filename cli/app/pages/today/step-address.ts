@@ -1,4 +1,4 @@
-import type { NextStep } from "../../../../graders/study/status/next-step.ts";
+import type { NextStep } from "../../../../graders/study/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 
 /** The page on which a step is done; undefined if only the terminal can do it. */

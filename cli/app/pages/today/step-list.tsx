@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { PlanStep } from "../../../../graders/study/plan/plan-standing.ts";
+import type { PlanStep } from "../../../../graders/study/index.ts";
 import { counted } from "../../../ui/progress/plan-phrases.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";

@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
-import type { PlanStanding } from "../../../../graders/study/plan/plan-standing.ts";
-import type { Agenda } from "../../../../graders/study/status/read-agenda.ts";
+import type { Agenda, PlanStanding } from "../../../../graders/study/index.ts";
 import { counted, dayPhrase } from "../../../ui/progress/plan-phrases.ts";
 import { InterviewDate } from "./interview-date.tsx";
 import { NextStepCard } from "./next-step-card.tsx";

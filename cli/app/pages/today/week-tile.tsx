@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { PlanStanding } from "../../../../graders/study/plan/plan-standing.ts";
+import type { PlanStanding } from "../../../../graders/study/index.ts";
 import { pacePhrase } from "../../../ui/progress/plan-phrases.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { DayLine } from "./day-line.tsx";

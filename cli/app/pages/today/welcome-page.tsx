@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { Agenda } from "../../../../graders/study/status/read-agenda.ts";
+import type { Agenda } from "../../../../graders/study/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { InterviewPicker } from "./interview-picker.tsx";

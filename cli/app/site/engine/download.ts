@@ -1,4 +1,4 @@
-import { KataError } from "../../../../graders/model/kata-error.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 
 /**
  * One of the site's own files. The engine reads its disk synchronously, so this blocks the worker.

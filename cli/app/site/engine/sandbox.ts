@@ -1,4 +1,4 @@
-import { type Scheduling, startDeadline } from "../../../../graders/katas/grading/run/deadline.ts";
+import { type Scheduling, startDeadline } from "../../../../graders/katas/index.ts";
 import { coreShare } from "../core-share.ts";
 import { sendToPage } from "../engine-messages.ts";
 import type { SandboxMessage } from "../sandbox-job.ts";

@@ -1,4 +1,4 @@
-import { KataError } from "../../../../graders/model/kata-error.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 import type { StorageApi } from "../../../workspace/api/storage.ts";
 import { DISK, newFile } from "./memory-disk.ts";
 import { WORKSPACE, type WorkspaceStore } from "./workspace-store.ts";

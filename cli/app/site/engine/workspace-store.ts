@@ -1,6 +1,5 @@
 import { type IDBPDatabase, openDB } from "idb";
-import { KataError } from "../../../../graders/model/kata-error.ts";
-import { Mutex } from "../../../../graders/model/mutex.ts";
+import { KataError, Mutex } from "../../../../graders/model/index.ts";
 import { DISK, newFile, type StoredFile } from "./memory-disk.ts";
 
 export const WORKSPACE = "/workspace";

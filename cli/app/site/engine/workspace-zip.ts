@@ -9,9 +9,8 @@ import {
   ZipReader,
   ZipWriter,
 } from "@zip.js/zip.js/lib/zip-core-native.js";
-import { isSystemFile } from "../../../../graders/files/system-files.ts";
-import { formatLimit, MAX_BYTES, MAX_COUNT } from "../../../../graders/model/input-limits.ts";
-import { KataError } from "../../../../graders/model/kata-error.ts";
+import { isSystemFile } from "../../../../graders/files/index.ts";
+import { formatLimit, KataError, MAX_BYTES, MAX_COUNT } from "../../../../graders/model/index.ts";
 import type { StoredFile } from "./memory-disk.ts";
 
 /** By path, relative to the workspace. */

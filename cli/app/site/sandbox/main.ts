@@ -1,5 +1,5 @@
-import type { SpecJob } from "../../../../graders/model/spec-job.ts";
-import { runOnClock } from "../../../../graders/katas/grading/run/run-on-clock.ts";
+import { runOnClock } from "../../../../graders/katas/index.ts";
+import type { SpecJob } from "../../../../graders/model/index.ts";
 import { openChannel } from "../../../../graders/harness/sink.ts";
 import { installBuffer } from "../install-buffer.ts";
 import { connectChannel, usedMs } from "../stand-ins/host.ts";

@@ -1,11 +1,14 @@
-import type { BenchRecord } from "../../../../graders/model/bench.ts";
-import { judgeGrowth } from "../../../../graders/katas/grading/judge/judge-growth.ts";
-import { declareBudgets } from "../../../../graders/katas/grading/run/declare-budgets.ts";
-import { measureCount } from "../../../../graders/katas/grading/run/measure-count.ts";
-import { measureGrowth } from "../../../../graders/katas/grading/run/measure-growth.ts";
-import { PACKAGES } from "../../../../graders/katas/grading/run/spec-runner.ts";
-import { STAND_IN, withStandIn } from "../../../../graders/katas/grading/run/stand-in.ts";
-import { runSteps } from "../../../../graders/katas/grading/run/steps.ts";
+import {
+  declareBudgets,
+  judgeGrowth,
+  measureCount,
+  measureGrowth,
+  PACKAGES,
+  runSteps,
+  STAND_IN,
+  withStandIn,
+} from "../../../../graders/katas/index.ts";
+import type { BenchRecord } from "../../../../graders/model/index.ts";
 import { containBuffer } from "../../../../graders/harness/contain-buffer.ts";
 import type { Bench } from "../../../../graders/harness/define-bench.ts";
 import { captureConsole, emit } from "../../../../graders/harness/sink.ts";

@@ -1,4 +1,4 @@
-import { writePositions, readPositions } from "../../../../graders/designs/edit/positions.ts";
+import { readPositions, writePositions } from "../../../../graders/designs/index.ts";
 import type { Dispatch } from "../state/use-ui.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import type { Action } from "./action.ts";

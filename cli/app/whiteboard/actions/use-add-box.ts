@@ -1,6 +1,10 @@
-import type { BoxKind } from "../../../../graders/designs/definition/capacities.ts";
-import { addBox, freeName } from "../../../../graders/designs/edit/edit-boxes.ts";
-import { type Point, writePositions } from "../../../../graders/designs/edit/positions.ts";
+import {
+  addBox,
+  type BoxKind,
+  freeName,
+  type Point,
+  writePositions,
+} from "../../../../graders/designs/index.ts";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
 import { freePlace } from "../layout/free-place.ts";
 import { positionsIn } from "../layout/keep-places.ts";

@@ -1,6 +1,6 @@
 import { type Edge, EdgeLabelRenderer, type EdgeProps } from "@xyflow/react";
 import type { ReactElement } from "react";
-import type { Point } from "../../../../graders/designs/edit/positions.ts";
+import type { Point } from "../../../../graders/designs/index.ts";
 import type { ArrowShape } from "../layout/arrow-shape.ts";
 import type { StepLabel } from "./step-labels.ts";
 import { MARKS } from "./marks.ts";

@@ -1,10 +1,10 @@
-import { percent } from "../../../../graders/designs/quantity/figures.ts";
-import type { BoxKind } from "../../../../graders/designs/definition/capacities.ts";
-import type { Box } from "../../../../graders/designs/graph/design.ts";
-import type {
-  BoxVerdict,
-  DesignVerdict,
-} from "../../../../graders/designs/judge/design-verdict.ts";
+import {
+  type Box,
+  type BoxKind,
+  type BoxVerdict,
+  type DesignVerdict,
+  percent,
+} from "../../../../graders/designs/index.ts";
 import { KINDS, countsOf } from "../layout/kinds.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import { gaugeOf } from "./gauge.ts";

@@ -1,6 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import type { Box } from "../../../../graders/designs/graph/design.ts";
-import type { Scenario } from "../../../../graders/designs/judge/what-if.ts";
+import type { Box, Scenario } from "../../../../graders/designs/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { useDispatch } from "../state/use-ui.ts";
 

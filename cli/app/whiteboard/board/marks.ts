@@ -1,4 +1,4 @@
-import type { Finding } from "../../../../graders/designs/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/index.ts";
 
 export const MARKS = {
   fault: { sign: "!", label: "has a fault" },

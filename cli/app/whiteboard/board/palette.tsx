@@ -1,5 +1,5 @@
 import { type ReactElement, memo } from "react";
-import { BOX_KINDS, type BoxKind } from "../../../../graders/designs/definition/capacities.ts";
+import { BOX_KINDS, type BoxKind } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { KINDS } from "../layout/kinds.ts";

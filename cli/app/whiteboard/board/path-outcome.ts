@@ -1,6 +1,5 @@
-import type { PathOutcome } from "../../../../graders/designs/judge/what-if.ts";
+import type { Diagram, PathOutcome } from "../../../../graders/designs/index.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 
 /** What happens to one request in the current scenario. */
 export function outcomeOf(

@@ -1,20 +1,24 @@
 import type { ReactElement } from "react";
-import { duration } from "../../../../graders/designs/quantity/figures.ts";
-import type { Outcome, PathOutcome } from "../../../../graders/designs/judge/what-if.ts";
+import {
+  type Diagram,
+  duration,
+  messageOf,
+  needsOf,
+  type Outcome,
+  type PathOutcome,
+  undrawnSteps,
+} from "../../../../graders/designs/index.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
 import { OpenCount } from "../steps/open-count.tsx";
 import { questionsIn } from "../steps/place-questions.ts";
 import { gistOf } from "../text/edit-message.ts";
 import { outcomeOf } from "./path-outcome.ts";
-import { needsOf, undrawnSteps } from "../../../../graders/designs/advice/request-needs.ts";
 import { unfinishedRequest } from "../state/unfinished-request.ts";
 import { TracePrompt } from "./trace-prompt.tsx";
-import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { ActionButton } from "../actions/action-button.tsx";
 import { pageActions } from "../actions/page-actions.ts";
-import { messageOf } from "../../../../graders/designs/messages/word.ts";
 
 /** Above the board: each request with its time, and one line on what to do or what is happening. */
 export function RequestBar({ playing }: { readonly playing: number | undefined }): ReactElement {

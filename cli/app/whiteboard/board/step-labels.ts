@@ -1,4 +1,4 @@
-import { duration } from "../../../../graders/designs/quantity/figures.ts";
+import { duration } from "../../../../graders/designs/index.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import { questionsAt } from "../steps/place-questions.ts";
 import { typedParts } from "../text/typed-parts.ts";

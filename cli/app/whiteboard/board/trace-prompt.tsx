@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { capacityOf } from "../../../../graders/designs/graph/design.ts";
+import { capacityOf } from "../../../../graders/designs/index.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { useDispatch } from "../state/use-ui.ts";

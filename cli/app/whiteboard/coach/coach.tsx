@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { guideStage } from "../../../../graders/designs/advice/guided-start.ts";
-import { nextMove } from "../../../../graders/designs/advice/next-move.ts";
+import { guideStage, nextMove } from "../../../../graders/designs/index.ts";
 import { readStored, store } from "../../data/browser-storage.ts";
 import { usePage } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";

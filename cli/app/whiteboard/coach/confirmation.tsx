@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { acceptedAnswer } from "../../../../graders/designs/advice/accepted-answer.ts";
+import { acceptedAnswer } from "../../../../graders/designs/index.ts";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 

@@ -1,12 +1,15 @@
 import { type ReactElement, useContext } from "react";
-import { GUIDED, type GuideStage } from "../../../../graders/designs/advice/guided-start.ts";
-import { CAPACITIES } from "../../../../graders/designs/definition/capacities.ts";
-import { percent } from "../../../../graders/designs/quantity/figures.ts";
+import {
+  CAPACITIES,
+  GUIDED,
+  type GuideStage,
+  percent,
+  setBoxCell,
+} from "../../../../graders/designs/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useAddBox } from "../actions/use-add-box.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { setBoxCell } from "../../../../graders/designs/edit/edit-boxes.ts";
 import { type Advice, Card } from "./card.tsx";
 import { HasLessons } from "./idea-text.tsx";
 import { useDispatch } from "../state/use-ui.ts";

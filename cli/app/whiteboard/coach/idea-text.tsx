@@ -1,5 +1,5 @@
 import { type ReactNode, createContext, use } from "react";
-import { LESSONS, type Lesson } from "../../../../graders/designs/messages/lessons.ts";
+import { type Lesson, LESSONS } from "../../../../graders/designs/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { withCode } from "../findings/findings.tsx";
 

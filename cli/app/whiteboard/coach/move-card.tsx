@@ -1,9 +1,13 @@
 import type { ReactElement } from "react";
-import type { Move } from "../../../../graders/designs/advice/next-move.ts";
-import { stepText } from "../../../../graders/designs/messages/phrases.ts";
-import { toTenth } from "../../../../graders/designs/grading/mark.ts";
-import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
-import { adviceOf, statementOf, textOf } from "../../../../graders/designs/messages/word.ts";
+import {
+  adviceOf,
+  type Move,
+  statementOf,
+  stepText,
+  textOf,
+  toTenth,
+  type WorksheetReport,
+} from "../../../../graders/designs/index.ts";
 import { partsInWords } from "../../../ui/worksheet/report-summary.ts";
 import { useAddBox } from "../actions/use-add-box.ts";
 import { findingTitle } from "../findings/finding-title.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from "react";
-import type { Finding } from "../../../../graders/designs/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { useDispatch } from "../state/use-ui.ts";
 

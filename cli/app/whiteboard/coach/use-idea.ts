@@ -1,9 +1,14 @@
 import { useMemo } from "react";
-import type { Finding } from "../../../../graders/designs/advice/findings.ts";
-import type { Move } from "../../../../graders/designs/advice/next-move.ts";
-import { biggestImprovement, remedyFor } from "../../../../graders/designs/advice/remedies.ts";
-import type { Diagnostic } from "../../../../graders/designs/messages/diagnostic.ts";
-import { adviceOf, messageOf, statementOf } from "../../../../graders/designs/messages/word.ts";
+import {
+  adviceOf,
+  biggestImprovement,
+  type Diagnostic,
+  type Finding,
+  messageOf,
+  type Move,
+  remedyFor,
+  statementOf,
+} from "../../../../graders/designs/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Idea } from "./idea-text.tsx";
 

@@ -1,6 +1,5 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
-import type { Finding } from "../../../../graders/designs/advice/findings.ts";
-import { statementOf, textOf } from "../../../../graders/designs/messages/word.ts";
+import { type Finding, statementOf, textOf } from "../../../../graders/designs/index.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useShowFinding } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";

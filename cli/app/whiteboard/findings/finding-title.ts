@@ -1,4 +1,4 @@
-import type { Finding } from "../../../../graders/designs/advice/findings.ts";
+import type { Finding } from "../../../../graders/designs/index.ts";
 
 export function findingTitle({ check, label, box }: Finding): string {
   if (check === "sizes") return `Size ${box}`;

@@ -1,6 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import type { DesignNote } from "../../../../graders/designs/graph/design.ts";
-import { textOf } from "../../../../graders/designs/messages/word.ts";
+import { type DesignNote, textOf } from "../../../../graders/designs/index.ts";
 import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
 import { unescaped } from "../text/edit-message.ts";
 

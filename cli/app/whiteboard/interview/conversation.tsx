@@ -1,5 +1,5 @@
 import { type ReactElement, useEffect, useReducer, useRef, useState, useEffectEvent } from "react";
-import { clockText, titleOf } from "../../../../graders/rounds/design/speech.ts";
+import { clockText, titleOf } from "../../../../graders/rounds/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { LiveRound } from "./live-round.ts";
 import { withCode } from "./with-code.tsx";

@@ -1,17 +1,18 @@
-import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
-import type { System } from "../../../../graders/designs/definition/system.ts";
-import { assistedTime } from "../../../../graders/rounds/design/assisted/assisted-time.ts";
-import { candidateText } from "../../../../graders/rounds/design/assisted/quotations.ts";
-import { conductSession } from "../../../../graders/rounds/design/interviewer/conduct-session.ts";
-import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
-import { Session } from "../../../../graders/rounds/design/session.ts";
-import { type SheetView, viewSheet } from "../../../../graders/rounds/design/sheet-view.ts";
+import { atVersion } from "../../../../graders/compat/index.ts";
+import type { System } from "../../../../graders/designs/index.ts";
 import {
-  type Speech,
+  assistedTime,
+  candidateText,
+  conductSession,
   idleReply,
+  Session,
+  type SessionEvent,
+  type SheetView,
+  type Speech,
   speechFor,
   timeText,
-} from "../../../../graders/rounds/design/speech.ts";
+  viewSheet,
+} from "../../../../graders/rounds/index.ts";
 
 /** The interviewer does not look at a design in the middle of an edit. */
 const SETTLE_MS = 6000;

@@ -1,10 +1,10 @@
 import { type ReactElement, useState } from "react";
 import {
   LENGTHS,
-  LEVELS,
   type Level,
+  LEVELS,
   type SessionSetup,
-} from "../../../../graders/rounds/design/session-event.ts";
+} from "../../../../graders/rounds/index.ts";
 
 export type Choices = Pick<SessionSetup, "level" | "minutes">;
 

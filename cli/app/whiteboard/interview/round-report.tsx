@@ -1,9 +1,11 @@
 import { Fragment, type ReactElement, useMemo } from "react";
-import { opinionParts } from "../../../../graders/rounds/design/report/assistant-parts.ts";
-import type { Block } from "../../../../graders/rounds/design/report/report-part.ts";
-import { roundReport } from "../../../../graders/rounds/design/report/round-report.ts";
-import { scoreRound } from "../../../../graders/rounds/design/report/score-round.ts";
-import type { Session } from "../../../../graders/rounds/design/session.ts";
+import {
+  type Block,
+  opinionParts,
+  roundReport,
+  scoreRound,
+  type Session,
+} from "../../../../graders/rounds/index.ts";
 import { type CodeRenderer, withCode } from "./with-code.tsx";
 
 /** The result, the findings and what to practice. An assistant's opinion comes before the details. */

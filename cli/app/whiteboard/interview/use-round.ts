@@ -1,6 +1,5 @@
 import { createContext, type ReactNode, useEffect, useEffectEvent, useReducer } from "react";
-import { completeSheet } from "../../../../graders/rounds/design/grade-round.ts";
-import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
+import { completeSheet, type SessionEvent } from "../../../../graders/rounds/index.ts";
 import type { LiveRound } from "./live-round.ts";
 import type { Sheet } from "../state/use-sheet.ts";
 import type { Dispatch } from "../state/use-ui.ts";

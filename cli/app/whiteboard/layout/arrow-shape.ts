@@ -1,4 +1,4 @@
-import type { Point } from "../../../../graders/designs/edit/positions.ts";
+import type { Point } from "../../../../graders/designs/index.ts";
 import { BOX, type Layout, type Link, linkKey } from "./lay-out.ts";
 
 /** SVG paths, and the place for a label. */

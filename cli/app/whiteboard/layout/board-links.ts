@@ -1,5 +1,4 @@
-import type { Box } from "../../../../graders/designs/graph/design.ts";
-import type { Board } from "../../../../graders/designs/edit/read-board.ts";
+import type { Board, Box } from "../../../../graders/designs/index.ts";
 import { KINDS } from "./kinds.ts";
 import { type Link, linkKey } from "./lay-out.ts";
 

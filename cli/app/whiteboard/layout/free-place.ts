@@ -1,5 +1,4 @@
-import type { BoxKind } from "../../../../graders/designs/definition/capacities.ts";
-import type { Point, Positions } from "../../../../graders/designs/edit/positions.ts";
+import type { BoxKind, Point, Positions } from "../../../../graders/designs/index.ts";
 import { type Area, BOX, GAP } from "./lay-out.ts";
 
 const PITCH = { x: BOX.width + GAP.column, y: BOX.height + 64 };

@@ -1,11 +1,12 @@
-import { memoized } from "../../../../graders/designs/text/memoized.ts";
 import {
+  type Board,
+  memoized,
+  type Point,
   type Positions,
+  readBoard,
   readPositions,
   writePositions,
-  type Point,
-} from "../../../../graders/designs/edit/positions.ts";
-import { type Board, readBoard } from "../../../../graders/designs/edit/read-board.ts";
+} from "../../../../graders/designs/index.ts";
 import { arrowsOf, layoutLinks } from "./board-links.ts";
 import { freePlace } from "./free-place.ts";
 import { type Layout, type Link, layOut, routed } from "./lay-out.ts";

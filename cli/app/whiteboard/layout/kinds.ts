@@ -1,4 +1,4 @@
-import { type BoxKind, CAPACITIES } from "../../../../graders/designs/definition/capacities.ts";
+import { type BoxKind, CAPACITIES } from "../../../../graders/designs/index.ts";
 
 interface KindLook {
   /** In the palette, and as the name of a new box. */

@@ -1,5 +1,5 @@
 import { Graph, layout } from "@dagrejs/dagre";
-import type { Point, Positions } from "../../../../graders/designs/edit/positions.ts";
+import type { Point, Positions } from "../../../../graders/designs/index.ts";
 
 export const BOX = { width: 184, height: 60 } as const;
 /** dagre takes seconds for a few hundred arrows. Any more are drawn, but move no box. */

@@ -1,4 +1,4 @@
-import type { Point } from "../../../../graders/designs/edit/positions.ts";
+import type { Point } from "../../../../graders/designs/index.ts";
 import { BOX } from "./lay-out.ts";
 
 interface Label {

@@ -1,6 +1,6 @@
 import { type ReactElement, useDeferredValue, useMemo } from "react";
-import { parseDiagram } from "../../../../graders/compat/keywords/diagram/parse-diagram.ts";
-import { textOf } from "../../../../graders/designs/messages/word.ts";
+import { parseDiagram } from "../../../../graders/compat/index.ts";
+import { textOf } from "../../../../graders/designs/index.ts";
 import { layOut } from "../layout/lay-out.ts";
 import { Picture } from "../layout/picture.tsx";
 

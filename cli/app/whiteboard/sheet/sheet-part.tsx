@@ -1,15 +1,15 @@
 import { Lexer, type Tokens } from "marked";
 import { type ReactElement, type ReactNode, memo } from "react";
-import type { Audience } from "../../../../graders/designs/render/render-sheet.ts";
-import { usePage } from "../state/page.ts";
-import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
 import {
+  type Audience,
   noteAt,
+  setDiagramText,
   setFenceBody,
   setNote,
   setTick,
-} from "../../../../graders/designs/edit/edit-lines.ts";
-import { setDiagramText } from "../../../../graders/designs/edit/edit-steps.ts";
+} from "../../../../graders/designs/index.ts";
+import { usePage } from "../state/page.ts";
+import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
 import { Flowchart } from "./flowchart.tsx";
 import { Prose, renderTokens } from "./prose.tsx";
 import type { Part } from "../text/read-parts.ts";

@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import { toTenth } from "../../../../graders/designs/grading/mark.ts";
+import { toTenth } from "../../../../graders/designs/index.ts";
 import { practiceLines } from "../../../ui/worksheet/estimate-lines.ts";
 import { ReportLines } from "../findings/report-lines.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";

@@ -1,8 +1,7 @@
 import type { Tokens } from "marked";
 import type { KeyboardEvent, ReactElement } from "react";
-import { COLUMNS, splitRow } from "../../../../graders/designs/document/slots.ts";
+import { COLUMNS, setCell, splitRow } from "../../../../graders/designs/index.ts";
 import type { Sheet } from "../state/use-sheet.ts";
-import { setCell } from "../../../../graders/designs/edit/edit-lines.ts";
 import { renderTokens } from "./prose.tsx";
 import type { Part } from "../text/read-parts.ts";
 import { TextArea } from "../../controls/text-field.tsx";

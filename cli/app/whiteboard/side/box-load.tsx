@@ -1,22 +1,24 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
-import { loadSources } from "../../../../graders/designs/advice/load-sources.ts";
-import { holdingsOf } from "../../../../graders/designs/advice/remedies.ts";
-import { resizeBox } from "../../../../graders/designs/advice/resize-box.ts";
-import { sizeArithmetic } from "../../../../graders/designs/advice/size-arithmetic.ts";
 import {
-  type Calculation,
+  type Box,
   boxesToSize,
   calculate,
-} from "../../../../graders/designs/calculate/calculation.ts";
-import { holdingsText } from "../../../../graders/designs/messages/remedies.ts";
-import { percent } from "../../../../graders/designs/quantity/figures.ts";
-import { isSized } from "../../../../graders/designs/rules/capacity/check-sizes.ts";
-import { type Box, capacityOf, stepOf } from "../../../../graders/designs/graph/design.ts";
-import { planFor } from "../../../../graders/designs/judge/plan-for.ts";
-import type { Subject } from "../../../../graders/designs/judge/subject.ts";
-import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
-import { formatQuantity } from "../../../../graders/designs/quantity/format-quantity.ts";
-import { sum } from "../../../../graders/designs/scoring/score.ts";
+  type Calculation,
+  capacityOf,
+  formatQuantity,
+  holdingsOf,
+  holdingsText,
+  isSized,
+  loadSources,
+  parseWorksheet,
+  percent,
+  planFor,
+  resizeBox,
+  sizeArithmetic,
+  stepOf,
+  type Subject,
+  sum,
+} from "../../../../graders/designs/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { billText } from "../words/bill-text.ts";
 

@@ -1,21 +1,22 @@
 import type { ReactElement } from "react";
-import { isPlaced } from "../../../../graders/designs/calculate/regions.ts";
-import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
-import { percent } from "../../../../graders/designs/quantity/figures.ts";
-import { BOX_KINDS } from "../../../../graders/designs/definition/capacities.ts";
-import { type Box, capacityOf } from "../../../../graders/designs/graph/design.ts";
-import type { BoxColumn } from "../../../../graders/designs/read/read-boxes.ts";
 import {
+  type Box,
+  BOX_KINDS,
+  type BoxColumn,
   CAPACITY_COLUMNS,
   capacityCells,
-} from "../../../../graders/designs/render/capacity-table.ts";
+  capacityOf,
+  diagnosticKey,
+  findBox,
+  isPlaced,
+  percent,
+  setBoxCell,
+} from "../../../../graders/designs/index.ts";
 import { shownVerdict } from "../board/box-look.ts";
 import { KINDS, countsOf } from "../layout/kinds.ts";
 import { TextInput } from "../../controls/text-field.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { QuestionCard } from "../steps/question-card.tsx";
-import { setBoxCell } from "../../../../graders/designs/edit/edit-boxes.ts";
-import { findBox } from "../../../../graders/designs/edit/read-board.ts";
 import { Problems } from "../findings/findings.tsx";
 import { ShardKey } from "./shard-key.tsx";
 import { BoxEvents } from "../board/event-bar.tsx";

@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from "react";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { nameProblem, renameBox } from "../../../../graders/designs/edit/edit-boxes.ts";
+import { nameProblem, renameBox } from "../../../../graders/designs/index.ts";
 
 interface Typing {
   readonly typed: string;

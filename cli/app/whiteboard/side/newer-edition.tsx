@@ -1,6 +1,5 @@
 import { type ReactNode, useDeferredValue, useMemo } from "react";
-import { editionNumbered } from "../../../../graders/designs/editions/editions.ts";
-import { adoptEdition } from "../../../../graders/designs/render/adopt-edition.ts";
+import { adoptEdition, editionNumbered } from "../../../../graders/designs/index.ts";
 import { adviceSection } from "../../../ui/worksheet/advice-section.ts";
 import { ReportLines } from "../findings/report-lines.tsx";
 import { useShow } from "../state/use-show.ts";

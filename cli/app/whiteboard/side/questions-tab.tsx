@@ -1,10 +1,9 @@
 import type { ReactNode } from "react";
-import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
+import { diagnosticKey, diagramAt } from "../../../../graders/designs/index.ts";
 import { readParts } from "../text/read-parts.ts";
 import { SheetPart } from "../sheet/sheet-part.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { ConfirmAll, QuestionCard } from "../steps/question-card.tsx";
-import { diagramAt } from "../../../../graders/designs/edit/read-board.ts";
 
 /** All that is open about the steps in one list, and then the sheet's own questions. */
 export function QuestionsTab({ isActive }: { readonly isActive: boolean }): ReactNode {

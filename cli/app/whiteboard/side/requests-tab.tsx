@@ -1,5 +1,13 @@
 import type { ReactElement } from "react";
-import { capacityOf } from "../../../../graders/designs/graph/design.ts";
+import {
+  addJob,
+  capacityOf,
+  type Diagram,
+  diagramAt,
+  fenceBody,
+  findBox,
+  setDiagramText,
+} from "../../../../graders/designs/index.ts";
 import { Prose } from "../sheet/prose.tsx";
 import { TextArea } from "../../controls/text-field.tsx";
 import { useTracing } from "../state/use-tracing.ts";
@@ -7,9 +15,6 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { questionsIn } from "../steps/place-questions.ts";
 import { ConfirmAll } from "../steps/question-card.tsx";
 import { StepRow } from "../steps/step-row.tsx";
-import { fenceBody } from "../../../../graders/designs/edit/edit-lines.ts";
-import { addJob, setDiagramText } from "../../../../graders/designs/edit/edit-steps.ts";
-import { type Diagram, diagramAt, findBox } from "../../../../graders/designs/edit/read-board.ts";
 import { Problems } from "../findings/findings.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { NeedsList } from "../steps/needs-list.tsx";

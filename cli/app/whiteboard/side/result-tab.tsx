@@ -1,9 +1,11 @@
 import type { ReactElement, ReactNode } from "react";
-import { toTenth } from "../../../../graders/designs/grading/mark.ts";
-import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
-import { withstoodEvents } from "../../../../graders/designs/advice/withstood-events.ts";
-import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
-import { statementOf } from "../../../../graders/designs/messages/word.ts";
+import {
+  diagnosticKey,
+  statementOf,
+  toTenth,
+  withstoodEvents,
+  type WorksheetReport,
+} from "../../../../graders/designs/index.ts";
 import { type SectionId, reportSections } from "../../../ui/worksheet/report-sections.ts";
 import { scoreRows, shortVerdictText } from "../../../ui/worksheet/report-summary.ts";
 import { useShow } from "../state/use-show.ts";

@@ -1,5 +1,5 @@
 import { type ReactElement, useEffect, useRef } from "react";
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import type { DesignTask } from "../../../../graders/designs/index.ts";
 import { TextInput } from "../../controls/text-field.tsx";
 import { keysOf } from "../steps/attribute-words.ts";
 

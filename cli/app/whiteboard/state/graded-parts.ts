@@ -1,4 +1,4 @@
-import type { Part } from "../../../../graders/designs/grading/mark.ts";
+import type { Part } from "../../../../graders/designs/index.ts";
 import { apiLines } from "../../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { estimateLines } from "../../../ui/worksheet/estimate-lines.ts";

@@ -1,23 +1,29 @@
-import { adviseOnEdition } from "../../../../graders/compat/advise-on-edition.ts";
-import { formatOf } from "../../../../graders/compat/format-of.ts";
-import { atVersion, versionOf } from "../../../../graders/compat/worksheet-versions.ts";
-import type { System } from "../../../../graders/designs/definition/system.ts";
-import type { Calculation } from "../../../../graders/designs/calculate/calculation.ts";
-import type { EditionAdvice } from "../../../../graders/designs/grading/edition-advice.ts";
-import { judgeDesign } from "../../../../graders/designs/judge/judge-design.ts";
-import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
-import { subjectFor } from "../../../../graders/designs/judge/subject-for.ts";
-import type { Subject } from "../../../../graders/designs/judge/subject.ts";
-import type { Worksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
-import { readAssumptions } from "../../../../graders/designs/grading/estimates/own-assumptions.ts";
-import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
-import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
-import { type Finding, findingsOf } from "../../../../graders/designs/advice/findings.ts";
-import { repairsFor } from "../../../../graders/designs/advice/repairs.ts";
-import { type Repair } from "../../../../graders/designs/edit/repair.ts";
-import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
-import { readSheet } from "../../../../graders/designs/edit/read-board.ts";
-import { calculateSheet } from "../../../../graders/designs/judge/calculate-sheet.ts";
+import {
+  adviseOnEdition,
+  atVersion,
+  formatOf,
+  gradeWorksheet,
+  versionOf,
+} from "../../../../graders/compat/index.ts";
+import {
+  calculateSheet,
+  type Calculation,
+  type EditionAdvice,
+  type Finding,
+  findingsOf,
+  judgeDesign,
+  type OpenQuestion,
+  PASS_MARK_PERCENT,
+  readAssumptions,
+  readSheet,
+  type Repair,
+  repairsFor,
+  type Subject,
+  subjectFor,
+  type System,
+  type Worksheet,
+  type WorksheetReport,
+} from "../../../../graders/designs/index.ts";
 
 export interface Run {
   readonly report: WorksheetReport;

@@ -1,5 +1,4 @@
-import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
-import type { Scenario } from "../../../../graders/designs/judge/what-if.ts";
+import type { Diagram, Scenario } from "../../../../graders/designs/index.ts";
 import type { ArrowMenu, TabId, UiState } from "./ui-state.ts";
 
 /** The fields that change, or a function that computes them from the current state. */

@@ -1,4 +1,4 @@
-import type { Scenario } from "../../../../graders/designs/judge/what-if.ts";
+import type { Scenario } from "../../../../graders/designs/index.ts";
 
 export type TabId = "requests" | "box" | "questions" | "result" | "interview";
 

@@ -1,7 +1,5 @@
-import { GUIDED } from "../../../../graders/designs/advice/guided-start.ts";
-import { needsOf, undrawnSteps } from "../../../../graders/designs/advice/request-needs.ts";
+import { type Diagram, GUIDED, needsOf, undrawnSteps } from "../../../../graders/designs/index.ts";
 import type { Whiteboard } from "./whiteboard.ts";
-import type { Diagram } from "../../../../graders/designs/edit/read-board.ts";
 
 /** The first request that lacks steps. In a round, nothing is graded, so that is the first empty one. */
 export function unfinishedRequest({

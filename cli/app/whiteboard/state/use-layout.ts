@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { useWhiteboard } from "./whiteboard.ts";
-import { type Positions, readPositions } from "../../../../graders/designs/edit/positions.ts";
+import { type Positions, readPositions } from "../../../../graders/designs/index.ts";
 import { type Arrow, arrowsOf } from "../layout/board-links.ts";
 import { layoutOf } from "../layout/keep-places.ts";
 import type { Layout } from "../layout/lay-out.ts";

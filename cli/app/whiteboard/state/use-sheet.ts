@@ -1,5 +1,5 @@
 import { useCallback, useRef, useState } from "react";
-import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
+import { readBoard } from "../../../../graders/designs/index.ts";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
 import { type BoxIds, identifyBoxes } from "../text/box-ids.ts";
 import { type History, record, redo, startHistory, undo } from "../text/history.ts";

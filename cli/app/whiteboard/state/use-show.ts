@@ -1,8 +1,7 @@
 import { flushSync } from "react-dom";
 import { useWhiteboard } from "./whiteboard.ts";
-import type { Finding } from "../../../../graders/designs/advice/findings.ts";
+import { type Board, diagramAt, type Finding } from "../../../../graders/designs/index.ts";
 import { firstLineOf } from "./graded-parts.ts";
-import { type Board, diagramAt } from "../../../../graders/designs/edit/read-board.ts";
 import { readParts } from "../text/read-parts.ts";
 import type { TabId } from "./ui-state.ts";
 import { useDispatch } from "./use-ui.ts";

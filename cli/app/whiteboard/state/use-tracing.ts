@@ -1,5 +1,4 @@
-import type { Box } from "../../../../graders/designs/graph/design.ts";
-import { type Diagram, findBox } from "../../../../graders/designs/edit/read-board.ts";
+import { type Box, type Diagram, findBox } from "../../../../graders/designs/index.ts";
 import {
   type Ends,
   type Meaning,

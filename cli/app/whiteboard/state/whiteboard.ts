@@ -1,14 +1,15 @@
 import { createContext, use, useMemo } from "react";
-import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
-import { optionalRequests } from "../../../../graders/designs/judge/plan-for.ts";
-import type { Subject } from "../../../../graders/designs/judge/subject.ts";
-import { type Outcome, whatIf } from "../../../../graders/designs/judge/what-if.ts";
-import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import {
   type Board,
   type Diagram,
+  type OpenQuestion,
+  optionalRequests,
+  type Outcome,
   readSheet,
-} from "../../../../graders/designs/edit/read-board.ts";
+  type Subject,
+  whatIf,
+} from "../../../../graders/designs/index.ts";
+import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import { type Run, questionsOn, runSheet, subjectOf } from "./run-sheet.ts";
 import type { Sheet } from "./use-sheet.ts";
 import type { UiState } from "./ui-state.ts";

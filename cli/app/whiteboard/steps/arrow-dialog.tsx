@@ -8,7 +8,7 @@ import {
   useState,
 } from "react";
 import { IconButton } from "../../controls/icon.tsx";
-import type { Point } from "../../../../graders/designs/edit/positions.ts";
+import type { Point } from "../../../../graders/designs/index.ts";
 import { BOX } from "../layout/lay-out.ts";
 
 interface ArrowDialogProps {

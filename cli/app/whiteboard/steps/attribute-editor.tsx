@@ -1,12 +1,16 @@
 import { type ReactElement, useMemo, useState } from "react";
-import { attributeOf, secondsOf } from "../../../../graders/designs/definition/attributes.ts";
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import {
+  attributeOf,
+  changeStep,
+  type DesignTask,
+  type Diagram,
+  secondsOf,
+  type Step,
+} from "../../../../graders/designs/index.ts";
 import { usePage } from "../state/page.ts";
 import { questionsOn } from "../state/run-sheet.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { setAttribute } from "../text/edit-message.ts";
-import { changeStep } from "../../../../graders/designs/edit/edit-steps.ts";
-import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 import { choicesOf, isDuration } from "./attribute-words.ts";
 import { keepInView } from "../state/keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";

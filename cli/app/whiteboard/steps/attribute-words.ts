@@ -1,11 +1,11 @@
 import {
   type AttributeName,
-  type Choices,
   attributeOf,
+  type Choices,
+  type DesignTask,
   isAttributeName,
-} from "../../../../graders/designs/definition/attributes.ts";
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import type { TypedStep } from "../../../../graders/designs/read/typed-steps.ts";
+  type TypedStep,
+} from "../../../../graders/designs/index.ts";
 import type { Ends } from "../text/trace-click.ts";
 import { isWrite } from "../text/typed-parts.ts";
 

@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
 import { gaugeOf } from "../board/gauge.ts";
 import { markOf } from "../board/marks.ts";

@@ -1,6 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import { type Need, needsOf } from "../../../../graders/designs/advice/request-needs.ts";
-import { stepText } from "../../../../graders/designs/messages/phrases.ts";
+import { type Need, needsOf, stepText } from "../../../../graders/designs/index.ts";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 

@@ -1,7 +1,11 @@
-import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
-import { messageOf, statementOf } from "../../../../graders/designs/messages/word.ts";
+import {
+  type Diagram,
+  messageOf,
+  type OpenQuestion,
+  statementOf,
+  type Step,
+} from "../../../../graders/designs/index.ts";
 import { gistOf } from "../text/edit-message.ts";
-import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 
 export function questionsIn(
   questions: readonly OpenQuestion[],

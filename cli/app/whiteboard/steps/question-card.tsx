@@ -1,13 +1,14 @@
 import { type MouseEvent, type ReactElement, type ReactNode, useState } from "react";
 import {
+  adviceOf,
   type Choice,
   type OpenQuestion,
+  statementOf,
+  type Step,
   withEdits,
-} from "../../../../graders/designs/graph/open-question.ts";
-import { adviceOf, statementOf } from "../../../../graders/designs/messages/word.ts";
+} from "../../../../graders/designs/index.ts";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import type { Step } from "../../../../graders/designs/edit/read-board.ts";
 import { keepFocus } from "../state/keep-in-view.ts";
 import { askAtStep } from "./place-questions.ts";
 import { ChoiceSource } from "./choice-source.tsx";

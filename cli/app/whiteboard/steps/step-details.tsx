@@ -1,12 +1,16 @@
 import { type ReactElement, type ReactNode, useRef, useState } from "react";
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { type MessagePart, parseMessage } from "../../../../graders/designs/read/message.ts";
-import { isAccess } from "../../../../graders/designs/read/typed-steps.ts";
+import {
+  changeStep,
+  type DesignTask,
+  type Diagram,
+  isAccess,
+  type MessagePart,
+  parseMessage,
+  type Step,
+} from "../../../../graders/designs/index.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { removePart, setAttribute } from "../text/edit-message.ts";
-import { changeStep } from "../../../../graders/designs/edit/edit-steps.ts";
-import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
 import { AttributeEditor } from "./attribute-editor.tsx";
 import { attributesFor, meaningOf, topicOf } from "./attribute-words.ts";
 import { keepFocus } from "../state/keep-in-view.ts";

@@ -4,8 +4,12 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { canSet, setMiss, setTimer } from "../text/edit-frames.ts";
 import { unescaped } from "../text/edit-message.ts";
-import { type NewStep, changeStep } from "../../../../graders/designs/edit/edit-steps.ts";
-import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
+import {
+  changeStep,
+  type Diagram,
+  type NewStep,
+  type Step,
+} from "../../../../graders/designs/index.ts";
 import { keepInView } from "../state/keep-in-view.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { canFollowMiss } from "./step-offers.ts";

@@ -1,13 +1,15 @@
 import { type ReactElement, type ReactNode, useState } from "react";
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { stepsBetween } from "../../../../graders/designs/read/propose/guess-steps.ts";
-import { isAccess } from "../../../../graders/designs/read/typed-steps.ts";
+import {
+  changeStep,
+  type DesignTask,
+  isAccess,
+  stepsBetween,
+} from "../../../../graders/designs/index.ts";
 import { ArrowDialog } from "./arrow-dialog.tsx";
 import { type Layout, linkKey } from "../layout/lay-out.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { gistOf, setPart, withOperation } from "../text/edit-message.ts";
-import { changeStep } from "../../../../graders/designs/edit/edit-steps.ts";
 import { type Ends, type Place, canWait, meaningsOf } from "../text/trace-click.ts";
 import { StepPicker } from "./step-picker.tsx";
 import { endsOf, isWrite, typedParts } from "../text/typed-parts.ts";

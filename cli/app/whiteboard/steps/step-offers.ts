@@ -1,8 +1,10 @@
-import { needsOf } from "../../../../graders/designs/advice/request-needs.ts";
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { capacityOf } from "../../../../graders/designs/graph/design.ts";
+import {
+  capacityOf,
+  type DesignTask,
+  needsOf,
+  type Step,
+} from "../../../../graders/designs/index.ts";
 import { KINDS } from "../layout/kinds.ts";
-import type { Step } from "../../../../graders/designs/edit/read-board.ts";
 import { type Ends, type Place, meaningsOf } from "../text/trace-click.ts";
 import { endsOf, isWrite, typedParts } from "../text/typed-parts.ts";
 

@@ -1,7 +1,10 @@
 import { type ReactElement, useState } from "react";
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { parseMessage } from "../../../../graders/designs/read/message.ts";
-import { isAccess, typedSteps } from "../../../../graders/designs/read/typed-steps.ts";
+import {
+  type DesignTask,
+  isAccess,
+  parseMessage,
+  typedSteps,
+} from "../../../../graders/designs/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Ends } from "../text/trace-click.ts";
 import { type Offer, wrongBoxNote } from "./step-offers.ts";

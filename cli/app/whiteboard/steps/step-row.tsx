@@ -1,11 +1,13 @@
 import type { ReactElement } from "react";
-import type { OpenQuestion } from "../../../../graders/designs/graph/open-question.ts";
-import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
+import {
+  diagnosticKey,
+  type OpenQuestion,
+  removeStep,
+  type Step,
+} from "../../../../graders/designs/index.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { gistOf, unescaped } from "../text/edit-message.ts";
-import { removeStep } from "../../../../graders/designs/edit/edit-steps.ts";
-import type { Step } from "../../../../graders/designs/edit/read-board.ts";
 import { questionsAt } from "./place-questions.ts";
 import { MoveButtons } from "./move-buttons.tsx";
 import { QuestionCard } from "./question-card.tsx";

@@ -1,4 +1,4 @@
-import type { Box } from "../../../../graders/designs/graph/design.ts";
+import type { Box } from "../../../../graders/designs/index.ts";
 
 /** The ID of each box, by its name. A sheet knows only names, so IDs last as long as the page. */
 export type BoxIds = ReadonlyMap<string, string>;

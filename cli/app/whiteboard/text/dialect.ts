@@ -1,6 +1,5 @@
-import { formatOf } from "../../../../graders/compat/format-of.ts";
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { type Dialect, TYPED } from "../../../../graders/designs/edit/dialect.ts";
+import { formatOf } from "../../../../graders/compat/index.ts";
+import { type DesignTask, type Dialect, TYPED } from "../../../../graders/designs/index.ts";
 
 /** A sheet without a task has no steps, so any dialect will do. */
 export function dialectOf(task: DesignTask | undefined): Dialect {

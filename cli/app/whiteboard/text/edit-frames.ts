@@ -1,7 +1,11 @@
-import type { Frame } from "../../../../graders/designs/read/read-sequence.ts";
-import type { Dialect } from "../../../../graders/designs/edit/dialect.ts";
-import { END, indentOf } from "../../../../graders/designs/edit/edit-steps.ts";
-import type { Diagram, Step } from "../../../../graders/designs/edit/read-board.ts";
+import {
+  type Diagram,
+  type Dialect,
+  END,
+  type Frame,
+  indentOf,
+  type Step,
+} from "../../../../graders/designs/index.ts";
 
 /** When a step is taken: what the blocks `opt miss` and `loop every 30s` say. */
 export type Condition = "miss" | "timer";

@@ -1,8 +1,4 @@
-import {
-  type MessagePart,
-  parseMessage,
-  printMessage,
-} from "../../../../graders/designs/read/message.ts";
+import { type MessagePart, parseMessage, printMessage } from "../../../../graders/designs/index.ts";
 
 /* Edits of what a step says. A message has one part for each step of its transaction. */
 

@@ -1,8 +1,13 @@
-import type { Dialect } from "../../../../graders/designs/edit/dialect.ts";
+import {
+  type Diagram,
+  type Dialect,
+  indentOf,
+  lineAt,
+  readBoard,
+  spliceLines,
+  type Step,
+} from "../../../../graders/designs/index.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
-import { lineAt, spliceLines } from "../../../../graders/designs/edit/edit-lines.ts";
-import { indentOf } from "../../../../graders/designs/edit/edit-steps.ts";
-import { type Diagram, type Step, readBoard } from "../../../../graders/designs/edit/read-board.ts";
 
 /** Whether a step can change places with the next. Not across a block that only Mermaid can say. */
 export function canSwap(diagram: Diagram, index: number, dialect: Dialect): boolean {

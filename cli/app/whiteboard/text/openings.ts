@@ -1,11 +1,11 @@
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { capacityOf } from "../../../../graders/designs/graph/design.ts";
-import { endsOf, typedParts } from "./typed-parts.ts";
 import {
   type Board,
+  capacityOf,
+  type DesignTask,
   type Diagram,
   readBoard,
-} from "../../../../graders/designs/edit/read-board.ts";
+} from "../../../../graders/designs/index.ts";
+import { endsOf, typedParts } from "./typed-parts.ts";
 import { type Ends, traceCall } from "./trace-click.ts";
 
 /** How a request gets from the client to its first service. */

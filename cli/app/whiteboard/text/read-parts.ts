@@ -1,7 +1,5 @@
 import { Lexer, type Token } from "marked";
-import { SLOT_MARKER } from "../../../../graders/designs/document/slots.ts";
-import { tidyLines } from "../../../../graders/designs/document/split-blocks.ts";
-import { blocksOf } from "../../../../graders/designs/edit/edit-lines.ts";
+import { blocksOf, SLOT_MARKER, tidyLines } from "../../../../graders/designs/index.ts";
 
 /** A paragraph, table, list or fenced block of a sheet. */
 export interface Part {

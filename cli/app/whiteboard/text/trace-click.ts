@@ -1,15 +1,17 @@
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { type Box, capacityOf } from "../../../../graders/designs/graph/design.ts";
-import { stepsBetween } from "../../../../graders/designs/read/propose/guess-steps.ts";
-import { dialectOf } from "./dialect.ts";
-import { setMiss } from "./edit-frames.ts";
-import { type NewStep, addStep } from "../../../../graders/designs/edit/edit-steps.ts";
 import {
+  addStep,
   type Board,
+  type Box,
+  capacityOf,
+  type DesignTask,
   type Diagram,
   findBox,
+  type NewStep,
   readBoard,
-} from "../../../../graders/designs/edit/read-board.ts";
+  stepsBetween,
+} from "../../../../graders/designs/index.ts";
+import { dialectOf } from "./dialect.ts";
+import { setMiss } from "./edit-frames.ts";
 
 /** Where a request is being traced. */
 export interface Place {

@@ -1,8 +1,13 @@
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
-import { parseMessage } from "../../../../graders/designs/read/message.ts";
-import { type TypedStep, typedSteps } from "../../../../graders/designs/read/typed-steps.ts";
+import {
+  type Board,
+  type DesignTask,
+  findBox,
+  parseMessage,
+  type Step,
+  type TypedStep,
+  typedSteps,
+} from "../../../../graders/designs/index.ts";
 import type { Link } from "../layout/lay-out.ts";
-import { type Board, type Step, findBox } from "../../../../graders/designs/edit/read-board.ts";
 import type { Ends } from "./trace-click.ts";
 
 export function endsOf(board: Board, link: Link | undefined): Ends | undefined {

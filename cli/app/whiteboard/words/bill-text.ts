@@ -1,6 +1,4 @@
-import { type Cost } from "../../../../graders/designs/calculate/cost.ts";
-import { dollars } from "../../../../graders/designs/quantity/figures.ts";
-import type { Box } from "../../../../graders/designs/graph/design.ts";
+import { type Box, type Cost, dollars } from "../../../../graders/designs/index.ts";
 
 /** `$300K a month for traffic to users, $55K for machines` */
 export function billText({ kind }: Box, { machines, data, traffic }: Cost): string {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { biggestImprovement, remedyFor } from "../../../../graders/designs/advice/remedies.ts";
 import { statementOf } from "../../../../graders/designs/messages/word.ts";
-import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { acceptedAnswer } from "../../../../graders/designs/advice/accepted-answer.ts";
 import { loadSources } from "../../../../graders/designs/advice/load-sources.ts";
 import { nextMove } from "../../../../graders/designs/advice/next-move.ts";

@@ -1,7 +1,9 @@
-import type { Subject } from "../../../../graders/designs/judge/subject.ts";
-import { formatQuantity } from "../../../../graders/designs/quantity/format-quantity.ts";
-import { FormulaError } from "../../../../graders/designs/quantity/formula-error.ts";
-import { parseFormula } from "../../../../graders/designs/quantity/parse-formula.ts";
+import {
+  formatQuantity,
+  FormulaError,
+  parseFormula,
+  type Subject,
+} from "../../../../graders/designs/index.ts";
 
 const NAME = /[A-Za-z]\w*/g;
 

@@ -1,4 +1,4 @@
-import type { DesignTask } from "../../../../graders/designs/definition/design-parts.ts";
+import type { DesignTask } from "../../../../graders/designs/index.ts";
 import { KINDS } from "../layout/kinds.ts";
 
 const BY_VERB: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
 import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
 import { createVariant } from "../../../../graders/designs/definition/variant.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { PackFolder } from "../../../dev/e2e/pack-folder.ts";
 import { authoredCollection } from "./authored-collection.ts";
 

@@ -1,13 +1,8 @@
 import { readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import {
-  requireSolutions,
-  shellWord,
-  type Pack,
-  checkPackFiles,
-  readPack,
-  canonicalPath,
-} from "../../../../graders/katas/index.ts";
+import { canonicalPath, shellWord } from "../../../../graders/files/index.ts";
+import { checkPackFiles, readPack, requireSolutions } from "../../../../graders/katas/index.ts";
+import type { Pack } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 
 /** The collection that an author command writes to. */

@@ -1,27 +1,26 @@
 import { readFileSync, statSync } from "node:fs";
 import { parse, resolve } from "node:path";
+import { cannotWrite, createFile, pathFrom, shellWord } from "../../../../graders/files/index.ts";
 import {
-  requireSolutions,
-  refuseOversized,
-  pathFrom,
-  shellWord,
-  cannotWrite,
-  withoutControls,
   addMistake,
-  createFile,
   findMistake,
   loadKata,
+  mistakeAsModule,
   readMistakes,
   readTags,
   rebaseMistakes,
-  mistakeAsModule,
-  type Kata,
+  refuseOversized,
+  requireSolutions,
+} from "../../../../graders/katas/index.ts";
+import {
   EXIT,
+  type ExitCode,
   isSlug,
+  type Kata,
   KataError,
   plural,
-  type ExitCode,
-} from "../../../../graders/katas/index.ts";
+  withoutControls,
+} from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { withProgress } from "../../dialogues/with-progress.ts";
 import { mistakeJson, mistakeText } from "../../../ui/grade/mistake-text.ts";

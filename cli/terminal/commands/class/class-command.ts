@@ -1,4 +1,4 @@
-import { type ExitCode, KataError } from "../../../../graders/katas/index.ts";
+import { type ExitCode, KataError } from "../../../../graders/model/index.ts";
 
 /** `kata class` does nothing by itself. */
 export function run(): Promise<ExitCode> {

@@ -1,4 +1,5 @@
-import { type Kata, KataError, loadKata } from "../../../../graders/katas/index.ts";
+import { loadKata } from "../../../../graders/katas/index.ts";
+import { type Kata, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { chooseKatas } from "../../dialogues/choose-katas.ts";
 

@@ -1,5 +1,5 @@
-import type { Mark, StudentMarks } from "../../../../graders/class/gradebook/gradebook.ts";
-import { plural } from "../../../../graders/katas/index.ts";
+import type { Mark, StudentMarks } from "../../../../graders/class/index.ts";
+import { plural } from "../../../../graders/model/index.ts";
 import { gradeHtml } from "../../../ui/report/grade-html.tsx";
 import { staticPage } from "../../../ui/page/static-page.tsx";
 

@@ -1,31 +1,31 @@
 import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
 import { isAbsolute, resolve } from "node:path";
-import { abbreviateList } from "../../../../graders/class/abbreviate-list.ts";
-import type { ClassState, Identity, Rules } from "../../../../graders/class/class-state.ts";
-import { gradeTasks } from "../../../../graders/class/grade-tasks.ts";
 import {
-  readSubmissions,
-  type Submission,
-  type Submissions,
-} from "../../../../graders/class/intake/read-submissions.ts";
-import {
-  submissionFingerprint,
+  abbreviateList,
+  type ClassState,
+  finalReport,
+  gradeTasks,
+  type Identity,
   planClass,
+  readSubmissions,
+  ResultsFolder,
+  type Rules,
   seedOfClass,
+  type Submission,
+  submissionFingerprint,
+  type Submissions,
   type Task,
-} from "../../../../graders/class/plan-class.ts";
-import { finalReport, ResultsFolder } from "../../../../graders/class/results-folder.ts";
+} from "../../../../graders/class/index.ts";
+import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
+import { ideaHolds } from "../../../../graders/katas/index.ts";
 import {
-  ideaHolds,
-  pathFrom,
-  shellWord,
-  withoutControls,
   EXIT,
   type ExitCode,
   KataError,
   plural,
-} from "../../../../graders/katas/index.ts";
+  withoutControls,
+} from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { screenForUse } from "../../../workspace/packs/prove-for-use.ts";
 import { requireProof } from "../../../workspace/katas/require-proof.ts";

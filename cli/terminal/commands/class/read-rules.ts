@@ -1,12 +1,15 @@
 import { resolve } from "node:path";
-import type { Rules } from "../../../../graders/class/class-state.ts";
-import { isEncoding } from "../../../../graders/class/decode-text.ts";
-import { isWrittenIn, localZone } from "../../../../graders/class/roster/time-zone.ts";
-import { readRoster } from "../../../../graders/class/roster/read-roster.ts";
-import { hasZone, toIso } from "../../../../graders/class/roster/read-time.ts";
-import { KataError } from "../../../../graders/katas/index.ts";
+import {
+  hasZone,
+  isEncoding,
+  isWrittenIn,
+  localZone,
+  readRoster,
+  type Rules,
+  toIso,
+} from "../../../../graders/class/index.ts";
+import { KataError, requireOneOf } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { CLASSROOM_IS_GONE } from "./platforms/platforms.ts";
 import type { CLASS_REPORT } from "./usage.ts";

@@ -1,7 +1,11 @@
 import { resolve } from "node:path";
-import { commonState, mergeShards, shardsIn } from "../../../../graders/class/merge-shards.ts";
-import { ResultsFolder } from "../../../../graders/class/results-folder.ts";
-import { type ExitCode, KataError } from "../../../../graders/katas/index.ts";
+import {
+  commonState,
+  mergeShards,
+  ResultsFolder,
+  shardsIn,
+} from "../../../../graders/class/index.ts";
+import { type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { addAutograders } from "./platforms/add-autograders.ts";

@@ -1,11 +1,6 @@
 import { join } from "node:path";
-import {
-  activeProtections,
-  checkWorkerUser,
-  type Kata,
-  KataError,
-  workerUser,
-} from "../../../../graders/katas/index.ts";
+import { activeProtections, checkWorkerUser, workerUser } from "../../../../graders/katas/index.ts";
+import { type Kata, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { hasConsent } from "../../dialogues/consent.ts";
 

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
-import { pathFrom, EXIT, type ExitCode, KataError } from "../../../../graders/katas/index.ts";
+import { pathFrom } from "../../../../graders/files/index.ts";
+import { EXIT, type ExitCode, KataError, requireOneOf } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { classKatas } from "./class-katas.ts";
 import { CLASSROOM_IS_GONE, PLATFORMS } from "./platforms/platforms.ts";

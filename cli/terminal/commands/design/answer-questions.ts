@@ -1,21 +1,16 @@
 import { select } from "@clack/prompts";
-import { diagnosticKey } from "../../../../graders/designs/messages/diagnostic.ts";
-import { statementOf } from "../../../../graders/designs/messages/word.ts";
-import {
-  cannotWrite,
-  replaceChosenFile,
-  withoutControls,
-} from "../../../../graders/katas/index.ts";
 import {
   type Choice,
+  diagnosticKey,
   type OpenQuestion,
-  withEdits,
-} from "../../../../graders/designs/graph/open-question.ts";
-import {
-  type Worksheet,
   parseWorksheet,
-} from "../../../../graders/designs/document/parse-worksheet.ts";
-import { readWorksheetText } from "../../../../graders/designs/document/read-worksheet-file.ts";
+  readWorksheetText,
+  statementOf,
+  withEdits,
+  type Worksheet,
+} from "../../../../graders/designs/index.ts";
+import { cannotWrite, replaceChosenFile } from "../../../../graders/files/index.ts";
+import { withoutControls } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { placeOf } from "../../../ui/worksheet/open-question-lines.ts";

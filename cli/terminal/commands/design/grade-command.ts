@@ -1,32 +1,32 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { adviseOnEdition } from "../../../../graders/compat/advise-on-edition.ts";
-import { hasTypedSteps } from "../../../../graders/compat/format-of.ts";
-import type { GradeOptions } from "../../../../graders/designs/grading/grade-sheet.ts";
 import {
-  EXIT,
-  type ExitCode,
-  KataError,
-  packageVersion,
-  pathFrom,
-  readIndex,
-} from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
-import { readOverrides } from "../../../../graders/designs/definition/read-overrides.ts";
-import type { Worksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
-import { readWorksheetFile } from "../../../../graders/designs/document/read-worksheet-file.ts";
-import { ENGLISH_FORMAT } from "../../../../graders/designs/document/slots.ts";
-import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
+  adviseOnEdition,
+  gradeWorksheet,
+  hasTypedSteps,
+} from "../../../../graders/compat/index.ts";
 import {
   addRulings,
+  ENGLISH_FORMAT,
+  findRuling,
+  type GradeOptions,
+  linesFor,
+  openSystem,
+  PASS_MARK_PERCENT,
+  readOverrides,
   readRulings,
+  readWorksheetFile,
+  type Remark,
+  type Ruling,
   rulingsFile,
-} from "../../../../graders/designs/grading/rulings-file.ts";
-import { type Ruling, findRuling, linesFor } from "../../../../graders/designs/grading/rulings.ts";
-import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
-import { withTexts } from "../../../../graders/designs/messages/with-texts.ts";
-import type { Remark } from "../../../../graders/designs/scoring/remark.ts";
+  withTexts,
+  type Worksheet,
+  type WorksheetReport,
+} from "../../../../graders/designs/index.ts";
+import { pathFrom } from "../../../../graders/files/index.ts";
+import { packageVersion, readIndex } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { writePage } from "../../../ui/page/write-page.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
@@ -35,7 +35,6 @@ import type { ArgsOf } from "../args-of.ts";
 import { locateSheet } from "./locate-sheet.ts";
 import { rulingsFromOptions } from "./rulings-from-options.ts";
 import type { WORKSHEET_GRADE } from "./usage.ts";
-import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 
 const UPGRADE_OFFER =
   "This older sheet is read as English, which kata can misread. For a copy with typed steps and stricter rules, add --upgrade";

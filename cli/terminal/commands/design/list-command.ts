@@ -1,14 +1,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import {
-  EXIT,
-  KataError,
-  MAX_BYTES,
-  readInput,
-  type ExitCode,
-} from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
+import { findSystems } from "../../../../graders/designs/index.ts";
+import { readInput } from "../../../../graders/files/index.ts";
+import { EXIT, type ExitCode, KataError, MAX_BYTES } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { padEnd } from "../../../ui/text/fit.ts";
 import { createStyle, textWidth } from "../../../ui/text/style.ts";

@@ -1,23 +1,17 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
+import { fillTemplate, findSystems, ownSystemsFolder } from "../../../../graders/designs/index.ts";
 import {
-  pathFrom,
-  filesUnder,
-  PACKAGE_ROOT,
   cannotWrite,
-  wouldOverwrite,
-  EXIT,
-  type ExitCode,
-  KataError,
   createFile,
+  filesUnder,
   isMissingOrEmpty,
-} from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import {
-  findSystems,
-  ownSystemsFolder,
-} from "../../../../graders/designs/definition/find-systems.ts";
-import { fillTemplate } from "../../../../graders/designs/render/fill-template.ts";
+  PACKAGE_ROOT,
+  pathFrom,
+  wouldOverwrite,
+} from "../../../../graders/files/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { titleFromSlug } from "../../dialogues/title-from-slug.ts";
 import type { ArgsOf } from "../args-of.ts";

@@ -1,18 +1,18 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { withoutControls } from "../../../../graders/katas/index.ts";
-import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
-import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
-import { readWorksheetFile } from "../../../../graders/designs/document/read-worksheet-file.ts";
-import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
-import { interviewFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
-import { roundReport } from "../../../../graders/rounds/design/report/round-report.ts";
-import { fillTemplate } from "../../../../graders/designs/render/fill-template.ts";
+import { atVersion, gradeWorksheet } from "../../../../graders/compat/index.ts";
+import {
+  fillTemplate,
+  openSystem,
+  PASS_MARK_PERCENT,
+  readWorksheetFile,
+} from "../../../../graders/designs/index.ts";
+import { withoutControls } from "../../../../graders/model/index.ts";
+import { interviewFolder, readSheet, roundReport } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { openSession } from "../../../workspace/rounds/design/open-session.ts";
 import { partsMarkdown } from "../../../workspace/rounds/design/report-markdown.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
-import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 
 const SPOKEN_PARTS = [
   "Twist",

@@ -1,9 +1,11 @@
-import { KataError } from "../../../../graders/katas/index.ts";
-import type { Worksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
-import { type Ruling, linesFor } from "../../../../graders/designs/grading/rulings.ts";
-import type { WorksheetReport } from "../../../../graders/designs/grading/worksheet-report.ts";
+import {
+  linesFor,
+  type Ruling,
+  type Worksheet,
+  type WorksheetReport,
+} from "../../../../graders/designs/index.ts";
+import { KataError, notOneOf } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { notOneOf } from "../../../../graders/model/require-one-of.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { WORKSHEET_GRADE } from "./usage.ts";
 

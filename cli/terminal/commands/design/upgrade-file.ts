@@ -1,23 +1,22 @@
-import { hasTypedSteps } from "../../../../graders/compat/format-of.ts";
-import { upgradeSheet } from "../../../../graders/compat/format-2/upgrade-sheet.ts";
+import { hasTypedSteps, renderMarkdown, upgradeSheet } from "../../../../graders/compat/index.ts";
 import {
+  adoptEdition,
+  createVariant,
+  ENGLISH_FORMAT,
   type NamedWorksheet,
+  NEWEST_EDITION,
+  readOverrides,
   readWorksheetText,
-} from "../../../../graders/designs/document/read-worksheet-file.ts";
-import { ENGLISH_FORMAT, TYPED_FORMAT } from "../../../../graders/designs/document/slots.ts";
-import { NEWEST_EDITION } from "../../../../graders/designs/editions/editions.ts";
-import { readOverrides } from "../../../../graders/designs/definition/read-overrides.ts";
-import type { System } from "../../../../graders/designs/definition/system.ts";
-import { createVariant } from "../../../../graders/designs/definition/variant.ts";
-import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
-import { adoptEdition } from "../../../../graders/designs/render/adopt-edition.ts";
+  type System,
+  TYPED_FORMAT,
+} from "../../../../graders/designs/index.ts";
 import {
-  KataError,
   cannotWrite,
   createFile,
   pathFrom,
   replaceChosenFile,
-} from "../../../../graders/katas/index.ts";
+} from "../../../../graders/files/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 
 /**

@@ -1,7 +1,6 @@
-import { NEWEST_EDITION } from "../../../../graders/designs/editions/editions.ts";
+import { NEWEST_EDITION, PASS_MARK_PERCENT } from "../../../../graders/designs/index.ts";
 import { integerFrom } from "../integer-from.ts";
 import { collect, JSON_OPTION, SET_OPTION, type Usage } from "../usage.ts";
-import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 
 export const WORKSHEET = {
   name: "worksheet",

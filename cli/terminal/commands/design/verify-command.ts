@@ -1,10 +1,13 @@
 import { relative } from "node:path";
-import { EXIT, type ExitCode, kataRows, plural } from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
-import { findSystem } from "../../../../graders/designs/definition/open-system.ts";
-import { type SystemVerification } from "../../../../graders/designs/verify/verify-system.ts";
-import { verifyDefinition } from "../../../../graders/compat/verify-definition.ts";
+import { verifyDefinition } from "../../../../graders/compat/index.ts";
+import {
+  findSystem,
+  findSystems,
+  type SystemVerification,
+} from "../../../../graders/designs/index.ts";
+import { kataRows } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, plural } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
 import { createStyle } from "../../../ui/text/style.ts";

@@ -1,32 +1,27 @@
 import { readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { renderMarkdown } from "../../../../graders/compat/index.ts";
 import {
-  pathFrom,
-  shellWord,
-  cannotWrite,
-  replaceChosenFile,
-  EXIT,
-  type ExitCode,
-  KataError,
-} from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
-import {
+  type Audience,
+  AUDIENCES,
+  createVariant,
+  isPristine,
+  type MarkdownRequest,
+  MAX_WORKSHEET_BYTES,
+  openSystem,
   plausibilityWarnings,
   readOverrides,
-} from "../../../../graders/designs/definition/read-overrides.ts";
-import { createVariant } from "../../../../graders/designs/definition/variant.ts";
-import { isPristine } from "../../../../graders/designs/render/is-pristine.ts";
-import { MAX_WORKSHEET_BYTES } from "../../../../graders/designs/document/slots.ts";
-import { kataRows } from "../../../../graders/katas/index.ts";
+} from "../../../../graders/designs/index.ts";
 import {
-  AUDIENCES,
-  type Audience,
-  type MarkdownRequest,
-} from "../../../../graders/designs/render/render-sheet.ts";
-import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
+  cannotWrite,
+  pathFrom,
+  replaceChosenFile,
+  shellWord,
+} from "../../../../graders/files/index.ts";
+import { kataRows } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError, requireOneOf } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { locateSheet } from "./locate-sheet.ts";
 import type { WORKSHEET } from "./usage.ts";

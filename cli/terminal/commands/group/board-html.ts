@@ -1,8 +1,6 @@
 import { worthOf } from "../../../../graders/katas/index.ts";
-import type { Comparison } from "../../../../graders/study/group/compare-shares.ts";
-import type { Regrade } from "../../../../graders/study/group/regrade-shares.ts";
-import { minutesOf } from "../../../../graders/study/group/shared-score.ts";
-import { budgetRatio } from "../../../../graders/records/history/time-ratio.ts";
+import { budgetRatio } from "../../../../graders/records/index.ts";
+import { type Comparison, minutesOf, type Regrade } from "../../../../graders/study/index.ts";
 import { renderPage } from "../../../ui/page/render-page.ts";
 import type { MockComparison } from "./compare-mocks.ts";
 

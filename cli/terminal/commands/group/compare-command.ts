@@ -1,22 +1,21 @@
 import { resolve } from "node:path";
+import { cannotWrite, pathFrom, replaceChosenFile } from "../../../../graders/files/index.ts";
 import {
-  pathFrom,
-  cannotWrite,
-  withoutControls,
   EXIT,
   type ExitCode,
   KataError,
-  replaceChosenFile,
-} from "../../../../graders/katas/index.ts";
-import { compareShares, type Comparison } from "../../../../graders/study/group/compare-shares.ts";
-import { sameMembers } from "../../../../graders/study/group/one-name.ts";
-import { readShares } from "../../../../graders/study/group/read-shares.ts";
+  withoutControls,
+} from "../../../../graders/model/index.ts";
+import { installedSpecs } from "../../../../graders/records/index.ts";
 import {
-  regradeShares,
-  withRegrades,
+  compareShares,
+  type Comparison,
+  readShares,
   type Regrade,
-} from "../../../../graders/study/group/regrade-shares.ts";
-import { installedSpecs } from "../../../../graders/records/history/installed-specs.ts";
+  regradeShares,
+  sameMembers,
+  withRegrades,
+} from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireProof } from "../../../workspace/katas/require-proof.ts";
 import { terminalFace } from "../../dialogues/terminal-face.ts";

@@ -1,6 +1,5 @@
-import { withoutControls } from "../../../../graders/katas/index.ts";
-import type { Share } from "../../../../graders/study/group/read-shares.ts";
-import type { SharedMock } from "../../../../graders/study/group/share-details.ts";
+import { withoutControls } from "../../../../graders/model/index.ts";
+import type { Share, SharedMock } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { formatTable } from "../../../ui/text/format-table.ts";
 import { createStyle } from "../../../ui/text/style.ts";

@@ -1,12 +1,13 @@
-import { withoutControls, plural, worthOf } from "../../../../graders/katas/index.ts";
-import type {
-  Comparison,
-  KataComparison,
-  Standing,
-} from "../../../../graders/study/group/compare-shares.ts";
-import type { Regrade } from "../../../../graders/study/group/regrade-shares.ts";
-import { minutesOf } from "../../../../graders/study/group/shared-score.ts";
-import { budgetRatio } from "../../../../graders/records/history/time-ratio.ts";
+import { worthOf } from "../../../../graders/katas/index.ts";
+import { plural, withoutControls } from "../../../../graders/model/index.ts";
+import { budgetRatio } from "../../../../graders/records/index.ts";
+import {
+  type Comparison,
+  type KataComparison,
+  minutesOf,
+  type Regrade,
+  type Standing,
+} from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { csvText, BYTE_ORDER_MARK } from "../../../ui/page/csv-text.ts";
 import { formatTable } from "../../../ui/text/format-table.ts";

@@ -1,13 +1,12 @@
 import { join, resolve } from "node:path";
 import {
-  render,
-  pathFrom,
-  shellWord,
   cannotWrite,
-  EXIT,
-  type ExitCode,
   createFile,
-} from "../../../../graders/katas/index.ts";
+  pathFrom,
+  render,
+  shellWord,
+} from "../../../../graders/files/index.ts";
+import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { INIT } from "./usage.ts";

@@ -1,21 +1,19 @@
 import { userInfo } from "node:os";
+import { pathFrom, shellWord, warnIfDamaged } from "../../../../graders/files/index.ts";
+import { EXIT, type ExitCode, KataError, plural } from "../../../../graders/model/index.ts";
 import {
-  pathFrom,
-  shellWord,
-  warnIfDamaged,
-  EXIT,
-  type ExitCode,
-  KataError,
-  plural,
-} from "../../../../graders/katas/index.ts";
-import { bestGrades } from "../../../../graders/study/group/best-grades.ts";
-import { lastSharedName } from "../../../../graders/study/group/own-shares.ts";
-import { removeOtherNames } from "../../../../graders/study/group/one-name.ts";
-import { withSources } from "../../../../graders/study/group/with-sources.ts";
-import { writeShare } from "../../../../graders/study/group/write-share.ts";
-import { installedSpecs } from "../../../../graders/records/history/installed-specs.ts";
-import { mocksOf, readRecords } from "../../../../graders/records/history/records.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+  findWorkspace,
+  installedSpecs,
+  mocksOf,
+  readRecords,
+} from "../../../../graders/records/index.ts";
+import {
+  bestGrades,
+  lastSharedName,
+  removeOtherNames,
+  withSources,
+  writeShare,
+} from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { SHARE } from "./usage.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { PACKAGE_ROOT, shellWord } from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { PACKAGE_ROOT, shellWord } from "../../../../graders/files/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 
 /** What to paste into each MCP client. Paths are absolute: a desktop app has neither the shell's PATH nor its folder. */

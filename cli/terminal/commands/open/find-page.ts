@@ -1,4 +1,5 @@
-import { KataError, readIndex, suggest } from "../../../../graders/katas/index.ts";
+import { readIndex } from "../../../../graders/katas/index.ts";
+import { KataError, suggest } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { appPages } from "../../dialogues/app-pages.ts";
 

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { EXIT, type ExitCode, KataError } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { openBrowser } from "../../dialogues/open-browser.ts";
 import { terminalFace } from "../../dialogues/terminal-face.ts";

@@ -1,18 +1,13 @@
+import { checkPack, findKata, readPack } from "../../../../graders/katas/index.ts";
+import { KataError, type Pack, withoutControls } from "../../../../graders/model/index.ts";
 import {
-  withoutControls,
-  checkPack,
-  KataError,
-  type Pack,
-  findKata,
-  readPack,
-} from "../../../../graders/katas/index.ts";
-import {
+  addPackRecord,
+  findWorkspace,
   type LocatedPack,
   locatePack,
+  readPackRecords,
   sourceOf,
-} from "../../../../graders/records/packs/locate-pack.ts";
-import { addPackRecord, readPackRecords } from "../../../../graders/records/packs/pack-records.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+} from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { acceptFingerprint } from "../../../workspace/packs/accept-fingerprint.ts";
 import { describePack } from "./describe-pack.ts";

@@ -1,15 +1,12 @@
 import { resolve } from "node:path";
+import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
 import {
-  requireSolutions,
-  pathFrom,
-  shellWord,
   checkPack,
-  KataError,
   openPack,
-  type Pack,
-  plural,
   readPack,
+  requireSolutions,
 } from "../../../../graders/katas/index.ts";
+import { KataError, type Pack, plural } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { buildForStudents } from "../../dialogues/packs/build-for-students.ts";
 import type { ArgsOf } from "../args-of.ts";

@@ -1,4 +1,4 @@
-import { type Pack, plural } from "../../../../graders/katas/index.ts";
+import { type Pack, plural } from "../../../../graders/model/index.ts";
 
 /** A pack in one line: `acme 1.2.0: 3 katas, MIT, by Ada Lovelace`. */
 export function describePack({ namespace, version, license, author }: Pack, katas: number): string {

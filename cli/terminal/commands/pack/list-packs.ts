@@ -1,9 +1,5 @@
-import {
-  type KataError,
-  type LibraryEntry,
-  openPack,
-  readIndex,
-} from "../../../../graders/katas/index.ts";
+import { openPack, readIndex } from "../../../../graders/katas/index.ts";
+import type { KataError, LibraryEntry } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { describePack } from "./describe-pack.ts";

@@ -2,17 +2,16 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import {
-  render,
-  pathFrom,
-  shellWord,
   cannotWrite,
-  KataError,
   PACKAGE_ROOT,
-  PACK_FORMAT,
-  isSlug,
+  pathFrom,
+  render,
   replaceFile,
-} from "../../../../graders/katas/index.ts";
-import { refreshTsconfig } from "../../../../graders/records/attempts/editor-settings.ts";
+  shellWord,
+} from "../../../../graders/files/index.ts";
+import { PACK_FORMAT } from "../../../../graders/katas/index.ts";
+import { isSlug, KataError } from "../../../../graders/model/index.ts";
+import { refreshTsconfig } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 
 interface NewPack {

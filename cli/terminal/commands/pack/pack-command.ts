@@ -1,4 +1,4 @@
-import { EXIT, type ExitCode, KataError } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { addPack } from "./add-pack.ts";

@@ -1,10 +1,12 @@
 import { join } from "node:path";
-import { removeState, KataError } from "../../../../graders/katas/index.ts";
+import { removeState } from "../../../../graders/files/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 import {
+  findWorkspace,
   readPackRecords,
   removePackRecord,
-} from "../../../../graders/records/packs/pack-records.ts";
-import { STATE, findWorkspace } from "../../../../graders/records/workspace.ts";
+  STATE,
+} from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { FORMATS } from "../../../../graders/records/history/rounds.ts";
+import { FORMATS } from "../../../../graders/records/index.ts";
 import { integerFrom } from "../integer-from.ts";
 import { JSON_OPTION, SET_OPTION, type Usage } from "../usage.ts";
 

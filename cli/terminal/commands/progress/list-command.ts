@@ -1,11 +1,13 @@
-import { EXIT, type ExitCode, LEVEL_ORDER } from "../../../../graders/katas/index.ts";
-import { isCoreKata } from "../../../../graders/study/syllabus/most-asked.ts";
-import { isByOlderSpec } from "../../../../graders/records/history/kata-record.ts";
-import { readKataList } from "../../../../graders/study/status/kata-list.ts";
-import { chooseNext } from "../../../../graders/study/status/next-kata.ts";
-import { readAgenda } from "../../../../graders/study/status/read-agenda.ts";
+import { LEVEL_ORDER } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, requireOneOf } from "../../../../graders/model/index.ts";
+import { isByOlderSpec } from "../../../../graders/records/index.ts";
+import {
+  chooseNext,
+  isCoreKata,
+  readAgenda,
+  readKataList,
+} from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
 import { chapterTable } from "../../../ui/chapter-table.ts";
 import { listTable } from "../../../ui/list-table.ts";
 import { wrap } from "../../../ui/text/wrap.ts";

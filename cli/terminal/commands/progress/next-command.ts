@@ -1,5 +1,5 @@
-import { EXIT, type ExitCode } from "../../../../graders/katas/index.ts";
-import { readAgenda } from "../../../../graders/study/status/read-agenda.ts";
+import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
+import { readAgenda } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { stepText } from "./step-text.ts";
 

@@ -1,4 +1,4 @@
-import type { NextStep } from "../../../../graders/study/status/next-step.ts";
+import type { NextStep } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";

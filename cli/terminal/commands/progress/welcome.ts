@@ -1,6 +1,5 @@
-import { EXIT, type ExitCode } from "../../../../graders/katas/index.ts";
-import { readAgenda } from "../../../../graders/study/status/read-agenda.ts";
-import { readStatus } from "../../../../graders/study/status/read-status.ts";
+import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
+import { readAgenda, readStatus } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { startText } from "../../../ui/start-text.ts";
 import { readKey } from "../../io/read-key.ts";

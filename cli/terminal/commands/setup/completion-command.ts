@@ -1,16 +1,18 @@
 import { readFileSync } from "node:fs";
+import { findSystems } from "../../../../graders/designs/index.ts";
 import {
-  findProperties,
-  EXIT,
-  type ExitCode,
   findKata,
-  KataError,
+  findProperties,
   LEVEL_ORDER,
-  type LibraryEntry,
   readIndex,
 } from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
+import {
+  EXIT,
+  type ExitCode,
+  KataError,
+  type LibraryEntry,
+} from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { appPages } from "../../dialogues/app-pages.ts";
 import type { ArgsOf } from "../args-of.ts";

@@ -2,16 +2,16 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
+import { describeFileError } from "../../../../graders/files/index.ts";
 import {
-  describeFileError,
   activeProtections,
   BUILT,
   canLoadGrader,
   packageVersion,
-  plural,
   readIndex,
 } from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { plural } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { isSupportedNode, SUPPORTED_NODE } from "../../../node-version.ts";
 import type { Diagnosis } from "./diagnosis.ts";

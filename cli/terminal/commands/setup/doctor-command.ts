@@ -1,4 +1,4 @@
-import { EXIT, type ExitCode } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { withProgress } from "../../dialogues/with-progress.ts";
 import { MARKS } from "../../../ui/text/marks.ts";

@@ -1,9 +1,6 @@
-import {
-  gradeAttempt,
-  loadKata,
-  PACKAGE_ROOT,
-  type GradeReport,
-} from "../../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/index.ts";
+import { gradeAttempt, loadKata } from "../../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../../graders/model/index.ts";
 
 /** Grades one of our solutions exactly as an attempt is graded, budgets included. Nothing is recorded. */
 export function gradeReference(slug: string, signal: AbortSignal): Promise<GradeReport> {

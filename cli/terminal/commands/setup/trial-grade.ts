@@ -1,4 +1,4 @@
-import { KataError } from "../../../../graders/katas/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 import type { Diagnosis } from "./diagnosis.ts";
 
 /** Quick to grade, and it has budgets on time, growth and memory. */

@@ -1,4 +1,4 @@
-import { KataError, type ExitCode } from "../../../../graders/katas/index.ts";
+import { type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { debugAttempt } from "../../dialogues/debug/debug-attempt.ts";
 import type { ArgsOf } from "../args-of.ts";

@@ -1,12 +1,6 @@
-import {
-  pathFrom,
-  type GradeReport,
-  EXIT,
-  type ExitCode,
-} from "../../../../graders/katas/index.ts";
-import { budgetedRules } from "../../../../graders/records/attempts/levels/budgeted-rules.ts";
-import { openLevel } from "../../../../graders/records/attempts/levels/open-level.ts";
-import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
+import { pathFrom } from "../../../../graders/files/index.ts";
+import { EXIT, type ExitCode, type GradeReport } from "../../../../graders/model/index.ts";
+import { budgetedRules, locateAttempt, openLevel } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { AttemptGrader } from "../../../workspace/katas/attempt-grader.ts";
 import { terminalFace } from "../../dialogues/terminal-face.ts";

@@ -1,6 +1,6 @@
-import { EXIT, findKata, type ExitCode } from "../../../../graders/katas/index.ts";
-import { takeHints } from "../../../../graders/records/history/take-hints.ts";
-import { currentSlug } from "../../../../graders/records/attempts/locate-attempt.ts";
+import { findKata } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
+import { currentSlug, takeHints } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { hintsText } from "../../../ui/hints-text.ts";
 import type { ArgsOf } from "../args-of.ts";

@@ -1,6 +1,5 @@
-import { EXIT, KataError, type ExitCode } from "../../../../graders/katas/index.ts";
-import { attemptsToRegrade } from "../../../../graders/study/regrade/choose-attempts.ts";
-import { regradeAttempts } from "../../../../graders/study/regrade/regrade-attempts.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
+import { attemptsToRegrade, regradeAttempts } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireProof } from "../../../workspace/katas/require-proof.ts";
 import { terminalFace } from "../../dialogues/terminal-face.ts";

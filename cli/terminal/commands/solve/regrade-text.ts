@@ -1,6 +1,7 @@
-import { pathFrom, shellWord, withoutControls, plural } from "../../../../graders/katas/index.ts";
-import { isBackup } from "../../../../graders/records/history/backups.ts";
-import type { Regraded } from "../../../../graders/study/regrade/regrade-attempts.ts";
+import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
+import { plural, withoutControls } from "../../../../graders/model/index.ts";
+import { isBackup } from "../../../../graders/records/index.ts";
+import type { Regraded } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
 import { createStyle } from "../../../ui/text/style.ts";

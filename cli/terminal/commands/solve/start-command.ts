@@ -1,15 +1,14 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { pathFrom } from "../../../../graders/files/index.ts";
+import { findKata } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import {
-  pathFrom,
-  EXIT,
-  findKata,
-  KataError,
-  type ExitCode,
-} from "../../../../graders/katas/index.ts";
-import { writeVsCodeSettings } from "../../../../graders/records/attempts/editor-settings.ts";
-import { attemptFile, attemptsFolder } from "../../../../graders/records/attempts/start-attempt.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+  attemptFile,
+  attemptsFolder,
+  findWorkspace,
+  writeVsCodeSettings,
+} from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { firstStepsText, writtenLines } from "../../../ui/start-text.ts";
 import { startKata } from "../../../workspace/katas/start-kata.ts";

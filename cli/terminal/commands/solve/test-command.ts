@@ -1,4 +1,5 @@
-import { EXIT, type ExitCode, loadKata, runVitest } from "../../../../graders/katas/index.ts";
+import { loadKata, runVitest } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { openAttempt } from "../../dialogues/debug/open-attempt.ts";
 import { requireTests } from "../../dialogues/debug/require-tests.ts";

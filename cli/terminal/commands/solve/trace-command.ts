@@ -1,15 +1,12 @@
+import { pathFrom } from "../../../../graders/files/index.ts";
 import {
-  requireSolutions,
-  pathFrom,
   gradeAttempt,
   loadKata,
+  requireSolutions,
   traceExample,
-  type Trace,
-  EXIT,
-  KataError,
-  type ExitCode,
 } from "../../../../graders/katas/index.ts";
-import { currentSlug, locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
+import { EXIT, type ExitCode, KataError, type Trace } from "../../../../graders/model/index.ts";
+import { currentSlug, locateAttempt } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { writePage } from "../../../ui/page/write-page.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";

@@ -1,4 +1,4 @@
-import { EXIT, type ExitCode } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { watchAttempts } from "../../dialogues/watch/watch-attempts.ts";
 import type { ArgsOf } from "../args-of.ts";

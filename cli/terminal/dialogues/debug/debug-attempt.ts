@@ -1,11 +1,5 @@
-import {
-  debugPlan,
-  EXIT,
-  type ExitCode,
-  KataError,
-  loadKata,
-  runVitest,
-} from "../../../../graders/katas/index.ts";
+import { debugPlan, loadKata, runVitest } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { failureBlock } from "../../../ui/grade/failure-text.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";

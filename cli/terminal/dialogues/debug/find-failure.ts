@@ -1,14 +1,6 @@
-import {
-  gradeAttempt,
-  hasFileHash,
-  loadKata,
-  specHash,
-  type GradeReport,
-  type PropertyResult,
-} from "../../../../graders/katas/index.ts";
-import { openLevel } from "../../../../graders/records/attempts/levels/open-level.ts";
-import { readLastReport } from "../../../../graders/records/history/last-report.ts";
-import type { Attempt } from "../../../../graders/records/attempts/locate-attempt.ts";
+import { gradeAttempt, hasFileHash, loadKata, specHash } from "../../../../graders/katas/index.ts";
+import type { GradeReport, PropertyResult } from "../../../../graders/model/index.ts";
+import { type Attempt, openLevel, readLastReport } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { rankFailures } from "../../../ui/grade/rank-failures.ts";
 import { LiveLine } from "../../io/live-line.ts";

@@ -1,17 +1,13 @@
 import { basename, dirname } from "node:path";
 import {
-  refuseOversized,
   findKata,
-  nameOf,
   type KataOnDisk,
   type LocalRun,
+  refuseOversized,
 } from "../../../../graders/katas/index.ts";
-import { skimRecords } from "../../../../graders/records/history/records.ts";
-import { refuseInRepair } from "../../../../graders/rounds/repair/repair-folder.ts";
-import {
-  locateAttempt,
-  type Attempt,
-} from "../../../../graders/records/attempts/locate-attempt.ts";
+import { nameOf } from "../../../../graders/model/index.ts";
+import { type Attempt, locateAttempt, skimRecords } from "../../../../graders/records/index.ts";
+import { refuseInRepair } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { requireTrust } from "../packs/require-trust.ts";
 

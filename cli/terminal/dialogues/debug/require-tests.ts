@@ -1,14 +1,14 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
-  pathFrom,
   cannotWrite,
   createFile,
-  exampleTestsFor,
   isMissingOrEmpty,
-  KataError,
-} from "../../../../graders/katas/index.ts";
-import { EXAMPLE_TESTS, TEST_FILE } from "../../../../graders/records/workspace.ts";
+  pathFrom,
+} from "../../../../graders/files/index.ts";
+import { exampleTestsFor } from "../../../../graders/katas/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
+import { EXAMPLE_TESTS, TEST_FILE } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { OpenAttempt } from "./open-attempt.ts";
 

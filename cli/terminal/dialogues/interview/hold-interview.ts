@@ -1,17 +1,17 @@
+import { appendLine, cannotWrite, pathFrom, shellWord } from "../../../../graders/files/index.ts";
+import { withoutControls } from "../../../../graders/model/index.ts";
 import {
-  appendLine,
-  pathFrom,
-  shellWord,
-  cannotWrite,
-  withoutControls,
-} from "../../../../graders/katas/index.ts";
-import { assistedTime } from "../../../../graders/rounds/design/assisted/assisted-time.ts";
-import { conductSession } from "../../../../graders/rounds/design/interviewer/conduct-session.ts";
-import { readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
-import { type SheetView, viewSheet } from "../../../../graders/rounds/design/sheet-view.ts";
-import { clockText, idleReply, timeText } from "../../../../graders/rounds/design/speech.ts";
-import type { Command } from "../../../../graders/rounds/design/interviewer/read-command.ts";
-import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
+  assistedTime,
+  clockText,
+  type Command,
+  conductSession,
+  idleReply,
+  readSheet,
+  type SessionEvent,
+  type SheetView,
+  timeText,
+  viewSheet,
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { type LineSource, readLines } from "../../io/line-source.ts";
 import { createStyle } from "../../../ui/text/style.ts";

@@ -1,5 +1,5 @@
-import { type ExitCode, EXIT } from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { createRoundFiles } from "../../../workspace/rounds/design/round-files.ts";
 import { holdInterview } from "./hold-interview.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
 import { planSections } from "../../../../graders/rounds/design/plan-sections.ts";
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";

@@ -1,8 +1,13 @@
-import { withoutControls } from "../../../../graders/katas/index.ts";
-import { TAGS } from "../../../../graders/rounds/design/interviewer/read-command.ts";
-import type { SessionEvent, SessionRole } from "../../../../graders/rounds/design/session-event.ts";
-import type { Session } from "../../../../graders/rounds/design/session.ts";
-import { clockText, speechFor, titleOf } from "../../../../graders/rounds/design/speech.ts";
+import { withoutControls } from "../../../../graders/model/index.ts";
+import {
+  clockText,
+  type Session,
+  type SessionEvent,
+  type SessionRole,
+  speechFor,
+  TAGS,
+  titleOf,
+} from "../../../../graders/rounds/index.ts";
 import type { Style } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 

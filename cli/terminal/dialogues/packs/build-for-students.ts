@@ -1,30 +1,34 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
-import { likeness, shapesIgnoring } from "../../../../graders/class/similar/likeness.ts";
+import { likeness, shapesIgnoring } from "../../../../graders/class/index.ts";
 import {
-  render,
-  pathFrom,
-  SHARED_RULES,
-  shellWord,
   describeFileError,
-  type ReferenceCosts,
-  familyFiles,
   filesUnder,
-  findKatas,
   isInside,
   isSystemFile,
-  type Kata,
-  KataError,
-  nameOf,
-  type Pack,
+  pathFrom,
+  render,
+  replaceFile,
+  shellWord,
+} from "../../../../graders/files/index.ts";
+import {
+  familyFiles,
+  findKatas,
+  measureReference,
   packFolders,
   packManifest,
   readCoachProof,
   readPack,
-  replaceFile,
-  measureReference,
+  SHARED_RULES,
   writeCoachProof,
 } from "../../../../graders/katas/index.ts";
+import {
+  type Kata,
+  KataError,
+  nameOf,
+  type Pack,
+  type ReferenceCosts,
+} from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { isFullyVerified, isUsable } from "../../../workspace/packs/prove-katas.ts";

@@ -1,9 +1,6 @@
-import {
-  HASHED_LINE_ENDINGS,
-  KataError,
-  type Pack,
-  packHash,
-} from "../../../../graders/katas/index.ts";
+import { HASHED_LINE_ENDINGS } from "../../../../graders/files/index.ts";
+import { packHash } from "../../../../graders/katas/index.ts";
+import { KataError, type Pack } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { hasSavedConsent } from "../../../workspace/packs/consent-store.ts";
 import { hasConsent } from "../consent.ts";

@@ -1,4 +1,4 @@
-import type { GradeReport, PropertyResult } from "../../../../graders/katas/index.ts";
+import type { GradeReport, PropertyResult } from "../../../../graders/model/index.ts";
 import {
   DEFAULT_LIMITS,
   failureBlock,

@@ -1,11 +1,7 @@
 import { readFileSync } from "node:fs";
-import { fullStatement, findKata } from "../../../../graders/katas/index.ts";
-import { shownLevels } from "../../../../graders/records/attempts/levels/shown-levels.ts";
-import { takeHints } from "../../../../graders/records/history/take-hints.ts";
-import { readKataList } from "../../../../graders/study/status/kata-list.ts";
-import { chooseNext } from "../../../../graders/study/status/next-kata.ts";
-import { nextKata } from "../../../../graders/study/status/read-agenda.ts";
-import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
+import { findKata, fullStatement } from "../../../../graders/katas/index.ts";
+import { locateAttempt, shownLevels, takeHints } from "../../../../graders/records/index.ts";
+import { chooseNext, nextKata, readKataList } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
 import { hintsText } from "../../../ui/hints-text.ts";

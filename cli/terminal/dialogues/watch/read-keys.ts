@@ -1,5 +1,5 @@
 import { emitKeypressEvents, type Key } from "node:readline";
-import { Mutex } from "../../../../graders/model/mutex.ts";
+import { Mutex } from "../../../../graders/model/index.ts";
 import type { WatchExit } from "./handle-key.ts";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;

@@ -1,11 +1,6 @@
-import {
-  instantOf,
-  withoutControls,
-  KataError,
-  WarmSpec,
-} from "../../../../graders/katas/index.ts";
-import { readRecords } from "../../../../graders/records/history/records.ts";
-import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
+import { WarmSpec } from "../../../../graders/katas/index.ts";
+import { instantOf, KataError, withoutControls } from "../../../../graders/model/index.ts";
+import { locateAttempt, readRecords } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { isPlain } from "../../../ui/text/marks.ts";
 import { AttemptGrader } from "../../../workspace/katas/attempt-grader.ts";

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { replaceFile } from "../../../../graders/katas/index.ts";
+import { replaceFile } from "../../../../graders/files/replace-file.ts";
 import { FileWatch } from "./watch-file.ts";
 
 let dir: string;

@@ -1,7 +1,7 @@
 import { statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { watch, type FSWatcher } from "chokidar";
-import { TEST_FILE } from "../../../../graders/records/workspace.ts";
+import { TEST_FILE } from "../../../../graders/records/index.ts";
 
 /** A write is complete once the file's size has been stable for this long. */
 const STABLE_MS = 40;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleReport } from "../../../../graders/fixtures/sample-report.ts";
-import type { GradeReport, PropertyResult } from "../../../../graders/katas/index.ts";
+import type { GradeReport, PropertyResult } from "../../../../graders/model/grade-report.ts";
 import { watchScreen } from "./watch-screen.ts";
 
 const SCENE = {

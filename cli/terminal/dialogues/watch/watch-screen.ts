@@ -1,10 +1,6 @@
-import {
-  type GradeReport,
-  ideaHolds,
-  pathFrom,
-  polishLeft,
-  type KataLevel,
-} from "../../../../graders/katas/index.ts";
+import { pathFrom } from "../../../../graders/files/index.ts";
+import { ideaHolds, polishLeft } from "../../../../graders/katas/index.ts";
+import type { GradeReport, KataLevel } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
 import { levelOpening } from "../../../ui/grade/level-text.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { GradeReport } from "../../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../../graders/model/grade-report.ts";
 import { WatchSession, type GradeOptions, type WatchView } from "./watch-session.ts";
 
 interface GradeCall {

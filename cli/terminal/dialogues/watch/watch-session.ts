@@ -1,5 +1,5 @@
-import { type GradeReport, ideaHolds } from "../../../../graders/katas/index.ts";
-import { Mutex } from "../../../../graders/model/mutex.ts";
+import { ideaHolds } from "../../../../graders/katas/index.ts";
+import { type GradeReport, Mutex } from "../../../../graders/model/index.ts";
 import { firstFailure } from "./first-failure.ts";
 
 export interface GradeOptions {

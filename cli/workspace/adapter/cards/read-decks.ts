@@ -1,11 +1,17 @@
-import { lessonsInPlanOrder } from "../../../../graders/study/plan/lesson-order.ts";
-import { readLesson } from "../../../../graders/study/plan/lesson.ts";
-import { defaultAheadDate } from "../../../../graders/study/plan/ahead-date.ts";
-import { dateOf, isCalendarDate } from "../../../../graders/study/calendar-date.ts";
-import { readCardCollection } from "../../../../graders/study/cards/card-collection.ts";
-import { findDeck, isInDeck, subjectOf } from "../../../../graders/study/cards/deck.ts";
-import { MAX_PER_SESSION, planCards } from "../../../../graders/study/cards/plan-cards.ts";
-import { ratingChoices } from "../../../../graders/study/cards/rate-card.ts";
+import {
+  dateOf,
+  defaultAheadDate,
+  findDeck,
+  isCalendarDate,
+  isInDeck,
+  lessonsInPlanOrder,
+  MAX_PER_SESSION,
+  planCards,
+  ratingChoices,
+  readCardCollection,
+  readLesson,
+  subjectOf,
+} from "../../../../graders/study/index.ts";
 import type { AskedCard, CardQueue, ChapterCards, QueueRequest } from "../../api/cards.ts";
 import type { LocalContext } from "../local-context.ts";
 

@@ -1,5 +1,5 @@
-import { KataError } from "../../../../graders/katas/index.ts";
-import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
+import { openSystem } from "../../../../graders/designs/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 import type { SystemDescription } from "../../api/site-contents.ts";
 
 /** What the list of designs says about a system, or why its definition cannot be read. */

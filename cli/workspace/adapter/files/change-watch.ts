@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { STATE } from "../../../../graders/records/workspace.ts";
+import { STATE } from "../../../../graders/records/index.ts";
 import type { WorkspaceEvent } from "../../api/workspace.ts";
 
 const POLL_MS = 250;

@@ -1,5 +1,6 @@
 import { join } from "node:path";
-import { canonicalPath, isInside, KataError, MAX_BYTES } from "../../../../graders/katas/index.ts";
+import { canonicalPath, isInside } from "../../../../graders/files/index.ts";
+import { KataError, MAX_BYTES } from "../../../../graders/model/index.ts";
 
 /** No dot at the start, and nothing that Windows reads as a drive, a stream or a separator. */
 const NAME = String.raw`[\p{L}\p{N}_][\p{L}\p{M}\p{N}_. -]{0,100}`;

@@ -1,15 +1,14 @@
 import { type Dirent, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
+import { withSlashes } from "../../../../graders/files/index.ts";
+import { type Context, KataError, MAX_COUNT } from "../../../../graders/model/index.ts";
 import {
-  type Context,
-  KataError,
-  MAX_COUNT,
-  withSlashes,
-} from "../../../../graders/katas/index.ts";
-import { historyFile } from "../../../../graders/records/history/history-file.ts";
-import { reportFiles } from "../../../../graders/records/history/save-report.ts";
-import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
-import { ATTEMPTS, TEST_FILE } from "../../../../graders/records/workspace.ts";
+  ATTEMPTS,
+  historyFile,
+  locateAttempt,
+  reportFiles,
+  TEST_FILE,
+} from "../../../../graders/records/index.ts";
 import { confined, editableFile } from "../files/editable-file.ts";
 
 /** Checks every place that work on a kata reads or writes. @throws KataError `not-editable` */

@@ -1,17 +1,15 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
+import { pathFrom } from "../../../../graders/files/index.ts";
 import {
   type ExampleRun,
-  type GradeReport,
-  KataError,
   type KataOnDisk,
   loadKata,
-  pathFrom,
   tryExamples,
   WarmSpec,
 } from "../../../../graders/katas/index.ts";
-import { Mutex } from "../../../../graders/model/mutex.ts";
-import { shownLevel } from "../../../../graders/records/attempts/levels/shown-levels.ts";
+import { type GradeReport, KataError, Mutex } from "../../../../graders/model/index.ts";
+import { shownLevel } from "../../../../graders/records/index.ts";
 import { AttemptGrader } from "../../katas/attempt-grader.ts";
 import { requireProof } from "../../katas/require-proof.ts";
 import { startKata } from "../../katas/start-kata.ts";

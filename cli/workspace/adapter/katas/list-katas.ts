@@ -1,8 +1,12 @@
 import { existsSync } from "node:fs";
-import { chapterPage, type Context, type LibraryEntry } from "../../../../graders/katas/index.ts";
-import { readLesson } from "../../../../graders/study/plan/lesson.ts";
-import { isCoreKata } from "../../../../graders/study/syllabus/most-asked.ts";
-import { type ListRow, readKataList } from "../../../../graders/study/status/kata-list.ts";
+import { chapterPage } from "../../../../graders/katas/index.ts";
+import type { Context, LibraryEntry } from "../../../../graders/model/index.ts";
+import {
+  isCoreKata,
+  type ListRow,
+  readKataList,
+  readLesson,
+} from "../../../../graders/study/index.ts";
 import type { KataChapter, ListedKata } from "../../api/katas.ts";
 
 const STATES = { new: "new", tried: "started", passed: "solved", "gave-up": "gave-up" } as const;

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { exampleTestsFor, type KataOnDisk, readLevels } from "../../../../graders/katas/index.ts";
-import { levelExamples } from "../../../../graders/records/attempts/levels/level-files.ts";
+import { levelExamples } from "../../../../graders/records/index.ts";
 
 /** The example tests up to a level, or all of them, importing `module`. An older pack may have none. */
 export function openExamples(kata: KataOnDisk, level: number | undefined, module: string): string {

@@ -1,32 +1,32 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { withLf } from "../../../../graders/files/index.ts";
 import {
   catalogEntry,
-  type Context,
   fullStatement,
   isOversized,
   type KataOnDisk,
   loadKata,
-  nameOf,
   parseStatement,
   readIndex,
   readLevels,
   readRound,
   stubAtLevel,
   taskOf,
-  withLf,
 } from "../../../../graders/katas/index.ts";
-import { budgetedRules } from "../../../../graders/records/attempts/levels/budgeted-rules.ts";
-import { statementUpTo } from "../../../../graders/records/attempts/levels/level-statement.ts";
-import { shownLevel } from "../../../../graders/records/attempts/levels/shown-levels.ts";
-import { lessonBefore } from "../../../../graders/study/plan/kata-lesson.ts";
-import { isGradedSource } from "../../../../graders/records/history/graded-file.ts";
-import type { KataRecord } from "../../../../graders/records/history/kata-record.ts";
-import { readLastReport } from "../../../../graders/records/history/last-report.ts";
-import { readRecords } from "../../../../graders/records/history/records.ts";
-import { openHints } from "../../../../graders/records/history/take-hints.ts";
-import { isSolutionOpen } from "../../../../graders/records/history/unlock-solution.ts";
-import { planDrills } from "../../../../graders/study/cards/plan-drills.ts";
+import { type Context, nameOf } from "../../../../graders/model/index.ts";
+import {
+  budgetedRules,
+  isGradedSource,
+  isSolutionOpen,
+  type KataRecord,
+  openHints,
+  readLastReport,
+  readRecords,
+  shownLevel,
+  statementUpTo,
+} from "../../../../graders/records/index.ts";
+import { lessonBefore, planDrills } from "../../../../graders/study/index.ts";
 import type { LastGrade, OpenKata } from "../../api/katas.ts";
 import { prepareMarkdown } from "../reading/prepare-markdown.ts";
 import { attemptFiles } from "./attempt-files.ts";

@@ -1,14 +1,12 @@
 import { readFileSync } from "node:fs";
 import {
-  type Context,
   formatDiff,
-  KataError,
   type KataOnDisk,
   loadKata,
   requireSolutions,
 } from "../../../../graders/katas/index.ts";
-import { readRecords } from "../../../../graders/records/history/records.ts";
-import { isSolutionOpen } from "../../../../graders/records/history/unlock-solution.ts";
+import { type Context, KataError } from "../../../../graders/model/index.ts";
+import { isSolutionOpen, readRecords } from "../../../../graders/records/index.ts";
 import type { KataReview } from "../../api/katas.ts";
 import { reviewKata } from "../../katas/review-kata.ts";
 import { prepareMarkdown } from "../reading/prepare-markdown.ts";

@@ -1,10 +1,6 @@
 import { join, relative } from "node:path";
-import {
-  filesUnder,
-  PACKAGE_ROOT,
-  SHARED_RULES,
-  withSlashes,
-} from "../../../../graders/katas/index.ts";
+import { filesUnder, PACKAGE_ROOT, withSlashes } from "../../../../graders/files/index.ts";
+import { SHARED_RULES } from "../../../../graders/katas/index.ts";
 
 const DOCS = join(PACKAGE_ROOT, "docs");
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT, readIndex } from "../../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
+import { readIndex } from "../../../../graders/katas/catalog/read-index.ts";
 import { ownReadings } from "../../../../graders/study/plan/lesson-order.ts";
 import { Candidate } from "../../../dev/e2e/candidate.ts";
 import { ADDRESS } from "../../api/addresses.ts";

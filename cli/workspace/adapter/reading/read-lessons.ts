@@ -1,12 +1,13 @@
 import { chapterPage, readIndex } from "../../../../graders/katas/index.ts";
-import { lessonsInPlanOrder, ownReadings } from "../../../../graders/study/plan/lesson-order.ts";
 import {
-  type Lesson,
   findSection,
+  isCoreKata,
+  type Lesson,
+  lessonsInPlanOrder,
+  ownReadings,
   readLesson,
   sectionsOf,
-} from "../../../../graders/study/plan/lesson.ts";
-import { isCoreKata } from "../../../../graders/study/syllabus/most-asked.ts";
+} from "../../../../graders/study/index.ts";
 import { headingId } from "../../../ui/markdown/heading-id.ts";
 import { plainText } from "../../../ui/markdown/plain-text.ts";
 import { ADDRESS } from "../../api/addresses.ts";

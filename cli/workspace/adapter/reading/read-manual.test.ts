@@ -1,7 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { expect, test } from "vitest";
-import { docsPage, filesUnder, PACKAGE_ROOT } from "../../../../graders/katas/index.ts";
+import { docsPage } from "../../../../graders/files/docs-page.ts";
+import { filesUnder } from "../../../../graders/files/files-under.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { allTokens } from "../../../ui/markdown/all-tokens.ts";
 import { headingId } from "../../../ui/markdown/heading-id.ts";
 import { manualFiles } from "./manual-files.ts";

@@ -1,20 +1,19 @@
 import { basename, join } from "node:path";
-import { KataError } from "../../../../graders/katas/index.ts";
-import { designLevel } from "../../../../graders/rounds/design/choose-system.ts";
-import { type OpenMock, readMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import { suggestTask } from "../../../../graders/study/status/suggest-task.ts";
-import { mocksOf, readRecords } from "../../../../graders/records/history/records.ts";
-import { isEmptyRound } from "../../../../graders/records/history/rounds.ts";
-import { checkOpinion } from "../../../../graders/rounds/design/assisted/check-opinion.ts";
+import { KataError } from "../../../../graders/model/index.ts";
+import { isEmptyRound, mocksOf, readRecords } from "../../../../graders/records/index.ts";
 import {
-  type InterviewFolder,
+  checkOpinion,
+  designLevel,
   interviewFolder,
-} from "../../../../graders/rounds/design/interview-folder.ts";
-import type {
-  RubricRating,
-  SessionSetup,
-} from "../../../../graders/rounds/design/session-event.ts";
-import { isSessionEvent, readSessionLog } from "../../../../graders/rounds/design/session-log.ts";
+  type InterviewFolder,
+  isSessionEvent,
+  type OpenMock,
+  readMock,
+  readSessionLog,
+  type RubricRating,
+  type SessionSetup,
+} from "../../../../graders/rounds/index.ts";
+import { suggestTask } from "../../../../graders/study/index.ts";
 import { designResult } from "../../rounds/design/design-result.ts";
 import { beginDesignRound } from "../../rounds/design/design-round.ts";
 import { openSession } from "../../rounds/design/open-session.ts";

@@ -1,27 +1,21 @@
 import { readFileSync } from "node:fs";
-import {
-  findKata,
-  isMissingOrEmpty,
-  KataError,
-  type KataOnDisk,
-} from "../../../../graders/katas/index.ts";
-import { DEFAULT_MINUTES } from "../../../../graders/records/history/rounds.ts";
+import { isMissingOrEmpty } from "../../../../graders/files/index.ts";
+import { findKata, type KataOnDisk } from "../../../../graders/katas/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
+import { DEFAULT_MINUTES, minutesBetween, readRecords } from "../../../../graders/records/index.ts";
 import {
   type FollowUp,
+  type OpenMock,
   readAnswers,
-  withAnswers,
+  readMock,
+  readRuns,
+  requireRound,
   saveAnswer,
-} from "../../../../graders/rounds/lifecycle/follow-up-answers.ts";
-import { type OpenMock, readMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import { minutesBetween } from "../../../../graders/records/history/attempts.ts";
-import { readRecords } from "../../../../graders/records/history/records.ts";
-import { requireRound } from "../../../../graders/rounds/system/play-scaling.ts";
-import { servicePath } from "../../../../graders/rounds/system/scaling-folder.ts";
-import { readRuns } from "../../../../graders/rounds/system/scaling-runs.ts";
-import {
   scalingStatement,
   scalingTask,
-} from "../../../../graders/rounds/system/scaling-statement.ts";
+  servicePath,
+  withAnswers,
+} from "../../../../graders/rounds/index.ts";
 import type { Face } from "../../face.ts";
 import { endRound } from "../../rounds/end-round.ts";
 import { scalingResult } from "../../rounds/system/scaling-result.ts";

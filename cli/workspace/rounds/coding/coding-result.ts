@@ -1,11 +1,16 @@
-import { KataError } from "../../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import { levelMinutes, minutesBetween } from "../../../../graders/records/history/attempts.ts";
-import { bestOf, failingIn, isPass, isSolving } from "../../../../graders/records/history/grade.ts";
-import { readRecords } from "../../../../graders/records/history/records.ts";
-import type { RoundResult } from "../../../../graders/rounds/lifecycle/record-mock.ts";
-import { locateAttempt } from "../../../../graders/records/attempts/locate-attempt.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { KataError } from "../../../../graders/model/index.ts";
+import {
+  bestOf,
+  failingIn,
+  findWorkspace,
+  isPass,
+  isSolving,
+  levelMinutes,
+  locateAttempt,
+  minutesBetween,
+  readRecords,
+} from "../../../../graders/records/index.ts";
+import type { OpenMock, RoundResult } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { Face } from "../../face.ts";
 import { AttemptGrader } from "../../katas/attempt-grader.ts";

@@ -1,14 +1,15 @@
 import { join } from "node:path";
-import { isMissingOrEmpty } from "../../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import type { RoundResult } from "../../../../graders/rounds/lifecycle/record-mock.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+import { isMissingOrEmpty } from "../../../../graders/files/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
   firstDesignFacts,
+  interviewFolder,
+  type OpenMock,
   pointsOf,
+  readSheet,
+  type RoundResult,
   scoreRound,
-} from "../../../../graders/rounds/design/report/score-round.ts";
-import { interviewFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { verdictText } from "../../../ui/worksheet/report-summary.ts";
 import { openSession } from "./open-session.ts";

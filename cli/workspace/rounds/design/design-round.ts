@@ -1,9 +1,7 @@
 import { join } from "node:path";
-import { isMissingOrEmpty } from "../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import { interviewFolder } from "../../../../graders/rounds/design/interview-folder.ts";
-import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import { startMock } from "../../../../graders/rounds/lifecycle/start-mock.ts";
+import { isMissingOrEmpty } from "../../../../graders/files/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
+import { interviewFolder, type OpenMock, startMock } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { type InterviewOptions, openSession, type OpenSession } from "./open-session.ts";
 import { createRoundFiles } from "./round-files.ts";

@@ -1,12 +1,17 @@
 import { join } from "node:path";
-import { KataError, pathFrom, saveFile, writeState } from "../../../../graders/katas/index.ts";
-import { mockStateFile } from "../../../../graders/rounds/lifecycle/mock-state-file.ts";
-import { type OpenMock, readMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import { interviewFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
-import { seededNumber } from "../../../../graders/rounds/design/choose-follow-up.ts";
-import { readSessionLog } from "../../../../graders/rounds/design/session-log.ts";
-import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
+import { openSystem } from "../../../../graders/designs/index.ts";
+import { pathFrom, saveFile, writeState } from "../../../../graders/files/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
+import {
+  interviewFolder,
+  mockStateFile,
+  type OpenMock,
+  readMock,
+  readSessionLog,
+  readSheet,
+  seededNumber,
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 
 /**

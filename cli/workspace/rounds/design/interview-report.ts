@@ -1,21 +1,23 @@
-import { shellWord } from "../../../../graders/katas/index.ts";
-import type { Overrides } from "../../../../graders/designs/definition/assumption-values.ts";
-import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
-import type {
-  Score,
-  WorksheetReport,
-} from "../../../../graders/designs/grading/worksheet-report.ts";
-import { opinionParts } from "../../../../graders/rounds/design/report/assistant-parts.ts";
-import { roundReport } from "../../../../graders/rounds/design/report/round-report.ts";
-import { scoreRound } from "../../../../graders/rounds/design/report/score-round.ts";
-import type { Session } from "../../../../graders/rounds/design/session.ts";
-import { clockText } from "../../../../graders/rounds/design/speech.ts";
-import { formatQuantity } from "../../../../graders/designs/quantity/format-quantity.ts";
+import { gradeWorksheet } from "../../../../graders/compat/index.ts";
+import {
+  formatQuantity,
+  type Overrides,
+  parseWorksheet,
+  PASS_MARK_PERCENT,
+  type Score,
+  type WorksheetReport,
+} from "../../../../graders/designs/index.ts";
+import { shellWord } from "../../../../graders/files/index.ts";
+import {
+  clockText,
+  opinionParts,
+  roundReport,
+  scoreRound,
+  type Session,
+} from "../../../../graders/rounds/index.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import { partsMarkdown } from "./report-markdown.ts";
 import { setFlags, setPairs } from "./set-flags.ts";
-import { PASS_MARK_PERCENT } from "../../../../graders/designs/grading/pass-mark.ts";
 
 /** The worksheet at the twist and at the end. */
 export interface Sheets {

@@ -1,21 +1,21 @@
 import { join, resolve } from "node:path";
-import { KataError } from "../../../../graders/katas/index.ts";
-import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
-import { openSystem } from "../../../../graders/designs/definition/open-system.ts";
-import { readOverrides } from "../../../../graders/designs/definition/read-overrides.ts";
-import { DEFAULT_MINUTES } from "../../../../graders/records/history/rounds.ts";
-import { seededNumber } from "../../../../graders/rounds/design/choose-follow-up.ts";
+import { atVersion } from "../../../../graders/compat/index.ts";
+import { openSystem, readOverrides } from "../../../../graders/designs/index.ts";
+import { KataError, requireOneOf } from "../../../../graders/model/index.ts";
+import { DEFAULT_MINUTES } from "../../../../graders/records/index.ts";
 import {
-  type InterviewFolder,
   interviewFolder,
+  type InterviewFolder,
+  LENGTHS,
+  LEVELS,
+  readSessionLog,
   resumedFolder,
-} from "../../../../graders/rounds/design/interview-folder.ts";
-import { LENGTHS, LEVELS, ROLES } from "../../../../graders/rounds/design/session-event.ts";
-import { readSessionLog } from "../../../../graders/rounds/design/session-log.ts";
-import { Session } from "../../../../graders/rounds/design/session.ts";
-import { startSession } from "../../../../graders/rounds/design/start-session.ts";
+  ROLES,
+  seededNumber,
+  Session,
+  startSession,
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { requireOneOf } from "../../../../graders/model/require-one-of.ts";
 
 export interface InterviewOptions {
   readonly system?: string | undefined;

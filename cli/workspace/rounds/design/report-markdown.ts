@@ -1,5 +1,5 @@
-import { withoutControls } from "../../../../graders/katas/index.ts";
-import type { Block, ReportPart } from "../../../../graders/rounds/design/report/report-part.ts";
+import { withoutControls } from "../../../../graders/model/index.ts";
+import type { Block, ReportPart } from "../../../../graders/rounds/index.ts";
 
 export function partsMarkdown(parts: readonly ReportPart[]): string[] {
   return parts.flatMap(({ title, blocks }) => [`## ${title}`, ...blocks.map(blockMarkdown)]);

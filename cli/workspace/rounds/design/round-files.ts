@@ -1,17 +1,20 @@
 import {
   appendLine,
   cannotWrite,
-  kataRows,
+  isMissingOrEmpty,
   pathFrom,
   saveFile,
-  isMissingOrEmpty,
-} from "../../../../graders/katas/index.ts";
-import { completeSheet } from "../../../../graders/rounds/design/grade-round.ts";
-import { createFolder, readSheet } from "../../../../graders/rounds/design/interview-folder.ts";
-import { opinionParts } from "../../../../graders/rounds/design/report/assistant-parts.ts";
-import { roundSheet } from "../../../../graders/rounds/design/round-sheet.ts";
-import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
-import { appendSessionEvent } from "../../../../graders/rounds/design/session-log.ts";
+} from "../../../../graders/files/index.ts";
+import { kataRows } from "../../../../graders/katas/index.ts";
+import {
+  appendSessionEvent,
+  completeSheet,
+  createFolder,
+  opinionParts,
+  readSheet,
+  roundSheet,
+  type SessionEvent,
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { defaultSheet } from "../../designs/default-sheet.ts";
 import { interviewReport } from "./interview-report.ts";

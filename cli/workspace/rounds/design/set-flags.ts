@@ -1,5 +1,5 @@
-import { shellWord } from "../../../../graders/katas/index.ts";
-import type { Overrides } from "../../../../graders/designs/definition/assumption-values.ts";
+import type { Overrides } from "../../../../graders/designs/index.ts";
+import { shellWord } from "../../../../graders/files/index.ts";
 
 /** `dau=100M`, for each override. */
 export function setPairs(overrides: Overrides): string[] {

@@ -1,27 +1,30 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { writeState } from "../../../../graders/files/index.ts";
 import {
-  fullStatement,
-  withoutPageLinks,
-  writeState,
-  KataError,
-  type Planted,
   exampleTestsFor,
   findKata,
+  fullStatement,
   loadKata,
+  type Planted,
   plantMistakes,
   requireSolutions,
+  withoutPageLinks,
 } from "../../../../graders/katas/index.ts";
-import { readRecords } from "../../../../graders/records/history/records.ts";
-import { unlockSolution } from "../../../../graders/records/history/unlock-solution.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 import {
-  REPAIRS,
+  EXAMPLE_TESTS,
+  findWorkspace,
+  readRecords,
+  unlockSolution,
+  writeAttempt,
+} from "../../../../graders/records/index.ts";
+import {
   type Repair,
   repairFile,
+  REPAIRS,
   repairStateFile,
-} from "../../../../graders/rounds/repair/repair-folder.ts";
-import { writeAttempt } from "../../../../graders/records/attempts/attempt.ts";
-import { EXAMPLE_TESTS, findWorkspace } from "../../../../graders/records/workspace.ts";
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { Face } from "../../face.ts";
 import { requireProof } from "../../katas/require-proof.ts";

@@ -1,22 +1,23 @@
 import {
-  refuseOversized,
-  type GradeReport,
-  type RepairResult,
   gradeAttempt,
   judgeRepair,
   loadKata,
-  KataError,
+  refuseOversized,
+  type RepairResult,
 } from "../../../../graders/katas/index.ts";
-import { minutesBetween } from "../../../../graders/records/history/attempts.ts";
-import { closeRound } from "../../../../graders/records/history/close-round.ts";
-import type { RepairEnd } from "../../../../graders/records/history/rounds.ts";
-import { readRepair } from "../../../../graders/rounds/repair/read-repair.ts";
+import { type GradeReport, KataError } from "../../../../graders/model/index.ts";
 import {
+  closeRound,
+  findWorkspace,
+  minutesBetween,
+  type RepairEnd,
+} from "../../../../graders/records/index.ts";
+import {
+  readRepair,
   type Repair,
   repairFile,
   repairStateFile,
-} from "../../../../graders/rounds/repair/repair-folder.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { Face } from "../../face.ts";
 import { requireProof } from "../../katas/require-proof.ts";

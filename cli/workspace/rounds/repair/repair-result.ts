@@ -1,9 +1,6 @@
-import { KataError } from "../../../../graders/katas/index.ts";
-import { readRecords } from "../../../../graders/records/history/records.ts";
-import { findWorkspace } from "../../../../graders/records/workspace.ts";
-import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import type { RoundResult } from "../../../../graders/rounds/lifecycle/record-mock.ts";
-import { readRepair } from "../../../../graders/rounds/repair/read-repair.ts";
+import { KataError } from "../../../../graders/model/index.ts";
+import { findWorkspace, readRecords } from "../../../../graders/records/index.ts";
+import { type OpenMock, readRepair, type RoundResult } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { repairScoreText } from "../../../ui/repair-score.ts";
 import type { Face } from "../../face.ts";

@@ -1,6 +1,4 @@
-import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import type { RoundResult } from "../../../../graders/rounds/lifecycle/record-mock.ts";
-import type { ScalingRuns } from "../../../../graders/rounds/system/scaling-runs.ts";
+import type { OpenMock, RoundResult, ScalingRuns } from "../../../../graders/rounds/index.ts";
 import { costText, percentText } from "../../../ui/act/act-facts.ts";
 import { actChanges, hottestLoad, standingText } from "../../../ui/scaling/scaling-facts.ts";
 import { scalingQuestions } from "../../../ui/scaling/scaling-questions.ts";

@@ -1,7 +1,10 @@
 import { findKata, type KataOnDisk } from "../../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../../graders/rounds/lifecycle/open-mock.ts";
-import { beginScaling, runScaling } from "../../../../graders/rounds/system/play-scaling.ts";
-import type { ScalingRuns } from "../../../../graders/rounds/system/scaling-runs.ts";
+import {
+  beginScaling,
+  type OpenMock,
+  runScaling,
+  type ScalingRuns,
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { Face } from "../../face.ts";
 import { requireProof } from "../../katas/require-proof.ts";

@@ -5,7 +5,8 @@ import { expect, test } from "vitest";
 import { dependencyDir, kataModules } from "../../catalog/paths.ts";
 import { folderWith } from "../../../fixtures/folder-with.ts";
 import { servedModules } from "./served-modules.ts";
-import { findKatas, loadKataAt, PACKAGE_ROOT } from "../../index.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { findKatas, loadKataAt } from "../../catalog/catalog.ts";
 
 /** Specs reach vitest only through the harness, so one of each kind stands for the others. */
 const katas = findKatas(PACKAGE_ROOT)

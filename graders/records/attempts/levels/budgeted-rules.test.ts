@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { loadKata, PACKAGE_ROOT } from "../../../katas/index.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { loadKata } from "../../../katas/catalog/catalog.ts";
 import { budgetedRules } from "./budgeted-rules.ts";
 
 const { paths } = loadKata({ root: PACKAGE_ROOT }, "staged-kv-store");

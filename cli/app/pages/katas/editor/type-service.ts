@@ -1,11 +1,7 @@
 import type { Completion } from "@codemirror/autocomplete";
 import type { Diagnostic } from "@codemirror/lint";
 import ts from "typescript-6";
-import {
-  compilerOptions,
-  isHarmless,
-  STUB_FALLBACK,
-} from "../../../../../graders/model/type-rules.ts";
+import { compilerOptions, isHarmless, STUB_FALLBACK } from "../../../../../graders/model/index.ts";
 
 export interface Question {
   readonly kind: keyof Answers;

@@ -1,5 +1,5 @@
 import { type ReactElement, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
-import type { PropertyResult } from "../../../../../graders/katas/index.ts";
+import type { PropertyResult } from "../../../../../graders/model/index.ts";
 import { shortTrace } from "../../../../ui/grade/failure-facts.ts";
 import { Counterexample } from "../../../../ui/report/counterexample.tsx";
 import { GradeDetails } from "../../../../ui/report/grade-details.tsx";

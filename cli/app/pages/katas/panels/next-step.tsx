@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { GradeReport } from "../../../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../../../graders/model/index.ts";
 import { isAccepted, isSolved } from "../../../../ui/grade/standing.ts";
 import { RuleText } from "../../../../ui/report/rule-text.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";

@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import type { FollowUp } from "../../../../../graders/rounds/lifecycle/follow-up-answers.ts";
+import type { FollowUp } from "../../../../../graders/rounds/index.ts";
 import { standingText } from "../../../../ui/scaling/scaling-facts.ts";
 import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";

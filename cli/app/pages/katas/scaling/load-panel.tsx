@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import type { ScalingRuns } from "../../../../../graders/rounds/system/scaling-runs.ts";
+import type { ScalingRuns } from "../../../../../graders/rounds/index.ts";
 import { rankFailures } from "../../../../ui/grade/rank-failures.ts";
 import { ActResults } from "../../../../ui/report/act-results.tsx";
 import type { CodePlace } from "../../../../ui/report/code-place.ts";

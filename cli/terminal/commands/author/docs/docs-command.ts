@@ -1,19 +1,20 @@
 import { lstatSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
+  cannotWrite,
   pathFrom,
   saveFile,
-  cannotWrite,
+  withCrlf,
+  withLf,
+} from "../../../../../graders/files/index.ts";
+import {
   catalogEntry,
   findKata,
   findKatas,
   loadKataAt,
-  EXIT,
-  type ExitCode,
-  withCrlf,
-  withLf,
 } from "../../../../../graders/katas/index.ts";
-import { refreshTsconfig } from "../../../../../graders/records/attempts/editor-settings.ts";
+import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
+import { refreshTsconfig } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import { authoredCollection } from "../authored-collection.ts";

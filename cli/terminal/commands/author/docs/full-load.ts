@@ -1,9 +1,11 @@
-import type { FullLoad, KataError, ScaleDeclaration } from "../../../../../graders/katas/index.ts";
-import { assumptionValues } from "../../../../../graders/designs/definition/assumption-values.ts";
-import type { System } from "../../../../../graders/designs/definition/system.ts";
-import { amountsOf } from "../../../../../graders/designs/calculate/amounts.ts";
-import { FormulaError } from "../../../../../graders/designs/quantity/formula-error.ts";
-import { withoutPeriod } from "../../../../../graders/designs/text/without-period.ts";
+import {
+  amountsOf,
+  assumptionValues,
+  FormulaError,
+  type System,
+  withoutPeriod,
+} from "../../../../../graders/designs/index.ts";
+import type { FullLoad, KataError, ScaleDeclaration } from "../../../../../graders/model/index.ts";
 
 /**
  * Looks up the rates that a kata's `scale` refers to in its worksheet.

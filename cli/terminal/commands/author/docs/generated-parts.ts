@@ -1,8 +1,8 @@
 import {
-  ERRORS,
   type CatalogEntry,
   type DeclaredBudget,
-} from "../../../../../graders/katas/index.ts";
+  ERRORS,
+} from "../../../../../graders/model/index.ts";
 
 /**
  * Replaces the text between `<!-- name:begin … -->` and `<!-- name:end -->`.

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
+import { withLf } from "../../../../../graders/files/index.ts";
 import {
   declarationsOf,
   declaredActs,
   declaredBudgets,
-  type Kata,
-  withLf,
 } from "../../../../../graders/katas/index.ts";
+import type { Kata } from "../../../../../graders/model/index.ts";
 import { budgetTable, replaceInterface, replacePart } from "./generated-parts.ts";
 import { actList } from "./system-parts.ts";
 

@@ -1,15 +1,12 @@
 import { createHash } from "node:crypto";
+import { CAPACITIES, loadSystem, PRICES } from "../../../../../graders/designs/index.ts";
 import {
   extrapolate,
   figuresHash,
   formatManifest,
-  KataError,
   playReference,
-  type Kata,
-  type KataManifest,
 } from "../../../../../graders/katas/index.ts";
-import { CAPACITIES, PRICES } from "../../../../../graders/designs/definition/capacities.ts";
-import { loadSystem } from "../../../../../graders/designs/definition/load-system.ts";
+import { type Kata, KataError, type KataManifest } from "../../../../../graders/model/index.ts";
 import { fullLoad } from "./full-load.ts";
 
 /**

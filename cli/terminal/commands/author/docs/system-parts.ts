@@ -2,17 +2,19 @@ import {
   declaredActs,
   figuresHash,
   formatManifest,
-  formatMeasure,
   meanCost,
+  type MeasuredDesign,
   measureDesigns,
-  shareOfLimit,
-  worstMeasure,
+} from "../../../../../graders/katas/index.ts";
+import {
   type ActReport,
   type DeclaredAct,
+  formatMeasure,
   type Kata,
   type KataManifest,
-  type MeasuredDesign,
-} from "../../../../../graders/katas/index.ts";
+  shareOfLimit,
+  worstMeasure,
+} from "../../../../../graders/model/index.ts";
 import { markdownTable, replacePart } from "./generated-parts.ts";
 
 const LINE = /\S.{0,104}(?= |$)/g;

@@ -1,5 +1,5 @@
 import { select, text } from "@clack/prompts";
-import { KataError } from "../../../../../graders/katas/index.ts";
+import { KataError } from "../../../../../graders/model/index.ts";
 
 /** The author's answers, not yet validated. */
 export interface KataAnswers {

@@ -1,10 +1,5 @@
-import {
-  chapterFamilies,
-  findKatas,
-  KataManifest,
-  KataError,
-  kataPaths,
-} from "../../../../../graders/katas/index.ts";
+import { chapterFamilies, findKatas, kataPaths } from "../../../../../graders/katas/index.ts";
+import { KataError, KataManifest } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { titleFromSlug } from "../../../dialogues/title-from-slug.ts";
 import type { ArgsOf } from "../../args-of.ts";

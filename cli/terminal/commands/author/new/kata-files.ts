@@ -1,14 +1,13 @@
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
+import { render, withSlashes } from "../../../../../graders/files/index.ts";
 import {
-  render,
   chapterPage,
   declarationsOf,
   kataPaths,
   pageAsModules,
-  withSlashes,
-  type Pack,
 } from "../../../../../graders/katas/index.ts";
+import type { Pack } from "../../../../../graders/model/index.ts";
 import { titleFromSlug } from "../../../dialogues/title-from-slug.ts";
 import { answersOf, scaffoldOf, templateOf } from "./scaffolds.ts";
 

@@ -1,17 +1,14 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import {
-  pathFrom,
   cannotWrite,
-  wouldOverwrite,
-  EXIT,
-  KataError,
-  type ExitCode,
   createFile,
   docsPage,
-  SHARED_RULES,
-  slugIn,
-} from "../../../../../graders/katas/index.ts";
+  pathFrom,
+  wouldOverwrite,
+} from "../../../../../graders/files/index.ts";
+import { SHARED_RULES } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError, slugIn } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import { authoredCollection } from "../authored-collection.ts";

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { PACKAGE_ROOT } from "../../../../../graders/katas/index.ts";
+import { PACKAGE_ROOT } from "../../../../../graders/files/index.ts";
 
 const TEMPLATES = join(PACKAGE_ROOT, "templates");
 

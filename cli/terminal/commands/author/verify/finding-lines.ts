@@ -1,5 +1,6 @@
 import { relative } from "node:path";
-import { withoutControls, type Verification } from "../../../../../graders/katas/index.ts";
+import type { Verification } from "../../../../../graders/katas/index.ts";
+import { withoutControls } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";

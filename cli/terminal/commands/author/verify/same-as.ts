@@ -5,11 +5,8 @@ import {
   scoresStillCount,
   type SpecComparison,
   verdictsAt,
-  type Kata,
-  EXIT,
-  type ExitCode,
-  KataError,
 } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, type Kata, KataError } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { proveKatas } from "../../../../workspace/packs/prove-katas.ts";
 import { BatchProgress } from "../../../io/batch-progress.ts";

@@ -1,4 +1,5 @@
-import { withoutControls, type Verification, plural } from "../../../../../graders/katas/index.ts";
+import type { Verification } from "../../../../../graders/katas/index.ts";
+import { plural, withoutControls } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { MARKS } from "../../../../ui/text/marks.ts";
 import { createStyle } from "../../../../ui/text/style.ts";

@@ -1,16 +1,13 @@
 import { mkdirSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { cannotWrite, replaceChosenFile } from "../../../../../graders/files/index.ts";
 import {
-  requireSolutions,
-  cannotWrite,
   isProven,
   loadKata,
-  replaceChosenFile,
+  requireSolutions,
   type Verification,
-  EXIT,
-  KataError,
-  type ExitCode,
 } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { chooseKatas } from "../../../dialogues/choose-katas.ts";
 import { proveKatas } from "../../../../workspace/packs/prove-katas.ts";

@@ -1,13 +1,10 @@
+import { cannotWrite } from "../../../../../graders/files/index.ts";
 import {
-  cannotWrite,
+  type MutantVerification,
   recordEquivalent,
   verifyMutants,
-  type Kata,
-  type MutantVerification,
-  EXIT,
-  KataError,
-  type ExitCode,
 } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, type Kata, KataError } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { BatchProgress } from "../../../io/batch-progress.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";

@@ -1,4 +1,4 @@
-import { pathFrom } from "../../../../../graders/katas/index.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
 import type { CliContext } from "../../../../context.ts";
 
 /** A named line in a file. */

@@ -1,15 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import {
-  type PropertyLocation,
-  findProperties,
-  suggest,
-  EXIT,
-  type ExitCode,
-  KataError,
-  type KataOnDisk,
   findKata,
+  findProperties,
+  type KataOnDisk,
   parseStatement,
+  type PropertyLocation,
 } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError, suggest } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { WHERE } from "../usage.ts";

@@ -1,6 +1,8 @@
 import { join } from "node:path";
-import type { ClassState } from "../../../../../graders/class/class-state.ts";
-import { pathFrom, KataError, loadKata } from "../../../../../graders/katas/index.ts";
+import type { ClassState } from "../../../../../graders/class/index.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { loadKata } from "../../../../../graders/katas/index.ts";
+import { KataError } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { writeAutograder } from "./write-autograder.ts";
 

@@ -1,4 +1,4 @@
-import type { Rules } from "../../../../../graders/class/class-state.ts";
+import type { Rules } from "../../../../../graders/class/index.ts";
 import { csvText } from "../../../../ui/page/csv-text.ts";
 import type { UploadRow } from "./plan-upload.ts";
 

@@ -1,9 +1,5 @@
-import {
-  isOpen,
-  type Mark,
-  type StudentMarks,
-} from "../../../../../graders/class/gradebook/gradebook.ts";
-import { withoutControls } from "../../../../../graders/katas/index.ts";
+import { isOpen, type Mark, type StudentMarks } from "../../../../../graders/class/index.ts";
+import { withoutControls } from "../../../../../graders/model/index.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";
 import { notesFor } from "../feedback.tsx";
 import { totalPoints } from "./total-points.ts";

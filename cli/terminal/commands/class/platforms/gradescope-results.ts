@@ -1,5 +1,6 @@
-import type { Mark, StudentMarks } from "../../../../../graders/class/gradebook/gradebook.ts";
-import { BUDGET_POINTS, type GradeReport } from "../../../../../graders/katas/index.ts";
+import type { Mark, StudentMarks } from "../../../../../graders/class/index.ts";
+import { BUDGET_POINTS } from "../../../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../../../graders/model/index.ts";
 import { measurementText } from "../../../../ui/grade/budget-text.ts";
 import { failureBlock, replayLines } from "../../../../ui/grade/failure-text.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";

@@ -1,15 +1,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import type { Identity } from "../../../../../graders/class/class-state.ts";
-import { readTime } from "../../../../../graders/class/roster/read-time.ts";
-import {
-  describeFileError,
-  oneLine,
-  MAX_BYTES,
-  readInput,
-  type Output,
-} from "../../../../../graders/katas/index.ts";
+import { type Identity, readTime } from "../../../../../graders/class/index.ts";
+import { describeFileError, readInput } from "../../../../../graders/files/index.ts";
+import { MAX_BYTES, oneLine, type Output } from "../../../../../graders/model/index.ts";
 
 const Dates = z.object({ due_date: z.string().nullish() }).nullish();
 const Metadata = z.object({

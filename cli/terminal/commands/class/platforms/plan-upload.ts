@@ -1,11 +1,11 @@
-import type { Rules } from "../../../../../graders/class/class-state.ts";
 import {
   isExcused,
   isOpen,
   type Mark,
+  readPoints,
+  type Rules,
   type StudentMarks,
-} from "../../../../../graders/class/gradebook/gradebook.ts";
-import { readPoints } from "../../../../../graders/class/roster/canvas-assignments.ts";
+} from "../../../../../graders/class/index.ts";
 
 export type Gradebook = "moodle" | "canvas";
 

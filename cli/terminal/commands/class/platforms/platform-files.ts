@@ -1,5 +1,4 @@
-import type { ClassState } from "../../../../../graders/class/class-state.ts";
-import type { StudentMarks } from "../../../../../graders/class/gradebook/gradebook.ts";
+import type { ClassState, StudentMarks } from "../../../../../graders/class/index.ts";
 import { canvasCsv } from "./canvas-csv.ts";
 import { classroomResult } from "./classroom-result.ts";
 import { gradescopeResults } from "./gradescope-results.ts";

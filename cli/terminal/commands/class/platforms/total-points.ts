@@ -1,4 +1,4 @@
-import type { Mark } from "../../../../../graders/class/gradebook/gradebook.ts";
+import type { Mark } from "../../../../../graders/class/index.ts";
 
 /** The sum over all katas, after the late rules. */
 export function totalPoints(marks: readonly Mark[]): { points: number; maximum: number } {

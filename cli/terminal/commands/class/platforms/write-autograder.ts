@@ -3,30 +3,28 @@ import { randomInt } from "node:crypto";
 import * as fs from "node:fs";
 import { join, relative } from "node:path";
 import { type Zippable, zipSync } from "fflate";
-import type { Rules } from "../../../../../graders/class/class-state.ts";
-import { localZone } from "../../../../../graders/class/roster/time-zone.ts";
+import { localZone, type Rules } from "../../../../../graders/class/index.ts";
 import {
-  render,
-  pathFrom,
   describeFileError,
-  checkPackFiles,
   filesUnder,
   isInside,
-  KataError,
+  isMissingOrEmpty,
+  makeScratchFolder,
   PACKAGE_ROOT,
+  pathFrom,
+  readInput,
+  removeScratchFolder,
+  render,
+  replaceFile,
+  withSlashes,
+} from "../../../../../graders/files/index.ts";
+import {
+  checkPackFiles,
   packFolders,
   packManifest,
   packProof,
-  withSlashes,
-  type Kata,
-  type Pack,
-  makeScratchFolder,
-  MAX_BYTES,
-  removeScratchFolder,
-  replaceFile,
-  isMissingOrEmpty,
-  readInput,
 } from "../../../../../graders/katas/index.ts";
+import { type Kata, KataError, MAX_BYTES, type Pack } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { buildForStudents } from "../../../dialogues/packs/build-for-students.ts";
 import { requireProof } from "../../../../workspace/katas/require-proof.ts";

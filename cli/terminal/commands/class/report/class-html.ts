@@ -1,11 +1,12 @@
-import type { ClassState } from "../../../../../graders/class/class-state.ts";
-import type { Item } from "../../../../../graders/class/gradebook/class-items.ts";
-import type { Mark, StudentMarks } from "../../../../../graders/class/gradebook/gradebook.ts";
 import {
+  type ClassState,
+  type Item,
   type KataSummary,
+  type Mark,
+  type StudentMarks,
   summarize,
-} from "../../../../../graders/class/gradebook/kata-summary.ts";
-import { plural } from "../../../../../graders/katas/index.ts";
+} from "../../../../../graders/class/index.ts";
+import { plural } from "../../../../../graders/model/index.ts";
 import { PAGE_CSS } from "../../../../ui/page/page-css.ts";
 import { renderPage } from "../../../../ui/page/render-page.ts";
 import { TRACE_CSS } from "../../../../ui/page/trace-css.ts";

@@ -1,6 +1,4 @@
-import type { SimilarPair } from "../../../../../graders/class/class-state.ts";
-import type { Item } from "../../../../../graders/class/gradebook/class-items.ts";
-import type { Mark, StudentMarks } from "../../../../../graders/class/gradebook/gradebook.ts";
+import type { Item, Mark, SimilarPair, StudentMarks } from "../../../../../graders/class/index.ts";
 import { type Cell, csvText, BYTE_ORDER_MARK } from "../../../../ui/page/csv-text.ts";
 import { detailOf } from "../../../../ui/grade/standing.ts";
 

@@ -1,6 +1,10 @@
-import type { ClassState, Remark } from "../../../../../graders/class/class-state.ts";
-import type { Mark, StudentMarks } from "../../../../../graders/class/gradebook/gradebook.ts";
-import { LATE_IN_CANVAS } from "../../../../../graders/class/intake/platform-names.ts";
+import {
+  type ClassState,
+  LATE_IN_CANVAS,
+  type Mark,
+  type Remark,
+  type StudentMarks,
+} from "../../../../../graders/class/index.ts";
 import { planUpload, type UploadCell } from "../platforms/plan-upload.ts";
 import { uploadWarnings } from "./upload-warnings.ts";
 import { SEE_NOTES, type Subject, type Warning, warnAbout, warnThat } from "./warning.ts";

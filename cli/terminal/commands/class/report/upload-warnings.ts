@@ -1,6 +1,4 @@
-import type { Rules } from "../../../../../graders/class/class-state.ts";
-import type { StudentMarks } from "../../../../../graders/class/gradebook/gradebook.ts";
-import { readPoints } from "../../../../../graders/class/roster/canvas-assignments.ts";
+import { readPoints, type Rules, type StudentMarks } from "../../../../../graders/class/index.ts";
 import {
   DEFAULT_MOODLE_MAXIMUM,
   type Gradebook,

@@ -1,24 +1,22 @@
 import { existsSync, readdirSync, rmdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import type { ClassState } from "../../../../../graders/class/class-state.ts";
-import { itemsOf } from "../../../../../graders/class/gradebook/class-items.ts";
 import {
+  type ClassState,
   gradebookOf,
   isOpen,
-  type StudentMarks,
-} from "../../../../../graders/class/gradebook/gradebook.ts";
-import {
+  itemsOf,
   type KataSummary,
+  type ResultsFolder,
+  type StudentMarks,
   summarize,
-} from "../../../../../graders/class/gradebook/kata-summary.ts";
-import type { ResultsFolder } from "../../../../../graders/class/results-folder.ts";
+} from "../../../../../graders/class/index.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
 import {
-  pathFrom,
-  withoutControls,
   EXIT,
   type ExitCode,
   plural,
-} from "../../../../../graders/katas/index.ts";
+  withoutControls,
+} from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";

@@ -1,8 +1,10 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { PAGE_MARK } from "../../../../../graders/designs/document/page-mark.ts";
-import { fillTemplate } from "../../../../../graders/designs/render/fill-template.ts";
-import type { MarkdownRequest } from "../../../../../graders/designs/render/render-sheet.ts";
+import {
+  fillTemplate,
+  type MarkdownRequest,
+  PAGE_MARK,
+} from "../../../../../graders/designs/index.ts";
 import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
 import { pageData } from "../../../../workspace/designs/page-data.ts";
 import { stringifyPageData } from "../../../../ui/worksheet/page-data.ts";

@@ -1,4 +1,4 @@
-import type { Card } from "../../../../../graders/study/cards/card.ts";
+import type { Card } from "../../../../../graders/study/index.ts";
 import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
 
 /** The start of every exported deck. It identifies a file as safe to overwrite. */

@@ -1,8 +1,13 @@
-import { type Deck, subjectOf } from "../../../../../graders/study/cards/deck.ts";
-import type { PlannedCard } from "../../../../../graders/study/cards/plan-cards.ts";
-import { RATINGS, type Rating } from "../../../../../graders/study/cards/rate-attempt.ts";
-import { rateCard, undoRating } from "../../../../../graders/study/cards/rate-card.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import { findWorkspace } from "../../../../../graders/records/index.ts";
+import {
+  type Deck,
+  type PlannedCard,
+  rateCard,
+  type Rating,
+  RATINGS,
+  subjectOf,
+  undoRating,
+} from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { RATING_MEANINGS } from "../../../../ui/rating-meanings.ts";
 import type { LineSource } from "../../../io/line-source.ts";

@@ -1,5 +1,5 @@
-import { withoutControls } from "../../../../../graders/katas/index.ts";
-import { type Card } from "../../../../../graders/study/cards/card.ts";
+import { withoutControls } from "../../../../../graders/model/index.ts";
+import type { Card } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";

@@ -1,32 +1,35 @@
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { findKata } from "../../../../../graders/katas/index.ts";
 import {
-  pathFrom,
   EXIT,
   type ExitCode,
   KataError,
-  findKata,
-} from "../../../../../graders/katas/index.ts";
-import { readCards } from "../../../../../graders/study/cards/read-cards.ts";
-import { topicOf } from "../../../../../graders/study/syllabus/card-topic.ts";
-import { lessonsInPlanOrder } from "../../../../../graders/study/plan/lesson-order.ts";
-import { lessonOf } from "../../../../../graders/study/syllabus/most-asked.ts";
-import { readRecords } from "../../../../../graders/records/history/records.ts";
-import { unlockSolution } from "../../../../../graders/records/history/unlock-solution.ts";
-import { defaultAheadDate } from "../../../../../graders/study/plan/ahead-date.ts";
+  requireOneOf,
+} from "../../../../../graders/model/index.ts";
 import {
+  claimWorkspace,
+  findWorkspace,
+  readRecords,
+  unlockSolution,
+} from "../../../../../graders/records/index.ts";
+import {
+  appendUndo,
   type CalendarDate,
-  dateOf,
-  isCalendarDate,
-} from "../../../../../graders/study/calendar-date.ts";
-import {
   type CardCollection,
+  type CardRequest,
+  dateOf,
+  defaultAheadDate,
+  isCalendarDate,
+  isInDeck,
+  lessonOf,
+  lessonsInPlanOrder,
+  planCards,
   readCardCollection,
-} from "../../../../../graders/study/cards/card-collection.ts";
-import { isInDeck } from "../../../../../graders/study/cards/deck.ts";
-import { type CardRequest, planCards } from "../../../../../graders/study/cards/plan-cards.ts";
-import { appendUndo, readReviews } from "../../../../../graders/study/cards/review-log.ts";
-import { claimWorkspace, findWorkspace } from "../../../../../graders/records/workspace.ts";
+  readCards,
+  readReviews,
+  topicOf,
+} from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
-import { requireOneOf } from "../../../../../graders/model/require-one-of.ts";
 import { writePage } from "../../../../ui/page/write-page.ts";
 import { readLines } from "../../../io/line-source.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";

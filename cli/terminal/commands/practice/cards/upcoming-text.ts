@@ -1,6 +1,5 @@
-import { plural } from "../../../../../graders/katas/index.ts";
-import { type Card } from "../../../../../graders/study/cards/card.ts";
-import type { CardPlan, CardRequest } from "../../../../../graders/study/cards/plan-cards.ts";
+import { plural } from "../../../../../graders/model/index.ts";
+import type { Card, CardPlan, CardRequest } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";
 

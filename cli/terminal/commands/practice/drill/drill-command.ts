@@ -1,6 +1,7 @@
-import { EXIT, type ExitCode, findKata, readIndex } from "../../../../../graders/katas/index.ts";
-import { readRecords } from "../../../../../graders/records/history/records.ts";
-import { planDrills, type Drill } from "../../../../../graders/study/cards/plan-drills.ts";
+import { findKata, readIndex } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
+import { readRecords } from "../../../../../graders/records/index.ts";
+import { type Drill, planDrills } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { startKata } from "../../../../workspace/katas/start-kata.ts";
 import { startText } from "../../../../ui/start-text.ts";

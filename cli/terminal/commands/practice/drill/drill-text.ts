@@ -1,4 +1,4 @@
-import type { Drill } from "../../../../../graders/study/cards/plan-drills.ts";
+import type { Drill } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { createStyle } from "../../../../ui/text/style.ts";

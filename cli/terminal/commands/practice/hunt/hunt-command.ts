@@ -1,28 +1,32 @@
 import { createHash } from "node:crypto";
+import { isMissingOrEmpty, pathFrom } from "../../../../../graders/files/index.ts";
 import {
-  requireSolutions,
-  pathFrom,
+  findKata,
+  type HuntableWrong,
   huntableWrongs,
   ideaMistakes,
-  type HuntableWrong,
   loadKata,
+  requireSolutions,
   shortestKill,
   tryHunt,
   withWrongAnswers,
-  EXIT,
-  type ExitCode,
-  findKata,
-  isMissingOrEmpty,
-  KataError,
 } from "../../../../../graders/katas/index.ts";
-import { disguise, drawWrong } from "../../../../../graders/study/hunt/draw-wrong.ts";
-import { huntFile, scaffoldHunt } from "../../../../../graders/study/hunt/scaffold-hunt.ts";
-import { scoreHunt } from "../../../../../graders/study/hunt/score-hunt.ts";
-import { appendEvent } from "../../../../../graders/records/history/history-file.ts";
-import type { Hunt, HuntStep } from "../../../../../graders/records/history/hunts.ts";
-import { readRecords } from "../../../../../graders/records/history/records.ts";
-import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../../graders/model/index.ts";
+import {
+  appendEvent,
+  currentSlug,
+  findWorkspace,
+  type Hunt,
+  type HuntStep,
+  readRecords,
+} from "../../../../../graders/records/index.ts";
+import {
+  disguise,
+  drawWrong,
+  huntFile,
+  scaffoldHunt,
+  scoreHunt,
+} from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { requireProof } from "../../../../workspace/katas/require-proof.ts";
 import { terminalFace } from "../../../dialogues/terminal-face.ts";

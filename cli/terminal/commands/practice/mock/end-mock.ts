@@ -1,7 +1,8 @@
 import { join } from "node:path";
-import { KataError, pathFrom } from "../../../../../graders/katas/index.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
-import type { OpenMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { KataError } from "../../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../../graders/records/index.ts";
+import type { OpenMock } from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { endRound } from "../../../../workspace/rounds/end-round.ts";

@@ -1,7 +1,4 @@
-import {
-  readAnswers,
-  saveAnswer,
-} from "../../../../../graders/rounds/lifecycle/follow-up-answers.ts";
+import { readAnswers, saveAnswer } from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import type { LineSource } from "../../../io/line-source.ts";
 import { ask } from "../cards/ask-cards.ts";

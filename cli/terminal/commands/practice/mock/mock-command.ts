@@ -1,21 +1,21 @@
 import { join, resolve } from "node:path";
+import { isSamePath, pathFrom } from "../../../../../graders/files/index.ts";
 import {
-  pathFrom,
-  instantOf,
   EXIT,
-  isSamePath,
+  type ExitCode,
+  instantOf,
   KataError,
   nameOf,
-  type ExitCode,
-} from "../../../../../graders/katas/index.ts";
-import { type OpenMock, readMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
-import { readRepair } from "../../../../../graders/rounds/repair/read-repair.ts";
-import { repairFile } from "../../../../../graders/rounds/repair/repair-folder.ts";
-import { ATTEMPTS, findWorkspace } from "../../../../../graders/records/workspace.ts";
+} from "../../../../../graders/model/index.ts";
+import { ATTEMPTS, findWorkspace } from "../../../../../graders/records/index.ts";
 import {
   isSavedRound,
+  type OpenMock,
+  readMock,
+  readRepair,
+  repairFile,
   resumedFolder,
-} from "../../../../../graders/rounds/design/interview-folder.ts";
+} from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { backupLine } from "../../../../ui/start-text.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";

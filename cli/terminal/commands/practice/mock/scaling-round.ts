@@ -1,11 +1,14 @@
 import { dirname, join } from "node:path";
-import { instantOf, pathFrom, withoutControls } from "../../../../../graders/katas/index.ts";
-import type { OpenMock } from "../../../../../graders/rounds/lifecycle/open-mock.ts";
-import { servicePath } from "../../../../../graders/rounds/system/scaling-folder.ts";
-import { readRuns } from "../../../../../graders/rounds/system/scaling-runs.ts";
-import { scalingTask } from "../../../../../graders/rounds/system/scaling-statement.ts";
-import { scoreScaling } from "../../../../../graders/rounds/system/score-scaling.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { instantOf, withoutControls } from "../../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../../graders/records/index.ts";
+import {
+  type OpenMock,
+  readRuns,
+  scalingTask,
+  scoreScaling,
+  servicePath,
+} from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { runLoad } from "../../../../workspace/rounds/system/scaling-round.ts";
 import { terminalFace } from "../../../dialogues/terminal-face.ts";

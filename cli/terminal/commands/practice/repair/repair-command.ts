@@ -1,17 +1,9 @@
 import { existsSync } from "node:fs";
-import {
-  pathFrom,
-  warnIfDamaged,
-  EXIT,
-  type ExitCode,
-  KataError,
-  findKata,
-  requireSolutions,
-} from "../../../../../graders/katas/index.ts";
-import { readRepair } from "../../../../../graders/rounds/repair/read-repair.ts";
-import { type Repair, repairFile } from "../../../../../graders/rounds/repair/repair-folder.ts";
-import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import { pathFrom, warnIfDamaged } from "../../../../../graders/files/index.ts";
+import { findKata, requireSolutions } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../../graders/model/index.ts";
+import { currentSlug, findWorkspace } from "../../../../../graders/records/index.ts";
+import { readRepair, type Repair, repairFile } from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";
 import { terminalFace } from "../../../dialogues/terminal-face.ts";

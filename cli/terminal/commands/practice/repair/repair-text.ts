@@ -1,14 +1,9 @@
 import { dirname } from "node:path";
-import {
-  pathFrom,
-  shellWord,
-  withoutControls,
-  type GradeReport,
-  type RepairResult,
-  plural,
-} from "../../../../../graders/katas/index.ts";
-import type { RepairEnd } from "../../../../../graders/records/history/rounds.ts";
-import type { Repair } from "../../../../../graders/rounds/repair/repair-folder.ts";
+import { pathFrom, shellWord } from "../../../../../graders/files/index.ts";
+import type { RepairResult } from "../../../../../graders/katas/index.ts";
+import { type GradeReport, plural, withoutControls } from "../../../../../graders/model/index.ts";
+import type { RepairEnd } from "../../../../../graders/records/index.ts";
+import type { Repair } from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { failureBlock } from "../../../../ui/grade/failure-text.ts";
 import { repairScoreText } from "../../../../ui/repair-score.ts";

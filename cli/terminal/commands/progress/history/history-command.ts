@@ -1,12 +1,15 @@
-import { pathFrom, EXIT, type ExitCode, findKata } from "../../../../../graders/katas/index.ts";
-import { installedSpecs } from "../../../../../graders/records/history/installed-specs.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { findKata } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
 import {
+  findWorkspace,
+  installedSpecs,
   kataHistories,
   type KataHistory,
-} from "../../../../../graders/records/history/kata-history.ts";
-import { mocksOf, readRecords } from "../../../../../graders/records/history/records.ts";
-import { readReviews } from "../../../../../graders/study/cards/review-log.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+  mocksOf,
+  readRecords,
+} from "../../../../../graders/records/index.ts";
+import { readReviews } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { writePage } from "../../../../ui/page/write-page.ts";
 import type { ArgsOf } from "../../args-of.ts";

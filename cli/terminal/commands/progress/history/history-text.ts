@@ -1,9 +1,5 @@
-import { withoutControls, plural } from "../../../../../graders/katas/index.ts";
-import type {
-  KataHistory,
-  PastAttempt,
-  PastGrade,
-} from "../../../../../graders/records/history/kata-history.ts";
+import { plural, withoutControls } from "../../../../../graders/model/index.ts";
+import type { KataHistory, PastAttempt, PastGrade } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { ratioText } from "../../../../ui/grade/ratio-text.ts";
 import {

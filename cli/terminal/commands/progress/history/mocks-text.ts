@@ -1,7 +1,6 @@
 import { join } from "node:path";
-import { pathFrom } from "../../../../../graders/katas/index.ts";
-import type { Dated, MockEnd } from "../../../../../graders/records/history/rounds.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { type Dated, findWorkspace, type MockEnd } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { localTime } from "../../../../ui/progress/local-time.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";

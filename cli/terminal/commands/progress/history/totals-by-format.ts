@@ -1,6 +1,5 @@
-import { type Records, mocksOf } from "../../../../../graders/records/history/records.ts";
-import { FORMATS } from "../../../../../graders/records/history/rounds.ts";
-import type { CardReview } from "../../../../../graders/study/cards/review-log.ts";
+import { FORMATS, mocksOf, type Records } from "../../../../../graders/records/index.ts";
+import type { CardReview } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { createStyle } from "../../../../ui/text/style.ts";

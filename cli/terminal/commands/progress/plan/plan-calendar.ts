@@ -1,6 +1,10 @@
-import type { PlannedDate } from "../../../../../graders/study/plan/lay-out-plan.ts";
-import { dayNumber } from "../../../../../graders/study/plan/plan.ts";
-import { addDays, type CalendarDate, dateOf } from "../../../../../graders/study/calendar-date.ts";
+import {
+  addDays,
+  type CalendarDate,
+  dateOf,
+  dayNumber,
+  type PlannedDate,
+} from "../../../../../graders/study/index.ts";
 
 /** RFC 5545, 3.1: a content line has at most 75 octets before its CRLF. */
 const MAX_OCTETS = 75;

@@ -1,37 +1,32 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
+import { pathFrom, readInput } from "../../../../../graders/files/index.ts";
+import { LEVEL_ORDER, readIndex } from "../../../../../graders/katas/index.ts";
 import {
-  pathFrom,
   EXIT,
   type ExitCode,
   KataError,
-  LEVEL_ORDER,
   MAX_BYTES,
-  readIndex,
-  readInput,
-} from "../../../../../graders/katas/index.ts";
-import { mockOffer } from "../../../../../graders/study/status/mock-offer.ts";
-import type { PlannedDate } from "../../../../../graders/study/plan/lay-out-plan.ts";
-import { readOwnDays } from "../../../../../graders/study/plan/own-days.ts";
-import { planForInterview } from "../../../../../graders/study/plan/plan-for-interview.ts";
-import { FULL_DAYS, loadPlan } from "../../../../../graders/study/plan/plan.ts";
-import { readSchedule } from "../../../../../graders/study/plan/read-schedule.ts";
-import {
-  savePlan,
-  readSavedPlan,
-  type SavedPlan,
-} from "../../../../../graders/study/plan/saved-plan.ts";
-import { setMilestone } from "../../../../../graders/records/history/milestones.ts";
-import { readRecords } from "../../../../../graders/records/history/records.ts";
+  requireOneOf,
+} from "../../../../../graders/model/index.ts";
+import { findWorkspace, readRecords, setMilestone } from "../../../../../graders/records/index.ts";
 import {
   type CalendarDate,
   dateOf,
+  FULL_DAYS,
   isCalendarDate,
-} from "../../../../../graders/study/calendar-date.ts";
-import { readAgenda } from "../../../../../graders/study/status/read-agenda.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+  loadPlan,
+  mockOffer,
+  planForInterview,
+  type PlannedDate,
+  readAgenda,
+  readOwnDays,
+  readSavedPlan,
+  readSchedule,
+  type SavedPlan,
+  savePlan,
+} from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
-import { requireOneOf } from "../../../../../graders/model/require-one-of.ts";
 import { writePage } from "../../../../ui/page/write-page.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { PLAN } from "../usage.ts";

@@ -1,4 +1,4 @@
-import type { PlanStanding } from "../../../../../graders/study/plan/plan-standing.ts";
+import type { PlanStanding } from "../../../../../graders/study/index.ts";
 import { MARKS } from "../../../../ui/text/marks.ts";
 import type { Style } from "../../../../ui/text/style.ts";
 

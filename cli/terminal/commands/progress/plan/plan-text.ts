@@ -1,15 +1,17 @@
-import type { PlannedDate, PlannedItem } from "../../../../../graders/study/plan/lay-out-plan.ts";
-import { itemKey, type PlanItem } from "../../../../../graders/study/plan/plan-work.ts";
-import type { StudyPlan } from "../../../../../graders/study/plan/plan-schema.ts";
-import { dayNumber } from "../../../../../graders/study/plan/plan.ts";
-import type { Schedule } from "../../../../../graders/study/plan/read-schedule.ts";
-import type { SavedPlan } from "../../../../../graders/study/plan/saved-plan.ts";
 import {
   type CalendarDate,
+  dayNumber,
   daysBetween,
+  itemKey,
+  type NextStep,
+  type PlanItem,
+  type PlannedDate,
+  type PlannedItem,
+  type SavedPlan,
+  type Schedule,
+  type StudyPlan,
   weekdayOf,
-} from "../../../../../graders/study/calendar-date.ts";
-import type { NextStep } from "../../../../../graders/study/status/next-step.ts";
+} from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { interviewPhrase } from "../../../../ui/progress/plan-phrases.ts";
 import { MARKS, isPlain } from "../../../../ui/text/marks.ts";

@@ -1,5 +1,6 @@
-import { pathFrom, EXIT, type ExitCode } from "../../../../../graders/katas/index.ts";
-import { readStatus } from "../../../../../graders/study/status/read-status.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
+import { readStatus } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { writePage } from "../../../../ui/page/write-page.ts";
 import type { ArgsOf } from "../../args-of.ts";

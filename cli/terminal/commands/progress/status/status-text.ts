@@ -1,5 +1,4 @@
-import type { Agenda } from "../../../../../graders/study/status/read-agenda.ts";
-import type { Status } from "../../../../../graders/study/status/read-status.ts";
+import type { Agenda, Status } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import {
   counted,

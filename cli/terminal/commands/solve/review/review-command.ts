@@ -1,5 +1,6 @@
-import { loadKata, type Mistake, EXIT, type ExitCode } from "../../../../../graders/katas/index.ts";
-import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
+import { loadKata, type Mistake } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
+import { currentSlug } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { mistakeJson, mistakeText } from "../../../../ui/grade/mistake-text.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";

@@ -1,9 +1,6 @@
-import {
-  pathFrom,
-  withoutControls,
-  type BudgetResult,
-} from "../../../../../graders/katas/index.ts";
-import type { Designs } from "../../../../../graders/study/review/read-designs.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { type BudgetResult, withoutControls } from "../../../../../graders/model/index.ts";
+import type { Designs } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { costText } from "../../../../ui/act/act-facts.ts";
 import { ratioText } from "../../../../ui/grade/ratio-text.ts";

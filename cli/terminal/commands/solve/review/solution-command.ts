@@ -1,12 +1,8 @@
 import { readFileSync } from "node:fs";
-import {
-  pathFrom,
-  withoutControls,
-  EXIT,
-  type ExitCode,
-  findKata,
-} from "../../../../../graders/katas/index.ts";
-import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
+import { pathFrom } from "../../../../../graders/files/index.ts";
+import { findKata } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, withoutControls } from "../../../../../graders/model/index.ts";
+import { currentSlug } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { createStyle } from "../../../../ui/text/style.ts";

@@ -1,16 +1,14 @@
 import { readFileSync } from "node:fs";
+import { loadKata } from "../../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, type Kata, KataError } from "../../../../../graders/model/index.ts";
+import { addMilestone, findWorkspace } from "../../../../../graders/records/index.ts";
 import {
-  EXIT,
-  KataError,
-  loadKata,
-  type ExitCode,
-  type Kata,
-} from "../../../../../graders/katas/index.ts";
-import type { CheckResult, ServeEvent, ServerUrls } from "../../../../../graders/serve/plan.ts";
-import { runServer } from "../../../../../graders/serve/run-server.ts";
-import { serviceMethods } from "../../../../../graders/serve/service-methods.ts";
-import { addMilestone } from "../../../../../graders/records/history/milestones.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+  type CheckResult,
+  runServer,
+  type ServeEvent,
+  type ServerUrls,
+  serviceMethods,
+} from "../../../../../graders/serve/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { openAttempt } from "../../../dialogues/debug/open-attempt.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";

@@ -1,11 +1,6 @@
-import {
-  formatMeasure,
-  pathFrom,
-  plural,
-  shellWord,
-  withoutControls,
-} from "../../../../../graders/katas/index.ts";
-import type { CheckResult, ServePlan } from "../../../../../graders/serve/plan.ts";
+import { pathFrom, shellWord } from "../../../../../graders/files/index.ts";
+import { formatMeasure, plural, withoutControls } from "../../../../../graders/model/index.ts";
+import type { CheckResult, ServePlan } from "../../../../../graders/serve/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { MARKS } from "../../../../ui/text/marks.ts";

@@ -1,4 +1,4 @@
-import type { ServerUrls } from "../../../../../graders/serve/plan.ts";
+import type { ServerUrls } from "../../../../../graders/serve/index.ts";
 
 const PROTOCOLS = { postgres: ["postgres:", "postgresql:"], redis: ["redis:", "rediss:"] };
 const EXAMPLES = {

@@ -1,10 +1,9 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { cannotWrite, pathFrom } from "../../../../../graders/katas/index.ts";
-import { lessonsInPlanOrder } from "../../../../../graders/study/plan/lesson-order.ts";
-import { readLesson } from "../../../../../graders/study/plan/lesson.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import { cannotWrite, pathFrom } from "../../../../../graders/files/index.ts";
+import { findWorkspace } from "../../../../../graders/records/index.ts";
+import { lessonsInPlanOrder, readLesson } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { openBrowser } from "../../../dialogues/open-browser.ts";
 import { allLessonsPage, textPage } from "../../../../ui/markdown/reading-pages.tsx";

@@ -1,22 +1,22 @@
 import { existsSync, readFileSync } from "node:fs";
 import {
-  taskOf,
-  rulesOf,
-  fullStatement,
-  withoutControls,
-  EXIT,
-  type ExitCode,
-  KataError,
   chapterPage,
   findKata,
-  isSlug,
+  fullStatement,
   readIndex,
   readLevels,
+  rulesOf,
+  taskOf,
 } from "../../../../../graders/katas/index.ts";
-import { findSection, readLesson, sectionsOf } from "../../../../../graders/study/plan/lesson.ts";
-import { addMilestone } from "../../../../../graders/records/history/milestones.ts";
-import { currentSlug } from "../../../../../graders/records/attempts/locate-attempt.ts";
-import { findWorkspace } from "../../../../../graders/records/workspace.ts";
+import {
+  EXIT,
+  type ExitCode,
+  isSlug,
+  KataError,
+  withoutControls,
+} from "../../../../../graders/model/index.ts";
+import { addMilestone, currentSlug, findWorkspace } from "../../../../../graders/records/index.ts";
+import { findSection, readLesson, sectionsOf } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import type { ArgsOf } from "../../args-of.ts";

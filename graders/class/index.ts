@@ -1,0 +1,29 @@
+/* A teacher's submissions: intake, roster, similarity and the gradebook. */
+
+export { abbreviateList } from "./abbreviate-list.ts";
+export type { ClassState, Identity, Remark, Rules, SimilarPair } from "./class-state.ts";
+export { isEncoding } from "./decode-text.ts";
+export { gradeTasks } from "./grade-tasks.ts";
+export { commonState, mergeShards, shardsIn } from "./merge-shards.ts";
+export { planClass, seedOfClass, submissionFingerprint, type Task } from "./plan-class.ts";
+export { finalReport, ResultsFolder } from "./results-folder.ts";
+
+export { type Item, itemsOf } from "./gradebook/class-items.ts";
+export {
+  gradebookOf,
+  isExcused,
+  isOpen,
+  type Mark,
+  type StudentMarks,
+} from "./gradebook/gradebook.ts";
+export { type KataSummary, summarize } from "./gradebook/kata-summary.ts";
+
+export { LATE_IN_CANVAS } from "./intake/platform-names.ts";
+export { readSubmissions, type Submission, type Submissions } from "./intake/read-submissions.ts";
+
+export { readPoints } from "./roster/canvas-assignments.ts";
+export { readRoster } from "./roster/read-roster.ts";
+export { hasZone, readTime, toIso } from "./roster/read-time.ts";
+export { isWrittenIn, localZone } from "./roster/time-zone.ts";
+
+export { likeness, shapesIgnoring } from "./similar/likeness.ts";

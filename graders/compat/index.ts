@@ -1,0 +1,13 @@
+/* Grading, rendering and verifying a sheet of any format. This is where the old formats are plugged in. */
+
+export { adviseOnEdition } from "./advise-on-edition.ts";
+export { formatOf, hasTypedSteps } from "./format-of.ts";
+export { format2System, keywordSystem } from "./frozen-systems.ts";
+export { gradeWorksheet } from "./grade-worksheet.ts";
+export { renderMarkdown } from "./render-markdown.ts";
+export { verifyDefinition } from "./verify-definition.ts";
+export { atVersion, versionOf } from "./worksheet-versions.ts";
+
+export { upgradeSheet } from "./format-2/upgrade-sheet.ts";
+
+export { parseDiagram } from "./keywords/diagram/parse-diagram.ts";

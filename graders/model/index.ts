@@ -1,0 +1,31 @@
+/* The types, schemas and errors that all areas share. */
+
+export type { ActReport, DeclaredAct, Flow, Measure, SlowRequest } from "./act-report.ts";
+export type { BenchRecord, DeclaredBudget } from "./bench.ts";
+export type { ReferenceCosts } from "./coach-proof.ts";
+export type { Context, Output } from "./context.ts";
+export { ERRORS } from "./error-table.ts";
+export { EXIT, type ExitCode } from "./exit-code.ts";
+export type { BudgetResult, GradeReport, PropertyResult } from "./grade-report.ts";
+export { isFromBrowser } from "./in-browser.ts";
+export { formatLimit, MAX_BYTES, MAX_COUNT } from "./input-limits.ts";
+export { instantOf } from "./instant.ts";
+export { KataError } from "./kata-error.ts";
+export { type KataLevel, KataManifest } from "./kata-manifest.ts";
+export type { CatalogEntry, Kata, LibraryEntry } from "./kata.ts";
+export { formatMeasure, shareOfLimit, worstMeasure } from "./measure.ts";
+export { Mutex } from "./mutex.ts";
+export { oneLine } from "./one-line.ts";
+export type { Failure } from "./outcome.ts";
+export type { Library, Pack } from "./pack.ts";
+export { plural } from "./plural.ts";
+export type { RequestUsage } from "./request-usage.ts";
+export { notOneOf, requireOneOf } from "./require-one-of.ts";
+export type { Fleet, FullLoad, ScaleDeclaration, ScaleReport } from "./scale.ts";
+export { isSlug, nameOf, slugIn } from "./slug.ts";
+export type { SpecJob } from "./spec-job.ts";
+export { suggest } from "./suggest.ts";
+export type { ChartPanel, ChartSeries } from "./time-chart.ts";
+export type { Trace } from "./trace.ts";
+export { compilerOptions, isHarmless, STUB_FALLBACK } from "./type-rules.ts";
+export { withoutControls } from "./without-controls.ts";

@@ -1,0 +1,100 @@
+/* Mock interviews: the coding, design, repair and system rounds. */
+
+export { SYSTEMS_CHAPTER, WHOLE_SYSTEM_MINUTES } from "./coding/choose-kata.ts";
+
+export { advance } from "./design/assisted/advance.ts";
+export { assistedTime } from "./design/assisted/assisted-time.ts";
+export { checkOpinion } from "./design/assisted/check-opinion.ts";
+export {
+  type ChoiceQuestion,
+  choiceQuestions,
+  stepQuestions,
+  taskQuestions,
+} from "./design/assisted/choice-questions.ts";
+export { Dictation } from "./design/assisted/dictation.ts";
+export { drawDictation } from "./design/assisted/draw-dictation.ts";
+export { candidateText, unquotedSentences } from "./design/assisted/quotations.ts";
+export { refusal } from "./design/assisted/refusal.ts";
+export { revisionOf, undone } from "./design/assisted/sheet-revisions.ts";
+export { unsourcedFigures } from "./design/assisted/unsourced-figures.ts";
+export { seededNumber } from "./design/choose-follow-up.ts";
+export { designLevel } from "./design/choose-system.ts";
+export { completeSheet, gradeNow } from "./design/grade-round.ts";
+export {
+  createFolder,
+  interviewFolder,
+  type InterviewFolder,
+  isSavedRound,
+  readSheet,
+  resumedFolder,
+} from "./design/interview-folder.ts";
+export { answerQuestion } from "./design/interviewer/answer-question.ts";
+export { conductSession } from "./design/interviewer/conduct-session.ts";
+export { hintFor } from "./design/interviewer/give-hint.ts";
+export { stamp } from "./design/interviewer/interviewer.ts";
+export { openingQuestions } from "./design/interviewer/opening-questions.ts";
+export { type Command, TAGS } from "./design/interviewer/read-command.ts";
+export { isAboutRight, snapshot, unaskedSilence } from "./design/probes/next-probe.ts";
+export { type WeakPoint, weakPoints } from "./design/probes/weak-points.ts";
+export { opinionParts } from "./design/report/assistant-parts.ts";
+export type { Block, ReportPart } from "./design/report/report-part.ts";
+export { roundReport } from "./design/report/round-report.ts";
+export { firstDesignFacts, pointsOf, scoreRound } from "./design/report/score-round.ts";
+export { roundSheet } from "./design/round-sheet.ts";
+export {
+  LENGTHS,
+  type Level,
+  LEVELS,
+  ROLES,
+  type RubricRating,
+  type SessionEvent,
+  type SessionRole,
+  type SessionSetup,
+  SPEAKERS,
+  type UntimedEvent,
+} from "./design/session-event.ts";
+export {
+  appendSessionEvent,
+  isSessionEvent,
+  Ratings,
+  readSessionLog,
+} from "./design/session-log.ts";
+export { type OpenProbe, Session } from "./design/session.ts";
+export { type SheetView, viewSheet } from "./design/sheet-view.ts";
+export {
+  changeText,
+  clockText,
+  idleReply,
+  type Speech,
+  speechFor,
+  timeText,
+  titleOf,
+} from "./design/speech.ts";
+export { writtenAnswer } from "./design/spoken-answers.ts";
+export { startSession } from "./design/start-session.ts";
+
+export {
+  type FollowUp,
+  readAnswers,
+  saveAnswer,
+  withAnswers,
+} from "./lifecycle/follow-up-answers.ts";
+export { mockStateFile } from "./lifecycle/mock-state-file.ts";
+export { type OpenMock, readMock } from "./lifecycle/open-mock.ts";
+export { recordMock, type RoundResult } from "./lifecycle/record-mock.ts";
+export { refuseIfOpen, startMock } from "./lifecycle/start-mock.ts";
+
+export { readRepair } from "./repair/read-repair.ts";
+export {
+  refuseInRepair,
+  type Repair,
+  repairFile,
+  REPAIRS,
+  repairStateFile,
+} from "./repair/repair-folder.ts";
+
+export { beginScaling, requireRound, runScaling } from "./system/play-scaling.ts";
+export { refuseInRound, servicePath } from "./system/scaling-folder.ts";
+export { readRuns, type ScalingRuns } from "./system/scaling-runs.ts";
+export { scalingStatement, scalingTask } from "./system/scaling-statement.ts";
+export { scoreScaling } from "./system/score-scaling.ts";

@@ -1,0 +1,87 @@
+/* What to study next: the plan, cards, drills, progress and groups. */
+
+export {
+  addDays,
+  type CalendarDate,
+  dateOf,
+  daysBetween,
+  isCalendarDate,
+  weekdayOf,
+} from "./calendar-date.ts";
+
+export { type CardCollection, readCardCollection } from "./cards/card-collection.ts";
+export type { Card } from "./cards/card.ts";
+export { type Deck, findDeck, isInDeck, subjectOf } from "./cards/deck.ts";
+export {
+  type CardPlan,
+  type CardRequest,
+  MAX_PER_SESSION,
+  planCards,
+  type PlannedCard,
+} from "./cards/plan-cards.ts";
+export { type Drill, planDrills } from "./cards/plan-drills.ts";
+export { type Rating, RATINGS } from "./cards/rate-attempt.ts";
+export {
+  type CardTurn,
+  rateCard,
+  type RatingChoice,
+  ratingChoices,
+  undoRating,
+} from "./cards/rate-card.ts";
+export { readCards } from "./cards/read-cards.ts";
+export { appendUndo, type CardReview, readReviews } from "./cards/review-log.ts";
+
+export { bestGrades } from "./group/best-grades.ts";
+export {
+  compareShares,
+  type Comparison,
+  type KataComparison,
+  type Standing,
+} from "./group/compare-shares.ts";
+export { removeOtherNames, sameMembers } from "./group/one-name.ts";
+export { lastSharedName } from "./group/own-shares.ts";
+export { readShares, type Share } from "./group/read-shares.ts";
+export { type Regrade, regradeShares, withRegrades } from "./group/regrade-shares.ts";
+export type { SharedMock } from "./group/share-details.ts";
+export { minutesOf } from "./group/shared-score.ts";
+export { withSources } from "./group/with-sources.ts";
+export { writeShare } from "./group/write-share.ts";
+
+export { disguise, drawWrong } from "./hunt/draw-wrong.ts";
+export { huntFile, scaffoldHunt } from "./hunt/scaffold-hunt.ts";
+export { scoreHunt } from "./hunt/score-hunt.ts";
+
+export { defaultAheadDate } from "./plan/ahead-date.ts";
+export { lessonBefore } from "./plan/kata-lesson.ts";
+export type { PlannedDate, PlannedItem } from "./plan/lay-out-plan.ts";
+export { lessonsInPlanOrder, ownReadings } from "./plan/lesson-order.ts";
+export { findSection, type Lesson, lessonNames, readLesson, sectionsOf } from "./plan/lesson.ts";
+export { readOwnDays } from "./plan/own-days.ts";
+export { planForInterview } from "./plan/plan-for-interview.ts";
+export type { StudyPlan } from "./plan/plan-schema.ts";
+export type { DayStanding, PlanStanding, PlanStep } from "./plan/plan-standing.ts";
+export { itemKey, type PlanItem, skipMilestones } from "./plan/plan-work.ts";
+export { dayNumber, FULL_DAYS, loadPlan } from "./plan/plan.ts";
+export { readSchedule, type Schedule } from "./plan/read-schedule.ts";
+export { readSavedPlan, type SavedPlan, savePlan } from "./plan/saved-plan.ts";
+
+export { attemptsToRegrade } from "./regrade/choose-attempts.ts";
+export { regradeAttempts, type Regraded } from "./regrade/regrade-attempts.ts";
+
+export { nearestMistakes } from "./review/nearest-mistakes.ts";
+export { type Design, type Designs, readDesigns } from "./review/read-designs.ts";
+export { splitNotes } from "./review/split-notes.ts";
+
+export type { DayActivity } from "./status/activity.ts";
+export type { ChapterProgress, KataProgress } from "./status/chapter-progress.ts";
+export { type ListRow, readKataList } from "./status/kata-list.ts";
+export { mockOffer } from "./status/mock-offer.ts";
+export { chooseNext, nextCommand, type NextKata } from "./status/next-kata.ts";
+export type { NextStep } from "./status/next-step.ts";
+export { type Agenda, nextKata, readAgenda } from "./status/read-agenda.ts";
+export type { Progress } from "./status/read-progress.ts";
+export { readStatus, type Status } from "./status/read-status.ts";
+export { suggestTask } from "./status/suggest-task.ts";
+
+export { topicOf } from "./syllabus/card-topic.ts";
+export { isCoreKata, lessonOf } from "./syllabus/most-asked.ts";
