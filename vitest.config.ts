@@ -8,7 +8,6 @@ const E2E = "cli/dev/e2e";
 const FAST_E2E = [
   "main-path",
   "group",
-  "class",
 
   "bad-packs",
   "design-round",
@@ -30,6 +29,8 @@ const SLOW = [
   ...WEEKLY_GROUPS.flatMap(({ tests }) => tests),
   "cli/terminal/dialogues/watch/watch-file.test.ts",
   "cli/mcp/round-tools.test.ts",
+  "graders/compat/format-2/stored-grades.test.ts",
+  "graders/designs/read/propose/proposals.test.ts",
   "graders/katas/grading/grade/judge-budgets.test.ts",
   "graders/katas/grading/run/{contained-process,sandbox,warm-spec}.test.ts",
   "graders/records/history/history-file.test.ts",

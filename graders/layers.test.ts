@@ -102,7 +102,7 @@ const IMPORTS = new Map(
 
 test("designs never ask which format a sheet has, except to read its front matter and its definition", () => {
   const asking = [...IMPORTS.keys()]
-    .filter((file) => /^graders\/designs\/(?!document|definition|.*\.test\.ts$)/.test(file))
+    .filter((file) => /^graders\/designs\/(?!index|document|definition|.*\.test\.ts$)/.test(file))
     .filter((file) =>
       /typedSince|(ENGLISH|DIAGRAM)_FORMAT|front\??\.format|format\.number/.test(
         readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8"),

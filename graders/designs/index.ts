@@ -142,7 +142,7 @@ export { type Diagnostic, diagnosticKey } from "./messages/diagnostic.ts";
 export { type Lesson, LESSONS } from "./messages/lessons.ts";
 export type { Face } from "./messages/message.ts";
 export { stepText } from "./messages/phrases.ts";
-export { holdingsText } from "./messages/remedies.ts";
+export { holdingsText } from "./messages/topics/remedies.ts";
 export { withTexts } from "./messages/with-texts.ts";
 export { adviceOf, messageOf, statementOf, textOf } from "./messages/word.ts";
 

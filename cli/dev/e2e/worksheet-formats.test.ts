@@ -70,14 +70,14 @@ describe("kata worksheet grade --upgrade", () => {
   });
 
   test.each([
-    [1, "graders/fixtures/keyword-worksheet.md"],
-    [3, "templates/worksheets/example.md"],
-  ])("refuses format %i", async (format, path) => {
+    [1, "graders/fixtures/keyword-worksheet.md", 2, /cannot\s+be\s+upgraded/],
+    [3, "templates/worksheets/example.md", 0, /already follows the newest rules/],
+  ])("leaves a sheet of format %i as it is", async (format, path, exitCode, reason) => {
     const text = readFileSync(join(PACKAGE_ROOT, path), "utf8");
     expect(text).toContain(`kata-worksheet: ${format}`);
     const { code, stderr } = await grade("other.md", text, "--upgrade");
-    expect(code).toBe(2);
-    expect(stderr).toMatch(/only\s+a\s+sheet\s+with\s+`kata-worksheet:\s+2`/);
+    expect(code).toBe(exitCode);
+    expect(stderr).toMatch(reason);
     expect([read("other.md"), existsSync(join(dir, "other.typed.md"))]).toEqual([text, false]);
   });
 });

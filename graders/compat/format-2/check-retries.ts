@@ -1,5 +1,5 @@
 import { normalizeName } from "../../designs/data-model/match-entities.ts";
-import type { GuardProblem, KeyProblem } from "../../designs/messages/format-2-rules.ts";
+import type { GuardProblem, KeyProblem } from "../../designs/messages/topics/format-2-rules.ts";
 import { type Check, type Fault, distinct, gate } from "../../designs/rules/check.ts";
 import { consumerOf, isDurableWrite, isLocal } from "../../designs/graph/design.ts";
 import { nameKey } from "../../designs/read/guess-kind.ts";

@@ -1,4 +1,4 @@
-import type { Overload, Resource } from "../messages/load.ts";
+import type { Overload, Resource } from "../messages/topics/load.ts";
 import { sum } from "../scoring/score.ts";
 import { type Box, capacityOf } from "../graph/design.ts";
 import type { Load } from "./load.ts";

@@ -8,7 +8,7 @@ import {
 import type { DesignTask } from "../definition/design-parts.ts";
 import { type Hop, stepOf } from "../graph/design.ts";
 import { type Diagnostic, diagnosticKey } from "../messages/diagnostic.ts";
-import type { StepPlace } from "../messages/step-questions.ts";
+import type { StepPlace } from "../messages/topics/step-questions.ts";
 
 /** One thing that goes wrong in a design, or that the design leaves open. */
 export type Fault = Diagnostic & FaultFacts;

@@ -13,7 +13,7 @@ test.each([
     "notes/wrong-designs/no-copies.md",
     /auto +\| 1/,
     "auto | 3",
-    /no-copies.md should miss the gate machine, but passes/,
+    /no-copies.md should miss the gate machine by the rule single-machine-loses-data, but passes/,
   ],
   [
     "a right design that fails",

@@ -1,7 +1,7 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import { type Cost, totalOf } from "../../calculate/cost.ts";
 import type { CostAllowance } from "../../editions/edition.ts";
-import type { CostPart } from "../../messages/cost.ts";
+import type { CostPart } from "../../messages/topics/cost.ts";
 import type { Plan } from "../../calculate/plan.ts";
 import { type Box, capacityOf } from "../../graph/design.ts";
 import type { Check, Fault } from "../check.ts";

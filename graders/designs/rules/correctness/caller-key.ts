@@ -1,7 +1,7 @@
 import { normalizeName } from "../../data-model/match-entities.ts";
 import { ATTRIBUTES } from "../../definition/attributes.ts";
 import type { Plan, Route } from "../../calculate/plan.ts";
-import type { RepeatCause } from "../../messages/retries.ts";
+import type { RepeatCause } from "../../messages/topics/retries.ts";
 import type { Hop } from "../../graph/design.ts";
 import { type Fault, askFor, placeOf } from "../check.ts";
 import { namesIn } from "./picked-fields.ts";

@@ -1,5 +1,5 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import type { WeakGuard } from "../../messages/races.ts";
+import type { WeakGuard } from "../../messages/topics/races.ts";
 import { type Check, type Fault, ask, gate } from "../check.ts";
 import { type Hop, isDurableWrite, isLocal, rootOf } from "../../graph/design.ts";
 import { routeTo } from "./owners.ts";

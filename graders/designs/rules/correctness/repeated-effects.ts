@@ -1,5 +1,5 @@
 import type { Plan, Route } from "../../calculate/plan.ts";
-import type { RepeatCause } from "../../messages/retries.ts";
+import type { RepeatCause } from "../../messages/topics/retries.ts";
 import { type Check, type Fault, ask, distinct, gate } from "../check.ts";
 import {
   type Hop,

@@ -1,6 +1,6 @@
-import { duration, seconds } from "../quantity/figures.ts";
-import type { Message, Messages } from "./message.ts";
-import { stepText } from "./phrases.ts";
+import { duration, seconds } from "../../quantity/figures.ts";
+import type { Message, Messages } from "../message.ts";
+import { stepText } from "../phrases.ts";
 
 export const LATENCY = {
   "request-too-slow": (p: {

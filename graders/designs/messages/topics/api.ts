@@ -1,4 +1,4 @@
-import { type Message, type Messages, inEveryFace, inNotation } from "./message.ts";
+import { type Message, type Messages, inEveryFace, inNotation } from "../message.ts";
 
 /** About the operations of an API. */
 export const API = {

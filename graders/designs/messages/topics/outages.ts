@@ -1,4 +1,4 @@
-import { type Message, type Messages, inNotation } from "./message.ts";
+import { type Message, type Messages, inNotation } from "../message.ts";
 
 export interface Single {
   readonly box: string;

@@ -1,6 +1,6 @@
-import { count, percent } from "../quantity/figures.ts";
-import { formatQuantity } from "../quantity/format-quantity.ts";
-import type { Message, Messages } from "./message.ts";
+import { count, percent } from "../../quantity/figures.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import type { Message, Messages } from "../message.ts";
 
 /** What a box can run out of. */
 export type Resource = "requests" | "workMachines" | "bytes" | "connections" | "waitingCalls";

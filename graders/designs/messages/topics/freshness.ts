@@ -1,5 +1,5 @@
-import { seconds } from "../quantity/figures.ts";
-import type { Message, Messages } from "./message.ts";
+import { seconds } from "../../quantity/figures.ts";
+import type { Message, Messages } from "../message.ts";
 
 /** An age of null never ends. */
 function lasting(ageSeconds: number | null): string {

@@ -1,4 +1,4 @@
-import type { Message, Messages } from "./message.ts";
+import type { Message, Messages } from "../message.ts";
 
 /** The guards that let both of two requests win. */
 export type WeakGuard = "none" | "check" | "transaction";

@@ -1,5 +1,5 @@
-import type { Message, Messages } from "./message.ts";
-import { stepText } from "./phrases.ts";
+import type { Message, Messages } from "../message.ts";
+import { stepText } from "../phrases.ts";
 
 /** A step of a request that a crash can prevent. */
 export interface LostStep {

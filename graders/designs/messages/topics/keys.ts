@@ -1,5 +1,5 @@
-import { count, percent } from "../quantity/figures.ts";
-import type { Message, Messages } from "./message.ts";
+import { count, percent } from "../../quantity/figures.ts";
+import type { Message, Messages } from "../message.ts";
 
 export interface HotKey {
   readonly box: string;

@@ -1,4 +1,4 @@
-import type { Message, Messages } from "./message.ts";
+import type { Message, Messages } from "../message.ts";
 
 /** Why a second attempt is not recognized. The first three are values of the attribute `key`. */
 export type RepeatCause = "none" | "fresh" | "lookup" | "adds" | "no-column" | "no-param";

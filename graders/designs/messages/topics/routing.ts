@@ -1,5 +1,5 @@
-import { count } from "../quantity/figures.ts";
-import { type Message, type Messages, inNotation } from "./message.ts";
+import { count } from "../../quantity/figures.ts";
+import { type Message, type Messages, inNotation } from "../message.ts";
 
 const ONE_HOLDER = (box: string): string =>
   `A message must reach the machine of ${box} that holds the connection.`;
