@@ -1,14 +1,14 @@
-import { atVersion } from "../../graders/compat/index.ts";
 import {
   assistedTime,
   completeSheet,
   refusal,
-  Session,
+  type Session,
   type SessionEvent,
   type SheetView,
   stamp,
   type UntimedEvent,
   viewSheet,
+  resumeSession,
 } from "../../graders/rounds/index.ts";
 import type { StoredRound } from "../workspace/api/rounds.ts";
 import type { Host } from "./tool.ts";
@@ -31,10 +31,9 @@ export class Round {
   static async read(host: Host, id: string): Promise<Round> {
     const { rounds, designs, files } = host.workspace;
     const stored = await rounds.read({ id });
-    const [started, ...rest] = stored.events;
+    const [started] = stored.events;
     const { system } = await designs.open({ system: started.setup.system, audience: "candidate" });
-    const session = new Session(atVersion(system, started.setup.version), started);
-    for (const event of rest) session.apply(event);
+    const session = resumeSession(system, stored.events);
     const sheet = await files.read({ path: stored.sheetPath });
     if (sheet === null)
       throw refusal(

@@ -13,12 +13,12 @@ export function startText(started: StartedAttempt, ctx: CwdContext): string {
 
 /** The most important line comes first. */
 export function writtenLines(
-  { file, isWritten, isNew, backup, levels }: StartedAttempt,
+  { file, wroteFiles, isNewAttempt, backup, levels }: StartedAttempt,
   ctx: CwdContext,
 ): string[] {
   const shown = pathFrom(ctx.cwd, file);
-  if (!isNew) return [`${shown} is still the untouched stub.`];
-  if (!isWritten) return [`${shown} is still the untouched stub. A new attempt starts now.`];
+  if (!isNewAttempt) return [`${shown} is still the untouched stub.`];
+  if (!wroteFiles) return [`${shown} is still the untouched stub. A new attempt starts now.`];
   const wrote = `Wrote ${shown}${levels === 0 ? "" : `, level 1 of ${levels}`}`;
   return backup === undefined ? [wrote] : [backupLine(backup, ctx), wrote];
 }

@@ -9,11 +9,11 @@ export type Activity =
   | "measuring-naive-service"
   | "measuring-service";
 
-/** Is told how far the verification of some katas is. */
+/** Receives the progress of verifying katas. */
 export interface ProofProgress {
   step(slug: string, step: string): void;
   finished(slug: string): void;
-  /** Called before anything else is reported. */
+  /** Erases the progress line, before a result or an error is printed. */
   clear(): void;
 }
 

@@ -25,7 +25,7 @@ export {
   interviewFolder,
   type InterviewFolder,
   isSavedRound,
-  readSheet,
+  readSheetFile,
   resumedFolder,
 } from "./design/interview-folder.ts";
 export { answerQuestion } from "./design/interviewer/answer-question.ts";
@@ -37,9 +37,10 @@ export { type Command, TAGS } from "./design/interviewer/read-command.ts";
 export { isAboutRight, snapshot, unaskedSilence } from "./design/probes/next-probe.ts";
 export { type WeakPoint, weakPoints } from "./design/probes/weak-points.ts";
 export { opinionParts } from "./design/report/assistant-parts.ts";
-export type { Block, ReportPart } from "./design/report/report-part.ts";
+export type { Block, ReportPart, PartTitle } from "./design/report/report-part.ts";
 export { roundReport } from "./design/report/round-report.ts";
 export { firstDesignFacts, pointsOf, scoreRound } from "./design/report/score-round.ts";
+export { resumeSession } from "./design/resume-session.ts";
 export { roundSheet } from "./design/round-sheet.ts";
 export {
   LENGTHS,

@@ -4,7 +4,9 @@ const NON_LATIN = /^[^\p{Script=Latin}\p{ASCII}]/u;
  * The key that a shortcut means, in lowercase. On a Latin layout such as AZERTY or Dvorak, that is
  * the letter on the key. A Cyrillic or Greek layout has no Z, so there it is the key's place on QWERTY.
  */
-export function latinKey({ key, code }: Pick<KeyboardEvent, "key" | "code">): string {
-  const place = NON_LATIN.test(key) ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
+export function latinKey({ key, code, shiftKey, ctrlKey, metaKey }: KeyboardEvent): string {
+  // With Shift, the letter keys of an Arabic or Thai layout give ASCII symbols.
+  const isShiftedSymbol = shiftKey && (ctrlKey || metaKey) && !/^\p{L}/u.test(key);
+  const place = NON_LATIN.test(key) || isShiftedSymbol ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
   return (place ?? key).toLowerCase();
 }

@@ -3,6 +3,7 @@ import { WorkspaceError } from "../../workspace/api/operation.ts";
 import type { SyncedFile } from "../data/synced-file.ts";
 import { WorkspaceContext } from "../data/use-workspace.ts";
 import { ErrorNotice } from "./error-notice.tsx";
+import { latinKey } from "./latin-key.ts";
 import { useWindowEvent } from "./use-window-event.ts";
 
 /** Says whether a file is saved. A conflict or a failed save floats above the page. */
@@ -12,7 +13,7 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
     () => file.state,
   );
   useWindowEvent("keydown", (event) => {
-    if (event.key !== "s" || !(event.ctrlKey || event.metaKey)) return;
+    if (latinKey(event) !== "s" || event.altKey || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
     void file.sync();
   });

@@ -58,6 +58,13 @@ describe("shortcuts", () => {
     }
   });
 
+  test("redo works where Shift gives a symbol, as on an Arabic layout", () => {
+    const text = renderBoard("url-shortener");
+    click("Cache", "Undo");
+    press("~", { code: "KeyZ", ctrlKey: true, shiftKey: true });
+    expect(text()).toContain("| Cache |");
+  });
+
   test("another key in the place of Z, and AltGr+Z, undo nothing", () => {
     const text = renderBoard("url-shortener");
     click("Cache");

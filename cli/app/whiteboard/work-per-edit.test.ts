@@ -52,3 +52,10 @@ test("so does an edit of the user's own design, which has the coach beside it", 
   click(box("SQL database"));
   expect(workOf(() => click("read links"))).toEqual({ reads: 1, calculations: 1 });
 });
+
+test("so does an edit of a round's sheet, which asks for fewer estimates", () => {
+  renderBoard("twitter", "answers", (sheet) => sheet.replace(/^version: .*/m, "$&\nestimates: 3"));
+  fireEvent.keyDown(box("Fan-out"), { key: "ArrowRight" });
+  click(box("Fan-out"));
+  expect(workOf(() => fill("Machines", "43"))).toEqual({ reads: 1, calculations: 1 });
+});

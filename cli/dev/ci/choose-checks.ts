@@ -32,7 +32,7 @@ export function chooseChecks(root: string, ref?: string): Checks {
     const recent = recentlyChangedFiles(root).flatMap((file) => slugOfPath(file) ?? []);
     const edited = [...new Set([...recent, ...all])].filter((slug) => all.includes(slug));
     const reason =
-      "The base commit is unknown, so every kata counts as changed. KATA_BASE names one.";
+      "The base commit is unknown, so the katas that were edited last come first. KATA_BASE names one.";
     return { base: undefined, files: [], edited, affected: all, reason };
   }
   const edited = slugsTouched(root, katas, files);

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { gradeWorksheet } from "../../../graders/compat/index.ts";
+import { gradeWorksheet, adviseOnEdition } from "../../../graders/compat/index.ts";
 import {
   editionNumbered,
   keyEstimates,
@@ -29,11 +29,11 @@ export const COMPUTE = defineTool({
     const own = await ownWorksheet(call.workspace, worksheet);
     if (own === undefined) return await computeRound(await Round.underWay(call), whatIf);
     if (whatIf !== undefined) return whatIfText(own.system, own.text, whatIf).text;
-    const report = gradeWorksheet(own.definition, parseWorksheet(own.text), {
-      hints: true,
-      threshold: PASS_MARK_PERCENT,
-    });
-    return worksheetText(report, own.path, { columns: 100, color: false });
+    const sheet = parseWorksheet(own.text);
+    const options = { hints: true, threshold: PASS_MARK_PERCENT };
+    const report = gradeWorksheet(own.definition, sheet, options);
+    const advice = adviseOnEdition(own.definition, sheet, report, options);
+    return worksheetText(report, own.path, { columns: 100, color: false }, advice);
   },
 });
 

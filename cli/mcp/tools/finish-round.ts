@@ -9,6 +9,7 @@ import {
   unaskedSilence,
   unquotedSentences,
   writtenAnswer,
+  type PartTitle,
 } from "../../../graders/rounds/index.ts";
 import { partsMarkdown } from "../../workspace/rounds/design/report-markdown.ts";
 import { apiLines } from "../../ui/worksheet/api-lines.ts";
@@ -21,7 +22,7 @@ import { Round } from "../round.ts";
 import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
 
 const MAX_SENTENCES = 80;
-const SHOWN_PARTS = ["Result", "What was found", "What to practice"];
+const SHOWN_PARTS: readonly PartTitle[] = ["Result", "What was found", "What to practice"];
 const DEBRIEF =
   "Now tell the candidate kata's points and verdict as they are, and what is still open. If their first design scored much lower, begin with that score: the difference is what your questions led them to. Correct any false claim of theirs that went untested, labeled as your opinion. Then give your ratings, also as your opinion, one thing to practice, and the report's path. Add no praise to soften a poor result.";
 

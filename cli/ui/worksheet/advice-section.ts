@@ -15,7 +15,7 @@ export function adviceSection(
       ...findings.map((it) => ({
         ...faultLine(it, face),
         mark: "none" as const,
-        subject: it.label,
+        title: it.label,
       })),
       { mark: "none", text: textOf({ rule: "newer-edition", params }, face) },
     ],

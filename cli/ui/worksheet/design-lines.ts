@@ -160,7 +160,7 @@ export function eventLines({ checks }: DesignVerdict, face: Face): ReportLine[] 
     ...(survived.length === 0
       ? []
       : [{ mark: "good" as const, text: survived.map(({ label }) => label).join(" · ") }]),
-    ...events.flatMap((check) => faultLines(check, check.label, face)),
+    ...events.flatMap((check) => faultLines(check, { title: check.label }, face)),
   ];
 }
 
@@ -171,18 +171,22 @@ export function questionLines({ checks }: DesignVerdict, face: Face): ReportLine
       const name = check.id.slice("question.".length);
       return check.faults.length === 0
         ? [{ mark: "good", text: name }]
-        : faultLines(check, name, face);
+        : faultLines(check, { subject: name }, face);
     });
 }
 
-function faultLines({ id, faults }: Check, name: string, face: Face): ReportLine[] {
+function faultLines(
+  { id, faults }: Check,
+  name: Pick<ReportLine, "subject" | "title">,
+  face: Face,
+): ReportLine[] {
   const shown = faults
     .filter(({ asks }) => asks === undefined)
     .filter(({ isQuestion }, at) => isQuestion === true || at < MAX_FAULTS);
   return shown.map((fault, at) => ({
     ...faultLine(fault, face),
     id: `design.${id}`,
-    subject: name,
+    ...name,
     // Several boxes often break one rule, whose advice is said once.
     ...(shown.slice(0, at).some(({ rule }) => rule === fault.rule) && { more: undefined }),
   }));

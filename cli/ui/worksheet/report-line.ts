@@ -12,6 +12,8 @@ export interface ReportLine {
   readonly subject?: string | undefined;
   /** What the app calls the subject, if that is an ID. */
   readonly label?: string | undefined;
+  /** Takes the place of a subject, for what has a name in words, such as `A machine dies`. */
+  readonly title?: string;
   /** Worded for the face that the report was built for. */
   readonly text: string;
   /** The list that the text introduces. */
@@ -27,8 +29,13 @@ export interface ReportLine {
 }
 
 /** The first line of an item, such as `line 12 api.post: …`. The app shows labels for IDs, and no line numbers. */
-export function headline({ line, subject, label, text, items }: ReportLine, face: Face): string {
+export function headline(
+  { line, subject, label, title, text, items }: ReportLine,
+  face: Face,
+): string {
   const isApp = face === "app";
+  if (title !== undefined)
+    return isApp || !line ? `${title}: ${text}` : `${title} (line ${line}): ${text}`;
   const prefix = isApp ? [label ?? subject] : [line && `line ${line}`, subject];
   const list = items?.map((it) =>
     isApp

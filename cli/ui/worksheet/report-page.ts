@@ -1,13 +1,19 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { linesFor, type Worksheet, type WorksheetReport } from "../../../graders/designs/index.ts";
+import {
+  linesFor,
+  type Worksheet,
+  type WorksheetReport,
+  type EditionAdvice,
+} from "../../../graders/designs/index.ts";
 import { PACKAGE_ROOT, shellWord } from "../../../graders/files/index.ts";
 import { PAGE_CSS } from "../page/page-css.ts";
 import { renderPage } from "../page/render-page.ts";
 import { TRACE_CSS } from "../page/trace-css.ts";
 import { PAGE_MARK } from "../page/write-page.ts";
 import { MARKS } from "../text/marks.ts";
+import { adviceSection } from "./advice-section.ts";
 import { type ReportLine, headline } from "./report-line.ts";
 import { reportSections } from "./report-sections.ts";
 import { scoreRows, verdictText } from "./report-summary.ts";
@@ -22,11 +28,19 @@ export function reportPage(
     file = "",
     rulings,
     set = [],
-  }: { readonly file?: string; readonly rulings?: string; readonly set?: readonly string[] },
+    edition,
+  }: {
+    readonly file?: string;
+    readonly rulings?: string;
+    readonly set?: readonly string[];
+    readonly edition?: number;
+  },
+  advice: EditionAdvice | null = null,
 ): string {
   const script = readFileSync(join(PACKAGE_ROOT, "templates/worksheets/report/claims.js"), "utf8");
   const options = [
     ...(rulings === undefined ? [] : ["--rulings", rulings]),
+    ...(edition === undefined ? [] : ["--edition", `${edition}`]),
     ...set.flatMap((it) => ["--set", it]),
   ];
   const claimOf = ({ id, mark }: ReportLine): object | undefined => {
@@ -53,7 +67,10 @@ export function reportPage(
     points: (claimed ?? total).points,
     of: total.of,
     command: `kata worksheet grade ${[file, ...options].map(shellWord).join(" ")}`,
-    sections: reportSections(report, "terminal").map(({ title, lines }) => ({
+    sections: [
+      ...reportSections(report, "terminal"),
+      ...(advice === null ? [] : [adviceSection(advice, "terminal")]),
+    ].map(({ title, lines }) => ({
       title,
       lines: lines.map((line) => ({
         ...line,

@@ -1,10 +1,15 @@
 import { type Context, requireOneOf } from "../../../graders/model/index.ts";
 import { DEFAULT_MINUTES, FORMATS, readRecords } from "../../../graders/records/index.ts";
-import { designLevel, LEVELS, type OpenMock } from "../../../graders/rounds/index.ts";
+import {
+  designLevel,
+  LEVELS,
+  type OpenMock,
+  LENGTHS as DESIGN_LENGTHS,
+} from "../../../graders/rounds/index.ts";
 import { suggestTask } from "../../../graders/study/index.ts";
 
 const LENGTHS = [45, 60, 90];
-const DESIGN_LENGTHS = [35, ...LENGTHS];
+
 /** What the user asked for, not checked yet. */
 export interface RoundWishes {
   readonly format?: string | undefined;
@@ -24,7 +29,7 @@ export interface ChosenRound extends Pick<
 /** The round that fits the wishes, with defaults filled in. Nothing is written. @throws KataError `bad-option`, `no-task` */
 export async function chooseRound(ctx: Context, wishes: RoundWishes): Promise<ChosenRound> {
   const format = requireOneOf("mock", "--format", wishes.format ?? "coding", FORMATS);
-  const lengths = format === "design" ? DESIGN_LENGTHS : LENGTHS;
+  const lengths: readonly number[] = format === "design" ? DESIGN_LENGTHS : LENGTHS;
   const minutes = wishes.minutes ?? DEFAULT_MINUTES[format];
   const plannedMinutes = requireOneOf("mock", "--minutes", minutes, lengths);
   const asked =

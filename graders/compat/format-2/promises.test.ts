@@ -141,7 +141,7 @@ test("an answer that no step shows is asked about, and a note may show it", () =
   });
   expect(outcome("search-engine", "question.slow", search(""))).toBe("asks");
   expect(faultsOf(judgeEnglish("search-engine", search("")), "question.slow")).toEqual([
-    "Your answer can work, but where is the request to a second copy? Say it in the step: `read index (hedged)`.",
+    "Your answer (`c`) can work, but where is the request to a second copy? Say it in the step: `read index (hedged)`.",
   ]);
   const noted = search("Note over Index: hedged at p95");
   expect(outcome("search-engine", "question.slow", noted)).toBe("holds");

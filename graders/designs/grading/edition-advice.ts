@@ -1,4 +1,3 @@
-import { diagnosticKey } from "../messages/diagnostic.ts";
 import type { Fault } from "../rules/check.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
@@ -15,8 +14,9 @@ export type AdvisedFault = Fault & { readonly check: string; readonly label: str
 
 /** Compares two reports on the same sheet. */
 export function compareEditions(own: WorksheetReport, newest: WorksheetReport): EditionAdvice {
-  const keyOf = (it: AdvisedFault): string =>
-    `${it.check} ${it.line} ${it.isGate} ${diagnosticKey(it)}`;
+  // Figures are left out, because a changed capacity changes them in a finding that the user already has.
+  const keyOf = ({ check, rule, line, box, isGate, asks }: AdvisedFault): string =>
+    [check, rule, line, box, isGate, asks?.attribute].join();
   const known = new Set(faultsIn(own).map(keyOf));
   return {
     edition: newest.edition,

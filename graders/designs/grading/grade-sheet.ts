@@ -18,6 +18,7 @@ import type { WorksheetSlot } from "../document/read-slots.ts";
 
 const ESTIMATE_POINTS = 35;
 const gradeRows = rememberLast(gradeEstimates);
+const shortened = rememberLast(withKeyEstimates);
 const gradePracticeRows = rememberLast(gradePractice);
 const gradeTables = rememberLast(gradeDataModel);
 
@@ -65,7 +66,7 @@ export function gradeSheet(
   const wanted = options.edition ?? worksheet.front?.edition ?? 1;
   const edition = Math.min(wanted, lastEdition);
   const isShort = worksheet.front?.hasKeyEstimates === true;
-  const system = isShort ? withKeyEstimates(whole) : whole;
+  const system = isShort ? shortened(whole) : whole;
   const overrides = { ...worksheet.front?.set, ...set };
   const assumptions = readAssumptions(system, worksheet, set);
   const rows = gradeRows(system, worksheet.rows, assumptions.values);
@@ -79,7 +80,8 @@ export function gradeSheet(
     estimateRemarks = [],
     ...judged
   } = judge(worksheet, read, {
-    system,
+    // The board calculates with the whole system too, and so shares this calculation.
+    system: whole,
     edition,
     assumptions: assumptions.values,
     hints,

@@ -24,7 +24,11 @@ export function nextKatas(
     })
     .filter(({ sharedWords }) => sharedWords > 0)
     .toSorted((a, b) => b.sharedWords - a.sharedWords);
-  return scored.slice(0, MAX_KATAS).map(({ slug }) => slug);
+  // If no description fits a design's faults, the system's own katas are still the best practice.
+  const hasFaults = parts.design?.checks.some(({ faults }) => faults.some((it) => !it.isQuestion));
+  const chosen =
+    scored.length === 0 && hasFaults === true ? katas.filter(({ slug }) => isReady(slug)) : scored;
+  return chosen.slice(0, MAX_KATAS).map(({ slug }) => slug);
 }
 
 function lostTexts({

@@ -2,7 +2,7 @@ import { amountsOf } from "../calculate/amounts.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { System } from "../definition/system.ts";
 import type { Edition } from "../editions/edition.ts";
-import { NEWEST_EDITION, editionNumbered } from "../editions/editions.ts";
+import { editionNumbered } from "../editions/editions.ts";
 import type { Quantity } from "../quantity/dimension.ts";
 import type { SheetFormat } from "./sheet-format.ts";
 import type { Subject } from "./subject.ts";
@@ -18,7 +18,7 @@ export function subjectFor(
   task: DesignTask,
   assumptions: ReadonlyMap<string, Quantity>,
   format: SheetFormat,
-  editionNumber: number = NEWEST_EDITION.number,
+  editionNumber: number,
 ): Subject {
   const key = JSON.stringify([...assumptions]);
   const edition = editionNumbered(Math.min(editionNumber, format.lastEdition));

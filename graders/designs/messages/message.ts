@@ -30,3 +30,8 @@ export function inNotation(action: string): Readonly<Record<"terminal" | "assist
 export function inEveryFace(action: string): Readonly<Record<Face, string>> {
   return { ...inNotation(action), app: action };
 }
+
+/** For a fault that follows from an answer at a step. */
+export const CHANGE_ANSWER: Message["action"] = {
+  app: "To change what you have said about a step, click your answer under it.",
+};

@@ -1,9 +1,9 @@
 import { CATALOG } from "./catalog.ts";
 import type { Diagnostic } from "./diagnostic.ts";
-import { textOf } from "./word.ts";
+import { textOf, messageOf } from "./word.ts";
 
 /**
- * A replacer for `JSON.stringify` that gives every diagnostic its `text`. Released reports have the
+ * A replacer for `JSON.stringify` that gives every diagnostic its `text` and `hint`. Released reports have the
  * same words as `ask` in a question, and as `message` in a problem.
  */
 export function withTexts(_key: string, value: unknown): unknown {
@@ -14,6 +14,7 @@ export function withTexts(_key: string, value: unknown): unknown {
   return {
     ...value,
     text,
+    hint: messageOf(value).hint,
     ...("choices" in value && { ask: text }),
     ...("severity" in value && { message: text }),
   };

@@ -72,7 +72,7 @@ export function readTableLines(lines: readonly NumberedLine[]): TableLine[] {
     if (!/\||\S\t/.test(text)) return [];
     const { cells, headings } = cellsIn(text);
     if (headings.includes("box") && headings.includes("kind")) {
-      // A table is told from the next by the identity of its columns.
+      // Copied, because callers tell two tables apart by comparing `columns` by reference.
       columns = [...headings];
       return [{ line, columns, row: undefined }];
     }

@@ -33,7 +33,9 @@ export function designRows(
   showsOurs: boolean,
 ): object {
   const amounts = amountsOf(system, values);
-  const ours = showsOurs ? calculateOurs(subjectFor(system, task, values, format)) : undefined;
+  const ours = showsOurs
+    ? calculateOurs(subjectFor(system, task, values, format, format.lastEdition))
+    : undefined;
   const file = showsOurs ? parseDesignFile(task.answer).design : undefined;
   const show = figuresWith(amounts, showsOurs ? [] : Object.keys(system.estimates));
   const { instructions } = format;

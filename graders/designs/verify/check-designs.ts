@@ -143,7 +143,7 @@ function checkWrong(name: string, text: string, report: WorksheetReport): Proble
 /** `guard=check`, one parameter on each line. */
 function paramsText({ params }: Fault): string {
   return Object.entries(params ?? {})
-    .map(([name, value]) => `${name}=${String(value)}`)
+    .map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`)
     .join("\n");
 }
 

@@ -16,7 +16,13 @@ export function designChecks(system: System, task: DesignTask, format: SheetForm
     checkTask: () => checkTask(system, task, format),
     checkTexts: () => checkTeaching(system, task),
     async tryAnswers(trial) {
-      const subject = subjectFor(system, task, assumptionValues(system, {}), format);
+      const subject = subjectFor(
+        system,
+        task,
+        assumptionValues(system, {}),
+        format,
+        format.lastEdition,
+      );
       return { ...checkDesigns(subject, trial, await otherTasks(system.slug)), stuffingShare: 0 };
     },
   };

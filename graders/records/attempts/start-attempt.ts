@@ -21,9 +21,9 @@ export interface StartedAttempt {
   readonly kata: KataOnDisk;
   readonly file: string;
   /** False when the file was still the untouched stub. */
-  readonly isWritten: boolean;
+  readonly wroteFiles: boolean;
   /** False when the attempt under way simply goes on, because nothing was done in it yet. */
-  readonly isNew: boolean;
+  readonly isNewAttempt: boolean;
   /** The folder that now holds the previous attempt. */
   readonly backup: string | undefined;
   /** How many levels the attempt goes through; 0 if it covers the whole kata. */
@@ -45,10 +45,10 @@ export async function startAttempt(
       ? undefined
       : (await import("./levels/first-level.ts")).firstLevelFiles(kata, levels);
   const started = { kata, file, levels: levels.length };
-  const isWritten = !again || timedMinutes !== undefined || !isUntouched(kata, file, files);
-  if (!isWritten && (await isBegun(ctx, parent, kata.slug)))
-    return { ...started, isWritten, isNew: false, backup: undefined };
-  const backup = isWritten
+  const wroteFiles = !again || timedMinutes !== undefined || !isUntouched(kata, file, files);
+  if (!wroteFiles && (await isBegun(ctx, parent, kata.slug)))
+    return { ...started, wroteFiles, isNewAttempt: false, backup: undefined };
+  const backup = wroteFiles
     ? writeAttempt({ kata, parent, again, cwd: ctx.cwd, files }).keptIn
     : undefined;
   if (dir !== undefined) claimWorkspace(parent);
@@ -60,7 +60,7 @@ export async function startAttempt(
     ...(timedMinutes !== undefined && { timedMinutes }),
     ...(files !== undefined && { inLevels: true }),
   });
-  return { ...started, isWritten, isNew: true, backup };
+  return { ...started, wroteFiles, isNewAttempt: true, backup };
 }
 
 async function isBegun({ stderr }: Context, folder: string, slug: string): Promise<boolean> {

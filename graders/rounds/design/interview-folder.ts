@@ -55,7 +55,7 @@ export function createFolder(folder: InterviewFolder, worksheet: string, shown: 
 }
 
 /** Undefined if the file is missing or unreadable. */
-export function readSheet(file: string): string | undefined {
+export function readSheetFile(file: string): string | undefined {
   try {
     return statSync(file).size > MAX_WORKSHEET_BYTES
       ? undefined

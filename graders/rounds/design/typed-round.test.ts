@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../fixtures/typed-session.ts";
 import { completeSheet, gradeNow, gradeSheet } from "./grade-round.ts";
-import { weakPoints } from "./probes/weak-points.ts";
+import { weakPoints, isOutdatedKey } from "./probes/weak-points.ts";
 import { roundReport } from "./report/round-report.ts";
 import { appendSessionEvent, readSessionLog } from "./session-log.ts";
 import { Session } from "./session.ts";
@@ -153,4 +153,16 @@ test("the planned times add up to the round, even if saved time was passed on", 
   const [table] = roundReport(session, undefined).find(({ title }) => title === "Time")!.blocks;
   const rows = typeof table === "object" && "rows" in table ? table.rows.slice(0, -1) : [];
   expect(rows.reduce((sum, row) => sum + Number.parseInt(row[1]!), 0)).toBe(45);
+});
+
+test("a question that version 0.4.0 left open is asked again, and a box may have a question mark", async () => {
+  const { session, say } = await begin(SILENT);
+  const { probe } = session.open!;
+  const key =
+    "request.shorten?Web → MySQL, `write links`: What does the write itself do if that ID is taken? 2";
+  session.probed.delete(probe.key);
+  session.apply({ kind: "probe", at: session.at, probe: { ...probe, key } });
+  expect(await say("ready")).not.toContain("Thank you");
+  expect(session.open?.probe.key).toBe(probe.key);
+  expect(isOutdatedKey("machine@Log (Kafka?)")).toBe(false);
 });

@@ -8,22 +8,19 @@ import { type OpenMock, readMock } from "./open-mock.ts";
 import { KataError } from "../../model/kata-error.ts";
 
 /**
- * Starts a round's clock, and chooses a new folder for it.
+ * Starts a round's clock, and chooses a new folder for it unless it has one.
  * @param save writes the files that must exist before the round is open
  * @throws KataError `no-task`
  */
 export function startMock(
   ctx: Context,
-  round: Omit<OpenMock, "startedAt" | "folder">,
+  round: Omit<OpenMock, "startedAt" | "folder"> & { readonly folder?: string },
   save: (mock: OpenMock) => void = () => {},
 ): OpenMock {
   const workspace = findWorkspace(ctx.cwd);
   refuseIfOpen(workspace, round.format);
   const startedAt = ctx.now().toISOString();
-  const name = `mocks/${startedAt.slice(0, 16).replace(/[-:]/g, "").replace("T", "-")}-${round.format}`;
-  let folder = name;
-  for (let number = 2; existsSync(join(workspace, folder)); number += 1)
-    folder = `${name}-${number}`;
+  const folder = round.folder ?? unusedFolder(workspace, startedAt, round.format);
   const mock = { ...round, startedAt, folder };
   save(mock);
   writeState(mockStateFile(workspace), mock);
@@ -35,4 +32,12 @@ export function refuseIfOpen(workspace: string, format: OpenMock["format"]): voi
   if (readMock(workspace) === undefined) return;
   const next = "Finish or abandon that round first.";
   throw new KataError("no-task", { format, why: "another round is under way", next });
+}
+
+function unusedFolder(workspace: string, startedAt: string, format: OpenMock["format"]): string {
+  const name = `mocks/${startedAt.slice(0, 16).replace(/[-:]/g, "").replace("T", "-")}-${format}`;
+  let folder = name;
+  for (let number = 2; existsSync(join(workspace, folder)); number += 1)
+    folder = `${name}-${number}`;
+  return folder;
 }

@@ -4,7 +4,7 @@ import { KataError } from "../../model/kata-error.ts";
 import { openSystem } from "../../designs/definition/open-system.ts";
 import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
-import { interviewFolder, readSheet } from "../../rounds/design/interview-folder.ts";
+import { interviewFolder, readSheetFile } from "../../rounds/design/interview-folder.ts";
 import { pointsOf } from "../../rounds/design/report/score-round.ts";
 import { readSessionLog } from "../../rounds/design/session-log.ts";
 import { type CalendarDate, dateOf } from "../calendar-date.ts";
@@ -49,7 +49,7 @@ export async function sheetStanding(
   workspace: string,
   file: string,
 ): Promise<SheetStanding | undefined> {
-  const sheet = parseWorksheet(readSheet(file) ?? "");
+  const sheet = parseWorksheet(readSheetFile(file) ?? "");
   if (sheet.front === undefined) return undefined;
   const { system } = sheet.front;
   try {

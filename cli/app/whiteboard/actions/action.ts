@@ -17,6 +17,6 @@ export interface Shortcut {
   readonly key: string;
   /** Ctrl, or Cmd on a Mac. */
   readonly mod?: true;
-  /** Either way if it is left out. */
+  /** If omitted, Shift is ignored. */
   readonly shift?: boolean;
 }

@@ -1,11 +1,5 @@
 import { type ReactElement, useContext } from "react";
-import {
-  CAPACITIES,
-  GUIDED,
-  type GuideStage,
-  percent,
-  setBoxCell,
-} from "../../../../graders/designs/index.ts";
+import { GUIDED, type GuideStage, percent, setBoxCell } from "../../../../graders/designs/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useAddBox } from "../actions/use-add-box.ts";
 import { useTracing } from "../state/use-tracing.ts";
@@ -103,7 +97,7 @@ function useLesson({ stage, onLeave }: Props): Advice {
     },
     size: {
       title: "Is one machine enough?",
-      text: `One machine of a service answers about ${CAPACITIES.service.reads?.toLocaleString("en")} requests per second. Compare that with the figure on ${service.name}, and make a guess.`,
+      text: `One machine of a service answers about ${service.capacity.reads?.toLocaleString("en")} requests per second. Compare that with the figure on ${service.name}, and make a guess.`,
       action: ["Try one machine", addMachine],
     },
     overloaded: {

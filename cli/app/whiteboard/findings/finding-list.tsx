@@ -1,5 +1,5 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
-import { type Finding, statementOf, textOf } from "../../../../graders/designs/index.ts";
+import { type Finding, statementOf, adviceOf } from "../../../../graders/designs/index.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useShowFinding } from "../state/use-show.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -16,27 +16,27 @@ export function FindingList({
 }): ReactElement {
   const { run } = useWhiteboard();
   const show = useShowFinding();
+  const findings = run?.findings.filter((it) => isOwn?.(it) ?? true) ?? [];
+  // Several boxes often break one rule, whose advice is said once.
+  const adviceAt = (finding: Finding): string =>
+    findings.find(({ rule }) => rule === finding.rule) === finding ? adviceOf(finding, "app") : "";
   return (
     <ul className="findings">
-      {run?.findings
-        .filter((it) => isOwn?.(it) ?? true)
-        .map((it, index) => (
-          <Marked
-            key={index}
-            mark={it.isQuestion === true ? "warning" : it.isGate ? "bad" : "part"}
-          >
-            <b>{withCode(findingTitle(it))}</b>
-            <p>
-              {withCode(it.isQuestion === true ? textOf(it, "app") : statementOf(it))}{" "}
-              {isOwn === undefined && (
-                <button type="button" className="link" onClick={() => show(it)}>
-                  Show
-                </button>
-              )}
-            </p>
-            <RepairButton finding={it} />
-          </Marked>
-        ))}
+      {findings.map((it, index) => (
+        <Marked key={index} mark={it.isQuestion === true ? "warning" : it.isGate ? "bad" : "part"}>
+          <b>{withCode(findingTitle(it))}</b>
+          <p>
+            {withCode(statementOf(it))}{" "}
+            {isOwn === undefined && (
+              <button type="button" className="link" onClick={() => show(it)}>
+                Show
+              </button>
+            )}
+          </p>
+          {adviceAt(it) !== "" && <p className="soft">{withCode(adviceAt(it))}</p>}
+          <RepairButton finding={it} />
+        </Marked>
+      ))}
     </ul>
   );
 }

@@ -1,17 +1,17 @@
-import { atVersion } from "../../../../graders/compat/index.ts";
 import type { System } from "../../../../graders/designs/index.ts";
 import {
   assistedTime,
   candidateText,
   conductSession,
   idleReply,
-  Session,
+  type Session,
   type SessionEvent,
   type SheetView,
   type Speech,
   speechFor,
   timeText,
   viewSheet,
+  resumeSession,
 } from "../../../../graders/rounds/index.ts";
 
 /** The interviewer does not look at a design in the middle of an edit. */
@@ -50,7 +50,7 @@ export class LiveRound {
     const [started, second] = events;
     if (started?.kind !== "started") throw new Error("this is not the log of a round");
     this.#keep = keep;
-    this.session = new Session(atVersion(system, started.setup.version), started);
+    this.session = resumeSession(system, [started]);
     this.turns.push({ tone: "spoken", label: "The task:", text: system.prompt });
     if (second?.kind !== "handover") this.turns.push(...speechFor(this.session, started));
     this.follow(events);

@@ -38,7 +38,7 @@ export function useUi({ boxIds, latestBoxIds }: Sheet, initial: UiState): [UiSta
       ]),
     ) as Dispatch;
   }, [latestBoxIds]);
-  // A new scenario object is calculated anew, which a change of the selection must not cause.
+  // Memoized, so that selecting a box does not run `whatIf` again.
   const scenario = useMemo(
     () => mapScenario(stored.scenario, nameIn(boxIds)),
     [stored.scenario, boxIds],

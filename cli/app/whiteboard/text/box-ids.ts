@@ -8,8 +8,8 @@ type Boxes = readonly Pick<Box, "name" | "kind">[];
 let lastId = 0;
 
 /**
- * The IDs after an edit. A box keeps its ID with its name. Where as many names have come as have
- * gone, those boxes were renamed, whether on the board or in an editor.
+ * The IDs after an edit. A box keeps its ID with its name. If an edit removes and adds equally
+ * many names, those boxes were renamed, whether on the board or in an editor.
  */
 export function identifyBoxes(after: Boxes, before: Boxes = [], ids: BoxIds = new Map()): BoxIds {
   const names = new Set(after.map(({ name }) => name));

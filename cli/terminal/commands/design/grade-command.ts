@@ -119,7 +119,7 @@ export async function run(
     const page = writePage(
       ctx.cwd,
       args.html,
-      reportPage(report, worksheet, { ...args, file: shown }),
+      reportPage(report, worksheet, { ...args, file: shown }, advice),
     );
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }

@@ -8,13 +8,18 @@ import {
   readWorksheetFile,
 } from "../../../../graders/designs/index.ts";
 import { withoutControls } from "../../../../graders/model/index.ts";
-import { interviewFolder, readSheet, roundReport } from "../../../../graders/rounds/index.ts";
+import {
+  interviewFolder,
+  readSheetFile,
+  roundReport,
+  type PartTitle,
+} from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { openSession } from "../../../workspace/rounds/design/open-session.ts";
 import { partsMarkdown } from "../../../workspace/rounds/design/report-markdown.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 
-const SPOKEN_PARTS = [
+const SPOKEN_PARTS: readonly PartTitle[] = [
   "Twist",
   "Questions and answers",
   "Your other notes and questions",
@@ -45,7 +50,7 @@ export async function reviewerText(
     set: session?.change?.set ?? {},
   });
   const system = atVersion(definition, report.definitionVersion);
-  const sheet = withoutControls(readSheet(file) ?? "").trim();
+  const sheet = withoutControls(readSheetFile(file) ?? "").trim();
   const longestFence = Math.max(3, ...(sheet.match(/`{3,}/g) ?? []).map(({ length }) => length));
   const spoken =
     session === undefined

@@ -49,9 +49,7 @@ export function upgradeFile(
   } catch (error) {
     throw cannotWrite(file, error);
   }
-  ctx.stderr.write(
-    `${shown} now follows edition ${number} of the rules. To go back, write \`edition: ${edition}\` at its top.\n`,
-  );
+  ctx.stderr.write(`${shown} now follows edition ${number} of the rules. \n`);
   return file;
 }
 

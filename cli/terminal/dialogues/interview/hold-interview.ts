@@ -6,7 +6,7 @@ import {
   type Command,
   conductSession,
   idleReply,
-  readSheet,
+  readSheetFile,
   type SessionEvent,
   type SheetView,
   timeText,
@@ -66,7 +66,7 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
       nextLine: (ms) => source.next(ms),
       sheet: () => {
         // An editor that saves may leave the file missing or empty for a moment.
-        const text = readSheet(folder.worksheet) || view.text;
+        const text = readSheetFile(folder.worksheet) || view.text;
         if (text !== view.text) view = viewSheet(text);
         return view;
       },

@@ -6,7 +6,7 @@ import {
   interviewFolder,
   type OpenMock,
   pointsOf,
-  readSheet,
+  readSheetFile,
   type RoundResult,
   scoreRound,
 } from "../../../../graders/rounds/index.ts";
@@ -29,7 +29,7 @@ export async function designResult(ctx: CliContext, mock: OpenMock): Promise<Rou
     hints: session.hints,
     level: session.setup.level,
   };
-  const sheet = readSheet(folder.worksheet);
+  const sheet = readSheetFile(folder.worksheet);
   if (sheet === undefined)
     return { ...time, points: 0, facts: ["The worksheet could not be read."] };
   const score = scoreRound(session, sheet);

@@ -1,16 +1,16 @@
 import { join } from "node:path";
 import { openSystem } from "../../../../graders/designs/index.ts";
-import { pathFrom, saveFile, writeState } from "../../../../graders/files/index.ts";
+import { pathFrom, saveFile } from "../../../../graders/files/index.ts";
 import { KataError } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
   interviewFolder,
-  mockStateFile,
   type OpenMock,
   readMock,
   readSessionLog,
-  readSheet,
+  readSheetFile,
   seededNumber,
+  startMock,
 } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 
@@ -40,22 +40,16 @@ export async function importRound(ctx: CliContext, file: string): Promise<OpenMo
     new KataError("no-task", { format: "design", why, next });
   const open = readMock(workspace);
   if (open?.folder === folder) return open;
-  if (readSheet(files.worksheet) !== undefined)
+  if (readSheetFile(files.worksheet) !== undefined)
     throw refuse("this round has been taken in before", `It is in ${pathFrom(ctx.cwd, files.dir)}`);
   if (open !== undefined)
     throw refuse(
       "another round is under way",
       "End it first: kata mock --done, or kata mock --drop",
     );
-  saveFile(files.log, log);
-  saveFile(files.worksheet, sheet.text);
-  const mock = {
-    format: "design",
-    task: slug,
-    plannedMinutes: Math.ceil(setup.minutes),
-    startedAt: ctx.now().toISOString(),
-    folder,
-  } as const;
-  writeState(mockStateFile(workspace), mock);
-  return mock;
+  const plannedMinutes = Math.ceil(setup.minutes);
+  return startMock(ctx, { format: "design", task: slug, plannedMinutes, folder }, () => {
+    saveFile(files.log, log);
+    saveFile(files.worksheet, sheet.text);
+  });
 }

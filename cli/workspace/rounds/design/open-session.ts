@@ -1,5 +1,4 @@
 import { join, resolve } from "node:path";
-import { atVersion } from "../../../../graders/compat/index.ts";
 import { openSystem, readOverrides } from "../../../../graders/designs/index.ts";
 import { KataError, requireOneOf } from "../../../../graders/model/index.ts";
 import { DEFAULT_MINUTES } from "../../../../graders/records/index.ts";
@@ -14,6 +13,7 @@ import {
   seededNumber,
   Session,
   startSession,
+  resumeSession,
 } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 
@@ -86,9 +86,7 @@ async function begin(
 
 async function resume(workspace: string, path: string): Promise<OpenSession> {
   const folder = resumedFolder(path);
-  const [started, ...rest] = readSessionLog(folder.log);
-  const { system, version } = started.setup;
-  const session = new Session(atVersion(await openSystem(workspace, system), version), started);
-  for (const event of rest) session.apply(event);
+  const events = readSessionLog(folder.log);
+  const session = resumeSession(await openSystem(workspace, events[0].setup.system), events);
   return { session, folder, isNew: false };
 }

@@ -11,7 +11,7 @@ import {
   completeSheet,
   createFolder,
   opinionParts,
-  readSheet,
+  readSheetFile,
   roundSheet,
   type SessionEvent,
 } from "../../../../graders/rounds/index.ts";
@@ -39,7 +39,7 @@ export async function createRoundFiles(
 /** Logs an event. Before a twist, it also keeps a copy of the worksheet. */
 export function keepEvent({ session, folder }: OpenSession, event: SessionEvent): void {
   if (event.kind === "twist") {
-    const sheet = session.snapshots.get("twist") ?? readSheet(folder.worksheet);
+    const sheet = session.snapshots.get("twist") ?? readSheetFile(folder.worksheet);
     if (sheet !== undefined) saveFile(folder.beforeTwist, sheet);
   }
   appendSessionEvent(folder.log, event);
@@ -50,11 +50,11 @@ export async function writeReport(
   ctx: CliContext,
   { session, folder }: OpenSession,
 ): Promise<void> {
-  const written = readSheet(folder.worksheet);
+  const written = readSheetFile(folder.worksheet);
   const after = written === undefined ? undefined : completeSheet(session, written);
   if (after !== undefined && after !== written) saveFile(folder.worksheet, after);
   const katas = await kataRows(ctx, session.system);
-  const sheets = { before: readSheet(folder.beforeTwist), after, file: "worksheet.md", katas };
+  const sheets = { before: readSheetFile(folder.beforeTwist), after, file: "worksheet.md", katas };
   saveFile(folder.report, interviewReport(session, sheets));
 }
 

@@ -1,4 +1,4 @@
-import type { Message, Messages } from "../message.ts";
+import { type Message, type Messages, CHANGE_ANSWER } from "../message.ts";
 import { stepText } from "../phrases.ts";
 
 /** A step of a request that a crash can prevent. */
@@ -6,10 +6,6 @@ export interface LostStep {
   readonly request: string;
   readonly step: string;
 }
-
-const CHANGE_ANSWER = {
-  app: "To change what you have said about a step, click your answer under it.",
-};
 
 function afterCrash({ step }: LostStep): string {
   return `After a crash, nothing will ${stepText(step)}.`;

@@ -1,4 +1,4 @@
-import { type Message, type Messages, inNotation } from "../message.ts";
+import { type Message, type Messages, inNotation, inEveryFace } from "../message.ts";
 import type { LostStep } from "./crashes.ts";
 import { stepText } from "../phrases.ts";
 
@@ -26,11 +26,6 @@ const GUARD_PROBLEMS: Readonly<Record<GuardProblem, (data: string) => string>> =
   keyless: (data) => `Which key of your API goes into ${data}?`,
 };
 
-/** These sheets are edited as text in every face. */
-function say(action: string): Message["action"] {
-  return { ...inNotation(action), app: action };
-}
-
 /** The rules that only sheets with steps in English (format 2) can break. */
 export const FORMAT_2_RULES = {
   "step-may-be-misread": (p: {
@@ -40,7 +35,7 @@ export const FORMAT_2_RULES = {
   }): Message => ({
     what: `kata has read a step as \`${p.step}\`. Which data is meant?`,
     action: {
-      terminal: `Name it in line ${p.line}: ${p.names.join(", ")}, or a word of your own.`,
+      ...inNotation(`Name it in line ${p.line}: ${p.names.join(", ")}, or a word of your own.`),
       app: `Name it in that step: ${p.names.join(", ")}, or a word of your own.`,
     },
   }),
@@ -49,7 +44,7 @@ export const FORMAT_2_RULES = {
       ? `Two of \`${p.request}\` read the same ${p.data} at once, and both write. What stops the second?`
       : `Two of \`${p.request}\` write the same ${p.data} at once. What stops the second?`,
     lesson: "races",
-    action: say("Say it in the step: `if free`, `NX`, `FOR UPDATE`, `atomic`."),
+    action: inEveryFace("Say it in the step: `if free`, `NX`, `FOR UPDATE`, `atomic`."),
   }),
   "provider-key-changes": (p: { request: string }): Message => ({
     what: `\`${p.request}\` has no key for the provider that stays the same.`,
@@ -72,15 +67,17 @@ export const FORMAT_2_RULES = {
   "lifetime-missing": (p: { box: string; data: string; changer: string }): Message => ({
     what: `How long does ${p.box} serve old ${p.data} after \`${p.changer}\`?`,
     lesson: "staleCache",
-    action: say("Write a TTL into a step, as in `TTL 30 s`, or show what clears them."),
+    action: inEveryFace("Write a TTL into a step, as in `TTL 30 s`, or show what clears them."),
   }),
   "unshared-memory": (p: { box: string; data: string; reason: string }): Message => ({
     what: `Each machine of ${p.box} has its own ${p.data}, so ${p.reason}.`,
-    action: say("Keep them in a store, or write `routed by …` if one machine gets all of a key."),
+    action: inEveryFace(
+      "Keep them in a store, or write `routed by …` if one machine gets all of a key.",
+    ),
   }),
   "mixed-partitions": (p: { queue: string; queueKey: string; key: string }): Message => ({
     what: `${p.queue} is partitioned by ${p.queueKey}, and keeps order only within a partition. What puts the writes for one ${p.key} in one order?`,
     lesson: "partitionOrder",
-    action: say("If this topic has another key, write `keyed by …` where you send to it."),
+    action: inEveryFace("If this topic has another key, write `keyed by …` where you send to it."),
   }),
 } satisfies Messages;

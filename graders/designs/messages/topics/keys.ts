@@ -20,15 +20,13 @@ const ONE_SHARD = "One key lives on one shard, so more shards do not help.";
 export const KEYS = {
   "hot-key-reads": (p: HotKey): Message => ({
     what: `One key of ${p.data} gets ${count(p.perSecond)} reads a second, and ${p.box} gives one key ${count(p.limit)}.`,
-    why: ONE_SHARD,
-    hint: "Read it from a cache first.",
+    hint: `${ONE_SHARD} Read it from a cache first.`,
     lesson: "hotKey",
     action: { app: "Select the step before this one, and add that read after it." },
   }),
   "hot-key-writes": (p: HotKey): Message => ({
     what: `One key of ${p.data} gets ${count(p.perSecond)} writes a second, and ${p.box} gives one key ${count(p.limit)}.`,
-    why: ONE_SHARD,
-    hint: "Write in batches, or split the key.",
+    hint: `${ONE_SHARD} Write in batches, or split the key.`,
     lesson: "hotKey",
     action: { app: "For batches, give the step a time under “every”." },
   }),

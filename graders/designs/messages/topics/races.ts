@@ -1,4 +1,4 @@
-import type { Message, Messages } from "../message.ts";
+import { type Message, type Messages, CHANGE_ANSWER } from "../message.ts";
 
 /** The guards that let both of two requests win. */
 export type WeakGuard = "none" | "check" | "transaction";
@@ -14,10 +14,6 @@ const WHY_BOTH_WIN: Readonly<Record<WeakGuard, string>> = {
   check: "Both pass the check before either has written.",
   transaction:
     "At the default isolation level, both transactions read the old value, and both write.",
-};
-
-const CHANGE_ANSWER = {
-  app: "To change what you have said about a step, click your answer under it.",
 };
 
 function rivals({ request, data }: Race): string {

@@ -42,7 +42,7 @@ export const REMEDIES = {
   }),
   "prepare-answer": (p: { request: string; data: string; reads: number }): Message => ({
     what: `“${p.request}” reads ${p.data} ${count(p.reads)} times for one answer.`,
-    hint: "Prepare that answer when the data is written, and keep it in a cache. The request lists this other way.",
+    hint: "Prepare that answer when the data is written, and keep it in a cache.",
     lesson: "prepare",
   }),
   "use-cache": (p: { request: string; data: string; box: string; missShare: number }): Message => ({

@@ -63,7 +63,7 @@ export const REQUESTS = {
   },
   "data-not-listed": (p: { data: string; line: number }): Message => ({
     what: `"${p.data}" is none of the listed data.`,
-    action: { terminal: `See line ${p.line}.` },
+    action: inNotation(`See line ${p.line}.`),
   }),
   "step-only-after-failure": (p: { step: string }): Message => ({
     what: `This request must ${stepText(p.step)}, but does so only after a failure.`,

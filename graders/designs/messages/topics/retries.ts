@@ -1,4 +1,4 @@
-import type { Message, Messages } from "../message.ts";
+import { type Message, type Messages, CHANGE_ANSWER } from "../message.ts";
 
 /** Why a second attempt is not recognized. The first three are values of the attribute `key`. */
 export type RepeatCause = "none" | "fresh" | "lookup" | "adds" | "no-column" | "no-param";
@@ -15,7 +15,7 @@ const CAUSES: Readonly<Record<RepeatCause, string>> = {
 const SAME_KEY = {
   hint: "Every attempt must carry the same key, and the receiver must accept that key only once.",
   lesson: "retries",
-  action: { app: "To change what you have said about a step, click your answer under it." },
+  action: CHANGE_ANSWER,
 } as const;
 
 export const RETRIES = {

@@ -67,7 +67,7 @@ export const SHEET = {
     what: `This line was not read, because it has ${length} characters. The limit is ${maxLength}.`,
   }),
   "sheet-heading-missing": ({ heading }: { heading: string }): Message => ({
-    what: `No heading says "${heading}", so none were read.`,
+    what: `No heading says "${heading}", so that section was not read.`,
     action: inEveryFace("Restore the heading."),
   }),
   "fence-unclosed": (): Message => ({

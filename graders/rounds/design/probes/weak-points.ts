@@ -36,10 +36,10 @@ export function familyOf(id: string): string {
 
 /** Open steps come before any criticism. Then, whatever prevents a pass comes before whatever only costs points. */
 export function weakPoints(report: WorksheetReport): WeakPoint[] {
+  const placeOf = ({ id }: Check): number =>
+    ORDER.includes(familyOf(id)) ? ORDER.indexOf(familyOf(id)) : ORDER.length - 1;
   const rank = ({ check, fault, question }: WeakPoint): number =>
-    question !== undefined
-      ? -1
-      : (fault.isGate ? 0 : ORDER.length) + ORDER.indexOf(familyOf(check.id));
+    question !== undefined ? -1 : (fault.isGate ? 0 : ORDER.length) + placeOf(check);
   return checksOf(report)
     .flatMap((check) =>
       check.faults.map((fault) => {
@@ -58,7 +58,7 @@ export function weakPoints(report: WorksheetReport): WeakPoint[] {
 
 /** Up to version 0.4.0, the key of a question at a step held its wording, which no weak point has now. */
 export function isOutdatedKey(key: string): boolean {
-  return /\?[^[]/.test(key.slice(0, key.indexOf("?") + 2));
+  return /^[^@?]*\?[^[]/.test(key);
 }
 
 /** Whether the sheet shows that a fault is gone. One that cannot be computed shows nothing. */

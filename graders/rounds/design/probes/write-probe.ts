@@ -2,7 +2,7 @@ import { formatOf } from "../../../compat/format-of.ts";
 import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import { createVariant } from "../../../designs/definition/variant.ts";
 import { asSentence } from "../../../designs/messages/phrases.ts";
-import { statementOf, textOf } from "../../../designs/messages/word.ts";
+import { statementOf, textOf, messageOf } from "../../../designs/messages/word.ts";
 import { percent } from "../../../designs/quantity/figures.ts";
 import { describeSteps } from "../../../designs/judge/describe-steps.ts";
 import type { DesignVerdict } from "../../../designs/judge/design-verdict.ts";
@@ -54,8 +54,9 @@ export function faultProbe(
   const probe = {
     key,
     boxes: fault.box === undefined ? [] : [fault.box],
-    hint: advice.hint,
-    worked: workedAnswer(session, check.id) ?? advice.worked,
+    // A check without an interviewer's own advice falls back on its rule's hint.
+    hint: advice.hint || (messageOf(fault).hint ?? ""),
+    worked: workedAnswer(session, check.id) ?? (advice.worked || (messageOf(fault).hint ?? "")),
   };
   if (fault.isQuestion === true)
     return { ...probe, topic: "silence", ...openQuestion(session, point) };
@@ -202,18 +203,19 @@ function workedAnswer({ system, overrides }: Session, id: string): string | unde
   const { design: task } = system;
   if (family === "question") {
     return task?.questions[name]?.options
-      .map(({ text, consequence }, at) =>
+      .map((option, at) => ({ ...option, letter: LETTERS[at] }))
+      .toSorted((a, b) => Number(a.consequence !== undefined) - Number(b.consequence !== undefined))
+      .map(({ text, consequence, letter }) =>
         consequence === undefined
-          ? `Right is ${LETTERS[at]}: ${text}`
-          : `With ${LETTERS[at]}, ${consequence}.`,
+          ? `Right is ${letter}: ${text}`
+          : `With ${letter}, ${consequence}.`,
       )
-      .toSorted((a, b) => Number(b.startsWith("Right")) - Number(a.startsWith("Right")))
       .join(" ");
   }
   if (family !== "request" || task === undefined) return undefined;
   const format = formatOf(task);
   const { plan } = calculateOurs(
-    subjectFor(system, task, createVariant(system, overrides).values, format),
+    subjectFor(system, task, createVariant(system, overrides).values, format, format.lastEdition),
   );
   const route = plan.route(name);
   return (

@@ -26,8 +26,10 @@ export function findings(
   );
   const predicted = exchanges.flatMap(({ ask, probe, events }) => {
     const figure = events.find((it) => it.kind === "figure");
-    const box = figure?.isPredicted === true ? (figure.guess ?? probe?.boxes[0]) : undefined;
-    return box === undefined ? [] : `You predicted ${box}: ${probe?.scene ?? ask}`;
+    if (figure?.isPredicted !== true) return [];
+    // The log of a round from version 0.4.0 does not say which of several right boxes was named.
+    const box = figure.guess ?? (probe?.boxes.length === 1 ? probe.boxes[0] : "a right box");
+    return `You predicted ${box}: ${probe?.scene ?? ask}`;
   });
   const unaided = [
     ...(held.length === 0

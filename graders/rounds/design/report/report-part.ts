@@ -4,8 +4,21 @@ export type Block =
   | { readonly items: readonly string[] }
   | { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
 
+/** Callers choose parts by title, so the compiler checks them. */
+export type PartTitle =
+  | "Result"
+  | "What was found"
+  | "First and final design"
+  | "Twist"
+  | "Questions and answers"
+  | "Your other notes and questions"
+  | "Conversation"
+  | "A model's opinion"
+  | "Time"
+  | "What to practice";
+
 /** A part of the report of an interview. */
 export interface ReportPart {
-  readonly title: string;
+  readonly title: PartTitle;
   readonly blocks: readonly Block[];
 }

@@ -36,7 +36,7 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
   const notes = others.flatMap((event) =>
     noteLines(event).map((line) => `${clockText(event.at)} ${line}`),
   );
-  return [
+  const parts: ReportPart[] = [
     { title: "Result", blocks: [resultText(session, score), ...unscoredNote(exchanges)] },
     ...review,
     timePart(session),
@@ -50,7 +50,8 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
       blocks: notes.length === 0 ? [] : [{ items: notes }],
     },
     conversationPart(session),
-  ].filter(({ blocks }) => blocks.length > 0);
+  ];
+  return parts.filter(({ blocks }) => blocks.length > 0);
 }
 
 function resultText({ hints, at, drawings }: Session, score: RoundScore | undefined): string {

@@ -1,0 +1,14 @@
+import { atVersion } from "../../compat/worksheet-versions.ts";
+import type { System } from "../../designs/definition/system.ts";
+import type { SessionEvent } from "./session-event.ts";
+import { Session } from "./session.ts";
+
+/** A session as its log leaves it, on the version of the system that it began with. */
+export function resumeSession(
+  definition: System,
+  [started, ...rest]: readonly [SessionEvent & { readonly kind: "started" }, ...SessionEvent[]],
+): Session {
+  const session = new Session(atVersion(definition, started.setup.version), started);
+  for (const event of rest) session.apply(event);
+  return session;
+}
