@@ -73,7 +73,7 @@ const MAY_IMPORT = {
     node:fs node:path @babel/parser @zip.js/zip.js/* buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
   "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${entryPoints("model|designs|compat|rounds")} react react-dom react-dom/client
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6 minisearch
-    @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width wrap-ansi`,
+    @xyflow/react @dagrejs/dagre @noble/hashes/* marked string-width`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/adapter/*": `${FACE} zod marked`,
   "cli/workspace/(face.ts|(designs|katas|packs|rounds)/*)": UI,

@@ -21,7 +21,11 @@ export function standInFor(id: string): string | undefined {
 }
 
 /** React 19 has what this package adds to older versions. */
-export const ALIASES = { "react-compiler-runtime": "react/compiler-runtime" };
+export const ALIASES = {
+  "react-compiler-runtime": "react/compiler-runtime",
+  // Its unused parts can be dropped only from the ES module.
+  "graphql/language/parser.js": "graphql/language/parser.mjs",
+};
 
 /** How the app and the single-file whiteboard are bundled. */
 export const FOR_BROWSERS: InputOptions = {

@@ -18,7 +18,7 @@ const { output } = await build({
 const [{ code, imports }] = output;
 if (imports.length > 0) throw new Error(`the page would need ${imports.join(", ")}`);
 
-const notices = licenseNotices(output).join("\n\n").replaceAll("*/", "* /");
+const notices = withSharedTerms(licenseNotices(output)).replaceAll("*/", "* /");
 // In a script element, these two change how the HTML is parsed. They occur only in literals.
 const inlined = code.replace(/<(?=!--|\/script)/gi, String.raw`\x3c`);
 writeFileSync(
@@ -29,6 +29,21 @@ writeFileSync(
 const style = joinStyles(BOARD_LIBRARY_STYLE, "cli/app/controls", "cli/app/whiteboard");
 // Every page embeds it too, so its comments and indentation are left out.
 writeFileSync(PAGE_STYLE, withUnixLines(style).replace(/\/\*[^]*?\*\/|^\s+/gm, ""));
+
+/** Most packages have the same terms. Each keeps its copyright, and the terms are printed once, at the end. */
+function withSharedTerms(notices: readonly string[]): string {
+  const terms = new Map<string, number>();
+  const packages = notices.map((notice) => {
+    const at = notice.search(/^Permission (?:is hereby granted|to use)/m);
+    if (at === -1) return notice;
+    const text = notice.slice(at).replace(/\s+/g, " ");
+    terms.set(text, terms.get(text) ?? terms.size + 1);
+    return `${notice.slice(0, at)}Under terms ${terms.get(text)}, below.`;
+  });
+  return [...packages, ...[...terms].map(([text, number]) => `Terms ${number}: ${text}`)].join(
+    "\n\n",
+  );
+}
 
 /** A browser does the same before it compares the hashes of the page's policy. */
 function withUnixLines(text: string): string {

@@ -1,8 +1,4 @@
-import { createRequire } from "node:module";
-import type WrapAnsi from "wrap-ansi";
 import { isNarrow, textWidth } from "./style.ts";
-
-const require = createRequire(import.meta.url);
 
 /** Like `String.prototype.padEnd`, but counts terminal columns. */
 export function padEnd(text: string, width: number): string {
@@ -17,11 +13,12 @@ export function padStart(text: string, width: number): string {
 /** The start of one unstyled line, at most `width` columns wide. Never splits a character. */
 export function truncate(text: string, width: number): string {
   if (isNarrow(text)) return text.slice(0, width);
-  if (textWidth(text) <= width) return text;
-  // Loaded on demand, like string-width.
-  const wrapAnsi = (require("wrap-ansi") as { default: typeof WrapAnsi }).default;
-  const [start = ""] = wrapAnsi(text, width, { wordWrap: false, trim: false }).split("\n");
-  return textWidth(start) <= width ? start : "";
+  let start = "";
+  for (const { segment } of new Intl.Segmenter().segment(text)) {
+    if (textWidth(start + segment) > width) break;
+    start += segment;
+  }
+  return start;
 }
 
 /** Unstyled text on one line of at most `width` columns, with an ellipsis if it was cut. */

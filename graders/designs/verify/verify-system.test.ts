@@ -58,7 +58,7 @@ describe("problems planted in a definition with one diagram are found", () => {
       "estimates.tweetRps.formula",
       "tweetsPerDay * day",
       "formulas",
-      /the result is a time/,
+      /The result is a time/,
     ],
     [
       "a circular formula",
