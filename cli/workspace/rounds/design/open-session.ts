@@ -11,7 +11,7 @@ import {
   resumedFolder,
   ROLES,
   seededNumber,
-  Session,
+  type Session,
   startSession,
   resumeSession,
 } from "../../../../graders/rounds/index.ts";
