@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { gradeWorksheet } from "../graders/compat/grade-worksheet.ts";
 import { leftToDo } from "../graders/designs/advice/left-to-do.ts";
 import { remedyFor } from "../graders/designs/advice/remedies.ts";
-import { openSystem } from "../graders/designs/definition/open-system.ts";
+import { openSystem } from "../graders/designs/load/open-system.ts";
 import type { System } from "../graders/designs/definition/system.ts";
 import { parseWorksheet } from "../graders/designs/document/parse-worksheet.ts";
 import { CATALOG } from "../graders/designs/messages/catalog.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
-import { loadSystem } from "../designs/definition/load-system.ts";
+import { loadSystem } from "../designs/load/load-system.ts";
 import type { System } from "../designs/definition/system.ts";
 import { createVariant } from "../designs/definition/variant.ts";
 import { parseWorksheet } from "../designs/document/parse-worksheet.ts";

@@ -2,7 +2,7 @@ import { MAX_COUNT } from "../../../graders/model/input-limits.ts";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
-import { loadSystem } from "../../../graders/designs/definition/load-system.ts";
+import { loadSystem } from "../../../graders/designs/load/load-system.ts";
 import type { System } from "../../../graders/designs/definition/system.ts";
 import { createVariant } from "../../../graders/designs/definition/variant.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
-import { loadSystem } from "../../../graders/designs/definition/load-system.ts";
+import { loadSystem } from "../../../graders/designs/load/load-system.ts";
 import { createVariant } from "../../../graders/designs/definition/variant.ts";
 import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
 import { MAX_WORKSHEET_BYTES } from "../../../graders/designs/document/slots.ts";

@@ -3,7 +3,7 @@ import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../../designs/definition/load-system.ts";
+import { loadSystem } from "../../designs/load/load-system.ts";
 import { type Worksheet, parseWorksheet } from "../../designs/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../grade-worksheet.ts";
 import { unsizedAnswer, withChanges, withSizes } from "../../designs/verify/design-file.ts";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { findSystems } from "../definition/find-systems.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { boxesToSize, calculate } from "../calculate/calculation.ts";
 import { planFor } from "../judge/plan-for.ts";

@@ -7,7 +7,7 @@ import { reviewWorksheet } from "../../compat/review-worksheet.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { sizedShortener } from "../../fixtures/sized-shortener.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { skipEstimates } from "../edit/edit-front-matter.ts";

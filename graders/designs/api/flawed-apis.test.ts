@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { answered, objectionsTo, offeredFor, reviewOf } from "../../fixtures/api-review.ts";
 import { gradeChanged } from "../../fixtures/design-sheet.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { askedOperations } from "./asked-operations.ts";
 import { rolesOf } from "./roles.ts";
 

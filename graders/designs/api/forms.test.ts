@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { judgeApi } from "./judge-api.ts";
 
 function judge(slug: string, text: string) {

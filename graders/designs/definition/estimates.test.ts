@@ -5,7 +5,7 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { type Overrides, assumptionValues } from "./assumption-values.ts";
 import { computeEstimates, orderFormulas } from "./compute-estimates.ts";
-import { loadSystem } from "./load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import type { System } from "./system.ts";
 
 interface Row {

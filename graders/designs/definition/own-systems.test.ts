@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "./load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { createVariant } from "./variant.ts";
 
 const DAY_SECONDS = 86_400;

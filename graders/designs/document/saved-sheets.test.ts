@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { SAVED_FORMS } from "../../fixtures/saved-sheets.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import { withSpokenAnswers, writtenAnswer } from "../../rounds/design/spoken-answers.ts";

@@ -2,7 +2,7 @@ import { format } from "prettier";
 import { describe, expect, test } from "vitest";
 import { keywordSystem } from "../../compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import type { System } from "../definition/system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { decodeWorksheet } from "../document/decode-worksheet.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";

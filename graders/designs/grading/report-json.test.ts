@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readFileSync } from "node:fs";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { withTexts } from "../messages/with-texts.ts";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";

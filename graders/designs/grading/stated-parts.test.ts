@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { judgeApi } from "../api/judge-api.ts";

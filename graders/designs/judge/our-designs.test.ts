@@ -5,7 +5,7 @@ import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { FORMAT_3 } from "../format-3.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { findSystems } from "../definition/find-systems.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { folderOf } from "../definition/read-definition-file.ts";
 import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { judgeChanged } from "../../fixtures/design-sheet.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { parseDesignFile } from "../document/parse-worksheet.ts";
 import { type DesignSheet, planOf, withChanges, withSizes } from "../verify/design-file.ts";
 import { calculate } from "../calculate/calculation.ts";

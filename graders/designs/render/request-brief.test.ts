@@ -4,7 +4,7 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { amountsOf } from "../calculate/amounts.ts";
 import { findSystems } from "../definition/find-systems.ts";
 import { isPractice } from "../definition/key-estimates.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { editionNumbered } from "../editions/editions.ts";
 import { adoptEdition } from "./adopt-edition.ts";

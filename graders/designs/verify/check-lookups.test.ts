@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../definition/load-system.ts";
+import { loadSystem } from "../load/load-system.ts";
 import type { Lookup } from "../definition/lookup.ts";
 import { FORMAT_3 } from "../format-3.ts";
 import { checkTask } from "./check-task.ts";

@@ -2,7 +2,7 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { assumptionValues } from "../definition/assumption-values.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import { findSystems } from "../definition/find-systems.ts";
-import { openSystem } from "../definition/open-system.ts";
+import { openSystem } from "../load/open-system.ts";
 import type { System } from "../definition/system.ts";
 import { editionForNewSheets } from "../editions/task-in-edition.ts";
 import type { SheetFormat } from "../judge/sheet-format.ts";

@@ -3,7 +3,7 @@ import { docsPage } from "../../files/docs-page.ts";
 import type { Finding } from "../../model/finding.ts";
 import { DefinitionText } from "../definition/definition-text.ts";
 import { folderOf, readDefinitionFile } from "../definition/read-definition-file.ts";
-import { checkDefinition } from "../definition/read-system.ts";
+import { checkDefinition } from "../load/read-system.ts";
 import type { System } from "../definition/system.ts";
 import { checkEssentials } from "./check-essentials.ts";
 import { checkEstimates } from "./check-estimates.ts";

@@ -5,7 +5,7 @@ import { kataPaths } from "../../katas/catalog/paths.ts";
 import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Context } from "../../model/context.ts";
 import { findSystems } from "../../designs/definition/find-systems.ts";
-import { openSystem } from "../../designs/definition/open-system.ts";
+import { openSystem } from "../../designs/load/open-system.ts";
 import type { Level } from "../../rounds/design/session-event.ts";
 import { readRecords } from "../../records/history/records.ts";
 import type { Format } from "../../records/history/rounds.ts";

@@ -2,7 +2,7 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { openSystem } from "../../designs/definition/open-system.ts";
+import { openSystem } from "../../designs/load/open-system.ts";
 import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import { interviewFolder, readSheetFile } from "../../rounds/design/interview-folder.ts";

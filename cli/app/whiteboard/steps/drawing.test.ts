@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
-import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
+import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
 import { gaugeOf } from "../board/gauge.ts";
 import { markOf } from "../board/marks.ts";
 import { dialectOf } from "../text/dialect.ts";

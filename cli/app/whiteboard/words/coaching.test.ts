@@ -8,7 +8,7 @@ import { leftToDo } from "../../../../graders/designs/advice/left-to-do.ts";
 import { sizeArithmetic } from "../../../../graders/designs/advice/size-arithmetic.ts";
 import { withstoodEvents } from "../../../../graders/designs/advice/withstood-events.ts";
 import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
-import { loadSystem } from "../../../../graders/designs/definition/load-system.ts";
+import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
 import { createVariant } from "../../../../graders/designs/definition/variant.ts";
 import { calculateOurs } from "../../../../graders/designs/judge/our-design.ts";
 import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";

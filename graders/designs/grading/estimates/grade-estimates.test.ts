@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { loadSystem } from "../../definition/load-system.ts";
+import { loadSystem } from "../../load/load-system.ts";
 import type { WorksheetRow } from "../../document/read-rows.ts";
 import { type EstimateGrade, gradeEstimates } from "./grade-estimates.ts";
 import { readAssumptions } from "./own-assumptions.ts";

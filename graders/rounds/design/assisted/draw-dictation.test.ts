@@ -4,7 +4,7 @@ import { newSession } from "../../../fixtures/typed-session.ts";
 import { fenceBody } from "../../../designs/edit/edit-lines.ts";
 import { readBoard } from "../../../designs/edit/read-board.ts";
 import { findSystems } from "../../../designs/definition/find-systems.ts";
-import { loadSystem } from "../../../designs/definition/load-system.ts";
+import { loadSystem } from "../../../designs/load/load-system.ts";
 import { createVariant } from "../../../designs/definition/variant.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";

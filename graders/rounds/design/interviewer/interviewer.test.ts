@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
-import { loadSystem } from "../../../designs/definition/load-system.ts";
+import { loadSystem } from "../../../designs/load/load-system.ts";
 import { createVariant } from "../../../designs/definition/variant.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";

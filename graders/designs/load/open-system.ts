@@ -5,9 +5,9 @@ import { gunzipSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { suggest } from "../../model/suggest.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { INTERVIEW_FILE, findSystems } from "./find-systems.ts";
-import { readAnswerFile, readDefinitionFile } from "./read-definition-file.ts";
-import type { System } from "./system.ts";
+import { INTERVIEW_FILE, findSystems } from "../definition/find-systems.ts";
+import { readAnswerFile, readDefinitionFile } from "../definition/read-definition-file.ts";
+import type { System } from "../definition/system.ts";
 
 /** A definition that was validated at build time, with the hash of its source text. */
 export interface CheckedSystem {

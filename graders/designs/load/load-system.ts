@@ -1,6 +1,6 @@
 import { findSystem } from "./open-system.ts";
 import { readSystem } from "./read-system.ts";
-import type { System } from "./system.ts";
+import type { System } from "../definition/system.ts";
 
 /**
  * Reads and validates a definition.

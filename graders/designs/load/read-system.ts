@@ -2,10 +2,14 @@ import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { KataError } from "../../model/kata-error.ts";
 import { plural } from "../../model/plural.ts";
-import { type DefinitionProblem, DefinitionText, type Place } from "./definition-text.ts";
-import { INTERVIEW_FILE } from "./find-systems.ts";
-import { readAnswerFile, readDefinitionFile } from "./read-definition-file.ts";
-import { System } from "./system.ts";
+import {
+  type DefinitionProblem,
+  DefinitionText,
+  type Place,
+} from "../definition/definition-text.ts";
+import { INTERVIEW_FILE } from "../definition/find-systems.ts";
+import { readAnswerFile, readDefinitionFile } from "../definition/read-definition-file.ts";
+import { System } from "../definition/system.ts";
 
 /** @throws KataError `definition-invalid`, with one problem per line. */
 export function readSystem(file: string): System {
