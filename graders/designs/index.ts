@@ -101,6 +101,7 @@ export {
   changeStep,
   END,
   indentOf,
+  nameJob,
   type NewStep,
   removeStep,
   setDiagramText,

@@ -1,3 +1,4 @@
+import { readHeading } from "../document/tidy-headings.ts";
 import { escapeForMermaid } from "../read/message.ts";
 import { STATEMENT_END } from "../read/read-sequence.ts";
 import { type Fence, appendToSection, lineAt, setFenceBody, spliceLines } from "./edit-lines.ts";
@@ -73,6 +74,23 @@ export function removeStep(text: string, step: Step): string {
 
 export function addJob(text: string): string {
   return appendToSection(text, "Background jobs", EMPTY_DIAGRAM);
+}
+
+/** Writes the heading above a job's diagram. An empty name removes the heading. */
+export function nameJob(
+  text: string,
+  { headingLine, fences: [fence] }: Diagram,
+  typed: string,
+): string {
+  const name = typed.replace(/[<>`\s]+/g, " ").trim();
+  // A heading that reads like the title of a section would start that section.
+  const heading = `### ${name}${readHeading(`### ${name}`)?.name === "" ? "" : " job"}`;
+  if (headingLine === undefined)
+    return name === "" || fence === undefined
+      ? text
+      : spliceLines(text, fence.line - 1, 0, [heading, ""]);
+  if (name !== "") return spliceLines(text, headingLine, 1, [heading]);
+  return spliceLines(text, headingLine, lineAt(text, headingLine + 1) === "" ? 2 : 1);
 }
 
 /** A diagram may be pasted with its fences. */

@@ -10,6 +10,7 @@ import { tidyMarks } from "../document/tidy-marks.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import { type Fence, blocksOf } from "./edit-lines.ts";
 import { memoized } from "../text/memoized.ts";
+import { derivedJobName } from "./job-name.ts";
 
 /** A message between boxes. `from` and `to` are their names, or what is written if no box fits. */
 export interface Step extends Message {
@@ -22,8 +23,12 @@ export interface Step extends Message {
 
 /** A request or a background job. */
 export interface Diagram {
-  /** The first word of a request's heading, or `job 1`. */
+  /** The first word of a request's heading, or `job 1`. Naming a job does not change it. */
   readonly id: string;
+  /** What to call it on the screen: a request's ID, or a job's name. */
+  readonly name: string;
+  /** The line that names a job, if one does. */
+  readonly headingLine?: number | undefined;
   readonly isJob: boolean;
   /** Its first line, and the first that is no longer part of it. */
   readonly line: number;
@@ -50,6 +55,7 @@ export interface Reading {
 
 /** An edit passes the text before it and the text after it to many functions. */
 const MAX_CACHED_TEXTS = 16;
+const JOB_HEADING = /^###\s+(?=\S)/;
 
 /** Parses a text once, however often it is asked for. */
 export const readSheet: (text: string) => Reading = memoized((text) => {
@@ -85,19 +91,38 @@ function boardOf({ design = NO_DESIGN, front }: Worksheet, blocks: readonly Bloc
       const above = own.slice(0, Math.max(0, own.findIndex(isFence)));
       const prose = above.map(textOf).map(tidyMarks).join("\n").trim();
       const steps = stepsOf(lines, finder, notes);
-      return { id: name, isJob: false, line, endLine, prose, fences: fencesOf(own), steps };
+      return { id: name, name, isJob: false, line, endLine, prose, fences: fencesOf(own), steps };
     });
   const heading = blocks.find((block) => /^##\s+background jobs\s*$/i.test(textOf(block)));
   const section = below(heading?.line ?? Infinity, /^##\s/);
   const fences = fencesOf(section.own);
   const jobSteps = stepsOf(design.jobs, finder, notes);
+  const titles = fences.map((fence, at) =>
+    section.own.findLast(
+      (it) =>
+        it.line < fence.line &&
+        it.line > (fences[at - 1]?.line ?? 0) &&
+        JOB_HEADING.test(textOf(it)),
+    ),
+  );
+  const startOf = (at: number): number | undefined => (titles[at] ?? fences[at])?.line;
   const jobs = (fences.length === 0 && jobSteps.length > 0 ? [undefined] : fences).map(
     (fence, at): Diagram => {
-      const line = (at === 0 ? heading?.line : fence?.line) ?? 1;
-      const endLine = fences[at + 1]?.line ?? section.endLine;
+      const line = (at === 0 ? heading?.line : startOf(at)) ?? 1;
+      const endLine = startOf(at + 1) ?? section.endLine;
       const steps = jobSteps.filter((step) => step.line >= line && step.line < endLine);
-      const own = fence === undefined ? [] : [fence];
-      return { id: `job ${at + 1}`, isJob: true, line, endLine, prose: "", fences: own, steps };
+      const title = titles[at];
+      return {
+        id: `job ${at + 1}`,
+        name: title ? textOf(title).replace(JOB_HEADING, "").trim() : derivedJobName(steps),
+        headingLine: title?.line,
+        isJob: true,
+        line,
+        endLine,
+        prose: "",
+        fences: fence === undefined ? [] : [fence],
+        steps,
+      };
     },
   );
   return {

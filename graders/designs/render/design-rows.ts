@@ -1,6 +1,7 @@
 import { operationList } from "../api/asked-operations.ts";
 import { tableName } from "../data-model/match-entities.ts";
 import type { Instructions } from "../document/instructions.ts";
+import { readBoard } from "../edit/read-board.ts";
 import { editionNumbered } from "../editions/editions.ts";
 import { taskInEdition, editionForNewSheets } from "../editions/task-in-edition.ts";
 import type { SheetFormat } from "../judge/sheet-format.ts";
@@ -90,15 +91,22 @@ export function designRows(
         sourceOf(file?.requests.find(({ name }) => name === id)?.lines ?? []) || "sequenceDiagram",
     })),
     drawingHints: Object.values(task.requests).filter(({ drawing }) => drawing !== undefined),
-    jobs: sourceOf(file?.jobs ?? [])
-      .split(/^(?=sequenceDiagram)/m)
-      .map((it) => it.trim())
-      .filter(Boolean),
+    jobs: file === undefined ? [] : jobRows(task.answer, file.jobs),
     questions: questions.filter(({ isAtStep }) => !isAtStep),
     stepQuestions: questions.filter(({ isAtStep }) => isAtStep),
     boxes: ours === undefined ? "" : boxTable(ours).join("\n"),
     prose: showsOurs ? task.answer.slice(PROSE.exec(task.answer)?.index ?? Infinity).trim() : "",
   };
+}
+
+/** Each job of our answer, with its name if the answer's file gives one. */
+function jobRows(answer: string, lines: readonly NumberedLine[]): object[] {
+  return readBoard(answer)
+    .diagrams.filter(({ isJob, steps }) => isJob && steps.length > 0)
+    .map(({ name, headingLine, line, endLine }) => ({
+      name: headingLine === undefined ? "" : name,
+      diagram: sourceOf(lines.filter((it) => it.line >= line && it.line < endLine)),
+    }));
 }
 
 /** How to write the steps that only some tasks have. */

@@ -9,7 +9,7 @@ export function TracePrompt(): ReactNode {
   const { board } = useWhiteboard();
   const dispatch = useDispatch();
   const { caller, place } = useTracing();
-  if (caller === undefined) return `Click the box where ${place?.diagram.id} starts.`;
+  if (caller === undefined) return `Click the box where ${place?.diagram.name} starts.`;
   const reached = place?.diagram.steps.slice(0, place.count).flatMap(({ from, to }) => [from, to]);
   const callers = board.boxes.filter(
     (box) =>
@@ -19,7 +19,7 @@ export function TracePrompt(): ReactNode {
   );
   return (
     <>
-      <b>Drawing {place?.diagram.id}.</b>{" "}
+      <b>Drawing {place?.diagram.name}.</b>{" "}
       <label>
         Next arrow from{" "}
         <select value={caller.name} onChange={({ target }) => dispatch.chooseCaller(target.value)}>

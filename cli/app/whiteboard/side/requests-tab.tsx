@@ -6,10 +6,11 @@ import {
   diagramAt,
   fenceBody,
   findBox,
+  nameJob,
   setDiagramText,
 } from "../../../../graders/designs/index.ts";
 import { RequestBrief } from "../steps/request-brief.tsx";
-import { TextArea } from "../../controls/text-field.tsx";
+import { TextArea, TextInput } from "../../controls/text-field.tsx";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { questionsIn } from "../steps/place-questions.ts";
@@ -23,6 +24,8 @@ import { showRequest } from "../state/keep-in-view.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { ActionButton } from "../actions/action-button.tsx";
 import { pageActions } from "../actions/page-actions.ts";
+
+const MAX_JOB_NAME_LENGTH = 40;
 
 /** The task, and the steps of the selected request. */
 export function RequestsTab(): ReactElement {
@@ -51,9 +54,7 @@ export function RequestsTab(): ReactElement {
                 }
               >
                 {!it.isJob && <code>{it.id}</code>}
-                <span>
-                  {it.isJob ? `Background ${it.id}` : subject?.task.requests[it.id]?.label}
-                </span>
+                <span>{it.isJob ? it.name : subject?.task.requests[it.id]?.label}</span>
                 <span className="soft">
                   {it.steps.length === 0
                     ? optional.includes(it.id)
@@ -89,6 +90,19 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
   const isInside = (line = 0): boolean => diagramAt(board, line) === diagram;
   return (
     <div className="request-body" ref={showRequest}>
+      {diagram.isJob && (
+        <label className="job-name">
+          Name of this background job
+          <TextInput
+            value={diagram.headingLine === undefined ? "" : diagram.name}
+            placeholder={diagram.name}
+            maxLength={MAX_JOB_NAME_LENGTH}
+            onText={(typed) =>
+              sheet.edit((text) => nameJob(text, diagram, typed), `name ${diagram.id}`)
+            }
+          />
+        </label>
+      )}
       <RequestBrief />
       <NeedsList />
       <ol className="steps">
@@ -126,7 +140,7 @@ function Steps({ diagram }: { readonly diagram: Diagram }): ReactElement {
           <TextArea
             key={index}
             className="slot"
-            aria-label={`Mermaid text of ${diagram.id}`}
+            aria-label={`Mermaid text of ${diagram.name}`}
             value={fenceBody(sheet.text, fence)}
             onText={(typed) =>
               sheet.edit(
