@@ -1,19 +1,12 @@
 import { isPractice } from "../definition/key-estimates.ts";
-import type { Source } from "../definition/system.ts";
-import { type Variant, createVariant } from "../definition/variant.ts";
+
+import type { Variant } from "../definition/variant.ts";
 import { parseFormula } from "../quantity/parse-formula.ts";
 import { printFormula } from "../quantity/print-formula.ts";
 import type { Kind } from "../quantity/dimension.ts";
 import { type Prefix, formatQuantity } from "../quantity/format-quantity.ts";
-import { parseQuantity } from "../quantity/parse-quantity.ts";
 
 /** Assumptions and estimates as text, for every audience. */
-
-const ORIGIN: Readonly<Record<Source, string>> = {
-  seed: "a cited source",
-  course: "a cited source",
-  kata: "kata",
-};
 
 const UNITS: Readonly<Record<Kind, string>> = {
   count: "a number",
@@ -28,19 +21,18 @@ export interface AssumptionRow {
   readonly id: string;
   readonly label: string;
   readonly given: string;
-  readonly origin: string;
+
   readonly note: string;
 }
 
 export function assumptionRows({ system, overrides }: Variant): AssumptionRow[] {
-  return Object.entries(system.assumptions).map(([id, { label, value, source, note }]) => {
+  return Object.entries(system.assumptions).map(([id, { label, value, note }]) => {
     const override = Object.hasOwn(overrides, id) ? overrides[id] : undefined;
     return {
       id,
       label,
       given: override ?? value,
-      origin:
-        override === undefined ? ORIGIN[source] : `your setting; ${ORIGIN[source]} has ${value}`,
+
       note: note ?? "",
     };
   });
@@ -55,9 +47,7 @@ export interface EstimateRow {
   /** The formula with its names replaced by values. */
   readonly substituted: string;
   readonly why: string;
-  /** The source's number and how far it is from ours, or "" if the estimate is our own. */
-  readonly theirs: string;
-  readonly origin: string;
+
   readonly note: string;
   readonly points: number;
   readonly isPractice: boolean;
@@ -68,12 +58,11 @@ export interface EstimateRow {
 
 export function estimateRows(variant: Variant, prefix: Prefix): EstimateRow[] {
   const { system, results } = variant;
-  // The source's numbers assume the defaults, regardless of overrides.
-  const given = createVariant(system).results;
+
   return Object.entries(system.estimates)
     .filter(([, { asked }]) => asked)
     .map(([id, estimate]) => {
-      const { label, kind, formula, why, source, seedFigure, note, points, tolerance } = estimate;
+      const { label, kind, formula, why, note, points, tolerance } = estimate;
       const result = results.get(id) ?? Number.NaN;
       const show = (value: number): string => formatQuantity(value, kind, prefix);
       const band = (factor: number): string =>
@@ -88,8 +77,7 @@ export function estimateRows(variant: Variant, prefix: Prefix): EstimateRow[] {
           valueText(variant, name, prefix),
         ),
         why,
-        theirs: source === "kata" ? "" : withDifference(seedFigure ?? "", kind, given.get(id)),
-        origin: ORIGIN[source],
+
         note: note ?? "",
         points,
         isPractice: isPractice(system, id),
@@ -104,16 +92,6 @@ export function estimateTables(variant: Variant, prefix: Prefix): EstimateRow[][
   const rows = estimateRows(variant, prefix);
   const tables = [rows.filter((it) => !it.isPractice), rows.filter((it) => it.isPractice)];
   return tables.filter(({ length }) => length > 0);
-}
-
-/**
- * `~40/s (+3.7%)`. The difference is omitted if the numbers agree or the source's cannot be read.
- */
-function withDifference(text: string, kind: Kind, ours = Number.NaN): string {
-  const read = parseQuantity(text, kind);
-  const percent = read.ok ? (read.value / ours - 1) * 100 : Number.NaN;
-  if (!(Math.abs(percent) >= 0.5)) return text;
-  return `${text} (${percent > 0 ? "+" : ""}${percent.toFixed(1)}%)`;
 }
 
 /** The value of a name in a formula. Time names such as `day` are left as they are. */

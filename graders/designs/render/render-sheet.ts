@@ -61,7 +61,7 @@ export function renderSheet(
   return `${text.replace(/\n{3,}/g, "\n\n").trimEnd()}\n`;
 }
 
-/** Whether the system is based on a published design, whose numbers are then shown next to ours. */
+/** Whether the system is based on a published design, which the answer then credits. */
 function hasSource({ estimates }: System): boolean {
   return Object.values(estimates).some(({ source }) => source !== "kata");
 }
@@ -86,8 +86,9 @@ function answerParts({ system }: Variant): object {
     twists: system.twists.flatMap(({ say, answer }) =>
       answer === undefined ? [] : { say, answer },
     ),
+    // A note beside a source's number explains the difference, which does not help a learner.
     remarks: Object.entries(system.estimates)
-      .filter(([, { note }]) => note !== undefined)
+      .filter(([, { note, seedFigure }]) => note !== undefined && seedFigure === undefined)
       .map(([id, { note }]) => ({ id, note })),
     assumptionNotes: Object.entries(system.assumptions)
       .filter(([, { note }]) => note !== undefined)
@@ -96,16 +97,14 @@ function answerParts({ system }: Variant): object {
       ...entity,
       id: tableName(entity),
       partitionBy: entity.partitionBy ?? "",
-      ours: entity.source === "kata",
     })),
     operations: system.operations.map((operation) => ({
       ...operation,
       needsText: operation.needs.map(({ say }) => say).join(", "),
-      ours: operation.source === "kata",
     })),
     decisions: system.decisions.map((decision) => ({
       ...decision,
-      isAdded: hasSource(system) && decision.source === "kata",
+
       options: decision.options.map((option) => ({
         ...option,
         name: option.name === decision.choice ? `**${option.name}**` : option.name,
@@ -113,12 +112,5 @@ function answerParts({ system }: Variant): object {
         con: option.con.join("; "),
       })),
     })),
-    ourRequirements: system.requirements
-      .filter(
-        ({ source, target }) => hasSource(system) && (source === "kata" || target !== undefined),
-      )
-      .map(({ text, target, source }) => ({
-        text: source === "kata" ? text : `${text} The figure: ${target}.`,
-      })),
   };
 }
